@@ -4,7 +4,8 @@ import { flowsOutput } from "./topology/flows.js";
 
 const stack = await loadCheckedStack();
 // The SDK takes a stack trace for every promise, to name those that leak. Mapping the traces to TypeScript took a third
-// of a preview's time. The limit is set only here, because some packages read their own trace while they load.
-if (!process.env.PULUMI_DEBUG_PROMISE_LEAKS) Error.stackTraceLimit = 2;
+// of a preview's time. This comes only here, because some packages read their own trace while they load.
+if (!process.env.PULUMI_DEBUG_PROMISE_LEAKS)
+  Object.assign(Error, { stackTraceLimit: 2, prepareStackTrace: undefined });
 /** `StackOutputs`, and the traffic that each server's firewall must allow, besides SSH from the operator. */
 export default { ...makeNetworks(stack), flows: flowsOutput(stack.plan.flows) };

@@ -50,6 +50,8 @@ export interface PossibleTransition<Values, Wanted = Values> {
 export class Founding<Values extends Wanted, Wanted = Values> extends pulumi.ComponentResource {
   /** What the first day's step printed. */
   readonly result: pulumi.Output<string>;
+  /** The values of the first day. */
+  readonly firstDay: pulumi.Output<Values>;
   /** Kinds of the transitions that the network took. Most networks took none. */
   readonly taken: pulumi.Output<readonly string[]>;
   readonly #accepted: pulumi.Output<boolean>;
@@ -67,7 +69,8 @@ export class Founding<Values extends Wanted, Wanted = Values> extends pulumi.Com
     const frozen = { parent: this, protect: plan.data === "keep", ignoreChanges: ["create", "environment"] };
     const made = step(first.name, { step: first.step, spec: { ...first.spec, founding: wanted } }, frozen);
     this.result = made.stdout;
-    const history = firstDayIn<Values>(made).apply((firstDay) => {
+    this.firstDay = firstDayIn<Values>(made);
+    const history = this.firstDay.apply((firstDay) => {
       const foreseen: Transition<Values>[] = [];
       const taken: command.local.Command[] = [];
       for (const one of transitions) {

@@ -12,7 +12,7 @@ export interface ServiceSurroundings {
   readonly material: Material;
   readonly parent: pulumi.Resource;
   /** What must be good before it runs. */
-  readonly after: readonly pulumi.Resource[] | Promise<readonly pulumi.Resource[]>;
+  readonly after: readonly pulumi.Resource[] | Promise<readonly pulumi.Input<pulumi.Resource>[]>;
   /** Its earlier parent in the state, if that was another one. Needed as an alias. */
   readonly movedFrom?: pulumi.Resource;
   /** Hooks that run when its container is created. */
@@ -72,11 +72,12 @@ export interface Ground {
   /**
    * Creates the members of a quorum. They depend on each other and are replaced one at a time.
    * @param type the component's type as users of Pulumi see it, e.g. `consortium:fabric:Kafka`
-   * @returns the gate that proves that the whole quorum is good, and which members had to be filled again
+   * @returns the gate that proves that the whole quorum is good, which members had to be filled again, and whether
+   *   the quorum is created in this run
    */
   quorum(
     type: string,
     quorum: PlannedQuorum,
     place: QuorumSurroundings,
-  ): { readonly formed: pulumi.Resource; readonly refilled: Refilled };
+  ): { readonly formed: pulumi.Resource; readonly refilled: Refilled; readonly isNew: Promise<boolean> };
 }

@@ -3,9 +3,11 @@ import { dirname, join, resolve } from "node:path";
 import { parse } from "yaml";
 import { loadStack, readStackFile, throwOnErrors } from "../config/load.js";
 import { stackOfFile } from "../config/stack-name.js";
+import type { FleetServer } from "../hosts/fleet.js";
 import { lastLines } from "../hosts/process.js";
 import { checkWithPackages } from "../packages/check.js";
 import type { Plan } from "../topology/model/plan.js";
+import { sshTarget } from "../topology/plan.js";
 import { root } from "./checkout.js";
 import { attemptPulumi, runPulumi } from "./pulumi.js";
 import type { StateExport } from "./state.js";
@@ -65,8 +67,26 @@ export function planOf(place: StackPlace): Promise<Plan> {
 /** The plan that a stack's file would give after an edit. @throws ConfigurationError with every mistake of it */
 export async function planAfter(
   edit: (written: WrittenStack) => WrittenStack,
-  { label, file, folder }: StackPlace,
+  place: StackPlace,
 ): Promise<Plan> {
+  return (await checkedAfter(edit, place)).plan;
+}
+
+/** The servers of a stack's file: those that run something, and the others. @throws as {@link planOf} */
+export async function serversOf(
+  place: StackPlace,
+): Promise<Record<"used" | "spare", readonly FleetServer[]>> {
+  const { plan, settings } = await checkedAfter((written) => written, place);
+  const spare = Object.keys(settings.servers ?? {}).filter(
+    (name) => !plan.servers.some((one) => one.name === name),
+  );
+  return { used: plan.servers, spare: spare.map((name) => ({ name, ssh: sshTarget(settings, name) })) };
+}
+
+async function checkedAfter(
+  edit: (written: WrittenStack) => WrittenStack,
+  { label, file, folder }: StackPlace,
+) {
   const { raw, findings } = readStackFile(file);
   if (Object.keys(raw).length === 0) throwOnErrors(label, findings);
   const directory = programFolder(folder);
@@ -78,7 +98,7 @@ export async function planAfter(
   );
   throwOnErrors(label, all);
   if (!good) throw new UsageError(`${file}: no plan can be made of it; see ./consortium validate ${file}`);
-  return good.plan;
+  return good;
 }
 
 /** The stack's state, with its secrets encrypted. @throws UsageError when it cannot be read */

@@ -1,9 +1,10 @@
 import type { Command } from "commander";
+import type { FleetServer } from "../hosts/fleet.js";
 import { confirm } from "./confirm.js";
 import { bridgesOf, containersOf, removeLabelled, volumesOf } from "./labelled.js";
 import { type Leftovers, leftovers } from "./leftovers.js";
 import { orphans } from "./orphans.js";
-import { exportState, placeOf, planOf, type StackPlace } from "./place.js";
+import { exportState, placeOf, type StackPlace, serversOf } from "./place.js";
 import { runPulumi } from "./pulumi.js";
 import { recordEvent } from "./record-event.js";
 import { networkOf } from "./state.js";
@@ -17,7 +18,8 @@ The way to the end of a stack with consortium:data: keep, whose volumes, keys an
 
 Lists the volumes on every server and asks for the stack's name before it removes them, lifts the protection in the
 state and destroys the rest of the stack. There is no way back: ledgers and keys are gone. It refuses while a
-container of the stack exists, and leaves volumes that belong to another network.
+container of the stack exists, and leaves volumes that belong to another network. It also looks at servers of the file
+that run nothing any more, such as the brokers' after a migration to Raft.
 
 Examples:
   ./consortium purge --stack prod
@@ -44,7 +46,8 @@ export const purge: Verb = {
       .addHelpText("after", details)
       .action(async (options: PurgeOptions) => {
         const place = await placeOf(options);
-        const { servers } = await planOf(place);
+        const { used, spare } = await serversOf(place);
+        const servers = [...used, ...(await withVolumes(place.label, spare))];
         const [state, containers, volumes, bridges] = await Promise.all([
           exportState(place),
           containersOf(place.label, servers),
@@ -76,6 +79,17 @@ export const purge: Verb = {
       });
   },
 };
+
+/** Those of the spare servers that still hold volumes of the stack. One that cannot be asked is named and left out. */
+async function withVolumes(stack: string, spare: readonly FleetServer[]): Promise<FleetServer[]> {
+  const found = spare.map(async (server) => {
+    const volumes = await volumesOf(stack, [server]).catch(() => undefined);
+    if (!volumes)
+      process.stderr.write(`warning: ${server.name} runs nothing and cannot be asked; volumes on it stay\n`);
+    return volumes?.length ? [server] : [];
+  });
+  return (await Promise.all(found)).flat();
+}
 
 /** What the verb is about to do, or why not, for people. */
 export function intentOf({ stack, label }: Pick<StackPlace, "stack" | "label">, decision: Leftovers): string {

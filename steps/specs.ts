@@ -59,7 +59,7 @@ export interface GateQuorum<Member extends GateMember = GateMember> extends Watc
 
 /**
  * Checks that the members may be replaced in order. Runs only when one will change. Passes while the quorum is new.
- * Refuses a formed quorum with an emptied volume.
+ * Refuses a formed quorum with an emptied volume. Its result has `order` when it chose the order of the members itself.
  */
 export interface ReadySpec {
   readonly step: "ready";
@@ -72,10 +72,13 @@ export interface ReadySpec {
  */
 export interface InSyncSpec {
   readonly step: "in-sync";
-  readonly quorum: GateQuorum;
+  /** With the members' specifications where there is an `order`. */
+  readonly quorum: GateQuorum<GateMember | SpecifiedMember>;
   readonly member: string;
   /** The container's id: it binds the gate to that container. */
   readonly container: string;
+  /** Names of all members, in the order that the ready gate chose. Default: the planned one. */
+  readonly order?: readonly string[];
 }
 
 /**

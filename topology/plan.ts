@@ -20,7 +20,8 @@ import { servicesOn } from "./services-on.js";
 
 const mebibyte = 1024 ** 2;
 
-function sshTarget(settings: StackSettings, name: string): SshTarget {
+/** How a server of the settings is logged in to. @throws Error for a name that they do not have */
+export function sshTarget(settings: StackSettings, name: string): SshTarget {
   const server = settings.servers?.[name];
   if (!server) throw new Error(`server ${name} is not in the settings`);
   const jump = server.ssh.jump === undefined ? undefined : settings.jumpHosts[server.ssh.jump];

@@ -206,7 +206,7 @@ export class DockerGround implements Ground {
         dependsOn: [this.end],
       }),
     );
-    const waitsFor: Promise<pulumi.Resource[]> = Promise.resolve(after).then((gates) => [
+    const waitsFor: Promise<pulumi.Input<pulumi.Resource>[]> = Promise.resolve(after).then((gates) => [
       this.end,
       ...volumes,
       ...gates,

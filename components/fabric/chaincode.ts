@@ -50,7 +50,7 @@ export function commitChaincode(
         packageBase64: chaincode.packageBase64,
         refilled: member.running.refilled,
       },
-      [member.joined],
+      [member.running.formed],
     );
     return act(
       `${channel}-${name}-approve-${member.organization.name}`,
@@ -59,6 +59,7 @@ export function commitChaincode(
       { chaincode: definition, packageId: chaincode.packageId, peer: peers[0] },
       [
         installed,
+        member.joined,
         ...served.filter(({ owner }) => owner === member.organization.name).map(({ ready }) => ready),
       ],
     );

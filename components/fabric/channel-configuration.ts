@@ -19,6 +19,8 @@ export interface OrderingService {
   readonly organizations: readonly Organization[];
   /** Proves that they are up. */
   readonly formed: pulumi.Resource;
+  /** Whether all of them are created in this run. */
+  readonly isNew: Promise<boolean>;
   /** Whether the network was founded on Kafka and has left it. */
   readonly migrated: pulumi.Output<boolean>;
 }
@@ -35,7 +37,7 @@ export interface ChannelConfigurationArgs {
   readonly signers: readonly Organization[];
   readonly ground: Ground;
   /** What must be done before. */
-  readonly after: readonly pulumi.Resource[];
+  readonly after: Promise<readonly pulumi.Resource[]>;
 }
 
 /**
@@ -65,17 +67,19 @@ export function channelConfiguration(
                 spec: { genesis: wanted, orderers, deadlineSeconds: adminDeadlineSeconds },
                 secrets: { sender: administrators(owner, signers).sender },
               },
-              { ...frozen, dependsOn: [ordering.formed], ignoreChanges: [...frozen.ignoreChanges, "stdin"] },
+              // Not protected: `destroy --exclude-protected` would leave the orderers, which give the block again anyway.
+              { parent, dependsOn: [ordering.formed], ignoreChanges: [...frozen.ignoreChanges, "stdin"] },
             )
           : step(`${channel}-genesis`, { step: "genesis", spec: { genesis: wanted } }, frozen),
       );
   const { version, ordering: planned } = plan.networks.fabric;
   const preview = channelPreview(
-    channel,
+    args,
     {
       organizations: members.map(({ mspId }) => mspId),
       ordering: ordering.organizations.map(({ pki }) => pki.mspId),
       orderers: orderers.map(({ name }) => name),
+      brokers: planned.consensus.type === "kafka" ? planned.consensus.brokers : [],
       batch: planned.batch,
       version,
       consensus: planned.consensus.type,
@@ -98,6 +102,7 @@ export function channelConfiguration(
     },
     { parent },
   );
+  const dependsOn: Promise<pulumi.Resource[]> = after.then((done) => [ordering.formed, ...done]);
   return step(
     `${channel}-config`,
     {
@@ -117,7 +122,11 @@ export function channelConfiguration(
       },
       previousResult: "in PULUMI_COMMAND_STDOUT",
     },
-    { parent, dependsOn: [ordering.formed, ...after], hooks: { beforeUpdate: [preview] } },
+    {
+      parent,
+      dependsOn,
+      hooks: { beforeUpdate: [preview] },
+    },
   );
 }
 

@@ -2,9 +2,11 @@ import * as pulumi from "@pulumi/pulumi";
 import type { ConfigureChannelSpec } from "../../steps/fabric/specs.js";
 import {
   type ChannelFacts,
+  cannotChangeBrokers,
   cannotClimb,
   cannotSign,
   channelChanges,
+  signaturesNeeded,
 } from "../../topology/fabric/channel-changes.js";
 
 /**
@@ -15,7 +17,7 @@ import {
  * @param allRun throws unless all nodes run the stack's version. Asked in an update that raises the version.
  */
 export function channelPreview(
-  channel: string,
+  { channel, kind }: Pick<ConfigureChannelSpec, "channel" | "kind">,
   now: ChannelFacts,
   signers: readonly string[],
   allRun: () => Promise<void>,
@@ -25,9 +27,13 @@ export function channelPreview(
     async ({ oldInputs }) => {
       const before = factsIn(oldInputs);
       if (!before) return;
-      const refused = cannotClimb(before, now) ?? cannotSign(before, now, signers);
+      const refused =
+        cannotClimb(before, now) ?? cannotChangeBrokers(before, now) ?? cannotSign(before, now, signers);
       if (refused !== undefined) throw new Error(`channel ${channel}: ${refused}`);
-      for (const line of channelChanges(before, now)) await pulumi.log.info(`channel ${channel}: ${line}`);
+      // In the system channel the ordering organisation alone decides.
+      const signatures = kind === "system" ? [] : signaturesNeeded(before, now);
+      for (const line of [...channelChanges(before, now), ...signatures])
+        await pulumi.log.info(`channel ${channel}: ${line}`);
       if (before.version !== now.version && !pulumi.runtime.isDryRun()) await allRun();
     },
     { onDryRun: true },
@@ -43,6 +49,7 @@ function factsIn(inputs: Readonly<Record<string, unknown>> | undefined): Channel
     organizations: wanted.organizations.map(({ mspId }) => mspId),
     ordering: wanted.ordering.organizations.map(({ mspId }) => mspId),
     orderers: orderers.map(({ name }) => name),
+    brokers: wanted.ordering.consensus.type === "kafka" ? wanted.ordering.consensus.brokers : [],
     batch: wanted.ordering.batch,
     version: wanted.version,
     consensus: wanted.ordering.consensus.type,

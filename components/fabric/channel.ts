@@ -55,8 +55,11 @@ export class Channel extends pulumi.ComponentResource {
         channel: name,
         kind: "application",
         members: organizations.map(({ pki }) => pki),
-        // Capabilities rise after the nodes that must know them.
-        after: [...created, ...organizations.map(({ running }) => running.formed)],
+        // Capabilities rise after the peers that must know them. New orderers have none to raise.
+        after: args.ordering.isNew.then((isNew) => [
+          ...created,
+          ...(isNew ? [] : organizations.map(({ running }) => running.formed)),
+        ]),
       },
       this,
     );

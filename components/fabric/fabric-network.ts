@@ -15,6 +15,7 @@ import type { ChannelOrganization } from "./act.js";
 import { Channel } from "./channel.js";
 import { channelConfiguration } from "./channel-configuration.js";
 import { genesisBlockIn, genesisOf } from "./genesis.js";
+import { kafkaPartitions } from "./kafka-partitions.js";
 import { kafkaRights } from "./kafka-rights.js";
 import { couchdbMaterial, messagingPki } from "./material.js";
 import { migrations, removeSystemChannel } from "./migration.js";
@@ -92,10 +93,11 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
       { type: "consortium:fabric:Kafka", name: kafkaQuorum, client: messaging?.clients.kafka },
       { type: "consortium:fabric:Orderers", name: ordererQuorum },
     ];
+    let newOrderers = Promise.resolve(false);
     for (const { type, name, client } of clusters) {
       const quorum = plan.quorums.find((one) => one.name === name);
       if (!quorum) continue;
-      const { formed } = ground.quorum(type, quorum, {
+      const { formed, isNew } = ground.quorum(type, quorum, {
         material: files,
         parent: this,
         after: gates.before(...quorum.members),
@@ -106,7 +108,12 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
           ? kafkaRights(quorum, ground, client, { parent: this, dependsOn: [formed] })
           : formed;
       gates.set(name, limited);
+      if (name === ordererQuorum) newOrderers = isNew;
     }
+    kafkaPartitions(plan, this.#founding.firstDay, messaging?.clients.kafka, {
+      parent: this,
+      dependsOn: [gates.of(ordererQuorum)],
+    });
 
     const orderedBy = this.#of(ordering.organizations);
     const ordererTlsCa = joined(orderedBy.map(({ pki }) => pki.tlsCaPem));
@@ -126,6 +133,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
     const ordered = {
       organizations: orderedBy,
       formed: gates.of(ordererQuorum),
+      isNew: newOrderers,
       migrated: this.#founding.taken.apply((taken) => taken.includes("kafka-to-raft")),
     };
     const signers = [...this.#organizations.values()];
@@ -142,7 +150,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
               ordering: ordered,
               signers,
               ground,
-              after: [],
+              after: Promise.resolve([]),
             },
             this,
           )

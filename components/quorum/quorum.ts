@@ -15,6 +15,7 @@ import { Births } from "./births.js";
 import { boundTo, type Companion, memberStopsFirst } from "./companion.js";
 import { CreationGuard } from "./creation-guard.js";
 import { runStep } from "./run-step.js";
+import { Turns } from "./turns.js";
 import { Updates } from "./updates.js";
 
 export interface QuorumArgs {
@@ -42,7 +43,7 @@ export interface QuorumArgs {
 
 /**
  * The members of a quorum: ZooKeeper servers, brokers, orderers, the peers of an organisation. Members of a new quorum
- * start in parallel. Later they are replaced one at a time, in the planned order; each one must be in sync before the
+ * start in parallel. Later they are replaced one at a time ({@link Turns}); each one must be in sync before the
  * next one goes:
  *
  * volumes → ready gate → member 1 → in-sync gate 1 → member 2 → … → formed gate
@@ -62,6 +63,8 @@ export class Quorum extends pulumi.ComponentResource {
   readonly formed: command.local.Command;
   /** When members lost their data and were filled again, by member. Undefined when none ever did. */
   readonly refilled: Refilled;
+  /** Whether it is created in this run. */
+  readonly isNew: Promise<boolean>;
   /** The members' containers by service name. */
   readonly containers: ReadonlyMap<string, docker.Container>;
 
@@ -105,6 +108,7 @@ export class Quorum extends pulumi.ComponentResource {
       };
     });
     const isNew = births.allBorn(members.flatMap((member) => member.volumes));
+    this.isNew = isNew;
 
     const quorumWith = (withSpecs: "specs" | "no specs") => ({
       stack: network.stack,
@@ -129,9 +133,9 @@ export class Quorum extends pulumi.ComponentResource {
 
     const updates = new Updates(name);
     const containers = new Map<string, docker.Container>();
-    let previous: command.local.Command | undefined;
+    const turns = new Turns(quorum, ready);
     for (const { service, server, described, volumes, companions } of members) {
-      const turn = previous ? [ready, previous] : [ready];
+      const turn = [ready, turns.before(service.name)];
       const beside = companions.map((one) =>
         one.create({
           after: isNew.then((born) => (born ? [] : turn)),
@@ -141,7 +145,7 @@ export class Quorum extends pulumi.ComponentResource {
           },
         }),
       );
-      const waitsFor: Promise<pulumi.Resource[]> = isNew.then((born) => [
+      const waitsFor: Promise<pulumi.Input<pulumi.Resource>[]> = isNew.then((born) => [
         ...volumes,
         ...(born ? [ready] : turn),
         ...beside.map(({ proof }) => proof),
@@ -152,32 +156,34 @@ export class Quorum extends pulumi.ComponentResource {
         dependsOn: waitsFor,
       });
       containers.set(service.name, container);
-      previous = step(
+      const inSync = step(
         `${service.name}-in-sync`,
         {
           step: "in-sync",
           // The container's id binds the gate to it: the gate waits again for every new container, whatever the reason.
-          // The other members' specs are left out, so that a change of one of them runs that member's gate and not this
-          // one.
+          // In the planned order the other members' specs are left out, so that a change of one of them does not run this
+          // gate. With a chosen order it runs anyway, and the specs tell it who is still to go.
           spec: {
             step: "in-sync",
-            quorum: quorumWith("no specs"),
+            quorum: turns.order.apply((order) => quorumWith(order ? "specs" : "no specs")),
             member: service.name,
             container: container.id,
+            order: turns.order,
           },
           ...secrets,
           previousResult: "in PULUMI_COMMAND_STDOUT",
         },
         { parent: this, dependsOn: [container] },
       );
+      turns.inSync.set(service.name, inSync);
     }
     const ids = [...containers.values()].map((container) => container.id);
     this.containers = containers;
     const proved = updates.proved([...containers.values()], () =>
       runStep({ step: "whole", spec: { step: "whole", quorum: quorumWith("no specs") }, ...secrets }),
     );
-    const all: Promise<pulumi.Resource[]> = proved.then(() => [
-      ...(previous ? [previous] : []),
+    const all: Promise<pulumi.Input<pulumi.Resource>[]> = proved.then(() => [
+      turns.last(),
       ...containers.values(),
     ]);
     this.formed = step(

@@ -1,8 +1,9 @@
-import ssh2, { type ParsedKey } from "ssh2";
+import type { ParsedKey } from "ssh2";
 import { attempt } from "../process.js";
 
 /** The public keys of an ssh agent that our client can log in with. */
-export function agentKeys(socket: string): Promise<ParsedKey[]> {
+export async function agentKeys(socket: string): Promise<ParsedKey[]> {
+  const { default: ssh2 } = await import("ssh2");
   return new Promise((resolve, reject) => {
     ssh2.createAgent(socket).getIdentities((error, keys) => {
       if (error) reject(error);

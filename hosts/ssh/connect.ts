@@ -1,5 +1,5 @@
 import type { Duplex } from "node:stream";
-import ssh2, { type Client, type ConnectConfig } from "ssh2";
+import type { Client, ConnectConfig } from "ssh2";
 import { limits } from "../limits.js";
 import { agentKeys, passedOver } from "./agent.js";
 import { messageOf, SshError } from "./errors.js";
@@ -29,6 +29,8 @@ export async function connect(target: SshTarget, options: ConnectOptions = {}): 
   const credentials = options.credentials ?? {};
   const timeoutSeconds = options.timeoutSeconds ?? limits.dialSeconds;
   const login = await loginMethods(target, credentials);
+  // Loaded on demand: a step that goes through a broker never needs it.
+  const { default: ssh2 } = await import("ssh2");
   const client = new ssh2.Client();
   let seen: Buffer | undefined;
   let unwatch = () => {};

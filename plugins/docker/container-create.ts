@@ -15,12 +15,13 @@ export async function createNamed(
   inputs: Fields,
   name: string,
 ): Promise<string> {
+  operation.signal.throwIfAborted();
+  // Not cancelled once it is sent: Docker would make it all the same, and nobody would know its id.
   const call = {
     what: `create container ${name}`,
     method: "POST" as const,
     path: `/containers/create${query({ name, platform: inputs.text("platform") })}`,
     body: containerSpec(inputs),
-    signal: operation.signal,
   };
   try {
     return (await engine.json<{ Id: string }>(call)).body.Id;

@@ -342,3 +342,33 @@ test.each([
   expect(await engine.diffConfig(config([pin]), config([pin, ...sshOpts]))).toEqual(differs);
   engine.close();
 });
+
+describe("Ctrl-C while Docker makes something", () => {
+  /** Cancels the operation when this request has reached the daemon. */
+  function cancelledDuring(request: string): Operation {
+    const cancel = new AbortController();
+    answers[request] = (...exchange) => {
+      cancel.abort();
+      json(201, { Id: "made" })(...exchange);
+    };
+    return { ...operation, signal: cancel.signal };
+  }
+
+  test("a network is finished, so the state knows it", async () => {
+    answers[`GET /networks?filters=${encodeURIComponent('{"name":["net"]}')}`] = json(200, []);
+    const made = kind("docker:index/network:Network").create(
+      cancelledDuring("POST /networks/create"),
+      new Fields({ name: "net" }),
+    );
+    expect(await made).toMatchObject({ id: "made" });
+  });
+
+  test("a container is removed again", async () => {
+    const made = kind(container).create(
+      cancelledDuring("POST /containers/create?name=one"),
+      new Fields({ name: "one", image: "sha256:abc" }),
+    );
+    await expect(made).rejects.toThrow();
+    expect(requests.at(-1)?.at).toBe("DELETE /v1.41/containers/made?force=1&v=1");
+  });
+});

@@ -58,6 +58,7 @@ async function create(engine: Engine, operation: Operation, inputs: Fields): Pro
       `${engine.server}: a network named ${name} exists already and is not in this stack's state (id ${other.Id.slice(0, 12)}). ` +
         `If a run was killed, ./consortium repair removes what it left behind; else remove or rename that network`,
     );
+  // Not cancelled from here on: Docker would make it all the same, and the state would not know it.
   const { body } = await engine.json<{ Id: string }>({
     what: `create network ${name}`,
     method: "POST",
@@ -83,9 +84,8 @@ async function create(engine: Engine, operation: Operation, inputs: Fields): Pro
         })),
       },
     },
-    signal,
   });
-  const made = await inspectNetwork(engine, body.Id, signal);
+  const made = await inspectNetwork(engine, body.Id);
   return { id: body.Id, outputs: made === undefined ? {} : outputsOf(made, inputs) };
 }
 
@@ -130,14 +130,14 @@ async function list(engine: Engine, name: string, signal: AbortSignal): Promise<
 async function inspectNetwork(
   engine: Engine,
   id: string,
-  signal: AbortSignal,
+  signal?: AbortSignal,
 ): Promise<InspectedNetwork | undefined> {
   const { status, body } = await engine.json<InspectedNetwork>({
     what: `look at network ${id}`,
     method: "GET",
     path: `/networks/${id}`,
     allowed: [404],
-    signal,
+    ...(signal ? { signal } : {}),
   });
   return status === 404 ? undefined : body;
 }

@@ -28,6 +28,14 @@ const besideSources: Plugin = {
   },
 };
 
+/** Leaves out the gRPC clients that come with Fabric's messages. We call through hosts/grpc.ts, and they load a whole library. */
+const messagesOnly: Plugin = {
+  name: "messages only",
+  setup({ onLoad }) {
+    onLoad({ filter: /\/fabric-protos\/.*_grpc_pb\.js$/ }, () => ({ contents: "" }));
+  },
+};
+
 /**
  * Bundles the program for Pulumi, the command line and the steps into `.cache/bundle/`, each loading only what it uses, for
  * bundle.mjs.
@@ -67,7 +75,7 @@ export async function ensureProgramsBundle(): Promise<{
     outdir: folder,
     outExtension: { ".js": ".mjs" },
     splitting: true,
-    plugins: [besideSources],
+    plugins: [besideSources, messagesOnly],
     metafile: true,
   });
   const own = Object.keys(metafile.inputs).filter((path) => !path.startsWith("node_modules/"));

@@ -6,6 +6,7 @@ export const fabricSteps: KindSteps = {
   steps: {
     "couchdb-ready": async () => (await import("./couchdb.js")).couchdbReady,
     "kafka-rights": async () => (await import("./kafka-rights.js")).kafkaRights,
+    "kafka-partitions": async () => (await import("./kafka-partitions.js")).kafkaPartitions,
     founding: async () => (await import("./founding.js")).founding,
     migrated: async () => (await import("./migrated.js")).migrated,
     "no-system-channel": async () => (await import("./no-system-channel.js")).noSystemChannel,

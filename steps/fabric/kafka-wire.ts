@@ -34,6 +34,14 @@ export function textOf(text: string): Buffer {
   return Buffer.concat([length, bytes]);
 }
 
+/** The length before a text or an array in a request of a flexible version (KIP-482): one more, seven bits a byte. */
+export function compactLength(length: number): Buffer {
+  const bytes: number[] = [];
+  let rest = length + 1;
+  for (; rest > 0x7f; rest >>>= 7) bytes.push((rest & 0x7f) | 0x80);
+  return Buffer.from([...bytes, rest]);
+}
+
 /** A number of 32 bits. */
 export function int32(value: number): Buffer {
   const bytes = Buffer.alloc(4);
@@ -87,8 +95,25 @@ export class Reader {
     return Number(this.#bytes.readBigInt64BE(this.#at - 8));
   }
 
+  /** See {@link compactLength}. -1 stands for null. */
+  compactLength(): number {
+    let value = 0;
+    for (let shift = 0; ; shift += 7) {
+      const byte = this.int8();
+      value |= (byte & 0x7f) << shift;
+      if (byte >= 0) return value - 1;
+    }
+  }
+
+  compactString(): string | undefined {
+    return this.#text(this.compactLength());
+  }
+
   string(): string | undefined {
-    const length = this.int16();
+    return this.#text(this.int16());
+  }
+
+  #text(length: number): string | undefined {
     if (length < 0) return undefined;
     this.#at += length;
     return this.#bytes.toString("utf8", this.#at - length, this.#at);

@@ -46,7 +46,8 @@ async function copiedSoFar(
   return answer === undefined ? {} : { copied: readLogDirs(answer, correlation) };
 }
 
-async function send(service: ReachedService, member: GateMember, request: Buffer): Promise<Buffer> {
+/** Sends one request to a broker. @returns its response, with the length as prefix */
+export async function send(service: ReachedService, member: GateMember, request: Buffer): Promise<Buffer> {
   return exchange(await openClientPort(service, member), request, responseLength);
 }
 

@@ -14,6 +14,7 @@ import type {
 } from "../../topology/fabric/blocks/index.js";
 import type { FabricFounding } from "../../topology/fabric/founding-record.js";
 import type { WayThere } from "../../topology/fabric/migration/phases.js";
+import type { PlacedBroker } from "../../topology/fabric/ordering/kafka/reassignment.js";
 import type { MessagingCluster } from "../../topology/fabric/types.js";
 import type { Transition } from "../../topology/founding.js";
 import type { GateMember, WatchedQuorum } from "../specs.js";
@@ -91,6 +92,12 @@ export interface KafkaRightsSpec {
   readonly step: "kafka-rights";
   /** The brokers. One that answers is enough. */
   readonly members: readonly GateMember[];
+}
+
+/** `kafka-partitions`: gives every broker its share of the partitions' copies. Result `{ moved }`, their number. */
+export interface KafkaPartitionsSpec {
+  readonly quorum: WatchedQuorum;
+  readonly brokers: readonly PlacedBroker[];
 }
 
 /** An orderer's client port, with what is needed to dial it. */

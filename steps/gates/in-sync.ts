@@ -3,6 +3,7 @@ import { Links } from "../../hosts/links.js";
 import type { Reach } from "../../hosts/reach.js";
 import { heightsOf, heightsOfOthers, highest, tooLow } from "../../topology/quorum/heights.js";
 import { cannotGoOn, notInSync, plannedAfter } from "../../topology/quorum/in-sync.js";
+import { changingMembers } from "../../topology/quorum/rollout.js";
 import type { Heights } from "../../topology/quorum/rules.js";
 import { askerOf } from "../networks.js";
 import type { InSyncSpec, WatchedQuorum } from "../specs.js";
@@ -25,7 +26,7 @@ export const inSync: Step<InSyncSpec, GateSecrets> = {
       const { rules } = await askerOf(quorum.kind);
       // A member without a vote is no help to the others yet, and none of them changes in the same run.
       const alone = accepted && rules.afterLoss === "let in by the others";
-      const back = { quorum, member, after: alone ? [] : plannedAfter(quorum, member) };
+      const back = { quorum, member, after: alone ? [] : plannedAfter(quorum, member, spec.order) };
       await withLease(leaseOfUp(quorum), links, "pass on", () => waitUntilBack(back, dockerReach(links)));
       return { member, state: "in sync", container };
     }),
@@ -70,7 +71,12 @@ export async function waitUntilBack(
       judge: (health) => {
         // The heights of the others at the beginning of the wait: with later blocks the target would move for ever.
         target ??= highest(before, heightsOfOthers(health, member));
-        return cannotGoOn(quorum, member, health, { target, after });
+        // A member that already is as specified will not go, so the quorum need not be able to spare it.
+        const changing = changingMembers(quorum, health);
+        return cannotGoOn(quorum, member, health, {
+          target,
+          after: after.filter((name) => changing.includes(name)),
+        });
       },
       ...(again === undefined ? {} : { again }),
     },

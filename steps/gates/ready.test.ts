@@ -1,7 +1,14 @@
 import { describe, expect, test } from "vitest";
 import { brokerRules } from "../../topology/fabric/ordering/kafka/broker-rules.js";
+import { changingMembers } from "../../topology/quorum/rollout.js";
 import type { Health } from "../../topology/quorum/rules.js";
-import { changingMembers, refuseBeside, refuseEmptied, refuseHibernated, refuseMigrating } from "./ready.js";
+import {
+  refuseBeside,
+  refuseEmptied,
+  refuseHibernated,
+  refuseMigrating,
+  refuseUnlessGrown,
+} from "./ready.js";
 import type { FormedStamp, Kept } from "./stamp.js";
 import { quorum } from "./testing.js";
 
@@ -127,4 +134,15 @@ test("members change whose container is absent or carries another specification"
     },
   };
   expect(changingMembers(quorum, health)).toEqual(["kafka2", "kafka3"]);
+});
+
+test.each([
+  { had: ["kafka1", "kafka2", "kafka3"], refused: false },
+  { had: ["kafka1", "kafka2"], refused: false },
+  { had: ["kafka1", "kafka3"], refused: true },
+  { had: ["kafka1", "kafka2", "kafka3", "kafka4"], refused: true },
+])("brokers $had become kafka1 to kafka3: refused $refused", ({ had, refused }) => {
+  const check = () => refuseUnlessGrown(quorum, kept(stampFor(...had), { 1: "data" }));
+  if (refused) expect(check).toThrow("give a new one a higher id");
+  else expect(check).not.toThrow();
 });

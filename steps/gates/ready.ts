@@ -2,7 +2,7 @@ import { dockerReach } from "../../hosts/docker/reach.js";
 import { Links } from "../../hosts/links.js";
 import type { Reach } from "../../hosts/reach.js";
 import { downMembers, isUp } from "../../topology/quorum/health.js";
-import { mayRestart } from "../../topology/quorum/may-restart.js";
+import { changingMembers, mayRollOut, rolloutOrder } from "../../topology/quorum/rollout.js";
 import type { Health, QuorumRules } from "../../topology/quorum/rules.js";
 import { askerOf } from "../networks.js";
 import type { GateQuorum, ReadySpec, SpecifiedMember } from "../specs.js";
@@ -28,26 +28,35 @@ export const ready: Step<ReadySpec, GateSecrets> = {
       const found = await readKept(quorum, links);
       refuseHibernated(quorum, found);
       refuseMigrating(quorum, found);
-      if (isBeingBorn(found)) return { quorum: quorum.name, state: "being born" };
       const { rules } = await askerOf(quorum.kind);
+      const names = quorum.members.map(({ name }) => name);
+      if (isBeingBorn(found))
+        return { quorum: quorum.name, state: "being born", ...(rules.leaderLast ? { order: names } : {}) };
       refuseEmptied(quorum, found, rules);
+      if (rules.onlyGrows) refuseUnlessGrown(quorum, found);
+      const joining = names.filter((name) => !stamped(found).has(name));
       const alone = rules.afterLoss === "let in by the others" ? emptied(quorum, found) : [];
       // The gates after the members keep it and give it back.
-      await withLease(leaseOfUp(quorum), links, "pass on", () => waitUntilReplaceable(quorum, reach, alone));
-      return { quorum: quorum.name, state: "formed" };
+      const order = await withLease(leaseOfUp(quorum), links, "pass on", () =>
+        waitUntilReplaceable(quorum, reach, { alone, joining }),
+      );
+      return { quorum: quorum.name, state: "formed", ...(order ? { order } : {}) };
     }),
 };
 
 /**
  * Waits until the members that will change may be replaced.
  * @param alone members beside which no other may change in this run
+ * @param joining members that the quorum did not have before
+ * @returns the order of their turns, where the leader goes last
  * @throws Error with the reason why they may not
  */
 async function waitUntilReplaceable(
   quorum: GateQuorum<SpecifiedMember>,
   reach: Reach,
-  alone: readonly string[],
-): Promise<void> {
+  { alone, joining }: { readonly alone: readonly string[]; readonly joining: readonly string[] },
+): Promise<readonly string[] | undefined> {
+  let order: readonly string[] | undefined;
   let health: Health | undefined;
   let warnings: readonly string[] = [];
   await waitUntil({
@@ -57,7 +66,8 @@ async function waitUntilReplaceable(
       health = await observe(quorum, reach);
       const changing = changingMembers(quorum, health);
       refuseBeside(alone, changing);
-      const permission = mayRestart(quorum, health, changing);
+      order = rolloutOrder(quorum, health);
+      const permission = mayRollOut(quorum, health, { changing, joining });
       const starting = unsettled(quorum, health);
       warnings = permission.ok ? permission.warnings : [];
       if (permission.ok) return { unmet: starting, restarts: {}, deadlineSeconds: settleSeconds };
@@ -85,13 +95,7 @@ async function waitUntilReplaceable(
     throw new Error(text);
   });
   for (const warning of warnings) process.stderr.write(`${quorum.name}: ${warning}\n`);
-}
-
-/** Members whose container is absent or has another specification: the engine creates or replaces them now. */
-export function changingMembers(quorum: GateQuorum<SpecifiedMember>, health: Health): string[] {
-  return quorum.members
-    .filter(({ name, spec }) => health.members[name]?.container.spec !== spec)
-    .map(({ name }) => name);
+  return order;
 }
 
 function allUp(quorum: GateQuorum, health: Health): boolean {
@@ -145,9 +149,28 @@ export function refuseBeside(empty: readonly string[], changing: readonly string
   );
 }
 
+/**
+ * Refuses every change of the members but further ones at the end. The founding record knows only those of the first day.
+ * @throws Error with the remedy.
+ */
+export function refuseUnlessGrown(quorum: GateQuorum, found: KeptByServer): void {
+  const had = [...stamped(found)];
+  const first = quorum.members.slice(0, had.length).map(({ name }) => name);
+  if (had.every((name) => first.includes(name))) return;
+  throw new Error(
+    `${quorum.name}: none of ${had.join(", ")} can leave, and a further member must come after them; no member was changed.\n` +
+      "In the stack file keep each of them with its id, and give a new one a higher id.",
+  );
+}
+
+/** Names of the members that the quorum had when it was last whole. */
+function stamped(found: KeptByServer): ReadonlySet<string> {
+  return new Set(stampsIn(found).flatMap(({ members }) => Object.keys(members)));
+}
+
 /** Members of a formed quorum that have lost their data, with the volumes that hold none. */
 function losses(quorum: GateQuorum, found: KeptByServer) {
-  const known = new Set(stampsIn(found).flatMap(({ members }) => Object.keys(members)));
+  const known = stamped(found);
   return quorum.members.flatMap((member) => {
     const kept = found.kept.get(member.server.name);
     if (!kept || !known.has(member.name)) return [];

@@ -166,12 +166,12 @@ describe("a change", () => {
   test("of the founding is refused by name in the preview", async () => {
     await stack.configure((config) => {
       const { ordering } = config["consortium:fabric"];
-      ordering.kafka = { ...ordering.kafka, kafka5: { server: "o2", id: 5 } };
+      ordering.kafka = { ...ordering.kafka, kafka4: { server: "k4", id: 5 } };
       ordering.tls = false;
     });
     const { code, stdout, stderr } = await stack.pulumi("preview", "--stack", stack.name);
     expect(code).not.toBe(0);
-    expect(stdout + stderr).toMatch(/adding a broker to a running network is not built yet/);
+    expect(stdout + stderr).toMatch(/broker kafka4 is fixed once the network runs/);
     expect(stdout + stderr).toMatch(/fabric\.ordering\.tls/);
   });
 

@@ -13,7 +13,7 @@ test("a state that was founded on Kafka goes on with a stack file for Raft, and 
   if (!kafka.fabric) throw new Error("the manual has a Fabric network");
   const { organization, orderers } = kafka.fabric.ordering;
   const ordering = { type: "etcdraft", organization, orderers } as const;
-  const raft = { ...kafka, accept: [], fabric: { ...kafka.fabric, ordering } };
+  const raft = { ...kafka, data: "keep" as const, accept: [], fabric: { ...kafka.fabric, ordering } };
   const founded = foundingOf(fabricPlanOf(kafka, "test"));
   const transition = kafkaToRaft(founded, foundingOf(fabricPlanOf(raft, "test")), "2027-03-01T09:00:00.000Z");
 
@@ -29,5 +29,10 @@ test("a state that was founded on Kafka goes on with a stack file for Raft, and 
   expect(names).toContain("mychannel-config");
   const firstBlock = registered.find(({ name }) => name === "mychannel-genesis");
   expect(firstBlock?.inputs.create).toMatch(/ first-block$/);
+  // What is protected keeps all that it depends on from being taken down.
+  expect(firstBlock).toMatchObject({
+    protect: false,
+    dependsOn: expect.arrayContaining(["orderers-formed"]),
+  });
   expect(names.filter((name) => /^(zookeeper|kafka)\d/.test(name))).toEqual([]);
 }, 120_000);

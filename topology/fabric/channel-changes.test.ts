@@ -1,10 +1,18 @@
 import { expect, test } from "vitest";
-import { type ChannelFacts, cannotClimb, cannotSign, channelChanges } from "./channel-changes.js";
+import {
+  type ChannelFacts,
+  cannotChangeBrokers,
+  cannotClimb,
+  cannotSign,
+  channelChanges,
+  signaturesNeeded,
+} from "./channel-changes.js";
 
 const before: ChannelFacts = {
   organizations: ["Org1MSP", "Org5MSP"],
   ordering: ["OrdererMSP"],
   orderers: ["orderer0.example.com", "orderer1.example.com"],
+  brokers: [],
   batch: { timeoutMs: 2000, maxMessageCount: 10, absoluteMaxBytes: 1000, preferredMaxBytes: 100 },
   version: "2.4",
   consensus: "etcdraft",
@@ -60,4 +68,26 @@ test.each([
   const said = cannotClimb({ ...before, version: from, consensus }, { ...before, version: to });
   if (refused === undefined) expect(said).toBeUndefined();
   else expect(said).toContain(refused);
+});
+
+test.each([
+  { brokers: ["k1:9092", "k2:9092", "k3:9092"], consensus: "kafka", refused: false },
+  { brokers: ["k1:9092", "k2:9093"], consensus: "kafka", refused: false },
+  { brokers: ["k0:9092", "k1:9092", "k2:9092"], consensus: "kafka", refused: true },
+  { brokers: ["k1:9092"], consensus: "kafka", refused: true },
+  { brokers: [], consensus: "etcdraft", refused: false },
+])("brokers k1 and k2 become $brokers on $consensus: refused $refused", ({ refused, ...now }) => {
+  const onKafka = { ...before, consensus: "kafka", brokers: ["k1:9092", "k2:9092"] };
+  expect(cannotChangeBrokers(onKafka, { ...onKafka, ...now }) !== undefined).toBe(refused);
+});
+
+test.each([
+  { change: {}, who: [] },
+  { change: { organizations: ["Org1MSP"] }, who: ["2 of Org1MSP, Org5MSP"] },
+  { change: { orderers: ["orderer0.example.com"] }, who: ["1 of OrdererMSP"] },
+  { change: { version: "2.5" }, who: ["2 of Org1MSP, Org5MSP", "1 of OrdererMSP"] },
+])("a preview says who signs for $change", ({ change, who }) => {
+  expect(signaturesNeeded(before, { ...before, ...change })).toEqual(
+    who.map((one) => `administrators who must sign: ${one}`),
+  );
 });

@@ -10,6 +10,8 @@ export interface ChannelFacts {
   readonly ordering: readonly string[];
   /** Names of its orderers. */
   readonly orderers: readonly string[];
+  /** `name:port` of its brokers in order of id. None unless it is on Kafka. */
+  readonly brokers: readonly string[];
   readonly batch: Batch;
   readonly version: string;
   /** How its orderers agree. */
@@ -22,6 +24,7 @@ export function channelChanges(before: ChannelFacts, now: ChannelFacts): string[
   const lists = [
     ["organizations", "joins the channel", "leaves the channel"],
     ["orderers", "orders for the channel", "orders for it no longer"],
+    ["brokers", "is a broker of the channel", "is its broker no longer"],
   ] as const;
   const members = lists.flatMap(([list, comes, goes]) => [
     ...now[list].filter((name) => !before[list].includes(name)).map((name) => `${name} ${comes}`),
@@ -33,6 +36,20 @@ export function channelChanges(before: ChannelFacts, now: ChannelFacts): string[
   const version =
     before.version === now.version ? [] : [`capabilities of Fabric ${before.version} → ${now.version}`];
   return [...members, ...batch, ...version, ...agreementChanges(before.agreement, now.agreement)];
+}
+
+/** Whose administrators must sign for these changes, a line for each part of the channel that changes. */
+export function signaturesNeeded(before: ChannelFacts, now: ChannelFacts): string[] {
+  const differs = (...facts: (keyof ChannelFacts)[]) =>
+    facts.some((fact) => JSON.stringify(before[fact]) !== JSON.stringify(now[fact]));
+  const majority = (mspIds: readonly string[]) =>
+    `${Math.floor(mspIds.length / 2) + 1} of ${mspIds.join(", ")}`;
+  return [
+    ...(differs("organizations", "agreement", "version")
+      ? [before.agreement?.policies.Admins ?? majority(before.organizations)]
+      : []),
+    ...(differs("ordering", "orderers", "brokers", "batch", "version") ? [majority(before.ordering)] : []),
+  ].map((who) => `administrators who must sign: ${who}`);
 }
 
 function agreementChanges(before: Agreement | undefined, now: Agreement | undefined): string[] {
@@ -54,6 +71,17 @@ export function cannotClimb(before: ChannelFacts, now: ChannelFacts): string | u
   if (before.consensus === "kafka" && isFabric3(now.version))
     return `its orderers agree through Kafka, which Fabric ${now.version} cannot read. Take version: "2.5" and run pulumi up first, then raise the version`;
   return undefined;
+}
+
+/**
+ * Why a channel's brokers cannot change so. Brokers take their turns in order of id, and a new one must come last: the others
+ * can resolve its name only after their own turn. Undefined when they can.
+ */
+export function cannotChangeBrokers(before: ChannelFacts, now: ChannelFacts): string | undefined {
+  const names = ({ brokers }: ChannelFacts) => brokers.map((address) => address.split(":")[0]);
+  const [had, has] = [names(before), names(now)];
+  if (now.consensus !== "kafka" || had.every((name, index) => has[index] === name)) return undefined;
+  return `its brokers are ${had.join(", ")} in order of id, and cannot become ${has.join(", ")}. In fabric.ordering.kafka keep each of them with its id, and give a new one a higher id`;
 }
 
 /**

@@ -66,7 +66,7 @@ describe("what a running network allows", () => {
       edit: (fabric) => {
         if (fabric.ordering.kafka) fabric.ordering.kafka.kafka5 = { server: "zk1", id: 5 };
       },
-      refused: ["fabric.ordering.kafka.kafka5"],
+      refused: [],
     },
     {
       change: "another broker id",

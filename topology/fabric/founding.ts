@@ -38,8 +38,8 @@ const kinds: Record<"zookeeper" | "kafka" | "orderers" | "organizations" | "peer
     path: "fabric.ordering.kafka",
     what: "broker",
     article: "a",
-    instead:
-      "by hand: start the broker, move partitions to it with kafka-reassign-partitions, and update KafkaBrokers in every channel's configuration",
+    grows: true,
+    instead: "partitions name a broker by its id; a new machine takes over by ./consortium forget",
   },
   orderers: {
     path: "fabric.ordering.orderers",

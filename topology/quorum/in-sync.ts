@@ -1,5 +1,6 @@
 import { downMembers, isUp, whyDown } from "./health.js";
 import { mayRestart } from "./may-restart.js";
+import { inTurn } from "./rollout.js";
 import type { Health, Heights, Quorum, Unmet } from "./rules.js";
 
 /** What keeps a member from being back in its quorum. Empty when it is back. */
@@ -37,9 +38,13 @@ export function cannotGoOn(
       ];
 }
 
-/** The members that follow this one in the planned order: those that `pulumi up` may replace next. */
-export function plannedAfter({ members }: Quorum, name: string): string[] {
-  return members.slice(members.findIndex((one) => one.name === name) + 1).map((one) => one.name);
+/**
+ * The members that `pulumi up` may replace after this one.
+ * @param order of the rollout. Default: the planned one
+ */
+export function plannedAfter({ members }: Quorum, name: string, order?: readonly string[]): string[] {
+  const turns = inTurn(members, order);
+  return turns.slice(turns.indexOf(name) + 1);
 }
 
 /** What keeps a quorum from being whole. It is whole when every member is up and, if members replicate, in sync. */

@@ -79,6 +79,10 @@ export interface QuorumRules<A extends Answer = Answer> {
    *   confirmed later.
    */
   readonly afterLoss?: "never starts empty" | "let in by the others";
+  /** No member may leave, and a further one has a higher id than all others. Default: members come and go. */
+  readonly onlyGrows?: true;
+  /** `pulumi up` replaces the leader last, because each election stops the service. Default: the planned order. */
+  readonly leaderLast?: true;
   /** Ledgers in which the others have a vote and a member that is up has none. Absent where nobody votes by ledger. */
   voteless?(member: Member, health: Health<A>): readonly string[];
   /** Written before a ledger's name, e.g. `channel `. Absent when members keep no ledgers. */
@@ -131,5 +135,3 @@ export function interruption(size: number, what: string): Loss {
 export function left({ quorum, up }: Pick<Walk, "quorum" | "up">, away: readonly string[]): string[] {
   return quorum.members.map(({ name }) => name).filter((name) => !away.includes(name) && up.has(name));
 }
-
-/** What was seen of a quorum. Pure data: steps fill it, and the rules of its kind judge it. */

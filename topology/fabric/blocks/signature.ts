@@ -1,7 +1,6 @@
-import { createPrivateKey, X509Certificate } from "node:crypto";
+import { createPrivateKey, type KeyObject, sign, X509Certificate } from "node:crypto";
 import { common, msp } from "@hyperledger/fabric-protos";
 import { p256 } from "@noble/curves/nist.js";
-import { sha256 } from "../../sha256.js";
 import { configEnvelope, type Origin, payloadOf } from "./envelope.js";
 import type { Message } from "./group.js";
 import { pemBytes } from "./msp.js";
@@ -70,7 +69,10 @@ export function creatorOf({ mspId, certificate }: SigningIdentity): Uint8Array {
  * @throws Error when the certificate and the key do not belong together, or the key is not on P-256
  */
 export function signed(content: Uint8Array, identity: SigningIdentity): Uint8Array {
-  return p256.sign(sha256(content), scalarOf(identity), { lowS: true, prehash: false }).toBytes("der");
+  // Node signs: the library would first compute its tables, anew in every step.
+  return p256.Signature.fromBytes(sign("sha256", content, keyOf(identity)), "der")
+    .normalizeS()
+    .toBytes("der");
 }
 
 /** An update with signatures on it: what an orderer is sent. */
@@ -99,12 +101,11 @@ export function signedUpdate(
   return configEnvelope("CONFIG_UPDATE", update.getChannelId(), { timestamp }, content).serializeBinary();
 }
 
-function scalarOf({ mspId, certificate, privateKey }: SigningIdentity): Uint8Array {
+function keyOf({ mspId, certificate, privateKey }: SigningIdentity): KeyObject {
   const key = createPrivateKey(privateKey);
-  const { crv, d } = key.export({ format: "jwk" });
-  if (crv !== "P-256" || d === undefined)
+  if (key.asymmetricKeyDetails?.namedCurve !== "prime256v1")
     throw new Error(`the key of ${mspId}'s signer is not on the curve P-256`);
   if (!new X509Certificate(certificate).checkPrivateKey(key))
     throw new Error(`the key of ${mspId}'s signer does not belong to its certificate`);
-  return Buffer.from(d, "base64url");
+  return key;
 }

@@ -18,11 +18,12 @@ export interface ConsenterAnswer<View extends ChannelView> extends LedgerAnswer 
 /**
  * Rules of orderers that agree among themselves. One is back when it has the others' heights and takes part in every
  * channel again. An orderer without a vote only has to serve.
- * @param apart why the consenters of a channel that are up do not work together, from their views by name
+ * @param apart why the consenters of a channel that are up do not work together, from their views by name and the number
+ *   of members that are down
  */
 export function consenterRules<View extends ChannelView>(
   own: Pick<QuorumRules<ConsenterAnswer<View>>, "kind" | "backWhen" | "refill" | "afterLoss" | "lossWithout">,
-  apart: (channel: string, views: ReadonlyMap<string, View>) => readonly Unmet[],
+  apart: (channel: string, views: ReadonlyMap<string, View>, down: number) => readonly Unmet[],
 ): QuorumRules<ConsenterAnswer<View>> {
   const outOfTouch = (quorum: Quorum, health: Health<ConsenterAnswer<View>>) => {
     const up = quorum.members.filter((member) => isUp(member, health));
@@ -36,6 +37,7 @@ export function consenterRules<View extends ChannelView>(
             return view ? [[name, view] as const] : [];
           }),
         ),
+        quorum.members.length - up.length,
       ),
     );
   };
@@ -45,6 +47,7 @@ export function consenterRules<View extends ChannelView>(
     ledger: "channel ",
     serves: ({ name }, { members }) => members[name]?.serves ?? false,
     leader: leaderOfMost,
+    leaderLast: true,
     voteless({ name }, { members }) {
       const own = members[name]?.consents ?? {};
       const all = Object.values(members).flatMap(({ consents = {} }) => Object.keys(consents));

@@ -49,6 +49,7 @@ export const brokerRules: QuorumRules<KafkaAnswer> = {
   members: "brokers",
   backWhen: "registered at every broker, all copies in sync",
   refill: "it copies its partitions from the other brokers.",
+  onlyGrows: true,
   leaderTitle: "controller",
   // A broker that has just started answers with an empty view until the controller has sent it the metadata.
   serves: ({ name, id }, { members }) => members[name]?.view?.brokers.some((one) => one.id === id) ?? false,

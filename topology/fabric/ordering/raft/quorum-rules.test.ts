@@ -1,7 +1,8 @@
 import { describe, expect, test } from "vitest";
-import { notFormed, notInSync } from "../../../quorum/in-sync.js";
+import { notFormed, notInSync, plannedAfter } from "../../../quorum/in-sync.js";
 import { mayRestart } from "../../../quorum/may-restart.js";
 import { restartOrder } from "../../../quorum/restart-order.js";
+import { mayRollOut, rolloutOrder } from "../../../quorum/rollout.js";
 import type { Health } from "../../../quorum/rules.js";
 import { type ConsenterView, type RaftAnswer, raftRules } from "./quorum-rules.js";
 
@@ -117,4 +118,53 @@ describe("an orderer is back", () => {
 test("a new quorum without channels is whole as soon as all orderers serve", () => {
   expect(notFormed(quorum, health(without, without, without))).toEqual([]);
   expect(notFormed(quorum, health(without, without, down))).toHaveLength(1);
+});
+
+test.each([
+  {
+    title: "a fourth consenter, which leaves the stack, leads them",
+    view: { size: 4, active: 4 },
+    whole: true,
+  },
+  { title: "there is a fourth consenter, and nobody leads", view: { size: 4, active: 0 }, whole: false },
+  { title: "they repeat the figure of a leader that is no more", view: { size: 3, active: 3 }, whole: false },
+])("three followers, and $title: whole $whole", ({ view, whole }) => {
+  const follower = orderer(9, view);
+  expect(notFormed(quorum, health(follower, follower, follower)).length === 0).toBe(whole);
+});
+
+test("a leader that has just gone down is not taken for one outside the stack", () => {
+  const follower = orderer(9, { active: 3 });
+  expect(notInSync(quorum, "orderer1", health(down, follower, follower), {})).toEqual([
+    { member: "orderer1", condition: "channel mychannel has no leader" },
+  ]);
+});
+
+describe("a rollout", () => {
+  const all = { changing: ["orderer0", "orderer1", "orderer2"], joining: [] };
+
+  test("begins with an orderer that is down and ends with the leader", () => {
+    const seen = health(leader(2), orderer(9), down);
+    expect(rolloutOrder(quorum, seen)).toEqual(["orderer2", "orderer1", "orderer0"]);
+    expect(mayRollOut(quorum, seen, all).ok).toBe(true);
+    expect(plannedAfter(quorum, "orderer1", ["orderer2", "orderer1", "orderer0"])).toEqual(["orderer0"]);
+  });
+
+  const absent: RaftAnswer = { ...down, container: { status: "absent", restarts: 0 } };
+  const unseen: RaftAnswer = { ...down, container: { status: "unknown", restarts: 0 } };
+
+  test.each([
+    { third: orderer(9), fourth: absent, changing: ["orderer3"], ok: true },
+    { third: down, fourth: absent, changing: ["orderer3"], ok: false },
+    { third: unseen, fourth: absent, changing: ["orderer2", "orderer3"], ok: false },
+    { third: down, fourth: without, changing: [], ok: true },
+  ])(
+    "adds a fourth that is $fourth.container.status while the third is $third.container.status: $ok",
+    ({ third, fourth, changing, ok }) => {
+      const four = { members: [...quorum.members, { name: "orderer3" }] };
+      expect(
+        mayRollOut(four, health(leader(), orderer(9), third, fourth), { changing, joining: ["orderer3"] }).ok,
+      ).toBe(ok);
+    },
+  );
 });

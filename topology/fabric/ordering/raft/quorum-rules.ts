@@ -10,7 +10,7 @@ export interface ConsenterView extends ChannelView {
    * it as active.
    */
   readonly hasSeenLeader: boolean;
-  /** Consenters that the leader is in touch with, itself included. Only the leader's figure counts. */
+  /** Consenters that the leader is in touch with, itself included. A follower repeats it, and says 0 without a leader. */
   readonly active: number;
   /** Consenters in the channel's configuration. */
   readonly size: number;
@@ -18,6 +18,16 @@ export interface ConsenterView extends ChannelView {
 
 /** What one look at an orderer on Raft reports. */
 export type RaftAnswer = ConsenterAnswer<ConsenterView>;
+
+/**
+ * A channel as its leader sees it. The leader may be a consenter that is leaving the stack. Nobody asks that one, so a follower
+ * speaks for it.
+ * @param down members that give no view because they are down
+ */
+function leadersView(views: readonly ConsenterView[], down: number): ConsenterView | undefined {
+  const ledFromOutside = views.every(({ size, active }) => size > views.length + down && active > 0);
+  return views.find(({ leads }) => leads) ?? (ledFromOutside ? views[0] : undefined);
+}
 
 /**
  * A channel in which no majority of the consenters would be left. An orderer may be up and have no vote, so counting those
@@ -36,7 +46,8 @@ function withoutMajority(
     const views = viewsOf(channel);
     const size = Math.max(...views.map((view) => view.size));
     const leaderless = views.filter(({ hasSeenLeader }) => !hasSeenLeader).length;
-    const active = (views.find(({ leads }) => leads)?.active ?? views.length) - leaderless;
+    const active =
+      (leadersView(views, quorum.members.length - before.length)?.active ?? views.length) - leaderless;
     // One that is up without a vote is not among those that are in touch.
     const going = away.filter((name) => !before.includes(name) || health.members[name]?.consents?.[channel]);
     const left = Math.min(size, active + back) - going.length;
@@ -60,8 +71,9 @@ export const raftRules = consenterRules<ConsenterView>(
       return loss.refused === undefined ? (withoutMajority(away, walk) ?? loss) : loss;
     },
   },
-  (channel, views) => {
-    const [leader] = [...views].filter(([, { leads }]) => leads);
+  (channel, views, down) => {
+    const led = leadersView([...views.values()], down);
+    const leader = [...views].find(([, view]) => view === led);
     if (!leader)
       return [{ member: [...views.keys()][0] ?? "", condition: `channel ${channel} has no leader` }];
     const waiting = [...views].filter(([, { hasSeenLeader }]) => !hasSeenLeader);

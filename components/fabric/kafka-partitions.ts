@@ -1,0 +1,35 @@
+import type * as pulumi from "@pulumi/pulumi";
+import { watchedQuorum } from "../../steps/gates/member.js";
+import type { TlsClient } from "../../steps/tls-over.js";
+import type { FabricFounding } from "../../topology/fabric/founding-record.js";
+import { kafkaQuorum } from "../../topology/fabric/ordering/kafka/brokers.js";
+import type { Plan } from "../../topology/model/plan.js";
+import { step } from "../step.js";
+
+/**
+ * Gives brokers that came after the first day their share of the partitions. Registers nothing for any other network.
+ * @param client the operator's certificate, where the brokers ask for one. Secret
+ * @param opts must depend on the orderers: only their new containers can resolve a new broker's name
+ */
+export function kafkaPartitions(
+  plan: Plan,
+  firstDay: pulumi.Output<FabricFounding>,
+  client: pulumi.Input<TlsClient> | undefined,
+  opts: pulumi.CustomResourceOptions,
+): void {
+  const quorum = plan.quorums.find(({ name }) => name === kafkaQuorum);
+  if (!quorum) return;
+  firstDay.apply(({ kafka: founders }) => {
+    if (quorum.members.every(({ name }) => Object.hasOwn(founders, name))) return;
+    const brokers = quorum.members.map(({ memberId, server }) => ({
+      id: memberId,
+      zone: plan.servers.find(({ name }) => name === server)?.zone ?? server,
+    }));
+    const spec = { quorum: watchedQuorum(plan, quorum), brokers };
+    step(
+      "kafka-partitions",
+      { step: "kafka-partitions", spec, ...(client ? { secrets: { client } } : {}) },
+      opts,
+    );
+  });
+}

@@ -1,0 +1,78 @@
+import { dockerReach } from "../../hosts/docker/reach.js";
+import { shortReason } from "../../hosts/exchange.js";
+import { Links } from "../../hosts/links.js";
+import type { Reach } from "../../hosts/reach.js";
+import { agreedPartitions, type Partition } from "../../topology/fabric/ordering/kafka/broker-rules.js";
+import { nextReassignment } from "../../topology/fabric/ordering/kafka/reassignment.js";
+import { leaderOf } from "../../topology/quorum/health.js";
+import { notFormed } from "../../topology/quorum/in-sync.js";
+import { type GateSecrets, withClient } from "../gates/client-port.js";
+import { observeMembers } from "../gates/observe-members.js";
+import { waitOrExplain } from "../gates/wait-or-explain.js";
+import type { GateMember, WatchedQuorum } from "../specs.js";
+import type { Step } from "../step.js";
+import { kafkaAsker, send } from "./kafka.js";
+import { movingRequest, readMoving, readReassigned, reassignRequest } from "./kafka-reassignments.js";
+import type { KafkaPartitionsSpec } from "./specs.js";
+
+/**
+ * Moves one copy after the other until every broker has its share. Kafka drops the old copy only when the new one is in sync, and
+ * finishes a move by itself, so an interrupted run leaves nothing to undo.
+ */
+export const kafkaPartitions: Step<KafkaPartitionsSpec, GateSecrets> = {
+  run: (spec, secrets) =>
+    Links.during(async (links) => {
+      const reach = dockerReach(links);
+      const quorum = withClient(spec.quorum, secrets);
+      for (let moved = 0; ; moved += 1) {
+        const { controller, partitions } = await untilAtRest(quorum, reach);
+        const move = nextReassignment(spec.brokers, partitions);
+        if (!move) return { moved };
+        process.stderr.write(`${move.topic}: a copy moves from broker ${move.from} to broker ${move.to}\n`);
+        readReassigned(await send(await reach.to(controller), controller, reassignRequest(1, move)), 1);
+      }
+    }),
+};
+
+interface Cluster {
+  readonly controller: GateMember;
+  readonly partitions: readonly Partition[];
+}
+
+/** Waits until all copies are in sync and none moves. A copy that grows counts as progress. */
+async function untilAtRest(quorum: WatchedQuorum, reach: Reach): Promise<Cluster> {
+  let cluster: Cluster | undefined;
+  const look = async () => {
+    const health = await observeMembers(kafkaAsker, quorum.members, reach);
+    const unmet = notFormed(quorum, health);
+    if (unmet.length > 0) return unmet;
+    const controller = quorum.members.find(({ name }) => name === leaderOf(quorum, health));
+    if (!controller) return [{ member: quorum.name, condition: "has no controller" }];
+    const before = cluster;
+    const busy = await whyBusy(controller, reach);
+    cluster = busy === undefined ? { controller, partitions: agreedPartitions(quorum, health) } : undefined;
+    // Brokers hear of a move's end later than the controller: only what they say after it counts.
+    return before && cluster ? [] : [{ member: controller.name, condition: busy ?? "is asked once more" }];
+  };
+  await waitOrExplain(
+    {
+      title: "the copies of the partitions are not in place",
+      goal: "the copies of the partitions are in place",
+      deadlineSeconds: quorum.deadlineSeconds,
+      look: async () => ({ unmet: await look(), restarts: {} }),
+      watched: quorum.members,
+    },
+    reach,
+  );
+  if (!cluster) throw new Error("the brokers were not read");
+  return cluster;
+}
+
+async function whyBusy(controller: GateMember, reach: Reach): Promise<string | undefined> {
+  try {
+    const moving = readMoving(await send(await reach.to(controller), controller, movingRequest(1)), 1);
+    return moving === 0 ? undefined : "still moves a copy";
+  } catch (error) {
+    return `does not tell which copies move, as Kafka does from 2.4 on: ${shortReason(error)}`;
+  }
+}

@@ -1,0 +1,60 @@
+import type { Reassignment } from "../../topology/fabric/ordering/kafka/reassignment.js";
+import { compactLength, int32, type Reader, requestOf, responseTo } from "./kafka-wire.js";
+
+/** Both are for the controller only, and need Kafka 2.4 or later (KIP-455). */
+const alterPartitionReassignments = { key: 45, version: 0 };
+const listPartitionReassignments = { key: 46, version: 0 };
+
+/** Ends the header and every structure of a request: no tagged fields. */
+const end = Buffer.from([0]);
+const timeoutMs = int32(30_000);
+
+/** The request that begins a move, with its length as prefix. */
+export function reassignRequest(correlation: number, { topic, partition, replicas }: Reassignment): Buffer {
+  const partitions = [
+    compactLength(1),
+    int32(partition),
+    compactLength(replicas.length),
+    ...replicas.map(int32),
+    end,
+  ];
+  const topics = [compactLength(1), compactLength(topic.length), Buffer.from(topic), ...partitions, end];
+  return requestOf(alterPartitionReassignments, correlation, Buffer.concat([end, timeoutMs, ...topics, end]));
+}
+
+/** @throws Error when the move was refused, or the response is incomplete or belongs to another request */
+export function readReassigned(bytes: Buffer, correlation: number): void {
+  const read = topicsIn(bytes, correlation);
+  read.compactLength(); // one topic
+  read.compactString();
+  read.compactLength(); // one partition
+  read.int32();
+  throwOnError(read);
+}
+
+/** The request for all moves that are under way, with its length as prefix. */
+export function movingRequest(correlation: number): Buffer {
+  return requestOf(
+    listPartitionReassignments,
+    correlation,
+    Buffer.concat([end, timeoutMs, compactLength(-1), end]),
+  );
+}
+
+/** Number of topics with a move under way. @throws Error as {@link readReassigned} */
+export function readMoving(bytes: Buffer, correlation: number): number {
+  return topicsIn(bytes, correlation).compactLength();
+}
+
+function topicsIn(bytes: Buffer, correlation: number): Reader {
+  const read = responseTo(correlation, bytes);
+  read.int8(); // end of the header
+  read.int32(); // throttle time
+  throwOnError(read);
+  return read;
+}
+
+function throwOnError(read: Reader): void {
+  const [code, message] = [read.int16(), read.compactString()];
+  if (code !== 0) throw new Error(`Kafka refuses with error ${code} (${message ?? "no reason given"})`);
+}

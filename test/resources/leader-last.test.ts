@@ -1,0 +1,28 @@
+import { expect, test } from "vitest";
+import { runProgram } from "./program.js";
+import { referencedStack } from "./stack.js";
+
+test("orderers on Raft take their turns in the order that the ready gate left in the state", async () => {
+  const stack = referencedStack();
+  if (!stack.fabric) throw new Error("the manual has a Fabric network");
+  const { organization, orderers } = stack.fabric.ordering;
+  const fabric = { ...stack.fabric, ordering: { type: "etcdraft", organization, orderers } };
+  const order = ["orderer1.example.com", "orderer2.example.com", "orderer0.example.com"];
+
+  const all = await runProgram(
+    "test",
+    { ...stack, accept: [], fabric },
+    { "orderers-ready": { stdout: JSON.stringify({ order }) } },
+  );
+
+  const gatesBefore = (resource: string) =>
+    all
+      .filter(({ name }) => name === resource)
+      .flatMap(({ dependsOn }) => dependsOn.filter((name) => name.endsWith("-in-sync")));
+  expect([...order.map((name) => `test-${name}`), "orderers-formed"].map(gatesBefore)).toEqual([
+    [],
+    ["orderer1.example.com-in-sync"],
+    ["orderer2.example.com-in-sync"],
+    ["orderer0.example.com-in-sync"],
+  ]);
+}, 120_000);
