@@ -1,45 +1,27 @@
 import { mkdir } from "node:fs/promises";
 import { relative } from "node:path";
+import type { Finished } from "../hosts/process.js";
 import { downHosts } from "../lab/down.js";
 import { labEnvironment } from "../lab/environment.js";
 import { healFaults } from "../lab/faults/index.js";
 import { up as labUp, presentHosts } from "../lab/hosts.js";
 import { currentLab, inventoryFile, type Lab } from "../lab/lab.js";
-import { thirteen } from "../lab/names.js";
 import { atSite } from "../ops/at-site.js";
 import { cached, root } from "../ops/checkout.js";
 import { exportState, placeOf, planOf, type StackPlace } from "../ops/place.js";
-import { watched } from "../ops/site.js";
+import { type Site, watched } from "../ops/site.js";
 import type { StateExport } from "../ops/state.js";
 import type { Operations } from "../steps/fabric/specs.js";
 import { waitUntilFormed } from "../steps/gates/formed.js";
 import { changed, containers, onHost, onHosts, type Seen } from "../test/e2e/support/hosts.js";
-import { type Configuration, LabStack, summaryOf } from "../test/e2e/support/stack.js";
+import { LabStack, summaryOf } from "../test/e2e/support/stack.js";
 import type { Plan } from "../topology/model/plan.js";
 import type { PlannedService } from "../topology/model/service.js";
 import type { BedName } from "./beds.js";
+import type { Edit } from "./edits.js";
+import { type Shape, shapes } from "./shapes.js";
 
-/** What a bed is made of. */
-interface Shape {
-  readonly stack: string;
-  readonly file: string;
-  readonly hosts: readonly string[];
-  /** Hosts with a disk of their own, for the fault that fills it. */
-  readonly ownDisk: readonly string[];
-}
-
-const shapes: Readonly<Record<BedName, Shape>> = {
-  kafka: {
-    stack: "faults",
-    file: "Pulumi.kafka.yaml",
-    hosts: ["b1", "b2", "b3", "b4"],
-    ownDisk: ["b4"],
-  },
-  raft: { stack: "faults-raft", file: "Pulumi.dev.yaml", hosts: ["s1", "s2", "s3", "s4"], ownDisk: [] },
-  kafka13: { stack: "faults13", file: "test/stacks/lab13.yaml", hosts: thirteen, ownDisk: [] },
-};
-
-/** Size of such a disk: as much as the lab's inventory says that every host has. */
+/** Size of a host's own disk: as much as the lab's inventory says that every host has. */
 const diskSize = "20GiB";
 
 /** What the trials leave on this machine, not committed. */
@@ -52,8 +34,13 @@ export class Bed {
   readonly hosts: readonly string[];
   /** What stands on the hosts. `unsure`: a trial ended in an unforeseen way. */
   #stands: "nothing" | "network" | "unsure" = "nothing";
+  /** How the bed's stack differs from the committed file. */
+  readonly #own: Edit | undefined;
+  /** What a trial has changed for good. */
+  #changes: Edit[] = [];
 
-  private constructor(lab: Lab, stack: LabStack, shape: Shape) {
+  private constructor(lab: Lab, stack: LabStack, shape: Shape, own: Edit | undefined) {
+    this.#own = own;
     this.lab = lab;
     this.stack = stack;
     this.hosts = shape.hosts;
@@ -65,6 +52,8 @@ export class Bed {
    */
   static async make(name: BedName, say: (line: string) => void): Promise<Bed> {
     const shape = shapes[name];
+    const { ownDisk = [] } = shape;
+    const own = await shape.prepare?.(say);
     const lab = currentLab();
     Object.assign(process.env, await labEnvironment());
     await mkdir(recordFolder, { recursive: true });
@@ -82,15 +71,14 @@ export class Bed {
         present.map(({ name }) => name),
         say,
       );
-    const shared = shape.hosts.filter((name) => !shape.ownDisk.includes(name));
+    const shared = shape.hosts.filter((name) => !ownDisk.includes(name));
     await labUp(lab, { names: shared, disk: undefined, promise: undefined, say });
-    if (shape.ownDisk.length > 0)
-      await labUp(lab, { names: shape.ownDisk, disk: diskSize, promise: undefined, say });
+    if (ownDisk.length > 0) await labUp(lab, { names: ownDisk, disk: diskSize, promise: undefined, say });
     const old = await LabStack.create(shape.stack, shape.file);
     // A run of the faults that was cut off may have left its lock.
     await old.pulumi("cancel", "--yes", "--stack", shape.stack);
     await old.pulumi("stack", "rm", "--force", "--yes", shape.stack);
-    const bed = new Bed(lab, await LabStack.create(shape.stack, shape.file), shape);
+    const bed = new Bed(lab, await LabStack.create(shape.stack, shape.file), shape, own);
     await bed.configure();
     return bed;
   }
@@ -104,9 +92,27 @@ export class Bed {
     return await planOf(await this.#place());
   }
 
+  /** Does some work with connections to its servers. */
+  async atSite<T>(work: (site: Site) => Promise<T>): Promise<T> {
+    return atSite(await this.#place(), work);
+  }
+
   /** The state, its secrets encrypted. */
   async state(): Promise<StateExport> {
     return exportState(await this.#place());
+  }
+
+  /** How many resources on servers the next run makes, changes or deletes. @throws Error when the preview fails */
+  async toBeChanged(): Promise<number> {
+    const preview = await this.stack.silently("preview", "--json", "--stack", this.stack.name);
+    succeeded("pulumi preview", preview);
+    type State = { readonly type: string };
+    const { steps } = JSON.parse(preview.stdout) as {
+      steps: { op: string; newState?: State; oldState?: State }[];
+    };
+    return steps.filter(
+      ({ op, newState, oldState }) => op !== "same" && onServers((newState ?? oldState)?.type ?? ""),
+    ).length;
   }
 
   /** What applications and day-2 commands need to act; secret. */
@@ -134,19 +140,51 @@ export class Bed {
     await onHost(server, `kill -KILL "$(docker inspect --format '{{.State.Pid}}' ${container})"`);
   }
 
+  /** Removes a service's container and its volumes. */
+  async loseDisk(name: string): Promise<void> {
+    const { server, container, volumes } = await this.service(name);
+    await onHost(
+      server,
+      `docker rm -fv ${container} && docker volume rm ${volumes.map((volume) => volume.name).join(" ")}`,
+    );
+  }
+
+  /** What a command of `pulumi` says as it fails; empty when it succeeds. */
+  async refusal(...args: string[]): Promise<string> {
+    const { code, stdout, stderr } = await this.stack.pulumi(
+      ...args,
+      "--suppress-outputs",
+      "--non-interactive",
+      "--stack",
+      this.stack.name,
+    );
+    return code === 0 ? "" : stdout + stderr;
+  }
+
   /** Sees to it that nothing stands on the hosts. @throws Error with what destroy left */
   async nothing(): Promise<void> {
     await healFaults(this.lab, this.hosts);
     if (this.#stands === "unsure") await this.stack.consortium("repair", "--yes");
     if (this.#stands !== "nothing") await this.destroy();
+    this.#changes = [];
+    await this.configure();
   }
 
-  /** Destroys the stack. @throws Error when it fails, and with what it left on a host */
+  /** `pulumi destroy` of all that is not protected. @throws Error when it fails */
+  async down(...args: string[]): Promise<void> {
+    const kept = (await this.plan()).data === "keep" ? ["--exclude-protected"] : [];
+    const options = ["--yes", "--skip-preview", "--non-interactive", "--stack", this.stack.name];
+    succeeded("pulumi destroy", await this.stack.pulumi("destroy", ...options, ...kept, ...args));
+  }
+
+  /** Destroys the stack with its data. @throws Error when it fails, and with what it left on a host */
   async destroy(...args: string[]): Promise<void> {
-    const { code, stdout, stderr } = await this.stack.pulumi(
-      ...["destroy", "--yes", "--skip-preview", "--non-interactive", "--stack", this.stack.name, ...args],
-    );
-    if (code !== 0) throw new Error(`pulumi destroy: exit status ${code}\n${(stdout + stderr).slice(-2000)}`);
+    await this.down(...args);
+    if ((await this.plan()).data === "keep")
+      succeeded(
+        "purge",
+        await this.stack.verb("purge", "--yes", "--stack", this.stack.name, ...this.stack.chosen),
+      );
     this.#stands = "nothing";
     const left = await onHosts(
       "docker ps -aq; docker volume ls -q; docker network ls -q --filter type=custom; docker images -q",
@@ -161,6 +199,7 @@ export class Bed {
 
   /** Sees to it that the network runs as its file says and is whole. */
   async network(): Promise<void> {
+    if (this.#changes.length > 0) await this.nothing();
     await healFaults(this.lab, this.hosts);
     if (this.#stands === "unsure") {
       await this.configure();
@@ -177,7 +216,7 @@ export class Bed {
 
   /** `pulumi up`. @throws Error with the last lines when it fails */
   async up(...args: string[]): Promise<{ readonly text: string }> {
-    const done = await this.stack.up(...args);
+    const done = await this.stack.up("--suppress-outputs", ...args);
     this.#stands = "network";
     return done;
   }
@@ -189,7 +228,7 @@ export class Bed {
    */
   async whole(): Promise<number> {
     const begun = Date.now();
-    await atSite(await this.#place(), async (site) => {
+    await this.atSite(async (site) => {
       for (const quorum of site.plan.quorums) await waitUntilFormed(watched(quorum, site), site.reach);
     });
     return (Date.now() - begun) / 1000;
@@ -203,12 +242,18 @@ export class Bed {
     return `${summaryText(text)}; ${made.length === 0 ? "no container made anew" : `made anew: ${made.join(", ")}`}`;
   }
 
-  /** Changes the configuration for the runs that follow; starts from the committed file each time. */
-  configure(edit: (configuration: Configuration) => void = () => {}): Promise<void> {
+  /** Changes the configuration for good: the next trial gets a new network. */
+  change(edit: Edit): Promise<void> {
+    this.#changes.push(edit);
+    return this.configure();
+  }
+
+  /** Changes the configuration until the next call. */
+  configure(edit: Edit = () => {}): Promise<void> {
     return this.stack.configure((config) => {
       // Another lab than the usual one has its inventory elsewhere.
       config["consortium:inventory"] = relative(root, inventoryFile);
-      edit(config);
+      for (const one of [this.#own, ...this.#changes, edit]) one?.(config);
     });
   }
 }
@@ -218,4 +263,13 @@ export function summaryText(text: string): string {
   return Object.entries(summaryOf(text))
     .map(([what, count]) => `${count} ${what}`)
     .join(", ");
+}
+
+/** Whether resources of this type reach a server. */
+export function onServers(type: string): boolean {
+  return type.startsWith("docker:") || type.startsWith("command:");
+}
+
+function succeeded(what: string, { code, stdout, stderr }: Finished): void {
+  if (code !== 0) throw new Error(`${what}: exit status ${code}\n${(stdout + stderr).slice(-2000)}`);
 }

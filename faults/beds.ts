@@ -2,6 +2,9 @@
 export const beds = {
   kafka: "Fabric on Kafka, 4 hosts",
   raft: "Fabric on Raft, 4 hosts",
+  couchdb: "Fabric on Raft with CouchDB, 4 hosts",
+  bft: "Fabric 3.1 on BFT, 4 hosts",
+  kafkaTls: "Fabric on Kafka with TLS and kept data, 5 hosts",
   kafka13: "Fabric on Kafka, 13 hosts",
 } as const;
 

@@ -10,7 +10,7 @@ export interface Cut {
   /** Milliseconds between that line and the cut. */
   readonly delayMs: number;
   /**
-   * `kill`: SIGKILL to the `pulumi` process alone, as the kernel does when memory is short; its children live on.
+   * `kill`: SIGKILL to the process alone, as the kernel does when memory is short; its children live on.
    * `ctrl-c`: SIGINT to the whole process group, as a terminal does.
    */
   readonly how: "kill" | "ctrl-c";
@@ -29,11 +29,27 @@ export interface CutRun {
 }
 
 /** `pulumi up`, cut off at a moment. */
-export async function cutUp(stack: LabStack, cut: Cut, ...args: string[]): Promise<CutRun> {
+export function cutUp(stack: LabStack, cut: Cut, ...args: string[]): Promise<CutRun> {
+  const up = [
+    "up",
+    "--yes",
+    "--skip-preview",
+    "--non-interactive",
+    "--suppress-outputs",
+    "--stack",
+    stack.name,
+    ...args,
+  ];
+  return cutOff(stack.start(...up), cut, stack.log);
+}
+
+/** `./consortium ARGS`, cut off at a moment. */
+export function cutVerb(stack: LabStack, cut: Cut, ...args: string[]): Promise<CutRun> {
+  return cutOff(stack.startVerb(...args), cut, stack.log);
+}
+
+async function cutOff(child: ReturnType<LabStack["start"]>, cut: Cut, log: string): Promise<CutRun> {
   const begun = Date.now();
-  const child = stack.start(
-    ...["up", "--yes", "--skip-preview", "--non-interactive", "--stack", stack.name, ...args],
-  );
   const lines: string[] = [];
   let at: string | undefined;
   let cutAt: number | undefined;
@@ -60,7 +76,7 @@ export async function cutUp(stack: LabStack, cut: Cut, ...args: string[]): Promi
   child.stdout.destroy();
   child.stderr.destroy();
   const text = lines.join("\n");
-  await appendFile(stack.log, `$ pulumi up (cut off by ${cut.how})\n${text}\n`);
+  await appendFile(log, `$ ${child.spawnargs.join(" ")} (cut off by ${cut.how})\n${text}\n`);
   return {
     text,
     code: child.exitCode,
@@ -72,4 +88,9 @@ export async function cutUp(stack: LabStack, cut: Cut, ...args: string[]): Promi
 /** The resource that a line says is being made, when it is one that reaches a server: a container, an image, a step … */
 export function beginning(line: string): string | undefined {
   return /^\s*\+\s+((?:docker|command):\S+ \S+) creating\b/.exec(line)?.[1];
+}
+
+/** As {@link beginning}, for a resource that is being made, changed or deleted. */
+export function changing(line: string): string | undefined {
+  return /^\s*[-+~]+\s+((?:docker|command):\S+ \S+) (?:creating|updating|deleting)\b/.exec(line)?.[1];
 }

@@ -12,6 +12,7 @@ import { chanceOf } from "./chance.js";
 import { choose } from "./choose.js";
 import { merge, reportOf } from "./report.js";
 import { Findings, type TrialResult } from "./result.js";
+import { shapes } from "./shapes.js";
 import type { Trial } from "./trial.js";
 import { trials } from "./trials.js";
 
@@ -19,7 +20,7 @@ const rawFile = source("faults", "results.json");
 const reportFile = source("faults", "RESULTS.md");
 
 const details = `
-Needs the lab (npm run setup) and makes its hosts b1 to b4, s1 to s4 and zk1 to p3 anew; refused where another stack runs
+Needs the lab (npm run setup) and makes its hosts b1 to b5, s1 to s4 and zk1 to p3 anew; refused where another stack runs
 on them. Those on Kafka take about 65 minutes on 2 processors. Results are merged by name into faults/results.json and
 faults/RESULTS.md; with --no-record they are only shown.
 
@@ -28,7 +29,7 @@ Examples:
   npm run faults -- --only broker-killed host-cut
   npm run faults -- --few 2 --seed 7 --no-record
 
-Exit status: 0 all survived, 1 one did not, 2 wrong usage.`;
+Exit status: 0 all survived, 1 one did not, 2 wrong usage, or one that was named cannot run here.`;
 
 interface Options {
   readonly list?: true;
@@ -76,7 +77,12 @@ async function main(options: Options): Promise<void> {
   const results: TrialResult[] = [];
   for (const name of new Set(chosen.map(({ bed }) => bed))) {
     const here = chosen.filter(({ bed }) => bed === name);
-    if (here.length === 0) continue;
+    const lacks = shapes[name].lacks?.();
+    if (lacks !== undefined) {
+      say(`not run: ${here.map((trial) => trial.name).join(", ")}; ${lacks}`);
+      if (options.only.length > 0) process.exitCode = 2;
+      continue;
+    }
     const bed = await Bed.make(name, say);
     for (const trial of here) {
       const result = await runTrial(trial, bed, options.seed);

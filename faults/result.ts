@@ -65,6 +65,11 @@ export class Findings {
     if (!holds) this.problem(otherwise);
   }
 
+  /** A problem unless a program's output holds these words. */
+  expectSaid(output: string, words: string): void {
+    this.expect(output.includes(words), `"${words}" was not said, but: ${output.slice(-800) || "nothing"}`);
+  }
+
   /** A figure worth telling. */
   note(text: string): void {
     this.say(text);

@@ -1,7 +1,11 @@
 import type { Trial } from "./trial.js";
+import { bftChanged } from "./trials/bft.js";
+import { raftChanged } from "./trials/changed.js";
+import { raftChangesCut } from "./trials/changes-cut.js";
 import { containerRemoved, raftContainerRemoved } from "./trials/container-removed.js";
+import { couchdbChanged } from "./trials/couchdb.js";
 import { diskFull } from "./trials/disk-full.js";
-import { raftDisksLost } from "./trials/disk-lost.js";
+import { raftDisksLost, raftMachineLost } from "./trials/disk-lost.js";
 import { hostDown } from "./trials/host-down.js";
 import { hostLostInFirstUp } from "./trials/host-lost-in-first-up.js";
 import { hostCut, hostsPowerCut, hostsRestarted, raftHostCut, raftHostsPowerCut } from "./trials/hosts.js";
@@ -14,6 +18,8 @@ import {
   raftOrdererKilled,
   zookeeperKilled,
 } from "./trials/killed.js";
+import { kafkaMigrated } from "./trials/migrated.js";
+import { persistence } from "./trials/persistence.js";
 import { clockOff, wrongHostKey } from "./trials/refused.js";
 import { brokersRolled, orderersRolled, raftOrderersRolled, restartedByVerb } from "./trials/rolled.js";
 import { stockSshd } from "./trials/stock-sshd.js";
@@ -41,6 +47,13 @@ export const trials: readonly Trial[] = [
   raftContainerRemoved,
   raftOrderersRolled,
   raftDisksLost,
+  raftMachineLost,
+  raftChanged,
+  raftChangesCut,
+  couchdbChanged,
+  persistence,
+  bftChanged,
+  kafkaMigrated,
   stockSshd,
   brokersRolled,
   orderersRolled,

@@ -17,12 +17,13 @@ const catchUpSeconds = 180;
  * the end every peer's ledger is compared with what they saw. What `work` throws is a problem, and the comparison is
  * made all the same.
  * @param name of the trial; the record goes to a file of this name
+ * @returns what the applications saw
  */
 export async function underLoad(
   name: string,
   { bed, findings }: Stage,
   work: (load: Load) => Promise<void>,
-): Promise<void> {
+): Promise<LoadRecord> {
   const load = new Load(`${name}-${Date.now().toString(36)}`, await bed.operations());
   try {
     await load.commits(commits, commitSeconds);
@@ -34,7 +35,7 @@ export async function underLoad(
     }
     const record = await load.stop();
     await writeFile(join(recordFolder, `${name}.csv`), csvOf(record));
-    const audit = await load.audit(record, catchUpSeconds);
+    const audit = await load.audit(record, await bed.operations(), catchUpSeconds);
     for (const account of audit.differing) findings.problem(`the peers differ on ${account}`);
     for (const account of audit.unexplained)
       findings.problem(`${account} is in a ledger though its client was told that it was not taken`);
@@ -49,6 +50,7 @@ export async function underLoad(
       gapSeconds: Math.round(longestGap(record) / 10) / 100,
       seconds: Math.round((record.ended - record.begun) / 1000),
     });
+    return record;
   } finally {
     load.close();
   }

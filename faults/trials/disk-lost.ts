@@ -1,5 +1,9 @@
+import { downHosts } from "../../lab/down.js";
+import { up as labUp } from "../../lab/hosts.js";
 import type { ReplaceReport } from "../../ops/replace.js";
-import { onHost } from "../../test/e2e/support/hosts.js";
+import { applied } from "../changes.js";
+import { organizationOf } from "../edits.js";
+import { inEpisodes } from "../episodes.js";
 import type { Trial } from "../trial.js";
 import { underLoad } from "../under-load.js";
 
@@ -15,19 +19,13 @@ export const raftDisksLost: Trial = {
     const orderers = (await bed.plan()).services.filter(({ role }) => role === "orderer");
     await underLoad("raft-disks-lost", stage, async (load) => {
       const took: string[] = [];
-      for (const [index, { name, server, container, volumes }] of orderers.entries()) {
-        const disks = volumes.map((volume) => volume.name).join(" ");
-        await onHost(server, `docker rm -f ${container} >/dev/null; docker volume rm ${disks}`);
-        if (index === 0) {
-          const refusal = await bed.up("--refresh").then(
-            () => "nothing",
-            (error: unknown) => String(error),
+      for (const [index, { name }] of orderers.entries()) {
+        await bed.loseDisk(name);
+        if (index === 0)
+          findings.expectSaid(
+            await bed.refusal("up", "--skip-preview", "--refresh"),
+            `./consortium replace ${name}`,
           );
-          findings.expect(
-            refusal.includes(`./consortium replace ${name}`),
-            `up says: ${refusal.slice(-800)}`,
-          );
-        }
         const begun = Date.now();
         const { done } = await bed.stack.consortium<ReplaceReport>("replace", name, "--yes");
         findings.expect(done, `${name} is not back`);
@@ -39,3 +37,35 @@ export const raftDisksLost: Trial = {
     findings.rerun(await bed.rerun());
   },
 };
+
+/** The last orderer in the planned order: the gates of the others must not wait for it. */
+export const raftMachineLost: Trial = inEpisodes(
+  {
+    name: "raft-machine-lost",
+    title: "the machine of an orderer on Raft is gone for good under load, and a new one takes over",
+    holds: "`./consortium forget` and `replace` bring it back; nothing is lost",
+    bed: "raft",
+  },
+  [
+    applied({
+      title: "the peer on that machine leaves the stack",
+      edit(config) {
+        organizationOf(config, "Org5").peers = { bar: "s4" };
+      },
+    }),
+    {
+      title: "a new machine takes over",
+      interrupts: true,
+      async run({ bed, findings }) {
+        await downHosts(bed.lab, ["s3"], findings.say);
+        await labUp(bed.lab, { names: bed.hosts, disk: undefined, promise: undefined, say: findings.say });
+        await bed.stack.consortium("forget", "s3", "--yes");
+        findings.expectSaid(
+          await bed.refusal("up", "--skip-preview"),
+          "./consortium replace orderer2.example.com",
+        );
+        await bed.stack.consortium("replace", "orderer2.example.com", "--yes");
+      },
+    },
+  ],
+);

@@ -1,6 +1,6 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { onHosts } from "../../test/e2e/support/hosts.js";
-import type { Bed } from "../bed.js";
+import { type Bed, onServers } from "../bed.js";
 import type { Chance } from "../chance.js";
 import { beginning, cutUp } from "../cut-run.js";
 import type { Findings } from "../result.js";
@@ -30,7 +30,7 @@ export const killFirstUp: Trial = {
     const lastRuns: string[] = [];
     for (let round = 0; round < rounds; round += 1) {
       await bed.nothing();
-      const total = await toBeMade(bed);
+      const total = await bed.toBeChanged();
       for (const moment of momentsOf(round, total, chance)) {
         const row = await killAt(bed, moment, total, Math.floor(chance() * longestDelayMs), findings);
         rows.push([String(rows.length + 1), String(round + 1), ...row]);
@@ -160,18 +160,6 @@ async function complete(bed: Bed, text: string, findings: Findings): Promise<voi
   findings.note("a further up had nothing to do");
 }
 
-/** Resources on servers that a first up makes. */
-async function toBeMade(bed: Bed): Promise<number> {
-  const { code, stdout, stderr } = await bed.stack.silently("preview", "--json", "--stack", bed.stack.name);
-  if (code !== 0) throw new Error(`pulumi preview: exit status ${code}\n${stderr.slice(-2000)}`);
-  const { steps } = JSON.parse(stdout) as { steps: { op: string; newState?: { type: string } }[] };
-  return steps.filter(({ op, newState }) => op === "create" && onServers(newState?.type ?? "")).length;
-}
-
 async function madeSoFar(bed: Bed): Promise<number> {
   return ((await bed.state()).deployment?.resources ?? []).filter(({ type }) => onServers(type)).length;
-}
-
-function onServers(type: string): boolean {
-  return type.startsWith("docker:") || type.startsWith("command:");
 }

@@ -1,19 +1,13 @@
 import type { RestartReport } from "../../ops/restart.js";
 import { changed, type Seen } from "../../test/e2e/support/hosts.js";
-import type { Configuration } from "../../test/e2e/support/stack.js";
 import { summaryText } from "../bed.js";
 import type { BedName } from "../beds.js";
+import { type Edit, otherLogLevel } from "../edits.js";
 import type { Trial } from "../trial.js";
 import { underLoad } from "../under-load.js";
 
 /** A change of configuration that replaces the containers of one role and no other. */
-function rolled(
-  name: string,
-  on: BedName,
-  role: string,
-  words: string,
-  edit: (config: Configuration) => void,
-): Trial {
+function rolled(name: string, on: BedName, role: string, words: string, edit: Edit): Trial {
   return {
     name,
     title: `a change of configuration replaces all ${words} under load`,
@@ -49,13 +43,6 @@ function rolled(
 export const brokersRolled: Trial = rolled("brokers-rolled", "kafka13", "kafka", "brokers", (config) => {
   config["consortium:fabric"].ordering.kafkaProperties = { "num.io.threads": 4 };
 });
-
-function otherLogLevel(config: Configuration): void {
-  const { orderers } = config["consortium:fabric"].ordering;
-  // The stack's file places them by the short form, which is a server's name.
-  for (const [name, server] of Object.entries(orderers))
-    orderers[name] = { server, logLevel: "gossip=warn:info" };
-}
 
 export const orderersRolled: Trial = rolled(
   "orderers-rolled",

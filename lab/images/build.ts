@@ -1,7 +1,7 @@
-import { mkdir, readFile, rename, stat, writeFile } from "node:fs/promises";
-import { join } from "node:path";
+import { link, mkdir, readFile, rename, rm, stat, writeFile } from "node:fs/promises";
+import { join, relative } from "node:path";
 import { z } from "zod";
-import { cached, source } from "../../ops/checkout.js";
+import { cached, root, source } from "../../ops/checkout.js";
 import { checksumOf } from "../../tools/checksum.js";
 import { readStamp, writeStamp } from "../../tools/stamp.js";
 import { archOf } from "../inventory.js";
@@ -54,13 +54,37 @@ export async function ensureImages(group: ImageGroup, onLine: (line: string) => 
   return built;
 }
 
+/**
+ * Makes images in a folder of their own. The lab's other images for Fabric lie beside them, because a stack takes all its
+ * archives from one folder.
+ * @returns the folder, relative to the checkout, as `images.archives` names it
+ */
+export async function fabricImagesWith(
+  folderName: string,
+  own: readonly LabImage[],
+  onLine: (line: string) => void,
+): Promise<string> {
+  await ensureImages("fabric", onLine);
+  const folder = cached("images", folderName);
+  await mkdir(folder, { recursive: true });
+  for (const image of own) {
+    onLine(`${image.name}:${image.version}`);
+    await writeImage(folder, image, onLine);
+  }
+  for (const { name } of imageGroups.fabric.filter((image) => !own.some((one) => one.name === image.name))) {
+    await rm(join(folder, `${name}.tar`), { force: true });
+    await link(cached("images", `${name}.tar`), join(folder, `${name}.tar`));
+  }
+  return relative(root, folder);
+}
+
 async function inputsOf(image: LabImage): Promise<string> {
   const common = ["archive.ts", "image.ts", "layer.ts"].map((file) => source("lab", "images", file));
   return checksumOf([...image.inputs, ...common], [image.version, process.arch]);
 }
 
 /** Writes an image's archive into a folder. A reader of the folder finds the old archive or the new one. */
-export async function writeImage(
+async function writeImage(
   folder: string,
   image: LabImage,
   onLine: (line: string) => void,

@@ -1,10 +1,8 @@
-import { link, mkdir, rm, stat } from "node:fs/promises";
-import { join, relative } from "node:path";
+import { stat } from "node:fs/promises";
+import { join } from "node:path";
 import { attempt } from "../../hosts/process.js";
-import { cached, root } from "../../ops/checkout.js";
 import { compareVersions } from "../../topology/engine-range.js";
-import { ensureImages, writeImage } from "./build.js";
-import { imageGroups } from "./catalog.js";
+import { fabricImagesWith } from "./build.js";
 import { type FabricRelease, minorOf } from "./fabric.js";
 import { ordererImage } from "./fabric-orderer/image.js";
 import { peerImage } from "./fabric-peer/image.js";
@@ -57,23 +55,7 @@ async function versionOf(folder: string, program: string): Promise<string> {
   throw new Error(`${path} version does not tell a version (${said || `exit status ${code}`})`);
 }
 
-/**
- * Makes orderer and peer images of a release, in a folder of their own. The lab's other images lie beside them, because
- * a stack takes all its archives from one folder.
- * @returns the folder, relative to the checkout, as `images.archives` names it
- */
-export async function releaseImages(release: FabricRelease, onLine: (line: string) => void): Promise<string> {
-  await ensureImages("fabric", onLine);
-  const folder = cached("images", `fabric-${minorOf(release)}`);
-  await mkdir(folder, { recursive: true });
-  const own = [ordererImage(release), peerImage(release)];
-  for (const image of own) {
-    onLine(`${image.name}:${release.version}`);
-    await writeImage(folder, image, onLine);
-  }
-  for (const { name } of imageGroups.fabric.filter((image) => !own.some((one) => one.name === image.name))) {
-    await rm(join(folder, `${name}.tar`), { force: true });
-    await link(cached("images", `${name}.tar`), join(folder, `${name}.tar`));
-  }
-  return relative(root, folder);
+/** Makes orderer and peer images of a release. @returns their folder, see {@link fabricImagesWith} */
+export function releaseImages(release: FabricRelease, onLine: (line: string) => void): Promise<string> {
+  return fabricImagesWith(`fabric-${minorOf(release)}`, [ordererImage(release), peerImage(release)], onLine);
 }

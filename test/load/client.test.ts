@@ -122,3 +122,22 @@ test("one whose status cannot be read is unknown, never committed", async () => 
   const peer = new ToldPeer("own", { status: new Error("deadline exceeded") });
   expect(await first(peer)).toMatchObject({ outcome: "unknown", reason: "own: deadline exceeded" });
 });
+
+test.each([
+  { refusals: 2, outcome: "committed", overtaken: 2 },
+  { refusals: 99, outcome: "refused", overtaken: 16 },
+])(
+  "peers have not heard of each other's chaincode, $refusals times: $outcome",
+  async ({ refusals, ...end }) => {
+    const errors = Array<Error>(refusals).fill(
+      new Error("required chaincodes are not installed on sufficient peers"),
+    );
+    const peer = new ToldPeer("own", {
+      get endorse() {
+        return errors.shift();
+      },
+      status: 0,
+    });
+    expect(await first(peer)).toMatchObject(end);
+  },
+);

@@ -39,6 +39,14 @@ const {
 /** A peer's words for a call that it ended because the chaincode got a new definition. */
 const redefined = /definition for chaincode .* changed during invoke/;
 
+/**
+ * The gateway's words while it has not heard that other peers have a new definition. They tell it only after the commit, every 4 s
+ * (Fabric, `peer.gossip.publishStateInfoInterval`), so no order of an upgrade avoids this.
+ */
+const notHeardYet = /required chaincodes are not installed on sufficient peers/;
+/** How often such a call is made again, each time after a rest: for two rounds of gossip. */
+const rests = 16;
+
 /** The gateway's words for a peer that is away, or one whose chaincode is. */
 const away = /^14 UNAVAILABLE/;
 
@@ -135,6 +143,10 @@ export class LoadClient {
       const said = reasonOf(error);
       const reason = `${through.name}: ${said}`;
       if (id === undefined && redefined.test(reason)) return this.#submit(again(sent));
+      if (id === undefined && notHeardYet.test(reason) && (sent.overtaken ?? 0) < rests) {
+        await pause(this.#patience.restMs);
+        return this.#submit(again(sent));
+      }
       this.#peers.failed(through, Date.now());
       if (id === undefined && asked < tries && away.test(said)) return this.#submit(sent, asked + 1);
       if (id === undefined) {

@@ -1,8 +1,8 @@
 import { setTimeout as pause } from "node:timers/promises";
-import type { Operations } from "../../steps/fabric/specs.js";
+import type { OperatedOrganization, Operations } from "../../steps/fabric/specs.js";
 import { type Audit, audit, type LedgerReading } from "./audit.js";
 import { LoadClient } from "./client.js";
-import { GatewayPeer, peersOf } from "./gateway-peer.js";
+import { type DialledPeer, GatewayPeer, peersOf } from "./gateway-peer.js";
 import type { LoadRecord } from "./record.js";
 
 /** Who acts for an organisation: its first ordinary user. */
@@ -16,9 +16,7 @@ const questions = 8;
  */
 export class Load {
   readonly #clients: readonly LoadClient[];
-  readonly #connections: readonly GatewayPeer[];
-  /** One connection to each peer, by somebody of its own organisation. */
-  readonly #own: readonly GatewayPeer[];
+  readonly #connections: GatewayPeer[] = [];
   readonly #destination: { readonly channel: string; readonly chaincode: string };
   readonly #begun = Date.now();
 
@@ -33,27 +31,11 @@ export class Load {
     if (!channel || !chaincode) throw new Error("the network has no channel with a chaincode");
     this.#destination = { channel: channel.name, chaincode: chaincode.name };
     const members = operations.organizations.filter((one) => channel.organizations.includes(one.name));
-    const connections: GatewayPeer[] = [];
-    const own: GatewayPeer[] = [];
     this.#clients = members.map((member) => {
-      const identity = member.identities[person];
-      if (!identity) throw new Error(`${member.name} has no ${person}`);
-      const signer = { mspId: member.mspId, certificate: identity.certificate, key: identity.key };
-      const ownPeers = peersOf(member).map((node) => new GatewayPeer(node, signer));
-      const others = members
-        .filter((other) => other !== member)
-        .flatMap((other) => peersOf(other).map((node) => new GatewayPeer(node, signer)));
-      own.push(...ownPeers);
-      connections.push(...ownPeers, ...others);
-      return new LoadClient(
-        member.name,
-        `${name}-${member.name}`,
-        [...ownPeers, ...others],
-        this.#destination,
-      );
+      const ownFirst = [member, ...members.filter((other) => other !== member)];
+      const peers = this.#connect(member, ownFirst.flatMap(peersOf));
+      return new LoadClient(member.name, `${name}-${member.name}`, peers, this.#destination);
     });
-    this.#connections = connections;
-    this.#own = own;
   }
 
   /** Waits until every client has seen `count` commits more. @throws Error after `seconds` */
@@ -82,12 +64,21 @@ export class Load {
   /**
    * Reads every account of a record at every peer, and compares. A peer that was away may still be catching up: what it
    * lacks is asked again until `seconds` have passed.
+   * @param now the network as it is now: a peer that came meanwhile must have everything, too
    */
-  async audit({ transactions }: LoadRecord, seconds: number): Promise<Audit> {
+  async audit({ transactions }: LoadRecord, now: Operations, seconds: number): Promise<Audit> {
+    const joined = now.channels.find(({ name }) => name === this.#destination.channel)?.peers ?? [];
+    const peers = now.organizations.flatMap((one) =>
+      this.#connect(
+        one,
+        peersOf(one).filter(({ name }) => joined.includes(name)),
+      ),
+    );
+    if (peers.length === 0) throw new Error(`no peer is in ${this.#destination.channel}`);
     const deadline = Date.now() + seconds * 1000;
     for (;;) {
       const readings = await Promise.all(
-        this.#own.map((connection) =>
+        peers.map((connection) =>
           this.#read(
             connection,
             transactions.map(({ account }) => account),
@@ -103,6 +94,14 @@ export class Load {
 
   close(): void {
     for (const connection of this.#connections) connection.close();
+  }
+
+  #connect({ name, mspId, identities }: OperatedOrganization, peers: readonly DialledPeer[]): GatewayPeer[] {
+    const identity = identities[person];
+    if (!identity) throw new Error(`${name} has no ${person}`);
+    const connections = peers.map((node) => new GatewayPeer(node, { mspId, ...identity }));
+    this.#connections.push(...connections);
+    return connections;
   }
 
   async #read(

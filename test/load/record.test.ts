@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { countOutcomes, longestGap, type Outcome, type Transaction } from "./record.js";
+import { between, countOutcomes, longestGap, type Outcome, type Transaction } from "./record.js";
 
 const transaction = (client: string, ended: number, outcome: Outcome = "committed"): Transaction => ({
   client,
@@ -55,4 +55,11 @@ test("every outcome is counted, those that did not happen too", () => {
     transaction("Org5", 4, "refused"),
   ];
   expect(countOutcomes(transactions)).toEqual({ committed: 2, invalid: 0, refused: 1, unknown: 1 });
+});
+
+test("a part of a record has the commits seen in it, and the failures begun in it", () => {
+  const inside = [transaction("Org1", 1_050), transaction("Org1", 2_050, "unknown")];
+  const outside = [transaction("Org1", 1_050, "refused"), transaction("Org1", 2_050)];
+  const record = { begun: 0, ended: 10_000, transactions: [...inside, ...outside] };
+  expect(between(record, 1_000, 2_000).transactions).toEqual(inside);
 });

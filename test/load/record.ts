@@ -58,3 +58,9 @@ export function longestGap({ begun, ended, transactions }: LoadRecord): number {
     }),
   );
 }
+
+/** The part of a record between two moments. A commit counts when it was seen, a failure when its call was begun. */
+export function between({ transactions }: LoadRecord, begun: number, ended: number): LoadRecord {
+  const at = (one: Transaction) => (one.outcome === "committed" ? one.ended : one.begun);
+  return { begun, ended, transactions: transactions.filter((one) => at(one) >= begun && at(one) < ended) };
+}

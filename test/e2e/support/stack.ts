@@ -15,9 +15,12 @@ import { workspace } from "./workspace.js";
 
 /** A stack file's `config:` as far as the tests edit it. */
 export interface Configuration {
+  "consortium:data"?: StackInput["data"];
+  "consortium:accept"?: StackInput["accept"];
   "consortium:inventory"?: string;
   /** A secret stands there as the engine encrypted it. */
   "consortium:images"?: {
+    archives?: string;
     credentials?: typeof planted & { readonly password?: { readonly secure: string } };
   };
   "consortium:fabric": ManualStack["fabric"];
@@ -109,7 +112,16 @@ export class LabStack {
    * a terminal, where Ctrl-C reaches the whole group. What it prints goes to nobody but the caller.
    */
   start(...args: string[]): ChildProcessByStdio<null, Readable, Readable> {
-    return spawn("pulumi", ["-C", this.#folder, ...args], {
+    return this.#start("pulumi", ["-C", this.#folder, ...args]);
+  }
+
+  /** The same for `./consortium ARGS --file FILE`. */
+  startVerb(...args: string[]): ChildProcessByStdio<null, Readable, Readable> {
+    return this.#start("./consortium", [...args, ...this.chosen]);
+  }
+
+  #start(program: string, args: readonly string[]): ChildProcessByStdio<null, Readable, Readable> {
+    return spawn(program, args, {
       cwd: source(),
       env: { ...process.env, ...this.#env },
       detached: true,

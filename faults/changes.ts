@@ -1,0 +1,113 @@
+import type { ChannelConfig } from "../topology/fabric/blocks/index.js";
+import { type Edit, mychannelOf, organizationOf, redefine } from "./edits.js";
+import type { Episode } from "./episodes.js";
+import { configurations } from "./orderers.js";
+import type { Stage } from "./trial.js";
+
+/** A change of the stack file of a running network. */
+export interface Change extends Omit<Episode, "run"> {
+  readonly edit: Edit;
+  /** What every orderer must say of the channel afterwards. */
+  readonly shows?: (config: ChannelConfig) => boolean;
+  /** Default: mychannel. */
+  readonly channel?: string;
+}
+
+/**
+ * A change, made by `pulumi up`.
+ * @param meanwhile what happens between the edit and that run
+ */
+export function applied(
+  { edit, shows, channel = "mychannel", ...episode }: Change,
+  meanwhile?: (stage: Stage) => Promise<void>,
+): Episode {
+  return {
+    ...episode,
+    async run(stage) {
+      const { bed, findings } = stage;
+      await bed.change(edit);
+      await meanwhile?.(stage);
+      await bed.up();
+      if (!shows) return;
+      for (const [orderer, config] of await configurations(bed, channel))
+        findings.expect(shows(config), `${episode.title}: ${orderer} has ${JSON.stringify(config)}`);
+    },
+  };
+}
+
+/** Org7 comes into the stack and the channel. */
+export const organizationAdded: Change = {
+  title: "an organisation is added",
+  edit(config) {
+    config["consortium:fabric"].organizations.Org7 = {
+      domain: "org7.example.com",
+      peers: { peer0: "s1" },
+      anchors: ["peer0"],
+    };
+    mychannelOf(config).organizations.push("Org7");
+  },
+  shows: ({ organizations }) => organizations.some(({ mspId }) => mspId === "Org7MSP"),
+};
+
+/** Org7 leaves both. */
+export const organizationRemoved: Change = {
+  title: "an organisation is removed",
+  edit(config) {
+    delete config["consortium:fabric"].organizations.Org7;
+    mychannelOf(config).organizations = ["Org1", "Org5"];
+  },
+  shows: ({ organizations }) => organizations.every(({ mspId }) => mspId !== "Org7MSP"),
+};
+
+/** @param consenters how many there are afterwards */
+export const consenterAdded = (consenters: number): Change => ({
+  title: "a consenter is added",
+  edit(config) {
+    config["consortium:fabric"].ordering.orderers.orderer9 = { server: "s4", port: 7150 };
+  },
+  shows: ({ ordering }) => ordering.consenters.length === consenters,
+});
+
+/** One of the founders leaves. It may be the leader. @param consenters how many there are afterwards */
+export const consenterRemoved = (consenters: number): Change => ({
+  title: "a consenter is removed",
+  interrupts: true,
+  edit(config) {
+    delete config["consortium:fabric"].ordering.orderers.orderer0;
+  },
+  shows: ({ ordering }) => ordering.consenters.length === consenters,
+});
+
+/** The audit at the end reads every transaction at the new peer, too. */
+export const peerAdded: Change = {
+  title: "a peer is added, and checks the blocks from block 0",
+  edit(config) {
+    const organization = organizationOf(config, "Org1");
+    organization.peers = { ...organization.peers, peer1: "s1" };
+  },
+};
+
+/** The channel `second`, of both organisations. */
+export const channelAdded: Change = {
+  title: "a channel is added",
+  edit({ "consortium:fabric": fabric }) {
+    fabric.channels = { ...fabric.channels, second: { organizations: ["Org1", "Org5"] } };
+  },
+  channel: "second",
+  shows: ({ organizations }) => organizations.length === 2,
+};
+
+/** Blocks take 20 transactions instead of 10. */
+export const batchChanged: Change = {
+  title: "the batch changes",
+  edit(config) {
+    config["consortium:fabric"].ordering.batch = { maxMessageCount: 20 };
+  },
+  shows: ({ ordering }) => ordering.batch.maxMessageCount === 20,
+};
+
+/** The harder direction: what one organisation has endorsed is no longer enough. */
+export const chaincodeUpgraded: Change = {
+  title: "the chaincode is upgraded, and both organisations must endorse",
+  edit: (config) => redefine(config, { policy: "AND('Org1MSP.peer','Org5MSP.peer')" }),
+};

@@ -1,0 +1,70 @@
+import { dialledOrderers } from "../ops/fabric/dialled-orderers.js";
+import { watched } from "../ops/site.js";
+import { OrdererClient } from "../steps/fabric/orderer-client.js";
+import { observe } from "../steps/gates/observe.js";
+import {
+  type ChannelConfig,
+  readBlock,
+  readChannelConfig,
+  type SigningIdentity,
+} from "../topology/fabric/blocks/index.js";
+import { ordererQuorum } from "../topology/fabric/ordering/orderer.js";
+import type { Plan } from "../topology/model/plan.js";
+import type { PlannedQuorum } from "../topology/model/quorum.js";
+import { leaderOf } from "../topology/quorum/health.js";
+import type { Bed } from "./bed.js";
+
+/** A quorum of the plan. @throws Error when there is none of this name */
+export function quorumOf({ quorums }: Plan, name: string): PlannedQuorum {
+  const found = quorums.find((quorum) => quorum.name === name);
+  if (!found) throw new Error(`the plan has no quorum ${name}`);
+  return found;
+}
+
+/** Asks every orderer itself, as an administrator. @returns the answers by orderer */
+export async function atEachOrderer<T>(
+  bed: Bed,
+  ask: (client: OrdererClient, admins: readonly SigningIdentity[]) => Promise<T>,
+): Promise<Map<string, T>> {
+  const { administrators, orderers } = await bed.operations();
+  if (!administrators) throw new Error("the stack's outputs have no administrators");
+  const { sender, admins } = administrators;
+  return bed.atSite(async ({ plan, reach }) => {
+    const answers = dialledOrderers(quorumOf(plan, ordererQuorum), plan, orderers.tlsCaCertificate).map(
+      async (one) => [one.name, await ask(new OrdererClient(one, sender, reach), admins)] as const,
+    );
+    return new Map(await Promise.all(answers));
+  });
+}
+
+/** The block in an orderer's answer. @throws Error for a refusal */
+export function given(answer: Awaited<ReturnType<OrdererClient["block"]>>): Uint8Array {
+  if (answer instanceof Uint8Array) return answer;
+  throw new Error(`an orderer gives no block: ${answer.status}`);
+}
+
+/** A channel's configuration, by orderer. */
+export function configurations(bed: Bed, channel: string): Promise<Map<string, ChannelConfig>> {
+  return atEachOrderer(bed, async (client) => readChannelConfig(given(await client.configBlock(channel))));
+}
+
+/** The hashes of all blocks of a channel, by orderer. */
+export function blockHashes(bed: Bed, channel: string): Promise<Map<string, string[]>> {
+  return atEachOrderer(bed, async (client) => {
+    const newest = readBlock(given(await client.block(channel, "newest"))).number;
+    const hashes: string[] = [];
+    for (let number = 0; number <= newest; number += 1)
+      hashes.push(readBlock(given(await client.block(channel, number))).hash);
+    return hashes;
+  });
+}
+
+/** The orderer that leads the most channels. @throws Error when none leads */
+export function leadingOrderer(bed: Bed): Promise<string> {
+  return bed.atSite(async (site) => {
+    const quorum = watched(quorumOf(site.plan, ordererQuorum), site);
+    const leader = leaderOf(quorum, await observe(quorum, site.reach));
+    if (leader === undefined) throw new Error("no orderer leads");
+    return leader;
+  });
+}

@@ -1,0 +1,61 @@
+import { randomBytes } from "node:crypto";
+import { common } from "@hyperledger/fabric-protos";
+import {
+  configOf,
+  configSignature,
+  configUpdate,
+  updateEnvelope,
+} from "../../topology/fabric/blocks/index.js";
+import { applied, consenterAdded, peerAdded } from "../changes.js";
+import { type Episode, inEpisodes } from "../episodes.js";
+import { atEachOrderer, given, leadingOrderer } from "../orderers.js";
+import type { Trial } from "../trial.js";
+
+const leaderStopped: Episode = {
+  title: "the leader is stopped, and three of four go on",
+  interrupts: true,
+  run: async ({ bed }) => bed.stack.consortium("stop", await leadingOrderer(bed), "--yes"),
+};
+
+const startedAgain: Episode = {
+  title: "it is started again",
+  run: ({ bed }) => bed.stack.consortium("start", "role:orderer"),
+};
+
+const withoutBlockValidation: Episode = {
+  title: "an update that takes a consenter out and leaves BlockValidation is refused",
+  async run({ bed, findings }) {
+    const answers = await atEachOrderer(bed, async (client, admins) => {
+      const update = oneConsenterLess(given(await client.configBlock("mychannel")));
+      const signatures = admins.map((admin) => configSignature(update, admin, randomBytes(24)));
+      return (await client.update("mychannel", updateEnvelope(update, signatures)))?.info ?? "";
+    });
+    for (const answer of new Set(answers.values())) {
+      findings.expectSaid(answer, "block validation policy");
+      findings.note(`the orderers say: ${answer.slice(0, 200)}`);
+    }
+  },
+};
+
+function oneConsenterLess(configBlock: Uint8Array): common.ConfigUpdate {
+  const present = configOf(configBlock).config.getChannelGroup();
+  const to = present?.cloneMessage();
+  const value = to?.getGroupsMap().get("Orderer")?.getValuesMap().get("Orderers");
+  const orderers = common.Orderers.deserializeBinary(value?.getValue_asU8() ?? new Uint8Array());
+  orderers.setConsenterMappingList(orderers.getConsenterMappingList().slice(0, -1));
+  value?.setValue(orderers.serializeBinary());
+  const update = present && to && configUpdate("mychannel", present, to);
+  if (!update) throw new Error("mychannel has no consenters of BFT");
+  return update;
+}
+
+/** Needs the programs of Fabric 3.1. */
+export const bftChanged: Trial = inEpisodes(
+  {
+    name: "bft-changed",
+    title: "on BFT the leader is stopped, a consenter and a peer are added under load",
+    holds: "nothing is lost, and the new peer accepts every block from block 0",
+    bed: "bft",
+  },
+  [leaderStopped, startedAgain, applied(consenterAdded(5)), applied(peerAdded), withoutBlockValidation],
+);

@@ -1,0 +1,146 @@
+import { watched } from "../../ops/site.js";
+import { observe } from "../../steps/gates/observe.js";
+import { orderingAfter } from "../../topology/fabric/migration/stack-file.js";
+import { agreedPartitions } from "../../topology/fabric/ordering/kafka/broker-rules.js";
+import { kafkaQuorum } from "../../topology/fabric/ordering/kafka/brokers.js";
+import { oneOf } from "../chance.js";
+import { applied, type Change } from "../changes.js";
+import { cutVerb } from "../cut-run.js";
+import { type Episode, runEpisodes } from "../episodes.js";
+import { blockHashes, quorumOf } from "../orderers.js";
+import type { Stage, Trial } from "../trial.js";
+
+const kills = 10;
+const migrate = ["migrate", "raft", "--yes"];
+
+/** The phases in their order, each with the milliseconds after its beginning in which a kill falls into it on the lab. */
+const phases = Object.entries({
+  maintenance: 600,
+  copy: 12_000,
+  start: 12_000,
+  type: 600,
+  switch: 12_000,
+  try: 300,
+  open: 200,
+});
+
+const brokerAdded: Change = {
+  title: "a fifth broker is added",
+  interrupts: true,
+  edit(config) {
+    const { ordering } = config["consortium:fabric"];
+    ordering.kafka = { ...ordering.kafka, kafka5: { server: "b5", id: 5 } };
+  },
+  shows: ({ ordering }) => ordering.kafkaBrokers.length === 5,
+};
+
+const brokerStays: Episode = {
+  title: "it holds a copy, and may not leave again",
+  async run({ bed, findings }) {
+    const partitions = await bed.atSite(async (site) => {
+      const quorum = watched(quorumOf(site.plan, kafkaQuorum), site);
+      return agreedPartitions(quorum, await observe(quorum, site.reach));
+    });
+    findings.note(
+      `in sync: ${partitions.map(({ topic, isr }) => `${topic} on ${isr.join(", ")}`).join("; ")}`,
+    );
+    findings.expect(
+      partitions.some(({ isr }) => isr.includes(5)),
+      "broker 5 holds no copy",
+    );
+    await bed.configure((config) => delete config["consortium:fabric"].ordering.kafka?.kafka5);
+    findings.expectSaid(await bed.refusal("preview"), "keep each of them with its id");
+    findings.expectSaid(await bed.refusal("up", "--skip-preview"), "kafka5 can leave");
+    await bed.configure();
+    await bed.up();
+  },
+};
+
+const takenBack = keepingBlocks(
+  "a migration is killed after the change of type, and taken back",
+  async ({ bed, findings }) => {
+    const when = (line: string) => line === "phase switch";
+    const { at, text } = await cutVerb(bed.stack, { how: "kill", when, delayMs: 0 }, ...migrate);
+    findings.expect(at !== undefined, `it ended before: ${text.slice(-800)}`);
+    await bed.stack.consortium(...migrate, "--back");
+  },
+);
+
+const killedOnItsWay = keepingBlocks(
+  `a migration is killed at ${kills} moments, and goes on each time`,
+  async ({ bed, chance, findings }) => {
+    const drawn = Array.from({ length: kills }, () => oneOf(chance, phases)).sort(
+      (one, other) => phases.indexOf(one) - phases.indexOf(other),
+    );
+    const hit: string[] = [];
+    for (const phase of drawn) {
+      // The run before may have got further than this phase. Then the kill falls into the phase that goes on.
+      const from = Math.max(
+        phases.indexOf(phase),
+        phases.findIndex(([name]) => name === hit.at(-1)),
+      );
+      const when = (line: string) =>
+        line.startsWith("phase ") && phases.slice(0, from).every(([name]) => line !== `phase ${name}`);
+      const delayMs = hit.at(-1) === "deliver" ? 0 : chance() * (phases[from]?.[1] ?? 0);
+      const { at, text } = await cutVerb(bed.stack, { how: "kill", when, delayMs }, ...migrate);
+      if (at === undefined)
+        throw new Error(`the migration ended before kill ${hit.length + 1}: ${text.slice(-800)}`);
+      hit.push([...text.matchAll(/^phase (\w+)$/gm)].at(-1)?.[1] ?? "");
+    }
+    findings.note(`killed in: ${hit.join(", ")}`);
+    await bed.stack.consortium(...migrate);
+  },
+);
+
+const fileSaysRaft: Change = {
+  title: "the stack file says Raft: Kafka, ZooKeeper and the system channel leave",
+  interrupts: true,
+  edit({ "consortium:fabric": fabric }) {
+    Object.assign(fabric, { ordering: orderingAfter("to raft", fabric.ordering) });
+  },
+  shows: ({ ordering }) => ordering.type === "etcdraft",
+};
+
+/** The late life of a network on Kafka. */
+export const kafkaMigrated: Trial = {
+  name: "kafka-migrated",
+  title: `a broker is added, then the network goes to Raft under load: once back, then with ${kills} kills`,
+  holds:
+    "nothing is lost, every orderer has the blocks that it had before, by hash, and a purge leaves nothing",
+  starts: "network",
+  bed: "kafkaTls",
+  async run(stage) {
+    await runEpisodes("kafka-migrated", stage, [
+      applied(brokerAdded),
+      brokerStays,
+      takenBack,
+      killedOnItsWay,
+      applied(fileSaysRaft),
+    ]);
+    await stage.bed.nothing();
+    stage.findings.note("purged: nothing is left, nor on the server that only a broker had used");
+  },
+};
+
+/** An episode after which every orderer must have the blocks of before, and the same later ones as the others. */
+function keepingBlocks(title: string, work: (stage: Stage) => Promise<void>): Episode {
+  return {
+    title,
+    interrupts: true,
+    async run(stage) {
+      const { bed, findings } = stage;
+      const before = await blockHashes(bed, "mychannel");
+      await work(stage);
+      const after = await blockHashes(bed, "mychannel");
+      for (const [orderer, had] of before) {
+        const has = after.get(orderer) ?? [];
+        const equal = had.filter((hash, number) => has[number] === hash).length;
+        findings.note(`${orderer}: ${equal} of ${had.length} blocks equal by hash; height now ${has.length}`);
+        findings.expect(equal === had.length, `${orderer} has other blocks than before`);
+      }
+      const common = Math.min(...[...after.values()].map(({ length }) => length));
+      const chains = new Set([...after.values()].map((hashes) => hashes.slice(0, common).join()));
+      findings.expect(chains.size === 1, "the orderers' blocks differ from each other");
+    },
+  };
+}

@@ -1,0 +1,46 @@
+import { run } from "../../../hosts/process.js";
+import { cached, source } from "../../../ops/checkout.js";
+import { baseEntries } from "../base.js";
+import { type LabImage, originLabels, searchPath } from "../image.js";
+import { jarEntries, jarFolder } from "../java.js";
+import { jreEntries } from "../jre.js";
+import { folderEntries } from "../layer.js";
+
+const folder = source("lab", "images", "mycc-java");
+const pom = `${folder}/pom.xml`;
+
+/** Contract: README.md in this folder. */
+export const myccJava: LabImage = {
+  name: "mycc-java",
+  version: "1.0",
+  inputs: [folder, ...["base.ts", "java.ts", "jre.ts"].map((file) => source("lab", "images", file))],
+  async content(onLine) {
+    const classes = cached("images", "parts", "mycc-java");
+    await run([
+      "javac",
+      "-cp",
+      `${await jarFolder(pom, onLine)}/*`,
+      "-d",
+      classes,
+      `${folder}/Accounts.java`,
+    ]);
+    return {
+      config: {
+        env: [searchPath],
+        entrypoint: [
+          "/opt/java/bin/java",
+          "-XX:TieredStopAtLevel=1",
+          "-cp",
+          "/chaincode:/chaincode/*",
+          "Accounts",
+        ],
+        labels: originLabels("mycc-java", "1.0", "Maven Central, OpenJDK of this machine"),
+      },
+      layers: [
+        await baseEntries(),
+        await jreEntries(onLine),
+        [...(await jarEntries(pom, "/chaincode", onLine)), ...(await folderEntries("/chaincode", classes))],
+      ],
+    };
+  },
+};
