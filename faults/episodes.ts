@@ -25,10 +25,12 @@ export async function runEpisodes(name: string, stage: Stage, episodes: readonly
   const record = await underLoad(name, stage, async (load) => {
     for (const episode of episodes) {
       findings.say(episode.title);
-      const begun = Date.now();
+      const begun = done.at(-1)?.ended ?? Date.now();
       await episode.run(stage);
-      await load.commits(8, 180);
+      await load.commits(4, 180);
       done.push({ ...episode, begun, ended: Date.now() });
+      // Its last calls still wait for their block, and the next episode may take the leader away.
+      await load.commits(8, 180);
     }
   });
   const rows = done.map(({ title, interrupts, begun, ended }) => {
