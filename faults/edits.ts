@@ -12,7 +12,7 @@ export const mychannelOf = (config: Configuration) =>
   entry(config["consortium:fabric"].channels, "mychannel");
 
 /** The chaincode that every bed has. */
-export const myccOf = (config: Configuration) => entry(mychannelOf(config).chaincodes, "mycc");
+const myccOf = (config: Configuration) => entry(mychannelOf(config).chaincodes, "mycc");
 
 /** Gives that chaincode its next definition. */
 export function redefine(config: Configuration, changes: Partial<ReturnType<typeof myccOf>>): void {

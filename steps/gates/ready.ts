@@ -150,7 +150,7 @@ export function refuseBeside(empty: readonly string[], changing: readonly string
 }
 
 /**
- * Refuses every change of the members but further ones at the end. The founding record knows only those of the first day.
+ * Members may only be added, at the end. The founding record cannot check this: it knows only the first day.
  * @throws Error with the remedy.
  */
 export function refuseUnlessGrown(quorum: GateQuorum, found: KeptByServer): void {
