@@ -13,9 +13,6 @@ const notOurs = ["node_modules/**", ".cache/**", "dist/**"];
 /** What needs the lab: Docker and root. */
 const onTheLab = ["test/e2e/**/*.test.ts", "plugins/conformance/**/*.test.ts"];
 
-/** Compiles Kubernetes the first time: run when asked, by `KUBERNETES=1 npx vitest run test/e2e/kubernetes.test.ts`. */
-const whenAsked = process.env.KUBERNETES ? [] : ["test/e2e/kubernetes.test.ts"];
-
 /** Files that make Pulumi's program under mocks: those are of the whole process. */
 const programs = "test/resources/**/*.test.ts";
 
@@ -51,7 +48,7 @@ export default defineConfig({
         test: {
           name: "e2e",
           include: onTheLab,
-          exclude: [...notOurs, ...whenAsked],
+          exclude: notOurs,
           fileParallelism: false,
           // After the fast tests: both at once would fight for the processors.
           sequence: { groupOrder: 1 },

@@ -1,11 +1,34 @@
 import type * as pulumi from "@pulumi/pulumi";
-import type { Host } from "../hosts/host.js";
+import type { HostOrPod } from "../hosts/pod.js";
 import type { TlsClient } from "../steps/tls-over.js";
 import type { PlannedQuorum } from "../topology/model/quorum.js";
-import type { PlannedServer } from "../topology/model/server.js";
 import type { PlannedService } from "../topology/model/service.js";
 import type { NetworkIdentity } from "./network-identity.js";
+import type { Running } from "./quorum/member.js";
 import type { Material } from "./service/material.js";
+import type { CheckedStack } from "./stack.js";
+
+/** What a ground is made from. */
+export interface GroundArgs {
+  readonly stack: CheckedStack;
+  /**
+   * Returns the stack's random id only when the configuration of every network agrees with its founding record. No
+   * server is changed before that.
+   */
+  readonly founded: (id: pulumi.Output<string>) => pulumi.Output<string>;
+}
+
+/** The parent of the ground's resources in the Pulumi state. */
+export interface StateParent {
+  /** Prefix of the names of resources that belong to the whole stack. */
+  readonly name: string;
+  /** The parent component: the Fabric network if the stack has one. Undefined: the top of the stack. */
+  readonly parent?: pulumi.Resource;
+  /**
+   * The earlier parent, if the stack began without a Fabric network. `undefined` inside it means the top of the stack.
+   */
+  readonly before?: { readonly parent: pulumi.Resource | undefined };
+}
 
 /** The options of a service that belongs to no quorum: its material, parent, dependencies and hooks. */
 export interface ServiceSurroundings {
@@ -25,8 +48,8 @@ export interface ServiceSurroundings {
  */
 export interface PlannedCompanion {
   readonly service: PlannedService;
-  /** Creates the gate that proves that it serves. Its member starts after that. */
-  readonly prove: (container: pulumi.CustomResource) => pulumi.Resource;
+  /** Creates the gate that proves that it serves. Its member is not back before that. */
+  readonly prove: (container: Running) => pulumi.Resource;
 }
 
 /** The options of a quorum. */
@@ -45,11 +68,10 @@ export interface QuorumSurroundings extends Omit<ServiceSurroundings, "after" | 
  */
 export type Refilled = pulumi.Output<Readonly<Record<string, string>> | undefined>;
 
-/** A server that is ready for services. */
+/** A server or pod that is ready for services. */
 export interface PreparedServer {
-  readonly plan: PlannedServer;
   /** The server, with the addresses and login that steps use. */
-  readonly forSteps: Host;
+  readonly forSteps: HostOrPod;
   /** The resource that prepares it. Work on the server that does not go through Docker must wait for it. */
   readonly prepared: pulumi.Resource;
 }
@@ -68,7 +90,9 @@ export interface Ground {
   /** Id of a service's image on its server. @throws Error when the image is not delivered there */
   imageOf(service: PlannedService): pulumi.Output<string>;
   /** Creates a service that belongs to no quorum, with its data volumes. */
-  service(service: PlannedService, place: ServiceSurroundings): pulumi.CustomResource;
+  service(service: PlannedService, place: ServiceSurroundings): Running;
+  /** `host:port` at which applications dial services, by name, where that is not their own address. */
+  readonly outside: pulumi.Output<Readonly<Record<string, string>>>;
   /**
    * Creates the members of a quorum. They depend on each other and are replaced one at a time.
    * @param type the component's type as users of Pulumi see it, e.g. `consortium:fabric:Kafka`

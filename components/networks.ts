@@ -1,9 +1,12 @@
 import * as pulumi from "@pulumi/pulumi";
 import { referencesByName } from "../topology/images/catalogue.js";
+import { hasCluster } from "../topology/model/plan.js";
 import { DockerGround } from "./docker/ground.js";
 import { fabricComponents } from "./fabric/kind.js";
 import { fiscoComponents } from "./fisco/kind.js";
+import type { Ground, GroundArgs } from "./ground.js";
 import type { KindComponents, MadeNetwork, OwnOutputs } from "./kind.js";
+import { KubernetesGround } from "./kubernetes/ground.js";
 import type { CheckedStack } from "./stack.js";
 import { wefeComponents } from "./wefe/kind.js";
 
@@ -14,6 +17,8 @@ const kinds: readonly KindComponents[] = [fabricComponents, fiscoComponents, wef
 export interface StackOutputs extends Partial<OwnOutputs> {
   /** `name → address` of the services that are dialled from outside. */
   readonly endpoints: Readonly<Record<string, string>>;
+  /** On a cluster with a way in: `name → host:port` for applications outside it. `endpoints` are then for those inside. */
+  readonly outside?: Ground["outside"];
   /** End of validity by certificate, ISO 8601. */
   readonly certificates: pulumi.Output<Readonly<Record<string, string>>>;
   /** What day-2 verbs need to operate the stack. Secret. */
@@ -34,21 +39,23 @@ export function makeNetworks(stack: CheckedStack, parent?: pulumi.Resource): Sta
     return network ? [{ ...kind, network }] : [];
   });
   const holder = networks.find(({ holdsGround }) => holdsGround);
-  const ground = new DockerGround(
-    {
-      stack,
-      founded: (id) => networks.reduce((known, { network }) => network.founded?.(known) ?? known, id),
-    },
-    holder
-      ? { name: holder.key, parent: holder.network, before: { parent } }
-      : { name: "network", ...(parent ? { parent } : {}) },
-  );
+  const args: GroundArgs = {
+    stack,
+    founded: (id) => networks.reduce((known, { network }) => network.founded?.(known) ?? known, id),
+  };
+  const place = holder
+    ? { name: holder.key, parent: holder.network, before: { parent } }
+    : { name: "network", ...(parent ? { parent } : {}) };
+  const ground: Ground = hasCluster(plan)
+    ? new KubernetesGround(plan, args, place)
+    : new DockerGround(args, place);
   const made = new Map<string, MadeNetwork>();
   for (const { key, network } of networks) made.set(key, network.makeOn(ground, { secrets, made }));
   const all = [...made.values()];
   return {
     ...Object.assign({}, ...all.map(({ own }) => own)),
     endpoints: Object.assign({}, ...all.map(({ endpoints }) => endpoints)),
+    ...(plan.cluster?.outside ? { outside: ground.outside } : {}),
     certificates: pulumi
       .all(all.map(({ certificates }) => certificates))
       .apply((known) => Object.assign({}, ...known)),

@@ -28,7 +28,7 @@ export interface RuleDescription {
   readonly holds: string;
   /** Source of the rule: the documentation or code of what we run, a standard, or `own` with the reason. */
   readonly source: string;
-  /** Judges names of servers, so it has nothing to say while the servers could not be read. */
+  /** Judges names of servers, so it has nothing to say on a cluster, nor while the servers could not be read. */
   readonly needsServers?: true;
 }
 

@@ -237,7 +237,7 @@ test.each([
     path: "tier",
     rule: "not-allowed",
     message: 'not allowed: did you mean "production"?',
-    allowed: '"trial", "economy", "production"',
+    allowed: '"trial", "economy", "production", "professional", "enterprise"',
   },
   { raw: { servers: [] }, path: "servers", rule: "wrong-type", found: "[]", allowed: "a map by name" },
   { raw: { servers: {}, corda: {} }, path: "corda", rule: "unknown-key" },

@@ -19,7 +19,8 @@ const holds = {
   malformed: "sizes, times, addresses, host keys and image references are written as they must be",
   "bad-name": "a name can become a host name, a container's name and a certificate's",
   "servers-twice": "the servers stand in `servers` or in an inventory, not in both",
-  "servers-missing": "the servers stand in one of the two",
+  "servers-missing": "the servers stand in one of the two, unless the stack names a cluster",
+  "servers-and-cluster": "a stack runs on servers or on a cluster, not on both",
 } as const;
 
 /** Id of a finding from reading the file. */

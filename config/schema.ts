@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { cluster } from "./cluster-schema.js";
 import { images } from "./images-schema.js";
 import { networkSchemas } from "./networks.js";
 import { host, hostKey, name, port, server, user } from "./server-schema.js";
@@ -8,18 +9,22 @@ import { dataPolicy, tier } from "./words.js";
 export const stackSchema = z.strictObject({
   tier: tier.default("production").meta({
     description:
-      "Minimum hardware of each role and the limits derived from it: trial, economy or production.",
+      "Minimum hardware of each role and the limits derived from it: trial, economy or production. professional and enterprise are the editions of the BCS guide.",
   }),
   data: dataPolicy.default("keep").meta({
     description:
       "What becomes of data volumes on destroy. `keep` protects them (`pulumi destroy --exclude-protected` takes the rest down); `delete` is for demo stacks.",
   }),
   servers: z.record(name, server).optional().meta({
-    description: "The servers by name. Either this or `inventory`.",
+    description: "The servers by name. Either this, `inventory` or `cluster`.",
   }),
   inventory: z.string().min(1).optional().meta({
     description:
       "A YAML file, relative to the project (where Pulumi.yaml lies), that holds the map of `servers` (the lab writes one).",
+  }),
+  cluster: cluster.optional().meta({
+    description:
+      "A Kubernetes cluster instead of servers. Each node gets a pod, whatever server it names: write `peer0: cluster`.",
   }),
   jumpHosts: z
     .record(

@@ -11,7 +11,9 @@ type Servers = Record<string, z.output<typeof server>>;
 
 /** The servers of a stack, from `servers` or from the inventory file. Paths begin with `servers` in both cases. */
 export function readServers(raw: Readonly<Record<string, unknown>>, directory: string): Parsed<Servers> {
-  const { servers, inventory } = raw;
+  const { servers, inventory, cluster } = raw;
+  if (cluster !== undefined)
+    return nothing(servers === undefined && inventory === undefined ? [] : [besideCluster]);
   if (servers !== undefined) {
     const parsed = parseServers(servers);
     return inventory === undefined ? parsed : { ...parsed, findings: [bothGiven, ...parsed.findings] };
@@ -52,6 +54,15 @@ const bothGiven: Finding = {
   message: "both `servers` and `inventory` are given",
   allowed: "one of them",
   remedy: "remove one of the two",
+};
+
+const besideCluster: Finding = {
+  path: "cluster",
+  rule: "servers-and-cluster",
+  severity: "error",
+  message: "the stack names servers and a cluster",
+  allowed: "one of them",
+  remedy: "remove `servers` and `inventory`, or remove `cluster`",
 };
 
 const noneGiven: Finding = {

@@ -1,4 +1,4 @@
-import type { Tier } from "./words.js";
+import type { CommonTier, Edition } from "./words.js";
 
 /** What one service of a role gets: its container's limits, and disk for its data. */
 export interface RoleLimits {
@@ -14,5 +14,8 @@ export interface RoleLimits {
   readonly source: string;
 }
 
-/** Rows of roles in every tier. */
-export type TierRows = Readonly<Record<Tier, Readonly<Record<string, RoleLimits>>>>;
+/** Rows by role. */
+export type Rows = Readonly<Record<string, RoleLimits>>;
+
+/** Rows of roles in every tier. A role without a row in an edition has that of economy. */
+export type TierRows = Readonly<Record<CommonTier, Rows> & Partial<Record<Edition, Rows>>>;

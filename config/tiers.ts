@@ -1,6 +1,6 @@
 import { networkTiers } from "./networks.js";
-import type { RoleLimits, TierRows } from "./tier-rows.js";
-import type { Tier } from "./words.js";
+import type { RoleLimits, Rows, TierRows } from "./tier-rows.js";
+import { commonTier, type Tier } from "./words.js";
 
 /** Memory reserved on a server for its operating system and its Docker engine. */
 export interface SystemReserve {
@@ -29,21 +29,25 @@ const registry: TierRows = {
 };
 
 /** The rows of a tier, by role. */
-function rowsOf(tier: Tier): Readonly<Record<string, RoleLimits>> {
-  return Object.assign({}, ...[registry, ...networkTiers].map((rows) => rows[tier]));
+function rowsOf(tier: Tier): Rows {
+  return Object.assign(
+    {},
+    ...[registry, ...networkTiers].flatMap((rows) => [rows[commonTier(tier)], rows[tier]]),
+  );
 }
 
-const tables: TierRows = {
+const tables: Readonly<Record<Tier, Rows>> = {
   trial: rowsOf("trial"),
   economy: rowsOf("economy"),
   production: rowsOf("production"),
+  professional: rowsOf("professional"),
+  enterprise: rowsOf("enterprise"),
 };
 
 const reserves = {
-  trial: { memoryMiB: 256, source: "measured: dockerd 75 MB, containerd 39 MB, sshd" },
-  economy: { memoryMiB: 256, source: "measured: dockerd 75 MB, containerd 39 MB, sshd" },
-  production: { memoryMiB: 512, source: "measured 115 MB, with room for the operator's tools" },
-} as const satisfies Record<Tier, SystemReserve>;
+  small: { memoryMiB: 256, source: "measured: dockerd 75 MB, containerd 39 MB, sshd" },
+  large: { memoryMiB: 512, source: "measured 115 MB, with room for the operator's tools" },
+} as const satisfies Record<string, SystemReserve>;
 
 /** The roles that have a row in every tier. */
 export const roles: readonly string[] = Object.keys(tables.trial);
@@ -62,7 +66,7 @@ export function limitsFor(tier: Tier, role: string): RoleLimits {
 
 /** What a server of a tier reserves for itself. */
 export function reserveFor(tier: Tier): SystemReserve {
-  return reserves[tier];
+  return tier === "production" ? reserves.large : reserves.small;
 }
 
 /** How messages call a row of the tier tables, e.g. `production/peer`. */

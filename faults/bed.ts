@@ -5,6 +5,7 @@ import { downHosts } from "../lab/down.js";
 import { labEnvironment } from "../lab/environment.js";
 import { healFaults } from "../lab/faults/index.js";
 import { up as labUp, presentHosts } from "../lab/hosts.js";
+import { down as clusterDown } from "../lab/kubernetes/down.js";
 import { currentLab, inventoryFile, type Lab } from "../lab/lab.js";
 import { atSite } from "../ops/at-site.js";
 import { cached, root } from "../ops/checkout.js";
@@ -18,6 +19,7 @@ import { LabStack, summaryOf } from "../test/e2e/support/stack.js";
 import type { Plan } from "../topology/model/plan.js";
 import type { PlannedService } from "../topology/model/service.js";
 import type { BedName } from "./beds.js";
+import { dialledFromOutside, healCluster, newCluster, untilClusterEmpty } from "./cluster.js";
 import type { Edit } from "./edits.js";
 import { type Shape, shapes } from "./shapes.js";
 
@@ -27,7 +29,7 @@ const diskSize = "20GiB";
 /** What the trials leave on this machine, not committed. */
 export const recordFolder: string = cached("faults");
 
-/** Lab hosts with a stack of the real program on them, driven by the real CLI. */
+/** Lab hosts, or the lab's cluster, with a stack of the real program on them, driven by the real CLI. */
 export class Bed {
   readonly lab: Lab;
   readonly stack: LabStack;
@@ -52,28 +54,11 @@ export class Bed {
    */
   static async make(name: BedName, say: (line: string) => void): Promise<Bed> {
     const shape = shapes[name];
-    const { ownDisk = [] } = shape;
-    const own = await shape.prepare?.(say);
     const lab = currentLab();
+    await (shape.nodes === undefined ? newHosts(lab, shape, say) : newCluster(shape.nodes, shape.stack, say));
+    const own = await shape.prepare?.(say);
     Object.assign(process.env, await labEnvironment());
     await mkdir(recordFolder, { recursive: true });
-    const present = (await presentHosts(lab)).filter(({ name }) => shape.hosts.includes(name));
-    const running = present.filter((host) => host.running).map(({ name }) => name);
-    const found = await onHosts("docker ps -a --format '{{.Label \"consortium.stack\"}}'", running);
-    const others = Object.values(found).flatMap((text) =>
-      text.split("\n").filter((stack) => stack !== "" && stack !== shape.stack),
-    );
-    if (others.length > 0)
-      throw new Error(`stack ${others[0]} runs on lab hosts ${running.join(", ")}: destroy it first`);
-    if (present.length > 0)
-      await downHosts(
-        lab,
-        present.map(({ name }) => name),
-        say,
-      );
-    const shared = shape.hosts.filter((name) => !ownDisk.includes(name));
-    await labUp(lab, { names: shared, disk: undefined, promise: undefined, say });
-    if (ownDisk.length > 0) await labUp(lab, { names: ownDisk, disk: diskSize, promise: undefined, say });
     const old = await LabStack.create(shape.stack, shape.file);
     // A run of the faults that was cut off may have left its lock.
     await old.pulumi("cancel", "--yes", "--stack", shape.stack);
@@ -81,6 +66,19 @@ export class Bed {
     const bed = new Bed(lab, await LabStack.create(shape.stack, shape.file), shape, own);
     await bed.configure();
     return bed;
+  }
+
+  get #onCluster(): boolean {
+    return this.hosts.length === 0;
+  }
+
+  async #heal(): Promise<void> {
+    await (this.#onCluster ? healCluster() : healFaults(this.lab, this.hosts));
+  }
+
+  /** Removes its hosts or its cluster. */
+  async remove(): Promise<void> {
+    await (this.#onCluster ? clusterDown(() => {}) : downHosts(this.lab, this.hosts, () => {}));
   }
 
   #place(): Promise<StackPlace> {
@@ -118,9 +116,13 @@ export class Bed {
   /** What applications and day-2 commands need to act; secret. */
   async operations(): Promise<Operations> {
     const { stdout } = await this.stack.silently(
-      ...["stack", "output", "operations", "--json", "--show-secrets", "--stack", this.stack.name],
+      ...["stack", "output", "--json", "--show-secrets", "--stack", this.stack.name],
     );
-    return JSON.parse(stdout) as Operations;
+    const { operations, outside } = JSON.parse(stdout) as {
+      operations: Operations;
+      outside?: Record<string, string>;
+    };
+    return outside ? dialledFromOutside(operations, outside) : operations;
   }
 
   /** Containers of the stack by service name. */
@@ -163,7 +165,7 @@ export class Bed {
 
   /** Sees to it that nothing stands on the hosts. @throws Error with what destroy left */
   async nothing(): Promise<void> {
-    await healFaults(this.lab, this.hosts);
+    await this.#heal();
     if (this.#stands === "unsure") await this.stack.consortium("repair", "--yes");
     if (this.#stands !== "nothing") await this.destroy();
     this.#changes = [];
@@ -186,6 +188,7 @@ export class Bed {
         await this.stack.verb("purge", "--yes", "--stack", this.stack.name, ...this.stack.chosen),
       );
     this.#stands = "nothing";
+    if (this.#onCluster) return untilClusterEmpty();
     const left = await onHosts(
       "docker ps -aq; docker volume ls -q; docker network ls -q --filter type=custom; docker images -q",
       this.hosts,
@@ -200,7 +203,7 @@ export class Bed {
   /** Sees to it that the network runs as its file says and is whole. */
   async network(): Promise<void> {
     if (this.#changes.length > 0) await this.nothing();
-    await healFaults(this.lab, this.hosts);
+    await this.#heal();
     if (this.#stands === "unsure") {
       await this.configure();
       await this.stack.consortium("repair", "--yes");
@@ -252,10 +255,32 @@ export class Bed {
   configure(edit: Edit = () => {}): Promise<void> {
     return this.stack.configure((config) => {
       // Another lab than the usual one has its inventory elsewhere.
-      config["consortium:inventory"] = relative(root, inventoryFile);
+      if (!this.#onCluster) config["consortium:inventory"] = relative(root, inventoryFile);
       for (const one of [this.#own, ...this.#changes, edit]) one?.(config);
     });
   }
+}
+
+async function newHosts(lab: Lab, shape: Shape, say: (line: string) => void): Promise<void> {
+  const { ownDisk = [] } = shape;
+  Object.assign(process.env, await labEnvironment());
+  const present = (await presentHosts(lab)).filter(({ name }) => shape.hosts.includes(name));
+  const running = present.filter((host) => host.running).map(({ name }) => name);
+  const found = await onHosts("docker ps -a --format '{{.Label \"consortium.stack\"}}'", running);
+  const others = Object.values(found).flatMap((text) =>
+    text.split("\n").filter((stack) => stack !== "" && stack !== shape.stack),
+  );
+  if (others.length > 0)
+    throw new Error(`stack ${others[0]} runs on lab hosts ${running.join(", ")}: destroy it first`);
+  if (present.length > 0)
+    await downHosts(
+      lab,
+      present.map(({ name }) => name),
+      say,
+    );
+  const shared = shape.hosts.filter((name) => !ownDisk.includes(name));
+  await labUp(lab, { names: shared, disk: undefined, promise: undefined, say });
+  if (ownDisk.length > 0) await labUp(lab, { names: ownDisk, disk: diskSize, promise: undefined, say });
 }
 
 /** The counts at the end of a run, e.g. `3 replaced, 150 unchanged`. */

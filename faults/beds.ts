@@ -6,6 +6,8 @@ export const beds = {
   bft: "Fabric 3.1 on BFT, 4 hosts",
   kafkaTls: "Fabric on Kafka with TLS and kept data, 5 hosts",
   kafka13: "Fabric on Kafka, 13 hosts",
+  kubernetes: "Fabric on Raft with CouchDB, a cluster of 3 nodes",
+  kubernetesKafka: "Fabric on Kafka with TLS and kept data, a cluster of 4 nodes",
 } as const;
 
 export type BedName = keyof typeof beds;

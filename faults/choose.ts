@@ -22,7 +22,9 @@ export function choose<T extends Choosable>(trials: readonly T[], wanted: Wanted
   const named = trials.filter(({ name }) => wanted.only.length === 0 || wanted.only.includes(name));
   if (wanted.few === undefined) return named;
   // Of one bed: to make another takes longer than a trial.
-  const left = named.filter(({ starts, bed }) => starts === "network" && bed === "kafka");
+  const left = named.filter(
+    ({ starts, bed }) => starts === "network" && (bed === "kafka" || wanted.only.length > 0),
+  );
   const chosen = new Set<T>();
   while (chosen.size < wanted.few && left.length > 0)
     for (const one of left.splice(Math.floor(chance() * left.length), 1)) chosen.add(one);

@@ -4,7 +4,6 @@ import { availableParallelism, totalmem } from "node:os";
 import { Command, InvalidArgumentError } from "commander";
 import { messageOf } from "../hosts/ssh/errors.js";
 import { requireEngine } from "../lab/docker.js";
-import { downHosts } from "../lab/down.js";
 import { source } from "../ops/checkout.js";
 import { Bed } from "./bed.js";
 import { beds } from "./beds.js";
@@ -20,8 +19,8 @@ const rawFile = source("faults", "results.json");
 const reportFile = source("faults", "RESULTS.md");
 
 const details = `
-Needs the lab (npm run setup) and makes its hosts b1 to b5, s1 to s4 and zk1 to p3 anew; refused where another stack runs
-on them. Those on Kafka take about 65 minutes on 2 processors. Results are merged by name into faults/results.json and
+Needs the lab (npm run setup) and makes its hosts b1 to b5, s1 to s4 and zk1 to p3, or its cluster, anew; refused where
+another stack runs on them. Those on Kafka take about 65 minutes on 2 processors. Results are merged by name into faults/results.json and
 faults/RESULTS.md; with --no-record they are only shown.
 
 Examples:
@@ -53,7 +52,7 @@ const program = new Command("faults")
   .option("--only <name...>", "these only", [])
   .option(
     "--few <count>",
-    "so many by chance, of those that a running network on Kafka on four hosts is enough for",
+    "so many by chance, of those that a running network on Kafka on four hosts is enough for; with --only, of those named",
     whole,
   )
   .option(
@@ -91,7 +90,7 @@ async function main(options: Options): Promise<void> {
     }
     if (options.keep) continue;
     await bed.nothing().catch((error: unknown) => say(`destroy: ${messageOf(error)}`));
-    await downHosts(bed.lab, bed.hosts, () => {});
+    await bed.remove();
   }
   const lost = results.filter(({ problems }) => problems.length > 0);
   for (const { name, problems, seconds } of results)

@@ -1,10 +1,11 @@
-import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { fabricImagesWith } from "../lab/images/build.js";
 import { couchdbImage } from "../lab/images/couchdb/image.js";
 import { thirteen } from "../lab/names.js";
 import { cached } from "../ops/checkout.js";
+import { hasMicromamba } from "../tools/conda.js";
 import type { BedName } from "./beds.js";
+import { importEverywhere } from "./cluster.js";
 import { type Edit, organizationOf, useArchives } from "./edits.js";
 
 /** What a bed is made of. */
@@ -12,6 +13,8 @@ export interface Shape {
   readonly stack: string;
   readonly file: string;
   readonly hosts: readonly string[];
+  /** Nodes of the lab's cluster, on which it runs instead of hosts. */
+  readonly nodes?: number;
   /** Hosts with a disk of their own, for the fault that fills it. Default: none. */
   readonly ownDisk?: readonly string[];
   /** What this machine lacks for it, with the remedy. Default: nothing. */
@@ -23,6 +26,27 @@ export interface Shape {
 const onKafka = { file: "Pulumi.kafka.yaml", hosts: ["b1", "b2", "b3", "b4"] };
 const onRaft = { file: "Pulumi.dev.yaml", hosts: ["s1", "s2", "s3", "s4"] };
 
+const onCluster = { hosts: [], lacks: lacksMicromamba };
+
+function lacksMicromamba(): string | undefined {
+  return hasMicromamba() ? undefined : "install micromamba, which fetches programs from conda-forge";
+}
+
+async function withCouchdb(say: (line: string) => void): Promise<Edit> {
+  const archives = await fabricImagesWith("couchdb-3.2", [couchdbImage("3.2.2")], say);
+  await importEverywhere(archives, "couchdb");
+  return (config) => {
+    useArchives(config, archives);
+    organizationOf(config, "Org5").stateDatabase = "couchdb";
+  };
+}
+
+const keptWithTls: Edit = (config) => {
+  config["consortium:data"] = "keep";
+  config["consortium:accept"] = [];
+  config["consortium:fabric"].ordering.tls = true;
+};
+
 /** The shape of every bed. */
 export const shapes: Readonly<Record<BedName, Shape>> = {
   kafka: { ...onKafka, stack: "faults", ownDisk: ["b4"] },
@@ -30,17 +54,8 @@ export const shapes: Readonly<Record<BedName, Shape>> = {
   couchdb: {
     ...onRaft,
     stack: "faults-couchdb",
-    lacks: () =>
-      spawnSync("micromamba", ["--version"]).status === 0
-        ? undefined
-        : "install micromamba, which fetches CouchDB",
-    async prepare(say) {
-      const archives = await fabricImagesWith("couchdb-3.2", [couchdbImage("3.2.2")], say);
-      return (config) => {
-        useArchives(config, archives);
-        organizationOf(config, "Org5").stateDatabase = "couchdb";
-      };
-    },
+    lacks: lacksMicromamba,
+    prepare: withCouchdb,
   },
   bft: {
     ...onRaft,
@@ -56,11 +71,31 @@ export const shapes: Readonly<Record<BedName, Shape>> = {
     stack: "faults-tls",
     // The fifth is for a further broker.
     hosts: [...onKafka.hosts, "b5"],
-    prepare: async () => (config) => {
-      config["consortium:data"] = "keep";
-      config["consortium:accept"] = [];
-      config["consortium:fabric"].ordering.tls = true;
-    },
+    prepare: async () => keptWithTls,
   },
   kafka13: { stack: "faults13", file: "test/stacks/lab13.yaml", hosts: thirteen },
+  kubernetes: {
+    ...onCluster,
+    stack: "faults-k8s",
+    file: "Pulumi.kubernetes.yaml",
+    nodes: 3,
+    prepare: withCouchdb,
+  },
+  kubernetesKafka: {
+    ...onCluster,
+    stack: "faults-k8s-kafka",
+    file: onKafka.file,
+    nodes: 4,
+    prepare: async () => (config) => {
+      keptWithTls(config);
+      delete config["consortium:inventory"];
+      delete config["consortium:images"]?.registry;
+      config["consortium:cluster"] = {
+        context: "consortium-lab",
+        namespace: "fabric",
+        createNamespace: true,
+        outside: { type: "LoadBalancer" },
+      };
+    },
+  },
 };

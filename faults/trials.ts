@@ -18,6 +18,9 @@ import {
   raftOrdererKilled,
   zookeeperKilled,
 } from "./trials/killed.js";
+import { alarmsRaised } from "./trials/kubernetes/alarms.js";
+import { clusterChanged, imagesChanged, kafkaInPods, podsRolled } from "./trials/kubernetes/changed.js";
+import { nodeLost, podsDeleted, volumesLost } from "./trials/kubernetes/lost.js";
 import { kafkaMigrated } from "./trials/migrated.js";
 import { persistence } from "./trials/persistence.js";
 import { clockOff, wrongHostKey } from "./trials/refused.js";
@@ -58,4 +61,12 @@ export const trials: readonly Trial[] = [
   brokersRolled,
   orderersRolled,
   restartedByVerb,
+  podsDeleted,
+  nodeLost,
+  volumesLost,
+  podsRolled,
+  clusterChanged,
+  imagesChanged,
+  alarmsRaised,
+  kafkaInPods,
 ];

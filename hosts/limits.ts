@@ -33,6 +33,8 @@ export const limits = {
   graceSeconds: 2,
   /** A server's answer about who may change a quorum, its login included. Without one it is left out. */
   leaseAnswerSeconds: 15,
+  /** An answer of Kubernetes' API server. It gives an admission webhook up to 30 s. */
+  apiSeconds: 35,
   /** A service's answer to a health request. */
   answerSeconds: 5,
   /** One container's whole log. Our containers keep five files of 50 MB. */

@@ -1,4 +1,5 @@
 import type { Host } from "./host.js";
+import { asHost, type HostOrPod } from "./pod.js";
 import { type DialPolicy, dial, type Link, SshError } from "./ssh/index.js";
 
 /** The links of one step. Each server is dialled at its first use. After a failure it is dialled again, once a use. */
@@ -52,7 +53,7 @@ export function isAway(error: unknown): error is SshError {
   return error instanceof SshError && ["unreachable", "handshake", "lost", "timeout"].includes(error.failure);
 }
 
-/** The distinct servers of these members. */
-export function distinctServers(members: readonly { readonly server: Host }[]): Host[] {
-  return [...new Map(members.map(({ server }) => [server.name, server])).values()];
+/** The distinct servers of these members. @throws Error for members in pods */
+export function distinctServers(members: readonly { readonly server: HostOrPod }[]): Host[] {
+  return [...new Map(members.map(({ server }) => [server.name, asHost(server)])).values()];
 }

@@ -1,12 +1,12 @@
 import type { Duplex } from "node:stream";
 import type { ContainerState } from "./docker/container-state.js";
-import type { Host } from "./host.js";
+import type { HostOrPod } from "./pod.js";
 import type { ExecOptions, ExecResult } from "./ssh/index.js";
 
 /** A container and its server. */
 export interface Located {
   readonly container: string;
-  readonly server: Host;
+  readonly server: HostOrPod;
 }
 
 /** A running service that programs can reach. All methods throw when the server or its engine cannot be reached. */
@@ -19,6 +19,8 @@ export interface ReachedService {
   failedCheck(): Promise<string | undefined>;
   /** Opens a connection from its server, e.g. to the server's loopback address. */
   dial(host: string, port: number): Promise<Duplex>;
+  /** Whether its own program accepts connections at its port. */
+  listens(port: number): Promise<boolean>;
   /** Dials from its container's own network. A status other than 0: the container does not reach the address. */
   dialInside(host: string, port: number): Promise<ExecResult>;
   /** Runs a program in its container. A status other than 0 is a result, not an error. */

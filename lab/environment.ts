@@ -1,11 +1,17 @@
+import { existsSync } from "node:fs";
 import { quote } from "../hosts/ssh/index.js";
 import { toolEnvironment } from "../ops/tool-environment.js";
 import { ensureAgent } from "./agent.js";
+import { kubeconfigFile } from "./kubernetes/folder.js";
 
-/** {@link toolEnvironment} with an ssh agent that holds the lab's key (started when none of ours runs). */
+/** {@link toolEnvironment} with an ssh agent that holds the lab's key (started when none of ours runs), and the lab's cluster. */
 export async function labEnvironment(): Promise<Record<string, string>> {
   const { socket } = await ensureAgent();
-  return { ...toolEnvironment(), SSH_AUTH_SOCK: socket };
+  return {
+    ...toolEnvironment(),
+    SSH_AUTH_SOCK: socket,
+    ...(existsSync(kubeconfigFile) ? { KUBECONFIG: kubeconfigFile } : {}),
+  };
 }
 
 /** An environment as a POSIX shell takes it in. */

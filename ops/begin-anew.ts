@@ -1,14 +1,17 @@
+import { asHost } from "../hosts/pod.js";
 import { outputOf, rootShell } from "../hosts/shell.js";
 import { quote } from "../hosts/ssh/index.js";
 import { serverOf } from "../steps/gates/member.js";
 import { observe } from "../steps/gates/observe.js";
 import { acceptScript } from "../steps/gates/stamp.js";
 import { waitForQuorum } from "../steps/gates/wait-for-quorum.js";
+import { hasCluster } from "../topology/model/plan.js";
 import type { PlannedQuorum } from "../topology/model/quorum.js";
 import type { PlannedService } from "../topology/model/service.js";
 import { heightsOfOthers } from "../topology/quorum/heights.js";
 import { notInSync } from "../topology/quorum/in-sync.js";
 import { wavesOf } from "../topology/waves.js";
+import { emptyMember } from "./kubernetes/empty-member.js";
 import { kindVerbs } from "./networks.js";
 import { withNewKeys } from "./new-keys.js";
 import { exportState, importState, type StackPlace } from "./place.js";
@@ -31,7 +34,6 @@ export async function beginAnew(
     "",
   ].join("\n");
   const accepting = acceptScript({ stack: site.plan.stack, name: quorum.name }, service.name);
-  const server = serverOf(site.plan, service);
   await alone("replace", wavesOf(site.plan, [service]), site, async () => {
     if (health.rules.afterLoss === "let in by the others") {
       const ledgers = Object.keys(heightsOfOthers(health, service.name));
@@ -40,7 +42,9 @@ export async function beginAnew(
       say(`${service.name} gets new keys in the next run\n`);
       await importState(place, withNewKeys(await exportState(place), service.name));
     }
-    say(`its lost data is accepted on ${server.name}\n`);
+    say(`its lost data is accepted on ${service.server}\n`);
+    if (hasCluster(site.plan)) return emptyMember(site.plan, service.server, way);
+    const server = asHost(serverOf(site.plan, service));
     const link = await site.links.to(server);
     const result = await link.exec(rootShell(server.ssh.user), {
       stdin: `set -eu\n${way === "delete and begin" ? emptying : ""}${accepting}`,

@@ -1,6 +1,8 @@
 import type { Command } from "commander";
 import { stackOfFile } from "../config/stack-name.js";
 import { lastLines } from "../hosts/process.js";
+import { checkCluster } from "../steps/kubernetes/preflight/run.js";
+import { clusterCheckSpec } from "../steps/kubernetes/preflight/spec.js";
 import {
   columns,
   countReports,
@@ -9,7 +11,9 @@ import {
   type Verdict,
   worst,
 } from "../steps/preflight/report.js";
-import { placeOf, planOf, type StackPlace } from "./place.js";
+import { writtenImages } from "../topology/kubernetes/images.js";
+import { hasCluster } from "../topology/model/plan.js";
+import { placeOf, type StackPlace, stackOf } from "./place.js";
 import { attemptPulumi } from "./pulumi.js";
 import { selectionHelp, selectServices, servicesArgument } from "./selection.js";
 import { networkOf, type StateExport } from "./state.js";
@@ -20,7 +24,8 @@ const details = `
 Asks the servers of the services (by default all servers of the stack) what pulumi up asks them before it changes any:
 login, system, sizes, clock, Docker, and whether ports, names and data are free or this network's own. It changes
 nothing, and it can be asked before the first up as well as of a network that runs. What is wrong comes first for each
-server, with the remedy. docs/checks.md says what each check means.
+server, with the remedy. docs/checks.md says what each check means. A cluster is asked
+for its version, namespace, rights, nodes, storage and quota.
 ${selectionHelp}
 
 Examples:
@@ -50,17 +55,19 @@ export const check: Verb = {
       .addHelpText("after", details)
       .action(async (patterns: string[], options: CheckOptions) => {
         const place = await placeOf(withStackOfFile(options));
-        const plan = await planOf(place);
+        const { plan, settings } = await stackOf(place);
         const chosen = new Set(selectServices(plan, patterns).map(({ server }) => server));
         const network = await networkIn(place);
         // Loaded on demand, so that other verbs do not load SSH.
         const { runPreflight } = await import("../steps/preflight/run.js");
         const { preflightSpec } = await import("../steps/preflight/specs.js");
-        const reports = await Promise.all(
-          plan.servers
-            .filter(({ name }) => chosen.has(name))
-            .map((server) => runPreflight(preflightSpec(plan, server, network))),
-        );
+        const reports = hasCluster(plan)
+          ? [await checkCluster(clusterCheckSpec(plan, writtenImages(settings.images), network))]
+          : await Promise.all(
+              plan.servers
+                .filter(({ name }) => chosen.has(name))
+                .map((server) => runPreflight(preflightSpec(plan, server, network))),
+            );
         process.stdout.write(
           options.json
             ? jsonOf(place.label, network, reports)

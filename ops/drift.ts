@@ -5,17 +5,19 @@ import { certificateDays, certificateDrift } from "../topology/drift/certificate
 import { inOrder, serverDrift } from "../topology/drift/compare.js";
 import { desiredByPlan } from "../topology/drift/from-plan.js";
 import type { ActualServers, Desired, Drift } from "../topology/drift/types.js";
+import { hasCluster, type Plan } from "../topology/model/plan.js";
 import { byName } from "../topology/names.js";
 import { desiredByState } from "./drift-desired.js";
 import { type NotAsked, seeServers } from "./drift-read.js";
-import type { NetworkDrift } from "./kind.js";
+import type { GroundDrift, NetworkDrift } from "./kind.js";
+import { clusterDrift } from "./kubernetes/drift.js";
 import { kindVerbs } from "./networks.js";
 import { placeOf, planOf, type StackPlace } from "./place.js";
 import { attemptPulumi } from "./pulumi.js";
 import { revealed } from "./revealed.js";
-import type { StateExport } from "./state.js";
+import { networkOf, type StateExport } from "./state.js";
 import { type Paint, paintFor, plain, table } from "./table.js";
-import type { ExitStatus, Finish, Verb } from "./verb.js";
+import { type ExitStatus, type Finish, UsageError, type Verb } from "./verb.js";
 
 const details = `
 Compares what the last pulumi up made with what is on the servers now and changes nothing:
@@ -26,6 +28,7 @@ Compares what the last pulumi up made with what is on the servers now and change
   volumes        missing, or of another network
   bridges        Docker networks: missing, of another subnet, unknown to the state
   hosts          the claim, the preparing script's stamp and the files it wrote, held packages, formed stamps
+  objects        on a cluster, in place of the above: missing, changed, stopped, unknown to the state
   channels       of a Fabric network: organisations, anchor peers, joined peers, chaincodes installed and committed
   certificates   those that end within ${certificateDays} days
 
@@ -79,7 +82,40 @@ export const drift: Verb = {
 async function compare(place: StackPlace): Promise<DriftReport> {
   const plan = await planOf(place);
   const { state, missing } = await clearState(place);
-  const desired = state ? desiredByState(place.label, state) : desiredByPlan(plan);
+  if (plan.cluster && !state) throw new UsageError(`a cluster is compared with the state, and ${missing}`);
+  const ground = await (hasCluster(plan) && state ? clusterDrift(plan, state) : onServers(plan, state));
+  const outputs = state ? outputsOf(state) : {};
+  const networks = state
+    ? await Promise.all(
+        kindVerbs.map(({ drift: compared }) => compared?.(plan, state, outputs, ground.running) ?? none),
+      )
+    : [];
+  const notShown = [
+    ...ground.notShown,
+    ...(missing === undefined
+      ? []
+      : [
+          `${["images", "keys", ...kindVerbs.flatMap((kind) => kind.comparedBesides?.(plan) ?? [])].join(", ")} and certificates: ${missing}`,
+        ]),
+    ...networks.flatMap((one) => one.notShown),
+  ];
+  return {
+    stack: place.stack,
+    network: (state && networkOf(state)) ?? null,
+    drift: inOrder([
+      ...ground.drift,
+      ...networks.flatMap((one) => one.drift),
+      ...certificateDrift(outputs.certificates ?? {}, new Date()),
+    ]),
+    notAsked: [...ground.notAsked, ...networks.flatMap((one) => one.notAsked)].sort((a, b) =>
+      byName(a.what, b.what),
+    ),
+    notShown,
+  };
+}
+
+async function onServers(plan: Plan, state: StateExport | undefined): Promise<GroundDrift> {
+  const desired = state ? desiredByState(plan.stack, state) : desiredByPlan(plan);
   const known = new Map(plan.servers.map((server) => [server.name, server]));
   const wanted = serversOf(desired);
   const { seen, notAsked } = await seeServers(
@@ -92,33 +128,13 @@ async function compare(place: StackPlace): Promise<DriftReport> {
       what: `server ${name}`,
       reason: `the stack file no longer names it; pulumi up takes it down, ./consortium forget ${name} when it is gone`,
     }));
-  const outputs = state ? outputsOf(state) : {};
-  const networks = state
-    ? await Promise.all(
-        kindVerbs.map(({ drift: compared }) => compared?.(plan, state, outputs, seen) ?? none),
-      )
-    : [];
-  const notShown = [
-    ...stoppedOnPurpose(seen),
-    ...(missing === undefined
-      ? []
-      : [
-          `${["images", "keys", ...kindVerbs.flatMap((kind) => kind.comparedBesides?.(plan) ?? [])].join(", ")} and certificates: ${missing}`,
-        ]),
-    ...networks.flatMap((one) => one.notShown),
-  ];
   return {
-    stack: place.stack,
-    network: desired.network ?? null,
-    drift: inOrder([
-      ...serverDrift(desired, seen),
-      ...networks.flatMap((one) => one.drift),
-      ...certificateDrift(outputs.certificates ?? {}, new Date()),
-    ]),
-    notAsked: [...notAsked, ...forgotten, ...networks.flatMap((one) => one.notAsked)].sort((a, b) =>
-      byName(a.what, b.what),
-    ),
-    notShown,
+    drift: serverDrift(desired, seen),
+    notAsked: [...notAsked, ...forgotten],
+    notShown: stoppedOnPurpose(seen),
+    running: Object.values(seen)
+      .flatMap(({ containers }) => Object.entries(containers))
+      .flatMap(([name, { status }]) => (status === "running" ? name.slice(plan.stack.length + 1) : [])),
   };
 }
 

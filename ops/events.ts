@@ -2,7 +2,7 @@ import type { Command } from "commander";
 import { eventFile, type OperationEvent, readEvents } from "./event-file.js";
 import { sinceOption } from "./moment.js";
 import { placeOf, planOf } from "./place.js";
-import { readServerEvents, type ServerEvent } from "./server-events.js";
+import { readClusterEvents, readServerEvents, type ServerEvent } from "./server-events.js";
 import { type Paint, paintFor, plain, table } from "./table.js";
 import type { Finish, Verb } from "./verb.js";
 
@@ -11,7 +11,8 @@ Every verb that acts (repair, purge, forget, restart, stop, start, hibernate, wa
 into .consortium/events.jsonl beside the stack file of the machine it is run on: time, user, host, stack, verb, arguments
 and result. Never a secret; of exec's command only the program. What pulumi does is in its own history: pulumi stack history.
 
-With --servers: who began to change which quorum, from any machine, pulumi up included. The quorums' servers list it.
+With --servers: who began to change which quorum, from any machine, pulumi up included. The quorums' servers list it,
+or their namespace.
 
 Examples:
   ./consortium events --stack prod
@@ -47,7 +48,10 @@ export const events: Verb = {
         const isRecent = ({ time }: { readonly time: string }) =>
           options.since === undefined || new Date(time) >= options.since;
         if (options.servers) {
-          const { events, errors } = await readServerEvents(place.label, (await planOf(place)).servers);
+          const { cluster, servers } = await planOf(place);
+          const { events, errors } = cluster
+            ? await readClusterEvents(cluster.target)
+            : await readServerEvents(place.label, servers);
           const shown = events.filter(isRecent);
           process.stdout.write(options.json ? linesOf(shown) : serverEventsText(shown));
           for (const error of errors) process.stderr.write(`${error}\n`);

@@ -1,12 +1,15 @@
 import type { Command } from "commander";
+import { runInPod } from "../hosts/kubernetes/streams.js";
 import { noLimit } from "../hosts/limits.js";
+import { isPod } from "../hosts/pod.js";
 import { Round } from "../hosts/round.js";
 import { dockerOf } from "../hosts/shell.js";
 import { messageOf } from "../hosts/ssh/errors.js";
 import { commandLine } from "../hosts/ssh/index.js";
+import { serverOf } from "../steps/gates/member.js";
 import type { Plan } from "../topology/model/plan.js";
 import type { PlannedService } from "../topology/model/service.js";
-import { serversOf } from "./look.js";
+import { refuseOthersNamespace } from "./kubernetes/own-namespace.js";
 import { placeOf, planOf } from "./place.js";
 import { recordEvent } from "./record-event.js";
 import { selectionHelp, selectService } from "./selection.js";
@@ -52,6 +55,7 @@ export const exec: Verb = {
         const place = await placeOf(options);
         const plan = await planOf(place);
         const service = selectService(plan, pattern);
+        await refuseOthersNamespace(plan);
         const act = { verb: "exec", arguments: { service: service.name, program: words[0] ?? "" } };
         finish(await recordEvent(place, act, () => runIn(plan, service, words)));
       });
@@ -69,16 +73,20 @@ async function runIn(plan: Plan, service: PlannedService, words: readonly string
   process.stderr.once("error", onUnread);
   try {
     return await Round.during(async (round) => {
-      const [server] = serversOf(plan, [service]);
-      if (!server) throw new Error(`${service.name} stands on no server of the plan`);
-      const link = await round.to(server);
-      const { code } = await link.exec(execCommand(server.ssh.user, service.container, words), {
+      const server = serverOf(plan, service);
+      const streams = {
         stdin: process.stdin,
         signal: stop.signal,
         timeoutSeconds: noLimit,
-        onStdout: (chunk) => process.stdout.write(chunk),
-        onStderr: (chunk) => process.stderr.write(chunk),
-      });
+        onStdout: (chunk: Buffer) => process.stdout.write(chunk),
+        onStderr: (chunk: Buffer) => process.stderr.write(chunk),
+      };
+      const { code } = isPod(server)
+        ? await runInPod(server, service.container, words, streams)
+        : await (await round.to(server)).exec(
+            execCommand(server.ssh.user, service.container, words),
+            streams,
+          );
       return code;
     });
   } catch (error) {

@@ -12,7 +12,7 @@ import {
 } from "../topology/firewall/openings.js";
 import { type Policy, policies, publishedText } from "../topology/firewall/policy.js";
 import { ufwOf } from "../topology/firewall/ufw.js";
-import { placeOf, planOf, type StackPlace } from "./place.js";
+import { needingServers, placeOf, planOf, type StackPlace } from "./place.js";
 import { selectServices } from "./selection.js";
 import { table } from "./table.js";
 import { UsageError, type Verb } from "./verb.js";
@@ -92,7 +92,10 @@ export async function chosenFirewalls(
   place: StackPlace,
   { server, operator, clients }: Pick<FirewallOptions, "server" | "operator" | "clients">,
 ): Promise<ServerFirewall[]> {
-  const plan = await planOf(place);
+  const plan = needingServers(
+    await planOf(place),
+    "pulumi up makes its NetworkPolicies; ./consortium plan shows them",
+  );
   const chosen = selectServices(
     plan,
     server.map((glob) => `server:${glob}`),

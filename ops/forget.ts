@@ -5,7 +5,7 @@ import { dial, SshError, type SshTarget } from "../hosts/ssh/index.js";
 import { confirm } from "./confirm.js";
 import { type Answering, forgetRefusals } from "./forget-refusal.js";
 import { type Forgotten, forgetServer, serversIn } from "./forget-state.js";
-import { exportState, importState, placeOf, planOf, type StackPlace } from "./place.js";
+import { exportState, importState, needingServers, placeOf, planOf, type StackPlace } from "./place.js";
 import { recordEvent } from "./record-event.js";
 import { nameIn, type StateExport } from "./state.js";
 import type { ExitStatus, Finish, Verb } from "./verb.js";
@@ -29,6 +29,9 @@ Examples:
   ./consortium forget k4 --stack prod --with-volumes --yes --json
 
 Exit status: 0 forgotten, 1 refused, 2 the state could not be read or written.`;
+
+const lostNode =
+  "For a node that is gone: kubectl delete node NAME, then ./consortium replace SERVICE --with-data";
 
 /** Options of the verb as commander gives them. */
 interface ForgetOptions {
@@ -66,7 +69,9 @@ export const forget: Verb = {
       .addHelpText("after", details)
       .action(async (server: string, options: ForgetOptions) => {
         const place = await placeOf(options);
-        const named = (await planOf(place)).servers.find(({ name }) => name === server)?.ssh;
+        const named = needingServers(await planOf(place), lostNode).servers.find(
+          ({ name }) => name === server,
+        )?.ssh;
         const status = await forgetIn(await exportState(place), { place, server, named }, options);
         if (status !== 0) finish(status);
       });

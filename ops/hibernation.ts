@@ -1,3 +1,4 @@
+import { changeRecords, readRecords, recordIn } from "../hosts/kubernetes/records.js";
 import {
   forgetHibernation,
   type Hibernation,
@@ -14,6 +15,7 @@ import { quorumRulesOf } from "../topology/networks.js";
 import { heightsOf } from "../topology/quorum/heights.js";
 import { claimed, onAll } from "./server-records.js";
 import { type Site, watched } from "./site.js";
+import { UsageError } from "./verb.js";
 
 /** The quorums whose members keep a ledger. */
 export function ledgersOf({ quorums }: Pick<Plan, "quorums">): PlannedQuorum[] {
@@ -41,6 +43,16 @@ export interface Sleep {
 
 /** Reads every server's record. @throws UsageError when the servers belong to no network, or to several */
 export async function readSleep(site: Site): Promise<Sleep> {
+  const { stack, cluster } = site.plan;
+  if (cluster) {
+    const records = await readRecords(cluster.target);
+    if (!records?.network)
+      throw new UsageError(
+        `namespace ${cluster.target.namespace} holds no stack ${stack}; it is there after pulumi up`,
+      );
+    const record = recordIn<Hibernation>(records, "hibernation");
+    return { network: records.network, ...(record ? { record } : {}) };
+  }
   const found = await onAll(site, "reading the record of a hibernation", readHibernation(site.plan.stack));
   return sleepOf(site.plan.stack, found.map(parseHibernation));
 }
@@ -54,10 +66,13 @@ export function sleepOf(stack: string, found: readonly HibernationFound[]): Slee
 
 /** Writes the record on every server. */
 export async function writeSleep(site: Site, record: Hibernation): Promise<void> {
+  if (site.plan.cluster)
+    return changeRecords(site.plan.cluster.target, () => ({ hibernation: JSON.stringify(record) }));
   await onAll(site, "recording the heights", writeHibernation(site.plan.stack, record));
 }
 
 /** Removes the record from every server. */
 export async function forgetSleep(site: Site): Promise<void> {
+  if (site.plan.cluster) return changeRecords(site.plan.cluster.target, () => ({ hibernation: undefined }));
   await onAll(site, "removing the record of the hibernation", forgetHibernation(site.plan.stack));
 }

@@ -65,6 +65,7 @@ const calls: Readonly<Record<string, (folder: string) => readonly string[]>> = {
   repair: () => [],
   replace: () => ["--dry-run", "kafka1"],
   restart: () => ["--dry-run", "kafka1"],
+  sdk: (folder) => ["Org1", "--out", join(folder, "sdk")],
   start: () => ["--dry-run", "kafka1"],
   stats: () => [],
   status: () => ["kafka1"],

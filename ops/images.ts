@@ -6,6 +6,7 @@ import { messageOf } from "../hosts/ssh/errors.js";
 import type { Plan } from "../topology/model/plan.js";
 import type { PlannedService } from "../topology/model/service.js";
 import { type HeldImage, imagesScript, parseImages, type ServerImages } from "./images-read.js";
+import { lookAtPods } from "./kubernetes/look.js";
 import { serversOf } from "./look.js";
 import { placeOf, planOf } from "./place.js";
 import { selectionHelp, selectServices, servicesArgument } from "./selection.js";
@@ -73,6 +74,15 @@ export const images: Verb = {
 async function readServers(plan: Plan, services: readonly PlannedService[]) {
   const held = new Map<string, ServerImages>();
   const away = new Map<string, string>();
+  if (plan.cluster) {
+    const seen = await lookAtPods(plan.cluster, services, []);
+    for (const [pod, { containers }] of Object.entries(seen.servers))
+      held.set(pod, {
+        containers: new Map(containers.filter(({ image }) => image).map(({ name, image }) => [name, image])),
+        images: new Map(),
+      });
+    return { held, away: new Map(Object.entries(seen.away)) };
+  }
   await Round.during((round) =>
     Promise.all(
       serversOf(plan, services).map(async (server) => {

@@ -1,9 +1,10 @@
 import type { Reach } from "../hosts/reach.js";
 import type { TlsClient } from "../steps/tls-over.js";
-import type { ActualServers, Drift } from "../topology/drift/types.js";
+import type { Drift } from "../topology/drift/types.js";
 import type { Plan } from "../topology/model/plan.js";
 import type { PlannedQuorum } from "../topology/model/quorum.js";
 import type { PlannedService } from "../topology/model/service.js";
+import type { StatusFinding } from "../topology/status/report.js";
 import type { NotAsked } from "./drift-read.js";
 import type { StackPlace } from "./place.js";
 import type { StateExport } from "./state.js";
@@ -17,6 +18,12 @@ export interface NetworkDrift {
   readonly notAsked: readonly NotAsked[];
   /** What was left out and why. */
   readonly notShown: readonly string[];
+}
+
+/** Drift of the servers or the cluster. */
+export interface GroundDrift extends NetworkDrift {
+  /** Names of the services that run. */
+  readonly running: readonly string[];
 }
 
 /** What calls to services found that only a client of the network can make. */
@@ -40,13 +47,21 @@ export interface LeavingMember {
   readonly place: StackPlace;
 }
 
+/** Work on the data of a stopped service. */
+export interface Dropping {
+  /** For its server, as root. */
+  readonly script: string;
+  /** For its pod, in place of its own command. */
+  readonly command: readonly string[];
+}
+
 /** What a kind of network adds to the verbs. */
 export interface KindVerbs {
   /**
-   * Script, run as root on its server, that drops what a stopped service can make again from its own data; undefined for
+   * What drops what a stopped service can make again from its own data; undefined for
    * services that keep nothing of the kind.
    */
-  dropDerived?(stack: string, service: PlannedService): string | undefined;
+  dropDerived?(stack: string, service: PlannedService): Dropping | undefined;
   /** Takes a member that comes back with new keys out of the network, before it begins anew. */
   letGo?(leaving: LeavingMember): Promise<void>;
   /** Client certificates for the members, from the stack's outputs; undefined when no member requires one. */
@@ -60,8 +75,13 @@ export interface KindVerbs {
     place: StackPlace,
     running: Promise<readonly PlannedService[]>,
   ): Promise<Called> | undefined;
+  /** Looks into services for trouble that their gates do not see. */
+  examine?(plan: Plan, services: readonly PlannedService[], reach: Reach): Promise<StatusFinding[]>;
   /** What is compared besides the servers, e.g. `channels`; undefined when the stack has no such network. */
   comparedBesides?(plan: Plan): string | undefined;
-  /** Compares that with the applied configuration, from the stack's state and its outputs in plain text. */
-  drift?(plan: Plan, state: StateExport, outputs: unknown, seen: ActualServers): Promise<NetworkDrift>;
+  /**
+   * Compares that with the applied configuration, from the stack's state and its outputs in plain text.
+   * @param running names of the services that run
+   */
+  drift?(plan: Plan, state: StateExport, outputs: unknown, running: readonly string[]): Promise<NetworkDrift>;
 }

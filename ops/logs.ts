@@ -1,14 +1,15 @@
 import { type Command, InvalidArgumentError } from "commander";
 import { dockerLogs, type LogLine, type LogRange } from "../hosts/docker/logs.js";
+import { podLogs } from "../hosts/kubernetes/logs.js";
 import { Links } from "../hosts/links.js";
+import { type HostOrPod, isPod } from "../hosts/pod.js";
 import { impatient } from "../hosts/round.js";
 import { messageOf } from "../hosts/ssh/errors.js";
+import { serverOf } from "../steps/gates/member.js";
 import type { Plan } from "../topology/model/plan.js";
-import type { PlannedServer } from "../topology/model/server.js";
 import type { PlannedService } from "../topology/model/service.js";
 import { followLog } from "./log-follow.js";
 import { byTime, logRenderer, matches, placeText, type SourcedLine } from "./log-text.js";
-import { serversOf } from "./look.js";
 import { sinceOption } from "./moment.js";
 import { placeOf, planOf } from "./place.js";
 import { selectionHelp, selectServices, servicesArgument } from "./selection.js";
@@ -78,16 +79,12 @@ export const logs: Verb = {
 
 interface Source {
   readonly service: PlannedService;
-  readonly server: PlannedServer;
+  readonly server: HostOrPod;
 }
 
 /** Services with their servers. */
 function sourcesOf(plan: Plan, services: readonly PlannedService[]): Source[] {
-  const servers = new Map(serversOf(plan, services).map((server) => [server.name, server]));
-  return services.flatMap((service) => {
-    const server = servers.get(service.server);
-    return server ? [{ service, server }] : [];
-  });
+  return services.map((service) => ({ service, server: serverOf(plan, service) }));
 }
 
 /** The lines to read before following starts. */
@@ -118,8 +115,7 @@ async function readAll(
   await Promise.all(
     sources.map(async (source) => {
       try {
-        const link = await links.to(source.server);
-        for await (const line of dockerLogs(link, source.service.container, range, "read"))
+        for await (const line of opened(links, source, range, "read"))
           if (matches(grep, line)) lines.push(placed(source, line));
       } catch (error) {
         problems.push(`${placeOfSource(source)}: ${messageOf(error)}`);
@@ -163,7 +159,7 @@ async function followAll(
           since: own.at(-1)?.time ?? begun,
           shown: own,
           signal: stop.signal,
-          open: (since) => opened(links, source, since, stop.signal),
+          open: (since) => opened(links, source, { since }, "follow", stop.signal),
           onBreak: (reason) => process.stderr.write(`${placeOfSource(source)}: ${reason}; trying again\n`),
         });
         for await (const line of follow)
@@ -179,9 +175,15 @@ async function followAll(
   }
 }
 
-async function* opened(links: Links, { server, service }: Source, since: string, signal: AbortSignal) {
-  const link = await links.to(server);
-  yield* dockerLogs(link, service.container, { since }, "follow", signal);
+async function* opened(
+  links: Links,
+  { server, service }: Source,
+  range: LogRange,
+  mode: "read" | "follow",
+  signal?: AbortSignal,
+) {
+  if (isPod(server)) yield* podLogs(server, service.container, range, mode, signal);
+  else yield* dockerLogs(await links.to(server), service.container, range, mode, signal);
 }
 
 function writerOf(

@@ -13,6 +13,7 @@ import { highestOf } from "../topology/status/heights.js";
 import type { Seen, SeenQuorum, ServerLook } from "../topology/status/seen.js";
 import { kindStatuses } from "../topology/status/statuses.js";
 import type { QuorumClients } from "./kind.js";
+import { lookAtPods } from "./kubernetes/look.js";
 import { lookAtServer, type Subject } from "./server-look.js";
 import { watched } from "./site.js";
 
@@ -25,7 +26,8 @@ export async function lookAtServers(
   plan: Plan,
   services: readonly PlannedService[],
   subjects: readonly Subject[],
-): Promise<Pick<Seen, "servers" | "away">> {
+): Promise<Pick<Seen, "servers" | "away" | "notAsked">> {
+  if (plan.cluster) return lookAtPods(plan.cluster, services, subjects);
   const away: Record<string, string> = {};
   const looks = await Promise.all(
     serversOf(plan, services).map(async (server): Promise<[string, ServerLook][]> => {

@@ -1,6 +1,7 @@
 import { type Command, CommanderError } from "commander";
 import { renderFindingsAsJson } from "../config/findings.js";
 import { ConfigurationError } from "../config/load.js";
+import { ClusterError } from "../hosts/kubernetes/errors.js";
 import { showText } from "../hosts/shown-output.js";
 import { messageOf } from "../hosts/ssh/errors.js";
 import { outliveOutput, quotedText } from "./output.js";
@@ -31,7 +32,7 @@ try {
 function report(error: unknown): number {
   // Commander has already written its message. Exit code 0 is --help.
   if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : 2;
-  if (error instanceof UsageError) {
+  if (error instanceof UsageError || error instanceof ClusterError) {
     process.stderr.write(`consortium: ${quotedText(error.message)}\n`);
     return 2;
   }

@@ -2,6 +2,7 @@ import type { Plan } from "../topology/model/plan.js";
 import { init } from "./fabric/init.js";
 import { fabricVerbs } from "./fabric/kind.js";
 import { migrate } from "./fabric/migrate.js";
+import { sdk } from "./fabric/sdk.js";
 import { verify } from "./fabric/verify.js";
 import type { KindVerbs, QuorumClients } from "./kind.js";
 import type { StackPlace } from "./place.js";
@@ -15,8 +16,8 @@ export const kindVerbs: readonly KindVerbs[] = [fabricVerbs];
 /** Verbs of kinds of networks that write or complete a stack file. */
 export const writingVerbs: readonly Verb[] = [init, wefePackage];
 
-/** Verbs of kinds of networks that prove that a network works. */
-export const provingVerbs: readonly Verb[] = [verify];
+/** Verbs of kinds of networks that use a network as applications do. */
+export const provingVerbs: readonly Verb[] = [verify, sdk];
 
 /** Verbs of kinds of networks that change a network as a whole. */
 export const changingVerbs: readonly SiteVerb[] = [migrate];

@@ -76,11 +76,23 @@ export async function planAfter(
 export async function serversOf(
   place: StackPlace,
 ): Promise<Record<"used" | "spare", readonly FleetServer[]>> {
-  const { plan, settings } = await checkedAfter((written) => written, place);
+  const { plan, settings } = await stackOf(place);
   const spare = Object.keys(settings.servers ?? {}).filter(
     (name) => !plan.servers.some((one) => one.name === name),
   );
   return { used: plan.servers, spare: spare.map((name) => ({ name, ssh: sshTarget(settings, name) })) };
+}
+
+/** The settings of a stack's file, and their plan. @throws as {@link planOf} */
+export function stackOf(place: StackPlace): ReturnType<typeof checkedAfter> {
+  return checkedAfter((written) => written, place);
+}
+
+/** For verbs that mean nothing on a cluster. @throws UsageError there, with what takes the verb's place */
+export function needingServers(plan: Plan, instead: string): Plan {
+  if (plan.cluster)
+    throw new UsageError(`stack ${plan.stack} runs on a cluster, and this verb is for servers. ${instead}`);
+  return plan;
 }
 
 async function checkedAfter(

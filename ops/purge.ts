@@ -1,13 +1,16 @@
 import type { Command } from "commander";
 import type { FleetServer } from "../hosts/fleet.js";
+import { leaveNamespace } from "../steps/kubernetes/namespace.js";
+import { type ClusterPlan, hasCluster } from "../topology/model/plan.js";
 import { confirm } from "./confirm.js";
+import { objectsOf } from "./kubernetes/labelled.js";
 import { bridgesOf, containersOf, removeLabelled, volumesOf } from "./labelled.js";
 import { type Leftovers, leftovers } from "./leftovers.js";
 import { orphans } from "./orphans.js";
-import { exportState, placeOf, type StackPlace, serversOf } from "./place.js";
+import { exportState, placeOf, planOf, type StackPlace, serversOf } from "./place.js";
 import { runPulumi } from "./pulumi.js";
 import { recordEvent } from "./record-event.js";
-import { networkOf } from "./state.js";
+import { networkOf, type StateExport } from "./state.js";
 import type { Finish, Verb } from "./verb.js";
 
 const details = `
@@ -46,21 +49,10 @@ export const purge: Verb = {
       .addHelpText("after", details)
       .action(async (options: PurgeOptions) => {
         const place = await placeOf(options);
-        const { used, spare } = await serversOf(place);
-        const servers = [...used, ...(await withVolumes(place.label, spare))];
-        const [state, containers, volumes, bridges] = await Promise.all([
-          exportState(place),
-          containersOf(place.label, servers),
-          volumesOf(place.label, servers),
-          bridgesOf(place.label, servers),
-        ]);
-        const decision = leftovers(
-          networkOf(state),
-          containers,
-          volumes,
-          // Docker networks that the state knows are removed with the state.
-          orphans(state, "network", bridges).remove,
-        );
+        const [plan, state] = await Promise.all([planOf(place), exportState(place)]);
+        const { decision, remove } = await (hasCluster(plan)
+          ? keptInCluster(plan, state)
+          : keptOnServers(place, state));
         process.stderr.write(intentOf(place, decision));
         if (decision.kind === "refuse") return finish(1);
         if (!options.yes && !(await confirm("Type the stack's name to remove all this:", place.label)))
@@ -70,8 +62,7 @@ export const purge: Verb = {
           ({ server, name }) => `${server}/${name}`,
         );
         await recordEvent(place, { verb: "purge", arguments: { removed } }, async () => {
-          await removeLabelled("volume", decision.volumes, servers);
-          await removeLabelled("network", decision.bridges, servers);
+          await remove(decision);
           await destroyTheRest(place);
           return 0;
         });
@@ -79,6 +70,47 @@ export const purge: Verb = {
       });
   },
 };
+
+/** What a destroyed stack has kept, and how to remove it. */
+interface Kept {
+  readonly decision: Leftovers;
+  remove(decided: Extract<Leftovers, { kind: "purge" }>): Promise<unknown>;
+}
+
+async function keptOnServers(place: StackPlace, state: StateExport): Promise<Kept> {
+  const { used, spare } = await serversOf(place);
+  const servers = [...used, ...(await withVolumes(place.label, spare))];
+  const [containers, volumes, bridges] = await Promise.all([
+    containersOf(place.label, servers),
+    volumesOf(place.label, servers),
+    bridgesOf(place.label, servers),
+  ]);
+  return {
+    // Docker networks that the state knows are removed with the state.
+    decision: leftovers(networkOf(state), containers, volumes, orphans(state, "network", bridges).remove),
+    async remove(decided) {
+      await removeLabelled("volume", decided.volumes, servers);
+      await removeLabelled("network", decided.bridges, servers);
+    },
+  };
+}
+
+async function keptInCluster(plan: ClusterPlan, state: StateExport): Promise<Kept> {
+  const { target: cluster, createNamespace } = plan.cluster;
+  const network = networkOf(state);
+  const [workloads, claims] = await Promise.all([
+    objectsOf(plan, "StatefulSet", "Deployment"),
+    objectsOf(plan, "PersistentVolumeClaim"),
+  ]);
+  if (createNamespace)
+    process.stderr.write(`namespace ${cluster.namespace} goes with the data, and so does all else in it\n`);
+  return {
+    decision: leftovers(network, workloads, claims, []),
+    remove: async () =>
+      network &&
+      leaveNamespace.run({ cluster, stack: plan.stack, network, data: "delete", createNamespace }, {}),
+  };
+}
 
 /** Those of the spare servers that still hold volumes of the stack. One that cannot be asked is named and left out. */
 async function withVolumes(stack: string, spare: readonly FleetServer[]): Promise<FleetServer[]> {

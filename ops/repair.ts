@@ -21,6 +21,8 @@ so that the next pulumi up fails on its name. This verb
   5. runs each server's preparing script again: claim, registry certificate, stamps; nothing where all is in place,
   6. reads back what runs (pulumi refresh) and drops creations that were cut off.
 
+On a cluster only 3 and 6 are needed: the next run takes over the objects that a killed one has left.
+
 Then run pulumi up. Make sure that no other pulumi is at work on the stack: its lock is taken away.
 
 Examples:

@@ -1,4 +1,5 @@
 import type { Command } from "commander";
+import { isPod } from "../hosts/pod.js";
 import { outputOf, rootShell } from "../hosts/shell.js";
 import { messageOf } from "../hosts/ssh/errors.js";
 import { serverOf } from "../steps/gates/member.js";
@@ -7,6 +8,7 @@ import type { PlannedService } from "../topology/model/service.js";
 import { wavesOf } from "../topology/waves.js";
 import { atSite } from "./at-site.js";
 import { confirm } from "./confirm.js";
+import { runInstead } from "./kubernetes/run-instead.js";
 import { kindVerbs } from "./networks.js";
 import { placeOf } from "./place.js";
 import type { Done } from "./power.js";
@@ -130,22 +132,23 @@ function rebuilding(
   { plan, links }: Site,
 ): ReadonlyMap<string, () => Promise<void>> {
   const scripts = services.map((service) => {
-    const script = kindVerbs
+    const dropping = kindVerbs
       .map((kind) => kind.dropDerived?.(plan.stack, service))
       .find((one) => one !== undefined);
-    return { service, script };
+    return { service, dropping };
   });
-  const without = scripts.filter(({ script }) => script === undefined).map(({ service }) => service.name);
+  const without = scripts.filter(({ dropping }) => dropping === undefined).map(({ service }) => service.name);
   if (without.length > 0)
     throw new UsageError(`only peers make a state database anew; leave out ${without.join(", ")}`);
   return new Map(
-    scripts.map(({ service, script }) => [
+    scripts.map(({ service, dropping }) => [
       service.name,
       async () => {
         const server = serverOf(plan, service);
+        if (isPod(server)) return runInstead(server, dropping?.command ?? [], dropSeconds);
         const link = await links.to(server);
         const result = await link.exec(rootShell(server.ssh.user), {
-          stdin: script ?? "",
+          stdin: dropping?.script ?? "",
           timeoutSeconds: dropSeconds,
         });
         outputOf(server.name, `dropping the state database of ${service.name}`, result);

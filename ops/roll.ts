@@ -126,7 +126,8 @@ export async function roll(
   const restart = async (service: PlannedService, back: () => Promise<void>) => {
     say(`${service.name} on ${service.server}: restarting`);
     const begun = Date.now();
-    const companions = companionsOf(service, chosen);
+    // In a pod they stop and start with their member.
+    const companions = site.plan.cluster ? [] : companionsOf(service, chosen);
     const work = whileStopped.get(service.name);
     if (companions.length === 0 && !work) await act("restart", service, site);
     else {

@@ -1,4 +1,6 @@
 import { type FleetServer, fleetErrors, fleetLines, onEveryServer } from "../hosts/fleet.js";
+import { readRecords } from "../hosts/kubernetes/records.js";
+import type { ClusterTarget } from "../hosts/pod.js";
 import { asRoot } from "../hosts/shell.js";
 import { quote } from "../hosts/ssh/index.js";
 import { eventsFile } from "../steps/gates/lease-scripts.js";
@@ -34,6 +36,12 @@ export async function readServerEvents(
     asRoot(ssh.user, `if [ -f ${file} ]; then cat ${file}; fi`),
   );
   return { events: mergedEvents(fleetLines(answers)), errors: fleetErrors(answers) };
+}
+
+/** Reads the list of a namespace. @throws ClusterError */
+export async function readClusterEvents(cluster: ClusterTarget): Promise<ServerEvents> {
+  const lines = (await readRecords(cluster))?.events?.split("\n") ?? [];
+  return { events: mergedEvents(lines.map((line) => ({ server: cluster.namespace, line }))), errors: [] };
 }
 
 /** One event for what several servers list, oldest first. Lines that are no event are left out. */

@@ -16,6 +16,12 @@ export type Subject = "disks" | "certificates";
 /** Time limit for one answer of Docker, in seconds. */
 const answerSeconds = 20;
 
+/** Shell function `space VOLUME PATH`, which prints the use of the file system at that path. */
+export const spaceFunction = `space() { df -Pk "$2" 2>/dev/null | awk -v of="$1" 'NR == 2 { sub(/%/, "", $5); print "disk", of, $2, $4, $5, $6 }'; }`;
+
+/** Shell that prints the percent of the machine's memory in use. In a container that is still the machine's. */
+export const showMemory = `awk '/^MemTotal:/ { all = $2 } /^MemAvailable:/ { printf "memory %d\\n", 100 - 100 * $2 / all }' /proc/meminfo`;
+
 /** Reads a server once, with one command. @throws SshError, or Error when the script fails */
 export async function lookAtServer(
   round: Round,
@@ -47,7 +53,7 @@ export function lookScript(
   const docker = `timeout ${answerSeconds} docker`;
   const volumes = services.flatMap((service) => service.volumes.map(({ name }) => name));
   const disks = [
-    `space() { df -Pk "$2" 2>/dev/null | awk -v of="$1" 'NR == 2 { sub(/%/, "", $5); print "disk", of, $2, $4, $5, $6 }'; }`,
+    spaceFunction,
     `at=${quote(dataRoot)}; until [ -e "$at" ]; do at=$(dirname "$at"); done`,
     'space - "$at"',
     ...volumes.map(
@@ -68,6 +74,10 @@ export function lookScript(
     // A subshell: it ends at its first failure, and the script goes on.
     `(\n${readHibernation(stack, root)})`,
     showMigration(stack, root),
+    showMemory,
+    // Only a start after the server was claimed is a restart of our services.
+    `up=$(cut -d. -f1 /proc/uptime); claimed=$(stat -c %Y ${quote(`${root}/var/lib/consortium/${stack}/owner`)} 2>/dev/null) &&`,
+    '  [ "$claimed" -lt "$(($(date +%s) - up))" ] && echo "booted $up"',
     `[ -n "$down" ] || ${docker} ps -aq --filter ${quote(`label=consortium.stack=${stack}`)} | xargs -r ${docker} inspect --format ${quote(containerFormat)}`,
     ...(subjects.includes("disks") ? disks : []),
     ...(subjects.includes("certificates") ? certificates : []),
@@ -80,7 +90,7 @@ const containerFormat =
   'container {"name":{{json .Name}},"state":{{json .State}},"restarts":{{.RestartCount}},"image":{{json .Image}},"labels":{{json .Config.Labels}}}';
 
 /** Files of services that hold a certificate: material files that everyone may read. */
-function certificateFiles(services: readonly PlannedService[]) {
+export function certificateFiles(services: readonly PlannedService[]) {
   return services.flatMap(({ container, files }) =>
     files.flatMap(({ path, mode, source }) =>
       source.kind === "material" && mode === "0644" ? [{ container, path, name: source.name }] : [],
@@ -109,6 +119,7 @@ export function parseLook(printed: string): ServerLook {
   const containers: SeenContainer[] = [];
   const disks = new Map<string, SeenDisk>();
   const certificates: SeenCertificate[] = [];
+  const machine: { memoryPercent?: number; bootedSeconds?: number } = {};
   let now = Number.NaN;
   let engineProblem: string | undefined;
   let migration: Migration | undefined;
@@ -117,6 +128,8 @@ export function parseLook(printed: string): ServerLook {
     const text = rest.join(" ");
     if (word === "now") now = Number(text) * 1000;
     else if (word === "migration") migration = JSON.parse(text) as Migration;
+    else if (word === "memory") machine.memoryPercent = Number(text);
+    else if (word === "booted") machine.bootedSeconds = Number(text);
     else if (word === "down") engineProblem = text.trim();
     else if (word === "container") containers.push(containerOf(JSON.parse(text) as PrintedContainer, now));
     else if (word === "disk") {
@@ -138,6 +151,7 @@ export function parseLook(printed: string): ServerLook {
   }
   const { network, record } = parseHibernation(printed);
   return {
+    ...machine,
     containers,
     disks: [...disks.values()],
     certificates,

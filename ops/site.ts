@@ -90,6 +90,7 @@ export async function containersNow(
       try {
         return [[service.name, await (await reach.to({ ...service, server })).state()]];
       } catch (error) {
+        if (plan.cluster) throw error;
         problems.set(server.name, isAway(error) ? messageOf(error) : `${server.name}: ${messageOf(error)}`);
         return [];
       }
@@ -102,7 +103,7 @@ export async function containersNow(
   return new Map(states.flat());
 }
 
-/** Whether Docker runs the container now, or tries to run it. */
+/** Whether Docker or the cluster runs the container now, or tries to run it. */
 export function runs({ status }: ContainerState): boolean {
-  return status === "running" || status === "restarting" || status === "paused";
+  return ["running", "restarting", "paused", "waiting", "unknown"].includes(status);
 }

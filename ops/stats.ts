@@ -3,8 +3,9 @@ import { limits } from "../hosts/limits.js";
 import { Round } from "../hosts/round.js";
 import { outputOf, rootShell } from "../hosts/shell.js";
 import { messageOf } from "../hosts/ssh/errors.js";
-import type { Plan } from "../topology/model/plan.js";
+import { hasCluster, type Plan } from "../topology/model/plan.js";
 import type { PlannedService } from "../topology/model/service.js";
+import { measurePods } from "./kubernetes/stats.js";
 import { serversOf } from "./look.js";
 import { placeOf, planOf } from "./place.js";
 import { selectionHelp, selectServices, servicesArgument } from "./selection.js";
@@ -65,6 +66,7 @@ export const stats: Verb = {
 };
 
 async function measure(plan: Plan, services: readonly PlannedService[]): Promise<StatsReport> {
+  if (hasCluster(plan)) return { stack: plan.stack, servers: [], ...(await measurePods(plan, services)) };
   const away: Record<string, string> = {};
   const measured = await Round.during((round) =>
     Promise.all(
@@ -123,8 +125,9 @@ export function statsText({ services, servers }: StatsReport, paint: Paint = pla
       [["SERVICE", "SERVER", "CPU", "LIMIT", "MEMORY", "LIMIT", "DISK READ / WRITTEN", "PROCESSES"], ...rows],
       { paint },
     ),
-    "",
-    ...table([["SERVER", "LOAD", "MEMORY", "NETWORK IN / OUT"], ...hosts], { paint }),
+    ...(hosts.length === 0
+      ? []
+      : ["", ...table([["SERVER", "LOAD", "MEMORY", "NETWORK IN / OUT"], ...hosts], { paint })]),
     "",
   ].join("\n");
 }

@@ -52,6 +52,7 @@ const report: StatusReport = {
     { level: "bad", subject: "kafka1 on h2", says: "exited, exit status 137" },
     { level: "warn", subject: "x on h1", says: "is not in its plan" },
   ],
+  alarms: {},
   notShown: ["what only h9 could tell"],
 };
 
@@ -94,6 +95,7 @@ test("a good network of which only some services were asked for", () => {
     certificates: [],
     disks: [],
     findings: [],
+    alarms: {},
     notShown: [],
   };
   expect(statusText(good)).toBe(`SERVICE     SERVER  STATE    HEALTH  UP     RESTARTS  IMAGE
@@ -124,6 +126,7 @@ test("a network that sleeps says since when, by whom, and how to wake it", () =>
     certificates: [],
     disks: [],
     findings: [],
+    alarms: {},
     notShown: [],
   };
   expect(statusText(asleep)).toBe(`SERVICE  SERVER  STATE   HEALTH  UP  RESTARTS  IMAGE

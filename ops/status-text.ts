@@ -14,6 +14,11 @@ export function statusText(report: StatusReport, paint: Paint = plain): string {
     heights(report, paint),
     disks(report, paint),
     findings(report, paint),
+    Object.entries(report.alarms).flatMap(([name, { cause, action }]) => [
+      `alarm ${name}`,
+      `  cause:  ${cause}`,
+      `  action: ${action}`,
+    ]),
     report.notShown.map((what) => shown(`not shown: ${what}`)),
     [verdict(report, paint)],
   ];
@@ -83,10 +88,10 @@ function disks({ disks: rows }: StatusReport, paint: Paint): string[] {
 
 function findings({ findings: rows }: StatusReport, paint: Paint): string[] {
   return table(
-    rows.map(({ level, subject, says }): Cell[] => [
+    rows.map(({ level, subject, says, alarm }): Cell[] => [
       { text: level === "bad" ? "not good" : "warning", style: level },
       subject,
-      says,
+      alarm === undefined ? says : `${says} [${alarm}]`,
     ]),
     { paint },
   );

@@ -1,11 +1,12 @@
 import type { Command } from "commander";
-import { dockerReach } from "../hosts/docker/reach.js";
+import { reachOver } from "../hosts/reach-over.js";
 import { Round } from "../hosts/round.js";
 import type { Plan } from "../topology/model/plan.js";
 import type { PlannedService } from "../topology/model/service.js";
 import { statusOf } from "../topology/status/judge.js";
 import type { StatusReport } from "../topology/status/report.js";
 import type { Seen } from "../topology/status/seen.js";
+import { outsideFindings } from "./kubernetes/outside.js";
 import { lookAtOthers, lookAtQuorums, lookAtServers } from "./look.js";
 import { clientsOf, kindVerbs } from "./networks.js";
 import { placeOf, planOf, type StackPlace } from "./place.js";
@@ -28,7 +29,8 @@ A network that was put to sleep shows its containers as asleep, since when, and 
 every server. It is not good, for it does not serve, and not bad: the exit status is 3 unless something else is wrong.
 
 Warnings (a disk from 85 % on, a certificate in its last 30 days, a restart in the last 10 minutes) do not fail; a disk
-from 95 % on, an ended certificate and everything that does not serve do.
+from 95 % on, an ended certificate and everything that does not serve do. Findings raise alarms, each
+with its cause and what to do: docs/alarms.md.
 ${selectionHelp}
 
 Examples:
@@ -87,29 +89,39 @@ export function reportOf(
   services: readonly PlannedService[],
 ): Promise<StatusReport> {
   return Round.during(async (round) => {
-    const reach = dockerReach(round);
+    const reach = reachOver(round);
     const looked = lookAtServers(round, plan, services, ["disks", "certificates"]);
     const running = looked.then((seen) => services.filter((service) => runs(service, seen)));
-    const [servers, quorums, unanswered, outputs, called] = await Promise.all([
+    const published = publicOutputs(place);
+    const [servers, quorums, unanswered, outputs, called, examined] = await Promise.all([
       looked,
       // Without a client certificate the members that require one report that themselves.
       clientsOf(plan, place)
         .catch(() => ({}))
         .then((clients) => lookAtQuorums(reach, plan, services, clients)),
       lookAtOthers(reach, plan, services),
-      publicOutputs(place),
+      published,
       Promise.all(kindVerbs.flatMap((kind) => kind.call?.(plan, place, running) ?? [])),
+      Promise.all([
+        ...kindVerbs.map((kind) => kind.examine?.(plan, services, reach) ?? []),
+        published.then(async (known) => outsideFindings(await running, known?.outside)),
+      ]),
     ]);
-    return statusOf(plan, services, {
-      ...servers,
-      ...quorums,
-      unanswered: Object.assign({}, unanswered, ...called.map((one) => one.unanswered)),
-      answered: called.flatMap(({ answered }) => answered),
-      notAsked: called.flatMap(({ notShown }) => notShown),
-      ...(outputs ? { outputs } : {}),
-      away: { ...round.away, ...servers.away },
-      now: new Date(),
-    });
+    return statusOf(
+      plan,
+      services,
+      {
+        ...servers,
+        ...quorums,
+        unanswered: Object.assign({}, unanswered, ...called.map((one) => one.unanswered)),
+        answered: called.flatMap(({ answered }) => answered),
+        notAsked: [...(servers.notAsked ?? []), ...called.flatMap(({ notShown }) => notShown)],
+        ...(outputs ? { outputs } : {}),
+        away: { ...round.away, ...servers.away },
+        now: new Date(),
+      },
+      examined.flat(),
+    );
   });
 }
 

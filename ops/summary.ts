@@ -1,6 +1,8 @@
 import { reserveFor } from "../config/tiers.js";
-import type { Plan } from "../topology/model/plan.js";
+import { podsOf, volumeMiB } from "../topology/kubernetes/pods.js";
+import { type ClusterPlan, hasCluster, type Plan } from "../topology/model/plan.js";
 import { needsOf } from "../topology/needs.js";
+import { groundOf } from "../topology/placement/addresses.js";
 import { sizeText } from "./size.js";
 import { table } from "./table.js";
 
@@ -13,6 +15,7 @@ function reserveOf(plan: Plan, server: string): number {
 
 /** The services that a plan puts on each server and the resources they use, one line per server. */
 export function summaryOf(plan: Plan): string {
+  if (hasCluster(plan)) return podSummary(plan);
   const rows = plan.servers
     .map((server) => ({
       server,
@@ -30,4 +33,20 @@ export function summaryOf(plan: Plan): string {
   const title = `stack ${plan.stack}, tier ${plan.tier}, data ${plan.data}: ${plan.services.length} services on ${rows.length} servers`;
   const head = ["server", "address", "cpus", "memory", "disk", "services"];
   return [title, ...table([head, ...rows], { indent: "  " })].join("\n");
+}
+
+function podSummary(plan: ClusterPlan): string {
+  const rows = podsOf(plan).flatMap(({ name, main, companions }) =>
+    [main, ...companions].map((service) => [
+      name,
+      String(service.limits.cpus),
+      sizeText(service.limits.memoryMiB * MiB),
+      service.volumes.map(() => sizeText(volumeMiB(plan, service) * MiB)).join(" + ") || "-",
+      service.name,
+    ]),
+  );
+  const title = `stack ${plan.stack}, tier ${plan.tier}, data ${plan.data}: ${plan.services.length} services in ${groundOf(plan)}`;
+  return [title, ...table([["pod", "cpus", "memory", "disk", "service"], ...rows], { indent: "  " })].join(
+    "\n",
+  );
 }

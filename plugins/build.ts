@@ -23,7 +23,7 @@ export interface BuiltPlugins {
 }
 
 /** Packages that have a stand-in. */
-export const packageNames = ["docker", "command", "random", "tls"] as const;
+export const packageNames = ["docker", "command", "random", "tls", "kubernetes"] as const;
 
 const here = dirname(fileURLToPath(import.meta.url));
 

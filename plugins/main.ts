@@ -8,6 +8,7 @@ import { join } from "node:path";
 import { SshPool } from "../hosts/ssh/pool.js";
 import { commandPackage } from "./command/package.js";
 import { dockerPackage } from "./docker/package.js";
+import { kubernetesPackage } from "./kubernetes/package.js";
 import { randomPackage } from "./random/package.js";
 import type { ProviderPackage } from "./rpc/kind.js";
 import { type ServedProvider, serveProvider } from "./rpc/service.js";
@@ -26,6 +27,7 @@ const command = commandPackage(version("command"), pool);
 const packages: Readonly<Record<string, ProviderPackage>> = {
   docker: dockerPackage(version("docker"), pool),
   command,
+  kubernetes: kubernetesPackage(version("kubernetes")),
   random: randomPackage(version("random")),
   tls: tlsPackage(version("tls")),
 };

@@ -3,10 +3,12 @@
  * `npm run demo -- down` takes everything down again.
  */
 import { spawn } from "node:child_process";
+import { existsSync } from "node:fs";
 import { mkdir } from "node:fs/promises";
 import { Argument, Command } from "commander";
 import { labEnvironment } from "../lab/environment.js";
 import { presentHosts } from "../lab/hosts.js";
+import { kubeconfigFile } from "../lab/kubernetes/folder.js";
 import { currentLab } from "../lab/lab.js";
 import { source } from "../ops/checkout.js";
 import { stateFolder } from "../ops/tool-environment.js";
@@ -67,12 +69,13 @@ async function up(name: string): Promise<void> {
     for (const need of needs) await show([...node, "lab/main.ts", ...need]);
   });
   const promised = promise === undefined ? [] : ["--promise", promise];
-  await timed(`lab: ${hosts.join(" ")}`, () =>
-    show([...node, "lab/main.ts", "up", "--names", hosts.join(","), ...promised]),
+  const made = hosts.length === 0 ? ["kubernetes", "up"] : ["up", "--names", hosts.join(","), ...promised];
+  await timed(`lab: ${hosts.join(" ") || "a Kubernetes cluster"}`, () =>
+    show([...node, "lab/main.ts", ...made]),
   );
   const place = await here();
   const { env } = place;
-  await timed("pulumi up: from plain hosts to a working network", async () => {
+  await timed("pulumi up: from nothing to a working network", async () => {
     await findStack(stack, place);
     await show(["pulumi", "stack", "select", "--create", stack], env);
     // The outputs, certificates among them, are for programs: pulumi stack output shows them.
@@ -94,15 +97,19 @@ async function down(name: string): Promise<void> {
     await show(["pulumi", "stack", "rm", "--yes", "--preserve-config", "--stack", stack], env);
     await forgetSalt(stack, place);
   });
+  if (hosts.length === 0)
+    await timed("cluster down", () => show([...node, "lab/main.ts", "kubernetes", "down"]));
+  const hasCluster = existsSync(kubeconfigFile);
   const present = (await presentHosts(lab)).map((host) => host.name);
   const other = Object.values(demos).find(
-    (demo) => demo.stack !== stack && present.includes(demo.hosts[0] ?? ""),
+    (demo) =>
+      demo.stack !== stack && (demo.hosts[0] === undefined ? hasCluster : present.includes(demo.hosts[0])),
   );
   if (other && (await findStack(other.stack, place)))
     await show(["pulumi", "stack", "select", other.stack], env);
   const own = present.filter((host) => hosts.includes(host));
   // Another demo may be up. Without one, the lab's network, ssh agent and engine go, too.
-  const which = own.length < present.length ? own : ["--engine"];
+  const which = hasCluster || own.length < present.length ? own : ["--engine"];
   if (which.length > 0) await timed("lab down", () => show([...node, "lab/main.ts", "down", ...which]));
   report();
 }
@@ -116,7 +123,7 @@ function demoCalled(name: string): Demo {
 }
 
 const which = () => new Argument("[network]").choices(Object.keys(demos)).default(usual);
-const listed = Object.entries(demos).map(([name, { shows }]) => `  ${name.padEnd(8)} ${shows}`);
+const listed = Object.entries(demos).map(([name, { shows }]) => `  ${name.padEnd(10)} ${shows}`);
 
 const program = new Command("demo")
   .description("Runs a demo network on lab hosts of this machine.")

@@ -6,7 +6,10 @@ export interface Demo {
   readonly shows: string;
   /** Its file is `Pulumi.<stack>.yaml`. */
   readonly stack: string;
-  /** Names of its lab hosts. No other demo has a host of the same name, so they can run side by side. */
+  /**
+   * Names of its lab hosts. No other demo has a host of the same name, so they can run side by side.
+   * None: it runs on the lab's cluster.
+   */
   readonly hosts: readonly string[];
   /** More than this machine has, if the stack wants it: `npm run lab -- up --promise`. */
   readonly promise?: string;
@@ -34,6 +37,13 @@ export const demos: Readonly<Record<string, Demo>> = {
     shows: "Fabric on Kafka, with 3 ZooKeeper servers and 4 brokers more, on 4 hosts",
     stack: "kafka",
     hosts: ["b1", "b2", "b3", "b4"],
+    needs: [],
+    proof: transfer,
+  },
+  kubernetes: {
+    shows: "the same Fabric on Raft, on a Kubernetes cluster of 3 nodes (needs micromamba)",
+    stack: "kubernetes",
+    hosts: [],
     needs: [],
     proof: transfer,
   },

@@ -23,6 +23,10 @@ const steps: Record<string, () => Promise<Step<never, never>>> = {
   "registry-ready": async () => (await import("./images/registry-ready.js")).registryReady,
   "service-ready": async () => (await import("./gates/service-ready.js")).serviceReady,
   "data-kept": async () => (await import("./gates/own-data.js")).dataKept,
+  "cluster-preflight": async () => (await import("./kubernetes/preflight/run.js")).clusterPreflight,
+  "claim-namespace": async () => (await import("./kubernetes/namespace.js")).claimNamespace,
+  "leave-namespace": async () => (await import("./kubernetes/namespace.js")).leaveNamespace,
+  "replace-pod": async () => (await import("./kubernetes/replace-pod.js")).replacePod,
   ...networkSteps,
   teardown: async () => (await import("./teardown/teardown.js")).teardown,
 };

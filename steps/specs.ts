@@ -1,8 +1,10 @@
 import type { Host } from "../hosts/host.js";
+import type { HostOrPod } from "../hosts/pod.js";
 import type { EngineRange } from "../topology/engine-range.js";
 /**
  * The input of each step: plain data in `CONSORTIUM_STEP` (previews show it), secrets separately on stdin. A step is
- * our program, run by the engine as a local command. It reaches servers over pinned SSH only.
+ * our program, run by the engine as a local command. It reaches servers over pinned SSH only, and pods
+ * through their cluster's API.
  */
 
 import type { ArmLevel } from "../config/processor.js";
@@ -13,7 +15,7 @@ import type { TlsClient } from "./tls-over.js";
 export interface GateMember {
   readonly name: string;
   readonly container: string;
-  readonly server: Host;
+  readonly server: HostOrPod;
   /** Client port: ZooKeeper, Kafka, orderer or peer gRPC, at the server's address. */
   readonly port: number;
   /** Operations endpoint (`/metrics`) of orderers and peers, JSON-RPC of sealers. */
@@ -140,7 +142,7 @@ export interface ServiceReadySpec {
   readonly step: "service-ready";
   readonly name: string;
   readonly container: string;
-  readonly server: Host;
+  readonly server: HostOrPod;
   readonly checks: readonly ReadyCheck[];
   /** Volumes that are guarded; undefined for a service that can fill its volumes again. */
   readonly data?: OwnData;

@@ -13,8 +13,6 @@ export const fabricVersion = "2.5.0";
 export const registryVersion = "3.0.0";
 /** Checker of GitHub workflow files. */
 export const actionlintVersion = "1.7.12";
-/** Kubernetes of the lab's cluster. */
-export const kubernetesVersion = "1.34.4";
 
 /** Programs built from one pinned go.mod under `tools/`. */
 export interface GoTools {
@@ -22,8 +20,6 @@ export interface GoTools {
   readonly name: string;
   readonly packages: readonly string[];
   readonly ldflags: string;
-  /** Files of ours beside the go.mod that are compiled too. */
-  readonly sources?: readonly string[];
   /** Faults of the pinned version that a later one has mended. */
   readonly mended?: readonly Mended[];
 }
@@ -92,14 +88,6 @@ export const actionlintTool: GoTools = {
   ldflags: `-X github.com/rhysd/actionlint.version=v${actionlintVersion}`,
 };
 
-/** Every server of Kubernetes in one program, with what a cluster needs beside them: not part of the set-up. */
-export const kubernetesTool: GoTools = {
-  name: "kubernetes",
-  packages: ["consortium/tools/kubernetes"],
-  sources: ["main.go", "volumes.go"],
-  ldflags: `-X k8s.io/component-base/version.gitVersion=v${kubernetesVersion}`,
-};
-
 /** Where the programs are put. */
 export const toolFolder: string = cached("tools", "bin");
 
@@ -113,7 +101,7 @@ export async function ensureGoTools(
 ): Promise<"found" | "made"> {
   const folder = source("tools", tools.name);
   const inputs = await checksumOf(
-    ["go.mod", "go.sum", ...(tools.sources ?? [])].map((file) => join(folder, file)),
+    ["go.mod", "go.sum"].map((file) => join(folder, file)),
     [tools.ldflags, process.arch, ...(tools.mended ? [JSON.stringify(tools.mended)] : [])],
   );
   const programs = tools.packages.map((path) => path.split("/").at(-1) ?? path);

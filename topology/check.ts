@@ -62,7 +62,9 @@ function planOfTheRest(
       ...bare,
       images: { ...images, registry: images.registry && servers[images.registry.server] && images.registry },
     },
-    ...kinds.map((kind) => kind.placed(settings)),
+    ...kinds.map((kind) =>
+      settings.cluster && kind.moved ? { [kind.key]: settings[kind.key] } : kind.placed(settings),
+    ),
   ) as LoadedSettings;
   try {
     return planStack(rest, options);

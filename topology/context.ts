@@ -50,6 +50,8 @@ export const openFiles: Readonly<Record<Tier, number>> = {
   trial: 16_384,
   economy: 100_000,
   production: 100_000,
+  professional: 100_000,
+  enterprise: 100_000,
 };
 
 /** Limits of a role in the stack's tier. */

@@ -77,6 +77,11 @@ export interface NetworkKind {
   archives?(packages: Packages): readonly VendorArchive[];
   /** Its settings without the services on unknown servers. Empty when too little is left to be planned. */
   placed(settings: LoadedSettings): Partial<LoadedSettings>;
+  /**
+   * Its settings with each service on another server. Absent: it runs only where the user has put it, so on no cluster.
+   * @param serverOf gives the server by the service's name
+   */
+  moved?(settings: StackSettings, serverOf: (service: string) => string): Partial<StackSettings>;
   /** Its planner. Undefined also when a package that it needs was not read. */
   planner(context: StackContext): NetworkPlanner | undefined;
   /** Sources of the contracts that it deploys on another network of the stack. */

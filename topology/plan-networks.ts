@@ -2,6 +2,7 @@ import type { StackBase, StackContext } from "./context.js";
 import type { NetworkPart } from "./kind.js";
 import { withLeastRights } from "./least-rights.js";
 import type { Networks } from "./model/plan.js";
+import type { PlannedService } from "./model/service.js";
 import { kinds } from "./networks.js";
 import { mergedSecrets } from "./package-secrets.js";
 
@@ -21,10 +22,12 @@ export function planNetworks(stack: StackBase): Required<NetworkPart> {
     Object.assign(own, part.own);
     return part;
   });
+  const finished = (service: PlannedService) =>
+    withLeastRights({ ...service, container: stack.placement.containerOf(service) });
   return {
-    services: parts.flatMap(({ services }) => services.map(withLeastRights)),
+    services: parts.flatMap(({ services }) => services.map(finished)),
     quorums: parts.flatMap(({ quorums }) =>
-      quorums.map((quorum) => ({ ...quorum, members: quorum.members.map(withLeastRights) })),
+      quorums.map((quorum) => ({ ...quorum, members: quorum.members.map(finished) })),
     ),
     bridges: parts.flatMap(({ bridges }) => bridges),
     own,

@@ -13,6 +13,8 @@ import { byName, sortedEntries } from "./names.js";
 import { needsOf, sumOfRows } from "./needs.js";
 import { phases } from "./networks.js";
 import type { PackageSecrets } from "./package-secrets.js";
+import { inPods } from "./placement/in-pods.js";
+import { onCluster, planCluster } from "./placement/kubernetes.js";
 import { onServers } from "./placement/servers.js";
 import { planNetworks } from "./plan-networks.js";
 import { PortPlan } from "./ports.js";
@@ -109,12 +111,13 @@ export interface StackPlan {
 
 /** The plan, and what is wrong with the packages that it was made from. */
 export function planStack(settings: StackSettings, { stack, packages = {} }: PlanOptions): StackPlan {
+  const { cluster } = settings;
   const context = {
     stack,
     tier: settings.tier,
-    settings,
+    settings: cluster ? inPods(settings) : settings,
     ports: new PortPlan(),
-    placement: onServers(settings.servers),
+    placement: cluster ? onCluster(cluster) : onServers(settings.servers),
     packages,
   };
   const registry = planRegistry(context);
@@ -127,6 +130,7 @@ export function planStack(settings: StackSettings, { stack, packages = {} }: Pla
     tier: settings.tier,
     data: settings.data,
     servers: planServers(settings, { services, own, dials }),
+    ...(cluster ? { cluster: planCluster(cluster, services) } : {}),
     services,
     quorums,
     ...(bridges.length > 0 ? { bridges } : {}),

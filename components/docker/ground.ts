@@ -5,11 +5,12 @@ import * as random from "@pulumi/random";
 import { registryAddress } from "../../topology/images/registry.js";
 import type { PlannedQuorum } from "../../topology/model/quorum.js";
 import type { PlannedService } from "../../topology/model/service.js";
-import type { Ground, QuorumSurroundings, ServiceSurroundings } from "../ground.js";
+import type { Ground, GroundArgs, QuorumSurroundings, ServiceSurroundings, StateParent } from "../ground.js";
 import { Images } from "../images/images.js";
 import { RegistryAccess } from "../images/registry.js";
 import type { NetworkIdentity } from "../network-identity.js";
 import type { Companion } from "../quorum/companion.js";
+import type { Running } from "../quorum/member.js";
 import { Quorum } from "../quorum/quorum.js";
 import { bridge } from "../server/bridge.js";
 import { preflight } from "../server/preflight.js";
@@ -22,28 +23,7 @@ import {
   dataVolume,
   describeContainer,
 } from "../service/service.js";
-import type { CheckedStack } from "../stack.js";
-
-export interface DockerGroundArgs {
-  readonly stack: CheckedStack;
-  /**
-   * Returns the stack's random id only when the configuration of every network agrees with its founding record. No
-   * server is changed before that.
-   */
-  readonly founded: (id: pulumi.Output<string>) => pulumi.Output<string>;
-}
-
-/** The parent of the ground's resources in the Pulumi state. */
-export interface StateParent {
-  /** Prefix of the names of resources that belong to the whole stack. */
-  readonly name: string;
-  /** The parent component: the Fabric network if the stack has one. Undefined: the top of the stack. */
-  readonly parent?: pulumi.Resource;
-  /**
-   * The earlier parent, if the stack began without a Fabric network. `undefined` inside it means the top of the stack.
-   */
-  readonly before?: { readonly parent: pulumi.Resource | undefined };
-}
+import { containerMembers } from "./member.js";
 
 /** Prefix of the names in a stack without a Fabric network. */
 const plainName = "network";
@@ -56,12 +36,13 @@ export class DockerGround implements Ground {
   readonly network: NetworkIdentity;
   /** Every volume and container depends on it. */
   readonly end: command.local.Command;
+  readonly outside: Ground["outside"] = pulumi.output<Record<string, string>>({});
   readonly #images: Images;
   readonly #keep: boolean;
   readonly #servers: ReadonlyMap<string, Server>;
   readonly #bridges: ReadonlyMap<string, docker.Network>;
 
-  constructor({ stack, founded }: DockerGroundArgs, place: StateParent) {
+  constructor({ stack, founded }: GroundArgs, place: StateParent) {
     const { plan, login } = stack;
     this.#keep = plan.data === "keep";
     const id = `${place.name}-id`;
@@ -144,8 +125,9 @@ export class DockerGround implements Ground {
     return this.#images.idFor(service);
   }
 
-  service(service: PlannedService, place: ServiceSurroundings): docker.Container {
-    return this.#create(service, this.#describe(service, place.material), place);
+  service(service: PlannedService, place: ServiceSurroundings): Running {
+    const resource = this.#create(service, this.#describe(service, place.material), place);
+    return { resource, id: resource.id };
   }
 
   quorum(type: string, quorum: PlannedQuorum, place: QuorumSurroundings): Quorum {
@@ -156,23 +138,26 @@ export class DockerGround implements Ground {
       {
         quorum,
         network: this.network,
-        serverOf: (service) => this.server(service.server),
-        imageId: (service) => this.imageOf(service),
-        material,
-        keep: this.#keep,
         after,
-        volumesAfter: [this.end],
         ...(client ? { client } : {}),
-        companions: companions.map(({ service, prove }): Companion => {
-          const described = this.#describe(service, material);
-          return {
-            service,
-            spec: described.spec,
-            create: (turn) => {
-              const container = this.#create(service, described, { ...place, ...turn });
-              return { container, proof: prove(container) };
-            },
-          };
+        describe: containerMembers({
+          network: this.network,
+          serverOf: (service) => this.server(service.server),
+          imageId: (service) => this.imageOf(service),
+          material,
+          keep: this.#keep,
+          volumesAfter: [this.end],
+          companions: companions.map(({ service, prove }): Companion => {
+            const described = this.#describe(service, material);
+            return {
+              service,
+              spec: described.spec,
+              create: (turn) => {
+                const container = this.#create(service, described, { ...place, ...turn });
+                return { container, proof: prove({ resource: container, id: container.id }) };
+              },
+            };
+          }),
         }),
       },
       { parent, ...(movedFrom ? { movedFrom } : {}) },

@@ -3,6 +3,7 @@ import type * as pulumi from "@pulumi/pulumi";
 import { couchdbUser } from "../../topology/fabric/couchdb.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import type { PreparedServer } from "../ground.js";
+import type { Running } from "../quorum/member.js";
 import { step } from "../step.js";
 
 /** Seconds a CouchDB may take to answer. */
@@ -16,7 +17,7 @@ const deadlineSeconds = 180;
 export function couchdbReady(
   service: PlannedService,
   server: PreparedServer,
-  container: pulumi.CustomResource,
+  container: Running,
   password: pulumi.Input<string>,
   opts: pulumi.CustomResourceOptions,
 ): command.local.Command {
@@ -40,6 +41,6 @@ export function couchdbReady(
       },
       secrets: { password },
     },
-    { ...opts, dependsOn: [container] },
+    { ...opts, dependsOn: [container.resource] },
   );
 }

@@ -175,7 +175,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
     this.registerOutputs({});
     return fabricOutputs(
       plan,
-      { ordererTlsCa, organizations: [...this.#organizations.values()], messaging },
+      { ordererTlsCa, organizations: [...this.#organizations.values()], messaging, outside: ground.outside },
       members,
     );
   }

@@ -4,6 +4,7 @@ import { material } from "../../topology/fabric/material.js";
 import type { PlannedOrganization } from "../../topology/fabric/types.js";
 import type { PlanWithFabric } from "../../topology/fabric/with-fabric.js";
 import type { PlannedService } from "../../topology/model/service.js";
+import { addressesOf } from "../../topology/placement/addresses.js";
 import type { Gates } from "../gates.js";
 import type { Ground } from "../ground.js";
 import type { Material } from "../service/material.js";
@@ -38,7 +39,6 @@ export class Organization extends pulumi.ComponentResource {
       { ...opts, aliases: [{ type: "consortium:pki:OrganizationPki" }] },
     );
     const { plan, organization, keep } = args;
-    const addressOf = new Map(plan.servers.map((server) => [server.name, server.address]));
     this.planned = organization;
     this.#plan = plan;
     this.#network = opts.parent;
@@ -50,7 +50,7 @@ export class Organization extends pulumi.ComponentResource {
         nodes: nodesOf(plan, organization).map(({ name: node, role, server }) => ({
           name: node,
           role,
-          address: addressOf.get(server) ?? "",
+          addresses: addressesOf(plan, server),
         })),
         ordererAdmin:
           plan.networks.fabric.ordering.consensus.type !== "kafka" && organization.orderers.length > 0,

@@ -1,7 +1,8 @@
 import * as pulumi from "@pulumi/pulumi";
-import { connectionProfile, privateProfile } from "../../topology/fabric/profile.js";
+import { connectionProfile, fromOutside, privateProfile } from "../../topology/fabric/profile.js";
 import type { PlanWithFabric } from "../../topology/fabric/with-fabric.js";
 import type { Plan } from "../../topology/model/plan.js";
+import type { Ground } from "../ground.js";
 import type { MadeNetwork } from "../kind.js";
 import type { ChannelOrganization } from "./act.js";
 import { administrators } from "./channel-configuration.js";
@@ -27,12 +28,14 @@ export function fabricOutputs(
     ordererTlsCa,
     organizations,
     messaging,
+    outside,
   }: {
     /** Certificates of the authorities that vouch for the orderers. */
     readonly ordererTlsCa: pulumi.Output<string>;
     /** All organisations whose keys this stack holds. */
     readonly organizations: readonly Organization[];
     readonly messaging: MessagingPki | undefined;
+    readonly outside: Ground["outside"];
   },
   members: readonly ChannelOrganization[],
 ): MadeNetwork {
@@ -42,8 +45,10 @@ export function fabricOutputs(
     organization: organization.name,
     pki,
     profile: pulumi
-      .all([pki.tlsCaPem, ordererTlsCa])
-      .apply(([tlsCa, ordererCa]) => connectionProfile(plan, organization, tlsCa, ordererCa)),
+      .all([pki.tlsCaPem, ordererTlsCa, outside])
+      .apply(([tlsCa, ordererCa, dialled]) =>
+        fromOutside(connectionProfile(plan, organization, tlsCa, ordererCa), dialled),
+      ),
   }));
   return {
     version: plan.networks.fabric.version,

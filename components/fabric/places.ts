@@ -1,6 +1,6 @@
 import type * as pulumi from "@pulumi/pulumi";
 import type { AdminPlace, FabricNode } from "../../steps/fabric/specs.js";
-import { stepServer } from "../../steps/gates/member.js";
+import { serverOf } from "../../steps/gates/member.js";
 import type { PlannedOrganization } from "../../topology/fabric/types.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedService } from "../../topology/model/service.js";
@@ -49,12 +49,11 @@ export function adminPlace(
   imageFor: (service: PlannedService) => pulumi.Input<string>,
 ): DescribedPlace {
   const [peer] = peerServices(plan, organization);
-  const server = plan.servers.find((s) => s.name === peer?.server);
-  if (!peer || !server) throw new Error(`organisation ${organization.name} has no peer to work at`);
+  if (!peer) throw new Error(`organisation ${organization.name} has no peer to work at`);
   return {
     stack: plan.stack,
     organization: { name: organization.name, ...describedBundle(bundle) },
-    server: stepServer(server),
+    server: serverOf(plan, peer),
     image: imageFor(peer),
     orderers: { tlsCaCertificate: ordererTlsCa, nodes: ordererNodes(plan) },
     deadlineSeconds: adminDeadlineSeconds,

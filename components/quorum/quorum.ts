@@ -1,19 +1,14 @@
 import type * as command from "@pulumi/command";
-import type * as docker from "@pulumi/docker";
 import * as pulumi from "@pulumi/pulumi";
 import { deadlineSeconds, gateMember } from "../../steps/gates/member.js";
 import type { TlsClient } from "../../steps/tls-over.js";
 import type { PlannedQuorum } from "../../topology/model/quorum.js";
-import type { PlannedService } from "../../topology/model/service.js";
 import type { Refilled } from "../ground.js";
 import type { NetworkIdentity } from "../network-identity.js";
-import type { Server } from "../server/server.js";
-import type { Material } from "../service/material.js";
-import { createContainer, dataVolume, describeContainer } from "../service/service.js";
 import { step } from "../step.js";
 import { Births } from "./births.js";
-import { boundTo, type Companion, memberStopsFirst } from "./companion.js";
 import { CreationGuard } from "./creation-guard.js";
+import type { DescribeMember, Running } from "./member.js";
 import { runStep } from "./run-step.js";
 import { Turns } from "./turns.js";
 import { Updates } from "./updates.js";
@@ -21,24 +16,14 @@ import { Updates } from "./updates.js";
 export interface QuorumArgs {
   readonly quorum: PlannedQuorum;
   readonly network: NetworkIdentity;
-  /** Server of a service. */
-  readonly serverOf: (service: PlannedService) => Server;
-  /** Image id of a service on its server. */
-  readonly imageId: (service: PlannedService) => pulumi.Input<string>;
-  readonly material: Material;
-  /** Protects the volumes. */
-  readonly keep: boolean;
+  readonly describe: DescribeMember;
   /**
    * What must be good before a member runs. The volumes do not wait for it, because volumes that already hold data must
    * not wait for containers.
    */
   readonly after: readonly pulumi.Resource[];
-  /** The volumes are created after these resources and deleted before them. */
-  readonly volumesAfter: readonly pulumi.Resource[];
   /** Certificate and key that the gates present to members that require a client certificate. Secret. */
   readonly client?: pulumi.Input<TlsClient>;
-  /** Default: none. */
-  readonly companions?: readonly Companion[];
 }
 
 /**
@@ -55,8 +40,7 @@ export interface QuorumArgs {
  * No member takes a property of another member as input: the engine would then delete the dependants of a replaced
  * container first, that is the whole quorum at once. Order comes from `dependsOn` alone.
  *
- * Between a member and its companions this is wanted, and a label binds the member to them. A companion is created in its
- * member's turn, and its specification is part of the member's own, so the ready gate runs for it too.
+ * A companion changes in its member's turn. Its specification is part of the member's, so the ready gate runs for it too.
  */
 export class Quorum extends pulumi.ComponentResource {
   /** Proves that the whole quorum is good; later resources wait for it. */
@@ -65,8 +49,6 @@ export class Quorum extends pulumi.ComponentResource {
   readonly refilled: Refilled;
   /** Whether it is created in this run. */
   readonly isNew: Promise<boolean>;
-  /** The members' containers by service name. */
-  readonly containers: ReadonlyMap<string, docker.Container>;
 
   /**
    * @param type the component's type as users of Pulumi see it, e.g. `consortium:fabric:Kafka`
@@ -83,30 +65,10 @@ export class Quorum extends pulumi.ComponentResource {
     const { quorum, network } = args;
 
     const births = new Births(name);
-    const members = quorum.members.map((service) => {
-      const companions = (args.companions ?? []).filter((one) => one.service.belongsTo === service.name);
-      return {
-        service,
-        companions,
-        server: args.serverOf(service),
-        described: describeContainer({
-          service,
-          network,
-          imageId: args.imageId(service),
-          material: args.material,
-          companions: companions.map(({ spec }) => spec),
-        }),
-        volumes: service.volumes.map((volume) =>
-          dataVolume(service, volume, network, {
-            parent: this,
-            provider: args.serverOf(service).provider,
-            keep: args.keep,
-            hooks: births.hooks,
-            dependsOn: [...args.volumesAfter],
-          }),
-        ),
-      };
-    });
+    const members = quorum.members.map((service) => ({
+      service,
+      ...args.describe(service, this, births.hooks),
+    }));
     const isNew = births.allBorn(members.flatMap((member) => member.volumes));
     this.isNew = isNew;
 
@@ -115,9 +77,9 @@ export class Quorum extends pulumi.ComponentResource {
       network: network.id,
       name: quorum.name,
       kind: quorum.kind,
-      members: members.map(({ service, server, described }) => ({
-        ...gateMember(service, server.forSteps),
-        ...(withSpecs === "specs" ? { spec: described.spec } : {}),
+      members: members.map(({ service, server, spec }) => ({
+        ...gateMember(service, server),
+        ...(withSpecs === "specs" ? { spec } : {}),
       })),
       deadlineSeconds,
       ...(quorum.minInSync === undefined ? {} : { minInSync: quorum.minInSync }),
@@ -132,30 +94,18 @@ export class Quorum extends pulumi.ComponentResource {
     });
 
     const updates = new Updates(name);
-    const containers = new Map<string, docker.Container>();
+    const running: Running[] = [];
     const turns = new Turns(quorum, ready);
-    for (const { service, server, described, volumes, companions } of members) {
-      const turn = [ready, turns.before(service.name)];
-      const beside = companions.map((one) =>
-        one.create({
-          after: isNew.then((born) => (born ? [] : turn)),
-          hooks: {
-            ...updates.hooks,
-            ...memberStopsFirst(one, service, server, () => guard.mayBeMade(), isNew),
-          },
-        }),
-      );
-      const waitsFor: Promise<pulumi.Input<pulumi.Resource>[]> = isNew.then((born) => [
-        ...volumes,
-        ...(born ? [ready] : turn),
-        ...beside.map(({ proof }) => proof),
-      ]);
-      const container = createContainer(service, boundTo(beside, described), server, {
-        parent: this,
-        hooks: { ...updates.hooks, ...guard.memberHooks },
-        dependsOn: waitsFor,
+    for (const { service, create } of members) {
+      const before = turns.before(service.name);
+      const container = create({
+        isNew,
+        after: isNew.then((born) => (born ? [ready] : [ready, before])),
+        guard,
+        updates,
+        asking: (step, spec) => ({ step, spec: { ...spec, quorum: quorumWith("no specs") }, ...secrets }),
       });
-      containers.set(service.name, container);
+      running.push(container);
       const inSync = step(
         `${service.name}-in-sync`,
         {
@@ -173,19 +123,16 @@ export class Quorum extends pulumi.ComponentResource {
           ...secrets,
           previousResult: "in PULUMI_COMMAND_STDOUT",
         },
-        { parent: this, dependsOn: [container] },
+        { parent: this, dependsOn: [container.resource] },
       );
       turns.inSync.set(service.name, inSync);
     }
-    const ids = [...containers.values()].map((container) => container.id);
-    this.containers = containers;
-    const proved = updates.proved([...containers.values()], () =>
+    const ids = running.map(({ id }) => id);
+    const containers = running.map(({ resource }) => resource);
+    const proved = updates.proved(containers, () =>
       runStep({ step: "whole", spec: { step: "whole", quorum: quorumWith("no specs") }, ...secrets }),
     );
-    const all: Promise<pulumi.Input<pulumi.Resource>[]> = proved.then(() => [
-      turns.last(),
-      ...containers.values(),
-    ]);
+    const all: Promise<pulumi.Input<pulumi.Resource>[]> = proved.then(() => [turns.last(), ...containers]);
     this.formed = step(
       `${name}-formed`,
       { step: "formed", spec: { step: "formed", quorum: quorumWith("specs"), containers: ids }, ...secrets },

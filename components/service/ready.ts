@@ -3,6 +3,7 @@ import type * as pulumi from "@pulumi/pulumi";
 import { deadlineSeconds } from "../../steps/gates/member.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import type { PreparedServer } from "../ground.js";
+import type { Running } from "../quorum/member.js";
 import { step } from "../step.js";
 import type { GuardedData } from "./own-data.js";
 
@@ -14,7 +15,7 @@ import type { GuardedData } from "./own-data.js";
 export function serviceReady(
   { name, container: physical, ready = [] }: PlannedService,
   server: PreparedServer,
-  container: pulumi.CustomResource,
+  container: Running,
   opts: pulumi.CustomResourceOptions,
   data?: GuardedData,
 ): command.local.Command {
@@ -33,6 +34,6 @@ export function serviceReady(
         id: container.id,
       },
     },
-    { ...opts, dependsOn: [container] },
+    { ...opts, dependsOn: [container.resource] },
   );
 }

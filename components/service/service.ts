@@ -41,7 +41,7 @@ function labels(network: NetworkIdentity, service: PlannedService): docker.types
 }
 
 /** Content of a planned file, secret where it is a key. */
-function contentOf(file: PlannedFile, material: Material): pulumi.Output<string> {
+export function contentOf(file: PlannedFile, material: Material): pulumi.Output<string> {
   if (file.source.kind === "text") return pulumi.output(file.source.text);
   const content = material.get(file.source.name);
   if (!content) throw new Error(`${file.path}: no material named ${file.source.name}`);

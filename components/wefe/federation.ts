@@ -7,6 +7,7 @@ import type { WefePlan, WefeRootOrganization } from "../../topology/wefe/types.j
 import { Gates } from "../gates.js";
 import type { Ground } from "../ground.js";
 import type { MadeNetwork, NetworkComponent, Surroundings } from "../kind.js";
+import type { Running } from "../quorum/member.js";
 import type { Material } from "../service/material.js";
 import { dataGuard, guardedData } from "../service/own-data.js";
 import { serviceReady } from "../service/ready.js";
@@ -77,7 +78,7 @@ export class WefeFederation extends pulumi.ComponentResource implements NetworkC
     const gates = new Gates();
     if (chain && services.some(({ after }) => after?.includes(contractsStep)))
       gates.set(contractsStep, this.#contracts(ground, chain));
-    const containers = new Map<string, pulumi.CustomResource>();
+    const containers = new Map<string, Running>();
     const start = (service: PlannedService): void => {
       if (gates.has(service.name)) return;
       for (const other of services.filter(({ name }) => service.after?.includes(name))) start(other);
@@ -103,7 +104,7 @@ export class WefeFederation extends pulumi.ComponentResource implements NetworkC
         ...Object.fromEntries(
           wefe.members.map(({ name, server }) => [
             name,
-            `http://${ground.server(server).plan.address}/portal/login`,
+            `http://${ground.server(server).forSteps.address}/portal/login`,
           ]),
         ),
       },
@@ -148,7 +149,7 @@ export class WefeFederation extends pulumi.ComponentResource implements NetworkC
     ground: Ground,
     { member, name, mysql, after }: WefeRootOrganization,
     gates: Gates,
-    containers: ReadonlyMap<string, pulumi.CustomResource>,
+    containers: ReadonlyMap<string, Running>,
   ): void {
     const service = this.#service(mysql);
     step(

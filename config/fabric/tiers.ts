@@ -12,6 +12,9 @@ const GiB = 1024;
  * - a year at 1 tx/s: 5 KiB a transaction make 150 GiB, and a quarter of the disk stays free.
  */
 
+const professional = "BCS tables 1-1 and 2-4: 3 orderers and 4 peers on 4 vCPUs, 8 GB and 510 GB of disk";
+const enterprise = "BCS tables 1-1 and 2-4: 4 orderers and 10 peers on 8 vCPUs, 16 GB and 510 GB of disk";
+
 /** Rows of Fabric's roles. */
 export const fabricTiers = {
   trial: {
@@ -114,5 +117,17 @@ export const fabricTiers = {
       diskMiB: 1 * GiB,
       source: "BCS: what 4 vCPUs and 8 GB leave beside peer, CouchDB and system",
     },
+  },
+  professional: {
+    orderer: { cpus: 0.25, memoryMiB: 512, diskMiB: 50 * GiB, source: professional },
+    couchdb: { cpus: 0.2, memoryMiB: 384, diskMiB: 20 * GiB, source: professional },
+    peer: { cpus: 0.5, memoryMiB: 768, diskMiB: 60 * GiB, source: professional },
+    chaincode: { cpus: 0.1, memoryMiB: 128, diskMiB: 128, source: professional },
+  },
+  enterprise: {
+    orderer: { cpus: 0.25, memoryMiB: 512, diskMiB: 30 * GiB, source: enterprise },
+    couchdb: { cpus: 0.2, memoryMiB: 384, diskMiB: 10 * GiB, source: enterprise },
+    peer: { cpus: 0.4, memoryMiB: 768, diskMiB: 25 * GiB, source: enterprise },
+    chaincode: { cpus: 0.1, memoryMiB: 128, diskMiB: 128, source: enterprise },
   },
 } as const satisfies TierRows;

@@ -2,7 +2,8 @@ import { z } from "zod";
 import { host, name } from "../server-schema.js";
 
 /** Hardware of one side, as in the manual's table (section 1). Default: the stack's own tier. */
-const sideTier = z.enum(["trial", "economy", "production"]);
+/** The tiers of WeFe's manual. */
+export const sideTier = z.enum(["trial", "economy", "production"]);
 
 const sha256 = z
   .string()

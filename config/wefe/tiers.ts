@@ -1,4 +1,4 @@
-import type { Tier } from "../words.js";
+import type { CommonTier } from "../words.js";
 
 /** One side of a federation. The manual's hardware table has a row for each. */
 export type WefeSide = "union" | "member";
@@ -28,13 +28,13 @@ const hardware = {
     union: { cpus: 16, memoryMiB: 32 * GiB, diskMiB: 500 * GiB, bandwidthMbit: 100 },
     member: { cpus: 64, memoryMiB: 128 * GiB, diskMiB: 500 * GiB, bandwidthMbit: 100 },
   },
-} as const satisfies Record<Tier, Record<WefeSide, WefeHardware>>;
+} as const satisfies Record<CommonTier, Record<WefeSide, WefeHardware>>;
 
 /** The server memory on which the manual runs both sides (`upstart --all`, 7.1). */
 const bothSidesMiB = 32 * GiB;
 
 /** The manual's row for a side in a tier. */
-export function wefeHardware(tier: Tier, side: WefeSide): WefeHardware {
+export function wefeHardware(tier: CommonTier, side: WefeSide): WefeHardware {
   return hardware[tier][side];
 }
 
@@ -42,7 +42,9 @@ export function wefeHardware(tier: Tier, side: WefeSide): WefeHardware {
  * What one server needs for its sides. Two sides on one server are the only case where the minima are not added: the
  * manual runs everything on a server with 32 GiB (7.1), the minimum of the larger row.
  */
-export function wefeNeeds(sides: readonly { readonly side: WefeSide; readonly tier: Tier }[]): WefeHardware {
+export function wefeNeeds(
+  sides: readonly { readonly side: WefeSide; readonly tier: CommonTier }[],
+): WefeHardware {
   const rows = sides.map(({ side, tier }) => wefeHardware(tier, side));
   const most = (figure: "cpus" | "memoryMiB" | "diskMiB") => Math.max(0, ...rows.map((row) => row[figure]));
   const memoryMiB = most("memoryMiB");
@@ -114,7 +116,7 @@ const leastNodeMiB = GiB;
  * Memory in the union's row beyond its services and the system, in MiB: for the chain's nodes, its console and the
  * registry.
  */
-export function roomBesideUnion(tier: Tier): number {
+export function roomBesideUnion(tier: CommonTier): number {
   const taken = Object.values(shares.union).reduce((sum, { memory }) => sum + memory, systemShare);
   return (hardware[tier].union.memoryMiB * (16 - taken)) / 16;
 }
@@ -123,7 +125,7 @@ export function roomBesideUnion(tier: Tier): number {
  * Memory limit of each of several nodes on the union's server, in MiB, rounded down to 64. The manual's row includes
  * the chain with its two nodes (section 3). The result is never less than a node needs, so more nodes may not fit.
  */
-export function chainNodeMiB(tier: Tier, nodes: number): number {
+export function chainNodeMiB(tier: CommonTier, nodes: number): number {
   const each = (hardware[tier].union.memoryMiB * chainShare) / 16 / nodes;
   return Math.max(leastNodeMiB, Math.floor(each / 64) * 64);
 }
@@ -148,7 +150,7 @@ export function sharedServices(side: WefeSide): readonly string[] {
  * Limits of a service in a side's row. Memory is rounded down to 64 MiB. A service without its own share is an optional
  * one.
  */
-export function wefeLimits(tier: Tier, side: WefeSide, service: string): WefeLimits {
+export function wefeLimits(tier: CommonTier, side: WefeSide, service: string): WefeLimits {
   const row = wefeHardware(tier, side);
   const { memory, cpus, why } = shares[side][service] ?? optionalShare;
   return {

@@ -1,6 +1,9 @@
 /** The state of a container. */
 export interface ContainerState {
-  /** Docker's status (`running`, `exited`, `restarting`, …), `absent`, or `unknown` when the server was not reached. */
+  /**
+   * Docker's status (`running`, `exited`, `restarting`, …), `absent`, or `unknown` when the server was not reached.
+   * In a pod also `waiting`.
+   */
   readonly status: string;
   /** How often Docker has restarted it since it was created. */
   readonly restarts: number;
@@ -9,6 +12,15 @@ export interface ContainerState {
   readonly outOfMemory?: true;
   /** Result of its Docker health check, if it has one: `healthy`, `starting`, `unhealthy`. */
   readonly health?: string;
+  /** Why a container in a pod does not run. */
+  readonly obstacle?: Obstacle;
   /** Its label `consortium.spec`. */
   readonly spec?: string;
+}
+
+/** What keeps a pod's container from running. */
+export interface Obstacle {
+  readonly kind: "scheduling" | "image-pull" | "create-failed" | "volume-emptied" | "node-down";
+  /** In the cluster's own words. */
+  readonly says: string;
 }

@@ -10,7 +10,7 @@ export const dockerSocket = "/var/run/docker.sock";
 const logLines = 15;
 
 /** Log lines that are read for them: a Go program that panics ends with a long stack. */
-const readLines = 400;
+export const readLines = 400;
 
 /** Lines of a failed health check that its gate shows. A program that is called wrongly prints its whole help text. */
 const healthLines = 3;

@@ -1,6 +1,7 @@
 import type { Duplex } from "node:stream";
 import { limits } from "../limits.js";
 import type { Links } from "../links.js";
+import { asHost } from "../pod.js";
 import type { Reach, ReachedService } from "../reach.js";
 import { rootShell } from "../shell.js";
 import { commandLine, type ExecOptions, type ExecResult, type Link } from "../ssh/index.js";
@@ -11,8 +12,10 @@ import type { ContainerState } from "./container-state.js";
 /** Reaches services on servers by SSH and Docker. */
 export function dockerReach(links: Pick<Links, "to">): Reach {
   return {
-    to: async ({ container, server }) =>
-      new DockerService(await links.to(server), container, server.ssh.user),
+    async to({ container, server }) {
+      const host = asHost(server);
+      return new DockerService(await links.to(host), container, host.ssh.user);
+    },
   };
 }
 
@@ -41,6 +44,10 @@ class DockerService implements ReachedService {
 
   dial(host: string, port: number): Promise<Duplex> {
     return this.#link.connectTcp(host, port);
+  }
+
+  async listens(port: number): Promise<boolean> {
+    return (await this.dialInside("127.0.0.1", port)).code === 0;
   }
 
   dialInside(host: string, port: number): Promise<ExecResult> {

@@ -25,8 +25,8 @@ export const imageGroups = {
   fisco: [registry, fiscoBcos, fiscoConsole],
   /** What the fixture of WeFe's package is made of, and its chain. */
   wefe: [registry, mariadb, redis, nginx, wefeStandIn, fiscoBcos, fiscoConsole],
-  /** What the nodes of the lab's Kubernetes cluster need themselves. */
-  kubernetes: [pause],
+  /** What the nodes of the lab's Kubernetes cluster hold: Fabric, and what every pod begins with. */
+  kubernetes: [pause, mycc, fabricZookeeper, fabricKafka, fabricOrderer, fabricPeer],
 } as const satisfies Readonly<Record<string, readonly LabImage[]>>;
 export type ImageGroup = keyof typeof imageGroups;
 

@@ -3,6 +3,7 @@ import { once } from "node:events";
 import { Command } from "commander";
 import { down } from "./down.js";
 import { kubeconfigFile } from "./folder.js";
+import { startGateway } from "./gateway.js";
 import { kubectlLine } from "./kubectl.js";
 import { controlPlane, type Machine, nodeCount } from "./machines.js";
 import { cutPower } from "./power.js";
@@ -19,7 +20,7 @@ export function kubernetesCommand(say: (line: string) => void): Command {
 
   command
     .command("up")
-    .description("make or start the cluster; what runs stays as it is. The first time compiles Kubernetes")
+    .description("make or start the cluster; what runs stays as it is. Needs micromamba")
     .option("--nodes <count>", "at least so many: n1 … nN", "3")
     .option("--json", "the machines and the kubeconfig as JSON")
     .action(async (options: { nodes: string; json?: true }) => {
@@ -59,6 +60,11 @@ export KUBECONFIG=${kubeconfigFile}`);
     .description("start machines that are off, and wait until they are ready")
     .argument("<machines...>", `n1 … nN, or ${controlPlane}`)
     .action(async (names: string[]) => powerOn(await chosen(names), await ensurePrograms(say), say));
+
+  command
+    .command("gateway")
+    .description("add the Gateway default/front for TLSRoutes, on port 443 of the control plane")
+    .action(() => startGateway(say));
 
   command
     .command("kubectl")

@@ -1,14 +1,13 @@
 import { join } from "node:path";
 import { attempt, type Finished, type RunOptions, run } from "../../hosts/process.js";
-import { toolFolder } from "../../tools/go-tools.js";
+import { condaFolder } from "../../tools/conda.js";
 import { kubeconfigFile } from "./folder.js";
 
-/** The program with every part of Kubernetes; the first argument is the part. */
-const kubernetesProgram = join(toolFolder, "kubernetes");
+const program = join(condaFolder("kubernetes"), "bin", "kubectl");
 
 /** The command line of `kubectl` as the cluster's administrator. */
 export const kubectlLine = (args: readonly string[]) =>
-  [kubernetesProgram, "kubectl", `--kubeconfig=${kubeconfigFile}`, ...args] as const;
+  [program, `--kubeconfig=${kubeconfigFile}`, ...args] as const;
 
 /** Kubernetes' own command line as the cluster's administrator. Returns standard output. */
 export function kubectl(args: readonly string[], options: RunOptions = {}): Promise<string> {

@@ -1,5 +1,6 @@
+import { join } from "node:path";
 import { attempt } from "../../hosts/process.js";
-import { ensureGoTools, kubernetesTool, toolFolder } from "../../tools/go-tools.js";
+import { ensureCondaPackages } from "../../tools/conda.js";
 import { debianFolder } from "../images/debian.js";
 
 /** Folders with the programs that machines of the cluster run. */
@@ -10,20 +11,18 @@ export interface Programs {
 
 /** What a node takes from this machine: the Docker engine brings the first three. */
 const installed = ["containerd", "ctr", "runc", "iptables", "openssl"] as const;
-/** Of a whole build, for the progress. */
-const packages = 2700;
+const packages = [
+  ...["server", "node", "client"].map((part) => `kubernetes-${part}=1.34.3`),
+  "coredns=1.8.4",
+];
 
-/** Finds or makes everything a cluster runs. The first time compiles Kubernetes. */
+/** Finds or makes everything a cluster runs. */
 export async function ensurePrograms(say: (line: string) => void): Promise<Programs> {
   for (const name of installed) {
     if ((await attempt(["sh", "-c", 'command -v "$0"', name])).code !== 0)
       throw new Error(`no program ${name} on this machine. Run: npm run setup`);
   }
-  let compiled = 0;
-  await ensureGoTools(kubernetesTool, () => {
-    if (compiled === 0) say("compiling Kubernetes; this is done once");
-    if (++compiled % 250 === 0) say(`${compiled} of at most ${packages} packages`);
-  });
+  const PROGRAMS = join(await ensureCondaPackages("kubernetes", packages, say), "bin");
   const PACKAGES = await debianFolder(["etcd-server", "containernetworking-plugins"], say);
-  return { PROGRAMS: toolFolder, PACKAGES };
+  return { PROGRAMS, PACKAGES };
 }

@@ -1,5 +1,5 @@
 import type { Operations } from "../../steps/fabric/specs.js";
-import type { ActualServers, Drift } from "../../topology/drift/types.js";
+import type { Drift } from "../../topology/drift/types.js";
 import { channelDrift, type DesiredChannel, type SeenChannel } from "../../topology/fabric/drift/channel.js";
 import { type NotAsked, reasonOf } from "../drift-read.js";
 
@@ -16,7 +16,7 @@ export interface ChainDrift {
 export async function chainDrift(
   operations: Operations,
   channels: readonly DesiredChannel[],
-  seen: ActualServers,
+  running: readonly string[],
 ): Promise<ChainDrift> {
   // Loaded on demand: a stack without channels does not load Fabric's protocol.
   const { readChannels } = await import("../../steps/fabric/read-channels.js");
@@ -25,9 +25,7 @@ export async function chainDrift(
   await Promise.all(
     operations.organizations.map(async (organization) => {
       const own = channels.filter(({ members }) => members[organization.name]);
-      const peers = organization.peers
-        .filter(({ name, server }) => runs(seen, server, `${operations.stack}-${name}`))
-        .map(({ name }) => name);
+      const peers = organization.peers.filter(({ name }) => running.includes(name)).map(({ name }) => name);
       if (own.length === 0) return;
       try {
         byOrganization[organization.name] = await readChannels(
@@ -53,8 +51,4 @@ export async function chainDrift(
     ),
   );
   return { drift, notAsked };
-}
-
-function runs(seen: ActualServers, server: string, container: string): boolean {
-  return seen[server]?.containers[container]?.status === "running";
 }

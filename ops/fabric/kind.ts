@@ -1,14 +1,19 @@
+import { hasFabric } from "../../topology/fabric/with-fabric.js";
 import type { KindVerbs } from "../kind.js";
 import type { StateExport } from "../state.js";
 import { calledChaincodes, callThrough } from "./call-chaincodes.js";
 import { chainDrift } from "./drift-chain.js";
 import { desiredChannels } from "./drift-channels.js";
+import { examinePeers } from "./examine-peers.js";
 import { type ToldByStack, tellsOfFabric } from "./operations.js";
-import { dropDatabases } from "./rebuild-state.js";
+import { dropCommand, dropDatabases } from "./rebuild-state.js";
 
 /** What Fabric adds to the verbs. */
 export const fabricVerbs: KindVerbs = {
-  dropDerived: (stack, service) => (service.role === "peer" ? dropDatabases(stack, service) : undefined),
+  dropDerived: (stack, service) =>
+    service.role === "peer"
+      ? { script: dropDatabases(stack, service), command: dropCommand(service) }
+      : undefined,
   async letGo(leaving) {
     if (leaving.service.role !== "orderer") return;
     // Loaded on demand, so that other verbs do not load Fabric's protocol.
@@ -26,12 +31,13 @@ export const fabricVerbs: KindVerbs = {
     const chaincodes = calledChaincodes(plan);
     return chaincodes.length === 0 ? undefined : callThrough(plan, place, chaincodes, running);
   },
+  examine: async (plan, services, reach) => (hasFabric(plan) ? examinePeers(plan, services, reach) : []),
   comparedBesides: ({ networks: { fabric } }) => (fabric ? "channels" : undefined),
-  async drift({ networks: { fabric } }, state: StateExport, outputs, seen) {
+  async drift({ networks: { fabric } }, state: StateExport, outputs, running) {
     const { operations } = outputs as { readonly operations?: ToldByStack };
     const found =
       operations && tellsOfFabric(operations)
-        ? await chainDrift(operations, desiredChannels(state), seen)
+        ? await chainDrift(operations, desiredChannels(state), running)
         : { drift: [], notAsked: [] };
     const notShown =
       fabric && !operations

@@ -17,6 +17,7 @@ import { confirm } from "../confirm.js";
 import {
   exportState,
   importState,
+  needingServers,
   placeOf,
   planAfter,
   type StackPlace,
@@ -84,9 +85,13 @@ export const migrate: SiteVerb = {
       .addHelpText("after", details)
       .action(async (consensus: "raft" | "bft", options: MigrateOptions) => {
         const place = await placeOf(options);
-        await atSite(place, async (site) =>
-          finish(await migrateSite(`to ${consensus}`, place, site, options)),
-        );
+        await atSite(place, async (site) => {
+          needingServers(
+            site.plan,
+            "Its way back needs copies of the orderers' volumes, which are not built for claims",
+          );
+          finish(await migrateSite(`to ${consensus}`, place, site, options));
+        });
       });
   },
 };

@@ -7,7 +7,7 @@ import type { PlannedService } from "../../topology/model/service.js";
  * program does it, in a container with the peer's settings, ledger and files; with CouchDB it empties that too.
  */
 export function dropDatabases(stack: string, { container, env }: PlannedService): string {
-  const command = peerCommand("rebuild-dbs", "CORE_LEDGER_STATE_COUCHDBCONFIG_USERNAME" in env);
+  const command = dropCommand({ env });
   return [
     "set -eu",
     `peer=${quote(container)}`,
@@ -23,4 +23,9 @@ export function dropDatabases(stack: string, { container, env }: PlannedService)
     'docker start --attach "$work"',
     "",
   ].join("\n");
+}
+
+/** The peer's own command for that. */
+export function dropCommand({ env }: Pick<PlannedService, "env">): string[] {
+  return peerCommand("rebuild-dbs", "CORE_LEDGER_STATE_COUCHDBCONFIG_USERNAME" in env);
 }

@@ -66,7 +66,10 @@ async function removeThings(): Promise<void> {
     for (const name of await ours(list)) await docker([...remove.split(" "), name]);
 }
 
-const cases: Readonly<Record<PackageName, (engine: EngineSide) => Promise<readonly Case[]>>> = {
+/** The kubernetes package needs a cluster: see test/e2e/kubernetes.test.ts. */
+type Compared = Exclude<PackageName, "kubernetes">;
+
+const cases: Readonly<Record<Compared, (engine: EngineSide) => Promise<readonly Case[]>>> = {
   docker: async () => {
     const imageId = (await docker(["image", "inspect", "--format", "{{.Id}}", image])).trim();
     return dockerCases({ image, imageId });
@@ -91,7 +94,7 @@ async function commandThings() {
 }
 
 /** Titles are known before anything is made. */
-const titles: Readonly<Record<PackageName, readonly string[]>> = {
+const titles: Readonly<Record<Compared, readonly string[]>> = {
   docker: dockerCases({ image, imageId: "" }).map(({ title }) => title),
   command: commandCases({ connection: {}, folder: "" }).map(({ title }) => title),
   random: randomCases.map(({ title }) => title),
@@ -104,7 +107,7 @@ describe.each(kinds)("%s plugins", (kind) => {
     folder = await pluginsOf(kind, work);
   });
 
-  describe.each(packageNames)("%s", (name) => {
+  describe.each(packageNames.filter((name) => name !== "kubernetes"))("%s", (name) => {
     let plugin: RunningPlugin;
     let known: readonly Case[];
     beforeAll(async () => {

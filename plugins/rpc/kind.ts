@@ -67,6 +67,8 @@ export interface Kind {
   check?(inputs: Fields): Refusal[];
   /** Changes that the inputs do not show, e.g. a certificate that is due. */
   drift?(recorded: Recorded, news: Props, now: Date): Change[];
+  /** Throws in a preview what the creation or update would throw. Called only when all inputs are known. */
+  preview?(inputs: Fields): Promise<void>;
   create(operation: Operation, inputs: Fields): Promise<Created>;
   /** Looks at the real thing. Undefined when it is gone. Absent: taken as recorded. */
   read?(operation: Operation, recorded: Recorded): Promise<{ inputs: Props; outputs: Props } | undefined>;

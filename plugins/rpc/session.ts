@@ -106,6 +106,7 @@ export class Session {
     const inputs = fromStruct(request.getProperties());
     const response = new rpc.CreateResponse();
     if (request.getPreview()) {
+      await this.#preview(kind, request, inputs);
       response.setProperties(toStruct(outputsOf(kind, inputs, unknowns(kind.computed))));
       return response;
     }
@@ -149,6 +150,7 @@ export class Session {
     const kept = pick(olds, kind.computed);
     const response = new rpc.UpdateResponse();
     if (request.getPreview()) {
+      await this.#preview(kind, request, news);
       response.setProperties(
         toStruct(outputsOf(kind, news, { ...kept, ...unknowns(kind.computedByUpdate ?? []) })),
       );
@@ -177,6 +179,14 @@ export class Session {
       await this.#run(kind, operation, inputs, () => remove(operation, recorded));
     }
     return new emptyMessage.Empty();
+  }
+
+  async #preview(kind: Kind, request: About, inputs: Props): Promise<void> {
+    const { preview } = kind;
+    if (preview && isComplete(inputs))
+      await this.#run(kind, this.#operation(request, inputs, 0), inputs, () =>
+        preview(new Fields(revealProps(inputs))),
+      );
   }
 
   #kind(type: string): Kind {

@@ -2,7 +2,7 @@ import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { z } from "zod";
 import { cached, source } from "../../ops/checkout.js";
 import { pulumiHome, toolEnvironment } from "../../ops/tool-environment.js";
-import { buildPlugins, installPlugins } from "../../plugins/build.js";
+import { buildPlugins, installPlugins, packageNames } from "../../plugins/build.js";
 import { checksumOf } from "../../tools/checksum.js";
 import { toolFolder } from "../../tools/go-tools.js";
 import { readStamp, writeStamp } from "../../tools/stamp.js";
@@ -22,7 +22,13 @@ const recordFile = cached("plugins", "kind.json");
 export async function ensurePlugins(
   wish: PluginWish,
 ): Promise<{ readonly outcome: "found" | "made"; readonly detail: string }> {
-  const sources = ["plugins", "hosts", "steps/parent.ts", "package-lock.json"];
+  const sources = [
+    "plugins",
+    "hosts",
+    "steps/parent.ts",
+    "topology/kubernetes/as-applied.ts",
+    "package-lock.json",
+  ];
   const inputs = await checksumOf(sources.map((name) => source(name)));
   const there = await installedKind();
   if (there && (wish === "any" || wish === there) && (await readStamp("plugins")) === `${there} ${inputs}`) {
@@ -62,9 +68,7 @@ async function pluginVersions(): Promise<Record<string, string>> {
   const { dependencies } = z
     .object({ dependencies: z.record(z.string(), z.string()) })
     .parse(JSON.parse(text));
-  return Object.fromEntries(
-    ["docker", "command", "random", "tls"].map((name) => [name, dependencies[`@pulumi/${name}`] ?? ""]),
-  );
+  return Object.fromEntries(packageNames.map((name) => [name, dependencies[`@pulumi/${name}`] ?? ""]));
 }
 
 /** The kind noted at the last set-up; undefined before the first. */

@@ -1,4 +1,4 @@
-import type { Host } from "../../hosts/host.js";
+import type { HostOrPod } from "../../hosts/pod.js";
 import { asUser } from "./as-user.js";
 import { callOf } from "./calls.js";
 import type { Refused } from "./organization-client.js";
@@ -30,7 +30,7 @@ const anyCall: Call = { function: "isInitialized", args: [] };
 export function callChaincodes(
   operations: Operations,
   organization: OperatedOrganization,
-  at: Host,
+  at: HostOrPod,
   chaincodes: readonly CalledChaincode[],
 ): Promise<ReadonlyMap<string, string | undefined>> {
   const targets = targetsIn(organization);

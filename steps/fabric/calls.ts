@@ -27,7 +27,7 @@ export function answerOf(client: OrganizationClient, target: Target, call: Chain
     const answer = await client.ask(target, call);
     if ("payload" in answer) return { done: answer.payload.toString().trimEnd() };
     if (waitFor.includes(answer.failure))
-      return { instead: `${answer.reason} (${logsOf(client.place.stack, target.node)})` };
+      return { instead: `${answer.reason} (${logsOf(client.place, target.node)})` };
     throw client.error(`asking ${call.chaincode} on ${name} for ${call.function}`, answer.reason);
   });
 }

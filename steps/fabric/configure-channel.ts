@@ -1,5 +1,5 @@
-import { dockerReach } from "../../hosts/docker/reach.js";
 import { Links } from "../../hosts/links.js";
+import { reachOver } from "../../hosts/reach-over.js";
 import { channelRoot, configOf, nextChange } from "../../topology/fabric/blocks/index.js";
 import type { Step } from "../step.js";
 import { ChannelOrderers } from "./channel-orderers.js";
@@ -13,7 +13,7 @@ export const configureChannel: Step<ConfigureChannelSpec, ConfigureChannelSecret
   run: (spec, secrets) =>
     Links.during(async (links) => {
       const { channel, wanted, kind, managed } = spec;
-      const orderers = new ChannelOrderers(spec, secrets, dockerReach(links));
+      const orderers = new ChannelOrderers(spec, secrets, reachOver(links));
       const root = channelRoot(wanted, kind);
       await orderers.join(secrets.firstBlock, root, process.env.PULUMI_COMMAND_STDOUT ? "founded" : "new");
       for (;;) {

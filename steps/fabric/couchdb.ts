@@ -1,6 +1,7 @@
-import { dockerReach } from "../../hosts/docker/reach.js";
 import { httpGet, shortReason } from "../../hosts/exchange.js";
 import { Links } from "../../hosts/links.js";
+import { reachOver } from "../../hosts/reach-over.js";
+import { removalCommand } from "../gates/failure.js";
 import { untilServing } from "../gates/until-serving.js";
 import type { Step } from "../step.js";
 import { couchdbCheck } from "./couchdb-checks.js";
@@ -12,7 +13,7 @@ import { Deadline, until } from "./wait.js";
 export const couchdbReady: Step<CouchDBReadySpec, CouchDBSecrets> = {
   run: ({ port, user, volume, ...spec }, { password }) =>
     Links.during(async (links) => {
-      const reach = dockerReach(links);
+      const reach = reachOver(links);
       await untilServing(
         { ...spec, checks: [couchdbCheck(port)], says: ["is ready", "is not ready"] },
         reach,
@@ -31,7 +32,7 @@ export const couchdbReady: Step<CouchDBReadySpec, CouchDBSecrets> = {
       if (unfit !== undefined)
         throw new Error(
           `${spec.name} on ${spec.server.name} ${unfit}.\n` +
-            `If nobody needs its data, on ${spec.server.name}: docker rm -f ${spec.container} && docker volume rm ${volume}\n` +
+            `If nobody needs its data, ${removalCommand(spec, volume)}\n` +
             "Then run pulumi up --refresh: it is made again, empty, and its peer fills it.",
         );
       return { name: spec.name, state: "up" };

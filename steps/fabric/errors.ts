@@ -1,15 +1,20 @@
+import { isPod } from "../../hosts/pod.js";
 import type { AdminPlace, FabricNode } from "./specs.js";
 
 /** Why an admin operation failed: the organisation, the server, the operation, what was seen and what to try. */
 export class AdminError extends Error {
   constructor(place: Pick<AdminPlace, "organization" | "server">, what: string, details: readonly string[]) {
-    const lines = [`${place.organization.name} on server ${place.server.name}: ${what}`, ...details];
+    const lines = [
+      `${place.organization.name} on ${isPod(place.server) ? "pod" : "server"} ${place.server.name}: ${what}`,
+      ...details,
+    ];
     super(lines.join("\n  "));
     this.name = "AdminError";
   }
 }
 
 /** A hint for people: the command that shows a node's log. */
-export function logsOf(stack: string, node: FabricNode): string {
+export function logsOf({ stack, server }: Pick<AdminPlace, "stack" | "server">, node: FabricNode): string {
+  if (isPod(server)) return `see: ./consortium logs --stack ${stack} ${node.name}`;
   return `see on server ${node.server}: docker logs --tail 50 ${stack}-${node.name}`;
 }

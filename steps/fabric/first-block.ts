@@ -1,6 +1,6 @@
-import { dockerReach } from "../../hosts/docker/reach.js";
 import { shortReason } from "../../hosts/exchange.js";
 import { Links } from "../../hosts/links.js";
+import { reachOver } from "../../hosts/reach-over.js";
 import { readBlock } from "../../topology/fabric/blocks/index.js";
 import type { Step } from "../step.js";
 import { genesis } from "./genesis.js";
@@ -12,7 +12,7 @@ import { type Attempt, Deadline, until } from "./wait.js";
 export const firstBlock: Step<FirstBlockSpec, Pick<ConfigureChannelSecrets, "sender">> = {
   run: (spec, { sender }) =>
     Links.during(async (links) => {
-      const reach = dockerReach(links);
+      const reach = reachOver(links);
       const { channel } = spec.genesis;
       const found = await until(
         new Deadline(spec.deadlineSeconds),

@@ -1,7 +1,7 @@
-import { dockerReach } from "../../hosts/docker/reach.js";
 import { shortReason } from "../../hosts/exchange.js";
 import { Links } from "../../hosts/links.js";
 import type { Reach } from "../../hosts/reach.js";
+import { reachOver } from "../../hosts/reach-over.js";
 import { agreedPartitions, type Partition } from "../../topology/fabric/ordering/kafka/broker-rules.js";
 import { nextReassignment } from "../../topology/fabric/ordering/kafka/reassignment.js";
 import { leaderOf } from "../../topology/quorum/health.js";
@@ -22,7 +22,7 @@ import type { KafkaPartitionsSpec } from "./specs.js";
 export const kafkaPartitions: Step<KafkaPartitionsSpec, GateSecrets> = {
   run: (spec, secrets) =>
     Links.during(async (links) => {
-      const reach = dockerReach(links);
+      const reach = reachOver(links);
       const quorum = withClient(spec.quorum, secrets);
       for (let moved = 0; ; moved += 1) {
         const { controller, partitions } = await untilAtRest(quorum, reach);

@@ -1,6 +1,6 @@
-import { dockerReach } from "../../hosts/docker/reach.js";
 import { exchange } from "../../hosts/exchange.js";
 import { Links } from "../../hosts/links.js";
+import { reachOver } from "../../hosts/reach-over.js";
 import { messageOf } from "../../hosts/ssh/errors.js";
 import { type GateSecrets, openClientPort, withClient } from "../gates/client-port.js";
 import type { Step } from "../step.js";
@@ -60,7 +60,7 @@ export function readGranted(bytes: Buffer, correlation: number): void {
 export const kafkaRights: Step<KafkaRightsSpec, GateSecrets> = {
   run: (spec, secrets) =>
     Links.during(async (links) => {
-      const reach = dockerReach(links);
+      const reach = reachOver(links);
       const problems: string[] = [];
       // Any broker writes them for all.
       for (const member of withClient(spec, secrets).members) {

@@ -1,7 +1,7 @@
-import { dockerReach } from "../../hosts/docker/reach.js";
 import { shortReason } from "../../hosts/exchange.js";
 import { Links } from "../../hosts/links.js";
 import type { Reach } from "../../hosts/reach.js";
+import { reachOver } from "../../hosts/reach-over.js";
 import { configOf } from "../../topology/fabric/blocks/index.js";
 import { stateChange } from "../../topology/fabric/migration/changes.js";
 import { notFormed } from "../../topology/quorum/in-sync.js";
@@ -29,7 +29,7 @@ interface Asked {
 export const noSystemChannel: Step<NoSystemChannelSpec, ConfigureChannelSecrets> = {
   run: (spec, secrets) =>
     Links.during(async (links) => {
-      const reach = dockerReach(links);
+      const reach = reachOver(links);
       const asked: Asked[] = [];
       for (const orderer of spec.orderers) {
         const admin = adminPortOf(orderer, secrets.clients, reach);

@@ -1,10 +1,10 @@
 import { randomBytes } from "node:crypto";
 import type { common, peer } from "@hyperledger/fabric-protos";
-import { dockerReach } from "../../hosts/docker/reach.js";
 import { shortReason } from "../../hosts/exchange.js";
 import { GrpcError } from "../../hosts/grpc.js";
 import { Links } from "../../hosts/links.js";
 import type { Reach } from "../../hosts/reach.js";
+import { reachOver } from "../../hosts/reach-over.js";
 import {
   type ChaincodeCall,
   configSignature,
@@ -63,7 +63,7 @@ export class OrganizationClient {
     work: (client: OrganizationClient) => Promise<T>,
   ): Promise<T> {
     return Links.during(async (links) => {
-      const client = new OrganizationClient(place, identity, dockerReach(links));
+      const client = new OrganizationClient(place, identity, reachOver(links));
       try {
         return await work(client);
       } catch (error) {
@@ -89,7 +89,7 @@ export class OrganizationClient {
       const answer = await this.ask(target, call);
       return "payload" in answer || answer.failure !== "unreachable"
         ? { done: answer }
-        : { instead: `${answer.reason} (${logsOf(this.place.stack, target.node)})` };
+        : { instead: `${answer.reason} (${logsOf(this.place, target.node)})` };
     });
   }
 

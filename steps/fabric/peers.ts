@@ -16,7 +16,7 @@ export const systemCall = (
 export function payloadOf(client: OrganizationClient, target: Target, what: string, answer: Answer): Buffer {
   if ("payload" in answer) return answer.payload;
   const { name } = target.node;
-  throw client.error(`${what} at ${name}`, answer.reason, logsOf(client.place.stack, target.node));
+  throw client.error(`${what} at ${name}`, answer.reason, logsOf(client.place, target.node));
 }
 
 /** Names of the channels a peer has joined. */

@@ -4,6 +4,7 @@
  */
 
 import type { Host } from "../../hosts/host.js";
+import type { HostOrPod } from "../../hosts/pod.js";
 import type { Located } from "../../hosts/reach.js";
 import type {
   Anchor,
@@ -48,7 +49,7 @@ export interface AdminPlace {
     /** Certificate of its TLS CA, PEM. */
     readonly tlsCaCertificate: string;
   };
-  readonly server: Host;
+  readonly server: HostOrPod;
   /** Not read. It stays so that networks of earlier releases see no change. */
   readonly image: string;
   readonly orderers: {
@@ -297,7 +298,7 @@ export interface OperatedOrganization {
   readonly caCertificate: string;
   readonly tlsCaCertificate: string;
   /** Where its admin works: the server of its first peer. */
-  readonly server: Host;
+  readonly server: HostOrPod;
   readonly peers: readonly FabricNode[];
   /** Identities by name: `Admin`, `User1`. */
   readonly identities: Readonly<Record<string, { readonly certificate: string; readonly key: string }>>;
@@ -308,7 +309,7 @@ export interface CouchDBReadySpec {
   readonly step: "couchdb-ready";
   readonly name: string;
   readonly container: string;
-  readonly server: Host;
+  readonly server: HostOrPod;
   /** HTTP port on the server's loopback address. */
   readonly port: number;
   /** Login name of its peer. */

@@ -1,7 +1,7 @@
-import { dockerReach } from "../../hosts/docker/reach.js";
 import { httpGet } from "../../hosts/exchange.js";
 import { Links } from "../../hosts/links.js";
 import type { Reach } from "../../hosts/reach.js";
+import { reachOver } from "../../hosts/reach-over.js";
 import { compareVersions } from "../../topology/engine-range.js";
 import type { GateMember } from "../specs.js";
 import type { Step } from "../step.js";
@@ -11,7 +11,7 @@ import type { VersionsSpec } from "./specs.js";
 export const versions: Step<VersionsSpec> = {
   run: ({ version, nodes }) =>
     Links.during(async (links) => {
-      const reach = dockerReach(links);
+      const reach = reachOver(links);
       const seen = await Promise.all(
         nodes.map(async (node) => ({ name: node.name, runs: await versionOf(node, reach) })),
       );

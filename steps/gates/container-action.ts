@@ -1,5 +1,6 @@
-import type { Host } from "../../hosts/host.js";
+import { endPod, livePod, scale } from "../../hosts/kubernetes/pods.js";
 import type { Links } from "../../hosts/links.js";
+import { type HostOrPod, isPod, type Pod } from "../../hosts/pod.js";
 import { dockerOf, outputOf } from "../../hosts/shell.js";
 import { commandLine } from "../../hosts/ssh/index.js";
 import type { PlannedService } from "../../topology/model/service.js";
@@ -19,16 +20,25 @@ export function actionCommand(action: Action, { container, stopSeconds }: Acted,
   return `${dockerOf(user)} ${commandLine([action, ...time, container])}`;
 }
 
-/** Starts, stops or restarts a service's container. @throws Error when Docker refuses */
+/** Starts, stops or restarts a service's container. @throws Error when Docker or the cluster refuses */
 export async function actOn(
   action: Action,
   service: Acted,
-  server: Host,
+  server: HostOrPod,
   links: Pick<Links, "to">,
 ): Promise<void> {
+  if (isPod(server)) return actOnPod(action, server);
   const link = await links.to(server);
   const result = await link.exec(actionCommand(action, service, server.ssh.user), {
     timeoutSeconds: service.stopSeconds + dockerSeconds,
   });
   outputOf(server.name, `${action} of ${service.name}`, result);
+}
+
+/** The containers of a pod start and stop together. */
+async function actOnPod(action: Action, pod: Pod): Promise<void> {
+  if (action === "stop") await scale(pod, 0);
+  const ending = action === "start" ? undefined : await livePod(pod);
+  if (ending) await endPod(pod, ending);
+  if (action !== "stop") await scale(pod, 1);
 }

@@ -1,6 +1,8 @@
 import { shortReason } from "../../hosts/exchange.js";
+import { isPod, kubectlOf } from "../../hosts/pod.js";
 import type { Located, Reach } from "../../hosts/reach.js";
 import { commandLine, describeTarget } from "../../hosts/ssh/index.js";
+import { objectName } from "../../topology/placement/kubernetes.js";
 import type { Unmet } from "../../topology/quorum/rules.js";
 
 /** A container whose logs a message may show. */
@@ -68,8 +70,25 @@ function indented(lines: string): string {
 }
 
 /** The command a person types to see the whole log. */
-export function logCommand({ server: { ssh }, container }: Watched): string {
+export function logCommand({ server, container }: Watched): string {
+  if (isPod(server))
+    return commandLine([
+      ...kubectlOf(server.cluster),
+      "logs",
+      "--tail",
+      "200",
+      `${server.workload.toLowerCase()}/${server.name}`,
+      "-c",
+      container,
+    ]);
+  const { ssh } = server;
   const jump = ssh.jump ? ["-J", describeTarget(ssh.jump)] : [];
   const login = [...jump, "-p", String(ssh.port), `${ssh.user}@${ssh.host}`];
   return commandLine(["ssh", ...login, "docker", "logs", "--tail", "200", container]);
+}
+
+/** Where a person types what, to remove a container with one of its volumes. */
+export function removalCommand({ server, container }: Located, volume: string): string {
+  if (!isPod(server)) return `on ${server.name}: docker rm -f ${container} && docker volume rm ${volume}`;
+  return `here: ${commandLine([...kubectlOf(server.cluster), "delete", `statefulset/${server.name}`, `pvc/${objectName(volume)}`])}`;
 }

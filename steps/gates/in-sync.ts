@@ -1,6 +1,6 @@
-import { dockerReach } from "../../hosts/docker/reach.js";
 import { Links } from "../../hosts/links.js";
 import type { Reach } from "../../hosts/reach.js";
+import { reachOver } from "../../hosts/reach-over.js";
 import { heightsOf, heightsOfOthers, highest, tooLow } from "../../topology/quorum/heights.js";
 import { cannotGoOn, notInSync, plannedAfter } from "../../topology/quorum/in-sync.js";
 import { changingMembers } from "../../topology/quorum/rollout.js";
@@ -27,7 +27,7 @@ export const inSync: Step<InSyncSpec, GateSecrets> = {
       // A member without a vote is no help to the others yet, and none of them changes in the same run.
       const alone = accepted && rules.afterLoss === "let in by the others";
       const back = { quorum, member, after: alone ? [] : plannedAfter(quorum, member, spec.order) };
-      await withLease(leaseOfUp(quorum), links, "pass on", () => waitUntilBack(back, dockerReach(links)));
+      await withLease(leaseOfUp(quorum), links, "pass on", () => waitUntilBack(back, reachOver(links)));
       return { member, state: "in sync", container };
     }),
 };

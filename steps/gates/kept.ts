@@ -1,8 +1,10 @@
 import { distinctServers, isAway, type Links } from "../../hosts/links.js";
+import { clusterOf } from "../../hosts/pod.js";
 import { outputOf, rootShell } from "../../hosts/shell.js";
 import { SshError } from "../../hosts/ssh/index.js";
+import { keptInCluster, stampInCluster } from "../kubernetes/kept.js";
 import type { GateQuorum } from "../specs.js";
-import { type FormedStamp, type Kept, parseKept, readScript } from "./stamp.js";
+import { type FormedStamp, type Kept, parseKept, readScript, writeScript } from "./stamp.js";
 
 /** What the servers of a quorum keep about it, by server. */
 export interface KeptByServer {
@@ -16,6 +18,8 @@ export interface KeptByServer {
  * @throws Error when a stamp belongs to another network, or a server refuses us.
  */
 export async function readKept(quorum: GateQuorum, links: Links): Promise<KeptByServer> {
+  const cluster = clusterOf(quorum.members);
+  if (cluster) return { kept: await keptInCluster(quorum, cluster), away: new Map() };
   const kept = new Map<string, Kept>();
   const away = new Map<string, SshError>();
   await Promise.all(
@@ -40,6 +44,19 @@ export async function readKept(quorum: GateQuorum, links: Links): Promise<KeptBy
           `Use the state that network was made with, or take it down on this server first; its data must not be mixed with ours`,
       );
   return { kept, away };
+}
+
+/** Writes the stamp on every member's server, or into their namespace. */
+export async function writeStamp(quorum: GateQuorum, stamp: FormedStamp, links: Links): Promise<void> {
+  const cluster = clusterOf(quorum.members);
+  if (cluster) return stampInCluster(quorum, stamp, cluster);
+  await Promise.all(
+    distinctServers(quorum.members).map(async (server) => {
+      const link = await links.to(server);
+      const result = await link.exec(rootShell(server.ssh.user), { stdin: writeScript(quorum, stamp) });
+      outputOf(server.name, "writing the formed stamp", result);
+    }),
+  );
 }
 
 /** The stamps found on the servers. */

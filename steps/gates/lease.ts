@@ -1,18 +1,22 @@
 import { randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { caller } from "../../hosts/caller.js";
+import { changeRecords } from "../../hosts/kubernetes/records.js";
 import { limits } from "../../hosts/limits.js";
 import { distinctServers, type Links } from "../../hosts/links.js";
 import { hasEnded, ownProcess } from "../../hosts/own-process.js";
+import { clusterOf } from "../../hosts/pod.js";
 import { outputOf, rootShell } from "../../hosts/shell.js";
 import { messageOf } from "../../hosts/ssh/errors.js";
 import { SshError } from "../../hosts/ssh/index.js";
+import { givingBack, taking } from "../kubernetes/lease.js";
 import type { WatchedQuorum } from "../specs.js";
-import { giveBackScript, type Holder, parseTaken, takeScript } from "./lease-scripts.js";
+import { giveBackScript, type Holder, parseTaken, type Taken, takeScript } from "./lease-scripts.js";
 
 /**
  * The right to change the members of some quorums. One operator at a time has it: two who each stop one member would
- * together stop a majority. It is kept on the members' servers, because operators share nothing else.
+ * together stop a majority. It is kept on the members' servers or in their namespace, because operators
+ * share nothing else.
  */
 export interface Lease {
   readonly stack: string;
@@ -75,10 +79,7 @@ export async function withLease<T>(
 }
 
 async function take(lease: Lease, links: Links): Promise<void> {
-  const answers = await onServers(lease, links, (names) =>
-    takeScript(lease, names, lease.holder, leaseSeconds),
-  );
-  const taken = answers.map(({ server, printed }) => ({ server, ...parseTaken(printed) }));
+  const taken = await tryToTake(lease, links);
   const refusal = taken.find(({ held }) => held !== undefined);
   if (refusal?.held) {
     await giveBack(lease, links);
@@ -97,9 +98,32 @@ async function take(lease: Lease, links: Links): Promise<void> {
   for (const name of left) process.stderr.write(`taken over from ${name}, which did not end properly\n`);
 }
 
+async function tryToTake(lease: Lease, links: Links): Promise<(Taken & { readonly server: string })[]> {
+  const { holder, quorums } = lease;
+  const cluster = clusterOf(quorums.flatMap(({ members }) => members));
+  if (!cluster) {
+    const answers = await onServers(lease, links, (names) => takeScript(lease, names, holder, leaseSeconds));
+    return answers.map(({ server, printed }) => ({ server, ...parseTaken(printed) }));
+  }
+  const names = quorums.map(({ name }) => name);
+  let found: Taken = { left: [] };
+  await changeRecords(cluster, (records) => {
+    const { taken, set } = taking(records, names, { holder, seconds: leaseSeconds, now: Date.now() });
+    found = taken;
+    return set;
+  });
+  return [{ server: cluster.context, ...found }];
+}
+
 async function giveBack(lease: Lease, links: Links): Promise<void> {
+  const { holder, quorums } = lease;
+  const cluster = clusterOf(quorums.flatMap(({ members }) => members));
+  const all = quorums.map(({ name }) => name);
+  const given = cluster
+    ? changeRecords(cluster, (records) => givingBack(records, all, holder))
+    : onServers(lease, links, (names) => giveBackScript(lease, names, holder));
   // What cannot be given back ends by itself.
-  await onServers(lease, links, (names) => giveBackScript(lease, names, lease.holder)).catch(() => {});
+  await given.catch(() => {});
 }
 
 function nameOf({ verb, user, host, time }: Holder): string {

@@ -1,11 +1,12 @@
 import { httpGet, shortReason } from "../../hosts/exchange.js";
 import { isAway } from "../../hosts/links.js";
+import { isPod } from "../../hosts/pod.js";
 import type { Reach, ReachedService } from "../../hosts/reach.js";
 import { SshError } from "../../hosts/ssh/index.js";
 import type { ReadyCheck } from "../../topology/model/service.js";
 import type { Unmet } from "../../topology/quorum/rules.js";
 import type { ServiceReadySpec } from "../specs.js";
-import type { Look } from "./wait.js";
+import { type Look, patienceWith } from "./wait.js";
 
 /** Checks once whether a service outside a quorum serves. @throws SshError for a wrong host key or a refused login */
 export async function lookAtService(
@@ -21,8 +22,20 @@ export async function lookAtService(
     return { unmet: [missing(`its server does not answer (${shortReason(error)})`)], restarts: {} };
   }
   try {
-    const { status, restarts, health, outOfMemory } = await service.state();
+    const { status, restarts, health, outOfMemory, obstacle } = await service.state();
     const seen = { [name]: restarts };
+    if (obstacle)
+      return {
+        unmet: [missing(`its pod does not run: ${obstacle.says}`)],
+        restarts: seen,
+        ...patienceWith([obstacle]),
+      };
+    if (status === "exited" && isPod(server))
+      return {
+        unmet: [missing(`it was stopped: ./consortium start ${name}, or wake`)],
+        restarts: seen,
+        deadlineSeconds: 0,
+      };
     const memory = outOfMemory ? " (its memory limit was reached)" : "";
     if (status !== "running")
       return { unmet: [missing(`its container is ${status}${memory}`)], restarts: seen };
@@ -52,10 +65,10 @@ async function failure(service: ReachedService, check: ReadyCheck): Promise<stri
           ? undefined
           : `its container does not reach ${check.host}:${check.port} (${lastLine(stderr)}); restart Docker on the server, or look for a firewall's rule about Docker's networks`;
       }
-      case "listens": {
-        const { code } = await service.dialInside("127.0.0.1", check.port);
-        return code === 0 ? undefined : `its program does not listen at port ${check.port}`;
-      }
+      case "listens":
+        return (await service.listens(check.port))
+          ? undefined
+          : `its program does not listen at port ${check.port}`;
       case "tcp":
         (await service.dial(check.host, check.port)).destroy();
         return undefined;

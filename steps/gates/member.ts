@@ -1,4 +1,5 @@
 import type { Host } from "../../hosts/host.js";
+import type { HostOrPod } from "../../hosts/pod.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedQuorum } from "../../topology/model/quorum.js";
 import type { PlannedServer } from "../../topology/model/server.js";
@@ -12,7 +13,7 @@ export const deadlineSeconds = 300;
 /**
  * A planned member in the form that gates use: with its client port, and its operations or RPC endpoint if it has one.
  */
-export function gateMember(service: PlannedService, server: Host): GateMember {
+export function gateMember(service: PlannedService, server: HostOrPod): GateMember {
   const client = service.ports.find(({ name }) => name === "client" || name === "grpc" || name === "channel");
   if (!client) throw new Error(`${service.name}: a member of a quorum needs a client, grpc or channel port`);
   const operations = service.ports.find(({ name }) => name === "operations" || name === "rpc");
@@ -34,8 +35,10 @@ export function stepServer({ name, address, ssh }: PlannedServer): Host {
   return { name, address, ssh };
 }
 
-/** The server that a planned service runs on. @throws Error for one that is not in the plan */
-export function serverOf({ servers }: Plan, service: PlannedService): Host {
+/** The server or pod that a planned service runs on. @throws Error for one that is not in the plan */
+export function serverOf({ servers, cluster }: Plan, service: Pick<PlannedService, "server">): HostOrPod {
+  const pod = cluster?.pods.find(({ name }) => name === service.server);
+  if (pod) return pod;
   const server = servers.find(({ name }) => name === service.server);
   if (!server) throw new Error(`no server ${service.server} in the plan`);
   return stepServer(server);

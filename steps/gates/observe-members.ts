@@ -1,6 +1,7 @@
 import type { ContainerState } from "../../hosts/docker/container-state.js";
 import { shortReason } from "../../hosts/exchange.js";
 import { isAway } from "../../hosts/links.js";
+import { isPod } from "../../hosts/pod.js";
 import type { Reach, ReachedService } from "../../hosts/reach.js";
 import type { Answer, Health } from "../../topology/quorum/rules.js";
 import type { GateMember } from "../specs.js";
@@ -43,6 +44,10 @@ async function observeOne(
     return { ...silent, container };
   } catch (error) {
     stopped?.(member);
-    return { ...silent, container: unknown, problem: `Docker: ${shortReason(error)}` };
+    return {
+      ...silent,
+      container: unknown,
+      problem: `${isPod(member.server) ? "Kubernetes" : "Docker"}: ${shortReason(error)}`,
+    };
   }
 }

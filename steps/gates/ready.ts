@@ -1,6 +1,7 @@
-import { dockerReach } from "../../hosts/docker/reach.js";
 import { Links } from "../../hosts/links.js";
+import { clusterOf } from "../../hosts/pod.js";
 import type { Reach } from "../../hosts/reach.js";
+import { reachOver } from "../../hosts/reach-over.js";
 import { downMembers, isUp } from "../../topology/quorum/health.js";
 import { changingMembers, mayRollOut, rolloutOrder } from "../../topology/quorum/rollout.js";
 import type { Health, QuorumRules } from "../../topology/quorum/rules.js";
@@ -23,7 +24,7 @@ const settleSeconds = 20;
 export const ready: Step<ReadySpec, GateSecrets> = {
   run: (spec, secrets) =>
     Links.during(async (links) => {
-      const reach = dockerReach(links);
+      const reach = reachOver(links);
       const quorum = withClient(spec.quorum, secrets);
       const found = await readKept(quorum, links);
       refuseHibernated(quorum, found);
@@ -117,8 +118,11 @@ function unsettled(quorum: GateQuorum, health: Health) {
 export function refuseHibernated(quorum: GateQuorum, { kept }: KeptByServer): void {
   const servers = [...kept].filter(([, { hibernated }]) => hibernated).map(([server]) => server);
   if (servers.length === 0) return;
+  const where = clusterOf(quorum.members)
+    ? ""
+    : ` (${hibernationFile(quorum.stack)} on ${servers.join(", ")})`;
   throw new Error(
-    `${quorum.name}: the network is hibernated (${hibernationFile(quorum.stack)} on ${servers.join(", ")}); nothing was changed.\n` +
+    `${quorum.name}: the network is hibernated${where}; nothing was changed.\n` +
       "Next: ./consortium wake   then run pulumi up again.",
   );
 }

@@ -1,6 +1,7 @@
-import { dockerReach } from "../../hosts/docker/reach.js";
 import type { Host } from "../../hosts/host.js";
 import { Links } from "../../hosts/links.js";
+import { asHost } from "../../hosts/pod.js";
+import { reachOver } from "../../hosts/reach-over.js";
 import { outputOf, rootShell } from "../../hosts/shell.js";
 import type { OwnData, ServiceReadySpec } from "../specs.js";
 import type { Step } from "../step.js";
@@ -13,8 +14,8 @@ import { untilServing } from "./until-serving.js";
 export const serviceReady: Step<ServiceReadySpec> = {
   run: (spec) =>
     Links.during(async (links) => {
-      await untilServing({ ...spec, says: ["is ready", "is not ready"] }, dockerReach(links));
-      if (spec.data) await stamp(spec.server, spec.data, links);
+      await untilServing({ ...spec, says: ["is ready", "is not ready"] }, reachOver(links));
+      if (spec.data) await stamp(asHost(spec.server), spec.data, links);
       return { name: spec.name, state: "up" };
     }),
 };

@@ -1,4 +1,4 @@
-import type { Host } from "../../hosts/host.js";
+import type { HostOrPod } from "../../hosts/pod.js";
 import type { Reach } from "../../hosts/reach.js";
 import type { PlannedService, ReadyCheck } from "../../topology/model/service.js";
 import { askedOf } from "../networks.js";
@@ -10,7 +10,7 @@ import type { Look } from "./wait.js";
 /** Waits until a service that belongs to no quorum serves. @throws Error with what is missing */
 export async function waitUntilServing(
   service: PlannedService,
-  server: Host,
+  server: HostOrPod,
   again: string,
   reach: Reach,
 ): Promise<void> {
@@ -23,7 +23,7 @@ export async function waitUntilServing(
 }
 
 /** Checks once, in the same way as `pulumi up`. @throws SshError for a wrong host key or a refused login */
-export function lookAtSingle(service: PlannedService, server: Host, reach: Reach): Promise<Look> {
+export function lookAtSingle(service: PlannedService, server: HostOrPod, reach: Reach): Promise<Look> {
   const { name, container } = service;
   return lookAtService({ name, container, server, checks: checksOf(service) }, reach);
 }

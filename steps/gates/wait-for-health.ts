@@ -1,6 +1,7 @@
 import type { Reach } from "../../hosts/reach.js";
 import type { Health, Unmet } from "../../topology/quorum/rules.js";
 import type { WatchedQuorum } from "../specs.js";
+import { patienceWith } from "./wait.js";
 import { waitOrExplain } from "./wait-or-explain.js";
 
 /** A wait for a quorum. */
@@ -33,7 +34,9 @@ export async function waitForHealth(
       deadlineSeconds: quorum.deadlineSeconds,
       look: async () => {
         const health = await look();
-        return { unmet: judge(health), restarts: restartsIn(health) };
+        const unmet = judge(health);
+        const obstacles = unmet.map(({ member }) => health.members[member]?.container.obstacle);
+        return { unmet, restarts: restartsIn(health), ...patienceWith(obstacles) };
       },
       watched: quorum.members,
       ...(again === undefined ? {} : { again }),

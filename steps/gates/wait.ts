@@ -1,3 +1,4 @@
+import type { Obstacle } from "../../hosts/docker/container-state.js";
 import type { Unmet } from "../../topology/quorum/rules.js";
 
 /** The result of one look at a service or a quorum. */
@@ -8,6 +9,12 @@ export interface Look {
   readonly restarts: Readonly<Record<string, number>>;
   /** Replaces the wait's deadline as long as this is the result. */
   readonly deadlineSeconds?: number;
+}
+
+/** A shorter deadline for what hardly mends by itself. In 45 s a kubelet tries three times. */
+export function patienceWith(obstacles: readonly (Obstacle | undefined)[]): Pick<Look, "deadlineSeconds"> {
+  const lasting = obstacles.some((one) => one && one.kind !== "scheduling" && one.kind !== "node-down");
+  return lasting ? { deadlineSeconds: 45 } : {};
 }
 
 export interface Wait {

@@ -60,12 +60,41 @@ export const checks = {
   reach: { passes: "the servers that its services dial answer, tried at their SSH port" },
 } as const satisfies Readonly<Record<string, PreflightCheck>>;
 
+/** The same for a cluster. */
+export const clusterChecks = {
+  context: {
+    passes:
+      "the kubeconfig has it and its API server answers; after a change of it, the network is there too",
+  },
+  kubernetes: { passes: "version 1.34, which we have run", warns: "another one from 1.30 on" },
+  namespace: {
+    passes:
+      "it exists or is ours to create, and holds no other network and nobody else's object of a name that we need",
+  },
+  rights: { passes: "the operator may do in the namespace what the program and the verbs do" },
+  admission: { passes: "pod security, limit ranges and policies admit a pod of each role, in a dry run" },
+  nodes: {
+    passes: "one for each member of the largest quorum",
+    warns: "together they are too small, or may not be looked at",
+  },
+  "storage class": {
+    passes: "it exists, and makes volumes or has enough free ones",
+    warns: "its driver is not registered, or it may not be looked at",
+  },
+  "volume size": { passes: "no volume would shrink, or grow where its class does not allow it" },
+  quota: { passes: "it has room for the pods and claims" },
+  gateway: {
+    passes: "for `TLSRoute`: it passes TLS through for our namespace",
+    warns: "it may not be looked at",
+  },
+} as const satisfies Readonly<Record<string, PreflightCheck>>;
+
 /** Name of a check. */
-export type CheckName = keyof typeof checks;
+export type CheckName = keyof typeof checks | keyof typeof clusterChecks;
 
 /** The checks as a Markdown table. */
-export function checkTable(): string {
-  const rows = Object.entries<PreflightCheck>(checks).map(
+export function checkTable(of: Readonly<Record<string, PreflightCheck>> = checks): string {
+  const rows = Object.entries(of).map(
     ([name, { passes, warns }]) => `| \`${name}\` | ${passes} | ${warns ?? ""} |`,
   );
   return ["| Check | Passes | Warns |", "|-|-|-|", ...rows].join("\n");

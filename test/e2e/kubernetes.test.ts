@@ -1,117 +1,259 @@
 /**
- * The lab's Kubernetes cluster: two of Fabric's peers as pods that may do nothing special, a node without power, and
- * nothing left behind. The tests build on each other and run in order.
+ * Fabric on the lab's Kubernetes cluster, from a refused stack file to nothing left behind. The tests build on each other
+ * and run in order. What happens under load is in faults/trials/kubernetes.
  */
-import { readdir, readFile } from "node:fs/promises";
-import { connect } from "node:net";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { readdir, readFile, rm, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { attempt } from "../../hosts/process.js";
 import { down } from "../../lab/kubernetes/down.js";
-import { cluster } from "../../lab/kubernetes/folder.js";
+import { cluster, kubeconfigFile } from "../../lab/kubernetes/folder.js";
+import { startGateway } from "../../lab/kubernetes/gateway.js";
 import { kubectl, tryKubectl } from "../../lab/kubernetes/kubectl.js";
-import { controlPlane, node } from "../../lab/kubernetes/machines.js";
-import { findSwitch, theSwitch } from "../../lab/kubernetes/network.js";
-import { cutPower, processesOf } from "../../lab/kubernetes/power.js";
-import { ensurePrograms } from "../../lab/kubernetes/programs.js";
+import { controlPlane } from "../../lab/kubernetes/machines.js";
+import { theSwitch } from "../../lab/kubernetes/network.js";
+import { processesOf } from "../../lab/kubernetes/power.js";
 import { status } from "../../lab/kubernetes/status.js";
-import { powerOn, up } from "../../lab/kubernetes/up.js";
-import { peers } from "./support/peers-on-kubernetes.js";
+import { up } from "../../lab/kubernetes/up.js";
+import { cached } from "../../ops/checkout.js";
+import type { DriftReport } from "../../ops/drift.js";
+import type { StatsReport } from "../../ops/stats.js";
+import type { PreflightReport } from "../../steps/preflight/report.js";
+import { hasMicromamba } from "../../tools/conda.js";
+import type { StatusReport } from "../../topology/status/report.js";
+import { type Configuration, LabStack } from "./support/stack.js";
 
 const say = (line: string) => console.log(line);
 const machines = [controlPlane, "n1", "n2", "n3"];
-const settings = ["vm/overcommit_memory", "kernel/panic", "kernel/panic_on_oops", "kernel/keys/root_maxkeys"];
-const read = () => Promise.all(settings.map((setting) => readFile(`/proc/sys/${setting}`, "utf8")));
-let before: string[];
-
-const inPeer = (pod: string, ...command: string[]) =>
-  kubectl(["--namespace=fabric", "exec", pod, "--", ...command]);
-const podNode = (pod: string) =>
-  kubectl(["--namespace=fabric", "get", "pod", pod, "--output=jsonpath={.spec.nodeName}"]);
-const bothReady = () =>
-  kubectl(["--namespace=fabric", "rollout", "status", "statefulset/peer", "--timeout=180s"]);
-
-beforeAll(async () => {
-  before = await read();
-  await up(3, say);
-});
-afterAll(() => down(say));
-
-test("three nodes in three zones are ready, and a second up starts nothing", async () => {
-  const first = await status();
-  expect(first.map(({ name, zone, state }) => [name, zone, state])).toEqual([
-    [controlPlane, undefined, "ready"],
-    ["n1", "a", "ready"],
-    ["n2", "b", "ready"],
-    ["n3", "c", "ready"],
-  ]);
-  const running = await Promise.all(machines.map(processesOf));
-  await up(3, say);
-  expect(await Promise.all(machines.map(processesOf))).toEqual(running);
-});
-
-test("peers that are not root write on their claims under the restricted level", async () => {
-  await kubectl(["apply", "--filename=-"], { stdin: JSON.stringify(peers) });
-  await bothReady();
-  expect(await podNode("peer-0")).not.toBe(await podNode("peer-1"));
-  expect(await inPeer("peer-0", "id", "-u")).toBe("1000\n");
-  await inPeer("peer-0", "sh", "-c", "echo kept > /var/hyperledger/production/note");
-});
-
-test("the level refuses a pod that asks for more", async () => {
-  const { code, stderr } = await tryKubectl([
-    ..."--namespace=fabric run root --image=fabric-peer:2.5 --privileged".split(" "),
-  ]);
-  expect(code).toBe(1);
-  expect(stderr).toContain('violates PodSecurity "restricted:latest"');
-});
-
-test("a peer answers another by its name on another node, and this machine on every node's port", async () => {
-  const answer = await inPeer(
-    "peer-0",
-    "env",
-    "CORE_PEER_ADDRESS=peer-1.peer:7051",
-    "peer",
-    "channel",
-    "list",
+const kernelSettings = () =>
+  Promise.all(
+    ["vm/overcommit_memory", "kernel/panic", "kernel/keys/root_maxkeys"].map((name) =>
+      readFile(`/proc/sys/${name}`, "utf8"),
+    ),
   );
-  expect(answer).toContain("Channels peers has joined");
-  const nodes = (await status()).filter(({ name }) => name !== controlPlane);
-  for (const { address } of nodes) await expect(connected(address, 30051)).resolves.toBe(true);
-});
+const k = (line: string) => kubectl(["--namespace=fabric", ...line.split(" ")]);
+const podIds = () => k("get pods --output=jsonpath={.items[*].metadata.uid}");
 
-test("a node without power is missed, and back with its pod and data", async () => {
-  const name = await podNode("peer-0");
-  await cutPower(name);
-  await kubectl(["wait", "--for=condition=Ready=Unknown", `node/${name}`, "--timeout=120s"]);
-  expect((await status()).find((machine) => machine.name === name)?.state).toBe("off");
-  const { subnet } = (await findSwitch()) ?? { subnet: "none" };
-  await powerOn([node(subnet, Number(name.slice(1)))], await ensurePrograms(say), say);
-  await bothReady();
-  expect(await inPeer("peer-0", "cat", "/var/hyperledger/production/note")).toBe("kept\n");
-});
+type Cluster = Partial<NonNullable<Configuration["consortium:cluster"]>>;
+let stack: LabStack;
+const configure = (changes: Cluster = {}) =>
+  stack.configure((config) => Object.assign(config["consortium:cluster"] ?? {}, changes));
 
-test("a removed claim takes its volume along, and the next claim gets an empty one", async () => {
-  await kubectl(["--namespace=fabric", "delete", "statefulset,pvc", "--all", "--timeout=120s"]);
-  await expect.poll(() => kubectl(["get", "pv", "--output=name"]), { timeout: 60_000 }).toBe("");
-  await kubectl(["apply", "--filename=-"], { stdin: JSON.stringify(peers) });
-  await bothReady();
-  expect(await inPeer("peer-0", "ls", "/var/hyperledger/production")).not.toContain("note");
-});
-
-test("down leaves nothing", async () => {
-  await down(say);
-  expect(await Promise.all([...machines, theSwitch].map(processesOf))).toEqual(Array(5).fill([]));
-  const groups = await readdir("/sys/fs/cgroup", { recursive: true });
-  expect(groups.filter((group) => group.includes(cluster.name))).toEqual([]);
-  expect((await attempt(["ip", "link", "show", cluster.name])).code).toBe(1);
-  expect(await read()).toEqual(before);
-});
-
-function connected(host: string, port: number): Promise<boolean> {
-  return new Promise((resolve, reject) => {
-    const socket = connect({ host, port, timeout: 10_000 }, () => resolve(socket.destroy() !== undefined));
-    socket
-      .on("error", reject)
-      .on("timeout", () => socket.destroy(new Error(`${host}:${port} does not answer`)));
-  });
+async function refusal(...args: string[]): Promise<string> {
+  const { code, stdout, stderr } = await stack.pulumi(...args, "--non-interactive", "--stack", stack.name);
+  expect(code).not.toBe(0);
+  return stdout + stderr;
 }
+
+/** Runs the program in the README of a new bundle, in an empty environment. The checkout's packages are above its folder. */
+async function callWithBundle(): Promise<string> {
+  const folder = cached("stacks", stack.name, "sdk");
+  await rm(folder, { recursive: true, force: true });
+  await stack.consortium("sdk", "Org1", "--out", folder);
+  const [, program = ""] = /```js\n(.*?)```/s.exec(await readFile(join(folder, "README.md"), "utf8")) ?? [];
+  await writeFile(join(folder, "call.mjs"), program);
+  const call = () =>
+    attempt(["env", "-i", process.execPath, "call.mjs", "mychannel", "mycc", "invoke", "A", "B", "1"], {
+      cwd: folder,
+      timeoutSeconds: 60,
+    });
+  await expect
+    .poll(call, { timeout: 90_000 })
+    .toMatchObject({ code: 0, stdout: expect.stringContaining("committed") });
+  return JSON.parse(await readFile(join(folder, "connection.json"), "utf8")).peers["peer0.org1.example.com"]
+    .url;
+}
+
+// CI must run it. Elsewhere it is skipped without micromamba, which fetches Kubernetes.
+describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => {
+  let before: string[];
+  let front: string;
+
+  beforeAll(async () => {
+    before = await kernelSettings();
+    await up(3, say);
+    front = (await status())[0]?.address ?? "";
+    const old = await LabStack.create("e2e-k8s", "Pulumi.kubernetes.yaml");
+    await old.pulumi("stack", "rm", "--force", "--yes", old.name);
+    stack = await LabStack.create(old.name, "Pulumi.kubernetes.yaml");
+    await k("create namespace small");
+    await k("create quota few --namespace=small --hard=pods=4");
+    await k("create namespace strict");
+    const limits = [{ type: "Container", max: { memory: "300Mi" } }];
+    const objects = [
+      {
+        apiVersion: "v1",
+        kind: "LimitRange",
+        metadata: { name: "tight", namespace: "strict" },
+        spec: { limits },
+      },
+      {
+        apiVersion: "storage.k8s.io/v1",
+        kind: "StorageClass",
+        metadata: { name: "manual" },
+        provisioner: "kubernetes.io/no-provisioner",
+      },
+    ];
+    await kubectl(["apply", "--filename=-"], { stdin: objects.map((one) => JSON.stringify(one)).join("\n") });
+    await k("wait --namespace=small --for=jsonpath={.status.used.pods} quota/few --timeout=60s");
+  });
+  afterAll(() => down(say));
+
+  test("three nodes in three zones are ready, and a second start of the lab starts nothing", async () => {
+    expect((await status()).map(({ zone, state }) => `${zone ?? "-"} ${state}`)).toEqual([
+      "- ready",
+      "a ready",
+      "b ready",
+      "c ready",
+    ]);
+    const running = await Promise.all(machines.map(processesOf));
+    await up(3, say);
+    expect(await Promise.all(machines.map(processesOf))).toEqual(running);
+  });
+
+  test.each<[Cluster, string]>([
+    [{ context: "elsewhere" }, "context: no context elsewhere"],
+    [{ createNamespace: false }, "namespace: no namespace fabric"],
+    [{ namespace: "default" }, "namespace: default is not ours"],
+    [{ storageClass: "fast" }, "storage class: no class fast"],
+    [{ storageClass: "manual" }, "storage class: manual makes no volumes"],
+    [{ nodes: { "topology.kubernetes.io/zone": "a" } }, "nodes: 1"],
+    [{ namespace: "small", createNamespace: false }, "quota: pods 4"],
+    [{ namespace: "strict", createNamespace: false }, "maximum memory usage per Container is 300Mi"],
+    [
+      { outside: { type: "TLSRoute", host: "a.example", gateway: { name: "front", namespace: "default" } } },
+      "gateway: the cluster has no TLSRoute",
+    ],
+  ])("%j is one finding", async (changes, said) => {
+    await configure(changes);
+    const { servers } = JSON.parse((await stack.ask("check")).stdout) as { servers: PreflightReport[] };
+    const open = servers.flatMap(({ rows }) => rows).filter(({ verdict }) => verdict !== "pass");
+    expect(open.map(({ check, found }) => `${check}: ${found}`)).toEqual([expect.stringContaining(said)]);
+  });
+
+  test("pulumi up with such a mistake touches nothing", async () => {
+    await configure({ storageClass: "fast" });
+    expect(await refusal("up", "--yes")).toContain("set cluster.storageClass to one of: local, manual");
+    expect(await k("get namespace fabric --ignore-not-found")).toBe("");
+  });
+
+  test("one up gives a network that transfers, under the restricted level, with its orderers on three nodes", async () => {
+    await configure();
+    await stack.up();
+    await stack.consortium("verify", "--write");
+    expect((await stack.consortium<StatusReport>("status")).findings).toEqual([]);
+    await k("wait --for=condition=Ready pods --all --timeout=60s");
+    const nodes = await k(
+      "get pods --selector=consortium.role=orderer --output=jsonpath={.items[*].spec.nodeName}",
+    );
+    expect(nodes.split(" ").sort()).toEqual(["n1", "n2", "n3"]);
+    expect((await tryKubectl(["--namespace=fabric", "run", "root", "--image=any"])).stderr).toContain(
+      'violates PodSecurity "restricted',
+    );
+  });
+
+  test("a second up changes nothing, also after a refresh", async () => {
+    expect(Object.keys((await stack.up("--refresh")).summary)).toEqual(["unchanged"]);
+  });
+
+  test("exec, logs and stats reach into a pod, which is not root and cannot write to its image", async () => {
+    const ran = await stack.verb(
+      "exec",
+      ...stack.chosen,
+      "bar.org5.example.com",
+      "--",
+      "sh",
+      "-c",
+      "id -u; touch /x; exit 4",
+    );
+    expect(ran).toMatchObject({
+      code: 4,
+      stdout: "1000\n",
+      stderr: expect.stringContaining("Read-only file system"),
+    });
+    expect((await stack.ask("logs", "--grep", "Committed block", "bar*")).stdout).toContain(
+      "[mychannel] Committed block",
+    );
+    expect((await stack.consortium<StatsReport>("stats", "bar*")).services[0]?.memoryBytes).toBeGreaterThan(
+      5e6,
+    );
+  });
+
+  test("changes by hand are drift, and up --refresh mends them without a new pod", async () => {
+    const pods = await podIds();
+    await k("delete networkpolicy/orderer0-example-com");
+    await k('patch pdb/consortium-orderers --patch={"spec":{"minAvailable":0}}');
+    const { drift } = JSON.parse((await stack.ask("drift")).stdout) as DriftReport;
+    expect(drift.map(({ name, found }) => `${name}: ${found}`).sort()).toEqual([
+      "NetworkPolicy orderer0-example-com: missing",
+      "PodDisruptionBudget consortium-orderers: other spec.minAvailable",
+    ]);
+    await stack.up("--refresh");
+    expect((await stack.consortium<DriftReport>("drift")).drift).toEqual([]);
+    expect(await podIds()).toBe(pods);
+  });
+
+  test("the preview refuses another namespace and a smaller volume", async () => {
+    await configure({ namespace: "other" });
+    expect(await refusal("preview")).toContain("a running network cannot move");
+    await configure({ disks: { peer: "512MiB" } });
+    expect(await refusal("preview")).toContain("can not be less than");
+    await configure();
+  });
+
+  test("a client with nothing but the bundle commits through a load balancer", async () => {
+    expect(await callWithBundle()).toMatch(/\.2\d\d:7051$/);
+  });
+
+  test("and through one port of a gateway, which tells the nodes apart by SNI", async () => {
+    await startGateway(say);
+    await configure({
+      outside: { type: "TLSRoute", host: front, gateway: { name: "front", namespace: "default" } },
+    });
+    await stack.up();
+    expect(await callWithBundle()).toBe(`grpcs://${front}:443`);
+    // It dials every peer and orderer there, and looks who answers.
+    expect((await stack.consortium<StatusReport>("status")).alarms).not.toHaveProperty("outside-address");
+  });
+
+  test("and through a port of the nodes; with the same host no pod is replaced", async () => {
+    const pods = await podIds();
+    await configure({ outside: { type: "NodePort", host: front } });
+    await stack.up();
+    expect(await callWithBundle()).toMatch(/:3\d{4}$/);
+    expect(await podIds()).toBe(pods);
+  });
+
+  test("no key and no token is in what was printed, in the state, or in an object that is no Secret", async () => {
+    const held = JSON.parse(await k("get secrets --output=json")) as {
+      items: { data: Record<string, string> }[];
+    };
+    const keys = held.items
+      .flatMap(({ data }) => Object.values(data))
+      .filter((value) => atob(value).includes("PRIVATE KEY"));
+    expect(keys).toHaveLength(12);
+    const [, token = ""] = /token: (\w+)/.exec(await readFile(kubeconfigFile, "utf8")) ?? [];
+    const everywhere = [
+      await readFile(stack.log, "utf8"),
+      (await stack.silently("stack", "export", "--stack", stack.name)).stdout,
+      await k("get all,configmaps,events --output=json"),
+    ].join();
+    const secrets = [token, ...keys, ...keys.map((key) => atob(key).split("\n")[1] ?? "")];
+    expect(secrets.filter((secret) => everywhere.includes(secret)).length).toBe(0);
+  });
+
+  test("destroy leaves no namespace and no volume", async () => {
+    await stack.destroy();
+    expect(await k("get namespace fabric --ignore-not-found")).toBe("");
+    await expect.poll(() => k("get pv --output=name"), { timeout: 60_000 }).toBe("");
+  });
+
+  test("the lab's end leaves nothing on this machine", async () => {
+    await down(say);
+    expect(await Promise.all([...machines, theSwitch].map(processesOf))).toEqual(Array(5).fill([]));
+    const groups = await readdir("/sys/fs/cgroup", { recursive: true });
+    expect(groups.filter((group) => group.includes(cluster.name))).toEqual([]);
+    expect((await attempt(["ip", "link", "show", cluster.name])).code).toBe(1);
+    expect(await kernelSettings()).toEqual(before);
+  });
+});

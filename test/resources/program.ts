@@ -85,6 +85,10 @@ function made(type: string, name: string, inputs: Record<string, unknown>): Reco
       return { ...inputs, result: `PASSWORD of ${name}`, bcryptHash: `HASH of ${name}` };
     case "docker:index/remoteImage:RemoteImage":
       return { ...inputs, imageId: `sha256:${name}` };
+    case "kubernetes:apps/v1:Deployment":
+    case "kubernetes:apps/v1:StatefulSet":
+    case "kubernetes:core/v1:PersistentVolumeClaim":
+      return { ...inputs, metadata: { ...Object(inputs.metadata), uid: `UID of ${name}` } };
     case "command:local:Command":
       return {
         ...inputs,

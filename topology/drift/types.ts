@@ -10,6 +10,7 @@ export type DriftKind =
   | "volume"
   | "bridge"
   | "host"
+  | "object"
   | "channel"
   | "anchors"
   | "chaincode"

@@ -1,3 +1,5 @@
+import { isIP } from "node:net";
+
 /** Names and addresses in a certificate's SAN. */
 export interface CertificateNames {
   readonly dnsNames: readonly string[];
@@ -5,9 +7,10 @@ export interface CertificateNames {
 }
 
 /**
- * The SAN of a node's TLS certificate: its full name, its first label, and its server's address. A connection to the
+ * The SAN of a node's TLS certificate: its full name, its first label, and its server's addresses. A connection to the
  * node under any other name fails (Fabric has ignored the common name since 2.0).
  */
-export function certificateNames(node: string, address: string): CertificateNames {
-  return { dnsNames: [node, node.split(".")[0] ?? node], ipAddresses: [address] };
+export function certificateNames(node: string, addresses: readonly string[]): CertificateNames {
+  const names = [node, node.split(".")[0] ?? node, ...addresses.filter((address) => !isIP(address))];
+  return { dnsNames: [...new Set(names)], ipAddresses: addresses.filter((address) => isIP(address)) };
 }

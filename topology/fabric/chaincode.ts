@@ -6,7 +6,7 @@ import { byName, defaultMspId, sortedEntries } from "../names.js";
 import { serverEnvironment } from "./chaincode-env.js";
 import { chaincodePort } from "./chaincode-port.js";
 import type { FabricContext } from "./context.js";
-import { chaincodePackage } from "./package.js";
+import { chaincodePackage, toldHost } from "./package.js";
 import type { PeerMember } from "./peer.js";
 import type { PeerOnServer } from "./peer-on-server.js";
 import type { PlannedChaincode, PlannedChannel } from "./types.js";
@@ -31,7 +31,12 @@ function planChaincode(
     limits: limitsOfChaincode(context, settings),
     ...(Object.keys(indexes).length > 0 ? { indexes: sortedEntries(indexes) } : {}),
   });
-  const packaged = chaincodePackage({ label, port, indexes });
+  const packaged = chaincodePackage({
+    label,
+    host: context.placement.guests.hostOf(toldHost, port),
+    port,
+    indexes,
+  });
   return {
     name,
     channel,
@@ -103,7 +108,8 @@ export function chaincodeBridges(
   context: FabricContext,
   chaincodes: readonly PlannedService[],
 ): PlannedBridge[] {
-  return [...new Set(chaincodes.map(({ server }) => server))].sort(byName).map((server) => ({
+  const servers = chaincodes.filter(({ bridge }) => bridge).map(({ server }) => server);
+  return [...new Set(servers)].sort(byName).map((server) => ({
     server,
     name: chaincodeNetwork(context),
     subnet: context.fabric.chaincodeSubnet,
@@ -112,8 +118,7 @@ export function chaincodeBridges(
 }
 
 /**
- * A channel's chaincodes as services: one beside each peer of its organisations, published on the peer's own loopback
- * address.
+ * A channel's chaincodes as services: one beside each peer of its organisations, which alone dials it.
  */
 export function planChaincodeServices(
   context: FabricContext,
@@ -138,7 +143,10 @@ export function planChaincodeServices(
             belongsTo: peer.name,
             role: "chaincode",
             phase: "chaincode",
-            server: peer.server,
+            ...context.placement.guests.place(
+              { server: peer.server, base: peer.chaincodeHost, portName: "chaincode", port },
+              { network: chaincodeNetwork(context), aliases: [name] },
+            ),
             image: settings.image,
             command: [],
             env: {
@@ -148,10 +156,8 @@ export function planChaincodeServices(
             hosts: {},
             volumes: [],
             files: [],
-            ports: [context.placement.ownPort("chaincode", port, peer.chaincodeHost)],
             limits: limitsOfChaincode(context, settings),
             stopSeconds: 10,
-            bridge: { network: chaincodeNetwork(context), aliases: [name] },
             ready: [{ kind: "listens", port }],
           };
         });

@@ -1,5 +1,6 @@
 import type { Plan } from "../model/plan.js";
 import type { PlannedService } from "../model/service.js";
+import { groundOf } from "../placement/addresses.js";
 import type { OrderingPlan } from "./types.js";
 import type { PlanWithFabric } from "./with-fabric.js";
 
@@ -8,6 +9,8 @@ import type { PlanWithFabric } from "./with-fabric.js";
  * block, so a change is refused in the preview, before anything runs.
  */
 export interface FabricFounding {
+  /** What it runs on. Absent: servers. */
+  readonly ground?: string;
   /** How the orderers agree. Absent: on Kafka. */
   readonly consensus?: "etcdraft" | "BFT";
   /** On Kafka only, as all values up to `kafka`. */
@@ -41,7 +44,9 @@ export function foundingOf(plan: PlanWithFabric): FabricFounding {
   const { ordering, organizations } = plan.networks.fabric;
   const { consensus, batch } = ordering;
   const mspIds = ordering.organizations.map(({ mspId }) => mspId);
+  const ground = groundOf(plan);
   return {
+    ...(ground === undefined ? {} : { ground }),
     ...(consensus.type === "kafka"
       ? {
           systemChannel: consensus.systemChannel,

@@ -86,6 +86,17 @@ export function compareFounding(founded: FabricFounding, wanted: FabricFounding)
       remedy,
     });
 
+  if (founded.ground !== wanted.ground) {
+    const [stood, stands] = [founded.ground ?? "servers", wanted.ground ?? "servers"];
+    refuse(
+      "cluster",
+      "a running network cannot move: its ledgers stay where they are, and its channels hold its addresses",
+      stands,
+      stood,
+      `put back: ${stood}; found the other network in a stack of its own (docs/kubernetes.md)`,
+    );
+    return findings;
+  }
   const { consensus: ran = "kafka" } = founded;
   const { consensus: runs = "kafka" } = wanted;
   if (ran !== runs) {

@@ -5,11 +5,10 @@ import { fabricFounding } from "./founding.js";
 import { imagesOf } from "./images.js";
 import { nameSpaces } from "./names.js";
 import { bftRules } from "./ordering/bft/quorum-rules.js";
-import { clustersOf } from "./ordering/clusters.js";
 import { brokerRules } from "./ordering/kafka/broker-rules.js";
 import { zookeeperRules } from "./ordering/kafka/zookeeper-rules.js";
 import { raftRules } from "./ordering/raft/quorum-rules.js";
-import { placementsOf } from "./placements.js";
+import { movedTo, placementsOf, withNodes } from "./placements.js";
 import { fabricPlanner } from "./plan.js";
 import { ordererRules, peerRules } from "./quorums/ledgers.js";
 import { couchdbReasons } from "./reasons.js";
@@ -26,32 +25,9 @@ export const fabricKind: NetworkKind = {
     fabric ? placementsOf(fabric).map(({ server, path }) => ({ server, path: [...path, "server"] })) : [],
   names: ({ fabric }) => (fabric ? nameSpaces(fabric) : []),
   images: ({ fabric }) => (fabric ? imagesOf(fabric) : []),
-  placed({ servers, fabric }) {
-    if (!fabric) return {};
-    const { ordering, organizations } = fabric;
-    return {
-      fabric: {
-        ...fabric,
-        ordering: {
-          ...ordering,
-          orderers: placedOn(servers, ordering.orderers),
-          ...Object.fromEntries(
-            clustersOf(ordering).map(([role, members]) => [role, placedOn(servers, members)]),
-          ),
-        },
-        organizations: Object.fromEntries(
-          Object.entries(organizations).map(([name, organization]) => [
-            name,
-            {
-              ...organization,
-              peers: placedOn(servers, organization.peers),
-              orderers: placedOn(servers, organization.orderers),
-            },
-          ]),
-        ),
-      },
-    };
-  },
+  placed: ({ servers, fabric }) =>
+    fabric ? { fabric: withNodes(fabric, (nodes) => placedOn(servers, nodes)) } : {},
+  moved: ({ fabric }, serverOf) => (fabric ? { fabric: movedTo(fabric, serverOf) } : {}),
   planner(context) {
     const { fabric } = context.settings;
     return fabric && fabricPlanner({ ...context, fabric });

@@ -3,11 +3,16 @@ import { sortedEntries } from "../names.js";
 import { sha256 } from "../sha256.js";
 import { type ArchiveFile, gzipStored, tar } from "./archive.js";
 
+/** Stands for the `chaincodeHost` that each peer is told. */
+export const toldHost = "{{.chaincodeHost}}";
+
 /** A chaincode that runs as a service beside its peer. */
 export interface ServicePackage {
   /** `<name>_<version>`. */
   readonly label: string;
-  /** Port of the chaincode's server, on the loopback address in each peer's `chaincodeHost`. */
+  /** Host of the chaincode's server, made of {@link toldHost}. Default: just that. */
+  readonly host?: string;
+  /** Port of that server. */
   readonly port: number;
   /** Indexes for the peers' CouchDB, by name. */
   readonly indexes?: Readonly<Record<string, IndexSettings>>;
@@ -29,14 +34,19 @@ const json = (value: unknown) => Buffer.from(`${JSON.stringify(value)}\n`);
  * `CHAINCODE_AS_A_SERVICE_BUILDER_CONFIG={"chaincodeHost": …}`, so one package serves the peers on all servers.
  * @throws Error on a label that Fabric refuses.
  */
-export function chaincodePackage({ label, port, indexes = {} }: ServicePackage): ChaincodePackage {
+export function chaincodePackage({
+  label,
+  host = toldHost,
+  port,
+  indexes = {},
+}: ServicePackage): ChaincodePackage {
   // Fabric's rule for labels: core/chaincode/persistence.
   if (!/^[A-Za-z0-9]([A-Za-z0-9_.+-])*$/.test(label))
     throw new Error(
       `chaincode label ${JSON.stringify(label)}: letters, digits, _ . + -, starting with a letter or digit`,
     );
   const connection = json({
-    address: `{{.chaincodeHost}}:${port}`,
+    address: `${host}:${port}`,
     dial_timeout: "10s",
     tls_required: false,
   });

@@ -16,7 +16,7 @@ export interface PeerMember extends PlannedService {
   readonly grpcPort: number;
   readonly operationsPort: number;
   /**
-   * Loopback address of its chaincode services. Each peer on a server has its own, so that all can use the same ports.
+   * Where it finds its chaincodes. Each peer has its own value, so that all can use the same ports.
    */
   readonly chaincodeHost: string;
 }
@@ -52,7 +52,7 @@ export function placePeers(context: FabricContext): PeerOnServer[] {
         grpc,
         chaincode: beside(own.chaincode),
         operations: beside(own.operations),
-        chaincodeHost: context.placement.ownAddress(addressNumber(grpc)),
+        chaincodeHost: context.placement.guests.baseOf(placed.server, addressNumber(grpc)),
         anchor: anchors.includes(short),
       };
     }),
@@ -112,8 +112,8 @@ export function planPeer(
     env: {
       FABRIC_LOGGING_SPEC: peer.logLevel,
       CORE_PEER_ID: peer.name,
-      CORE_PEER_ADDRESS: `${peer.name}:${peer.grpc}`,
-      CORE_PEER_LISTENADDRESS: `${peer.address}:${peer.grpc}`,
+      CORE_PEER_ADDRESS: `${placement.nameOf(peer)}:${peer.grpc}`,
+      CORE_PEER_LISTENADDRESS: `${placement.listenAddress(peer.server)}:${peer.grpc}`,
       CORE_PEER_CHAINCODEADDRESS: `${own}:${peer.chaincode}`,
       CORE_PEER_CHAINCODELISTENADDRESS: `${own}:${peer.chaincode}`,
       CORE_PEER_LOCALMSPID: mspId,
@@ -129,7 +129,7 @@ export function planPeer(
       CORE_PEER_GOSSIP_ORGLEADER: "true",
       CORE_PEER_GOSSIP_STATE_ENABLED: "false",
       ...(isFabric3(context.fabric.version) ? { CORE_PEER_DELIVERYCLIENT_BLOCKGOSSIPENABLED: "false" } : {}),
-      CORE_OPERATIONS_LISTENADDRESS: `${own}:${peer.operations}`,
+      CORE_OPERATIONS_LISTENADDRESS: `${placement.probedAddress}:${peer.operations}`,
       CORE_METRICS_PROVIDER: "prometheus",
       CHAINCODE_AS_A_SERVICE_BUILDER_CONFIG: JSON.stringify({ chaincodeHost: peer.chaincodeHost }),
       ...(couchdb

@@ -1,5 +1,6 @@
 import type { FabricSettings } from "../../config/fabric/schema.js";
 import type { Path } from "../../config/findings.js";
+import { nodeName } from "../names.js";
 import { type ClusterRole, clustersOf } from "./ordering/clusters.js";
 import { everyOrganization } from "./organizations.js";
 
@@ -32,4 +33,41 @@ export function placementsOf(fabric: FabricSettings): ServiceOnServer[] {
       nodes.map(({ path, ...node }): ServiceOnServer => ({ ...node, path: ["fabric", ...path] })),
     ),
   ];
+}
+
+/** Changes one map of placed services. @param domain of their names; members of ZooKeeper and Kafka have none */
+type NodesEdit = <Node extends { readonly server: string }>(
+  nodes: Record<string, Node>,
+  domain?: string,
+) => Record<string, Node>;
+
+/** The settings with every map of placed services changed. */
+export function withNodes(fabric: FabricSettings, edit: NodesEdit): FabricSettings {
+  const { ordering, organizations } = fabric;
+  return {
+    ...fabric,
+    ordering: {
+      ...ordering,
+      orderers: edit(ordering.orderers, ordering.organization?.domain),
+      ...Object.fromEntries(clustersOf(ordering).map(([role, members]) => [role, edit(members)])),
+    },
+    organizations: Object.fromEntries(
+      Object.entries(organizations).map(([name, one]) => [
+        name,
+        { ...one, peers: edit(one.peers, one.domain), orderers: edit(one.orderers, one.domain) },
+      ]),
+    ),
+  };
+}
+
+/** The settings with each service on the server that `serverOf` gives for its name. */
+export function movedTo(fabric: FabricSettings, serverOf: (service: string) => string): FabricSettings {
+  return withNodes(fabric, (nodes, domain) =>
+    Object.fromEntries(
+      Object.entries(nodes).map(([name, node]) => [
+        name,
+        { ...node, server: serverOf(domain === undefined ? name : nodeName(name, domain)) },
+      ]),
+    ),
+  );
 }

@@ -8,6 +8,8 @@ const timeout = { peer: { endorser: "300" }, orderer: "300" };
 /** A node in a profile. Clients dial its address and check its name, so they need no name service. */
 export interface ProfileNode {
   readonly url: string;
+  /** For clients within its cluster, where `url` is for those outside. */
+  readonly insideUrl?: string;
   readonly tlsCACerts: { readonly pem: string };
   readonly grpcOptions: { readonly "ssl-target-name-override": string; readonly hostnameOverride: string };
 }
@@ -95,6 +97,21 @@ export function connectionProfile(
         ]),
     ),
   };
+}
+
+/** The profile for clients outside a cluster. @param outside `host:port` by node; other nodes stay as they are */
+export function fromOutside(
+  profile: ConnectionProfile,
+  outside: Readonly<Record<string, string>>,
+): ConnectionProfile {
+  const moved = (all: ConnectionProfile["peers"]) =>
+    Object.fromEntries(
+      Object.entries(all).map(([name, node]) => [
+        name,
+        outside[name] ? { ...node, url: `grpcs://${outside[name]}`, insideUrl: node.url } : node,
+      ]),
+    );
+  return { ...profile, orderers: moved(profile.orderers), peers: moved(profile.peers) };
 }
 
 /** Certificate and key of an identity, PEM. */

@@ -19,6 +19,8 @@ export const fabricRoles: Readonly<Record<string, RoleTraits>> = {
     callers: { client: ["zookeeper", "kafka"], quorum: ["zookeeper"], election: ["zookeeper"] },
     dials: ["zookeeper"],
     dataPaths: () => ["/data", "/datalog"],
+    reverseLookup: true,
+    writes: ["/conf", "/logs"],
     capabilities: switchesUser,
   },
   kafka: {
@@ -27,12 +29,15 @@ export const fabricRoles: Readonly<Record<string, RoleTraits>> = {
     dials: ["zookeeper", "kafka"],
     // The default is below /tmp in the container, and the image declares no volume.
     dataPaths: ({ env }) => [env.KAFKA_LOG_DIRS ?? "/tmp/kafka-logs"],
+    writes: ["/opt/kafka/config", "/opt/kafka/logs"],
   },
   orderer: {
     title: "Orderers",
     callers: { grpc: ["peer", "clients"] },
     dials: ["kafka"],
     hostOnly: ["admin", "operations"],
+    // Not /healthz: on Kafka it writes to the topic at each call, and on Raft it checks nothing.
+    health: { port: "operations", path: "/version" },
     dataPaths: ({ env }) => [env.ORDERER_FILELEDGER_LOCATION ?? "/var/hyperledger/production/orderer"],
   },
   couchdb: {
@@ -42,6 +47,7 @@ export const fabricRoles: Readonly<Record<string, RoleTraits>> = {
     capabilities: switchesUser,
     // CouchDB replaces the password in it by a hash.
     rewrites: ["/opt/couchdb/etc/local.d/docker.ini"],
+    writes: ["/opt/couchdb/etc/local.d"],
     asked: true,
   },
   // Peers gossip by address.
@@ -50,6 +56,10 @@ export const fabricRoles: Readonly<Record<string, RoleTraits>> = {
     showsOwner: true,
     callers: { grpc: ["peer", "clients"] },
     hostOnly: ["chaincode", "operations"],
+    health: { port: "operations", path: "/healthz" },
+    // Else /healthz asks for a Docker engine, and never passes. Fabric 2.5.0 ignores an empty variable; there any
+    // value of CORE_VM hides the whole section of core.yaml.
+    probedEnv: { CORE_VM: "none", CORE_VM_ENDPOINT: "" },
     dataPaths: ({ env }) => [env.CORE_PEER_FILESYSTEMPATH ?? "/var/hyperledger/production"],
   },
   chaincode: { title: "Chaincode", hostOnly: ["chaincode"] },

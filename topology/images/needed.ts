@@ -5,20 +5,20 @@ import { byName } from "../names.js";
 export interface NeededImage {
   /** Name in the catalogue, or a reference by digest. */
   readonly name: string;
-  /** Servers that run it, by name. */
+  /** Servers that run it, by name. None on a cluster, whose nodes the plan does not know. */
   readonly servers: readonly { readonly name: string; readonly arch: string }[];
   /** Whether it is the image of our own registry, which cannot be pulled from that registry. */
   readonly isRegistry: boolean;
 }
 
 /** The images of a plan, each once, ordered by name. */
-export function neededImages(plan: Pick<Plan, "services" | "servers">): NeededImage[] {
+export function neededImages(plan: Pick<Plan, "services" | "servers" | "cluster">): NeededImage[] {
   const archOf = new Map(plan.servers.map(({ name, arch }) => [name, arch]));
   return [...new Set(plan.services.map(({ image }) => image))].sort(byName).map((name) => {
     const services = plan.services.filter(({ image }) => image === name);
     return {
       name,
-      servers: [...new Set(services.map(({ server }) => server))]
+      servers: [...new Set(plan.cluster ? [] : services.map(({ server }) => server))]
         .sort(byName)
         .map((server) => ({ name: server, arch: archOf.get(server) ?? "amd64" })),
       isRegistry: services.some(({ role }) => role === "registry"),

@@ -45,6 +45,7 @@ export function vendorImages(
   );
   const rest = needed.filter(
     ({ name, servers }) =>
+      servers.length === 0 ||
       !servers.every(({ arch }) => images.some((one) => one.name === name && one.architecture === arch)),
   );
   return { images, rest };

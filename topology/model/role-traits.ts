@@ -39,4 +39,12 @@ export interface RoleTraits {
   readonly capabilities?: readonly string[];
   /** `pulumi up` asks the service whether it serves, although its plan has no ready check. */
   readonly asked?: true;
+  /** Folders of its image that it writes to, besides its volumes and /tmp. All else is read-only in a pod. */
+  readonly writes?: readonly string[];
+  /** Members look up the name of the address that dials them. Only a headless Service gives a pod one on every cluster. */
+  readonly reverseLookup?: true;
+  /** Variables that it needs only where it is probed, which is in a pod. */
+  readonly probedEnv?: Readonly<Record<string, string>>;
+  /** The page that answers 200 while it works, at the port of this name. Default: its first port accepts connections. */
+  readonly health?: { readonly port: string; readonly path: string };
 }

@@ -9,7 +9,7 @@ export interface PlannedPort {
   readonly name: string;
   readonly port: number;
   readonly exposure: Exposure;
-  /** Address it is bound to: the server's own, a loopback one, or `0.0.0.0` where it is public. */
+  /** Where it is dialled: the address of its server or pod, a loopback one, or `0.0.0.0` where it is public. */
   readonly address: string;
   /** Port in the container, when it is on a bridge network. Absent: the service itself listens on `port`. */
   readonly target?: number;
@@ -156,7 +156,7 @@ export interface ServiceSecrets {
 export interface PlannedService {
   /** Name in its network and in host entries, e.g. `zookeeper1`, `orderer0.example.com`. */
   readonly name: string;
-  /** Physical container name: `<stack>-<name>`. */
+  /** Physical container name: `<stack>-<name>`; in a pod, its role. */
   readonly container: string;
   /** The organisation, agency or federation member that owns it. Absent for what all share, such as the registry. */
   readonly owner?: string;
@@ -172,7 +172,7 @@ export interface PlannedService {
   readonly role: string;
   /** Services of one phase may start together; the next phase starts when all of them are ready. */
   readonly phase: string;
-  /** Name of the server it runs on. */
+  /** Name of the server it runs on; on a cluster, of its pod. */
   readonly server: string;
   /** Name in the image catalogue, or a reference by digest. */
   readonly image: string;

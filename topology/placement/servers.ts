@@ -12,8 +12,22 @@ export function onServers(servers: StackSettings["servers"] = {}): Placement {
   return {
     addressOf,
     ownAddress,
+    namesOf: (server) => [addressOf(server)],
+    listenAddress: addressOf,
+    probedAddress: ownAddress(),
+    nameOf: ({ name }) => name,
+    containerOf: ({ container }) => container,
+    guests: {
+      baseOf: (_server, number) => ownAddress(number),
+      hostOf: (base) => base,
+      place: ({ server, base, portName, port }, bridge) => ({
+        server,
+        ports: [{ name: portName, port, exposure: "loopback", address: base }],
+        bridge,
+      }),
+    },
     sharedPort: (name, server, port) => ({ name, port, exposure: "private", address: addressOf(server) }),
-    ownPort: (name, port, address = ownAddress()) => ({ name, port, exposure: "loopback", address }),
+    ownPort: (name, port) => ({ name, port, exposure: "loopback", address: ownAddress() }),
     hostEntries: (dialled) =>
       Object.fromEntries(dialled.map(({ name, server }) => [name, addressOf(server)])),
   };

@@ -1,7 +1,9 @@
 import { firewallsOf } from "../firewall/openings.js";
-import type { Plan } from "../model/plan.js";
+import { type ClusterPlan, hasCluster, type Plan } from "../model/plan.js";
 import type { PlannedBridge } from "../model/server.js";
 import { kinds, phases } from "../networks.js";
+import { groundOf } from "../placement/addresses.js";
+import { servicesOn } from "../services-on.js";
 import { gateOf } from "./gates.js";
 import { code, markdownTable } from "./markdown.js";
 import { picture } from "./picture.js";
@@ -17,18 +19,18 @@ export const networkPageMark = "# Network of stack ";
 export function networkPage({ plan, files }: PlanSource): string {
   const networks = kinds.flatMap((kind) => kind.text(plan) ?? []);
   const sections: readonly (readonly [string, string])[] = [
-    ["Servers", servers(plan)],
+    hasCluster(plan) ? ["Pods", pods(plan)] : ["Servers", servers(plan)],
     ["Picture", picture(plan)],
     ...networks.flatMap((network) => network.sections),
     ...(plan.bridges ? [["Docker networks", bridges(plan.bridges)] as const] : []),
     ["Order", order(plan, networks)],
     ...(plan.quorums.length > 0 ? [["Replacement", replacement(plan)] as const] : []),
-    ["Firewalls", firewalls(plan)],
+    ...(plan.cluster ? [] : [["Firewalls", firewalls(plan)] as const]),
   ];
   return [
     `${networkPageMark}${plan.stack}\n`,
     `From ${files.map(code).join(" and ")}. Made by \`./consortium plan\`; do not edit.\n`,
-    `Tier ${plan.tier}, data ${plan.data}, ${networks.map(({ title }) => `${title}, `).join("")}${plan.services.length} services on ${plan.servers.length} servers.\n`,
+    `Tier ${plan.tier}, data ${plan.data}, ${networks.map(({ title }) => `${title}, `).join("")}${plan.services.length} services ${plan.cluster ? `in ${groundOf(plan)}` : `on ${plan.servers.length} servers`}.\n`,
     ...sections.map(([title, text]) => `## ${title}\n\n${text}`),
   ].join("\n");
 }
@@ -42,6 +44,19 @@ function servers(plan: Plan): string {
       zone,
       plan.services
         .filter((service) => service.server === name)
+        .map((service) => service.name)
+        .join(", "),
+    ]),
+  );
+}
+
+function pods({ cluster, services }: ClusterPlan): string {
+  return markdownTable(
+    ["pod", "workload", "services"],
+    cluster.pods.map(({ name, workload }) => [
+      `[${name}](${name}.yaml)`,
+      workload,
+      servicesOn(services, name)
         .map((service) => service.name)
         .join(", "),
     ]),
@@ -65,7 +80,7 @@ function order(plan: Plan, networks: readonly NetworkText[]): string {
       return [phase, services.map(({ name }) => name).join(", "), [...after].join(", ") || "preflight"];
     });
   return [
-    "Preflight checks every server before any is changed. Then, each phase when its gates have passed:\n\n",
+    `Preflight checks ${plan.cluster ? "the cluster before it" : "every server before any"} is changed. Then, each phase when its gates have passed:\n\n`,
     markdownTable(["phase", "services", "after"], rows),
     ...networks.flatMap(({ afterPhases }) => afterPhases.map((text) => `\n${text}`)),
   ].join("");

@@ -5,8 +5,10 @@ import { byName } from "../names.js";
 import { knownRoles, traitsOf } from "../networks.js";
 
 /** A Mermaid picture of connections between services: grouped by role, with an arrow from the service that dials. */
-export function picture({ services }: Plan): string {
-  const dialled = services.filter((service) => privatePorts(service).length > 0);
+export function picture({ services, cluster }: Plan): string {
+  const dialled = services.filter(
+    (service) => service.belongsTo === undefined && privatePorts(service).length > 0,
+  );
   // Services are ordered by phase, so roles are too.
   const roles = [...new Set(dialled.map(({ role }) => role))].reverse();
   const lines = [
@@ -14,8 +16,8 @@ export function picture({ services }: Plan): string {
     '  operator(["operator"])',
     '  clients(["applications"])',
     ...roles.flatMap((role) => groupOf(role, dialled)),
-    '  every(["every server"])',
-    "  operator -->|ssh| every",
+    `  every(["every ${cluster ? "pod" : "server"}"])`,
+    `  operator -->|${cluster ? "API" : "ssh"}| every`,
     ...roles.flatMap((role) => arrowsTo(role, dialled)),
   ];
   return `\`\`\`mermaid\n${lines.join("\n")}\n\`\`\`\n`;

@@ -203,7 +203,7 @@ function optionsText({ user: _, ...options }: ContainerOptions): Record<string, 
 }
 
 /** Mode and content of a file: public text by its hash, everything else by name. Keys and passwords are never shown. */
-function fileText({ mode, source }: PlannedFile): string {
+export function fileText({ mode, source }: PlannedFile): string {
   switch (source.kind) {
     case "text":
       return `${mode} sha256:${sha256(source.text)}`;

@@ -14,7 +14,8 @@ export function leaderOf(quorum: Quorum, health: Health): string | undefined {
 export function whyDown(member: Member, health: Health): string {
   const answer = health.members[member.name];
   if (answer === undefined) return "was not asked";
-  const { status, exitCode, outOfMemory } = answer.container;
+  const { status, exitCode, outOfMemory, obstacle } = answer.container;
+  if (obstacle) return `its pod does not run: ${obstacle.says}`;
   const memory = outOfMemory ? " (its memory limit was reached)" : "";
   const problem = answer.problem === undefined ? "" : ` (${answer.problem})`;
   if (status === "absent") return "its container is absent";

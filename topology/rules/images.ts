@@ -29,6 +29,7 @@ export const imageSource: Rule<LoadedSettings> = {
 /** Our own registry serves images that came as archives. Without archives it would be empty. */
 export const registryUnused: Rule<LoadedSettings> = {
   id: "registry-unused",
+  needsServers: true,
   severity: "warning",
   holds: "our own registry has archives to serve",
   source: "own",

@@ -25,6 +25,7 @@ test("the warnings that a stack may accept", () => {
     "compose-file-twice",
     "compose-source-twice",
     "consenter-surplus",
+    "edition-limit",
     "fisco-accepts-nothing",
     "fisco-agency-nodes",
     "fisco-log-level",

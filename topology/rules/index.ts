@@ -11,6 +11,7 @@ import { addressFamily } from "./address-family.js";
 import { addressTwice } from "./address-twice.js";
 import { addressUsable } from "./address-usable.js";
 import { bridgeSubnet } from "./bridge-subnet.js";
+import { clusterRules } from "./cluster.js";
 import { dataVolume } from "./data-volume.js";
 import { hostEntries } from "./dialled-names.js";
 import { archiveArchitecture, imageSource, registryUnused } from "./images.js";
@@ -42,6 +43,7 @@ const placementRules: readonly Rule<LoadedSettings>[] = [
   imageSource,
   registryUnused,
   archiveArchitecture,
+  ...clusterRules,
 ];
 
 /** Rules about the plan that judge names, ports and sizes, which may be the user's mistake. */
@@ -98,7 +100,10 @@ export function checkPlan(plan: Plan, settings: LoadedSettings, assumed: readonl
   const findings = runRules(planRules, plan);
   const guarded = findings.some(({ rule }) => rule === serviceTwice.id)
     ? []
-    : [...runRules(plannerRules, plan), ...kinds.flatMap(({ rules }) => rules.plan?.(plan) ?? [])];
+    : [
+        ...runRules(plan.cluster ? [dataVolume] : plannerRules, plan),
+        ...kinds.flatMap(({ rules }) => rules.plan?.(plan) ?? []),
+      ];
   return finish([...findings, ...guarded], settings, assumed);
 }
 

@@ -14,7 +14,7 @@ export const portTwice: Rule<Plan> = {
   severity: "error",
   holds: "a port of a server belongs to one service",
   source: "own",
-  check({ services }, at) {
+  check({ services, cluster }, at) {
     const claims = services.flatMap((service) => service.ports.map((port): Claim => ({ service, port })));
     const collisions = repeated(claims, ({ service, port }) => `${service.server} ${port.port}`).flatMap(
       colliding,
@@ -22,8 +22,8 @@ export const portTwice: Rule<Plan> = {
     return [...groupedBy(collisions, settingOf).values()].map(([group = [], ...alike]) => {
       const [first] = group;
       const others = alike.flatMap(([claim]) => claim?.service.server ?? []);
-      return at(["servers", first?.service.server ?? ""], {
-        message: "a port of this server is claimed twice",
+      return at(cluster ? ["cluster"] : ["servers", first?.service.server ?? ""], {
+        message: `a port of ${cluster ? "a pod" : "this server"} is claimed twice`,
         found: `${first?.port.address}:${first?.port.port} by ${group
           .map(({ service, port }) => `${service.name} (${port.name})`)
           .join(" and ")}${others.length > 0 ? `, and likewise on ${others.join(", ")}` : ""}`,

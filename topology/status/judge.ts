@@ -3,6 +3,7 @@ import type { Plan } from "../model/plan.js";
 import type { PlannedService } from "../model/service.js";
 import { notFormed } from "../quorum/in-sync.js";
 import { heightsOf } from "./heights.js";
+import { machinesAtRisk } from "./machines.js";
 import type {
   CertificateStatus,
   DiskStatus,
@@ -14,7 +15,7 @@ import type {
 import type { Seen, SeenQuorum } from "./seen.js";
 import { serviceStatus } from "./services.js";
 import { sleepOf } from "./sleep.js";
-import { kindStatuses } from "./statuses.js";
+import { alarms, kindStatuses } from "./statuses.js";
 
 /**
  * Percent of a data volume's file system in use: at `warn` somebody should act, at `bad` the service is about to stop.
@@ -26,8 +27,14 @@ const dayMs = 24 * 3600 * 1000;
 /**
  * The status of a network, from one look at it.
  * @param services the ones that were asked for. A quorum is judged as a whole if one of its members is among them.
+ * @param examined what was found by looking into services and dialling them
  */
-export function statusOf(plan: Plan, services: readonly PlannedService[], seen: Seen): StatusReport {
+export function statusOf(
+  plan: Plan,
+  services: readonly PlannedService[],
+  seen: Seen,
+  examined: readonly StatusFinding[] = [],
+): StatusReport {
   const statuses = services.map((service) => serviceStatus(service, seen));
   const certificates = certificatesOf(seen);
   const disks = disksOf(seen);
@@ -37,12 +44,19 @@ export function statusOf(plan: Plan, services: readonly PlannedService[], seen: 
   const awake = { ...seen, quorums };
   const findings = [
     ...Object.entries(seen.away).map(
-      ([server, reason]): StatusFinding => ({ level: "bad", subject: server, says: reason }),
+      ([server, reason]): StatusFinding => ({
+        level: "bad",
+        subject: server,
+        says: reason,
+        alarm: "unreachable",
+      }),
     ),
     ...enginesDown(seen),
     ...servicesNotGood(statuses, seen),
     ...quorumsNotWhole(quorums, statuses),
     ...kindStatuses.flatMap((kind) => kind.findings(plan, awake, badServices(statuses))),
+    ...examined,
+    ...machinesAtRisk(seen),
     ...disksFull(disks),
     ...certificatesEnding(certificates),
     ...strangers(plan, seen),
@@ -57,6 +71,9 @@ export function statusOf(plan: Plan, services: readonly PlannedService[], seen: 
     certificates,
     disks,
     findings,
+    alarms: Object.fromEntries(
+      Object.entries(alarms).filter(([name]) => findings.some(({ alarm }) => alarm === name)),
+    ),
     notShown: notShown(seen),
   };
 }
@@ -65,7 +82,14 @@ function enginesDown({ servers }: Seen): StatusFinding[] {
   return Object.entries(servers).flatMap(([server, { engineProblem }]) =>
     engineProblem === undefined
       ? []
-      : [{ level: "bad", subject: server, says: `Docker's engine does not answer: ${engineProblem}` }],
+      : [
+          {
+            level: "bad",
+            subject: server,
+            says: `Docker's engine does not answer: ${engineProblem}`,
+            alarm: "node-down",
+          },
+        ],
   );
 }
 
@@ -73,8 +97,10 @@ function enginesDown({ servers }: Seen): StatusFinding[] {
 function servicesNotGood(statuses: readonly ServiceStatus[], { servers }: Seen): StatusFinding[] {
   return statuses
     .filter(({ server }) => servers[server] !== undefined && servers[server].engineProblem === undefined)
-    .flatMap(({ service, server, level, says }) =>
-      level === "good" ? [] : [{ level, subject: `${service} on ${server}`, says }],
+    .flatMap(({ service, server, level, says, alarm }) =>
+      level === "good"
+        ? []
+        : [{ level, subject: `${service} on ${server}`, says, ...(alarm === undefined ? {} : { alarm }) }],
     );
 }
 
@@ -123,6 +149,7 @@ function disksFull(disks: readonly DiskStatus[]): StatusFinding[] {
             level,
             subject: server,
             says: `${path} is ${usedPercent} % full, ${Math.floor(freeKiB / 1024)} MiB free: make room or grow it`,
+            alarm: "disk-full",
           },
         ],
   );

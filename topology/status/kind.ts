@@ -1,4 +1,5 @@
 import type { Plan } from "../model/plan.js";
+import type { Alarms } from "./alarms.js";
 import type { StatusFinding } from "./report.js";
 import type { Seen } from "./seen.js";
 
@@ -9,6 +10,8 @@ export type SeenQuorums = Pick<Seen, "quorums" | "heights">;
 export interface KindStatus {
   /** Kinds of quorums that it judges as a whole: one member being away need not be bad. */
   readonly judges?: readonly string[];
+  /** The alarms that only its findings raise. */
+  readonly alarms?: Alarms;
   /** Its own parts of the report, by key, e.g. `kafka`. Empty when the stack has no network of this kind. */
   parts(plan: Plan, seen: Seen): Readonly<Record<string, unknown>>;
   /** Those parts as text for people, one line each. */

@@ -1,3 +1,4 @@
+import type { Alarms } from "./alarms.js";
 import type { SeenSleep } from "./seen.js";
 
 /** How good something is. `warn` asks for attention; only `bad` makes the network not good. */
@@ -9,6 +10,8 @@ export interface StatusFinding {
   /** Server, service, partition or certificate. */
   readonly subject: string;
   readonly says: string;
+  /** Name of the alarm that it raises. Absent where it says itself what to do. */
+  readonly alarm?: string;
 }
 
 /** The status of one service: one line. */
@@ -21,6 +24,8 @@ export interface ServiceStatus {
   readonly level: Level;
   /** Its part in its network, `leader`, `controller` or `serves`; or `asleep`; or what is wrong with it. */
   readonly says: string;
+  /** Name of the alarm that it raises. */
+  readonly alarm?: string;
   readonly restarts?: number;
   readonly upSeconds?: number;
   /** The image's planned name, and the beginning of the id that runs. */
@@ -57,6 +62,8 @@ export interface StatusReport extends Readonly<Record<string, unknown>> {
   readonly certificates: readonly CertificateStatus[];
   readonly disks: readonly DiskStatus[];
   readonly findings: readonly StatusFinding[];
+  /** Cause and action of the alarms that the findings raise. */
+  readonly alarms: Alarms;
   /** What could not be looked at, with the reason. */
   readonly notShown: readonly string[];
 }

@@ -1,4 +1,5 @@
 /** What a look at the servers of a network found. Plain data: readers fill it, the rules beside this file judge it. */
+import type { Obstacle } from "../../hosts/docker/container-state.js";
 import type { Health, Quorum } from "../quorum/rules.js";
 
 /** A container as Docker reports it. */
@@ -14,6 +15,8 @@ export interface SeenContainer {
   readonly exitCode: number;
   /** Why Docker could not start it again and gave up. Absent when nothing failed. */
   readonly startProblem?: string;
+  /** Why a container in a pod does not run. */
+  readonly obstacle?: Obstacle;
   /** Whether it was killed because it reached its memory limit. */
   readonly outOfMemory: boolean;
   /** How often Docker has restarted it since it was created. */
@@ -61,8 +64,14 @@ export interface SeenMigration extends SeenSleep {
   readonly phase: string;
 }
 
-/** What was seen on one server. */
+/** What was seen on one server, or in one pod. */
 export interface ServerLook {
+  /** The node of a pod. */
+  readonly node?: string;
+  /** Share of the machine's memory that is in use, without what the kernel can free. */
+  readonly memoryPercent?: number;
+  /** Seconds since the machine started, if our services were there before. */
+  readonly bootedSeconds?: number;
   readonly containers: readonly SeenContainer[];
   readonly disks: readonly SeenDisk[];
   readonly certificates: readonly SeenCertificate[];
@@ -85,6 +94,8 @@ export interface SeenQuorum {
 export interface PublicOutputs extends Readonly<Record<string, unknown>> {
   /** Ends of validity by certificate, ISO 8601. */
   readonly certificates?: Readonly<Record<string, string>>;
+  /** `host:port` for applications outside a cluster, by service. */
+  readonly outside?: Readonly<Record<string, string>>;
 }
 
 /** Everything that one look at a network found. */

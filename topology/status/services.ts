@@ -1,12 +1,13 @@
 import type { PlannedService } from "../model/service.js";
 import { traitsOf } from "../networks.js";
 import { downMembers } from "../quorum/health.js";
+import type { CommonAlarm } from "./alarms.js";
 import type { Level, ServiceStatus } from "./report.js";
 import type { Seen, SeenContainer } from "./seen.js";
 import { sleepOf } from "./sleep.js";
 
 /** If Docker restarted a container no longer ago than this, it may be restarting again and again. */
-const settledSeconds = 600;
+export const settledSeconds = 600;
 
 /** One planned service as it was seen. */
 export function serviceStatus(service: PlannedService, seen: Seen): ServiceStatus {
@@ -14,7 +15,7 @@ export function serviceStatus(service: PlannedService, seen: Seen): ServiceStatu
   const look = seen.servers[server];
   const container = look?.containers.find((one) => one.name === service.container);
   const unknown = look === undefined || look.engineProblem !== undefined;
-  const { level, says } = unknown
+  const verdict = unknown
     ? { level: "bad" as const, says: look ? "its engine does not answer" : "its server does not answer" }
     : judged(service, container, seen);
   return {
@@ -22,8 +23,7 @@ export function serviceStatus(service: PlannedService, seen: Seen): ServiceStatu
     role,
     server,
     state: unknown ? "unknown" : (container?.status ?? "absent"),
-    level,
-    says,
+    ...verdict,
     ...(container ? { restarts: container.restarts } : {}),
     ...(container?.upSeconds === undefined ? {} : { upSeconds: container.upSeconds }),
     image: container ? `${shortImage(service.image)} ${shortId(container.image)}` : shortImage(service.image),
@@ -33,28 +33,49 @@ export function serviceStatus(service: PlannedService, seen: Seen): ServiceStatu
 interface Judged {
   readonly level: Level;
   readonly says: string;
+  readonly alarm?: CommonAlarm;
 }
 
 function judged(service: PlannedService, container: SeenContainer | undefined, seen: Seen): Judged {
-  if (!container) return { level: "bad", says: "its container is absent" };
+  if (!container) return { level: "bad", says: "its container is absent", alarm: "create-failed" };
   const sleeps = sleepOf(seen) !== undefined;
   if (sleeps && !runs(container)) return { level: "good", says: "asleep" };
   if (sleeps)
     return { level: "bad", says: "runs although the network is hibernated; ./consortium wake goes on" };
+  if (container.obstacle)
+    return { level: "bad", says: container.obstacle.says, alarm: container.obstacle.kind };
+  if (container.status === "waiting")
+    return { level: "bad", says: "its pod is starting or ending", alarm: "unhealthy" };
   if (container.status !== "running") {
     const why = container.outOfMemory ? " (its memory limit was reached)" : "";
     const problem = container.startProblem;
+    const alarm =
+      container.status === "restarting"
+        ? "start-failed"
+        : problem === undefined
+          ? "stopped"
+          : "create-failed";
     const next = problem === undefined ? "" : `; Docker gave up: ${problem}; when mended: ./consortium start`;
-    return { level: "bad", says: `${container.status}, exit status ${container.exitCode}${why}${next}` };
+    return {
+      level: "bad",
+      says: `${container.status}, exit status ${container.exitCode}${why}${next}`,
+      alarm,
+    };
   }
+  const runner = seen.servers[service.server]?.node === undefined ? "Docker" : "the kubelet";
   const trouble = troubleOf(service, seen);
-  if (trouble !== undefined) return { level: "bad", says: trouble };
-  if (container.health === "unhealthy") return { level: "bad", says: "Docker's health check fails" };
+  if (trouble !== undefined) return { level: "bad", says: trouble, alarm: "unhealthy" };
+  if (container.health === "unhealthy")
+    return { level: "bad", says: `${runner}'s health check fails`, alarm: "unhealthy" };
   // Docker may run its first health check long after our ready check. Our check, if there is one, decides.
   if (container.health === "starting" && !service.ready?.length)
     return { level: "warn", says: "Docker's health check has not passed yet" };
   if (container.restarts > 0 && (container.upSeconds ?? 0) < settledSeconds)
-    return { level: "warn", says: `Docker restarted it ${container.upSeconds ?? 0} s ago` };
+    return {
+      level: "warn",
+      says: `${runner} restarted it ${container.upSeconds ?? 0} s ago`,
+      alarm: "restarted",
+    };
   return { level: "good", says: partOf(service, seen) };
 }
 

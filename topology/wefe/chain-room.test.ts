@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Tier } from "../../config/words.js";
+import type { CommonTier } from "../../config/words.js";
 import { runRules } from "../rules/rule.js";
 import { serverFits } from "../rules/server-fits.js";
 import { limitsBesideUnion } from "./chain-room.js";
@@ -8,7 +8,7 @@ import { planOf, settingsOf, wefeStack } from "./testing/stack.js";
 const GiB = 1024;
 
 /** The union's row, with a chain of so many nodes on its server. */
-function besideUnion(tier: Tier, nodes: number) {
+function besideUnion(tier: CommonTier, nodes: number) {
   const names = Array.from({ length: nodes }, (_, index) => `node${index}`);
   return wefeStack(
     { union: { server: "u1", tier } },

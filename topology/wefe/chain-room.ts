@@ -1,5 +1,6 @@
 import type { StackSettings } from "../../config/schema.js";
 import { chainNodeMiB } from "../../config/wefe/tiers.js";
+import { commonTier } from "../../config/words.js";
 import type { Shared } from "../context.js";
 import type { Limits } from "../model/service.js";
 
@@ -14,6 +15,6 @@ export function limitsBesideUnion(
 ): Limits {
   if (role !== "fisco-node") return limits;
   if (!wefe || wefe.union.server !== server) return limits;
-  const memoryMiB = chainNodeMiB(wefe.union.tier ?? tier, beside);
+  const memoryMiB = chainNodeMiB(wefe.union.tier ?? commonTier(tier), beside);
   return { ...limits, memoryMiB: Math.min(limits.memoryMiB, memoryMiB) };
 }

@@ -1,6 +1,6 @@
 import type { WefeSettings } from "../../config/wefe/schema.js";
 import type { WefeSide } from "../../config/wefe/tiers.js";
-import type { Tier } from "../../config/words.js";
+import { type CommonTier, commonTier, type Tier } from "../../config/words.js";
 import { sortedEntries } from "../names.js";
 import { type OptionalPart, servicesOf, type WefeHostName, type WefeService } from "./services.js";
 
@@ -13,7 +13,7 @@ export interface PlacedSide {
   /** `union`, or the member's name. */
   readonly name: string;
   readonly server: string;
-  readonly tier: Tier;
+  readonly tier: CommonTier;
   readonly parts: readonly OptionalPart[];
   /** Addresses of existing middleware, which is used and not created. */
   readonly existing: Readonly<Partial<Record<Middleware, string>>>;
@@ -35,7 +35,7 @@ export function placedSidesOf(stack: { readonly tier: Tier; readonly wefe: WefeS
             side: "union",
             name: unionName,
             server: union.server,
-            tier: union.tier ?? stack.tier,
+            tier: union.tier ?? commonTier(stack.tier),
             parts: [],
             existing: unionMiddleware(stack.wefe),
           } satisfies PlacedSide,
@@ -45,7 +45,7 @@ export function placedSidesOf(stack: { readonly tier: Tier; readonly wefe: WefeS
         side: "member",
         name,
         server,
-        tier: tier ?? stack.tier,
+        tier: tier ?? commonTier(stack.tier),
         parts: optional,
         existing: present(existing),
         ...(rootOrganization === undefined ? {} : { rootOrganization }),

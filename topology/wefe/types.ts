@@ -3,7 +3,7 @@
  */
 
 import type { WefeHardware, WefeSide } from "../../config/wefe/tiers.js";
-import type { Tier } from "../../config/words.js";
+import type { CommonTier } from "../../config/words.js";
 import type { VendorArchive } from "../images/vendor-archive.js";
 import type { FileSource } from "../model/service.js";
 import type { PackageFiles, VendorNetwork, VendorService } from "./package/types.js";
@@ -48,7 +48,7 @@ export interface WefeSidePlan {
   /** `union`, or the member's name. */
   readonly name: string;
   readonly server: string;
-  readonly tier: Tier;
+  readonly tier: CommonTier;
   /** Its row in the manual's table. */
   readonly row: WefeHardware;
   /** Names of its services in the plan, in the order in which they start. */

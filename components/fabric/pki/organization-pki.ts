@@ -11,8 +11,8 @@ export interface NodeIdentity {
   /** Fully qualified name, e.g. `peer0.org1.example.com`. */
   readonly name: string;
   readonly role: "peer" | "orderer";
-  /** Address at which others dial it; part of its TLS certificate. */
-  readonly address: string;
+  /** Addresses at which others dial it; part of its TLS certificate. */
+  readonly addresses: readonly string[];
 }
 
 /** The organisation, nodes and users that get identities. */
@@ -75,7 +75,7 @@ export function organizationPki(args: OrganizationPkiArgs, parent: pulumi.Resour
       commonName: node.name,
       organization: domain,
       profile: profiles.tls,
-      ...certificateNames(node.name, node.address),
+      ...certificateNames(node.name, node.addresses),
     });
     found.set(material.certificate(node.name), identity.certificatePem);
     found.set(material.key(node.name), identity.keyPem);

@@ -1,8 +1,6 @@
-import { mkdtemp, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { attempt, run } from "../../../hosts/process.js";
 import { source } from "../../../ops/checkout.js";
+import { ensureCondaPackages } from "../../../tools/conda.js";
 import { baseEntries } from "../base.js";
 import { debianParts } from "../debian.js";
 import { type LabImage, originLabels, searchPath } from "../image.js";
@@ -32,7 +30,7 @@ export function couchdbImage(version: keyof typeof builds): LabImage {
         layers: [
           await baseEntries({ couchdb: 5984 }),
           (await debianParts(["libc6"], onLine)).entries,
-          await packageEntries(`couchdb=${version}=${builds[version]}`, onLine),
+          await packageEntries(version, onLine),
           [
             await fileEntry("/docker-entrypoint.sh", `${folder}/docker-entrypoint.sh`),
             await fileEntry("/opt/couchdb/etc/vm.args", `${folder}/vm.args`),
@@ -45,21 +43,16 @@ export function couchdbImage(version: keyof typeof builds): LabImage {
 }
 
 /** CouchDB under /opt/couchdb, and its libraries under /opt: its programs look for them one folder up. */
-async function packageEntries(specification: string, onLine: (line: string) => void): Promise<Entry[]> {
-  if ((await attempt(["micromamba", "--version"])).code !== 0)
-    throw new Error("no micromamba, which fetches CouchDB from conda-forge. Install it, then try again");
-  const work = await mkdtemp(join(tmpdir(), "consortium-couchdb-"));
-  try {
-    const prefix = join(work, "prefix");
-    const channel = ["--override-channels", "--channel", "conda-forge"];
-    await run(["micromamba", "create", "--yes", "--quiet", "--prefix", prefix, ...channel, specification], {
-      onLine,
-      timeoutSeconds: 600,
-    });
-    return (await folderEntries("/opt", join(prefix, "lib"))).filter(({ path }) =>
-      /^\/opt\/(couchdb\/|[^/]+\.so)/.test(path),
-    );
-  } finally {
-    await rm(work, { recursive: true, force: true });
-  }
+async function packageEntries(
+  version: keyof typeof builds,
+  onLine: (line: string) => void,
+): Promise<Entry[]> {
+  const prefix = await ensureCondaPackages(
+    `couchdb-${version}`,
+    [`couchdb=${version}=${builds[version]}`],
+    onLine,
+  );
+  return (await folderEntries("/opt", join(prefix, "lib"))).filter(({ path }) =>
+    /^\/opt\/(couchdb\/|[^/]+\.so)/.test(path),
+  );
 }

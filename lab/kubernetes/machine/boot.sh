@@ -29,5 +29,11 @@ keep() {
   done
 }
 
+# The control plane routes Services too: the load balancers' addresses are its own. kube-proxy wants a node's name.
+[ "$ROLE" = node ] && as=$name || as=n1
+echo 1 > /proc/sys/net/ipv4/ip_forward
+keep kube-proxy kube-proxy --kubeconfig=/run/cluster/kubeconfig --proxy-mode=iptables --hostname-override="$as" \
+  --bind-address="$ADDRESS" --cluster-cidr=10.244.0.0/16 --conntrack-max-per-core=0 --conntrack-min=0 &
+
 . "/run/machine/$ROLE.sh"
 wait

@@ -1,4 +1,4 @@
-# A node: containers, kubelet, Services, and the cluster's names.
+# A node: containers, kubelet, and the cluster's names.
 
 # The groups that kubelet's own is made in; version 1 has one tree for each controller.
 groups=/sys/fs/cgroup
@@ -20,15 +20,12 @@ done
 
 # Every node answers its own pods, as with Kubernetes' NodeLocal DNSCache: names work while the control plane is away.
 ip address add 169.254.20.10/32 dev lo
-echo 1 > /proc/sys/net/ipv4/ip_forward
 # An address without a pod would go to the switch and back.
 ip route add unreachable "$PODS"
 mkdir /run/cni
 sed "s|PODS|$PODS|" /run/machine/cni.json > /run/cni/pods.conflist
 
 keep containerd containerd --config /run/machine/containerd.toml &
-keep coredns kubernetes coredns -conf /run/machine/Corefile &
-keep kube-proxy kubernetes kube-proxy --kubeconfig=/run/cluster/kubeconfig --proxy-mode=iptables \
-  --bind-address="$ADDRESS" --cluster-cidr=10.244.0.0/16 --conntrack-max-per-core=0 --conntrack-min=0 &
-keep kubelet kubernetes kubelet --kubeconfig=/run/cluster/kubeconfig --config=/run/machine/kubelet.yaml \
+keep coredns coredns -conf /run/machine/Corefile &
+keep kubelet kubelet --kubeconfig=/run/cluster/kubeconfig --config=/run/machine/kubelet.yaml \
   --node-ip="$ADDRESS" --node-labels="topology.kubernetes.io/zone=$ZONE" --cgroup-root="/$CGROUP" &

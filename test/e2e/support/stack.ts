@@ -17,10 +17,12 @@ import { workspace } from "./workspace.js";
 export interface Configuration {
   "consortium:data"?: StackInput["data"];
   "consortium:accept"?: StackInput["accept"];
+  "consortium:cluster"?: StackInput["cluster"];
   "consortium:inventory"?: string;
   /** A secret stands there as the engine encrypted it. */
   "consortium:images"?: {
     archives?: string;
+    registry?: { server: string };
     credentials?: typeof planted & { readonly password?: { readonly secure: string } };
   };
   "consortium:fabric": ManualStack["fabric"];

@@ -40,7 +40,7 @@ function planOrderer(
 ): OrdererMember {
   const { placement } = context;
   const name = nodeName(short, organization.domain);
-  const address = placement.addressOf(server);
+  const address = placement.listenAddress(server);
   const own = rolePorts.orderer;
   const beside = (other: number) => context.ports.allocate(server, besideWritten(port, own.grpc, other));
   const grpc = port ?? context.ports.allocate(server, own.grpc);
@@ -72,7 +72,7 @@ function planOrderer(
       ...part.env,
       // An orderer listens on it whatever its consensus, and its default is the peer's operations port.
       ORDERER_ADMIN_LISTENADDRESS: `${placement.ownAddress()}:${admin}`,
-      ORDERER_OPERATIONS_LISTENADDRESS: `${placement.ownAddress()}:${operations}`,
+      ORDERER_OPERATIONS_LISTENADDRESS: `${placement.probedAddress}:${operations}`,
       ORDERER_METRICS_PROVIDER: "prometheus",
       ...part.lastEnv,
     },
@@ -122,7 +122,10 @@ export function ordererEndpoints(
   return Object.fromEntries(
     orderers.map(({ name, server, grpcPort }) => [
       name,
-      { host: orderersDialEachOther ? placement.addressOf(server) : name, port: grpcPort },
+      {
+        host: orderersDialEachOther ? placement.addressOf(server) : placement.nameOf({ name, server }),
+        port: grpcPort,
+      },
     ]),
   );
 }

@@ -1,4 +1,5 @@
 import type { Plan } from "../../model/plan.js";
+import { addressesOf } from "../../placement/addresses.js";
 import type { Rule } from "../../rules/rule.js";
 import { certificateNames } from "../certificate-names.js";
 import { hasFabric, type PlanWithFabric } from "../with-fabric.js";
@@ -13,12 +14,10 @@ export const certificateName: Rule<Plan> = {
   source: "Fabric release notes 2.0 (Go 1.15): a server is known by its subject alternative names only",
   check(plan, at) {
     if (!hasFabric(plan)) return [];
-    const { services, servers } = plan;
-    const addressOf = new Map(servers.map(({ name, address }) => [name, address]));
-    const known = services
+    const known = plan.services
       .filter(({ role }) => role === "orderer" || role === "peer")
       .flatMap((node) => {
-        const { dnsNames, ipAddresses } = certificateNames(node.name, addressOf.get(node.server) ?? "");
+        const { dnsNames, ipAddresses } = certificateNames(node.name, addressesOf(plan, node.server));
         const ports = node.ports.filter(({ name }) => name === "grpc");
         return ports.flatMap(({ port }) => [...dnsNames, ...ipAddresses].map((name) => `${name}:${port}`));
       });

@@ -20,6 +20,7 @@ import { channelAccess, channelPolicies } from "./channel-policies.js";
 import { collectionShape } from "./collections.js";
 import { consensusVersion } from "./consensus-version.js";
 import { bftQuorum, consenterSurplus } from "./consenters.js";
+import { editionLimit } from "./edition.js";
 import { hostName } from "./host-name.js";
 import { domainTwice, mspIdTwice } from "./identity-twice.js";
 import { imageVersion } from "./image-version.js";
@@ -41,6 +42,7 @@ const stackRules: readonly Rule<FabricStack>[] = [
   sharedServer,
   portUnwritten,
   imageVersion,
+  editionLimit,
 ];
 
 const orderingRules: readonly Rule<OrderingSettings>[] = [batchSizes, batchPreferred];

@@ -16,6 +16,7 @@ const mainPort: Readonly<Record<ServiceOnServer["role"], number>> = {
  */
 export const portUnwritten: Rule<FabricStack> = {
   id: "port-unwritten",
+  needsServers: true,
   severity: "error",
   holds: "outside trial services of one role on one server have their ports written",
   source: "own: the next free port depends on the names of all of them, and channels and clients know it",

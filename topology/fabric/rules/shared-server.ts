@@ -5,6 +5,7 @@ import type { FabricStack } from "./stack.js";
 /** Every member of a quorum is on its own server: two on one server fail together. */
 export const sharedServer: Rule<FabricStack> = {
   id: "shared-server",
+  needsServers: true,
   severity: "warning",
   holds: "outside trial the members of a quorum stand on servers of their own",
   source: "own: two on one server fail together",

@@ -24,7 +24,12 @@ export function ledgersBehind(plan: Plan, { quorums, heights: target }: SeenQuor
         return [
           ...(isPeer ? notJoined(plan, name, heights) : []),
           ...tooLow(health, name, heights, Object.fromEntries(wanted)).map(
-            ({ condition }): StatusFinding => ({ level: "bad", subject: name, says: condition }),
+            ({ condition }): StatusFinding => ({
+              level: "bad",
+              subject: name,
+              says: condition,
+              alarm: "ledger-behind",
+            }),
           ),
         ];
       }),

@@ -1,4 +1,5 @@
 import type { KindStatus } from "../../status/kind.js";
+import { fabricAlarms } from "./alarms.js";
 import { type BftStatus, bftLine, bftOf, orderersAtRisk } from "./bft.js";
 import { ledgersBehind } from "./ledgers.js";
 import {
@@ -56,5 +57,6 @@ export const fabricStatus: KindStatus = {
       ...ledgersBehind(plan, seen),
     ];
   },
+  alarms: fabricAlarms,
   behind: ledgersBehind,
 };

@@ -29,7 +29,7 @@ export function planKafka(context: KafkaContext, zookeeper: readonly ZooKeeperMe
       name,
       server,
       id,
-      address: placement.addressOf(server),
+      address: placement.listenAddress(server),
       client: port ?? context.ports.allocate(server, rolePorts.kafka.client),
     }));
 

@@ -42,7 +42,7 @@ export function planKafkaConsensus(context: KafkaContext): Consensus {
       type: "kafka",
       systemChannel: ordering.systemChannel,
       brokers: kafka.map((broker) => `${broker.name}:${broker.clientPort}`),
-      ...(tls ? { messagingTls: planCertificates(zookeeper, kafka, orderers) } : {}),
+      ...(tls ? { messagingTls: planCertificates(context.placement, zookeeper, kafka, orderers) } : {}),
     }),
   };
 }

@@ -1,6 +1,8 @@
 import type { KafkaOrderingSettings } from "../../../../config/fabric/ordering.js";
 import type { Tier } from "../../../../config/words.js";
 import type { PlannedFile, PlannedPort, PlannedService } from "../../../model/service.js";
+import type { Placement } from "../../../placement/placement.js";
+import { certificateNames } from "../../certificate-names.js";
 import { material } from "../../material.js";
 import type { MessagingCluster, PlannedCertificate } from "../../types.js";
 
@@ -131,6 +133,7 @@ export const operator = "operator";
 
 /** Every certificate of the two clusters. Members are dialled and dial; clients only dial. */
 export function planCertificates(
+  placement: Placement,
   zookeeper: readonly PlannedService[],
   kafka: readonly PlannedService[],
   orderers: readonly PlannedService[],
@@ -138,8 +141,7 @@ export function planCertificates(
   const member = (cluster: MessagingCluster, service: PlannedService): PlannedCertificate => ({
     cluster,
     holder: service.name,
-    dnsNames: [service.name],
-    ipAddresses: service.ports.filter(({ name }) => name === "client").map(({ address }) => address),
+    ...certificateNames(service.name, placement.namesOf(service.server)),
     use: "member",
   });
   // Nobody dials a client, so its certificate has no name. For this reason ZooKeeper's quorum ports refuse a broker's

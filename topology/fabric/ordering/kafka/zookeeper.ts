@@ -32,7 +32,7 @@ export function planZooKeeper(context: KafkaContext): ZooKeeperMember[] {
         name,
         server,
         id,
-        address: placement.addressOf(server),
+        address: placement.listenAddress(server),
         client: port ?? context.ports.allocate(server, own.client),
         quorum: beside(own.quorum),
         election: beside(own.election),
@@ -48,6 +48,11 @@ export function planZooKeeper(context: KafkaContext): ZooKeeperMember[] {
 
   return members.map((member): ZooKeeperMember => {
     const part = tls ? zookeeperPart(member.name, member.address, member.client) : noPart;
+    // By default it binds the address of its name for the other members, and that may not be its own.
+    const extra = [
+      ...(part.env.ZOO_CFG_EXTRA ? [part.env.ZOO_CFG_EXTRA] : []),
+      ...(member.address === placement.addressOf(member.server) ? [] : ["quorumListenOnAllIPs=true"]),
+    ];
     return {
       name: member.name,
       container: containerOf(context, member.name),
@@ -67,7 +72,7 @@ export function planZooKeeper(context: KafkaContext): ZooKeeperMember[] {
         ZOO_AUTOPURGE_SNAPRETAINCOUNT: "3",
         ZOO_AUTOPURGE_PURGEINTERVAL: "1",
         JVMFLAGS: `-Xms${(limits.heapMiB ?? 256) / 2}m -Xmx${limits.heapMiB ?? 256}m`,
-        ...part.env,
+        ...(extra.length > 0 ? { ZOO_CFG_EXTRA: extra.join(" ") } : {}),
       },
       hosts,
       volumes: [

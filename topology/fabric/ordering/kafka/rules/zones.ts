@@ -20,6 +20,7 @@ const known = (zones: readonly (string | undefined)[]) =>
 /** ZooKeeper and Kafka are each spread over 3 zones, so that the loss of one zone leaves two thirds of each. */
 export const singleZone: Rule<KafkaStack> = {
   id: "single-zone",
+  needsServers: true,
   severity: "warning",
   holds: "outside trial ZooKeeper and Kafka each stand in 3 zones or more",
   source: "Kafka docs, broker.rack; own figure: a copy of each block in each of 3 zones",
@@ -44,6 +45,7 @@ export const singleZone: Rule<KafkaStack> = {
 /** No zone holds half of an ensemble: losing that zone would lose the majority. */
 export const zoneMajority: Rule<KafkaStack> = {
   id: "zone-majority",
+  needsServers: true,
   severity: "warning",
   holds: "outside trial no zone holds so many ZooKeeper servers that the rest is no majority",
   source: "ZooKeeper docs: an ensemble works while more than half of it does",

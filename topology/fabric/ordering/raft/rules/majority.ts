@@ -29,6 +29,7 @@ export const ordererSingle: Rule<FabricStack> = {
 /** No zone has so many orderers that the others cannot go on: on Raft they need a majority, on BFT more. */
 export const ordererZones: Rule<FabricStack> = {
   id: "orderer-zones",
+  needsServers: true,
   severity: "warning",
   holds: "outside trial no zone has so many orderers that the others cannot order",
   source: "Fabric docs, raft_configuration.md and bft_configuration.md",

@@ -1,0 +1,75 @@
+import type * as pulumi from "@pulumi/pulumi";
+import type { PlannedService } from "../../topology/model/service.js";
+import type { NetworkIdentity } from "../network-identity.js";
+import { boundTo, type Companion, memberStopsFirst } from "../quorum/companion.js";
+import type { DescribeMember } from "../quorum/member.js";
+import type { Server } from "../server/server.js";
+import type { Material } from "../service/material.js";
+import { createContainer, dataVolume, describeContainer } from "../service/service.js";
+
+/** What members on servers are made of. */
+export interface ContainerMembersArgs {
+  readonly network: NetworkIdentity;
+  readonly serverOf: (service: PlannedService) => Server;
+  /** Image id of a service on its server. */
+  readonly imageId: (service: PlannedService) => pulumi.Input<string>;
+  readonly material: Material;
+  /** Protects the volumes. */
+  readonly keep: boolean;
+  /** The volumes are created after these resources and deleted before them. */
+  readonly volumesAfter: readonly pulumi.Resource[];
+  /** Default: none. */
+  readonly companions?: readonly Companion[];
+}
+
+/** Members of a quorum as containers on servers. */
+export function containerMembers(args: ContainerMembersArgs): DescribeMember {
+  const { network, material, keep } = args;
+  return (service, parent, hooks) => {
+    const server = args.serverOf(service);
+    const companions = (args.companions ?? []).filter((one) => one.service.belongsTo === service.name);
+    const described = describeContainer({
+      service,
+      network,
+      imageId: args.imageId(service),
+      material,
+      companions: companions.map(({ spec }) => spec),
+    });
+    const volumes = service.volumes.map((volume) =>
+      dataVolume(service, volume, network, {
+        parent,
+        provider: server.provider,
+        keep,
+        hooks,
+        dependsOn: [...args.volumesAfter],
+      }),
+    );
+    return {
+      server: server.forSteps,
+      spec: described.spec,
+      volumes,
+      create({ isNew, after, guard, updates }) {
+        const beside = companions.map((one) =>
+          one.create({
+            after: isNew.then((born) => (born ? [] : after)),
+            hooks: {
+              ...updates.hooks,
+              ...memberStopsFirst(one, service, server, () => guard.mayBeMade(), isNew),
+            },
+          }),
+        );
+        const dependsOn: Promise<pulumi.Input<pulumi.Resource>[]> = after.then((gates) => [
+          ...volumes,
+          ...gates,
+          ...beside.map(({ proof }) => proof),
+        ]);
+        const resource = createContainer(service, boundTo(beside, described), server, {
+          parent,
+          hooks: { ...updates.hooks, ...guard.memberHooks },
+          dependsOn,
+        });
+        return { resource, id: resource.id };
+      },
+    };
+  };
+}

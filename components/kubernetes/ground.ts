@@ -1,0 +1,125 @@
+import * as k8s from "@pulumi/kubernetes";
+import * as pulumi from "@pulumi/pulumi";
+import * as random from "@pulumi/random";
+import { serverOf } from "../../steps/gates/member.js";
+import { clusterCheckSpec } from "../../steps/kubernetes/preflight/spec.js";
+import { resolvedImages } from "../../topology/kubernetes/images.js";
+import { podOf, podsOf } from "../../topology/kubernetes/pods.js";
+import { budgetSpec, deploymentSpec, loginSecret } from "../../topology/kubernetes/workloads.js";
+import type { ClusterPlan } from "../../topology/model/plan.js";
+import type { PlannedQuorum } from "../../topology/model/quorum.js";
+import type { PlannedService } from "../../topology/model/service.js";
+import { objectName } from "../../topology/placement/kubernetes.js";
+import type {
+  Ground,
+  GroundArgs,
+  PreparedServer,
+  QuorumSurroundings,
+  ServiceSurroundings,
+  StateParent,
+} from "../ground.js";
+import type { NetworkIdentity } from "../network-identity.js";
+import type { Running } from "../quorum/member.js";
+import { Quorum } from "../quorum/quorum.js";
+import type { RegistryLogin } from "../server/server.js";
+import { step } from "../step.js";
+import { podMembers } from "./member.js";
+import { Namespace } from "./namespace.js";
+import { openToOutside } from "./outside.js";
+import { describePod, type PodSurroundings } from "./pod.js";
+
+/** A namespace of a Kubernetes cluster. Plain objects only: no operator, no custom resource of ours. */
+export class KubernetesGround implements Ground {
+  readonly network: NetworkIdentity;
+  readonly end: pulumi.Resource;
+  readonly #around: PodSurroundings;
+  readonly outside: Ground["outside"];
+
+  constructor(plan: ClusterPlan, { stack, founded }: GroundArgs, { name, parent }: StateParent) {
+    const options = parent ? { parent } : {};
+    const id = new random.RandomId(
+      `${name}-id`,
+      { byteLength: 8 },
+      { ...options, protect: plan.data === "keep" },
+    ).hex;
+    const images = resolvedImages(stack.images, stack.login);
+    const checked = step(
+      "preflight",
+      {
+        step: "cluster-preflight",
+        spec: founded(id).apply((network) => clusterCheckSpec(plan, images, network)),
+        previousResult: "in PULUMI_COMMAND_STDOUT",
+      },
+      options,
+    );
+    this.network = { stack: plan.stack, id };
+    const namespace = new Namespace(plan, this.network, checked, options);
+    this.end = namespace.claim;
+    this.#around = {
+      plan,
+      namespace,
+      images,
+      login: stack.login ? [pullSecret(stack.login, namespace)] : [],
+    };
+    const opened = podsOf(plan).flatMap((pod) => {
+      const address = openToOutside(this.#around, pod);
+      return address ? [[pod.main.name, address] as const] : [];
+    });
+    this.outside = pulumi.output(Object.fromEntries(opened));
+  }
+
+  server(name: string): PreparedServer {
+    return { forSteps: serverOf(this.#around.plan, { server: name }), prepared: this.end };
+  }
+
+  imageOf(service: PlannedService): pulumi.Output<string> {
+    return pulumi.output(this.#around.images.of(service).image);
+  }
+
+  service(service: PlannedService, { material, parent, after }: ServiceSurroundings): Running {
+    const { plan, namespace, images } = this.#around;
+    const pod = podOf(plan, service.server);
+    const { hash, equip } = describePod(this.#around, pod, material, { parent });
+    const resource = new k8s.apps.v1.Deployment(
+      pod.name,
+      { metadata: namespace.metadata(pod.name, pod.labels), spec: deploymentSpec(plan, pod, images, hash) },
+      namespace.options({ parent, dependsOn: equip(Promise.resolve(after).then((gates) => [...gates])) }),
+    );
+    return { resource, id: pulumi.interpolate`${resource.metadata.uid}/${hash}` };
+  }
+
+  quorum(type: string, quorum: PlannedQuorum, place: QuorumSurroundings): Quorum {
+    const { namespace } = this.#around;
+    const { parent, after, client } = place;
+    const describe = podMembers(this.#around, place);
+    const made = new Quorum(
+      type,
+      quorum.name,
+      { quorum, network: this.network, describe, after, ...(client ? { client } : {}) },
+      { parent },
+    );
+    // A budget for a single member would stop every drain for ever.
+    if (quorum.members.length > 1)
+      new k8s.policy.v1.PodDisruptionBudget(
+        quorum.name,
+        { metadata: namespace.metadata(`consortium-${objectName(quorum.name)}`), spec: budgetSpec(quorum) },
+        namespace.options({ parent: made }),
+      );
+    return made;
+  }
+}
+
+function pullSecret({ address, username, password }: RegistryLogin, namespace: Namespace): pulumi.Resource {
+  const config = pulumi.jsonStringify({
+    auths: { [address]: { username, password: pulumi.secret(password) } },
+  });
+  return new k8s.core.v1.Secret(
+    loginSecret,
+    {
+      metadata: namespace.metadata(loginSecret),
+      type: "kubernetes.io/dockerconfigjson",
+      data: { ".dockerconfigjson": config.apply((text) => Buffer.from(text).toString("base64")) },
+    },
+    namespace.options({ parent: namespace }),
+  );
+}

@@ -1,0 +1,56 @@
+import * as k8s from "@pulumi/kubernetes";
+import * as pulumi from "@pulumi/pulumi";
+import * as random from "@pulumi/random";
+import { serverOf } from "../../steps/gates/member.js";
+import { podOf } from "../../topology/kubernetes/pods.js";
+import { statefulSetSpec } from "../../topology/kubernetes/workloads.js";
+import type { QuorumSurroundings } from "../ground.js";
+import type { DescribeMember } from "../quorum/member.js";
+import { step } from "../step.js";
+import { describePod, type PodSurroundings } from "./pod.js";
+
+/** Members of a quorum as StatefulSets. In a member's turn: its files → its StatefulSet → its old pod is deleted. */
+export function podMembers(
+  around: PodSurroundings,
+  { material, companions = [] }: QuorumSurroundings,
+): DescribeMember {
+  const { plan, namespace, images } = around;
+  return (service, parent, hooks) => {
+    const pod = podOf(plan, service.server);
+    const server = serverOf(plan, service);
+    const { claims, hash, equip } = describePod(around, pod, material, { parent, hooks });
+    return {
+      server,
+      spec: hash,
+      volumes: claims,
+      create({ after, guard, asking }) {
+        // The hash alone would not do. After a change that failed and was taken back, the gates would see their old input.
+        const revision = new random.RandomId(
+          `${pod.name}-revision`,
+          { byteLength: 4, keepers: { hash } },
+          { parent, dependsOn: after },
+        );
+        const workload = new k8s.apps.v1.StatefulSet(
+          pod.name,
+          {
+            metadata: namespace.metadata(pod.name, pod.labels),
+            spec: statefulSetSpec(plan, pod, images, hash),
+          },
+          namespace.options({ parent, hooks: guard.memberHooks, dependsOn: equip([revision]) }),
+        );
+        const id = pulumi.interpolate`${workload.metadata.uid}/${revision.hex}`;
+        let resource: pulumi.Resource = step(
+          `${service.name}-pod`,
+          {
+            ...asking("replace-pod", { member: service.name, pod: server, spec: hash, container: id }),
+            previousResult: "in PULUMI_COMMAND_STDOUT",
+          },
+          { parent, dependsOn: [workload] },
+        );
+        for (const { prove } of companions.filter((one) => one.service.belongsTo === service.name))
+          resource = prove({ resource, id });
+        return { resource, id };
+      },
+    };
+  };
+}

@@ -1,0 +1,107 @@
+import * as k8s from "@pulumi/kubernetes";
+import * as pulumi from "@pulumi/pulumi";
+import { label } from "../../hosts/kubernetes/names.js";
+import { fileKey } from "../../topology/kubernetes/containers.js";
+import type { PlannedPod } from "../../topology/kubernetes/pods.js";
+import { policySpec, serviceSpec } from "../../topology/kubernetes/traffic.js";
+import { claimSpec, type PodImages, podSpec } from "../../topology/kubernetes/workloads.js";
+import type { ClusterPlan } from "../../topology/model/plan.js";
+import { objectName } from "../../topology/placement/kubernetes.js";
+import { sha256 } from "../../topology/sha256.js";
+import type { Material } from "../service/material.js";
+import { contentOf } from "../service/service.js";
+import type { Namespace } from "./namespace.js";
+
+/** What all pods of a stack share. */
+export interface PodSurroundings {
+  readonly plan: ClusterPlan;
+  readonly namespace: Namespace;
+  readonly images: PodImages;
+  /** The Secret with the registry's login, if there is one. */
+  readonly login: readonly pulumi.Resource[];
+}
+
+/** A pod whose claims are registered, and nothing else yet. */
+export interface DescribedPod {
+  readonly claims: readonly pulumi.Resource[];
+  /** Hash of everything that defines it. */
+  readonly hash: pulumi.Output<string>;
+  /** Creates what it needs to run. @param after its files change after these @returns what its workload waits for */
+  equip(after: pulumi.Input<pulumi.Input<pulumi.Resource>[]>): pulumi.Resource[];
+}
+
+/** Describes a pod. @param options of its claims */
+export function describePod(
+  { plan, namespace, images, login }: PodSurroundings,
+  pod: PlannedPod,
+  material: Material,
+  options: { readonly parent: pulumi.Resource; readonly hooks?: pulumi.ResourceHookBinding },
+): DescribedPod {
+  const { parent } = options;
+  const services = [...pod.companions, pod.main];
+  // Never deleted with their resources: only the teardown and `purge` delete data.
+  const kept = {
+    protect: plan.data === "keep",
+    retainOnDelete: true,
+    ignoreChanges: ["spec.storageClassName"],
+  };
+  const claims = services.flatMap((service) =>
+    service.volumes.map(
+      ({ name }) =>
+        new k8s.core.v1.PersistentVolumeClaim(
+          objectName(name),
+          {
+            metadata: namespace.metadata(objectName(name), {
+              [label.pod]: pod.name,
+              [label.role]: service.role,
+            }),
+            spec: claimSpec(plan, service),
+          },
+          namespace.options({ ...options, ...kept }),
+        ),
+    ),
+  );
+  const files = services.flatMap((service) => service.files);
+  const data = Object.fromEntries(
+    files.map((file) => [
+      fileKey(file),
+      contentOf(file, material).apply((content) =>
+        file.source.kind === "block" ? content : Buffer.from(content).toString("base64"),
+      ),
+    ]),
+  );
+  // A new claim is a change too, so the quorum's gate gets to refuse it. A digest of high-entropy keys may be shown.
+  const hash = pulumi.unsecret(
+    pulumi
+      .all([...Object.values(data), ...claims.map(({ metadata }) => metadata.uid)])
+      .apply((parts) => sha256(JSON.stringify([pod.labels, podSpec(plan, pod, images), parts])).slice(0, 16)),
+  );
+  const metadata = namespace.metadata(pod.name, pod.labels);
+  return {
+    claims,
+    hash,
+    equip: (after) => [
+      ...login,
+      ...claims,
+      new k8s.networking.v1.NetworkPolicy(
+        pod.name,
+        { metadata, spec: policySpec(plan, pod) },
+        namespace.options({ parent, dependsOn: after }),
+      ),
+      new k8s.core.v1.Service(
+        pod.name,
+        { metadata, spec: serviceSpec(pod) },
+        namespace.options({ parent, dependsOn: after }),
+      ),
+      ...(files.length > 0
+        ? [
+            new k8s.core.v1.Secret(
+              pod.name,
+              { metadata, data },
+              namespace.options({ parent, dependsOn: after }),
+            ),
+          ]
+        : []),
+    ],
+  };
+}

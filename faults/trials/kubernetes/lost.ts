@@ -1,0 +1,120 @@
+import { kubectl, tryKubectl } from "../../../lab/kubernetes/kubectl.js";
+import { onMachine } from "../../../lab/kubernetes/on-machine.js";
+import { cutPower } from "../../../lab/kubernetes/power.js";
+import { healCluster, inNamespace, nodeOf, podNamed, volumeOf } from "../../cluster.js";
+import { type Episode, inEpisodes } from "../../episodes.js";
+import { leadingOrderer } from "../../orderers.js";
+import type { Trial } from "../../trial.js";
+import { untilGood, untilStatus } from "./status.js";
+
+/** The first pod of a role is deleted. */
+export const podDeleted = (role: string): Episode => ({
+  title: `a pod is deleted: ${role}`,
+  interrupts: true,
+  async run({ bed }) {
+    const [pod] = (await inNamespace(`get pods --selector=consortium.role=${role} --output=name`)).split(
+      "\n",
+    );
+    await inNamespace(`delete ${pod}`);
+    await untilGood(bed);
+  },
+});
+
+const leaderDeleted: Episode = {
+  title: "a pod is deleted: the orderer that leads",
+  interrupts: true,
+  async run({ bed }) {
+    await inNamespace(`delete ${podNamed(await leadingOrderer(bed))}`);
+    await untilGood(bed);
+  },
+};
+
+/** The first peer has its CouchDB in its pod. */
+export const podsDeleted: Trial = inEpisodes(
+  {
+    name: "kubernetes-pods-deleted",
+    title: "a pod of each role is deleted",
+    holds: "it comes back by itself with its data, and nothing is lost",
+    bed: "kubernetes",
+  },
+  [leaderDeleted, podDeleted("peer"), podDeleted("chaincode")],
+);
+
+const drained: Episode = {
+  title: "a node is drained, and the drain of a second one is stopped",
+  interrupts: true,
+  async run({ bed, findings }) {
+    const [first, second] = [await nodeOf("bar.org5.example.com"), await nodeOf("foo27.org5.example.com")];
+    await inNamespace("wait --for=condition=Ready pods --all --timeout=120s");
+    await kubectl(["drain", first, "--delete-emptydir-data", "--timeout=180s"]);
+    const { stderr } = await tryKubectl(["drain", second, "--delete-emptydir-data", "--timeout=15s"]);
+    for (const member of ["orderer", "foo27"])
+      findings.expect(
+        new RegExp(`pods/"${member}.*disruption budget`).test(stderr),
+        `no budget has held ${member}: ${stderr}`,
+      );
+    await healCluster();
+    await untilGood(bed);
+  },
+};
+
+const powerOff: Episode = {
+  title: "the leader's node loses its power until the cluster misses it, and comes back",
+  interrupts: true,
+  async run({ bed }) {
+    const node = await nodeOf(await leadingOrderer(bed));
+    await cutPower(node);
+    await kubectl(["wait", "--for=condition=Ready=Unknown", `node/${node}`, "--timeout=180s"]);
+    await healCluster();
+    await untilGood(bed);
+  },
+};
+
+/** Maintenance of a node, and its failure. */
+export const nodeLost: Trial = inEpisodes(
+  {
+    name: "kubernetes-node-lost",
+    title: "a node is drained; a node loses its power",
+    holds: "the budgets stop a second drain, all comes back by itself, and nothing is lost",
+    bed: "kubernetes",
+  },
+  [drained, powerOff],
+);
+
+const emptied: Episode = {
+  title: "an orderer's volume is emptied: its pod does not start until it is replaced",
+  interrupts: true,
+  async run({ bed }) {
+    const member = "orderer1.example.com";
+    const [node, volume] = [await nodeOf(member), await volumeOf(member)];
+    await bed.stack.consortium("stop", member, "--yes");
+    await onMachine(node, `rm -r ${volume}/data`);
+    await inNamespace("scale statefulset/orderer1-example-com --replicas=1");
+    await untilStatus(bed, "the alarm volume-emptied", ({ alarms }) => "volume-emptied" in alarms);
+    await bed.stack.consortium("replace", member, "--yes");
+    await untilGood(bed);
+  },
+};
+
+const claimDeleted: Episode = {
+  title: "a peer's claim is deleted: pulumi up refuses until it is replaced",
+  interrupts: true,
+  async run({ bed, findings }) {
+    const member = "foo27.org5.example.com";
+    await inNamespace(`delete pvc/${bed.stack.name}-foo27-org5-example-com-ledger ${podNamed(member)}`);
+    findings.expectSaid(await bed.refusal("up", "--skip-preview", "--refresh"), "./consortium replace");
+    await bed.stack.consortium("replace", member, "--yes");
+    await untilGood(bed);
+  },
+};
+
+/** Both ways in which data goes. */
+export const volumesLost: Trial = inEpisodes(
+  {
+    name: "kubernetes-volumes-lost",
+    title: "a volume is emptied; a claim is deleted",
+    holds: "no member starts empty before ./consortium replace, and nothing is lost",
+    bed: "kubernetes",
+  },
+  [emptied, claimDeleted],
+);

@@ -1,0 +1,49 @@
+import { mkdtempSync, readFileSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterEach, expect, test, vi } from "vitest";
+import { apiOf } from "./api.js";
+
+const folder = mkdtempSync(join(tmpdir(), "kubeconfig-"));
+afterEach(() => vi.unstubAllEnvs());
+
+function useKubeconfig(text: string): void {
+  writeFileSync(join(folder, "config"), text);
+  vi.stubEnv("KUBECONFIG", join(folder, "config"));
+}
+
+const withUser = (name: string, user: object) =>
+  JSON.stringify({
+    clusters: [{ name, cluster: { server: "https://127.0.0.1:1" } }],
+    users: [{ name, user }],
+    contexts: [{ name, context: { cluster: name, user: name } }],
+    "current-context": name,
+  });
+
+test("the current context never stands in for a missing one", async () => {
+  useKubeconfig(withUser("prod", {}));
+  await expect(apiOf({ context: "staging" })).rejects.toThrow(/no context staging in .*, which has prod/);
+});
+
+test("a damaged kubeconfig is not quoted", async () => {
+  useKubeconfig("users:\n- token: s3cret\n bad: [");
+  const said = await apiOf({ context: "damaged" }).then(String, String);
+  expect(said).toContain("cannot be read");
+  expect(said).not.toContain("s3cret");
+});
+
+test("requests at the same time start one credential plugin, and name the server that is away", async () => {
+  const credential = JSON.stringify({ status: { token: "t", expirationTimestamp: "2999-01-01T00:00:00Z" } });
+  useKubeconfig(
+    withUser("cloud", {
+      exec: { command: "sh", args: ["-c", `echo started >> ${folder}/starts; echo '${credential}'`] },
+    }),
+  );
+  const api = await apiOf({ context: "cloud" });
+  await Promise.all(
+    [1, 2, 3].map(() =>
+      expect(api.get("/version")).rejects.toThrow("cloud: https://127.0.0.1:1 cannot be asked"),
+    ),
+  );
+  expect(readFileSync(join(folder, "starts"), "utf8")).toBe("started\n");
+});

@@ -1,0 +1,120 @@
+import type { IncomingMessage } from "node:http";
+import { type Agent, type RequestOptions, request } from "node:https";
+import { text } from "node:stream/consumers";
+import type { KubeConfig } from "@kubernetes/client-node";
+import { limits } from "../limits.js";
+import type { ClusterTarget } from "../pod.js";
+import { messageOf } from "../ssh/errors.js";
+import { ClusterError, ignoring } from "./errors.js";
+
+const contentTypes = {
+  POST: "application/json",
+  PUT: "application/json",
+  DELETE: "application/json",
+  PATCH: "application/merge-patch+json",
+  APPLY: "application/apply-patch+yaml",
+} as const;
+
+const connected = new Map<string, Promise<Api>>();
+
+/** The API server of a context in the operator's kubeconfig. @throws ClusterError when there is no such context */
+export function apiOf({ context }: Pick<ClusterTarget, "context">): Promise<Api> {
+  const api = connected.get(context) ?? loadConfig(context).then((config) => new Api(config));
+  connected.set(context, api);
+  return api;
+}
+
+async function loadConfig(context: string): Promise<KubeConfig> {
+  const config = new (await import("./client.js")).KubeConfig();
+  const file = process.env.KUBECONFIG || "~/.kube/config";
+  try {
+    config.loadFromDefault();
+  } catch (error) {
+    // The further lines of a YAML error quote the file, with its keys.
+    throw new ClusterError(`${file} cannot be read: ${messageOf(error).split("\n")[0]}`);
+  }
+  // The SDK makes up "loaded-context" when it finds no file.
+  const known = config.contexts.map(({ name }) => name).filter((name) => name !== "loaded-context");
+  if (!known.includes(context))
+    throw new ClusterError(
+      `no context ${context} in ${file}, which has ${known.join(", ") || "none"}. Set KUBECONFIG, or correct cluster.context`,
+    );
+  config.setCurrentContext(context);
+  return config;
+}
+
+/**
+ * Requests to one API server, with the SDK's credentials. Not through the SDK's typed clients: they have no time limit,
+ * and open a connection for each request. All methods throw ClusterError.
+ */
+export class Api {
+  readonly config: KubeConfig;
+  #login: Promise<void> = Promise.resolve();
+  #agent: Agent | undefined;
+
+  constructor(config: KubeConfig) {
+    this.config = config;
+  }
+
+  /** An object; undefined when there is none. */
+  get<T>(path: string): Promise<T | undefined> {
+    return this.#json<T>(path, {}).catch(ignoring(404));
+  }
+
+  /** The objects under a path that have all these labels. */
+  async list<T>(path: string, labels: Readonly<Record<string, string>> = {}): Promise<T[]> {
+    const labelSelector = Object.entries(labels)
+      .map((pair) => pair.join("="))
+      .join();
+    return (await this.get<{ items: T[] }>(`${path}?${new URLSearchParams({ labelSelector })}`))?.items ?? [];
+  }
+
+  /** Changes something. `PATCH` merges; `APPLY` is server-side apply. */
+  send<T>(verb: keyof typeof contentTypes, path: string, body: object): Promise<T> {
+    const sent = JSON.stringify(body);
+    const headers = { "content-type": contentTypes[verb], "content-length": Buffer.byteLength(sent) };
+    return this.#json(path, { method: verb === "APPLY" ? "PATCH" : verb, headers }, sent);
+  }
+
+  /** Asks for an object's removal, after what it owns. One that is gone is no error. */
+  async remove(path: string): Promise<void> {
+    await this.send("DELETE", path, { propagationPolicy: "Foreground" }).catch(ignoring(404));
+  }
+
+  /** An answer as a stream. It ends with `options.signal`. */
+  async open(path: string, given: RequestOptions, body?: string): Promise<IncomingMessage> {
+    const server = this.config.getCurrentCluster()?.server.replace(/\/$/, "");
+    const options = { ...given };
+    try {
+      // One after the other: each that finds no token would start a credential plugin of its own.
+      this.#login = this.#login.catch(() => {}).then(() => this.config.applyToHTTPSOptions(options));
+      await this.#login;
+      this.#agent ??= Object.assign(options.agent as Agent, { keepAlive: true });
+      const response = await new Promise<IncomingMessage>((resolve, reject) => {
+        request(`${server}${path}`, { ...options, agent: this.#agent }, resolve)
+          .on("error", reject)
+          .end(body);
+      });
+      const { statusCode = 0 } = response;
+      if (statusCode < 300) return response;
+      throw new ClusterError(`${this.config.currentContext}: ${refusalIn(await text(response))}`, statusCode);
+    } catch (error) {
+      if (error instanceof ClusterError) throw error;
+      const reason = given.signal?.aborted ? "no answer in time" : messageOf(error);
+      throw new ClusterError(`${this.config.currentContext}: ${server} cannot be asked (${reason})`);
+    }
+  }
+
+  async #json<T>(path: string, options: RequestOptions, body?: string): Promise<T> {
+    const signal = AbortSignal.timeout(limits.apiSeconds * 1000);
+    return JSON.parse(await text(await this.open(path, { ...options, signal }, body))) as T;
+  }
+}
+
+function refusalIn(body: string): string {
+  try {
+    return (JSON.parse(body) as { readonly message: string }).message;
+  } catch {
+    return body.trim().slice(0, 200);
+  }
+}

@@ -1,0 +1,93 @@
+import type { V1Pod, V1StatefulSet } from "@kubernetes/client-node";
+import { expect, test } from "vitest";
+import { lineOf } from "./logs.js";
+import { newestOf, stateIn } from "./pod-state.js";
+
+const marked = (spec: string) => ({ annotations: { "consortium.spec": spec } });
+const workloadOf = (kind: string, replicas = 1) =>
+  ({ kind, spec: { replicas, template: { metadata: marked("new") } } }) as unknown as V1StatefulSet;
+const workload = workloadOf("StatefulSet");
+const podWith = (peer: object, status: object = {}, metadata: object = {}) =>
+  ({
+    metadata: { ...marked("old"), ...metadata },
+    spec: { nodeName: "n2" },
+    status: { containerStatuses: [{ name: "peer", ...peer }], ...status },
+  }) as unknown as V1Pod;
+const running = { state: { running: {} } };
+const waiting = (reason: string, terminated?: object) => ({
+  state: { waiting: { reason } },
+  lastState: { terminated },
+});
+const prepared = (preparer: object) => ({ initContainerStatuses: [{ name: "prepare-peer", ...preparer }] });
+const unready = (containers: string) => ({
+  conditions: [
+    { type: "Ready", status: "False" },
+    { type: "ContainersReady", status: containers },
+  ],
+});
+
+test.each<[string, V1Pod | undefined, string]>([
+  ["runs", podWith(running), "running"],
+  ["fails its probe", podWith(running, unready("False")), "running"],
+  ["is not made yet", undefined, "waiting"],
+  ["is ending", podWith(running, {}, { deletionTimestamp: "now" }), "waiting"],
+  ["is on a silent node", podWith(running, unready("True")), "unknown node-down"],
+  [
+    "finds no node",
+    podWith({}, { conditions: [{ type: "PodScheduled", status: "False" }] }),
+    "waiting scheduling",
+  ],
+  ["crashes", podWith(waiting("CrashLoopBackOff", { exitCode: 2 })), "restarting"],
+  ["has no image", podWith({}, prepared(waiting("ImagePullBackOff"))), "waiting image-pull"],
+  [
+    "has no such program",
+    podWith(waiting("CrashLoopBackOff", { reason: "StartError" })),
+    "waiting create-failed",
+  ],
+  [
+    "has lost its data",
+    podWith({}, prepared(waiting("CrashLoopBackOff", { exitCode: 3 }))),
+    "waiting volume-emptied",
+  ],
+  [
+    "has got it back",
+    podWith(
+      running,
+      prepared({ state: { terminated: { exitCode: 0 } }, lastState: { terminated: { exitCode: 3 } } }),
+    ),
+    "running",
+  ],
+])("a pod that %s", (_, pod, expected) => {
+  const { status, obstacle } = stateIn({ workload, pod }, "peer");
+  expect([status, obstacle?.kind].join(" ").trim()).toBe(expected);
+});
+
+test("a StatefulSet's old pod runs with its old hash; a Deployment's is not the one that is waited for", () => {
+  const pod = podWith(running);
+  expect(stateIn({ workload, pod }, "peer")).toMatchObject({ status: "running", spec: "old" });
+  expect(stateIn({ workload: workloadOf("Deployment"), pod }, "peer").status).toBe("waiting");
+});
+
+test("a stopped member has the hash that it would start with, and one without a workload is absent", () => {
+  expect(stateIn({ workload: workloadOf("StatefulSet", 0) }, "peer")).toMatchObject({
+    status: "exited",
+    spec: "new",
+  });
+  expect(stateIn({}, "peer").status).toBe("absent");
+});
+
+test("the newest pod counts, unless it is ending", () => {
+  const pods = [
+    { creationTimestamp: "2026-01-01" },
+    { creationTimestamp: "2026-01-02" },
+    { creationTimestamp: "2026-01-03", deletionTimestamp: "now" },
+  ].map((one) => podWith({}, {}, one));
+  expect(newestOf(pods)).toBe(pods[1]);
+});
+
+test("a log line's time is brought to UTC with nanoseconds", () => {
+  expect(lineOf("2026-01-01T08:00:00.5+08:00 two words")).toMatchObject({
+    time: "2026-01-01T00:00:00.500000000Z",
+    text: "two words",
+  });
+});

@@ -1,0 +1,78 @@
+import type { V1ContainerStatus, V1Deployment, V1Pod, V1StatefulSet } from "@kubernetes/client-node";
+import type { ContainerState, Obstacle } from "../docker/container-state.js";
+import { emptiedStatus, preparerOf, specAnnotation } from "./names.js";
+
+/** A workload and its pod, as far as they exist. */
+export interface FoundPod {
+  readonly workload?: V1StatefulSet | V1Deployment | undefined;
+  readonly pod?: V1Pod | undefined;
+}
+
+/** Of a workload's pods the one that counts: the newest that is not ending. */
+export function newestOf(pods: readonly V1Pod[]): V1Pod | undefined {
+  const rank = ({ metadata }: V1Pod) =>
+    metadata?.deletionTimestamp ? 0 : new Date(metadata?.creationTimestamp ?? 0).getTime();
+  return [...pods].sort((one, other) => rank(other) - rank(one))[0];
+}
+
+/** What the kubelet last said of a container, a sidecar or an init container. */
+export function statusIn(pod: V1Pod | undefined, container: string): V1ContainerStatus | undefined {
+  return statusesOf(pod).find(({ name }) => name === container);
+}
+
+/** The state of a container in a pod, in the words that gates use for containers on servers. */
+export function stateIn({ workload, pod }: FoundPod, container: string): ContainerState {
+  if (!workload) return { status: "absent", restarts: 0 };
+  const spec = (pod ?? workload.spec?.template)?.metadata?.annotations?.[specAnnotation];
+  const own = statusIn(pod, container);
+  const ended = own?.state?.terminated ?? own?.lastState?.terminated;
+  const known = { restarts: own?.restartCount ?? 0, ...(spec === undefined ? {} : { spec }) };
+  if (workload.spec?.replicas === 0) return { ...known, status: "exited" };
+  const obstacle = pod && obstacleOf(pod);
+  if (obstacle) return { ...known, status: obstacle.kind === "node-down" ? "unknown" : "waiting", obstacle };
+  // A Deployment's old pod serves until the new one does, and says nothing about that.
+  const outdated =
+    workload.kind === "Deployment" &&
+    spec !== workload.spec?.template.metadata?.annotations?.[specAnnotation];
+  if (outdated || pod?.metadata?.deletionTimestamp) return { ...known, status: "waiting" };
+  const memory = ended?.reason === "OOMKilled" ? { outOfMemory: true as const } : {};
+  if (own?.state?.running) return { ...known, ...memory, status: "running" };
+  return ended
+    ? { ...known, ...memory, status: "restarting", exitCode: ended.exitCode }
+    : { ...known, status: "waiting" };
+}
+
+/** What keeps a pod from running, if the cluster knows of something. */
+export function obstacleOf(pod: V1Pod): Obstacle | undefined {
+  const condition = (wanted: string) => pod.status?.conditions?.find(({ type }) => type === wanted);
+  const scheduled = condition("PodScheduled");
+  if (scheduled?.status === "False")
+    return { kind: "scheduling", says: scheduled.message?.split(" preemption:")[0] ?? "" };
+  // The control plane takes `Ready` from the pods of a silent node. All else stays as its kubelet last said.
+  if (
+    condition("Ready")?.status === "False" &&
+    !condition("Ready")?.reason &&
+    condition("ContainersReady")?.status === "True"
+  )
+    return { kind: "node-down", says: `node ${pod.spec?.nodeName} is not ready` };
+  return statusesOf(pod)
+    .map(obstacleOfContainer)
+    .find((one) => one !== undefined);
+}
+
+function obstacleOfContainer({ name, state, lastState }: V1ContainerStatus): Obstacle | undefined {
+  const { reason = "", message } = state?.waiting ?? {};
+  const says = `${reason}: ${message}`;
+  if (reason.includes("Image")) return { kind: "image-pull", says };
+  if (/^(Create|Run)Container.*Error$/.test(reason)) return { kind: "create-failed", says };
+  const ended = state?.terminated ?? (state?.waiting && lastState?.terminated);
+  if (ended?.reason === "StartError") return { kind: "create-failed", says: `${name}: ${ended.message}` };
+  if (!name.startsWith(preparerOf("")) || !ended?.exitCode) return undefined;
+  return ended.exitCode === emptiedStatus
+    ? { kind: "volume-emptied", says: "its volume has held data and is empty; see ./consortium replace" }
+    : { kind: "create-failed", says: `${name} ended with exit status ${ended.exitCode}` };
+}
+
+function statusesOf(pod: V1Pod | undefined): V1ContainerStatus[] {
+  return [...(pod?.status?.initContainerStatuses ?? []), ...(pod?.status?.containerStatuses ?? [])];
+}

@@ -1,0 +1,36 @@
+import { readLines, withoutStacks } from "../docker/container.js";
+import type { Pod } from "../pod.js";
+import type { ReachedService } from "../reach.js";
+import { lastComplaint } from "./events.js";
+import { podLogText } from "./logs.js";
+import { stateIn, statusIn } from "./pod-state.js";
+import { findPod, livePod } from "./pods.js";
+import { forwardPort, runInPod } from "./streams.js";
+
+/** Reaches a container in a pod through the API server. The operator needs no route into the cluster. */
+export function inPod(pod: Pod, container: string): ReachedService {
+  const isReady = async () => statusIn(await livePod(pod), container)?.ready === true;
+  const suffix = pod.address.slice(pod.name.length);
+  return {
+    state: async () => stateIn(await findPod(pod), container),
+    checkPasses: isReady,
+    failedCheck: async () => undefined,
+    // A forwarded port leads into one pod only, so another pod's address is dialled at that pod.
+    dial: (host, port) =>
+      forwardPort(host.endsWith(suffix) ? { ...pod, name: host.slice(0, -suffix.length) } : pod, port),
+    listens: isReady,
+    dialInside: () => Promise.reject(new Error("only containers on servers can be dialled from")),
+    run: (words, options) => runInPod(pod, container, words, options),
+    async lastLines() {
+      const found = await findPod(pod);
+      if (stateIn(found, container).status === "waiting")
+        return `(it has not started: ${(await lastComplaint(pod.cluster, found)) ?? "the cluster gives no reason"})`;
+      return withoutStacks(await podLogText(pod, container, { tail: readLines }));
+    },
+    logged: async (words) =>
+      (await podLogText(pod, container, {}))
+        .split("\n")
+        .filter((line) => line.includes(words))
+        .join("\n"),
+  };
+}

@@ -1,0 +1,130 @@
+import type { EventEmitter } from "node:events";
+import { Duplex, PassThrough, Readable, Writable } from "node:stream";
+import type { V1Status } from "@kubernetes/client-node";
+import { limits } from "../limits.js";
+import type { Pod } from "../pod.js";
+import type { ExecOptions, ExecResult } from "../ssh/link.js";
+import { onAbort } from "../ssh/on-abort.js";
+import { apiOf } from "./api.js";
+import { ClusterError } from "./errors.js";
+import { liveName } from "./pods.js";
+
+type WebSocket = EventEmitter & { terminate(): void };
+
+/**
+ * A connection to a port on a pod's loopback address, through the API server. That nothing listens there shows only
+ * later, as an error of the stream.
+ */
+export async function forwardPort(to: Pick<Pod, "name" | "cluster">, port: number): Promise<Duplex> {
+  const [{ PortForward }, { config }, name] = await Promise.all([
+    import("./client.js"),
+    apiOf(to.cluster),
+    liveName(to),
+  ]);
+  const sent = new PassThrough();
+  const stream = new Duplex({ read() {}, write: (chunk, _encoding, done) => sent.write(chunk, done) });
+  // It may fail before its user listens.
+  stream.on("error", () => {});
+  const received = sink((chunk) => stream.push(chunk));
+  const failed = sink((said) =>
+    stream.destroy(new Error(/connection (refused|reset)/.exec(String(said))?.[0] ?? String(said))),
+  );
+  const socket = await opened(
+    name,
+    new PortForward(config).portForward(to.cluster.namespace, name, [port], received, failed, sent),
+  );
+  socket.once("close", () => stream.push(null));
+  stream.once("end", () => stream.destroy()).once("close", () => socket.terminate());
+  return stream;
+}
+
+/** Runs a program in a container of a pod. A status other than 0 is a result. @throws ClusterError */
+export async function runInPod(
+  pod: Pod,
+  container: string,
+  words: readonly string[],
+  {
+    stdin,
+    signal,
+    onStdout,
+    onStderr,
+    timeoutSeconds = limits.programSeconds,
+  }: Omit<ExecOptions, "env"> = {},
+): Promise<ExecResult> {
+  const [{ Exec }, { config }, name] = await Promise.all([
+    import("./client.js"),
+    apiOf(pod.cluster),
+    liveName(pod),
+  ]);
+  const stop = new AbortController();
+  const [stdout, stderr]: [Buffer[], Buffer[]] = [[], []];
+  let bytes = 0;
+  const into = (chunks: Buffer[]) => (chunk: Buffer) => {
+    bytes += chunk.length;
+    if (bytes > limits.outputBytes) stop.abort("it wrote too much");
+    else chunks.push(chunk);
+  };
+  const input =
+    stdin === undefined ? null : stdin instanceof Readable ? stdin : Readable.from(Buffer.from(stdin));
+  const [out, err] = [sink(onStdout ?? into(stdout)), sink(onStderr ?? into(stderr))];
+  let status: V1Status | undefined;
+  const socket = await opened(
+    name,
+    new Exec(config).exec(
+      pod.cluster.namespace,
+      name,
+      container,
+      [...words],
+      out,
+      err,
+      input,
+      false,
+      (told) => {
+        status = told;
+        stop.abort(told.message);
+      },
+    ),
+  );
+  socket.once("close", () => stop.abort("the connection was closed"));
+  const unwatch = onAbort(signal, () => stop.abort("it was interrupted"));
+  const timer = Number.isFinite(timeoutSeconds)
+    ? setTimeout(() => stop.abort(`it did not end within ${timeoutSeconds} s`), timeoutSeconds * 1000)
+    : undefined;
+  await new Promise<void>((resolve) => onAbort(stop.signal, resolve));
+  clearTimeout(timer);
+  unwatch();
+  socket.terminate();
+  const code =
+    status?.status === "Success"
+      ? 0
+      : status?.details?.causes?.find(({ reason }) => reason === "ExitCode")?.message;
+  if (code === undefined) throw new ClusterError(`${words[0]} in ${name}: ${stop.signal.reason}`);
+  return {
+    code: Number(code),
+    stdout: Buffer.concat(stdout).toString(),
+    stderr: Buffer.concat(stderr).toString(),
+  };
+}
+
+function sink(take: (chunk: Buffer) => unknown): Writable {
+  return new Writable({
+    write(chunk: Buffer, _encoding, done) {
+      if (chunk.length > 0) take(chunk);
+      done();
+    },
+  });
+}
+
+/** The API server waits long for a node that is down. */
+function opened(pod: string, opening: Promise<WebSocket>): Promise<WebSocket> {
+  return new Promise((resolve, reject) => {
+    const timer = setTimeout(() => {
+      reject(new ClusterError(`the node of ${pod} does not answer`));
+      opening.then((late) => late.terminate()).catch(() => {});
+    }, limits.openSeconds * 1000);
+    opening
+      // The SDK rejects with an event, which also holds the request and its credentials.
+      .then(resolve, ({ message }: Error) => reject(new ClusterError(`no connection to ${pod}: ${message}`)))
+      .finally(() => clearTimeout(timer));
+  });
+}

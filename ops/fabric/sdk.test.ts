@@ -1,0 +1,57 @@
+import { mkdtempSync, statSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import type { OperatedOrganization } from "../../steps/fabric/specs.js";
+import { connectionProfile, fromOutside } from "../../topology/fabric/profile.js";
+import { sdkBundle } from "../../topology/fabric/sdk-bundle.js";
+import { hasFabric } from "../../topology/fabric/with-fabric.js";
+import { clusterPlan } from "../../topology/kubernetes/testing.js";
+import { applicationOf, writeBundle } from "./sdk.js";
+
+const plan = clusterPlan();
+const [org1] = plan.networks.fabric?.organizations ?? [];
+if (!hasFabric(plan) || !org1) throw new Error("no Org1");
+const peer = "peer0.org1.example.com";
+const profile = fromOutside(connectionProfile(plan, org1, "PEERS' CA", "ORDERERS' CA"), {
+  [peer]: "a.example:443",
+});
+
+function bundleOf(users: readonly string[], organization: string, user?: string) {
+  const identities = Object.fromEntries(
+    users.map((name) => [name, { certificate: name, key: `KEY of ${name}` }]),
+  );
+  const organizations = [{ name: "Org1", caCertificate: "CA", identities } as OperatedOrganization];
+  return sdkBundle(applicationOf({ organizations, channels: [] }, { Org1: profile }, organization, user));
+}
+
+const bundle = bundleOf(["Admin", "Shop", "Audit"], "Org1");
+
+test("a bundle holds one key in one file, and the authorities apart", () => {
+  expect(Object.entries(bundle).filter(([, text]) => text.includes("KEY of"))).toEqual([
+    ["msp/keystore/key.pem", "KEY of Shop"],
+  ]);
+  expect(bundle).toMatchObject({ "peers/tlsca.pem": "PEERS' CA", "orderers/tlsca.pem": "ORDERERS' CA" });
+});
+
+test.each([
+  ["connection.json", "grpcs://a.example:443"],
+  ["connection-inside.json", "grpcs://peer0-org1-example-com.ledger.svc:7051"],
+])("%s leads to %s", (file, url) => {
+  expect(JSON.parse(bundle[file] ?? "").peers[peer].url).toBe(url);
+});
+
+test.each([
+  ["Org9", undefined, "the stack has Org1"],
+  ["Org1", "Shop", "Add Shop to fabric.organizations.Org1.users"],
+  ["Org1", undefined, "Org1 has only Admin"],
+])("%s, %s is refused", (organization, user, said) => {
+  expect(() => bundleOf(["Admin"], organization, user)).toThrow(said);
+});
+
+test("only its owner reads the key, and nothing is overwritten", async () => {
+  const folder = mkdtempSync(join(tmpdir(), "sdk-"));
+  await writeBundle(folder, bundle);
+  expect(statSync(join(folder, "msp/keystore/key.pem")).mode & 0o777).toBe(0o600);
+  await expect(writeBundle(folder, bundle)).rejects.toThrow("is not empty");
+});

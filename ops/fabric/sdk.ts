@@ -1,0 +1,110 @@
+import { mkdir, readdir, writeFile } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import type { Command } from "commander";
+import { messageOf } from "../../hosts/ssh/errors.js";
+import type { Operations } from "../../steps/fabric/specs.js";
+import type { ConnectionProfile } from "../../topology/fabric/profile.js";
+import { type Application, keyFile, sdkBundle } from "../../topology/fabric/sdk-bundle.js";
+import { placeOf } from "../place.js";
+import { runPulumi } from "../pulumi.js";
+import { recordEvent } from "../record-event.js";
+import { UsageError, type Verb } from "../verb.js";
+import { readOperations } from "./operations.js";
+
+const details = `
+Writes the connection profile, one user's certificate and key, the authorities of peers and of orderers, and a README
+with a first program. Only you can read the key. It reads the stack's outputs and asks no server.
+
+Examples:
+  ./consortium sdk Org1 --stack prod --out ~/shop
+  ./consortium sdk Org1 --stack prod --user Auditor --out ~/audit
+
+Exit status: 0 written, 2 the outputs could not be read, or the folder is not empty.`;
+
+/** Options of the verb as commander gives them. */
+interface SdkOptions {
+  readonly stack?: string;
+  readonly file?: string;
+  readonly user?: string;
+  readonly out: string;
+  readonly json?: true;
+}
+
+/** `./consortium sdk` */
+export const sdk: Verb = {
+  register(program: Command): void {
+    program
+      .command("sdk")
+      .summary("write what an application needs to use the network")
+      .description("Write all that one application needs to use a Fabric network into a folder.")
+      .argument("<organization>", "the application's organisation")
+      .requiredOption("--out <folder>", "a new or empty folder")
+      .option("--user <name>", "one of its users (default: the first; never Admin)")
+      .option("--stack <name>", "the stack (default: the selected one)")
+      .option("--file <file>", "its stack file (default: Pulumi.<stack>.yaml)")
+      .option("--json", "what was written as JSON {folder, organization, user, files}")
+      .addHelpText("after", details)
+      .action(async (organization: string, options: SdkOptions) => {
+        const place = await placeOf(options);
+        const operations = await readOperations(place);
+        const profiles = await runPulumi(
+          ["stack", "output", "connectionProfiles", "--json", "--show-secrets"],
+          { stack: place.stack, folder: place.folder },
+        );
+        const application = applicationOf(operations, JSON.parse(profiles), organization, options.user);
+        const { user } = application;
+        const bundle = sdkBundle(application);
+        await recordEvent(place, { verb: "sdk", arguments: { organization, user } }, async () => {
+          await writeBundle(options.out, bundle);
+          return 0;
+        });
+        const report = { folder: options.out, organization, user, files: Object.keys(bundle) };
+        process.stdout.write(
+          options.json
+            ? `${JSON.stringify(report, null, 2)}\n`
+            : `${user} of ${organization} is in ${options.out}; begin with its README.md\n`,
+        );
+      });
+  },
+};
+
+/** Picks one identity from a stack's outputs. @throws UsageError with the names that there are */
+export function applicationOf(
+  { organizations, channels }: Pick<Operations, "organizations" | "channels">,
+  profiles: Readonly<Record<string, ConnectionProfile>>,
+  name: string,
+  wanted: string | undefined,
+): Application {
+  const organization = organizations.find((one) => one.name === name);
+  const profile = profiles[name];
+  if (!organization || !profile)
+    throw new UsageError(
+      `no organisation ${name} with peers; the stack has ${Object.keys(profiles).join(", ")}`,
+    );
+  const { identities, caCertificate } = organization;
+  const found = Object.entries(identities).find(([user]) =>
+    wanted === undefined ? user !== "Admin" : user === wanted,
+  );
+  if (!found)
+    throw new UsageError(
+      `${name} has only ${Object.keys(identities).join(", ")}. Add ${wanted ?? "a user"} to fabric.organizations.${name}.users and run pulumi up`,
+    );
+  const chaincodes = Object.fromEntries(
+    channels.map((channel) => [channel.name, channel.chaincodes.map((one) => one.name)]),
+  );
+  return { user: found[0], ...found[1], profile, caCertificate, chaincodes };
+}
+
+/** Writes files into a folder. @throws UsageError when it holds something, or cannot be written */
+export async function writeBundle(folder: string, bundle: Readonly<Record<string, string>>): Promise<void> {
+  if ((await readdir(folder).catch(() => [])).length > 0)
+    throw new UsageError(`${folder} is not empty; name another with --out`);
+  try {
+    for (const [path, content] of Object.entries(bundle)) {
+      await mkdir(dirname(join(folder, path)), { recursive: true });
+      await writeFile(join(folder, path), content, { flag: "wx", mode: path === keyFile ? 0o600 : 0o644 });
+    }
+  } catch (error) {
+    throw new UsageError(`${folder} cannot be written: ${messageOf(error)}`);
+  }
+}

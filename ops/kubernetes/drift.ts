@@ -1,0 +1,76 @@
+import type { V1StatefulSet } from "@kubernetes/client-node";
+import { apiOf } from "../../hosts/kubernetes/api.js";
+import { type ObjectHead, pathOfObject } from "../../hosts/kubernetes/paths.js";
+import { stateIn } from "../../hosts/kubernetes/pod-state.js";
+import { findPod } from "../../hosts/kubernetes/pods.js";
+import { readRecords } from "../../hosts/kubernetes/records.js";
+import type { Drift } from "../../topology/drift/types.js";
+import { changedPaths } from "../../topology/kubernetes/as-applied.js";
+import { podsOf } from "../../topology/kubernetes/pods.js";
+import type { ClusterPlan } from "../../topology/model/plan.js";
+import type { GroundDrift } from "../kind.js";
+import { revealed } from "../revealed.js";
+import type { StateExport } from "../state.js";
+import { objectsOf } from "./labelled.js";
+
+/** Compares a cluster with the objects in a state. @param state with its secrets in plain text @throws ClusterError */
+export async function clusterDrift(plan: ClusterPlan, { deployment }: StateExport): Promise<GroundDrift> {
+  const { target } = plan.cluster;
+  const api = await apiOf(target);
+  const drift: Drift[] = [];
+  const running: string[] = [];
+  const differs = (name: string, expected: string, found: string, remedy: string) =>
+    drift.push({ server: target.context, kind: "object", name, expected, found, remedy });
+  const applied = (deployment?.resources ?? [])
+    .filter(({ type }) => type.startsWith("kubernetes:"))
+    .map(({ inputs }) => revealed(inputs) as ObjectHead);
+  const hibernated = (await readRecords(target))?.hibernation !== undefined;
+  await Promise.all([
+    ...applied.map(async (object) => {
+      const name = `${object.kind} ${object.metadata.name}`;
+      const live = await api.get(pathOfObject(object));
+      const changed = live ? changedPaths(object, live) : [];
+      if (!live) differs(name, "there", "missing", "pulumi up --refresh");
+      if (changed.length > 0)
+        differs(
+          name,
+          "as applied",
+          `other ${changed.join(", ")}`,
+          "pulumi up --refresh; remove additions by hand",
+        );
+    }),
+    ...podsOf(plan).map(async (pod) => {
+      const found = await findPod(pod);
+      const { status } = stateIn(found, pod.main.container);
+      const revision = found.pod?.metadata?.labels?.["controller-revision-hash"];
+      if (status === "running") running.push(pod.main.name);
+      if (status === "exited" && !hibernated)
+        differs(`Pod ${pod.name}`, "running", "stopped", `./consortium start ${pod.main.name}`);
+      if (revision && revision !== (found.workload as V1StatefulSet | undefined)?.status?.updateRevision)
+        differs(
+          `Pod ${pod.name}`,
+          "as its StatefulSet says",
+          "an older one",
+          `pulumi up --refresh; if it stays, ./consortium restart ${pod.main.name}`,
+        );
+    }),
+  ]);
+  for (const { name } of await objectsOf(plan, "StatefulSet", "Deployment"))
+    if (
+      !applied.some(
+        ({ kind, metadata }) => metadata.name === name && (kind === "StatefulSet" || kind === "Deployment"),
+      )
+    )
+      differs(
+        name,
+        "not there",
+        "a workload with the stack's label",
+        "pulumi up takes it over if it is planned; else delete it",
+      );
+  return {
+    drift,
+    running,
+    notAsked: [],
+    notShown: hibernated ? ["stopped pods: the network is hibernated; ./consortium wake"] : [],
+  };
+}

@@ -1,0 +1,31 @@
+import type { V1PersistentVolumeClaim } from "@kubernetes/client-node";
+import { apiOf } from "../../hosts/kubernetes/api.js";
+import { pathOf } from "../../hosts/kubernetes/paths.js";
+import { removeWholly, workloadPath } from "../../hosts/kubernetes/pods.js";
+import { acceptInCluster } from "../../steps/kubernetes/kept.js";
+import { podOf } from "../../topology/kubernetes/pods.js";
+import type { ClusterPlan } from "../../topology/model/plan.js";
+import { objectName } from "../../topology/placement/kubernetes.js";
+import type { Replacement } from "../replacement.js";
+
+/**
+ * Lets a member in a pod begin anew. Its StatefulSet goes first: once the loss is accepted, the old pod would start with its
+ * old keys. The claims of its companions go too. They hold only what follows from its data, and tie it to their node.
+ */
+export async function emptyMember(plan: ClusterPlan, name: string, way: Replacement["way"]): Promise<void> {
+  const pod = podOf(plan, name);
+  const { main, companions, cluster } = pod;
+  const api = await apiOf(cluster);
+  await removeWholly(api, workloadPath(pod));
+  for (const service of [...companions, main])
+    for (const volume of service.volumes) {
+      const path = pathOf(cluster.namespace, "PersistentVolumeClaim", objectName(volume.name));
+      const lost = (await api.get<V1PersistentVolumeClaim>(path))?.status?.phase === "Lost";
+      if (lost || service !== main || way === "delete and begin") await removeWholly(api, path);
+    }
+  await acceptInCluster(
+    main.name,
+    main.volumes.map((volume) => volume.name),
+    cluster,
+  );
+}

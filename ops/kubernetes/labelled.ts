@@ -1,0 +1,26 @@
+import type { KubernetesObject } from "@kubernetes/client-node";
+import { apiOf } from "../../hosts/kubernetes/api.js";
+import { label } from "../../hosts/kubernetes/names.js";
+import { type ObjectKind, pathOf } from "../../hosts/kubernetes/paths.js";
+import { labelValue } from "../../topology/kubernetes/pods.js";
+import type { ClusterPlan } from "../../topology/model/plan.js";
+import type { Labelled } from "../labelled.js";
+
+/** The objects of these kinds that carry the stack's label. @throws ClusterError */
+export async function objectsOf(
+  { stack, cluster: { target } }: ClusterPlan,
+  ...kinds: readonly ObjectKind[]
+): Promise<Labelled[]> {
+  const api = await apiOf(target);
+  const found = await Promise.all(
+    kinds.map((kind) =>
+      api.list<KubernetesObject>(pathOf(target.namespace, kind), { [label.stack]: labelValue(stack) }),
+    ),
+  );
+  return found.flat().map(({ metadata: { name = "", labels = {} } = {} }) => ({
+    server: target.context,
+    name,
+    network: labels[label.network],
+    role: labels[label.role],
+  }));
+}

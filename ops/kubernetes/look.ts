@@ -1,0 +1,109 @@
+import { lastComplaint } from "../../hosts/kubernetes/events.js";
+import { type FoundPod, stateIn, statusIn } from "../../hosts/kubernetes/pod-state.js";
+import { findPod } from "../../hosts/kubernetes/pods.js";
+import { readRecords, recordIn } from "../../hosts/kubernetes/records.js";
+import { runInPod } from "../../hosts/kubernetes/streams.js";
+import type { Pod } from "../../hosts/pod.js";
+import { messageOf } from "../../hosts/ssh/errors.js";
+import { quote } from "../../hosts/ssh/quote.js";
+import type { Hibernation } from "../../steps/gates/hibernation.js";
+import { catchUpSeconds } from "../../topology/kubernetes/containers.js";
+import type { PlannedCluster } from "../../topology/model/cluster.js";
+import type { PlannedService } from "../../topology/model/service.js";
+import { servicesOn } from "../../topology/services-on.js";
+import type { Seen, SeenContainer, ServerLook } from "../../topology/status/seen.js";
+import { certificateFiles, parseLook, type Subject, showMemory, spaceFunction } from "../server-look.js";
+
+/** A container that is not ready after this many seconds fails its probe. Before that it may not have been asked. */
+const probedSeconds = catchUpSeconds + 20;
+
+/** What the pods of these services run and store. It needs no right outside the namespace. */
+export async function lookAtPods(
+  { target, pods }: PlannedCluster,
+  services: readonly PlannedService[],
+  subjects: readonly Subject[],
+): Promise<Pick<Seen, "servers" | "away" | "notAsked">> {
+  const notAsked: string[] = [];
+  const inside = (pod: Pod, service: PlannedService) =>
+    lookInside(pod, service).catch((error: unknown) => {
+      notAsked.push(`disks of ${service.name}: ${messageOf(error)}`);
+      return "";
+    });
+  try {
+    const record = recordIn<Hibernation>(await readRecords(target), "hibernation");
+    const looks = pods
+      .filter(({ name }) => servicesOn(services, name).length > 0)
+      .map(async (pod): Promise<[string, ServerLook]> => {
+        const own = servicesOn(services, pod.name);
+        const found = await findPod(pod);
+        const containers = found.workload
+          ? await Promise.all(own.map((one) => containerOf(pod, found, one)))
+          : [];
+        const storing = own.filter(
+          ({ volumes }, index) => volumes.length > 0 && containers[index]?.status === "running",
+        );
+        const printed =
+          subjects.length === 0 ? [] : await Promise.all(storing.map((one) => inside(pod, one)));
+        const sleep = record && { sleep: { since: record.since, by: record.by } };
+        return [pod.name, { ...parseLook(printed.join("")), ...nodeOf(found), ...sleep, containers }];
+      });
+    return { servers: Object.fromEntries(await Promise.all(looks)), away: {}, notAsked };
+  } catch (error) {
+    return { servers: {}, away: { [target.context]: messageOf(error) } };
+  }
+}
+
+async function containerOf(
+  { cluster }: Pod,
+  found: FoundPod,
+  { name, role, container }: PlannedService,
+): Promise<SeenContainer> {
+  const { status, restarts, exitCode = 0, outOfMemory = false, obstacle: known } = stateIn(found, container);
+  const { state, ready, imageID = "" } = statusIn(found.pod, container) ?? {};
+  const begins = status === "waiting" && !known && !found.pod?.metadata?.deletionTimestamp;
+  const says = begins ? await lastComplaint(cluster, found) : undefined;
+  const obstacle = says === undefined ? known : ({ kind: "create-failed", says } as const);
+  const upSeconds = secondsSince(state?.running?.startedAt);
+  return {
+    ...{ name: container, service: name, role, status, restarts, exitCode, outOfMemory },
+    image: imageID.replace(/^.*@/, ""),
+    ...(obstacle ? { obstacle } : {}),
+    ...(status === "running"
+      ? { upSeconds, health: ready || upSeconds < probedSeconds ? "healthy" : "unhealthy" }
+      : {}),
+  };
+}
+
+function nodeOf({ pod }: FoundPod): Pick<ServerLook, "node" | "bootedSeconds"> {
+  const node = pod?.spec?.nodeName;
+  // What a container runtime says of the containers that it does not find after the machine's start.
+  const lost = pod?.status?.containerStatuses
+    ?.map(({ lastState }) => lastState?.terminated)
+    .find((one) => one?.reason === "Unknown");
+  return {
+    ...(node === undefined ? {} : { node }),
+    ...(lost ? { bootedSeconds: secondsSince(lost.finishedAt) } : {}),
+  };
+}
+
+function secondsSince(time: Date | undefined): number {
+  return Math.max(0, Math.round((Date.now() - new Date(time ?? Date.now()).getTime()) / 1000));
+}
+
+/** Disks, certificates and the node's memory, in the lines that a server prints. */
+async function lookInside(pod: Pod, service: PlannedService): Promise<string> {
+  const script = [
+    spaceFunction,
+    showMemory,
+    // Under its own path: `df` may name another mount of the same disk.
+    ...service.volumes.map(
+      ({ name, path }) =>
+        `space ${quote(name)} ${quote(path)} | awk -v at=${quote(path)} '{ $6 = at; print }'`,
+    ),
+    ...certificateFiles([service]).map(
+      ({ container, name, path }) =>
+        `echo certificate ${container} ${quote(name)} "$(base64 < ${quote(path)} | tr -d '\\n')"`,
+    ),
+  ];
+  return (await runInPod(pod, service.container, ["sh", "-c", script.join("\n")])).stdout;
+}

@@ -1,0 +1,233 @@
+# Plan of pod peer0-org1-example-com, stack kubernetes, from Pulumi.kubernetes.yaml. Made by ./consortium plan.
+address: peer0-org1-example-com.fabric.svc
+outside:
+  type: LoadBalancer
+  annotations: {}
+Service:
+  selector:
+    consortium.pod: peer0-org1-example-com
+  publishNotReadyAddresses: true
+  ports:
+    - name: grpc
+      port: 7051
+      targetPort: grpc
+NetworkPolicy:
+  podSelector:
+    matchLabels:
+      consortium.pod: peer0-org1-example-com
+  policyTypes:
+    - Ingress
+  ingress:
+    - ports:
+        - port: 7051
+          protocol: TCP
+PersistentVolumeClaims:
+  kubernetes-peer0-org1-example-com-ledger:
+    accessModes:
+      - ReadWriteOnce
+    resources:
+      requests:
+        storage: 1Gi
+Secret:
+  etc_hyperledger_peer_msp_config.yaml: 0644 sha256:1b78d5d3590d34113e964a69d11b0dd96996886d05d939ef26a5db1f6f19fe1d
+  etc_hyperledger_peer_msp_cacerts_ca.pem: 0644 certificate:Org1/ca
+  etc_hyperledger_peer_msp_tlscacerts_tlsca.pem: 0644 certificate:Org1/tlsca
+  etc_hyperledger_peer_msp_signcerts_cert.pem: 0644 certificate:peer0.org1.example.com/msp/cert
+  etc_hyperledger_peer_msp_keystore_key.pem: 0600 secret:peer0.org1.example.com/msp/key
+  etc_hyperledger_peer_tls_ca.crt: 0644 certificate:Org1/tlsca
+  etc_hyperledger_peer_tls_server.crt: 0644 certificate:peer0.org1.example.com/tls/cert
+  etc_hyperledger_peer_tls_server.key: 0600 secret:peer0.org1.example.com/tls/key
+StatefulSet:
+  automountServiceAccountToken: false
+  enableServiceLinks: false
+  terminationGracePeriodSeconds: 30
+  securityContext:
+    runAsNonRoot: true
+    runAsUser: 1000
+    runAsGroup: 1000
+    fsGroup: 1000
+    fsGroupChangePolicy: OnRootMismatch
+    seccompProfile:
+      type: RuntimeDefault
+  affinity:
+    podAntiAffinity:
+      requiredDuringSchedulingIgnoredDuringExecution:
+        - topologyKey: kubernetes.io/hostname
+          labelSelector:
+            matchLabels:
+              consortium.quorum: peers-org1
+      preferredDuringSchedulingIgnoredDuringExecution:
+        - weight: 100
+          podAffinityTerm:
+            topologyKey: topology.kubernetes.io/zone
+            labelSelector:
+              matchLabels:
+                consortium.quorum: peers-org1
+  initContainers:
+    - image: .cache/images/fabric-peer.tar
+      imagePullPolicy: Never
+      resources:
+        requests:
+          cpu: 250m
+          memory: 512Mi
+        limits:
+          cpu: 500m
+          memory: 512Mi
+      securityContext:
+        allowPrivilegeEscalation: false
+        readOnlyRootFilesystem: true
+        capabilities:
+          drop:
+            - ALL
+      name: prepare-peer
+      command:
+        - sh
+        - -c
+        - |-
+          set -e
+          [ -z "$FILLED_0" ] || ls -A /var/hyperledger/production | grep -q . || { echo '/var/hyperledger/production has held data and is empty'; exit 3; }
+      env:
+        - name: FILLED_0
+          valueFrom:
+            configMapKeyRef:
+              name: consortium-records
+              key: filled.kubernetes-peer0-org1-example-com-ledger
+              optional: true
+      volumeMounts:
+        - name: peer-0
+          mountPath: /var/hyperledger/production
+          subPath: data
+        - name: scratch
+          mountPath: /scratch
+  containers:
+    - image: .cache/images/fabric-peer.tar
+      imagePullPolicy: Never
+      resources:
+        requests:
+          cpu: 250m
+          memory: 512Mi
+        limits:
+          cpu: 500m
+          memory: 512Mi
+      securityContext:
+        allowPrivilegeEscalation: false
+        readOnlyRootFilesystem: true
+        capabilities:
+          drop:
+            - ALL
+      name: peer
+      args:
+        - peer
+        - node
+        - start
+      env:
+        - name: CHAINCODE_AS_A_SERVICE_BUILDER_CONFIG
+          value: '{"chaincodeHost":"peer0-org1-example-com"}'
+        - name: CORE_METRICS_PROVIDER
+          value: prometheus
+        - name: CORE_OPERATIONS_LISTENADDRESS
+          value: 0.0.0.0:9443
+        - name: CORE_PEER_ADDRESS
+          value: peer0-org1-example-com.fabric.svc:7051
+        - name: CORE_PEER_CHAINCODEADDRESS
+          value: 127.0.0.1:7052
+        - name: CORE_PEER_CHAINCODELISTENADDRESS
+          value: 127.0.0.1:7052
+        - name: CORE_PEER_GOSSIP_BOOTSTRAP
+          value: peer0-org1-example-com.fabric.svc:7051
+        - name: CORE_PEER_GOSSIP_ENDPOINT
+          value: peer0-org1-example-com.fabric.svc:7051
+        - name: CORE_PEER_GOSSIP_EXTERNALENDPOINT
+          value: peer0-org1-example-com.fabric.svc:7051
+        - name: CORE_PEER_GOSSIP_ORGLEADER
+          value: "true"
+        - name: CORE_PEER_GOSSIP_STATE_ENABLED
+          value: "false"
+        - name: CORE_PEER_GOSSIP_USELEADERELECTION
+          value: "false"
+        - name: CORE_PEER_ID
+          value: peer0.org1.example.com
+        - name: CORE_PEER_LISTENADDRESS
+          value: 0.0.0.0:7051
+        - name: CORE_PEER_LOCALMSPID
+          value: Org1MSP
+        - name: CORE_PEER_MSPCONFIGPATH
+          value: /etc/hyperledger/peer/msp
+        - name: CORE_PEER_TLS_CERT_FILE
+          value: /etc/hyperledger/peer/tls/server.crt
+        - name: CORE_PEER_TLS_ENABLED
+          value: "true"
+        - name: CORE_PEER_TLS_KEY_FILE
+          value: /etc/hyperledger/peer/tls/server.key
+        - name: CORE_PEER_TLS_ROOTCERT_FILE
+          value: /etc/hyperledger/peer/tls/ca.crt
+        - name: CORE_VM
+          value: none
+        - name: CORE_VM_ENDPOINT
+        - name: FABRIC_LOGGING_SPEC
+          value: info
+        - name: HOME
+          value: /tmp
+      ports:
+        - name: grpc
+          containerPort: 7051
+        - name: chaincode
+          containerPort: 7052
+        - name: operations
+          containerPort: 9443
+      readinessProbe:
+        httpGet:
+          port: operations
+          path: /healthz
+        initialDelaySeconds: 20
+        periodSeconds: 3
+        timeoutSeconds: 3
+      volumeMounts:
+        - name: peer-0
+          mountPath: /var/hyperledger/production
+          subPath: data
+        - name: scratch
+          mountPath: /tmp
+          subPath: peer/tmp
+        - name: files
+          mountPath: /etc/hyperledger/peer/msp/config.yaml
+          subPath: etc_hyperledger_peer_msp_config.yaml
+          readOnly: true
+        - name: files
+          mountPath: /etc/hyperledger/peer/msp/cacerts/ca.pem
+          subPath: etc_hyperledger_peer_msp_cacerts_ca.pem
+          readOnly: true
+        - name: files
+          mountPath: /etc/hyperledger/peer/msp/tlscacerts/tlsca.pem
+          subPath: etc_hyperledger_peer_msp_tlscacerts_tlsca.pem
+          readOnly: true
+        - name: files
+          mountPath: /etc/hyperledger/peer/msp/signcerts/cert.pem
+          subPath: etc_hyperledger_peer_msp_signcerts_cert.pem
+          readOnly: true
+        - name: files
+          mountPath: /etc/hyperledger/peer/msp/keystore/key.pem
+          subPath: etc_hyperledger_peer_msp_keystore_key.pem
+          readOnly: true
+        - name: files
+          mountPath: /etc/hyperledger/peer/tls/ca.crt
+          subPath: etc_hyperledger_peer_tls_ca.crt
+          readOnly: true
+        - name: files
+          mountPath: /etc/hyperledger/peer/tls/server.crt
+          subPath: etc_hyperledger_peer_tls_server.crt
+          readOnly: true
+        - name: files
+          mountPath: /etc/hyperledger/peer/tls/server.key
+          subPath: etc_hyperledger_peer_tls_server.key
+          readOnly: true
+  volumes:
+    - name: scratch
+      emptyDir: {}
+    - name: files
+      secret:
+        secretName: peer0-org1-example-com
+        defaultMode: 288
+    - name: peer-0
+      persistentVolumeClaim:
+        claimName: kubernetes-peer0-org1-example-com-ledger

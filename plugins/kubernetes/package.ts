@@ -1,0 +1,43 @@
+import { apiOf } from "../../hosts/kubernetes/api.js";
+import { ClusterError } from "../../hosts/kubernetes/errors.js";
+import { resources } from "../../hosts/kubernetes/paths.js";
+import type { ProviderInstance, ProviderPackage } from "../rpc/kind.js";
+import { objectKind } from "./object.js";
+
+/** Options of the official provider that the stand-in always behaves by. A program that leaves one out expects otherwise. */
+const assumed = ["enableSecretMutable", "upsertExistingObjects"];
+
+/** The kubernetes package: one instance for each kubernetes.Provider. */
+export function kubernetesPackage(version: string): ProviderPackage {
+  return { name: "kubernetes", version, instance };
+}
+
+function instance(): ProviderInstance {
+  let context: string | undefined;
+  const kind = objectKind(async () => {
+    if (context === undefined) throw new ClusterError("the provider's context is not known yet");
+    return apiOf({ context });
+  });
+  const types = Object.entries({ ...resources, Namespace: ["v1"] }).map(
+    ([name, [version]]) => `kubernetes:${version === "v1" ? "core/v1" : version}:${name}`,
+  );
+  return {
+    kinds: Object.fromEntries(types.map((type) => [type, kind])),
+    checkConfig: (given) => [
+      ...[
+        ...(given.has("context") ? [] : ["context"]),
+        ...assumed.filter((option) => !given.flag(option)),
+      ].map((property) => ({
+        property,
+        reason: `the stand-in plugin needs ${property} to be set`,
+      })),
+      ...["kubeconfig", "cluster", "namespace", "renderYamlToDirectory"]
+        .filter((property) => given.has(property))
+        .map((property) => ({ property, reason: `${property} is not supported by the stand-in plugin` })),
+    ],
+    replacesConfig: (key) => key === "clusterIdentifier",
+    configure(given) {
+      context = given.text("context");
+    },
+  };
+}

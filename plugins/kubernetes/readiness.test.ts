@@ -1,0 +1,48 @@
+import { expect, test } from "vitest";
+import { awaited } from "./readiness.js";
+
+const workload = (kind: string, status: object, spec: object = {}) => ({
+  kind,
+  metadata: { generation: 2 },
+  spec: { replicas: 1, ...spec },
+  status: { observedGeneration: 2, replicas: 1, readyReplicas: 1, updatedReplicas: 1, ...status },
+});
+const annotated = (key: string, value: string, status: object = {}) => ({
+  kind: "Job",
+  metadata: { annotations: { [`pulumi.com/${key}`]: value } },
+  status,
+});
+
+test.each<[object, string | undefined]>([
+  [workload("Deployment", {}), undefined],
+  [workload("Deployment", { observedGeneration: 1 }), "its controller to see it"],
+  [workload("Deployment", { replicas: 2 }), "its pods to be new and ready"],
+  [workload("StatefulSet", { updatedReplicas: undefined }), "its pods to be new and ready"],
+  [
+    workload("StatefulSet", { updatedReplicas: undefined }, { updateStrategy: { type: "OnDelete" } }),
+    undefined,
+  ],
+  [{ kind: "Job" }, "it to complete"],
+  [{ kind: "Job", status: { completionTime: "now" } }, undefined],
+  [{ kind: "PersistentVolumeClaim" }, "a volume"],
+  [{ kind: "PersistentVolumeClaim", status: { phase: "Bound" } }, undefined],
+  [annotated("skipAwait", "true"), undefined],
+  [annotated("waitFor", "jsonpath={.status.a.b}"), "status.a.b"],
+  [annotated("waitFor", "jsonpath={.status.a.b}", { a: { b: 0 } }), undefined],
+])("%j waits for %s", (object, open) => {
+  expect(awaited(object)).toBe(open);
+});
+
+test("a claim that waits for its pod is not waited for", () => {
+  expect(awaited({ kind: "PersistentVolumeClaim" }, "WaitForFirstConsumer")).toBeUndefined();
+});
+
+test.each<[object, string]>([
+  [
+    { kind: "Job", status: { conditions: [{ type: "Failed", status: "True", message: "backoff limit" }] } },
+    "backoff limit",
+  ],
+  [annotated("waitFor", "condition=Ready"), "not supported by the stand-in"],
+])("%j ends the wait", (object, said) => {
+  expect(() => awaited(object)).toThrow(said);
+});

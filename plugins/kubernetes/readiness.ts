@@ -1,0 +1,45 @@
+import type * as k8s from "@kubernetes/client-node";
+
+/** Of an object that the API server has returned. */
+type Live = k8s.V1StatefulSet & k8s.V1Deployment & k8s.V1Job & k8s.V1PersistentVolumeClaim & k8s.V1Service;
+
+/**
+ * What an object still waits for; undefined when it is ready.
+ * @param binding `volumeBindingMode` of a claim's class
+ * @throws Error when it never will be
+ */
+export function awaited(object: k8s.KubernetesObject, binding?: string): string | undefined {
+  const { kind, metadata, spec, status } = object as Live;
+  const { "pulumi.com/skipAwait": skip, "pulumi.com/waitFor": waitFor } = metadata?.annotations ?? {};
+  if (skip === "true") return undefined;
+  if (waitFor !== undefined) return missingField(object, waitFor);
+  const failed = status?.conditions?.find(
+    (one) => (one.type === "Failed" && one.status === "True") || one.reason === "ProgressDeadlineExceeded",
+  );
+  if (failed) throw new Error(failed.message);
+  switch (kind) {
+    case "StatefulSet":
+    case "Deployment": {
+      if (status?.observedGeneration !== metadata?.generation) return "its controller to see it";
+      const rolls = spec?.updateStrategy?.type !== "OnDelete";
+      const counts = [status?.replicas, status?.readyReplicas, ...(rolls ? [status?.updatedReplicas] : [])];
+      return counts.every((count = 0) => count === spec?.replicas)
+        ? undefined
+        : "its pods to be new and ready";
+    }
+    case "Job":
+      return status?.completionTime ? undefined : "it to complete";
+    case "PersistentVolumeClaim":
+      return status?.phase === "Bound" || binding === "WaitForFirstConsumer" ? undefined : "a volume";
+    default:
+      return undefined;
+  }
+}
+
+function missingField(object: object, waitFor: string): string | undefined {
+  const path = /^jsonpath=\{\.([\w.]+)\}$/.exec(waitFor)?.[1];
+  if (path === undefined)
+    throw new Error(`waitFor ${waitFor} is not supported by the stand-in plugin: write jsonpath={.a.b}`);
+  const found = path.split(".").reduce<unknown>((value, key) => Object(value)[key], object);
+  return found === undefined ? path : undefined;
+}

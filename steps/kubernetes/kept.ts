@@ -1,0 +1,97 @@
+import type { V1PersistentVolumeClaim, V1Pod } from "@kubernetes/client-node";
+import { apiOf } from "../../hosts/kubernetes/api.js";
+import { filledKey, preparerOf, recordsName } from "../../hosts/kubernetes/names.js";
+import { pathOf } from "../../hosts/kubernetes/paths.js";
+import { obstacleOf, statusIn } from "../../hosts/kubernetes/pod-state.js";
+import { livePod } from "../../hosts/kubernetes/pods.js";
+import { changeRecords, type Records, readRecords, recordIn } from "../../hosts/kubernetes/records.js";
+import type { ClusterTarget } from "../../hosts/pod.js";
+import { objectName } from "../../topology/placement/kubernetes.js";
+import type { FormedStamp, Kept } from "../gates/stamp.js";
+import type { GateMember, GateQuorum } from "../specs.js";
+
+const formedKey = (quorum: string) => `formed.${quorum}`;
+const acceptedKey = (member: string) => `accepted.${member}`;
+
+/** What a namespace keeps about a quorum, by pod. @throws Error when it has lost its records */
+export async function keptInCluster(quorum: GateQuorum, cluster: ClusterTarget): Promise<Map<string, Kept>> {
+  const [records, claims, pods] = await Promise.all([
+    readRecords(cluster),
+    apiOf(cluster).then((api) =>
+      api.list<V1PersistentVolumeClaim>(pathOf(cluster.namespace, "PersistentVolumeClaim")),
+    ),
+    Promise.all(quorum.members.map(({ server }) => livePod({ name: server.name, cluster }))),
+  ]);
+  if (records?.network !== quorum.network)
+    throw new Error(
+      `namespace ${cluster.namespace} of ${cluster.context} has no ConfigMap ${recordsName} of this network, so nobody knows which volumes have held data.\n` +
+        "Is the context the right one? If it was deleted, put it back from a backup, or see docs/kubernetes.md: lost records.",
+    );
+  const stamp = recordIn<FormedStamp>(records, formedKey(quorum.name));
+  return new Map(
+    quorum.members.map((member, index): [string, Kept] => [
+      member.server.name,
+      {
+        volumes: volumesOf(member, records, claims, pods[index]),
+        accepted: records[acceptedKey(member.name)] ? [member.name] : [],
+        ...(stamp ? { stamp } : {}),
+        ...(records.hibernation ? { hibernated: true } : {}),
+      },
+    ]),
+  );
+}
+
+/**
+ * Whether a member's volumes hold their data. Only its pod can look into them. Until it has, a claim with a volume or a
+ * snapshot behind it counts as filled: it may be a restored one, and if not, the pod refuses to start.
+ */
+export function volumesOf(
+  { volumes, container }: Pick<GateMember, "volumes" | "container">,
+  records: Records,
+  claims: readonly V1PersistentVolumeClaim[],
+  pod: V1Pod | undefined,
+): Kept["volumes"] {
+  const refused = pod && obstacleOf(pod)?.kind === "volume-emptied";
+  const passed = statusIn(pod, preparerOf(container))?.state?.terminated?.exitCode === 0;
+  return Object.fromEntries(
+    volumes.map((volume) => {
+      const claim = claims.find(({ metadata }) => metadata?.name === objectName(volume));
+      if (!claim || claim.status?.phase === "Lost") return [volume, "absent"];
+      const likely =
+        records[filledKey(objectName(volume))] && (claim.spec?.volumeName || claim.spec?.dataSourceRef);
+      return [volume, !refused && (passed || likely) ? "data" : "empty"];
+    }),
+  );
+}
+
+/** Records that a quorum is whole. From then on its pods do not start on empty volumes. */
+export async function stampInCluster(
+  quorum: GateQuorum,
+  stamp: FormedStamp,
+  cluster: ClusterTarget,
+): Promise<void> {
+  await changeRecords(cluster, (records) => {
+    const before = Object.values(recordIn<FormedStamp>(records, formedKey(quorum.name))?.members ?? {});
+    return Object.fromEntries([
+      [formedKey(quorum.name), JSON.stringify(stamp)],
+      // A later member may have the name of one that has left.
+      ...before.flatMap(({ volumes }) => volumes.map((volume) => [filledKey(objectName(volume)), undefined])),
+      ...quorum.members.flatMap(({ name, volumes }) => [
+        [acceptedKey(name), undefined],
+        ...volumes.map((volume) => [filledKey(objectName(volume)), "yes"]),
+      ]),
+    ]);
+  });
+}
+
+/** Records that the operator lets a member start with empty volumes. */
+export function acceptInCluster(
+  member: string,
+  volumes: readonly string[],
+  cluster: ClusterTarget,
+): Promise<void> {
+  return changeRecords(cluster, () => ({
+    [acceptedKey(member)]: "yes",
+    ...Object.fromEntries(volumes.map((volume) => [filledKey(objectName(volume)), undefined])),
+  }));
+}

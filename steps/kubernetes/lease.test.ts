@@ -1,0 +1,34 @@
+import { expect, test } from "vitest";
+import { givingBack, taking } from "./lease.js";
+
+const by = (user: string, now: number) => ({
+  holder: { id: user, verb: "restart", user, host: "pc", time: "noon" },
+  seconds: 180,
+  now,
+});
+const ann = by("ann", 0);
+const { set: held } = taking({}, ["orderers"], ann);
+
+test("another operator gets none of the quorums while one is held", () => {
+  expect(taking(held, ["kafka", "orderers"], by("bob", 60_000))).toEqual({
+    taken: { held: { seconds: 120, holder: ann.holder }, left: [] },
+    set: {},
+  });
+});
+
+test("a lease that has run out is taken over, and both are in the events", () => {
+  const { taken, set } = taking(held, ["orderers"], by("bob", 180_000));
+  expect(taken).toEqual({ left: [ann.holder] });
+  expect(set.events?.split("\n").map((line) => JSON.parse(line).user)).toEqual(["ann", "bob"]);
+});
+
+test("a renewal moves the end and is no event", () => {
+  expect(taking(held, ["orderers"], by("ann", 30_000)).set).toEqual({
+    "lease.orderers": expect.stringContaining('"until":210000'),
+  });
+});
+
+test("only its holder gives a lease back", () => {
+  expect(givingBack(held, ["orderers"], by("bob", 0).holder)).toStrictEqual({});
+  expect(givingBack(held, ["orderers"], ann.holder)).toStrictEqual({ "lease.orderers": undefined });
+});

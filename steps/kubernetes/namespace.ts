@@ -1,0 +1,74 @@
+import type { KubernetesObject } from "@kubernetes/client-node";
+import { apiOf } from "../../hosts/kubernetes/api.js";
+import { ignoring } from "../../hosts/kubernetes/errors.js";
+import { label, recordsName } from "../../hosts/kubernetes/names.js";
+import { namespacePath, type ObjectKind, pathOf } from "../../hosts/kubernetes/paths.js";
+import { removeWholly } from "../../hosts/kubernetes/pods.js";
+import { readRecords } from "../../hosts/kubernetes/records.js";
+import type { ClusterTarget } from "../../hosts/pod.js";
+import type { Step } from "../step.js";
+
+/** A network in its namespace. */
+export interface NamespaceSpec {
+  readonly cluster: ClusterTarget;
+  readonly stack: string;
+  /** Random id of the network. */
+  readonly network: string;
+  readonly data: "keep" | "delete";
+  /** Whether the namespace goes with the data. */
+  readonly createNamespace: boolean;
+}
+
+/** Claims a namespace for a network. @throws Error when another one was faster */
+export const claimNamespace: Step<NamespaceSpec> = {
+  async run({ cluster, stack, network }) {
+    const records = {
+      metadata: { name: recordsName, labels: { [label.network]: network } },
+      data: { stack, network },
+    };
+    await (await apiOf(cluster))
+      .send("POST", pathOf(cluster.namespace, "ConfigMap"), records)
+      .catch(ignoring(409));
+    if ((await readRecords(cluster))?.network !== network)
+      throw new Error(
+        `another network has claimed namespace ${cluster.namespace}. Name another in cluster.namespace`,
+      );
+  },
+};
+
+/** In the order of removal. All but the last two are there only when a killed run has left them. */
+const ours: readonly ObjectKind[] = [
+  "Deployment",
+  "StatefulSet",
+  "TLSRoute",
+  "Service",
+  "NetworkPolicy",
+  "PodDisruptionBudget",
+  "Secret",
+  "PersistentVolumeClaim",
+  "ConfigMap",
+];
+
+/** Runs when the stack is destroyed. Unless it keeps its data, removes all that carries the network's id. */
+export const leaveNamespace: Step<NamespaceSpec> = {
+  async run({ cluster, network, data, createNamespace }) {
+    if (data === "keep") return;
+    const api = await apiOf(cluster);
+    for (const kind of ours) {
+      const listed = api.list<KubernetesObject>(pathOf(cluster.namespace, kind), {
+        [label.network]: network,
+      });
+      // Only a stack with routes needs rights for them.
+      const found = (await (kind === "TLSRoute" ? listed.catch(ignoring(403)) : listed)) ?? [];
+      await Promise.all(
+        found.map(({ metadata }) => removeWholly(api, pathOf(cluster.namespace, kind, metadata?.name))),
+      );
+    }
+    const path = namespacePath(cluster.namespace);
+    if (
+      createNamespace &&
+      (await api.get<KubernetesObject>(path))?.metadata?.labels?.[label.network] === network
+    )
+      await removeWholly(api, path);
+  },
+};

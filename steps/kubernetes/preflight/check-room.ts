@@ -1,0 +1,86 @@
+import { label } from "../../../hosts/kubernetes/names.js";
+import { readQuantity, sizeQuantity } from "../../../topology/kubernetes/quantity.js";
+import { usageOf } from "../../../topology/kubernetes/usage.js";
+import { about, fail, type PreflightRow, pass, warn } from "../../preflight/report.js";
+import type { ClusterFacts } from "./facts.js";
+import type { ClusterCheckSpec } from "./spec.js";
+
+/** Whether there are enough nodes. One that is down or cordoned counts: that must not keep the operator from a change. */
+export function checkNodes(spec: ClusterCheckSpec, { nodes }: ClusterFacts): PreflightRow {
+  const least = spec.spread === "required" ? spec.mostMembers : 1;
+  const wanted = `${least} or more`;
+  if (nodes === "hidden") return warn("nodes", "may not look", wanted, "make sure of it yourself");
+  const usable = nodes.filter((node) =>
+    (node.spec?.taints ?? []).every(
+      ({ key, value = "", effect }) =>
+        effect === "PreferNoSchedule" || key.startsWith("node.kubernetes.io/") || spec.nodes[key] === value,
+    ),
+  );
+  const found = String(usable.length);
+  // A pool may grow from nothing when pods wait.
+  if (usable.length === 0)
+    return (spec.spread === "required" ? fail : warn)(
+      "nodes",
+      found,
+      wanted,
+      "add nodes, or correct the labels in cluster.nodes",
+    );
+  if (usable.length < least)
+    return fail(
+      "nodes",
+      found,
+      wanted,
+      "add nodes, or let members of a quorum share one: cluster.spread: preferred",
+    );
+  for (const what of ["cpu", "memory"]) {
+    const has = usable.reduce((sum, { status }) => sum + readQuantity(status?.allocatable?.[what] ?? "0"), 0);
+    const needed = spec.needs[`requests.${what}`] ?? 0;
+    if (has < needed)
+      return warn(
+        "nodes",
+        `${what} ${amount(what, has)} in all`,
+        amount(what, needed),
+        "unless the cluster grows by itself, add nodes or take a smaller tier",
+      );
+  }
+  return pass("nodes", found, wanted);
+}
+
+/** Whether each quota has room for the network, beside what others use of it. */
+export function checkQuotas(
+  { needs, names, claims: planned }: ClusterCheckSpec,
+  { quotas, pods, claims }: ClusterFacts,
+): PreflightRow[] {
+  // Not pods that leave, such as an old chaincode: they run until the end of the update.
+  const ours = usageOf(
+    pods.flatMap(({ metadata, spec }) => (names.includes(metadata?.labels?.[label.pod] ?? "") && spec) || []),
+    claims.flatMap(({ metadata, spec }) => (Object.hasOwn(planned, metadata?.name ?? "") && spec) || []),
+  );
+  // A quota with scopes may not be about our pods.
+  const general = quotas.filter(({ spec }) => !spec?.scopes && !spec?.scopeSelector);
+  return general.map(({ metadata, spec, status }) => {
+    const short = Object.entries(spec?.hard ?? {}).flatMap(([what, hard]) => {
+      const key = what.replace(/^(cpu|memory)$/, "requests.$1").replace("count/", "");
+      const more = (needs[key] ?? 0) - (ours[key] ?? 0);
+      const needed = readQuantity(status?.used?.[what] ?? "0") + more;
+      const exceeds = more > rounding && needed > readQuantity(hard) + rounding;
+      return exceeds ? [{ found: `${what} ${hard}`, wanted: `${what} ${amount(what, needed)}` }] : [];
+    });
+    const all = (side: "found" | "wanted") => short.map((one) => one[side]).join(", ");
+    return about(
+      metadata?.name ?? "",
+      short.length === 0
+        ? pass("quota", "has room", "room")
+        : fail("quota", all("found"), all("wanted"), "have it raised, or make the network smaller"),
+    );
+  });
+}
+
+/** Sums of fractions of processors are not exact. */
+const rounding = 1e-6;
+
+function amount(what: string, figure: number): string {
+  return /memory|storage/.test(what)
+    ? sizeQuantity(Math.ceil(figure / 1024 ** 2))
+    : String(Number(figure.toFixed(3)));
+}

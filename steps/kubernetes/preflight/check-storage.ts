@@ -1,0 +1,114 @@
+import type { V1PersistentVolume } from "@kubernetes/client-node";
+import { label } from "../../../hosts/kubernetes/names.js";
+import { kubectlOf } from "../../../hosts/pod.js";
+import { commandLine } from "../../../hosts/ssh/quote.js";
+import { readQuantity, sizeQuantity } from "../../../topology/kubernetes/quantity.js";
+import { about, fail, type PreflightRow, pass, warn } from "../../preflight/report.js";
+import type { ClusterFacts } from "./facts.js";
+import type { ClusterCheckSpec } from "./spec.js";
+
+const mebibytesOf = (quantity = "0") => readQuantity(quantity) / 1024 ** 2;
+
+/** Whether the claims that are not bound yet can get volumes. */
+export function checkClass(
+  spec: ClusterCheckSpec,
+  { classes, volumes, drivers, claims }: ClusterFacts,
+): PreflightRow {
+  const wanted = "one that gives volumes";
+  const bound = claims.filter((claim) => claim.spec?.volumeName).map(({ metadata }) => metadata?.name);
+  const open = Object.entries(spec.claims).flatMap(([name, size]) => (bound.includes(name) ? [] : size));
+  if (open.length === 0) return pass("storage class", "every claim has its volume", wanted);
+  // The class of a claim cannot change.
+  const stuck = claims
+    .filter(
+      ({ spec: claim }) =>
+        spec.storageClass && !claim?.volumeName && claim?.storageClassName !== spec.storageClass,
+    )
+    .flatMap(({ metadata: { name = "" } = {} }) => (name in spec.claims ? name : []));
+  if (stuck.length > 0) {
+    const removal = commandLine([...kubectlOf(spec.target), "delete", "pvc", ...stuck]);
+    return fail(
+      "storage class",
+      `${stuck.length} claims still wait for another class`,
+      wanted,
+      `they hold nothing: ${removal}, then pulumi up --refresh`,
+    );
+  }
+  if (classes === "hidden")
+    return warn("storage class", "may not look", wanted, "make sure of cluster.storageClass yourself");
+  const chosen = classes.find(({ metadata }) =>
+    spec.storageClass === undefined
+      ? metadata?.annotations?.["storageclass.kubernetes.io/is-default-class"] === "true"
+      : metadata?.name === spec.storageClass,
+  );
+  if (!chosen) {
+    const known = classes.map(({ metadata }) => metadata?.name).join(", ");
+    const remedy =
+      known === "" ? "install a storage driver with a class" : `set cluster.storageClass to one of: ${known}`;
+    return fail("storage class", `no class ${spec.storageClass ?? "is the default"}`, wanted, remedy);
+  }
+  const { provisioner, metadata: { name = "" } = {} } = chosen;
+  if (provisioner === "kubernetes.io/no-provisioner" && volumes !== "hidden") {
+    const lacking = withoutVolume(
+      open,
+      volumes.filter((one) => one.spec?.storageClassName === name),
+    );
+    if (lacking.length > 0)
+      return fail(
+        "storage class",
+        `${name} makes no volumes, and too few are free`,
+        wanted,
+        `create volumes of ${lacking.map(sizeQuantity).join(", ")}, or set another cluster.storageClass`,
+      );
+  }
+  // The name of a CSI driver has no slash. Nearly all register themselves, but they need not.
+  if (
+    !provisioner.includes("/") &&
+    drivers !== "hidden" &&
+    !drivers.some(({ metadata }) => metadata?.name === provisioner)
+  )
+    return warn(
+      "storage class",
+      `no driver ${provisioner} for ${name}`,
+      wanted,
+      "install it, or set another cluster.storageClass",
+    );
+  return pass("storage class", name, wanted);
+}
+
+/** Sizes for which no free volume is left, when the largest choose first. */
+function withoutVolume(sizes: readonly number[], volumes: readonly V1PersistentVolume[]): number[] {
+  const free = volumes
+    .filter(({ status }) => status?.phase === "Available")
+    .map(({ spec }) => mebibytesOf(spec?.capacity?.storage))
+    .sort((a, b) => b - a);
+  const lacking: number[] = [];
+  for (const size of [...sizes].sort((a, b) => b - a)) {
+    if (size <= (free[0] ?? 0)) free.shift();
+    else lacking.push(size);
+  }
+  return lacking;
+}
+
+/** One row for each role whose claims cannot get their new size. */
+export function checkSizes(spec: ClusterCheckSpec, { classes, claims }: ClusterFacts): PreflightRow[] {
+  const rows = claims.flatMap(({ metadata, spec: claim }) => {
+    const wanted = spec.claims[metadata?.name ?? ""];
+    const has = mebibytesOf(claim?.resources?.requests?.storage);
+    const grows =
+      classes === "hidden" ||
+      classes.some((one) => one.metadata?.name === claim?.storageClassName && one.allowVolumeExpansion);
+    if (wanted === undefined || wanted === has || (wanted > has && grows)) return [];
+    const role = metadata?.labels?.[label.role] ?? "";
+    const why =
+      wanted < has ? "a volume cannot shrink" : `class ${claim?.storageClassName} lets no volume grow`;
+    const row = fail(
+      "volume size",
+      `${sizeQuantity(has)}, and ${why}`,
+      sizeQuantity(wanted),
+      `set cluster.disks.${role}: ${sizeQuantity(has)}B`,
+    );
+    return [[role, about(role, row)] as const];
+  });
+  return [...new Map(rows).values()];
+}

@@ -1,0 +1,109 @@
+import type * as k8s from "@kubernetes/client-node";
+import { type Api, apiOf } from "../../../hosts/kubernetes/api.js";
+import { ignoring } from "../../../hosts/kubernetes/errors.js";
+import { namespacePath, type ObjectKind, pathOf, resources } from "../../../hosts/kubernetes/paths.js";
+import { type Records, readRecords } from "../../../hosts/kubernetes/records.js";
+import { messageOf } from "../../../hosts/ssh/errors.js";
+import { rightsFor } from "./rights.js";
+import type { ClusterCheckSpec } from "./spec.js";
+
+/** The part of a Gateway that preflight reads. */
+interface Gateway {
+  readonly spec: {
+    readonly listeners: readonly {
+      readonly tls?: { readonly mode?: string };
+      readonly allowedRoutes?: { readonly namespaces?: { readonly from?: string } };
+    }[];
+  };
+}
+
+/** What a cluster told. `hidden`: the operator may not look, as is usual with rights in one namespace only. */
+export interface ClusterFacts {
+  readonly version: string;
+  readonly namespace: k8s.V1Namespace | undefined | "hidden";
+  readonly nodes: readonly k8s.V1Node[] | "hidden";
+  readonly classes: readonly k8s.V1StorageClass[] | "hidden";
+  readonly volumes: readonly k8s.V1PersistentVolume[] | "hidden";
+  readonly drivers: readonly k8s.V1CSIDriver[] | "hidden";
+  readonly gateway: Gateway | undefined | "hidden";
+  readonly hasRoutes: boolean;
+  /** Resources for which a right is missing. */
+  readonly denied: readonly string[];
+  readonly records: Records | undefined;
+  readonly quotas: readonly k8s.V1ResourceQuota[];
+  readonly pods: readonly k8s.V1Pod[];
+  readonly claims: readonly k8s.V1PersistentVolumeClaim[];
+  /** The namespace's objects of the kinds that are named after our pods. */
+  readonly named: readonly k8s.KubernetesObject[];
+  /** Why sample pods would not be admitted. */
+  readonly refusals: readonly string[];
+}
+
+/** Asks a cluster. Changes nothing. @throws ClusterError when it cannot be asked */
+export async function clusterFacts(spec: ClusterCheckSpec): Promise<ClusterFacts> {
+  const { target, outside } = spec;
+  const api = await apiOf(target);
+  const version = (await api.get<k8s.VersionInfo>("/version"))?.gitVersion ?? "";
+  const seen = <T>(asked: Promise<T>) =>
+    asked.catch((error: unknown) => ignoring(403)(error) ?? ("hidden" as const));
+  const inside = async <T>(kind: ObjectKind) =>
+    (await api.list<T>(pathOf(target.namespace, kind)).catch(ignoring(403))) ?? [];
+  const gateway = outside?.type === "TLSRoute" ? outside.gateway : undefined;
+  const served = gateway && (await api.get<k8s.V1APIResourceList>(`/apis/${resources.TLSRoute[0]}`));
+  const named = (["Service", "Secret", "StatefulSet", "Deployment", "NetworkPolicy"] as const).map(
+    async (kind) =>
+      (await inside<k8s.KubernetesObject>(kind)).map(({ metadata = {} }) => ({ kind, metadata })),
+  );
+  return {
+    version,
+    named: (await Promise.all(named)).flat(),
+    namespace: await seen(api.get<k8s.V1Namespace>(namespacePath(target.namespace))),
+    nodes: await seen(api.list<k8s.V1Node>("/api/v1/nodes", spec.nodes)),
+    classes: await seen(api.list<k8s.V1StorageClass>("/apis/storage.k8s.io/v1/storageclasses")),
+    volumes: await seen(api.list<k8s.V1PersistentVolume>("/api/v1/persistentvolumes")),
+    drivers: await seen(api.list<k8s.V1CSIDriver>("/apis/storage.k8s.io/v1/csidrivers")),
+    gateway: gateway && (await seen(api.get<Gateway>(pathOf(gateway.namespace, "Gateway", gateway.name)))),
+    hasRoutes: served?.resources.some(({ kind }) => kind === "TLSRoute") ?? false,
+    denied: await deniedIn(api, spec),
+    records: await readRecords(target).catch(ignoring(403)),
+    quotas: await inside("ResourceQuota"),
+    pods: await inside("Pod"),
+    claims: await inside("PersistentVolumeClaim"),
+    refusals: await refusalsOf(api, spec),
+  };
+}
+
+async function deniedIn(api: Api, spec: ClusterCheckSpec): Promise<string[]> {
+  const asked = rightsFor(spec).flatMap(({ apiGroups: [group], resources: names, verbs }) =>
+    names.map(async (name) => {
+      const [resource, subresource] = name.split("/");
+      for (const verb of verbs) {
+        const resourceAttributes = { namespace: spec.target.namespace, group, resource, subresource, verb };
+        const path = "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews";
+        const { status } = await api.send<k8s.V1SelfSubjectAccessReview>("POST", path, {
+          spec: { resourceAttributes },
+        });
+        if (!status?.allowed) return [`${verb} ${name}`];
+      }
+      return [];
+    }),
+  );
+  return (await Promise.all(asked)).flat();
+}
+
+async function refusalsOf(api: Api, { target, samples }: ClusterCheckSpec): Promise<string[]> {
+  const asked = Object.entries(samples).map(([roles, spec]) =>
+    api
+      .send("POST", `${pathOf(target.namespace, "Pod")}?dryRun=All`, {
+        metadata: { name: `sample-${roles}` },
+        spec,
+      })
+      .catch(ignoring(404))
+      .then(
+        () => [],
+        (error: unknown) => [messageOf(error)],
+      ),
+  );
+  // A sample comes on top of the pods that run. The quota has a check of its own.
+  return (await Promise.all(asked)).flat().filter((said) => !said.includes("exceeded quota"));
+}

@@ -1,0 +1,77 @@
+import { ClusterError } from "../../../hosts/kubernetes/errors.js";
+import {
+  fail,
+  openReports,
+  type PreflightReport,
+  type PreflightRow,
+  renderReports,
+  worst,
+} from "../../preflight/report.js";
+import type { Step } from "../../step.js";
+import { checkGateway, checkNamespace, checkRights, checkVersion } from "./check-access.js";
+import { checkNodes, checkQuotas } from "./check-room.js";
+import { checkClass, checkSizes } from "./check-storage.js";
+import { type ClusterFacts, clusterFacts } from "./facts.js";
+import type { ClusterCheckSpec } from "./spec.js";
+
+/** Every check of a cluster. */
+export function judgeCluster(spec: ClusterCheckSpec, facts: ClusterFacts): PreflightRow[] {
+  return [
+    checkVersion(facts),
+    checkNamespace(spec, facts),
+    ...checkRights(facts),
+    checkNodes(spec, facts),
+    checkClass(spec, facts),
+    ...checkSizes(spec, facts),
+    ...checkQuotas(spec, facts),
+    ...checkGateway(spec, facts),
+  ];
+}
+
+/**
+ * Asks a cluster and judges its answers. One that cannot be asked is a failed row.
+ * @param before the context of the last run. Under another name the same network must be found
+ */
+export async function checkCluster(
+  spec: ClusterCheckSpec,
+  before: string = spec.target.context,
+): Promise<PreflightReport> {
+  const server = spec.target.context;
+  try {
+    const facts = await clusterFacts(spec);
+    if (before === server || facts.records) return { server, rows: judgeCluster(spec, facts) };
+    return {
+      server,
+      rows: [
+        fail(
+          "context",
+          "the network is not there",
+          "the cluster that holds its data",
+          `put back cluster.context: ${before}`,
+        ),
+      ],
+    };
+  } catch (error) {
+    if (!(error instanceof ClusterError)) throw error;
+    return {
+      server,
+      rows: [
+        fail("context", error.message, "its API server answers", `try: kubectl --context ${server} version`),
+      ],
+    };
+  }
+}
+
+/** Checks a cluster before anything on it is changed. All findings come in one table. */
+export const clusterPreflight: Step<ClusterCheckSpec> = {
+  async run(spec) {
+    const { context } = JSON.parse(process.env.PULUMI_COMMAND_STDOUT || "{}") as {
+      readonly context?: string;
+    };
+    const open = openReports([await checkCluster(spec, context)]);
+    if (worst(open) === "fail")
+      throw new Error(`${renderReports(open)}\nNothing was changed on the cluster.`);
+    if (open.length > 0) process.stderr.write(`${renderReports(open)}\n`);
+    return { context: spec.target.context };
+  },
+};

@@ -1,0 +1,53 @@
+import type { V1PodSpec } from "@kubernetes/client-node";
+import { podsOf, volumeMiB } from "../../../topology/kubernetes/pods.js";
+import { type Usage, usageOf } from "../../../topology/kubernetes/usage.js";
+import { claimSpec, type PodImages, podSpec } from "../../../topology/kubernetes/workloads.js";
+import type { PlannedCluster } from "../../../topology/model/cluster.js";
+import type { ClusterPlan } from "../../../topology/model/plan.js";
+import { objectName } from "../../../topology/placement/kubernetes.js";
+
+/** Everything that preflight asks of a cluster. */
+export interface ClusterCheckSpec
+  extends Pick<
+    PlannedCluster,
+    "target" | "createNamespace" | "storageClass" | "nodes" | "spread" | "outside"
+  > {
+  /** Random id of the network; undefined until the first `up` has created it. */
+  readonly network: string | undefined;
+  /** Members of the largest quorum. */
+  readonly mostMembers: number;
+  readonly needs: Usage;
+  /** Names of the pods, which their Services, Secrets and workloads have too. */
+  readonly names: readonly string[];
+  /** Sizes in MiB, by claim. */
+  readonly claims: Readonly<Record<string, number>>;
+  /** One pod for each set of roles, by those roles. The cluster is asked whether it would admit them. */
+  readonly samples: Readonly<Record<string, V1PodSpec>>;
+}
+
+/** What to ask for a plan. */
+export function clusterCheckSpec(
+  plan: ClusterPlan,
+  images: PodImages,
+  network: string | undefined,
+): ClusterCheckSpec {
+  const { target, createNamespace, storageClass, nodes, spread, outside } = plan.cluster;
+  const pods = podsOf(plan).map(
+    (pod) =>
+      [[pod.main, ...pod.companions].map(({ role }) => role).join("-"), podSpec(plan, pod, images)] as const,
+  );
+  const volumes = plan.services.flatMap((service) => service.volumes.map(({ name }) => ({ name, service })));
+  return {
+    ...{ target, createNamespace, storageClass, nodes, spread, outside, network },
+    mostMembers: Math.max(...plan.quorums.map(({ members }) => members.length)),
+    needs: usageOf(
+      pods.map(([, spec]) => spec),
+      volumes.map(({ service }) => claimSpec(plan, service)),
+    ),
+    names: plan.cluster.pods.map(({ name }) => name),
+    claims: Object.fromEntries(
+      volumes.map(({ name, service }) => [objectName(name), volumeMiB(plan, service)]),
+    ),
+    samples: Object.fromEntries(pods),
+  };
+}

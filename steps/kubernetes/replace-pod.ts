@@ -1,0 +1,91 @@
+import { specAnnotation } from "../../hosts/kubernetes/names.js";
+import { endPod, findPod, scale } from "../../hosts/kubernetes/pods.js";
+import { Links } from "../../hosts/links.js";
+import type { Pod } from "../../hosts/pod.js";
+import type { Reach } from "../../hosts/reach.js";
+import { reachOver } from "../../hosts/reach-over.js";
+import { whyDown } from "../../topology/quorum/health.js";
+import { mayRestart } from "../../topology/quorum/may-restart.js";
+import { type GateSecrets, withClient } from "../gates/client-port.js";
+import { provedBefore } from "../gates/in-sync.js";
+import { isBeingBorn, readKept } from "../gates/kept.js";
+import { leaseOfUp, withLease } from "../gates/lease.js";
+import { refuseHibernated } from "../gates/ready.js";
+import { waitUntil } from "../gates/wait.js";
+import { waitForQuorum } from "../gates/wait-for-quorum.js";
+import type { GateQuorum } from "../specs.js";
+import type { Step } from "../step.js";
+
+/** A member whose StatefulSet was created or changed. */
+export interface ReplacePodSpec {
+  readonly quorum: GateQuorum;
+  readonly member: string;
+  readonly pod: Pod;
+  /** The hash that its pod must carry. */
+  readonly spec: string;
+  /** Tells this change from all earlier ones. */
+  readonly container: string;
+}
+
+/**
+ * Deletes a member's pod if it is an old one, so that its StatefulSet makes the new one. The quorum is asked right before:
+ * a run may go on hours after its ready gate.
+ */
+export const replacePod: Step<ReplacePodSpec, GateSecrets> = {
+  run: ({ member, pod, spec, container, ...rest }, secrets) =>
+    Links.during(async (links) => {
+      if (provedBefore(container, process.env.PULUMI_COMMAND_STDOUT)) return { container };
+      const quorum = withClient(rest.quorum, secrets);
+      const kept = await readKept(quorum, links);
+      refuseHibernated(quorum, kept);
+      await untilObserved(pod, quorum.deadlineSeconds);
+      const { workload, pod: old } = await findPod(pod);
+      if (old && old.metadata?.annotations?.[specAnnotation] !== spec) {
+        if (isBeingBorn(kept)) await endPod(pod, old);
+        else
+          await withLease(leaseOfUp(quorum), links, "pass on", async () => {
+            await untilSpared(quorum, member, reachOver(links));
+            await endPod(pod, old);
+          });
+      }
+      if (workload?.spec?.replicas === 0) await scale(pod, 1);
+      return { container };
+    }),
+};
+
+/** Until the controller has seen the change, it would make the old pod again. */
+function untilObserved(pod: Pod, deadlineSeconds: number): Promise<void> {
+  return waitUntil({
+    deadlineSeconds,
+    say: (line) => process.stderr.write(`waiting ${line}\n`),
+    async look() {
+      const { workload, pod: old } = await findPod(pod);
+      if (!workload) throw new Error(`StatefulSet ${pod.name} is gone. Run pulumi up --refresh`);
+      const seen = !old || workload.status?.observedGeneration === workload.metadata?.generation;
+      return {
+        unmet: seen
+          ? []
+          : [{ member: pod.name, condition: "the cluster's controller has not seen the change" }],
+        restarts: {},
+      };
+    },
+  });
+}
+
+function untilSpared(quorum: GateQuorum, member: string, reach: Reach): Promise<void> {
+  return waitForQuorum(
+    {
+      title: `${quorum.name} cannot spare ${member}`,
+      goal: `${quorum.name} can spare ${member}`,
+      quorum,
+      judge(health) {
+        // A member that is down may go, but one that the API server did not tell of may be up.
+        if (health.members[member]?.container.status === "unknown")
+          return [{ member, condition: whyDown({ name: member }, health) }];
+        const permission = mayRestart(quorum, health, [member]);
+        return permission.ok ? [] : [{ member, condition: `${permission.refused}; ${permission.remedy}` }];
+      },
+    },
+    reach,
+  );
+}

@@ -1,0 +1,41 @@
+import { spawnSync } from "node:child_process";
+import { existsSync } from "node:fs";
+import { rm } from "node:fs/promises";
+import { run } from "../hosts/process.js";
+import { cached } from "../ops/checkout.js";
+import { readStamp, writeStamp } from "./stamp.js";
+
+/** Whether this machine can fetch programs from conda-forge. */
+export function hasMicromamba(): boolean {
+  return spawnSync("micromamba", ["--version"]).status === 0;
+}
+
+/** Where {@link ensureCondaPackages} puts the packages of this name. */
+export const condaFolder = (name: string): string => cached("tools", "conda", name);
+
+/**
+ * Installs packages of conda-forge, unless the same ones are there. micromamba verifies their checksums.
+ * @param packages each as `name=version` or `name=version=build`
+ * @returns their folder, with `bin` and `lib`
+ * @throws Error when there is no micromamba
+ */
+export async function ensureCondaPackages(
+  name: string,
+  packages: readonly string[],
+  onLine: (line: string) => void,
+): Promise<string> {
+  const prefix = condaFolder(name);
+  const wanted = packages.join(" ");
+  if (existsSync(prefix) && (await readStamp(`conda-${name}`)) === wanted) return prefix;
+  if (!hasMicromamba())
+    throw new Error(`no micromamba, which fetches ${name} from conda-forge. Install it, then try again`);
+  onLine(`fetching ${name} from conda-forge; this is done once`);
+  await rm(prefix, { recursive: true, force: true });
+  const channel = ["--override-channels", "--channel", "conda-forge"];
+  await run(["micromamba", "create", "--yes", "--quiet", "--prefix", prefix, ...channel, ...packages], {
+    onLine,
+    timeoutSeconds: 600,
+  });
+  await writeStamp(`conda-${name}`, wanted);
+  return prefix;
+}

@@ -1,0 +1,103 @@
+import { nodeOUs } from "./material.js";
+import type { ConnectionProfile, ProfileIdentity, ProfileNode } from "./profile.js";
+
+/** One identity of an organisation, and what it needs to know of the network. */
+export interface Application extends ProfileIdentity {
+  readonly user: string;
+  /** The organisation's profile, without keys. */
+  readonly profile: ConnectionProfile;
+  /** Certificate of the organisation's identity CA, PEM. */
+  readonly caCertificate: string;
+  /** Names of the chaincodes, by channel. */
+  readonly chaincodes: Readonly<Record<string, readonly string[]>>;
+}
+
+/** The one secret file of a bundle. */
+export const keyFile = "msp/keystore/key.pem";
+
+/** All that an application needs, by path. Certificates of peers and of orderers lie apart (BCS guide, 2.8). */
+export function sdkBundle(application: Application): Record<string, string> {
+  const { profile, certificate, key, caCertificate } = application;
+  const authorityOf = (nodes: ConnectionProfile["peers"]) => Object.values(nodes)[0]?.tlsCACerts.pem ?? "";
+  const json = (value: ConnectionProfile) => `${JSON.stringify(value, undefined, 2)}\n`;
+  const inside = { ...profile, peers: within(profile.peers), orderers: within(profile.orderers) };
+  return {
+    "README.md": readme(application),
+    "connection.json": json(profile),
+    ...(hasInside(profile) ? { "connection-inside.json": json(inside) } : {}),
+    "msp/config.yaml": nodeOUs,
+    "msp/cacerts/ca.pem": caCertificate,
+    "msp/signcerts/cert.pem": certificate,
+    [keyFile]: key,
+    "peers/tlsca.pem": authorityOf(profile.peers),
+    "orderers/tlsca.pem": authorityOf(profile.orderers),
+  };
+}
+
+function hasInside({ peers }: ConnectionProfile): boolean {
+  return Object.values(peers).some(({ insideUrl }) => insideUrl !== undefined);
+}
+
+function within(nodes: ConnectionProfile["peers"]): Record<string, ProfileNode> {
+  return Object.fromEntries(
+    Object.entries(nodes).map(([name, { insideUrl, ...node }]) => [
+      name,
+      { ...node, url: insideUrl ?? node.url },
+    ]),
+  );
+}
+
+function readme({ user, profile, chaincodes }: Application): string {
+  const { organization } = profile.client;
+  const channels = Object.keys(profile.channels).map(
+    (name) => `- ${name}: ${chaincodes[name]?.join(", ") || "no chaincode"}`,
+  );
+  const inside =
+    "| `connection-inside.json` | the same for applications within the cluster. Service discovery works only there |\n";
+  return `# ${user} of ${organization}
+
+Whoever has \`${keyFile}\` acts as ${user} of ${profile.organizations[organization]?.mspid}. Keep it secret.
+
+| File | What it is |
+|-|-|
+| \`connection.json\` | the connection profile: addresses of the peers and orderers. It holds no key |
+${hasInside(profile) ? inside : ""}| \`msp/\` | the identity, as \`CORE_PEER_MSPCONFIGPATH\` wants it |
+| \`peers/tlsca.pem\` | vouches for the organisation's peers |
+| \`orderers/tlsca.pem\` | vouches for the orderers. A client of Fabric's Gateway does not need it |
+
+Channels and their chaincodes:
+
+${channels.join("\n") || "- none"}
+
+## A first transaction
+
+Dial a peer's \`url\`, and ask for the peer's name in TLS (SNI). Save this as \`call.mjs\` in this folder:
+
+\`\`\`js
+import { createPrivateKey } from "node:crypto";
+import { readFileSync } from "node:fs";
+import grpc from "@grpc/grpc-js";
+import { connect, signers } from "@hyperledger/fabric-gateway";
+
+const [channel, chaincode, ...call] = process.argv.slice(2);
+const profile = JSON.parse(readFileSync("connection.json"));
+const [peer] = Object.keys(profile.channels[channel].peers);
+const tls = grpc.credentials.createSsl(readFileSync("peers/tlsca.pem"));
+const client = new grpc.Client(new URL(profile.peers[peer].url).host, tls, { "grpc.ssl_target_name_override": peer });
+const { mspid } = profile.organizations[profile.client.organization];
+const gateway = connect({
+  client,
+  identity: { mspId: mspid, credentials: readFileSync("msp/signcerts/cert.pem") },
+  signer: signers.newPrivateKeySigner(createPrivateKey(readFileSync("${keyFile}"))),
+});
+const answer = await gateway.getNetwork(channel).getContract(chaincode).submitTransaction(...call);
+console.log("committed", Buffer.from(answer).toString());
+client.close();
+\`\`\`
+
+\`\`\`sh
+npm install @hyperledger/fabric-gateway@1.10 @grpc/grpc-js
+node call.mjs CHANNEL CHAINCODE FUNCTION ARGUMENT...
+\`\`\`
+`;
+}

@@ -1,0 +1,141 @@
+import { label, specAnnotation } from "../../hosts/kubernetes/names.js";
+import type { ClusterPlan } from "../model/plan.js";
+import type { PlannedQuorum } from "../model/quorum.js";
+import type { PlannedService } from "../model/service.js";
+import { sortedEntries } from "../names.js";
+import { objectName } from "../placement/kubernetes.js";
+import { containerOf, mountName, type PodImage, preparerFor } from "./containers.js";
+import { labelValue, type PlannedPod, volumeMiB } from "./pods.js";
+import { sizeQuantity } from "./quantity.js";
+
+/** The images of a stack, as pods name them. */
+export interface PodImages {
+  of(service: PlannedService): PodImage;
+  /** Whether they are pulled with a login. */
+  readonly login: boolean;
+}
+
+/** The Secret with the login for the user's registry. */
+export const loginSecret = "consortium-registry";
+
+/** What a pod runs. It passes the restricted level of pod security. */
+export function podSpec(plan: ClusterPlan, pod: PlannedPod, images: PodImages) {
+  const { user, nodes } = plan.cluster;
+  const all = [...pod.companions, pod.main];
+  const initContainers = [
+    ...all.filter(({ volumes }) => volumes.length > 0).map((one) => preparerFor(one, images.of(one))),
+    // Sidecars: they start before the main container and stop after it.
+    ...pod.companions.map((one) => ({ ...containerOf(one, images.of(one)), restartPolicy: "Always" })),
+  ];
+  const chosen = sortedEntries(nodes);
+  return {
+    automountServiceAccountToken: false,
+    // Variables such as KAFKA_PORT would be read as settings.
+    enableServiceLinks: false,
+    terminationGracePeriodSeconds: all.reduce((sum, { stopSeconds }) => sum + stopSeconds, 0),
+    securityContext: {
+      runAsNonRoot: true,
+      runAsUser: user,
+      runAsGroup: user,
+      fsGroup: user,
+      fsGroupChangePolicy: "OnRootMismatch",
+      seccompProfile: { type: "RuntimeDefault" },
+    },
+    ...(images.login ? { imagePullSecrets: [{ name: loginSecret }] } : {}),
+    ...(chosen.length > 0
+      ? {
+          nodeSelector: Object.fromEntries(chosen),
+          tolerations: chosen.map(([key, value]) => ({ key, value })),
+        }
+      : {}),
+    affinity: affinityOf(plan, pod),
+    ...(initContainers.length > 0 ? { initContainers } : {}),
+    containers: [containerOf(pod.main, images.of(pod.main))],
+    volumes: [
+      { name: "scratch", emptyDir: {} },
+      ...(all.some(({ files }) => files.length > 0)
+        ? [{ name: "files", secret: { secretName: pod.name, defaultMode: 0o440 } }]
+        : []),
+      ...all.flatMap((service) =>
+        service.volumes.map((volume) => ({
+          name: mountName(service, volume),
+          persistentVolumeClaim: { claimName: objectName(volume.name) },
+        })),
+      ),
+    ],
+  };
+}
+
+/** Members of a quorum keep away from each other. A service that works for another one stays near it. */
+function affinityOf({ cluster, services }: ClusterPlan, { main, labels }: PlannedPod) {
+  const term = (topologyKey: string, key: string, value: string) => ({
+    topologyKey,
+    labelSelector: { matchLabels: { [key]: value } },
+  });
+  const preferring = (...terms: ReturnType<typeof term>[]) => ({
+    preferredDuringSchedulingIgnoredDuringExecution: terms.map((podAffinityTerm) => ({
+      weight: 100,
+      podAffinityTerm,
+    })),
+  });
+  const quorum = labels[label.quorum];
+  if (quorum === undefined) {
+    const served = services.filter(({ name }) => name === main.belongsTo);
+    return {
+      podAffinity: preferring(
+        ...served.map(({ server }) => term("kubernetes.io/hostname", label.pod, server)),
+      ),
+    };
+  }
+  const node = term("kubernetes.io/hostname", label.quorum, quorum);
+  const zone = term("topology.kubernetes.io/zone", label.quorum, quorum);
+  return {
+    podAntiAffinity:
+      cluster.spread === "required"
+        ? { requiredDuringSchedulingIgnoredDuringExecution: [node], ...preferring(zone) }
+        : preferring(node, zone),
+  };
+}
+
+/**
+ * A Deployment of one pod. `replicas` is left to its default, so that `./consortium stop` is no change of the stack.
+ * @param hash of everything that defines the pod
+ */
+export function deploymentSpec<Hash>(plan: ClusterPlan, pod: PlannedPod, images: PodImages, hash: Hash) {
+  return {
+    selector: { matchLabels: { [label.pod]: pod.name } },
+    template: {
+      metadata: { labels: pod.labels, annotations: { [specAnnotation]: hash } },
+      spec: podSpec(plan, pod, images),
+    },
+  };
+}
+
+/** A StatefulSet of one pod. A change of it replaces nothing: our gate deletes the pod when its quorum can spare it. */
+export function statefulSetSpec<Hash>(plan: ClusterPlan, pod: PlannedPod, images: PodImages, hash: Hash) {
+  return {
+    serviceName: pod.name,
+    updateStrategy: { type: "OnDelete" },
+    // In order, a pod that is not ready could not be stopped.
+    podManagementPolicy: "Parallel",
+    ...deploymentSpec(plan, pod, images, hash),
+  };
+}
+
+/** The claim for a volume of a service. */
+export function claimSpec(plan: ClusterPlan, service: PlannedService) {
+  const { storageClass } = plan.cluster;
+  return {
+    accessModes: ["ReadWriteOnce"],
+    ...(storageClass === undefined ? {} : { storageClassName: storageClass }),
+    resources: { requests: { storage: sizeQuantity(volumeMiB(plan, service)) } },
+  };
+}
+
+/** A drain takes one member at a time, as our gates do. Not `maxUnavailable`: it would not count one that was stopped. */
+export function budgetSpec({ name, members }: PlannedQuorum) {
+  return {
+    minAvailable: members.length - 1,
+    selector: { matchLabels: { [label.quorum]: labelValue(name) } },
+  };
+}

@@ -1,0 +1,65 @@
+import type { ClusterSettings } from "../../config/cluster-schema.js";
+import type { PlannedCluster } from "../model/cluster.js";
+import type { PlannedService } from "../model/service.js";
+import { groupedBy } from "../services-on.js";
+import type { Placement } from "./placement.js";
+
+const loopback = "127.0.0.1";
+const everywhere = "0.0.0.0";
+
+/** A name as Kubernetes allows it: `peer0.org1.example.com` is `peer0-org1-example-com`. */
+export function objectName(name: string): string {
+  return name.toLowerCase().replaceAll(/[^a-z0-9]/g, "-");
+}
+
+/** Services in pods. Each pod has a Service of its own name; containers of one pod meet on loopback. */
+export function onCluster({ namespace, domain }: Pick<ClusterSettings, "namespace" | "domain">): Placement {
+  const addressOf = (pod: string) => `${pod}.${namespace}.svc`;
+  const hostOf = (base: string, port: number) => `${base}-${port}`;
+  const sharedPort: Placement["sharedPort"] = (name, pod, port) => ({
+    name,
+    port,
+    exposure: "private",
+    address: addressOf(pod),
+  });
+  return {
+    addressOf,
+    // The last is the name of the pod's own address. ZooKeeper looks it up when another member dials it.
+    namesOf: (pod) => [addressOf(pod), `${addressOf(pod)}.${domain}`, `${pod}-0.${addressOf(pod)}.${domain}`],
+    ownAddress: () => loopback,
+    listenAddress: () => everywhere,
+    // The kubelet asks from outside the pod. A NetworkPolicy keeps other pods away.
+    probedAddress: everywhere,
+    nameOf: ({ server }) => addressOf(server),
+    containerOf: ({ role }) => role,
+    guests: {
+      baseOf: (pod) => pod,
+      hostOf,
+      place: ({ base, portName, port }) => ({
+        server: hostOf(base, port),
+        ports: [sharedPort(portName, hostOf(base, port), port)],
+      }),
+    },
+    sharedPort,
+    ownPort: (name, port) => ({ name, port, exposure: "loopback", address: loopback }),
+    hostEntries: () => ({}),
+  };
+}
+
+/** The cluster with the pods of these services. A pod with data keeps its identity: it is a StatefulSet of one. */
+export function planCluster(
+  { context, namespace, ...settings }: ClusterSettings,
+  services: readonly PlannedService[],
+): PlannedCluster {
+  const target = { context, namespace };
+  return {
+    ...settings,
+    target,
+    pods: [...groupedBy(services, ({ server }) => server)].map(([name, inside]) => ({
+      name,
+      address: onCluster({ ...settings, namespace }).addressOf(name),
+      workload: inside.some(({ volumes }) => volumes.length > 0) ? "StatefulSet" : "Deployment",
+      cluster: target,
+    })),
+  };
+}

@@ -1,0 +1,33 @@
+import type { StatusFinding } from "./report.js";
+import type { Seen } from "./seen.js";
+import { settledSeconds } from "./services.js";
+
+/** Percent of a machine's memory in use. Source: BCS guide, table 2-9. */
+const memoryLevels = { warn: 80, bad: 90 } as const;
+
+/** Servers and nodes that are short of memory or were just restarted. A node is named once for all its pods. */
+export function machinesAtRisk({ servers }: Pick<Seen, "servers">): StatusFinding[] {
+  const found = Object.entries(servers).flatMap(
+    ([server, { node, memoryPercent = 0, bootedSeconds = settledSeconds }]) => {
+      const subject = node === undefined ? server : `node ${node}`;
+      const level = memoryPercent > memoryLevels.bad ? "bad" : "warn";
+      const short: StatusFinding = {
+        level,
+        subject,
+        says: `${memoryPercent} % of its memory is in use`,
+        alarm: "node-memory",
+      };
+      const booted: StatusFinding = {
+        level: "warn",
+        subject,
+        says: `restarted ${bootedSeconds} s ago`,
+        alarm: "node-restarted",
+      };
+      return [
+        ...(memoryPercent > memoryLevels.warn ? [short] : []),
+        ...(bootedSeconds < settledSeconds ? [booted] : []),
+      ];
+    },
+  );
+  return [...new Map(found.map((one) => [`${one.subject} ${one.alarm}`, one])).values()];
+}
