@@ -101,7 +101,7 @@ export const cluster = z.strictObject({
     }),
   spread: z.enum(["required", "preferred"]).default("required").meta({
     description:
-      "Whether each member of a quorum must have a node of its own. Different zones are always preferred.",
+      "Whether each member of a quorum must have a node of its own, and each chaincode that of its peer. Different zones are always preferred.",
   }),
   user: z
     .int()

@@ -2,7 +2,7 @@ import type { ChannelConfig } from "../topology/fabric/blocks/index.js";
 import { type Edit, mychannelOf, organizationOf, redefine } from "./edits.js";
 import type { Episode } from "./episodes.js";
 import { configurations } from "./orderers.js";
-import type { Stage } from "./trial.js";
+import type { Stage, Trial } from "./trial.js";
 
 /** A change of the stack file of a running network. */
 export interface Change extends Omit<Episode, "run"> {
@@ -20,10 +20,10 @@ export interface Change extends Omit<Episode, "run"> {
 export function applied(
   { edit, shows, channel = "mychannel", ...episode }: Change,
   meanwhile?: (stage: Stage) => Promise<void>,
-): Episode {
+): Episode & Pick<Trial, "run"> {
   return {
     ...episode,
-    async run(stage) {
+    async run(stage: Stage) {
       const { bed, findings } = stage;
       await bed.change(edit);
       await meanwhile?.(stage);

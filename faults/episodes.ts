@@ -1,3 +1,4 @@
+import type { Load } from "../test/load/load.js";
 import { between, countOutcomes, longestGap } from "../test/load/record.js";
 import { summaryText } from "./bed.js";
 import type { Stage, Trial } from "./trial.js";
@@ -10,7 +11,7 @@ export interface Episode {
   /** Calls may fail meanwhile, e.g. because a leader goes. Default: each failed call is a problem. */
   readonly interrupts?: true;
   /** What it throws ends the trial. */
-  run(stage: Stage): Promise<void>;
+  run(stage: Stage, load: Load): Promise<void>;
 }
 
 /** A trial in which episodes follow each other under one load. */
@@ -26,7 +27,7 @@ export async function runEpisodes(name: string, stage: Stage, episodes: readonly
     for (const episode of episodes) {
       findings.say(episode.title);
       const begun = done.at(-1)?.ended ?? Date.now();
-      await episode.run(stage);
+      await episode.run(stage, load);
       await load.commits(4, 180);
       done.push({ ...episode, begun, ended: Date.now() });
       // Its last calls still wait for their block, and the next episode may take the leader away.

@@ -73,6 +73,13 @@ async function main(options: Options): Promise<void> {
   const chosen = choose(trials, options, chance);
   await requireEngine();
   say(`seed ${options.seed}: ${chosen.map(({ name }) => name).join(", ")}`);
+  if (options.few !== undefined)
+    say(
+      `left out: ${trials
+        .filter((trial) => !chosen.includes(trial))
+        .map(({ name }) => name)
+        .join(", ")}`,
+    );
   const results: TrialResult[] = [];
   for (const name of new Set(chosen.map(({ bed }) => bed))) {
     const here = chosen.filter(({ bed }) => bed === name);

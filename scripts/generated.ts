@@ -4,9 +4,11 @@ import { configurationReference } from "../config/reference.js";
 import { stackSchema } from "../config/schema.js";
 import { wefeTierTable } from "../config/wefe/tier-table.js";
 import { source } from "../ops/checkout.js";
-import { checkTable } from "../steps/preflight/catalogue.js";
+import { checkTable, clusterChecks } from "../steps/preflight/catalogue.js";
+import { code, markdownTable } from "../topology/plan-text/markdown.js";
 import { ruleGroups } from "../topology/rules/index.js";
 import { rulesReference } from "../topology/rules/reference.js";
+import { alarms } from "../topology/status/statuses.js";
 import { composeKeysReference } from "../topology/wefe/package/compose/reference.js";
 
 /** Committed files that follow from the schema and the rules, with the text they should have. Paths are relative to the project. */
@@ -17,8 +19,15 @@ export function generatedFiles(): Readonly<Record<string, string>> {
     "docs/rules.md": rulesReference(ruleGroups),
     "docs/wefe-compose-keys.md": composeKeysReference(),
     "docs/wefe.md": withPart("docs/wefe.md", "shares of a row", wefeTierTable()),
+    "docs/kubernetes.md": withPart("docs/kubernetes.md", "cluster checks", checkTable(clusterChecks)),
+    "docs/alarms.md": withPart("docs/alarms.md", "alarms", alarmTable()),
     "docs/checks.md": withPart("docs/checks.md", "preflight checks", checkTable()),
   };
+}
+
+function alarmTable(): string {
+  const rows = Object.entries(alarms).map(([name, { cause, action }]) => [code(name), cause, action]);
+  return markdownTable(["Alarm", "Cause", "Action"], rows).trimEnd();
 }
 
 /** A page of ours with one part of it generated. @throws Error when the page has no such part */

@@ -10,6 +10,7 @@ import type { ClusterPlan } from "../../topology/model/plan.js";
 import type { PlannedQuorum } from "../../topology/model/quorum.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import { objectName } from "../../topology/placement/kubernetes.js";
+import { Gates } from "../gates.js";
 import type {
   Ground,
   GroundArgs,
@@ -33,6 +34,8 @@ export class KubernetesGround implements Ground {
   readonly network: NetworkIdentity;
   readonly end: pulumi.Resource;
   readonly #around: PodSurroundings;
+  /** The gate of each member's quorum, by member. */
+  readonly #formed = new Gates();
   readonly outside: Ground["outside"];
 
   constructor(plan: ClusterPlan, { stack, founded }: GroundArgs, { name, parent }: StateParent) {
@@ -80,10 +83,15 @@ export class KubernetesGround implements Ground {
     const { plan, namespace, images } = this.#around;
     const pod = podOf(plan, service.server);
     const { hash, equip } = describePod(this.#around, pod, material, { parent });
+    // It goes to the node of the member that it works for.
+    const served = service.belongsTo === undefined ? [] : [this.#formed.of(service.belongsTo)];
     const resource = new k8s.apps.v1.Deployment(
       pod.name,
       { metadata: namespace.metadata(pod.name, pod.labels), spec: deploymentSpec(plan, pod, images, hash) },
-      namespace.options({ parent, dependsOn: equip(Promise.resolve(after).then((gates) => [...gates])) }),
+      namespace.options({
+        parent,
+        dependsOn: equip(Promise.resolve(after).then((gates) => [...gates, ...served])),
+      }),
     );
     return { resource, id: pulumi.interpolate`${resource.metadata.uid}/${hash}` };
   }
@@ -98,6 +106,7 @@ export class KubernetesGround implements Ground {
       { quorum, network: this.network, describe, after, ...(client ? { client } : {}) },
       { parent },
     );
+    for (const { name } of quorum.members) this.#formed.set(name, made.formed);
     // A budget for a single member would stop every drain for ever.
     if (quorum.members.length > 1)
       new k8s.policy.v1.PodDisruptionBudget(

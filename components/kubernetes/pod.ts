@@ -85,7 +85,7 @@ export function describePod(
       ...claims,
       new k8s.networking.v1.NetworkPolicy(
         pod.name,
-        { metadata, spec: policySpec(plan, pod) },
+        { metadata, spec: policySpec(pod) },
         namespace.options({ parent, dependsOn: after }),
       ),
       new k8s.core.v1.Service(

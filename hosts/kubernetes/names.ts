@@ -7,6 +7,8 @@ export const label = {
   network: "consortium.network",
   /** Name of the workload that a pod belongs to. */
   pod: "consortium.pod",
+  /** Name of the only workload that a pod works for. */
+  serves: "consortium.serves",
   role: "consortium.role",
   quorum: "consortium.quorum",
 } as const;

@@ -38,13 +38,11 @@ Deployment:
       type: RuntimeDefault
   affinity:
     podAffinity:
-      preferredDuringSchedulingIgnoredDuringExecution:
-        - weight: 100
-          podAffinityTerm:
-            topologyKey: kubernetes.io/hostname
-            labelSelector:
-              matchLabels:
-                consortium.pod: bar-org5-example-com
+      requiredDuringSchedulingIgnoredDuringExecution:
+        - topologyKey: kubernetes.io/hostname
+          labelSelector:
+            matchLabels:
+              consortium.pod: bar-org5-example-com
   containers:
     - image: .cache/images/mycc.tar
       imagePullPolicy: Never

@@ -63,6 +63,14 @@ StatefulSet:
             labelSelector:
               matchLabels:
                 consortium.quorum: peers-org5
+    podAffinity:
+      preferredDuringSchedulingIgnoredDuringExecution:
+        - weight: 50
+          podAffinityTerm:
+            topologyKey: kubernetes.io/hostname
+            labelSelector:
+              matchLabels:
+                consortium.serves: foo27-org5-example-com
   initContainers:
     - image: .cache/images/fabric-peer.tar
       imagePullPolicy: Never

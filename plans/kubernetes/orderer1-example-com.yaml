@@ -64,6 +64,14 @@ StatefulSet:
             labelSelector:
               matchLabels:
                 consortium.quorum: orderers
+    podAffinity:
+      preferredDuringSchedulingIgnoredDuringExecution:
+        - weight: 50
+          podAffinityTerm:
+            topologyKey: kubernetes.io/hostname
+            labelSelector:
+              matchLabels:
+                consortium.serves: orderer1-example-com
   initContainers:
     - image: .cache/images/fabric-orderer.tar
       imagePullPolicy: Never

@@ -63,6 +63,14 @@ StatefulSet:
             labelSelector:
               matchLabels:
                 consortium.quorum: peers-org1
+    podAffinity:
+      preferredDuringSchedulingIgnoredDuringExecution:
+        - weight: 50
+          podAffinityTerm:
+            topologyKey: kubernetes.io/hostname
+            labelSelector:
+              matchLabels:
+                consortium.serves: peer0-org1-example-com
   initContainers:
     - image: .cache/images/fabric-peer.tar
       imagePullPolicy: Never

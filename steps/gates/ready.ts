@@ -2,7 +2,7 @@ import { Links } from "../../hosts/links.js";
 import { clusterOf } from "../../hosts/pod.js";
 import type { Reach } from "../../hosts/reach.js";
 import { reachOver } from "../../hosts/reach-over.js";
-import { downMembers, isUp } from "../../topology/quorum/health.js";
+import { downMembers, isUp, whyDown } from "../../topology/quorum/health.js";
 import { changingMembers, mayRollOut, rolloutOrder } from "../../topology/quorum/rollout.js";
 import type { Health, QuorumRules } from "../../topology/quorum/rules.js";
 import { askerOf } from "../networks.js";
@@ -38,9 +38,12 @@ export const ready: Step<ReadySpec, GateSecrets> = {
       const joining = names.filter((name) => !stamped(found).has(name));
       const alone = rules.afterLoss === "let in by the others" ? emptied(quorum, found) : [];
       // The gates after the members keep it and give it back.
-      const order = await withLease(leaseOfUp(quorum), links, "pass on", () =>
-        waitUntilReplaceable(quorum, reach, { alone, joining }),
-      );
+      const order = await withLease(leaseOfUp(quorum), links, "pass on", async () => {
+        const turns = await waitUntilReplaceable(quorum, reach, { alone, joining });
+        // A pod that was starting has looked into its volumes by now.
+        if (clusterOf(quorum.members)) refuseEmptied(quorum, await readKept(quorum, links), rules);
+        return turns;
+      });
       return { quorum: quorum.name, state: "formed", ...(order ? { order } : {}) };
     }),
 };
@@ -103,11 +106,15 @@ function allUp(quorum: GateQuorum, health: Health): boolean {
   return quorum.members.every((member) => isUp(member, health));
 }
 
-/** Members that run but do not serve: they may be starting. */
+/** Members that run, or whose pod is on its way, and that do not serve: they may be starting. */
 function unsettled(quorum: GateQuorum, health: Health) {
+  const begins = (name: string) => {
+    const { status, obstacle } = health.members[name]?.container ?? {};
+    return status === "running" || (status === "waiting" && (!obstacle || obstacle.kind === "scheduling"));
+  };
   return quorum.members
-    .filter((member) => health.members[member.name]?.container.status === "running" && !isUp(member, health))
-    .map(({ name }) => ({ member: name, condition: "runs and does not serve yet" }));
+    .filter((member) => begins(member.name) && !isUp(member, health))
+    .map(({ name }) => ({ member: name, condition: whyDown({ name }, health) }));
 }
 
 /**

@@ -2,8 +2,7 @@
  * Fabric on the lab's Kubernetes cluster, from a refused stack file to nothing left behind. The tests build on each other
  * and run in order. What happens under load is in faults/trials/kubernetes.
  */
-import { readdir, readFile, rm, writeFile } from "node:fs/promises";
-import { join } from "node:path";
+import { readdir, readFile } from "node:fs/promises";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { attempt } from "../../hosts/process.js";
 import { down } from "../../lab/kubernetes/down.js";
@@ -15,12 +14,12 @@ import { theSwitch } from "../../lab/kubernetes/network.js";
 import { processesOf } from "../../lab/kubernetes/power.js";
 import { status } from "../../lab/kubernetes/status.js";
 import { up } from "../../lab/kubernetes/up.js";
-import { cached } from "../../ops/checkout.js";
 import type { DriftReport } from "../../ops/drift.js";
 import type { StatsReport } from "../../ops/stats.js";
 import type { PreflightReport } from "../../steps/preflight/report.js";
 import { hasMicromamba } from "../../tools/conda.js";
 import type { StatusReport } from "../../topology/status/report.js";
+import { callWithBundle } from "./support/sdk.js";
 import { type Configuration, LabStack } from "./support/stack.js";
 
 const say = (line: string) => console.log(line);
@@ -43,25 +42,6 @@ async function refusal(...args: string[]): Promise<string> {
   const { code, stdout, stderr } = await stack.pulumi(...args, "--non-interactive", "--stack", stack.name);
   expect(code).not.toBe(0);
   return stdout + stderr;
-}
-
-/** Runs the program in the README of a new bundle, in an empty environment. The checkout's packages are above its folder. */
-async function callWithBundle(): Promise<string> {
-  const folder = cached("stacks", stack.name, "sdk");
-  await rm(folder, { recursive: true, force: true });
-  await stack.consortium("sdk", "Org1", "--out", folder);
-  const [, program = ""] = /```js\n(.*?)```/s.exec(await readFile(join(folder, "README.md"), "utf8")) ?? [];
-  await writeFile(join(folder, "call.mjs"), program);
-  const call = () =>
-    attempt(["env", "-i", process.execPath, "call.mjs", "mychannel", "mycc", "invoke", "A", "B", "1"], {
-      cwd: folder,
-      timeoutSeconds: 60,
-    });
-  await expect
-    .poll(call, { timeout: 90_000 })
-    .toMatchObject({ code: 0, stdout: expect.stringContaining("committed") });
-  return JSON.parse(await readFile(join(folder, "connection.json"), "utf8")).peers["peer0.org1.example.com"]
-    .url;
 }
 
 // CI must run it. Elsewhere it is skipped without micromamba, which fetches Kubernetes.
@@ -202,7 +182,7 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
   });
 
   test("a client with nothing but the bundle commits through a load balancer", async () => {
-    expect(await callWithBundle()).toMatch(/\.2\d\d:7051$/);
+    expect(await callWithBundle(stack)).toMatch(/\.2\d\d:7051$/);
   });
 
   test("and through one port of a gateway, which tells the nodes apart by SNI", async () => {
@@ -211,7 +191,7 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
       outside: { type: "TLSRoute", host: front, gateway: { name: "front", namespace: "default" } },
     });
     await stack.up();
-    expect(await callWithBundle()).toBe(`grpcs://${front}:443`);
+    expect(await callWithBundle(stack)).toBe(`grpcs://${front}:443`);
     // It dials every peer and orderer there, and looks who answers.
     expect((await stack.consortium<StatusReport>("status")).alarms).not.toHaveProperty("outside-address");
   });
@@ -220,7 +200,7 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
     const pods = await podIds();
     await configure({ outside: { type: "NodePort", host: front } });
     await stack.up();
-    expect(await callWithBundle()).toMatch(/:3\d{4}$/);
+    expect(await callWithBundle(stack)).toMatch(/:3\d{4}$/);
     expect(await podIds()).toBe(pods);
   });
 

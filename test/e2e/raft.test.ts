@@ -9,6 +9,7 @@ import type { ReplaceReport } from "../../ops/replace.js";
 import type { RaftStatus } from "../../topology/fabric/status/raft.js";
 import type { StatusReport } from "../../topology/status/report.js";
 import { changed, containers, leftOn, logins, newLogins, onHost } from "./support/hosts.js";
+import { callWithBundle } from "./support/sdk.js";
 import { LabStack } from "./support/stack.js";
 
 const hosts = ["s1", "s2", "s3", "s4"] as const;
@@ -115,6 +116,10 @@ describe("the leader's disk is lost", () => {
     expect(await values("write")).toEqual(three(6, 24));
     await stack.up("--expect-no-changes");
   });
+});
+
+test("a client with nothing but the SDK bundle commits", async () => {
+  expect(await callWithBundle(stack)).toMatch(/^grpcs:\/\/[\d.]+:7051$/);
 });
 
 describe("destroy", () => {

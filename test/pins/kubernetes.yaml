@@ -1,12 +1,12 @@
 command:local:Command:
   bar.org5.example.com-in-sync: 055c0466aa169761
-  bar.org5.example.com-pod: 5e71900af215b4c4
+  bar.org5.example.com-pod: 300a250d4deccbb7
   fabric-genesis: d2a98e8b0b66c722
   foo27.org5.example.com-in-sync: c03bea5a7c6b455b
-  foo27.org5.example.com-pod: b99053afab9534ea
-  mycc-24942-mychannel-bar.org5.example.com-ready: 4975fd311a03ba75
-  mycc-24942-mychannel-foo27.org5.example.com-ready: a548baa38d9c77e6
-  mycc-24942-mychannel-peer0.org1.example.com-ready: 753ca6b93f71761e
+  foo27.org5.example.com-pod: 41ba33a91f3225b0
+  mycc-24942-mychannel-bar.org5.example.com-ready: 9027b8d64cb2f1ae
+  mycc-24942-mychannel-foo27.org5.example.com-ready: c47d699802578035
+  mycc-24942-mychannel-peer0.org1.example.com-ready: 6bbe46fdfb168c3c
   mychannel-anchors-Org1: aea741c30d3692e8
   mychannel-anchors-Org5: 2db4087148e20da4
   mychannel-config: 6682bdc8dfb70a45
@@ -22,31 +22,31 @@ command:local:Command:
   mychannel-smoke: 32cea5ea96d6741c
   namespace-claim: 7e12fdd68bf82c67
   orderer0.example.com-in-sync: cce4507ea0e6a3c1
-  orderer0.example.com-pod: 3f32c3c6d70bd843
+  orderer0.example.com-pod: 100f0d32015c9395
   orderer1.example.com-in-sync: 1ca368d6c667f266
-  orderer1.example.com-pod: 41804d074df6666a
+  orderer1.example.com-pod: 1093f9d2f107adbf
   orderer2.example.com-in-sync: 2f3785a5575c27d3
-  orderer2.example.com-pod: 92284407ed6e406a
-  orderers-formed: 810dc8bcc452fa85
-  orderers-ready: 86773fac71a4c5ac
+  orderer2.example.com-pod: 1439f633ac7d01fd
+  orderers-formed: d7784b70b9b66e21
+  orderers-ready: bac62b47c288dc4f
   peer0.org1.example.com-in-sync: beeeaaa480089cf5
-  peer0.org1.example.com-pod: d532d651c0af05b2
-  peers-Org1-formed: 39eec149770b9aa0
-  peers-Org1-ready: 9e35996b476f8dc4
-  peers-Org5-formed: ba0581bd7e31ea52
-  peers-Org5-ready: ee31dadf8740667d
-  preflight: 7ebf64887b378c24
+  peer0.org1.example.com-pod: b4e10a55648b93cd
+  peers-Org1-formed: 95fb2ad05ef36285
+  peers-Org1-ready: cebe935fd41fc65f
+  peers-Org5-formed: 984d37c5ded4c017
+  peers-Org5-ready: 96eb3e6319f7ae54
+  preflight: 423185a64882cc51
 kubernetes:apps/v1:Deployment:
-  bar-org5-example-com-24942: 7f42d9877db854e7
-  foo27-org5-example-com-24942: d4e0f24867f4597a
-  peer0-org1-example-com-24942: 22b53cc65ea33ed4
+  bar-org5-example-com-24942: eac8543a4cffca70
+  foo27-org5-example-com-24942: ed4c7dc47309a26f
+  peer0-org1-example-com-24942: c18c3b621d242a6e
 kubernetes:apps/v1:StatefulSet:
-  bar-org5-example-com: 8a03d77609f9ba93
-  foo27-org5-example-com: 6eb2cb4f13cadd8c
-  orderer0-example-com: 9955e8f223ae0392
-  orderer1-example-com: 3ea77f11604fecf2
-  orderer2-example-com: 80ee332b9414a35c
-  peer0-org1-example-com: 79b38cbfa14a5240
+  bar-org5-example-com: d5e6ee9ea71a4b8e
+  foo27-org5-example-com: ff38cf7b5555def5
+  orderer0-example-com: 09739e607f046638
+  orderer1-example-com: c4a55e95b8ea48b5
+  orderer2-example-com: 96f55ca8ab4a0e13
+  peer0-org1-example-com: d74908ae52ffe096
 kubernetes:core/v1:Namespace:
   namespace: 7ae5ffa44d1ba857
 kubernetes:core/v1:PersistentVolumeClaim:
@@ -65,10 +65,10 @@ kubernetes:core/v1:Secret:
   peer0-org1-example-com: c83a368a988237dc
 kubernetes:core/v1:Service:
   bar-org5-example-com: 0dc1c1be8d7c0c56
-  bar-org5-example-com-24942: 278e377a510bdd4a
+  bar-org5-example-com-24942: e3f69986c53de094
   bar-org5-example-com-balancer: f1e1246122b9faa6
   foo27-org5-example-com: 2f63abaa1f4fcd69
-  foo27-org5-example-com-24942: 2c1c8e746b9bdf8b
+  foo27-org5-example-com-24942: dd79de5362b844ba
   foo27-org5-example-com-balancer: 5d0a2ce7e1450556
   orderer0-example-com: 94b0b48c617eba07
   orderer0-example-com-balancer: b55abc61a3b0530e
@@ -77,31 +77,31 @@ kubernetes:core/v1:Service:
   orderer2-example-com: 82ac8b496f330b7b
   orderer2-example-com-balancer: 409e61525028034d
   peer0-org1-example-com: 36b283aa6a1edffb
-  peer0-org1-example-com-24942: a6c56153ac3dde56
+  peer0-org1-example-com-24942: ff516ee0ea8cab75
   peer0-org1-example-com-balancer: ddc2de05baaec47f
 kubernetes:networking.k8s.io/v1:NetworkPolicy:
   bar-org5-example-com: 56097aba50490fa8
-  bar-org5-example-com-24942: cde238b2660a310b
+  bar-org5-example-com-24942: c33b7ebd6d53f4a4
   foo27-org5-example-com: 1b5d7aba46b3b4cc
-  foo27-org5-example-com-24942: 4218a77a897983f0
+  foo27-org5-example-com-24942: a2649b6b9c0e7e3c
   orderer0-example-com: f296ef64911751c1
   orderer1-example-com: 9f4ce1ea0bfd592c
   orderer2-example-com: c00c7718a797f827
   peer0-org1-example-com: 830753317cdfd4bc
-  peer0-org1-example-com-24942: 1420267829e66c26
+  peer0-org1-example-com-24942: 67df44e2079c9a71
 kubernetes:policy/v1:PodDisruptionBudget:
   orderers: 394175e380363f04
   peers-Org5: 76ba2e0e14aa7247
 pulumi:providers:kubernetes:
   cluster: e550a6fbf3181d95
 random:index/randomId:RandomId:
-  bar-org5-example-com-revision: 2aad7e3b22922b2e
+  bar-org5-example-com-revision: 5b0f3fc624ad589a
   fabric-id: f81e1c90af57c961
-  foo27-org5-example-com-revision: 173ff0cab3a88f2f
-  orderer0-example-com-revision: f979f82d8250540e
-  orderer1-example-com-revision: 2ab3ccd3265b6ac6
-  orderer2-example-com-revision: e8b0abcacac8200b
-  peer0-org1-example-com-revision: 7c5bc25224b29e67
+  foo27-org5-example-com-revision: 49d8edb09c10c62e
+  orderer0-example-com-revision: 5d5fc67015e3db67
+  orderer1-example-com-revision: 8ab840aad789f64d
+  orderer2-example-com-revision: 91a53aa4006d2c77
+  peer0-org1-example-com-revision: 35b0b854a1fb7d1a
 tls:index/certRequest:CertRequest:
   Admin@example.com-request: 465e57a9dce86f2b
   Admin@org1.example.com-request: b8a1799997eab104

@@ -24,10 +24,12 @@ export function podOf({ stack, cluster, services, quorums }: ClusterPlan, name: 
   const main = inside.find((service) => !companions.includes(service));
   if (!pod || !main) throw new Error(`no pod ${name} in the plan`);
   const quorum = quorums.find(({ members }) => members.some((member) => member.name === main.name));
+  const served = services.find((service) => service.name === main.belongsTo);
   const labels = {
     [label.stack]: labelValue(stack),
     [label.pod]: name,
     [label.role]: main.role,
+    ...(served ? { [label.serves]: served.server } : {}),
     ...(quorum ? { [label.quorum]: labelValue(quorum.name) } : {}),
   };
   return { ...pod, main, companions, labels };

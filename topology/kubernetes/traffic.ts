@@ -1,7 +1,6 @@
 import type { ClusterSettings } from "../../config/cluster-schema.js";
 import { label } from "../../hosts/kubernetes/names.js";
 import { callersOf } from "../flows.js";
-import type { ClusterPlan } from "../model/plan.js";
 import type { PlannedPort } from "../model/service.js";
 import { traitsOf } from "../networks.js";
 import type { PlannedPod } from "./pods.js";
@@ -44,9 +43,9 @@ export function routeSpec(
  * Who may dial a pod: the callers of the plan's flows. By role, so that a further member changes no other policy. A pod
  * that works for another one is dialled by that one alone, and dials nobody.
  */
-export function policySpec({ services }: ClusterPlan, pod: PlannedPod) {
+export function policySpec(pod: PlannedPod) {
   const pods = (key: string, value: string) => ({ podSelector: { matchLabels: { [key]: value } } });
-  const served = services.find(({ name }) => name === pod.main.belongsTo);
+  const served = pod.labels[label.serves];
   return {
     ...pods(label.pod, pod.name),
     policyTypes: served ? ["Ingress", "Egress"] : ["Ingress"],
@@ -54,7 +53,7 @@ export function policySpec({ services }: ClusterPlan, pod: PlannedPod) {
       const ports = [{ port: port.port, protocol: "TCP" }];
       const callers = callersOf(pod.main.role, port);
       if (callers.includes("clients")) return [{ ports }];
-      const from = served ? [pods(label.pod, served.server)] : callers.map((role) => pods(label.role, role));
+      const from = served ? [pods(label.pod, served)] : callers.map((role) => pods(label.role, role));
       // An empty list would let everybody in.
       return from.length === 0 ? [] : [{ ports, from }];
     }),

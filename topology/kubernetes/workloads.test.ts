@@ -57,7 +57,7 @@ test("a further peer, a larger disk and another class change no pod and no polic
   });
   for (const pod of podsOf(plan)) {
     expect(specOf(pod.name, grown)).toEqual(specOf(pod.name));
-    expect(policySpec(grown, podOf(grown, pod.name))).toEqual(policySpec(plan, pod));
+    expect(policySpec(podOf(grown, pod.name))).toEqual(policySpec(pod));
   }
   expect(volumeMiB(grown, podOf(grown, "bar-org5-example-com").main)).toBe(1_048_576);
 });
@@ -70,7 +70,6 @@ test.each([
   ["chaincode", [expect.stringMatching(/^\d+ bar-org5-example-com$/)]],
 ])("who may dial a pod of %s", (role, expected) => {
   const { ingress, policyTypes } = policySpec(
-    plan,
     podOf(plan, plan.services.find((one) => one.role === role)?.server ?? ""),
   );
   const rules: readonly { ports: { port: number }[]; from?: { podSelector: { matchLabels: object } }[] }[] =
@@ -82,6 +81,16 @@ test.each([
     ),
   ).toEqual(expected);
   expect(policyTypes.includes("Egress")).toBe(role === "chaincode");
+});
+
+test("a chaincode runs on the node of its peer", () => {
+  const beside = {
+    topologyKey: "kubernetes.io/hostname",
+    labelSelector: { matchLabels: { "consortium.pod": "peer0-org1-example-com" } },
+  };
+  expect(specOf(plan.services.at(-1)?.server ?? "").affinity).toEqual({
+    podAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [beside] },
+  });
 });
 
 test("a budget lets one member go", () => {

@@ -4,6 +4,7 @@ import type { PlannedQuorum } from "../model/quorum.js";
 import type { PlannedService } from "../model/service.js";
 import { sortedEntries } from "../names.js";
 import { objectName } from "../placement/kubernetes.js";
+import { affinityOf } from "./affinity.js";
 import { containerOf, mountName, type PodImage, preparerFor } from "./containers.js";
 import { labelValue, type PlannedPod, volumeMiB } from "./pods.js";
 import { sizeQuantity } from "./quantity.js";
@@ -48,7 +49,7 @@ export function podSpec(plan: ClusterPlan, pod: PlannedPod, images: PodImages) {
           tolerations: chosen.map(([key, value]) => ({ key, value })),
         }
       : {}),
-    affinity: affinityOf(plan, pod),
+    affinity: affinityOf(plan.cluster, pod),
     ...(initContainers.length > 0 ? { initContainers } : {}),
     containers: [containerOf(pod.main, images.of(pod.main))],
     volumes: [
@@ -63,37 +64,6 @@ export function podSpec(plan: ClusterPlan, pod: PlannedPod, images: PodImages) {
         })),
       ),
     ],
-  };
-}
-
-/** Members of a quorum keep away from each other. A service that works for another one stays near it. */
-function affinityOf({ cluster, services }: ClusterPlan, { main, labels }: PlannedPod) {
-  const term = (topologyKey: string, key: string, value: string) => ({
-    topologyKey,
-    labelSelector: { matchLabels: { [key]: value } },
-  });
-  const preferring = (...terms: ReturnType<typeof term>[]) => ({
-    preferredDuringSchedulingIgnoredDuringExecution: terms.map((podAffinityTerm) => ({
-      weight: 100,
-      podAffinityTerm,
-    })),
-  });
-  const quorum = labels[label.quorum];
-  if (quorum === undefined) {
-    const served = services.filter(({ name }) => name === main.belongsTo);
-    return {
-      podAffinity: preferring(
-        ...served.map(({ server }) => term("kubernetes.io/hostname", label.pod, server)),
-      ),
-    };
-  }
-  const node = term("kubernetes.io/hostname", label.quorum, quorum);
-  const zone = term("topology.kubernetes.io/zone", label.quorum, quorum);
-  return {
-    podAntiAffinity:
-      cluster.spread === "required"
-        ? { requiredDuringSchedulingIgnoredDuringExecution: [node], ...preferring(zone) }
-        : preferring(node, zone),
   };
 }
 

@@ -18,7 +18,7 @@ export function podFile({ images, files }: PlanSource, plan: ClusterPlan, pod: P
     address: pod.address,
     outside: clientPort(pod) && plan.cluster.outside,
     Service: serviceSpec(pod),
-    NetworkPolicy: policySpec(plan, pod),
+    NetworkPolicy: policySpec(pod),
     PersistentVolumeClaims: Object.fromEntries(
       services.flatMap((service) =>
         service.volumes.map(({ name }) => [objectName(name), claimSpec(plan, service)]),

@@ -95,13 +95,16 @@ export const podsRolled: Trial = inEpisodes(
   [orderersRolled, peersRolled, hibernated],
 );
 
-/** Ends at once: it does not find its configuration. */
+/** Ends at once: it does not find its identity. */
 const brokenOrderer: LabImage = {
   ...fabricOrderer,
   version: "broken",
   async content(onLine) {
     const { config, layers } = await fabricOrderer.content(onLine);
-    return { layers, config: { ...config, command: ["env", "FABRIC_CFG_PATH=/nowhere", "orderer"] } };
+    return {
+      layers,
+      config: { ...config, command: ["env", "ORDERER_GENERAL_LOCALMSPDIR=/nowhere", "orderer"] },
+    };
   },
 };
 
@@ -113,10 +116,7 @@ const rolledBack: Episode = {
     await importEverywhere(archives, brokenOrderer.name);
     const touched = await replacedBy("orderers", async () => {
       await bed.configure((config) => useArchives(config, archives));
-      findings.expectSaid(
-        await bed.refusal("up", "--skip-preview"),
-        "FABRIC_CFG_PATH /nowhere does not exist",
-      );
+      findings.expectSaid(await bed.refusal("up", "--skip-preview"), "/nowhere/signcerts");
       await bed.configure();
       await bed.up();
     });

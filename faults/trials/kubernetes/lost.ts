@@ -43,10 +43,11 @@ export const podsDeleted: Trial = inEpisodes(
 const drained: Episode = {
   title: "a node is drained, and the drain of a second one is stopped",
   interrupts: true,
-  async run({ bed, findings }) {
+  async run({ bed, findings }, load) {
     const [first, second] = [await nodeOf("bar.org5.example.com"), await nodeOf("foo27.org5.example.com")];
     await inNamespace("wait --for=condition=Ready pods --all --timeout=120s");
     await kubectl(["drain", first, "--delete-emptydir-data", "--timeout=180s"]);
+    await load.commits(8, 120);
     const { stderr } = await tryKubectl(["drain", second, "--delete-emptydir-data", "--timeout=15s"]);
     for (const member of ["orderer", "foo27"])
       findings.expect(
@@ -61,10 +62,11 @@ const drained: Episode = {
 const powerOff: Episode = {
   title: "the leader's node loses its power until the cluster misses it, and comes back",
   interrupts: true,
-  async run({ bed }) {
+  async run({ bed }, load) {
     const node = await nodeOf(await leadingOrderer(bed));
     await cutPower(node);
     await kubectl(["wait", "--for=condition=Ready=Unknown", `node/${node}`, "--timeout=180s"]);
+    await load.commits(8, 120);
     await healCluster();
     await untilGood(bed);
   },
@@ -75,7 +77,8 @@ export const nodeLost: Trial = inEpisodes(
   {
     name: "kubernetes-node-lost",
     title: "a node is drained; a node loses its power",
-    holds: "the budgets stop a second drain, all comes back by itself, and nothing is lost",
+    holds:
+      "applications go on without it, the budgets stop a second drain, all comes back by itself, and nothing is lost",
     bed: "kubernetes",
   },
   [drained, powerOff],
@@ -102,7 +105,10 @@ const claimDeleted: Episode = {
   async run({ bed, findings }) {
     const member = "foo27.org5.example.com";
     await inNamespace(`delete pvc/${bed.stack.name}-foo27-org5-example-com-ledger ${podNamed(member)}`);
-    findings.expectSaid(await bed.refusal("up", "--skip-preview", "--refresh"), "./consortium replace");
+    findings.expectSaid(
+      await bed.refusal("up", "--skip-preview", "--refresh"),
+      "data of its members is gone",
+    );
     await bed.stack.consortium("replace", member, "--yes");
     await untilGood(bed);
   },

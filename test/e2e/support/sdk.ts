@@ -1,0 +1,28 @@
+import { readFile, rm, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { expect } from "vitest";
+import { attempt } from "../../../hosts/process.js";
+import { cached } from "../../../ops/checkout.js";
+import type { LabStack } from "./stack.js";
+
+/**
+ * Runs the program in the README of a new bundle, in an empty environment. The checkout's packages are above its folder.
+ * @returns the address that it dialled
+ */
+export async function callWithBundle(stack: LabStack): Promise<string> {
+  const folder = cached("stacks", stack.name, "sdk");
+  await rm(folder, { recursive: true, force: true });
+  await stack.consortium("sdk", "Org1", "--out", folder);
+  const [, program = ""] = /```js\n(.*?)```/s.exec(await readFile(join(folder, "README.md"), "utf8")) ?? [];
+  await writeFile(join(folder, "call.mjs"), program);
+  const call = () =>
+    attempt(["env", "-i", process.execPath, "call.mjs", "mychannel", "mycc", "invoke", "A", "B", "1"], {
+      cwd: folder,
+      timeoutSeconds: 60,
+    });
+  await expect
+    .poll(call, { timeout: 90_000 })
+    .toMatchObject({ code: 0, stdout: expect.stringContaining("committed") });
+  return JSON.parse(await readFile(join(folder, "connection.json"), "utf8")).peers["peer0.org1.example.com"]
+    .url;
+}
