@@ -1,4 +1,4 @@
-import { changeRecords, readRecords, recordIn } from "../hosts/kubernetes/records.js";
+import { changeRecords, noRecords, readRecords, recordIn } from "../hosts/kubernetes/records.js";
 import {
   forgetHibernation,
   type Hibernation,
@@ -43,13 +43,10 @@ export interface Sleep {
 
 /** Reads every server's record. @throws UsageError when the servers belong to no network, or to several */
 export async function readSleep(site: Site): Promise<Sleep> {
-  const { stack, cluster } = site.plan;
+  const { cluster } = site.plan;
   if (cluster) {
     const records = await readRecords(cluster.target);
-    if (!records?.network)
-      throw new UsageError(
-        `namespace ${cluster.target.namespace} holds no stack ${stack}; it is there after pulumi up`,
-      );
+    if (!records?.network) throw new UsageError(noRecords(cluster.target));
     const record = recordIn<Hibernation>(records, "hibernation");
     return { network: records.network, ...(record ? { record } : {}) };
   }

@@ -7,6 +7,7 @@ import { statusOf } from "../topology/status/judge.js";
 import type { StatusReport } from "../topology/status/report.js";
 import type { Seen } from "../topology/status/seen.js";
 import { outsideFindings } from "./kubernetes/outside.js";
+import { namespaceFindings } from "./kubernetes/own-namespace.js";
 import { lookAtOthers, lookAtQuorums, lookAtServers } from "./look.js";
 import { clientsOf, kindVerbs } from "./networks.js";
 import { placeOf, planOf, type StackPlace } from "./place.js";
@@ -104,6 +105,7 @@ export function reportOf(
       Promise.all(kindVerbs.flatMap((kind) => kind.call?.(plan, place, running) ?? [])),
       Promise.all([
         ...kindVerbs.map((kind) => kind.examine?.(plan, services, reach) ?? []),
+        namespaceFindings(plan),
         published.then(async (known) => outsideFindings(await running, known?.outside)),
       ]),
     ]);

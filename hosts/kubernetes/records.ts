@@ -8,6 +8,11 @@ import { pathOf } from "./paths.js";
 /** What a namespace keeps about its network, by key. `network` is the id of the network that has claimed it. */
 export type Records = Readonly<Record<string, string | undefined>>;
 
+/** What it means that a namespace has no records of our network. */
+export function noRecords({ namespace, context }: ClusterTarget): string {
+  return `namespace ${namespace} of ${context} has no ConfigMap ${recordsName} of this network. The first pulumi up makes it; if it was deleted, see "Lost records" in docs/kubernetes.md`;
+}
+
 /** The records; undefined in a namespace that no network has claimed. @throws ClusterError */
 export async function readRecords(cluster: ClusterTarget): Promise<Records | undefined> {
   return (await (await apiOf(cluster)).get<V1ConfigMap>(pathOf(cluster.namespace, "ConfigMap", recordsName)))
@@ -27,8 +32,7 @@ export async function changeRecords(
   const path = pathOf(cluster.namespace, "ConfigMap", recordsName);
   for (;;) {
     const found = await api.get<V1ConfigMap>(path);
-    if (!found)
-      throw new ClusterError(`namespace ${cluster.namespace} of ${cluster.context} holds no network`, 404);
+    if (!found) throw new ClusterError(noRecords(cluster), 404);
     const data = { ...found.data, ...change(found.data ?? {}) };
     if (await api.send("PUT", path, { ...found, data }).catch(ignoring(409))) return;
   }

@@ -34,6 +34,8 @@ export const fabricVerbs: KindVerbs = {
   examine: async (plan, services, reach) => (hasFabric(plan) ? examinePeers(plan, services, reach) : []),
   comparedBesides: ({ networks: { fabric } }) => (fabric ? "channels" : undefined),
   async drift({ networks: { fabric } }, state: StateExport, outputs, running) {
+    if (fabric && running.length === 0)
+      return { drift: [], notAsked: [], notShown: ["channels: nothing runs that could tell of them"] };
     const { operations } = outputs as { readonly operations?: ToldByStack };
     const found =
       operations && tellsOfFabric(operations)

@@ -1,5 +1,6 @@
 import type { V1StatefulSet } from "@kubernetes/client-node";
 import { apiOf } from "../../hosts/kubernetes/api.js";
+import { recordsName } from "../../hosts/kubernetes/names.js";
 import { type ObjectHead, pathOfObject } from "../../hosts/kubernetes/paths.js";
 import { stateIn } from "../../hosts/kubernetes/pod-state.js";
 import { findPod } from "../../hosts/kubernetes/pods.js";
@@ -24,7 +25,10 @@ export async function clusterDrift(plan: ClusterPlan, { deployment }: StateExpor
   const applied = (deployment?.resources ?? [])
     .filter(({ type }) => type.startsWith("kubernetes:"))
     .map(({ inputs }) => revealed(inputs) as ObjectHead);
-  const hibernated = (await readRecords(target))?.hibernation !== undefined;
+  const records = await readRecords(target);
+  if (!records)
+    differs(`ConfigMap ${recordsName}`, "there", "missing", 'see "Lost records" in docs/kubernetes.md');
+  const hibernated = records?.hibernation !== undefined;
   await Promise.all([
     ...applied.map(async (object) => {
       const name = `${object.kind} ${object.metadata.name}`;

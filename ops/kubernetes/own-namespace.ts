@@ -1,15 +1,30 @@
-import { readRecords } from "../../hosts/kubernetes/records.js";
+import { noRecords, readRecords } from "../../hosts/kubernetes/records.js";
 import type { Plan } from "../../topology/model/plan.js";
+import type { StatusFinding } from "../../topology/status/report.js";
 import { UsageError } from "../verb.js";
 
 /**
- * Names in a namespace do not hold the stack's. So a copied stack file would act on the original's pods.
- * @throws UsageError when the plan's namespace holds another stack
+ * Why the plan's namespace is not this stack's; undefined when it is, and on servers. Names in a namespace do not hold the
+ * stack's, so a copied stack file would lead to the original's pods.
+ * @throws ClusterError
  */
-export async function refuseOthersNamespace({ stack, cluster }: Plan): Promise<void> {
-  const holder = cluster && (await readRecords(cluster.target))?.stack;
-  if (holder !== undefined && holder !== stack)
-    throw new UsageError(
-      `namespace ${cluster?.target.namespace} holds stack ${holder}, not ${stack}. Correct cluster.namespace`,
-    );
+async function whyNotOurs({ stack, cluster }: Plan): Promise<string | undefined> {
+  if (!cluster) return undefined;
+  const holder = (await readRecords(cluster.target))?.stack;
+  if (holder === undefined) return noRecords(cluster.target);
+  return holder === stack
+    ? undefined
+    : `namespace ${cluster.target.namespace} holds stack ${holder}, not ${stack}. Correct cluster.namespace`;
+}
+
+/** For verbs that act. @throws UsageError with that reason */
+export async function refuseOthersNamespace(plan: Plan): Promise<void> {
+  const reason = await whyNotOurs(plan);
+  if (reason !== undefined) throw new UsageError(reason);
+}
+
+/** The same for `status`. A cluster that cannot be asked has a finding already. */
+export async function namespaceFindings(plan: Plan): Promise<StatusFinding[]> {
+  const says = await whyNotOurs(plan).catch(() => undefined);
+  return says === undefined ? [] : [{ level: "bad", subject: "records", says }];
 }

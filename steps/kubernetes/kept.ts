@@ -1,10 +1,16 @@
 import type { V1PersistentVolumeClaim, V1Pod } from "@kubernetes/client-node";
 import { apiOf } from "../../hosts/kubernetes/api.js";
-import { filledKey, preparerOf, recordsName } from "../../hosts/kubernetes/names.js";
+import { filledKey, preparerOf } from "../../hosts/kubernetes/names.js";
 import { pathOf } from "../../hosts/kubernetes/paths.js";
 import { obstacleOf, statusIn } from "../../hosts/kubernetes/pod-state.js";
 import { livePod } from "../../hosts/kubernetes/pods.js";
-import { changeRecords, type Records, readRecords, recordIn } from "../../hosts/kubernetes/records.js";
+import {
+  changeRecords,
+  noRecords,
+  type Records,
+  readRecords,
+  recordIn,
+} from "../../hosts/kubernetes/records.js";
 import type { ClusterTarget } from "../../hosts/pod.js";
 import { objectName } from "../../topology/placement/kubernetes.js";
 import type { FormedStamp, Kept } from "../gates/stamp.js";
@@ -22,11 +28,7 @@ export async function keptInCluster(quorum: GateQuorum, cluster: ClusterTarget):
     ),
     Promise.all(quorum.members.map(({ server }) => livePod({ name: server.name, cluster }))),
   ]);
-  if (records?.network !== quorum.network)
-    throw new Error(
-      `namespace ${cluster.namespace} of ${cluster.context} has no ConfigMap ${recordsName} of this network, so nobody knows which volumes have held data.\n` +
-        "Is the context the right one? If it was deleted, put it back from a backup, or see docs/kubernetes.md: lost records.",
-    );
+  if (records?.network !== quorum.network) throw new Error(noRecords(cluster));
   const stamp = recordIn<FormedStamp>(records, formedKey(quorum.name));
   return new Map(
     quorum.members.map((member, index): [string, Kept] => [

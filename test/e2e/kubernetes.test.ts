@@ -173,6 +173,24 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
     expect(await podIds()).toBe(pods);
   });
 
+  test("lost records show in status and drift, and come back as docs/kubernetes.md says", async () => {
+    const network = await k("get configmap/consortium-records --output=jsonpath={.data.network}");
+    await k("delete configmap/consortium-records");
+    for (const verb of ["status", "drift"])
+      expect(await stack.ask(verb)).toMatchObject({
+        code: 1,
+        stdout: expect.stringContaining("Lost records"),
+      });
+    await k(
+      `create configmap consortium-records --from-literal=stack=${stack.name} --from-literal=network=${network}`,
+    );
+    await k(`label configmap consortium-records consortium.network=${network}`);
+    await stack.up("--replace", "**-formed");
+    expect(
+      (await k("get configmap/consortium-records --output=jsonpath={.data}")).match(/"(formed|filled)\./g),
+    ).toHaveLength(9);
+  });
+
   test("the preview refuses another namespace and a smaller volume", async () => {
     await configure({ namespace: "other" });
     expect(await refusal("preview")).toContain("a running network cannot move");

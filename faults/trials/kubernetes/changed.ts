@@ -73,6 +73,7 @@ const hibernated: Episode = {
     await bed.stack.consortium("hibernate", "--yes");
     findings.expect((await inNamespace("get pods --output=name")) === "", "pods run in a hibernated network");
     findings.expect((await bed.stack.ask("status")).code === 3, "status does not say that it is hibernated");
+    findings.expect((await bed.stack.ask("drift")).code === 0, "drift does not accept the sleep");
     const { heights } = await bed.stack.consortium<WakeReport>("wake");
     findings.expect(
       heights.length >= 6 && heights.every(({ kept }) => kept),
@@ -116,7 +117,7 @@ const rolledBack: Episode = {
     await importEverywhere(archives, brokenOrderer.name);
     const touched = await replacedBy("orderers", async () => {
       await bed.configure((config) => useArchives(config, archives));
-      findings.expectSaid(await bed.refusal("up", "--skip-preview"), "/nowhere/signcerts");
+      findings.expectSaid(await bed.refusal("up", "--skip-preview"), "panic: Failed to get local msp config");
       await bed.configure();
       await bed.up();
     });
