@@ -4,7 +4,7 @@ import { toolEnvironment } from "../ops/tool-environment.js";
 import { ensureAgent } from "./agent.js";
 import { kubeconfigFile } from "./kubernetes/folder.js";
 
-/** {@link toolEnvironment} with an ssh agent that holds the lab's key (started when none of ours runs), and the lab's cluster. */
+/** {@link toolEnvironment} with the lab's cluster, and an ssh agent with the lab's key (started when none of ours runs). */
 export async function labEnvironment(): Promise<Record<string, string>> {
   const { socket } = await ensureAgent();
   return {

@@ -6,7 +6,8 @@ import { UsageError, type Verb } from "./verb.js";
 
 const details = `
 Prints the lines that make a POSIX shell use what the set-up and the lab made: the Pulumi CLI and its state under
-.cache/, and an ssh agent with the lab's key (started when none runs). For looking around after npm run demo, whose
+.cache/, and an ssh agent with the lab's key (started when none runs); where the lab has a cluster, its KUBECONFIG.
+For looking around after npm run demo, whose
 stack is the selected one; a real network's operator has a backend and an agent of their own.
 
 Examples:
