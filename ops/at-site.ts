@@ -1,6 +1,6 @@
 import { Links } from "../hosts/links.js";
 import { reachOver } from "../hosts/reach-over.js";
-import { refuseOthersNamespace } from "./kubernetes/own-namespace.js";
+import { requireOwnNamespace } from "./kubernetes/own-namespace.js";
 import { clientsOf } from "./networks.js";
 import { planOf, type StackPlace } from "./place.js";
 import type { Site } from "./site.js";
@@ -12,7 +12,7 @@ import type { Site } from "./site.js";
  */
 export async function atSite<T>(place: StackPlace, work: (site: Site) => Promise<T>): Promise<T> {
   const plan = await planOf(place);
-  await refuseOthersNamespace(plan);
+  await requireOwnNamespace(plan);
   const clients = await clientsOf(plan, place);
   return Links.during((links) => work({ plan, links, reach: reachOver(links), clients }));
 }

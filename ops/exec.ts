@@ -9,7 +9,7 @@ import { commandLine } from "../hosts/ssh/index.js";
 import { serverOf } from "../steps/gates/member.js";
 import type { Plan } from "../topology/model/plan.js";
 import type { PlannedService } from "../topology/model/service.js";
-import { refuseOthersNamespace } from "./kubernetes/own-namespace.js";
+import { requireOwnNamespace } from "./kubernetes/own-namespace.js";
 import { placeOf, planOf } from "./place.js";
 import { recordEvent } from "./record-event.js";
 import { selectionHelp, selectService } from "./selection.js";
@@ -55,7 +55,7 @@ export const exec: Verb = {
         const place = await placeOf(options);
         const plan = await planOf(place);
         const service = selectService(plan, pattern);
-        await refuseOthersNamespace(plan);
+        await requireOwnNamespace(plan);
         const act = { verb: "exec", arguments: { service: service.name, program: words[0] ?? "" } };
         finish(await recordEvent(place, act, () => runIn(plan, service, words)));
       });

@@ -8,7 +8,7 @@ import type { ClusterPlan } from "../../topology/model/plan.js";
 import type { NetworkIdentity } from "../network-identity.js";
 import { stepCommand } from "../step.js";
 
-/** The stack file wins over changes by hand. Under one name: fields of an earlier manager could not be removed. */
+/** The stack file wins over changes by hand. The manager's name is fixed: only it can remove the fields that it set. */
 const applying = { "pulumi.com/patchForce": "true", "pulumi.com/patchFieldManager": "consortium" };
 
 /** Our gates know better what ready means, and say why not. */
@@ -37,7 +37,7 @@ export class Namespace extends pulumi.ComponentResource {
       "cluster",
       {
         context: target.context,
-        // The default is this machine's KUBECONFIG: a change for every other operator. The plugin reads that anyway.
+        // Else the SDK makes this machine's KUBECONFIG an input, and other operators see a change.
         kubeconfig: pulumi.output(undefined as unknown as string),
         // Another name of the context must not replace everything. Preflight sees to it that the cluster is the same.
         clusterIdentifier: "consortium",

@@ -30,7 +30,7 @@ export function stateIn({ workload, pod }: FoundPod, container: string): Contain
   if (workload.spec?.replicas === 0) return { ...known, status: "exited" };
   const obstacle = pod && obstacleOf(pod);
   if (obstacle) return { ...known, status: obstacle.kind === "node-down" ? "unknown" : "waiting", obstacle };
-  // A Deployment's old pod serves until the new one does, and says nothing about that.
+  // A Deployment's old pod runs until the new one is ready. Gates wait for the new one.
   const outdated =
     workload.kind === "Deployment" &&
     spec !== workload.spec?.template.metadata?.annotations?.[specAnnotation];

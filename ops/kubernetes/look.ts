@@ -63,7 +63,7 @@ async function containerOf(
   const begins = status === "waiting" && !known && !found.pod?.metadata?.deletionTimestamp;
   const says = begins ? await lastComplaint(cluster, found) : undefined;
   const obstacle = says === undefined ? known : ({ kind: "create-failed", says } as const);
-  const upSeconds = secondsSince(state?.running?.startedAt);
+  const upSeconds = ageSeconds(state?.running?.startedAt);
   return {
     ...{ name: container, service: name, role, status, restarts, exitCode, outOfMemory },
     image: imageID.replace(/^.*@/, ""),
@@ -82,11 +82,11 @@ function nodeOf({ pod }: FoundPod): Pick<ServerLook, "node" | "bootedSeconds"> {
     .find((one) => one?.reason === "Unknown");
   return {
     ...(node === undefined ? {} : { node }),
-    ...(lost ? { bootedSeconds: secondsSince(lost.finishedAt) } : {}),
+    ...(lost ? { bootedSeconds: ageSeconds(lost.finishedAt) } : {}),
   };
 }
 
-function secondsSince(time: Date | undefined): number {
+function ageSeconds(time: Date | undefined): number {
   return Math.max(0, Math.round((Date.now() - new Date(time ?? Date.now()).getTime()) / 1000));
 }
 

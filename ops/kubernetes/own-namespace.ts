@@ -18,7 +18,7 @@ async function whyNotOurs({ stack, cluster }: Plan): Promise<string | undefined>
 }
 
 /** For verbs that act. @throws UsageError with that reason */
-export async function refuseOthersNamespace(plan: Plan): Promise<void> {
+export async function requireOwnNamespace(plan: Plan): Promise<void> {
   const reason = await whyNotOurs(plan);
   if (reason !== undefined) throw new UsageError(reason);
 }

@@ -79,7 +79,7 @@ function untilSpared(quorum: GateQuorum, member: string, reach: Reach): Promise<
       goal: `${quorum.name} can spare ${member}`,
       quorum,
       judge(health) {
-        // A member that is down may go, but one that the API server did not tell of may be up.
+        // `mayRestart` takes an unknown member for down and lets it go. It may be up.
         if (health.members[member]?.container.status === "unknown")
           return [{ member, condition: whyDown({ name: member }, health) }];
         const permission = mayRestart(quorum, health, [member]);

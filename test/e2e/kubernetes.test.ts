@@ -48,8 +48,13 @@ async function refusal(...args: string[]): Promise<string> {
 describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => {
   let before: string[];
   let front: string;
+  let madeHere = false;
 
   beforeAll(async () => {
+    // The end of this test removes the cluster, so it must not be that of a demo.
+    if ((await status()).length > 0)
+      throw new Error("the lab has a cluster already. Remove it first: npm run demo -- down kubernetes");
+    madeHere = true;
     before = await kernelSettings();
     await up(3, say);
     front = (await status())[0]?.address ?? "";
@@ -77,7 +82,7 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
     await kubectl(["apply", "--filename=-"], { stdin: objects.map((one) => JSON.stringify(one)).join("\n") });
     await k("wait --namespace=small --for=jsonpath={.status.used.pods} quota/few --timeout=60s");
   });
-  afterAll(() => down(say));
+  afterAll(() => madeHere && down(say));
 
   test("three nodes in three zones are ready, and a second start of the lab starts nothing", async () => {
     expect((await status()).map(({ zone, state }) => `${zone ?? "-"} ${state}`)).toEqual([

@@ -59,7 +59,7 @@ export const fabricRoles: Readonly<Record<string, RoleTraits>> = {
     health: { port: "operations", path: "/healthz" },
     // Else /healthz asks for a Docker engine, and never passes. Fabric 2.5.0 ignores an empty variable; there any
     // value of CORE_VM hides the whole section of core.yaml.
-    probedEnv: { CORE_VM: "none", CORE_VM_ENDPOINT: "" },
+    podEnv: { CORE_VM: "none", CORE_VM_ENDPOINT: "" },
     dataPaths: ({ env }) => [env.CORE_PEER_FILESYSTEMPATH ?? "/var/hyperledger/production"],
   },
   chaincode: { title: "Chaincode", hostOnly: ["chaincode"] },

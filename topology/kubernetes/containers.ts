@@ -29,21 +29,21 @@ export function mountName({ container, volumes }: PlannedService, volume: Planne
   return `${container}-${volumes.indexOf(volume)}`;
 }
 
-/** Memory is reserved whole. Of the processors half is: a node that is short of them only slows a pod down. */
-export function resourcesOf({ limits: { cpus, memoryMiB } }: PlannedService) {
+/** Requests all of the memory and half of the processors: a lack of processors only slows a pod down. */
+function resourcesOf({ limits: { cpus, memoryMiB } }: PlannedService) {
   const memory = sizeQuantity(memoryMiB);
   return { requests: { cpu: cpuQuantity(cpus / 2), memory }, limits: { cpu: cpuQuantity(cpus), memory } };
 }
 
 /** The container of a service. */
 export function containerOf(service: PlannedService, image: PodImage) {
-  const { writes = [], probedEnv } = traitsOf(service.role);
+  const { writes = [], podEnv } = traitsOf(service.role);
   return {
     ...common(service, image),
     name: service.container,
     ...(service.command.length > 0 ? { args: service.command.map(literal) } : {}),
     // Its user has no home in the image.
-    env: sortedEntries({ HOME: "/tmp", ...service.env, ...probedEnv }).map(([name, value]) =>
+    env: sortedEntries({ HOME: "/tmp", ...service.env, ...podEnv }).map(([name, value]) =>
       value === "" ? { name } : { name, value: literal(value) },
     ),
     ports: service.ports.map(({ name, port }) => ({ name, containerPort: port })),

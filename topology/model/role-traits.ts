@@ -43,8 +43,8 @@ export interface RoleTraits {
   readonly writes?: readonly string[];
   /** Members look up the name of the address that dials them. Only a headless Service gives a pod one on every cluster. */
   readonly reverseLookup?: true;
-  /** Variables that it needs only where it is probed, which is in a pod. */
-  readonly probedEnv?: Readonly<Record<string, string>>;
+  /** Variables that it needs only in a pod. */
+  readonly podEnv?: Readonly<Record<string, string>>;
   /** The page that answers 200 while it works, at the port of this name. Default: its first port accepts connections. */
   readonly health?: { readonly port: string; readonly path: string };
 }

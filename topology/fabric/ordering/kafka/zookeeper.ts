@@ -48,7 +48,7 @@ export function planZooKeeper(context: KafkaContext): ZooKeeperMember[] {
 
   return members.map((member): ZooKeeperMember => {
     const part = tls ? zookeeperPart(member.name, member.address, member.client) : noPart;
-    // By default it binds the address of its name for the other members, and that may not be its own.
+    // By default its quorum ports bind the address that its name resolves to. A new pod may not have that one.
     const extra = [
       ...(part.env.ZOO_CFG_EXTRA ? [part.env.ZOO_CFG_EXTRA] : []),
       ...(member.address === placement.addressOf(member.server) ? [] : ["quorumListenOnAllIPs=true"]),
