@@ -7,9 +7,11 @@ export interface PublicBundle {
   readonly caPem: pulumi.Input<string>;
   /** Certificate of the authority of its TLS servers. */
   readonly tlsCaPem: pulumi.Input<string>;
+  /** Certificate revocation lists of its identity CA, PEM. Absent when nothing is revoked. */
+  readonly crls?: pulumi.Input<readonly string[]> | undefined;
 }
 
 /** A bundle in the form that the specs of steps use. */
-export function describedBundle({ mspId, caPem, tlsCaPem }: PublicBundle) {
-  return { mspId, caCertificate: caPem, tlsCaCertificate: tlsCaPem };
+export function describedBundle({ mspId, caPem, tlsCaPem, crls }: PublicBundle) {
+  return { mspId, caCertificate: caPem, tlsCaCertificate: tlsCaPem, ...(crls ? { crls } : {}) };
 }

@@ -8,6 +8,8 @@ export interface PublicOrganization {
   readonly caCertificate: string;
   /** Certificate of its TLS CA, PEM. */
   readonly tlsCaCertificate: string;
+  /** Certificate revocation lists of its identity CA, one PEM block each. Default: none. */
+  readonly crls?: readonly string[];
 }
 
 /** Type number of Fabric's X.509 membership provider. */
@@ -36,9 +38,33 @@ export function mspConfig(organization: PublicOrganization): msp.MSPConfig {
   config.addTlsRootCerts(
     pemBytes(organization.tlsCaCertificate, `TLS CA certificate of ${organization.mspId}`),
   );
+  config.setRevocationListList((organization.crls ?? []).map((crl) => Buffer.from(crl)));
   config.setCryptoConfig(crypto);
   config.setFabricNodeOus(units);
+  return wrap(config);
+}
 
+/**
+ * Adds the CAs and CRLs of `wanted` to a channel's serialised MSP. Nothing is removed, so a revocation is permanent.
+ * @returns `present` itself when it lacks nothing
+ */
+export function mergeMsp(present: Uint8Array, wanted: Uint8Array): Uint8Array {
+  const [merged, ours] = [readMsp(present), readMsp(wanted)];
+  const roots = missingFrom(merged.getRootCertsList_asU8(), ours.getRootCertsList_asU8());
+  const tlsRoots = missingFrom(merged.getTlsRootCertsList_asU8(), ours.getTlsRootCertsList_asU8());
+  const crls = missingFrom(merged.getRevocationListList_asU8(), ours.getRevocationListList_asU8());
+  if (roots.length + tlsRoots.length + crls.length === 0) return present;
+  for (const root of roots) merged.addRootCerts(root);
+  for (const root of tlsRoots) merged.addTlsRootCerts(root);
+  for (const crl of crls) merged.addRevocationList(crl);
+  return wrap(merged).serializeBinary();
+}
+
+function missingFrom(present: readonly Uint8Array[], wanted: readonly Uint8Array[]): Uint8Array[] {
+  return wanted.filter((one) => !present.some((other) => Buffer.from(one).equals(other)));
+}
+
+function wrap(config: msp.FabricMSPConfig): msp.MSPConfig {
   const wrapped = new msp.MSPConfig();
   wrapped.setType(fabricProvider);
   wrapped.setConfig(config.serializeBinary());
@@ -47,8 +73,11 @@ export function mspConfig(organization: PublicOrganization): msp.MSPConfig {
 
 /** MSP id of a serialised MSP, as a channel's configuration holds it. */
 export function mspIdOf(serialized: Uint8Array): string {
-  const wrapped = msp.MSPConfig.deserializeBinary(serialized);
-  return msp.FabricMSPConfig.deserializeBinary(wrapped.getConfig_asU8()).getName();
+  return readMsp(serialized).getName();
+}
+
+function readMsp(serialized: Uint8Array): msp.FabricMSPConfig {
+  return msp.FabricMSPConfig.deserializeBinary(msp.MSPConfig.deserializeBinary(serialized).getConfig_asU8());
 }
 
 function unit(name: string): msp.FabricOUIdentifier {

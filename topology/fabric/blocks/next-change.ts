@@ -2,6 +2,7 @@ import { common } from "@hyperledger/fabric-protos";
 import { compareVersions } from "../../engine-range.js";
 import { consortiumName } from "./channel-groups.js";
 import { consensusTypeIn, type Membership, membershipIn, setConsensusMetadata } from "./membership.js";
+import { mergeMsp } from "./msp.js";
 
 /** What the stack has brought into a channel. Nothing else is ever taken out of it. */
 export interface Managed {
@@ -126,9 +127,10 @@ const values: Phase = (to, wanted) => {
   const changed = inEveryGroup(to, wanted, (here, there, path) =>
     [...there.getValuesMap().entries()].flatMap(([name, value]) => {
       const present = here.getValuesMap().get(name);
-      if (apart.includes(name) || (present && sameBytes(present.getValue_asU8(), value.getValue_asU8())))
-        return [];
       const next = value.cloneMessage();
+      if (present && name === "MSP") next.setValue(mergeMsp(present.getValue_asU8(), value.getValue_asU8()));
+      if (apart.includes(name) || (present && sameBytes(present.getValue_asU8(), next.getValue_asU8())))
+        return [];
       if (present) next.setModPolicy(present.getModPolicy());
       here.getValuesMap().set(name, next);
       return [`${name}${of(path)}`];
