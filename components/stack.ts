@@ -10,6 +10,7 @@ import {
 import { checkWithPackages } from "../packages/check.js";
 import { readImageById } from "../packages/images/archive.js";
 import { findArchives } from "../packages/images/find.js";
+import { readImageIds } from "../packages/images/ids.js";
 import type { Packages } from "../topology/context.js";
 import {
   type ArchitectureLookup,
@@ -82,7 +83,8 @@ export function loadCheckedStack(): Promise<CheckedStack> {
 export async function checkedStack(loaded: LoadedStack): Promise<CheckedStack> {
   const { stack } = loaded;
   try {
-    const checked = await checkWithPackages(loaded, process.cwd(), "package and images");
+    const { ids } = await readImageIds(loaded, process.cwd());
+    const checked = await checkWithPackages(loaded, process.cwd(), "package and images", ids);
     const { good, findings, packages } = checked;
     throwOnErrors(stack, findings);
     if (!good) throw new Error("no plan and no finding that says why");

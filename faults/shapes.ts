@@ -47,10 +47,19 @@ const keptWithTls: Edit = (config) => {
   config["consortium:fabric"].ordering.tls = true;
 };
 
+/** One peer for each organisation; the second host runs only Org5's. */
+const minimal: Edit = (config) => {
+  delete config["consortium:images"]?.registry;
+  config["consortium:fabric"].ordering.orderers = { orderer0: "s1", orderer1: "s1", orderer2: "s1" };
+  organizationOf(config, "Org1").peers = { peer0: "s1" };
+  organizationOf(config, "Org5").peers = { bar: "s2" };
+};
+
 /** The shape of every bed. */
 export const shapes: Readonly<Record<BedName, Shape>> = {
   kafka: { ...onKafka, stack: "faults", ownDisk: ["b4"] },
   raft: { ...onRaft, stack: "faults-raft" },
+  small: { ...onRaft, stack: "faults-small", hosts: ["s1", "s2"], prepare: async () => minimal },
   couchdb: {
     ...onRaft,
     stack: "faults-couchdb",
@@ -80,6 +89,16 @@ export const shapes: Readonly<Record<BedName, Shape>> = {
     file: "Pulumi.kubernetes.yaml",
     nodes: 3,
     prepare: withCouchdb,
+  },
+  kubernetesSmall: {
+    ...onCluster,
+    stack: "faults-k8s-small",
+    file: "Pulumi.kubernetes.yaml",
+    nodes: 1,
+    prepare: async () => (config) => {
+      minimal(config);
+      config["consortium:fabric"].ordering.orderers = { orderer0: "s1" };
+    },
   },
   kubernetesKafka: {
     ...onCluster,

@@ -24,6 +24,7 @@ import { nodeLost, podsDeleted, volumesLost } from "./trials/kubernetes/lost.js"
 import { kafkaMigrated } from "./trials/migrated.js";
 import { persistence } from "./trials/persistence.js";
 import { clockOff, wrongHostKey } from "./trials/refused.js";
+import { revertScenarios } from "./trials/reverted.js";
 import { brokersRolled, orderersRolled, raftOrderersRolled, restartedByVerb } from "./trials/rolled.js";
 import { stockSshd } from "./trials/stock-sshd.js";
 
@@ -69,4 +70,5 @@ export const trials: readonly Trial[] = [
   imagesChanged,
   alarmsRaised,
   kafkaInPods,
+  ...revertScenarios,
 ];

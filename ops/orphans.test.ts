@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import type { Labelled } from "./labelled.js";
-import { orphans } from "./orphans.js";
+import { orphans, stuckImageDeletes } from "./orphans.js";
 import type { StateExport, StateResource } from "./state.js";
 
 const networkId: StateResource = {
@@ -140,4 +140,19 @@ describe("a Docker network left behind by a killed run", () => {
       leave: [{ found: theirs, reason: "it belongs to network theirs, the state's is ours" }],
     });
   });
+});
+
+test("a pending image delete is stuck only if the same server uses that image again", () => {
+  const image = (server: string, name: string) => ({
+    urn: `mycc-on-${server}`,
+    type: "docker:index/remoteImage:RemoteImage",
+    provider: `pulumi:providers:docker::${server}-docker::1`,
+    inputs: { name },
+  });
+  const pending = [image("s1", "good"), image("s1", "bad"), image("s2", "good")].map((one) => ({
+    ...one,
+    delete: true,
+  }));
+  const resources = [image("s1", "good"), image("s2", "bad"), ...pending];
+  expect(stuckImageDeletes({ deployment: { resources } })).toEqual([pending[0]]);
 });

@@ -1,5 +1,12 @@
 import type { Labelled } from "./labelled.js";
-import { knownBridges, knownContainers, networkOf, type StateExport } from "./state.js";
+import {
+  knownBridges,
+  knownContainers,
+  networkOf,
+  type StateExport,
+  type StateResource,
+  serverOf,
+} from "./state.js";
 
 /** The decision about containers, or Docker networks, that a stack's state does not know. */
 export interface Orphans {
@@ -40,4 +47,12 @@ function reasonToLeave({ network, role }: Labelled, ours: string | undefined): s
   if (ours === undefined) return "the state holds no network";
   if (network === undefined) return "it names no network";
   return network === ours ? undefined : `it belongs to network ${network}, the state's is ${ours}`;
+}
+
+/** Pending deletes of images that the state also holds as current. Docker refuses them, which fails every update. */
+export function stuckImageDeletes({ deployment }: StateExport): StateResource[] {
+  const images = (deployment?.resources ?? []).filter(({ type }) => type.endsWith(":RemoteImage"));
+  const key = (image: StateResource) => `${serverOf(image)} ${image.inputs?.name}`;
+  const current = new Set(images.filter((image) => !image.delete).map(key));
+  return images.filter((image) => image.delete && current.has(key(image)));
 }

@@ -6,6 +6,7 @@ import { stackOfFile } from "../config/stack-name.js";
 import type { FleetServer } from "../hosts/fleet.js";
 import { lastLines } from "../hosts/process.js";
 import { checkWithPackages } from "../packages/check.js";
+import { readImageIds } from "../packages/images/ids.js";
 import type { Plan } from "../topology/model/plan.js";
 import { sshTarget } from "../topology/plan.js";
 import { root } from "./checkout.js";
@@ -103,10 +104,12 @@ async function checkedAfter(
   if (Object.keys(raw).length === 0) throwOnErrors(label, findings);
   const directory = programFolder(folder);
   const loaded = loadStack(edit(raw), { stack: label, directory });
+  const { ids } = await readImageIds(loaded, directory);
   const { good, findings: all } = await checkWithPackages(
     { ...loaded, findings: [...findings, ...loaded.findings] },
     directory,
     "package",
+    ids,
   );
   throwOnErrors(label, all);
   if (!good) throw new UsageError(`${file}: no plan can be made of it; see ./consortium validate ${file}`);

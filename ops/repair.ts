@@ -1,8 +1,8 @@
 import type { Command } from "commander";
 import { confirm } from "./confirm.js";
 import { bridgesOf, containersOf, removeLabelled } from "./labelled.js";
-import { type Orphans, orphans } from "./orphans.js";
-import { exportState, placeOf, planOf, type StackPlace } from "./place.js";
+import { type Orphans, orphans, stuckImageDeletes } from "./orphans.js";
+import { exportState, importState, placeOf, planOf, type StackPlace } from "./place.js";
 import { prepareAgain } from "./prepare-again.js";
 import { attemptPulumi, runPulumi } from "./pulumi.js";
 import { recordEvent } from "./record-event.js";
@@ -19,7 +19,7 @@ so that the next pulumi up fails on its name. This verb
   4. removes the containers and Docker networks that the state does not know: only those of the state's own network, and
      short-lived admin containers; others are named and left. Volumes are never touched,
   5. runs each server's preparing script again: claim, registry certificate, stamps; nothing where all is in place,
-  6. reads back what runs (pulumi refresh) and drops creations that were cut off.
+  6. reads back what runs (pulumi refresh) and drops creations that were cut off, and pending deletes of images in use.
 
 On a cluster only 3 and 6 are needed: the next run takes over the objects that a killed one has left.
 
@@ -74,6 +74,7 @@ export const repair: Verb = {
           await removeLabelled("network", found.network.remove, servers);
           await prepareAgain(state, servers);
           await refresh(place);
+          if (stuckImageDeletes(state).length > 0) await retainImagesInUse(place);
           return 0;
         });
         process.stdout.write(
@@ -129,6 +130,15 @@ async function refresh({ stack, folder }: StackPlace): Promise<void> {
       onLine: (line) => process.stderr.write(`  ${line}\n`),
     },
   );
+}
+
+async function retainImagesInUse(place: StackPlace): Promise<void> {
+  const state = await exportState(place);
+  const stuck = stuckImageDeletes(state);
+  const resources = (state.deployment?.resources ?? []).map((one) =>
+    stuck.includes(one) ? { ...one, retainOnDelete: true } : one,
+  );
+  await importState(place, { ...state, deployment: { ...state.deployment, resources } });
 }
 
 function jsonOf({ stack }: StackPlace, state: StateExport, found: Found): string {

@@ -8,18 +8,20 @@ import { readers } from "./networks.js";
  * packages from this machine.
  * @param directory the project's directory, to which the packages' paths are relative
  * @param depth whether to read the image archives too: these are many gigabytes, and only their delivery needs them
+ * @param imageIds from `readImageIds`. Default: none, for a plan that does not depend on local builds
  */
 export async function checkWithPackages(
   loaded: LoadedStack,
   directory: string,
   depth: PackageDepth,
+  imageIds: Packages["imageIds"] = {},
 ): Promise<CheckedStack & { readonly packages: Packages }> {
   const { settings } = loaded;
   const read = settings
     ? await Promise.all(readers.map((reader) => reader.read(settings, directory, depth)))
     : [];
   const found = read.filter((one) => one !== undefined);
-  const packages: Packages = Object.assign({}, ...found.map((one) => one.packages));
+  const packages: Packages = Object.assign({ imageIds }, ...found.map((one) => one.packages));
   const findings = [...loaded.findings, ...found.flatMap((one) => one.findings)];
   return { ...checkStack({ ...loaded, findings }, packages), packages };
 }

@@ -7,8 +7,10 @@ import type { Placement } from "./placement/placement.js";
 import type { PortPlan } from "./ports.js";
 
 /** Vendors' packages that were read from this machine. Each kind of network that needs a package declares it here. */
-// biome-ignore lint/suspicious/noEmptyInterface: kinds fill it
-export interface Packages {}
+export interface Packages {
+  /** Short IDs (12 hex digits) of archived images whose content identifies a service, by image name. */
+  readonly imageIds?: Readonly<Record<string, string>>;
+}
 
 /** A source file that a service is given. */
 export interface SourceText {

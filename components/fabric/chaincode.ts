@@ -56,7 +56,13 @@ export function commitChaincode(
       `${channel}-${name}-approve-${member.organization.name}`,
       "approve-chaincode",
       member,
-      { chaincode: definition, packageId: chaincode.packageId, peer: peers[0] },
+      {
+        chaincode: definition,
+        packageId: chaincode.packageId,
+        peer: peers[0],
+        // An interrupted approval may have reached the ledger but not the state. After a rollback, only this input differs.
+        installedAt: installed.stdout.apply((result) => (JSON.parse(result || "{}") as { at?: string }).at),
+      },
       [
         installed,
         member.joined,

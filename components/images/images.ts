@@ -3,7 +3,7 @@ import * as docker from "@pulumi/docker";
 import * as pulumi from "@pulumi/pulumi";
 import { loadImageSpec, pushImagesSpec, type RegistryEndpoint } from "../../steps/images/specs.js";
 import type { ResolvedImage } from "../../topology/images/catalogue.js";
-import { deliveryName } from "../../topology/images/delivery-name.js";
+import { deliveryName, imageResourceName } from "../../topology/images/delivery-name.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import type { NetworkIdentity } from "../network-identity.js";
 import type { Server } from "../server/server.js";
@@ -77,13 +77,20 @@ export class Images extends pulumi.ComponentResource {
 
   #bring(image: ResolvedImage, dependsOn: (server: string) => pulumi.Resource[]): void {
     for (const server of image.servers) {
-      const others = this.#args.images
-        .filter(({ servers }) => servers.includes(server))
-        .map(({ name }) => name);
+      const onServer = this.#args.images.filter(({ servers }) => servers.includes(server));
+      const names = onServer.map(({ name }) => name);
+      const byName = `${deliveryName(image.name, names)}-on-${server}`;
+      // Several names may have the same reference. Only the first one owns the image.
+      const owns = onServer.find(({ reference }) => reference === image.reference) === image;
       const brought = new docker.RemoteImage(
-        `${deliveryName(image.name, others)}-on-${server}`,
+        owns ? `${imageResourceName(image.reference)}-on-${server}` : byName,
         { name: image.reference, keepLocally: false },
-        { parent: this, provider: this.#args.server(server).provider, dependsOn: dependsOn(server) },
+        {
+          parent: this,
+          provider: this.#args.server(server).provider,
+          dependsOn: dependsOn(server),
+          ...(owns ? { aliases: [{ name: byName }] } : { retainOnDelete: true }),
+        },
       );
       const present = this.#present.get(server) ?? new Map<string, docker.RemoteImage>();
       this.#present.set(server, present.set(image.name, brought));

@@ -20,7 +20,7 @@ export const installChaincode: Step<InstallSpec, Secrets> = {
           );
         return [name];
       });
-      return { packageId, installed: (await Promise.all(installed)).flat() };
+      return { packageId, installed: (await Promise.all(installed)).flat(), at: new Date().toISOString() };
     });
   },
 };

@@ -5,9 +5,9 @@ command:local:Command:
   foo27.org5.example.com-in-sync: aebfe15feba746c2
   images-push: fe6aec4377f8b5aa
   images-registry-ready: d728986d847c035f
-  mycc-24942-mychannel-bar.org5.example.com-ready: 70116259f8b70f52
-  mycc-24942-mychannel-foo27.org5.example.com-ready: 4f29a4cbaa4094ae
-  mycc-24942-mychannel-peer0.org1.example.com-ready: 8110581960ca902d
+  mycc-23664-mychannel-bar.org5.example.com-ready: 63b1c945a7dea74d
+  mycc-23664-mychannel-foo27.org5.example.com-ready: efc85ade2930015f
+  mycc-23664-mychannel-peer0.org1.example.com-ready: e67ae80719b72528
   mychannel-anchors-Org1: 7fc6eb1e037cb978
   mychannel-anchors-Org5: f475f6dfaded4786
   mychannel-config: aad1a0f63542a6a8
@@ -15,12 +15,12 @@ command:local:Command:
   mychannel-join-Org1: 212a780e70c1f9f7
   mychannel-join-Org5: af2f36521a0cc7a8
   mychannel-managed: c17956611ab6311b
-  mychannel-mycc-approve-Org1: f4d313c0d0a9469d
-  mychannel-mycc-approve-Org5: 04ff200e5d77327b
+  mychannel-mycc-approve-Org1: dfdacb48ea0c5c0a
+  mychannel-mycc-approve-Org5: 15c9dc83070ad93c
   mychannel-mycc-commit: 5e609ff6c6664140
-  mychannel-mycc-install-Org1: 16b62db59f15eecd
-  mychannel-mycc-install-Org5: 1c19ba9d37e44b64
-  mychannel-smoke: 65c6b4ae8baa292b
+  mychannel-mycc-install-Org1: ab73dbf86eb6ebcc
+  mychannel-mycc-install-Org5: b584cf24964c7bff
+  mychannel-smoke: 5d4c45bd85cc8352
   orderer0.example.com-in-sync: 2c6909697f94a571
   orderer1.example.com-in-sync: f2acdc2f1846b614
   orderer2.example.com-in-sync: 0aae2e13b50c6fcc
@@ -32,7 +32,7 @@ command:local:Command:
   peers-Org1-ready: 1986ea3088c7a0c9
   peers-Org5-formed: fac4561ba6daf3ca
   peers-Org5-ready: e6e14b52a66f9807
-  preflight: 56a035ec194047f3
+  preflight: ad7b60f3604ea3ba
   s4-load-images: 2c041a28e1e2e301
 command:remote:Command:
   s1-prepare: 6fd9b6bb58c3b46b
@@ -42,9 +42,9 @@ command:remote:Command:
 docker:index/container:Container:
   bft-bar.org5.example.com: 6c3990e59fbdbe97 spec 4b4eb748997ef9c0
   bft-foo27.org5.example.com: 36d9e4ae311498ff spec 4cbd0e581789e6cc
-  bft-mycc-24942-mychannel-bar.org5.example.com: 4d45cd1bec54465f spec 048d19e9e21772af
-  bft-mycc-24942-mychannel-foo27.org5.example.com: 90a2354caddf014f spec f43bc26abdbe1e89
-  bft-mycc-24942-mychannel-peer0.org1.example.com: 76e1c6c52e0306c0 spec ed7e53de182812ec
+  bft-mycc-23664-mychannel-bar.org5.example.com: 0749bf9cf957f3ad spec 41446cea4403218f
+  bft-mycc-23664-mychannel-foo27.org5.example.com: 714d73c418026a1c spec 5c2d4b8f8585ed62
+  bft-mycc-23664-mychannel-peer0.org1.example.com: 61c13c2d3726da77 spec 7be669e8422a1e3b
   bft-orderer0.example.com: 9d846fe3391aba2c spec 48134179fa8739f3
   bft-orderer1.example.com: 6860fb871f260cd0 spec 1b9d9d33621b2367
   bft-orderer2.example.com: 2d9ba74460e0967e spec 0cb6de7aa5a460ce
@@ -56,17 +56,17 @@ docker:index/network:Network:
   bft-chaincode-on-s3: 7c6378c5d6c25b45
   bft-chaincode-on-s4: 7c6378c5d6c25b45
 docker:index/remoteImage:RemoteImage:
-  fabric-orderer-on-s1: f97af58f2a5a74d9
-  fabric-orderer-on-s2: f97af58f2a5a74d9
-  fabric-orderer-on-s3: f97af58f2a5a74d9
-  fabric-orderer-on-s4: f97af58f2a5a74d9
-  fabric-peer-on-s1: 63781504878f5941
-  fabric-peer-on-s3: 63781504878f5941
-  fabric-peer-on-s4: 63781504878f5941
-  mycc-on-s1: 6c239e57dbe0214c
-  mycc-on-s3: 6c239e57dbe0214c
-  mycc-on-s4: 6c239e57dbe0214c
-  registry-on-s4: 144253919595c437
+  fabric-orderer-f5cd66af-on-s1: f97af58f2a5a74d9
+  fabric-orderer-f5cd66af-on-s2: f97af58f2a5a74d9
+  fabric-orderer-f5cd66af-on-s3: f97af58f2a5a74d9
+  fabric-orderer-f5cd66af-on-s4: f97af58f2a5a74d9
+  fabric-peer-4d32944d-on-s1: 63781504878f5941
+  fabric-peer-4d32944d-on-s3: 63781504878f5941
+  fabric-peer-4d32944d-on-s4: 63781504878f5941
+  mycc-822d8daa-on-s1: 6c239e57dbe0214c
+  mycc-822d8daa-on-s3: 6c239e57dbe0214c
+  mycc-822d8daa-on-s4: 6c239e57dbe0214c
+  registry-901d86a5-on-s4: 144253919595c437
 docker:index/volume:Volume:
   bft-bar.org5.example.com-ledger: 6faf8458142256f6
   bft-foo27.org5.example.com-ledger: 2a15fad108ec85b1

@@ -5,9 +5,9 @@ command:local:Command:
   foo27.org5.example.com-in-sync: e5c20734fd32c104
   images-push: 230905532f734a29
   images-registry-ready: 7d6817bda0f386b8
-  mycc-24942-mychannel-bar.org5.example.com-ready: 156fca14e6b8c27e
-  mycc-24942-mychannel-foo27.org5.example.com-ready: c5e3871b7c9e9bfa
-  mycc-24942-mychannel-peer0.org1.example.com-ready: 25b34f6efe232b29
+  mycc-23664-mychannel-bar.org5.example.com-ready: 8097a33bf067d5ce
+  mycc-23664-mychannel-foo27.org5.example.com-ready: 2463ad502120c2ea
+  mycc-23664-mychannel-peer0.org1.example.com-ready: b2514a9b772695a5
   mychannel-anchors-Org1: 107b2ec53cae780f
   mychannel-anchors-Org5: fd80bb0b39f7ddc3
   mychannel-config: 86a031c21d75566b
@@ -15,12 +15,12 @@ command:local:Command:
   mychannel-join-Org1: 33de7031a477f7e7
   mychannel-join-Org5: 93117fa98d50e576
   mychannel-managed: ea3660748ed091b4
-  mychannel-mycc-approve-Org1: fc702c46b77fe410
-  mychannel-mycc-approve-Org5: ef91a0451667c141
+  mychannel-mycc-approve-Org1: 1d1b43e68824ee7e
+  mychannel-mycc-approve-Org5: c3f6ecb131921628
   mychannel-mycc-commit: 4bf6fc3fb74332b6
-  mychannel-mycc-install-Org1: 88f2b55ef43ef0cc
-  mychannel-mycc-install-Org5: 619c5614c96f213a
-  mychannel-smoke: 8c4438eb6d567170
+  mychannel-mycc-install-Org1: c482e2dd6ebe1df1
+  mychannel-mycc-install-Org5: 26717d677c0f13b9
+  mychannel-smoke: a684baeb71db02fa
   orderer0.example.com-in-sync: e5be62b503920348
   orderer1.example.com-in-sync: 0daa2f3d29a81228
   orderer2.example.com-in-sync: d3a1a1e46c33aaea
@@ -31,7 +31,7 @@ command:local:Command:
   peers-Org1-ready: 61dda4c23eb91c01
   peers-Org5-formed: 7068e8fa927b3041
   peers-Org5-ready: 1a455d32c4142fe9
-  preflight: 94fdbba49ea8994b
+  preflight: 97861c3fc1cbcb05
   s1-load-images: 939563f143269bcc
 command:remote:Command:
   s1-prepare: 5e49bde9499c1ed9
@@ -41,9 +41,9 @@ command:remote:Command:
 docker:index/container:Container:
   dev-bar.org5.example.com: 25b77b2baf8814dc spec e86b4f1456dc10fb
   dev-foo27.org5.example.com: 5390c203f1904d9e spec dd1188bcc71462e2
-  dev-mycc-24942-mychannel-bar.org5.example.com: 917d88f4cd2f020a spec 40378e7fb12e41d9
-  dev-mycc-24942-mychannel-foo27.org5.example.com: 85a90c4106322235 spec 92b22a34f96fb4e1
-  dev-mycc-24942-mychannel-peer0.org1.example.com: a66bb295be9788aa spec 5cada39b1331c68d
+  dev-mycc-23664-mychannel-bar.org5.example.com: 26ee3791b9e2e853 spec 7712e8184136d8d8
+  dev-mycc-23664-mychannel-foo27.org5.example.com: 8c7f5e3648b0e60f spec 663cf89645da22d6
+  dev-mycc-23664-mychannel-peer0.org1.example.com: f2d721f48893ecec spec dca7c426b14cd97d
   dev-orderer0.example.com: d3030a76fb6e35d0 spec 40a06bf1b5144746
   dev-orderer1.example.com: dc0441222ccb9098 spec 1f8df78b4adbe061
   dev-orderer2.example.com: 75cd54e8026db53a spec 180528596d388d48
@@ -54,16 +54,16 @@ docker:index/network:Network:
   dev-chaincode-on-s3: 57c052c928364f7b
   dev-chaincode-on-s4: 57c052c928364f7b
 docker:index/remoteImage:RemoteImage:
-  fabric-orderer-on-s1: f9307a2462af7877
-  fabric-orderer-on-s2: f9307a2462af7877
-  fabric-orderer-on-s3: f9307a2462af7877
-  fabric-peer-on-s2: 15e42df2cefa0b1e
-  fabric-peer-on-s3: 15e42df2cefa0b1e
-  fabric-peer-on-s4: 15e42df2cefa0b1e
-  mycc-on-s2: caf332f3f0398f4f
-  mycc-on-s3: caf332f3f0398f4f
-  mycc-on-s4: caf332f3f0398f4f
-  registry-on-s1: 144253919595c437
+  fabric-orderer-f5ddcfb5-on-s1: f9307a2462af7877
+  fabric-orderer-f5ddcfb5-on-s2: f9307a2462af7877
+  fabric-orderer-f5ddcfb5-on-s3: f9307a2462af7877
+  fabric-peer-3c512ad9-on-s2: 15e42df2cefa0b1e
+  fabric-peer-3c512ad9-on-s3: 15e42df2cefa0b1e
+  fabric-peer-3c512ad9-on-s4: 15e42df2cefa0b1e
+  mycc-07dcfade-on-s2: caf332f3f0398f4f
+  mycc-07dcfade-on-s3: caf332f3f0398f4f
+  mycc-07dcfade-on-s4: caf332f3f0398f4f
+  registry-901d86a5-on-s1: 144253919595c437
 docker:index/volume:Volume:
   dev-bar.org5.example.com-ledger: e8cd68f88cbd0a83
   dev-foo27.org5.example.com-ledger: 86d39fceef646fb1

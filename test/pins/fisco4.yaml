@@ -25,12 +25,12 @@ docker:index/container:Container:
   fisco4-node3: ff949c3069c22178 spec a08c437a25ab5bb8
   fisco4-registry: 80bb34ed15ec7a7e spec 1bf33db36093de57
 docker:index/remoteImage:RemoteImage:
-  fisco-bcos-on-f1: cf75f76284a271f2
-  fisco-bcos-on-f2: cf75f76284a271f2
-  fisco-bcos-on-f3: cf75f76284a271f2
-  fisco-bcos-on-f4: cf75f76284a271f2
-  fisco-console-on-f1: 17e5ef22f2bee90c
-  registry-on-f1: 144253919595c437
+  fisco-bcos-9f6b26a0-on-f1: cf75f76284a271f2
+  fisco-bcos-9f6b26a0-on-f2: cf75f76284a271f2
+  fisco-bcos-9f6b26a0-on-f3: cf75f76284a271f2
+  fisco-bcos-9f6b26a0-on-f4: cf75f76284a271f2
+  fisco-console-c577f9fc-on-f1: 17e5ef22f2bee90c
+  registry-901d86a5-on-f1: 144253919595c437
 docker:index/volume:Volume:
   fisco4-fisco-console-account: 5f5b613d07e722dd
   fisco4-node0-data: 6a3a3db49bdac63f

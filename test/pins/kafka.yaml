@@ -12,9 +12,9 @@ command:local:Command:
   kafka2-in-sync: c68a0563fb27a934
   kafka3-in-sync: bd850d026eab6ec5
   kafka4-in-sync: f9f75e0fa1a21d6c
-  mycc-24942-mychannel-bar.org5.example.com-ready: 7dfcee2d4291aa9e
-  mycc-24942-mychannel-foo27.org5.example.com-ready: c09fe674ae36a152
-  mycc-24942-mychannel-peer0.org1.example.com-ready: f8a5f1fe4cf06807
+  mycc-23664-mychannel-bar.org5.example.com-ready: 0e044362fb65e397
+  mycc-23664-mychannel-foo27.org5.example.com-ready: 60e0f0bf44a48eb3
+  mycc-23664-mychannel-peer0.org1.example.com-ready: 274bd52d60c1604f
   mychannel-anchors-Org1: 2a00c51d0e3c4e39
   mychannel-anchors-Org5: be6be7096cb6b47f
   mychannel-channel: 605e7ec5536c6cc7
@@ -22,12 +22,12 @@ command:local:Command:
   mychannel-join-Org1: e334cb8b7dfc3060
   mychannel-join-Org5: 3fe2d2b6b1afd12a
   mychannel-managed: a41ded5535caca20
-  mychannel-mycc-approve-Org1: 41b76a280f0fb33b
-  mychannel-mycc-approve-Org5: f5ecaf2d510fb250
+  mychannel-mycc-approve-Org1: 3877fdddcf5f8a96
+  mychannel-mycc-approve-Org5: b9a92c2f5909bed2
   mychannel-mycc-commit: ba44508fe3cf4c5e
-  mychannel-mycc-install-Org1: cf3dab8b6fdcc31d
-  mychannel-mycc-install-Org5: 6a0c6e47ccb631c7
-  mychannel-smoke: ec30a74af072ea10
+  mychannel-mycc-install-Org1: 6105cc19609d4dd8
+  mychannel-mycc-install-Org5: 9986088835fcf02b
+  mychannel-smoke: 765ec6c1eec9a9dc
   orderer0.example.com-in-sync: 72cd75481933352f
   orderer1.example.com-in-sync: 2b419b4e611d91ce
   orderer2.example.com-in-sync: aa77592a8cfa5317
@@ -38,7 +38,7 @@ command:local:Command:
   peers-Org1-ready: 9e139c6fb156f364
   peers-Org5-formed: acb3c79317dae9ff
   peers-Org5-ready: 5286e89d9505cc95
-  preflight: 39cb2b1039af5b8c
+  preflight: 1e3d2c951d3789af
   system-channel-config: 48d82f05737d4199
   system-channel-managed: a41ded5535caca20
   zookeeper-formed: 354fbe4abd19fb23
@@ -58,9 +58,9 @@ docker:index/container:Container:
   kafka-kafka2: 89c975fd0212f14d spec 839c89cb9507d107
   kafka-kafka3: 313d10c801701877 spec 198e4231d1bca9d6
   kafka-kafka4: 961d885b64a3ebad spec 12ea83767f99cfd9
-  kafka-mycc-24942-mychannel-bar.org5.example.com: 5930d5275ab696dd spec 9861066170ac4a65
-  kafka-mycc-24942-mychannel-foo27.org5.example.com: 9523a16eec97ee28 spec 31acc6613bb7bf52
-  kafka-mycc-24942-mychannel-peer0.org1.example.com: 6be104d0a6b1fb60 spec 65634d6ba7f03c4c
+  kafka-mycc-23664-mychannel-bar.org5.example.com: b956c4f2f7dcb6d4 spec dd2ea7f4046a56a5
+  kafka-mycc-23664-mychannel-foo27.org5.example.com: 35e63d795b670278 spec 1c9c72e907c705e2
+  kafka-mycc-23664-mychannel-peer0.org1.example.com: 3fa3f00472c7e433 spec e694edb3d70d0028
   kafka-orderer0.example.com: 7237d92d3e76c3ad spec 82a50fdfa092327d
   kafka-orderer1.example.com: fcc32d23466340dc spec de876051da0deb89
   kafka-orderer2.example.com: 42aedaad60350b74 spec 1ba432a6f0818b2d
@@ -74,23 +74,23 @@ docker:index/network:Network:
   kafka-chaincode-on-b3: 72546cf87ba3c7aa
   kafka-chaincode-on-b4: 72546cf87ba3c7aa
 docker:index/remoteImage:RemoteImage:
-  fabric-kafka-on-b1: 1655e5d39633268e
-  fabric-kafka-on-b2: 1655e5d39633268e
-  fabric-kafka-on-b3: 1655e5d39633268e
-  fabric-kafka-on-b4: 1655e5d39633268e
-  fabric-orderer-on-b1: f9307a2462af7877
-  fabric-orderer-on-b2: f9307a2462af7877
-  fabric-orderer-on-b3: f9307a2462af7877
-  fabric-peer-on-b2: 15e42df2cefa0b1e
-  fabric-peer-on-b3: 15e42df2cefa0b1e
-  fabric-peer-on-b4: 15e42df2cefa0b1e
-  fabric-zookeeper-on-b1: a213e767b993aad8
-  fabric-zookeeper-on-b2: a213e767b993aad8
-  fabric-zookeeper-on-b3: a213e767b993aad8
-  mycc-on-b2: caf332f3f0398f4f
-  mycc-on-b3: caf332f3f0398f4f
-  mycc-on-b4: caf332f3f0398f4f
-  registry-on-b1: 144253919595c437
+  fabric-kafka-1248a2ef-on-b1: 1655e5d39633268e
+  fabric-kafka-1248a2ef-on-b2: 1655e5d39633268e
+  fabric-kafka-1248a2ef-on-b3: 1655e5d39633268e
+  fabric-kafka-1248a2ef-on-b4: 1655e5d39633268e
+  fabric-orderer-f5ddcfb5-on-b1: f9307a2462af7877
+  fabric-orderer-f5ddcfb5-on-b2: f9307a2462af7877
+  fabric-orderer-f5ddcfb5-on-b3: f9307a2462af7877
+  fabric-peer-3c512ad9-on-b2: 15e42df2cefa0b1e
+  fabric-peer-3c512ad9-on-b3: 15e42df2cefa0b1e
+  fabric-peer-3c512ad9-on-b4: 15e42df2cefa0b1e
+  fabric-zookeeper-5e6ce68a-on-b1: a213e767b993aad8
+  fabric-zookeeper-5e6ce68a-on-b2: a213e767b993aad8
+  fabric-zookeeper-5e6ce68a-on-b3: a213e767b993aad8
+  mycc-07dcfade-on-b2: caf332f3f0398f4f
+  mycc-07dcfade-on-b3: caf332f3f0398f4f
+  mycc-07dcfade-on-b4: caf332f3f0398f4f
+  registry-901d86a5-on-b1: 144253919595c437
 docker:index/volume:Volume:
   kafka-bar.org5.example.com-ledger: f8e3aaccc6ebc957
   kafka-foo27.org5.example.com-ledger: 3c2b7de077a83bec

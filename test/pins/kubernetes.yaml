@@ -4,9 +4,9 @@ command:local:Command:
   fabric-genesis: d2a98e8b0b66c722
   foo27.org5.example.com-in-sync: c03bea5a7c6b455b
   foo27.org5.example.com-pod: 41ba33a91f3225b0
-  mycc-24942-mychannel-bar.org5.example.com-ready: 9027b8d64cb2f1ae
-  mycc-24942-mychannel-foo27.org5.example.com-ready: c47d699802578035
-  mycc-24942-mychannel-peer0.org1.example.com-ready: 6bbe46fdfb168c3c
+  mycc-23664-mychannel-bar.org5.example.com-ready: 7e76fcd20d686fc4
+  mycc-23664-mychannel-foo27.org5.example.com-ready: ab154d604224785b
+  mycc-23664-mychannel-peer0.org1.example.com-ready: fdb8c68888076ddf
   mychannel-anchors-Org1: aea741c30d3692e8
   mychannel-anchors-Org5: 2db4087148e20da4
   mychannel-config: 6682bdc8dfb70a45
@@ -14,12 +14,12 @@ command:local:Command:
   mychannel-join-Org1: 88f10e7fca975e81
   mychannel-join-Org5: efc7bf1be7105c68
   mychannel-managed: f619266303475425
-  mychannel-mycc-approve-Org1: 090829bf93a80a43
-  mychannel-mycc-approve-Org5: 1a35fb00453d0387
+  mychannel-mycc-approve-Org1: 752d151a40a40219
+  mychannel-mycc-approve-Org5: fa36a2397a96599f
   mychannel-mycc-commit: 063d3fe57f436ae2
-  mychannel-mycc-install-Org1: fffe0d93b00f73d6
-  mychannel-mycc-install-Org5: ee87cdac4cfa942d
-  mychannel-smoke: 32cea5ea96d6741c
+  mychannel-mycc-install-Org1: 3d825aecc249ed0d
+  mychannel-mycc-install-Org5: 520d5c46d482f956
+  mychannel-smoke: 9c6229ef08b992b0
   namespace-claim: 7e12fdd68bf82c67
   orderer0.example.com-in-sync: cce4507ea0e6a3c1
   orderer0.example.com-pod: 100f0d32015c9395
@@ -35,11 +35,11 @@ command:local:Command:
   peers-Org1-ready: cebe935fd41fc65f
   peers-Org5-formed: 984d37c5ded4c017
   peers-Org5-ready: 96eb3e6319f7ae54
-  preflight: 423185a64882cc51
+  preflight: f32981e895a989d2
 kubernetes:apps/v1:Deployment:
-  bar-org5-example-com-24942: eac8543a4cffca70
-  foo27-org5-example-com-24942: ed4c7dc47309a26f
-  peer0-org1-example-com-24942: c18c3b621d242a6e
+  bar-org5-example-com-23664: 720bf76f45f95388
+  foo27-org5-example-com-23664: 7354f8e91c64284a
+  peer0-org1-example-com-23664: 73905b7ba47a3df3
 kubernetes:apps/v1:StatefulSet:
   bar-org5-example-com: d5e6ee9ea71a4b8e
   foo27-org5-example-com: ff38cf7b5555def5
@@ -65,10 +65,10 @@ kubernetes:core/v1:Secret:
   peer0-org1-example-com: c83a368a988237dc
 kubernetes:core/v1:Service:
   bar-org5-example-com: 0dc1c1be8d7c0c56
-  bar-org5-example-com-24942: e3f69986c53de094
+  bar-org5-example-com-23664: 5e8c3c3a706bf408
   bar-org5-example-com-balancer: f1e1246122b9faa6
   foo27-org5-example-com: 2f63abaa1f4fcd69
-  foo27-org5-example-com-24942: dd79de5362b844ba
+  foo27-org5-example-com-23664: 0807260ac9e52b53
   foo27-org5-example-com-balancer: 5d0a2ce7e1450556
   orderer0-example-com: 94b0b48c617eba07
   orderer0-example-com-balancer: b55abc61a3b0530e
@@ -77,18 +77,18 @@ kubernetes:core/v1:Service:
   orderer2-example-com: 82ac8b496f330b7b
   orderer2-example-com-balancer: 409e61525028034d
   peer0-org1-example-com: 36b283aa6a1edffb
-  peer0-org1-example-com-24942: ff516ee0ea8cab75
+  peer0-org1-example-com-23664: 48caffcc690d1ecc
   peer0-org1-example-com-balancer: ddc2de05baaec47f
 kubernetes:networking.k8s.io/v1:NetworkPolicy:
   bar-org5-example-com: 56097aba50490fa8
-  bar-org5-example-com-24942: c33b7ebd6d53f4a4
+  bar-org5-example-com-23664: 7b3233575a4e77ce
   foo27-org5-example-com: 1b5d7aba46b3b4cc
-  foo27-org5-example-com-24942: a2649b6b9c0e7e3c
+  foo27-org5-example-com-23664: 7ef323e0c26751b1
   orderer0-example-com: f296ef64911751c1
   orderer1-example-com: 9f4ce1ea0bfd592c
   orderer2-example-com: c00c7718a797f827
   peer0-org1-example-com: 830753317cdfd4bc
-  peer0-org1-example-com-24942: 67df44e2079c9a71
+  peer0-org1-example-com-23664: 0874183c8ac91adc
 kubernetes:policy/v1:PodDisruptionBudget:
   orderers: 394175e380363f04
   peers-Org5: 76ba2e0e14aa7247

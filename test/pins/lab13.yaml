@@ -12,9 +12,9 @@ command:local:Command:
   kafka2-in-sync: 878f42fc3853cfa5
   kafka3-in-sync: 825e7fb97327d00c
   kafka4-in-sync: be9631f859ea4d69
-  mycc-24942-mychannel-bar.org5.example.com-ready: 1d6507fcb2641b70
-  mycc-24942-mychannel-foo27.org5.example.com-ready: b7cabe702041cdc3
-  mycc-24942-mychannel-peer0.org1.example.com-ready: 824b91650d195e43
+  mycc-23664-mychannel-bar.org5.example.com-ready: a078bdc86772a911
+  mycc-23664-mychannel-foo27.org5.example.com-ready: 442ebeda3abe38ea
+  mycc-23664-mychannel-peer0.org1.example.com-ready: 4bee129dd5dd1225
   mychannel-anchors-Org1: 27f489dbe387591c
   mychannel-anchors-Org5: cec8c60e9dca2fd8
   mychannel-channel: c2eedbc5c1c92a6f
@@ -22,12 +22,12 @@ command:local:Command:
   mychannel-join-Org1: bb20e61df998c5c1
   mychannel-join-Org5: 424adb67a642aeb5
   mychannel-managed: a41ded5535caca20
-  mychannel-mycc-approve-Org1: eec59e1c558e8b43
-  mychannel-mycc-approve-Org5: eb497deb68fbc6fa
+  mychannel-mycc-approve-Org1: fd48ee1ed0ea8171
+  mychannel-mycc-approve-Org5: f50f715d67575a4a
   mychannel-mycc-commit: 8aad5bfbd6f89dc9
-  mychannel-mycc-install-Org1: 617bd9c6531f1d89
-  mychannel-mycc-install-Org5: c43ee2675f9fee48
-  mychannel-smoke: 4af7046de9740c71
+  mychannel-mycc-install-Org1: e0c8c68f42f931bb
+  mychannel-mycc-install-Org5: b22b00b3cf405761
+  mychannel-smoke: 327511e305a99b5e
   o1-load-images: 55cf9e43f3c0e9d4
   orderer0.example.com-in-sync: dd74b08fbf3fdd35
   orderer1.example.com-in-sync: 3c6a000fe167fac0
@@ -39,7 +39,7 @@ command:local:Command:
   peers-Org1-ready: cf8ec658fe398a7e
   peers-Org5-formed: 59e0500afe94fa25
   peers-Org5-ready: f16479d381d05797
-  preflight: 7b9be9bf1f81e2de
+  preflight: 25d5fb768fec6887
   system-channel-config: bb801bea243cc266
   system-channel-managed: a41ded5535caca20
   zookeeper-formed: ca20cc37fc97d9f0
@@ -68,9 +68,9 @@ docker:index/container:Container:
   lab13-kafka2: bd5397d18e400268 spec ce9061153341f72b
   lab13-kafka3: 6b7c107eaea54259 spec b24b5ccd3cc6fefb
   lab13-kafka4: 79c203cb448f01e2 spec 9db8f840b44d2f44
-  lab13-mycc-24942-mychannel-bar.org5.example.com: 3eb9f79c1a7965a1 spec a8ecc3630682db08
-  lab13-mycc-24942-mychannel-foo27.org5.example.com: 376fa0ca5ab99d37 spec e00e5e86b90ce803
-  lab13-mycc-24942-mychannel-peer0.org1.example.com: 7ef911568c8f4c16 spec b717f07769061c10
+  lab13-mycc-23664-mychannel-bar.org5.example.com: 7c300ed3292b8030 spec 5c85f192f4de56ba
+  lab13-mycc-23664-mychannel-foo27.org5.example.com: 1c4fac68b4bd8a54 spec 72611c145dfe3f1d
+  lab13-mycc-23664-mychannel-peer0.org1.example.com: 50ff270b91efc8f8 spec 60261fe2e5260a3f
   lab13-orderer0.example.com: 841dc86e66dfdbaf spec cfff17aa81162d8b
   lab13-orderer1.example.com: f561e9fbad319668 spec a65d5371b6e8115b
   lab13-orderer2.example.com: d41d640a1707311c spec 1bc2b8a349393447
@@ -84,23 +84,23 @@ docker:index/network:Network:
   lab13-chaincode-on-p2: 6ff39ea2cc19f25b
   lab13-chaincode-on-p3: 6ff39ea2cc19f25b
 docker:index/remoteImage:RemoteImage:
-  fabric-kafka-on-k1: 1c443844b290aa71
-  fabric-kafka-on-k2: 1c443844b290aa71
-  fabric-kafka-on-k3: 1c443844b290aa71
-  fabric-kafka-on-k4: 1c443844b290aa71
-  fabric-orderer-on-o1: 1cd3eb7ce607dd8b
-  fabric-orderer-on-o2: 1cd3eb7ce607dd8b
-  fabric-orderer-on-o3: 1cd3eb7ce607dd8b
-  fabric-peer-on-p1: c6748992728f23aa
-  fabric-peer-on-p2: c6748992728f23aa
-  fabric-peer-on-p3: c6748992728f23aa
-  fabric-zookeeper-on-zk1: 0529cb09805ad6c5
-  fabric-zookeeper-on-zk2: 0529cb09805ad6c5
-  fabric-zookeeper-on-zk3: 0529cb09805ad6c5
-  mycc-on-p1: 158d228c8c1d9bc4
-  mycc-on-p2: 158d228c8c1d9bc4
-  mycc-on-p3: 158d228c8c1d9bc4
-  registry-on-o1: 144253919595c437
+  fabric-kafka-d0b98b1f-on-k1: 1c443844b290aa71
+  fabric-kafka-d0b98b1f-on-k2: 1c443844b290aa71
+  fabric-kafka-d0b98b1f-on-k3: 1c443844b290aa71
+  fabric-kafka-d0b98b1f-on-k4: 1c443844b290aa71
+  fabric-orderer-dc80f27d-on-o1: 1cd3eb7ce607dd8b
+  fabric-orderer-dc80f27d-on-o2: 1cd3eb7ce607dd8b
+  fabric-orderer-dc80f27d-on-o3: 1cd3eb7ce607dd8b
+  fabric-peer-ed61157a-on-p1: c6748992728f23aa
+  fabric-peer-ed61157a-on-p2: c6748992728f23aa
+  fabric-peer-ed61157a-on-p3: c6748992728f23aa
+  fabric-zookeeper-773e318b-on-zk1: 0529cb09805ad6c5
+  fabric-zookeeper-773e318b-on-zk2: 0529cb09805ad6c5
+  fabric-zookeeper-773e318b-on-zk3: 0529cb09805ad6c5
+  mycc-3151583f-on-p1: 158d228c8c1d9bc4
+  mycc-3151583f-on-p2: 158d228c8c1d9bc4
+  mycc-3151583f-on-p3: 158d228c8c1d9bc4
+  registry-901d86a5-on-o1: 144253919595c437
 docker:index/volume:Volume:
   lab13-bar.org5.example.com-ledger: a9517b064df1eb5f
   lab13-foo27.org5.example.com-ledger: 2ff17cbbc1d5341b

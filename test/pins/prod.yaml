@@ -80,22 +80,22 @@ docker:index/network:Network:
   prod-chaincode-on-p2: 4421bcdc695578be
   prod-chaincode-on-p3: 4421bcdc695578be
 docker:index/remoteImage:RemoteImage:
-  fabric-kafka-on-k1: e74a02ab9776eb13
-  fabric-kafka-on-k2: e74a02ab9776eb13
-  fabric-kafka-on-k3: e74a02ab9776eb13
-  fabric-kafka-on-k4: e74a02ab9776eb13
-  fabric-orderer-on-o1: a3a4679ac4421873
-  fabric-orderer-on-o2: a3a4679ac4421873
-  fabric-orderer-on-o3: a3a4679ac4421873
-  fabric-peer-on-p1: 878e8cd1f8a85c25
-  fabric-peer-on-p2: 878e8cd1f8a85c25
-  fabric-peer-on-p3: 878e8cd1f8a85c25
-  fabric-zookeeper-on-zk1: d969d0eaec3311e4
-  fabric-zookeeper-on-zk2: d969d0eaec3311e4
-  fabric-zookeeper-on-zk3: d969d0eaec3311e4
-  mycc-on-p1: 1d901f99d342764b
-  mycc-on-p2: 1d901f99d342764b
-  mycc-on-p3: 1d901f99d342764b
+  fabric-kafka-cf709a8f-on-k1: e74a02ab9776eb13
+  fabric-kafka-cf709a8f-on-k2: e74a02ab9776eb13
+  fabric-kafka-cf709a8f-on-k3: e74a02ab9776eb13
+  fabric-kafka-cf709a8f-on-k4: e74a02ab9776eb13
+  fabric-orderer-e737de77-on-o1: a3a4679ac4421873
+  fabric-orderer-e737de77-on-o2: a3a4679ac4421873
+  fabric-orderer-e737de77-on-o3: a3a4679ac4421873
+  fabric-peer-740c8bac-on-p1: 878e8cd1f8a85c25
+  fabric-peer-740c8bac-on-p2: 878e8cd1f8a85c25
+  fabric-peer-740c8bac-on-p3: 878e8cd1f8a85c25
+  fabric-zookeeper-504258ac-on-zk1: d969d0eaec3311e4
+  fabric-zookeeper-504258ac-on-zk2: d969d0eaec3311e4
+  fabric-zookeeper-504258ac-on-zk3: d969d0eaec3311e4
+  mycc-af2795f1-on-p1: 1d901f99d342764b
+  mycc-af2795f1-on-p2: 1d901f99d342764b
+  mycc-af2795f1-on-p3: 1d901f99d342764b
 docker:index/volume:Volume:
   prod-bar.org5.example.com-ledger: e9636a600cc2c405
   prod-foo27.org5.example.com-ledger: 7151880f82c0f467

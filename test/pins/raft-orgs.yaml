@@ -5,9 +5,9 @@ command:local:Command:
   foo27.org5.example.com-in-sync: 1204d159b8605eff
   images-push: 6924cb465af323a2
   images-registry-ready: ab352877f3c93a8b
-  mycc-24942-mychannel-bar.org5.example.com-ready: 61ef40abff54c85c
-  mycc-24942-mychannel-foo27.org5.example.com-ready: 40354d84804721dd
-  mycc-24942-mychannel-peer0.org1.example.com-ready: b49b9c8c6452e19a
+  mycc-23664-mychannel-bar.org5.example.com-ready: 59aea0180d7377f9
+  mycc-23664-mychannel-foo27.org5.example.com-ready: 8ede2476b6e2b4ff
+  mycc-23664-mychannel-peer0.org1.example.com-ready: 65cd236b9469c302
   mychannel-anchors-Org1: fea0cde3e23ac607
   mychannel-anchors-Org5: 9fad9d735c78d622
   mychannel-config: 6f4ab720cab6c374
@@ -15,12 +15,12 @@ command:local:Command:
   mychannel-join-Org1: 9a4f57d0b597e198
   mychannel-join-Org5: f509ec078b1bbf15
   mychannel-managed: 6b5cf27abd681ff3
-  mychannel-mycc-approve-Org1: e647d0370dbb362e
-  mychannel-mycc-approve-Org5: 633cd8800b8be802
+  mychannel-mycc-approve-Org1: cd6015fb8201b924
+  mychannel-mycc-approve-Org5: b23eebf58b285396
   mychannel-mycc-commit: 4f01093bc845b974
-  mychannel-mycc-install-Org1: 0721e9bac5b78dba
-  mychannel-mycc-install-Org5: 7555837990fd2771
-  mychannel-smoke: f310203ff584e1b6
+  mychannel-mycc-install-Org1: 2b7688919c5a357d
+  mychannel-mycc-install-Org5: 280c226e487493b7
+  mychannel-smoke: 18f096b610429b3f
   orderer0.example.com-in-sync: 825d4af17964331c
   orderer0.org1.example.com-in-sync: 30e4e83d9781a6b8
   orderer1.example.com-in-sync: fbd4aae4a32f5529
@@ -31,7 +31,7 @@ command:local:Command:
   peers-Org1-ready: d302ebcd6f63582e
   peers-Org5-formed: e6b95e0cd3285a09
   peers-Org5-ready: f85567d84f3d84eb
-  preflight: 9cddf679c20495f7
+  preflight: c2d4386724a7a260
   s4-load-images: 2c041a28e1e2e301
 command:remote:Command:
   s1-prepare: 5079bb13bd117472
@@ -41,9 +41,9 @@ command:remote:Command:
 docker:index/container:Container:
   raft-orgs-bar.org5.example.com: aae38143ee7b99a4 spec 6f45a9df8da04505
   raft-orgs-foo27.org5.example.com: 2f3286614f158bca spec b77e575d2b7ef851
-  raft-orgs-mycc-24942-mychannel-bar.org5.example.com: f289ea04cd4c91d2 spec 67ce794a80d6f4ba
-  raft-orgs-mycc-24942-mychannel-foo27.org5.example.com: 2e9542d2d9c25c7b spec 6c3c00c9667a990b
-  raft-orgs-mycc-24942-mychannel-peer0.org1.example.com: b3b1602b63143bf4 spec 7becc15679a38742
+  raft-orgs-mycc-23664-mychannel-bar.org5.example.com: 55fabfbc84e3577e spec 0e8f7607779ead37
+  raft-orgs-mycc-23664-mychannel-foo27.org5.example.com: fc029c8b0ba6bc3b spec 7dc2a7a353b2dd1c
+  raft-orgs-mycc-23664-mychannel-peer0.org1.example.com: ab8e59bfeb2b5a1e spec 29c96ff131023200
   raft-orgs-orderer0.example.com: 9f87bf57cf43b96c spec cd1dd55f9e73accb
   raft-orgs-orderer0.org1.example.com: c0af1adc71da490b spec f9da8e6f8f1425d5
   raft-orgs-orderer1.example.com: e68624e0aab4c3d6 spec b96cfad28b2ee9ea
@@ -54,16 +54,16 @@ docker:index/network:Network:
   raft-orgs-chaincode-on-s3: cb809b032fbe206d
   raft-orgs-chaincode-on-s4: cb809b032fbe206d
 docker:index/remoteImage:RemoteImage:
-  fabric-orderer-on-s1: f97af58f2a5a74d9
-  fabric-orderer-on-s2: f97af58f2a5a74d9
-  fabric-orderer-on-s3: f97af58f2a5a74d9
-  fabric-peer-on-s1: 63781504878f5941
-  fabric-peer-on-s3: 63781504878f5941
-  fabric-peer-on-s4: 63781504878f5941
-  mycc-on-s1: 6c239e57dbe0214c
-  mycc-on-s3: 6c239e57dbe0214c
-  mycc-on-s4: 6c239e57dbe0214c
-  registry-on-s4: 144253919595c437
+  fabric-orderer-f5cd66af-on-s1: f97af58f2a5a74d9
+  fabric-orderer-f5cd66af-on-s2: f97af58f2a5a74d9
+  fabric-orderer-f5cd66af-on-s3: f97af58f2a5a74d9
+  fabric-peer-4d32944d-on-s1: 63781504878f5941
+  fabric-peer-4d32944d-on-s3: 63781504878f5941
+  fabric-peer-4d32944d-on-s4: 63781504878f5941
+  mycc-822d8daa-on-s1: 6c239e57dbe0214c
+  mycc-822d8daa-on-s3: 6c239e57dbe0214c
+  mycc-822d8daa-on-s4: 6c239e57dbe0214c
+  registry-901d86a5-on-s4: 144253919595c437
 docker:index/volume:Volume:
   raft-orgs-bar.org5.example.com-ledger: cfbae3ebe532380b
   raft-orgs-foo27.org5.example.com-ledger: d3e3cf8d7173b352

@@ -63,25 +63,25 @@ docker:index/network:Network:
   wefe-demo-wefe-on-m1: 67d31277044701e9
   wefe-demo-wefe-on-u1: 67d31277044701e9
 docker:index/remoteImage:RemoteImage:
-  fisco-bcos-on-u1: cf75f76284a271f2
-  fisco-console-on-u1: 17e5ef22f2bee90c
-  registry-on-u1: 144253919595c437
-  wefe-fixture/clickhouse-stand-in:22.8-on-m1: d94a70f53d6f6fe2
-  wefe-fixture/mariadb:10.11-on-m1: 7638e1e3c3ab01fd
-  wefe-fixture/mongo-stand-in:5.0.21-on-u1: c434dc5835d1b1e4
-  wefe-fixture/nacos-stand-in:2.2-on-m1: df83baeb7ab07838
-  wefe-fixture/nginx:1.22-on-m1: 974aadbaa5972d49
-  wefe-fixture/nginx:1.22-on-u1: 974aadbaa5972d49
-  wefe-fixture/redis:7.0-on-m1: f1be901d030a4140
-  wefe-fixture/wefe-blockchain-data-sync-stand-in:3.8.3-on-u1: 940ee2c2a1781418
-  wefe-fixture/wefe-board-service-stand-in:3.8.3-on-m1: 1227d4c2df321f4a
-  wefe-fixture/wefe-flow-stand-in:3.8.3-on-m1: fd49783258af9f39
-  wefe-fixture/wefe-gateway-stand-in:3.8.3-on-m1: 4abeaeb28d274793
-  wefe-fixture/wefe-manager-service-stand-in:3.8.3-on-u1: f77229fc2c794832
-  wefe-fixture/wefe-serving-service-stand-in:3.8.3-on-m1: 48fad0cb4fa49b13
-  wefe-fixture/wefe-union-service-stand-in:3.8.3-on-u1: e610ed937bda12da
-  wefe-fixture/welab-gateway-stand-in:3.8.3-on-m1: 34971a08592b4113
-  wefe-fixture/welab-iam-stand-in:3.8.3-on-m1: 4ec3b65d01a04d67
+  clickhouse-stand-in-22.8-b2666b81-on-m1: d94a70f53d6f6fe2
+  fisco-bcos-9f6b26a0-on-u1: cf75f76284a271f2
+  fisco-console-c577f9fc-on-u1: 17e5ef22f2bee90c
+  mariadb-10.11-6c03a631-on-m1: 7638e1e3c3ab01fd
+  mongo-stand-in-5.0.21-cea3b3ce-on-u1: c434dc5835d1b1e4
+  nacos-stand-in-2.2-a705c238-on-m1: df83baeb7ab07838
+  nginx-1.22-9e47d020-on-m1: 974aadbaa5972d49
+  nginx-1.22-9e47d020-on-u1: 974aadbaa5972d49
+  redis-7.0-13f1a0d9-on-m1: f1be901d030a4140
+  registry-901d86a5-on-u1: 144253919595c437
+  wefe-blockchain-data-sync-stand-in-3.8.3-eade888a-on-u1: 940ee2c2a1781418
+  wefe-board-service-stand-in-3.8.3-152d6c78-on-m1: 1227d4c2df321f4a
+  wefe-flow-stand-in-3.8.3-84370475-on-m1: fd49783258af9f39
+  wefe-gateway-stand-in-3.8.3-9ff26551-on-m1: 4abeaeb28d274793
+  wefe-manager-service-stand-in-3.8.3-28fdadc6-on-u1: f77229fc2c794832
+  wefe-serving-service-stand-in-3.8.3-1635ebfc-on-m1: 48fad0cb4fa49b13
+  wefe-union-service-stand-in-3.8.3-d580fa80-on-u1: e610ed937bda12da
+  welab-gateway-stand-in-3.8.3-e8226c1c-on-m1: 34971a08592b4113
+  welab-iam-stand-in-3.8.3-383e6bf0-on-m1: 4ec3b65d01a04d67
 docker:index/volume:Volume:
   wefe-demo-alpha-clickhouse-data-clickhouse-16757d: 3a333578d3df5ea6
   wefe-demo-alpha-mysql-data-mysql-f0174f: 8985c9170b5263eb

@@ -137,7 +137,9 @@ test("a service that asks for nothing has the arguments that every service had",
 
 test("two images of one last word are two, and each service runs its own", () => {
   const type = "docker:index/remoteImage:RemoteImage";
-  expect(named(type, "wefe/store:5.7-on-p1").inputs).toMatchObject({
+  expect(
+    all.find((one) => one.type === type && one.aliases.join().endsWith("::wefe/store:5.7-on-p1"))?.inputs,
+  ).toMatchObject({
     name: `registry.example.com/wefe/store:5.7@sha256:${"ab".repeat(32)}`,
   });
   expect(named(container, "prod-mysql").inputs.image).toBe("sha256:wefe/store:5.7-on-p1");

@@ -177,7 +177,9 @@ export async function underMocks(
           beforeCreate: request?.getHooks()?.getBeforeCreateList() ?? [],
           dependsOn: (request?.getDependenciesList() ?? []).map(nameOf).sort(),
         });
-        const state = made(type, name, inputs as Record<string, unknown>);
+        // An image ID does not depend on the resource name, so the alias keeps it stable.
+        const alias = type.endsWith(":RemoteImage") && request?.getAliasesList()[0];
+        const state = made(type, alias ? nameOf(aliasText(alias)) : name, inputs as Record<string, unknown>);
         const secrets = request?.getAdditionalsecretoutputsList() ?? [];
         return { id: `${name}-id`, state: withSecrets({ ...state, ...old[name] }, secrets) };
       },

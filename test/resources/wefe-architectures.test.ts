@@ -66,7 +66,7 @@ test("each server pulls the image of its own architecture, by the name that both
     ["u1", "amd64.tar"],
     ["m1", "arm64.tar"],
   ] as const) {
-    const image = named("docker:index/remoteImage:RemoteImage", `${nginx}-on-${server}`);
+    const image = all.find(({ aliases }) => aliases.join().endsWith(`::${nginx}-on-${server}`));
     expect(image?.provider).toBe(`${server}-docker`);
     expect(image?.inputs.name).toBe(`10.0.0.1:5000/wefe-fixture/nginx-1.22@${await digestIn(archive)}`);
   }

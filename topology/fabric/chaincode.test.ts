@@ -7,12 +7,12 @@ import { hasFabric } from "./with-fabric.js";
 const reference = (digit: string) => `registry.example.com/mycc@sha256:${digit.repeat(64)}`;
 
 /** The manual's chaincode with changes and no written port, as planned beside Org1's peer. */
-function planned(changes: Readonly<Record<string, unknown>> = {}) {
+function planned(changes: Readonly<Record<string, unknown>> = {}, imageIds: Record<string, string> = {}) {
   const own = Object.entries({ port: undefined, ...changes }).map(([key, value]) => [
     key.includes(".") ? key : `fabric.channels.mychannel.chaincodes.mycc.${key}`,
     value,
   ]);
-  const plan = planNetwork(settingsWith(Object.fromEntries(own)), { stack: "test" });
+  const plan = planNetwork(settingsWith(Object.fromEntries(own)), { stack: "test", packages: { imageIds } });
   if (!hasFabric(plan)) throw new Error("the stack has no Fabric network");
   const service = plan.services.find(({ role, server }) => role === "chaincode" && server === "p1");
   const chaincode = plan.networks.fabric.channels[0]?.chaincodes[0];
@@ -44,6 +44,13 @@ describe("the program that runs decides the port, the service and the package", 
     const after = planned(changes);
     expect(after.service).toEqual(before.service);
     expect(after.chaincode.packageId).toBe(before.chaincode.packageId);
+  });
+
+  test("another build in an archive of the same name runs beside it", () => {
+    const build = (id: string) => planned({ image: "own" }, { own: id });
+    const [first, second] = [build("aaaaaaaaaaaa"), build("bbbbbbbbbbbb")];
+    expect(second.service.name).not.toBe(first.service.name);
+    expect(second.chaincode.packageId).not.toBe(first.chaincode.packageId);
   });
 
   test("the port is between 21000 and 29999, and part of the name", () => {

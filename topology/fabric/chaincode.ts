@@ -27,6 +27,7 @@ function planChaincode(
   const port = chaincodePort(settings, {
     ...{ channel, name, version },
     image: context.settings.images.references[image] ?? image,
+    imageId: context.packages.imageIds?.[image],
     env: sortedEntries(settings.env),
     limits: limitsOfChaincode(context, settings),
     ...(Object.keys(indexes).length > 0 ? { indexes: sortedEntries(indexes) } : {}),

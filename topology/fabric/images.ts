@@ -25,6 +25,7 @@ export function imagesOf(fabric: FabricSettings): Needed[] {
         .filter(([, { image }]) => !image.includes("@sha256:"))
         .map(([chaincode, { image }]) => ({
           name: image,
+          byContent: true as const,
           path: ["fabric", "channels", channel, "chaincodes", chaincode, "image"],
         })),
     ),

@@ -144,7 +144,12 @@ function partsOf({ settings, byArchitecture = [] }: CatalogueInput, need: Needed
  * `.invalid` (RFC 2606): an engine that lost the image can get no other one under this name.
  */
 export function loadedTag(name: string, id: string): string {
-  return `consortium.invalid/${repository(name)}:${id.replace("sha256:", "").slice(0, 12)}`;
+  return `consortium.invalid/${repository(name)}:${shortId(id)}`;
+}
+
+/** An image ID as `docker images` prints it: 12 hex digits. */
+export function shortId(id: string): string {
+  return id.replace("sha256:", "").slice(0, 12);
 }
 
 /**

@@ -29,7 +29,10 @@ export function named(base: Path, map: Readonly<Record<string, unknown>>): Named
 }
 
 /** An image that some service will run: its name in the catalogue, and where in the settings the need comes from. */
-export type Needed = Named;
+export interface Needed extends Named {
+  /** Each build of the image is a separate service, so planning needs its image ID. */
+  readonly byContent?: true;
+}
 
 /** The need for an image that is in the catalogue. */
 export function referenced(name: string): Needed {

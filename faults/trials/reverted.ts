@@ -1,0 +1,79 @@
+import { fabricImagesWith } from "../../lab/images/build.js";
+import { fabricOrderer } from "../../lab/images/fabric-orderer/image.js";
+import type { LabImage } from "../../lab/images/image.js";
+import { mycc } from "../../lab/images/mycc/image.js";
+import { importEverywhere } from "../cluster.js";
+import { cutUp } from "../cut-run.js";
+import { useArchives } from "../edits.js";
+import { type Episode, inEpisodes } from "../episodes.js";
+import type { Stage, Trial } from "../trial.js";
+
+/** Points the stack at another build of an image, under the same name. */
+async function useBuild({ bed, findings }: Stage, image: LabImage): Promise<void> {
+  const archives = await fabricImagesWith(`rebuilt-${image.name}`, [image], findings.say);
+  if (bed.hosts.length === 0) await importEverywhere(archives, image.name);
+  await bed.configure((config) => useArchives(config, archives));
+}
+
+async function revert({ bed, findings }: Stage): Promise<void> {
+  await bed.configure();
+  await bed.up();
+  const { code, stdout } = await bed.stack.ask("status");
+  findings.expect(code === 0, `status after the rollback: ${stdout}`);
+}
+
+const crashingBuild = (name: string): Episode => ({
+  title: `a build of ${name} exits at start and is reverted`,
+  async run(stage) {
+    await useBuild(stage, {
+      ...fabricOrderer,
+      name,
+      async content(onLine) {
+        const { config, layers } = await fabricOrderer.content(onLine);
+        return { layers, config: { ...config, command: ["sh", "-c", "echo bad build; exit 1"] } };
+      },
+    });
+    stage.findings.expectSaid(await stage.bed.refusal("up", "--skip-preview"), "bad build");
+    await revert(stage);
+  },
+});
+
+const interruptedApproval: Episode = {
+  title: "pulumi is killed while a working build is approved, and the build is reverted",
+  async run(stage) {
+    const { bed, findings } = stage;
+    await useBuild(stage, {
+      ...mycc,
+      async content(onLine) {
+        const { config, layers } = await mycc.content(onLine);
+        return { layers, config: { ...config, env: ["BUILD=2"] } };
+      },
+    });
+    const when = (line: string) => /-approve-\S+ updating/.test(line);
+    const { at } = await cutUp(bed.stack, { when, delayMs: 2000, how: "kill" });
+    findings.expect(at !== undefined, "the new build was not approved");
+    await bed.stack.consortium("repair", "--yes");
+    await revert(stage);
+  },
+};
+
+const badChaincode = {
+  title: "a chaincode build exits at start and is reverted",
+  holds: "no call fails, the rollback succeeds, and the next update has no changes",
+};
+
+export const revertScenarios: readonly Trial[] = [
+  inEpisodes({ ...badChaincode, name: "chaincode-reverted", bed: "small" }, [crashingBuild("mycc")]),
+  inEpisodes(
+    {
+      name: "images-reverted",
+      title: "an interrupted chaincode update and a crashing orderer image are reverted",
+      holds: "both rollbacks succeed, and nothing is lost",
+      bed: "small",
+    },
+    [interruptedApproval, { ...crashingBuild("fabric-orderer"), interrupts: true }],
+  ),
+  inEpisodes({ ...badChaincode, name: "kubernetes-chaincode-reverted", bed: "kubernetesSmall" }, [
+    crashingBuild("mycc"),
+  ]),
+];
