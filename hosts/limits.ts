@@ -31,7 +31,7 @@ export const limits = {
   killSeconds: 5,
   /** Between TERM and KILL, for a program to clean up. */
   graceSeconds: 2,
-  /** A server's answer about who may change a quorum, its login included. Without one it is left out. */
+  /** A server's answer about who may change a quorum, its login included. Without one it counts as unreachable. */
   leaseAnswerSeconds: 15,
   /** An answer of Kubernetes' API server. It gives an admission webhook up to 30 s. */
   apiSeconds: 35,

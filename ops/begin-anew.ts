@@ -10,15 +10,14 @@ import type { PlannedQuorum } from "../topology/model/quorum.js";
 import type { PlannedService } from "../topology/model/service.js";
 import { heightsOfOthers } from "../topology/quorum/heights.js";
 import { notInSync } from "../topology/quorum/in-sync.js";
-import { wavesOf } from "../topology/waves.js";
 import { emptyMember } from "./kubernetes/empty-member.js";
 import { kindVerbs } from "./networks.js";
 import { withNewKeys } from "./new-keys.js";
 import { exportState, importState, type StackPlace } from "./place.js";
 import { lackingOf, type Replacement } from "./replacement.js";
-import { alone, type Site, watched } from "./site.js";
+import { type Site, watched } from "./site.js";
 
-/** Prepares the run in which the member begins anew. Each part may be repeated after an interruption. */
+/** Prepares the run in which the member begins anew. Each part may be repeated after an interruption. Needs the lease. */
 export async function beginAnew(
   service: PlannedService,
   planned: PlannedQuorum,
@@ -34,23 +33,21 @@ export async function beginAnew(
     "",
   ].join("\n");
   const accepting = acceptScript({ stack: site.plan.stack, name: quorum.name }, service.name);
-  await alone("replace", wavesOf(site.plan, [service]), site, async () => {
-    if (health.rules.afterLoss === "let in by the others") {
-      const ledgers = Object.keys(heightsOfOthers(health, service.name));
-      for (const kind of kindVerbs)
-        await kind.letGo?.({ service, quorum: planned, ledgers, plan: site.plan, reach: site.reach, place });
-      say(`${service.name} gets new keys in the next run\n`);
-      await importState(place, withNewKeys(await exportState(place), service.name));
-    }
-    say(`its lost data is accepted on ${service.server}\n`);
-    if (hasCluster(site.plan)) return emptyMember(site.plan, service.server, way);
-    const server = asHost(serverOf(site.plan, service));
-    const link = await site.links.to(server);
-    const result = await link.exec(rootShell(server.ssh.user), {
-      stdin: `set -eu\n${way === "delete and begin" ? emptying : ""}${accepting}`,
-    });
-    outputOf(server.name, `accepting the loss of ${service.name}'s data`, result);
+  if (health.rules.afterLoss === "let in by the others") {
+    const ledgers = Object.keys(heightsOfOthers(health, service.name));
+    for (const kind of kindVerbs)
+      await kind.letGo?.({ service, quorum: planned, ledgers, plan: site.plan, reach: site.reach, place });
+    say(`${service.name} gets new keys in the next run\n`);
+    await importState(place, withNewKeys(await exportState(place), service.name));
+  }
+  say(`its lost data is accepted on ${service.server}\n`);
+  if (hasCluster(site.plan)) return emptyMember(site.plan, service.server, way);
+  const server = asHost(serverOf(site.plan, service));
+  const link = await site.links.to(server);
+  const result = await link.exec(rootShell(server.ssh.user), {
+    stdin: `set -eu\n${way === "delete and begin" ? emptying : ""}${accepting}`,
   });
+  outputOf(server.name, `accepting the loss of ${service.name}'s data`, result);
 }
 
 /** Waits until the member is in sync and has what it had before. @throws Error with what it lacks */

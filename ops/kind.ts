@@ -62,6 +62,8 @@ export interface KindVerbs {
    * services that keep nothing of the kind.
    */
   dropDerived?(stack: string, service: PlannedService): Dropping | undefined;
+  /** Data of a service that none of the `running` services could give back, e.g. `collection prices of mycc`. */
+  unreplicated?(plan: Plan, service: PlannedService, running: readonly string[]): readonly string[];
   /** Takes a member that comes back with new keys out of the network, before it begins anew. */
   letGo?(leaving: LeavingMember): Promise<void>;
   /** Client certificates for the members, from the stack's outputs; undefined when no member requires one. */

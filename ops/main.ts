@@ -4,6 +4,7 @@ import { ConfigurationError } from "../config/load.js";
 import { ClusterError } from "../hosts/kubernetes/errors.js";
 import { showText } from "../hosts/shown-output.js";
 import { messageOf } from "../hosts/ssh/errors.js";
+import { LeaseError } from "../steps/gates/lease.js";
 import { outliveOutput, quotedText } from "./output.js";
 import { makeProgram } from "./program.js";
 import { UsageError } from "./verb.js";
@@ -32,7 +33,7 @@ try {
 function report(error: unknown): number {
   // Commander has already written its message. Exit code 0 is --help.
   if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : 2;
-  if (error instanceof UsageError || error instanceof ClusterError) {
+  if (error instanceof UsageError || error instanceof ClusterError || error instanceof LeaseError) {
     process.stderr.write(`consortium: ${quotedText(error.message)}\n`);
     return 2;
   }

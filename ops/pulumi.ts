@@ -10,6 +10,8 @@ export interface PulumiOptions {
   /** The stack. Default: the selected one. */
   readonly stack?: string | undefined;
   readonly timeoutSeconds?: number;
+  /** Additional environment variables. */
+  readonly env?: Readonly<Record<string, string>>;
   readonly stdin?: string;
   /** Called with each line that it prints. */
   readonly onLine?: (line: string) => void;
@@ -18,12 +20,12 @@ export interface PulumiOptions {
 /** Runs the Pulumi CLI without any question. Returns a failure and does not throw. */
 export function attemptPulumi(
   args: readonly string[],
-  { folder = root, stack, timeoutSeconds, stdin, onLine }: PulumiOptions,
+  { folder = root, stack, timeoutSeconds, stdin, onLine, env }: PulumiOptions,
 ): Promise<Finished> {
   const chosen = stack === undefined ? [] : ["--stack", stack];
   const options: RunOptions = {
     cwd: folder,
-    env: pulumiEnvironment(),
+    env: { ...pulumiEnvironment(), ...env },
     ...(timeoutSeconds === undefined ? {} : { timeoutSeconds }),
     ...(stdin === undefined ? {} : { stdin }),
     ...(onLine ? { onLine } : {}),

@@ -1,19 +1,23 @@
 import type { Command } from "commander";
 import { messageOf } from "../hosts/ssh/errors.js";
 import { readKept, stampsIn } from "../steps/gates/kept.js";
+import { heldVariable } from "../steps/gates/member.js";
 import { observe } from "../steps/gates/observe.js";
 import { emptied, refuseEmptied, refuseHibernated, refuseMigrating } from "../steps/gates/ready.js";
 import type { PlannedQuorum } from "../topology/model/quorum.js";
 import type { PlannedService } from "../topology/model/service.js";
+import { isBroken, isUp } from "../topology/quorum/health.js";
+import { wavesOf } from "../topology/waves.js";
 import { atSite } from "./at-site.js";
 import { beginAnew, untilBack } from "./begin-anew.js";
 import { confirm } from "./confirm.js";
+import { kindVerbs } from "./networks.js";
 import { exportState, placeOf, type StackPlace } from "./place.js";
 import { runPulumi } from "./pulumi.js";
 import { recordEvent } from "./record-event.js";
 import { type Replacement, replacementOf } from "./replacement.js";
 import { selectService } from "./selection.js";
-import { type Site, watched } from "./site.js";
+import { alone, type Site, watched } from "./site.js";
 import { networkOf } from "./state.js";
 import { type Finish, UsageError, type Verb } from "./verb.js";
 
@@ -99,10 +103,18 @@ export const replace: Verb = {
 
           const act = { verb: "replace", arguments: { service: service.name, way: found.way } };
           await recordEvent(place, act, async () => {
-            if (found.way !== "go on") await beginAnew(service, quorum, found, { site, place });
+            if (found.way !== "go on")
+              await alone("replace", wavesOf(site.plan, [service]), site, async () => {
+                // The confirmation may have taken any time.
+                const now = await look(service, quorum, site, place, options);
+                if (now.refused.length > 0) throw new UsageError(intentOf(place.stack, now));
+                await beginAnew(service, quorum, found, { site, place });
+              });
             if (found.alsoLost.length > 0) return 0;
-            await pulumi(place, ["up", "--yes", "--skip-preview", "--refresh"]);
+            const held = await votersBeside(service, quorum, site);
+            await pulumi(place, ["up", "--yes", "--skip-preview", "--refresh"], held);
             await untilBack(service, quorum, site);
+            if (held.length > 0) await pulumi(place, ["up", "--yes", "--skip-preview"]);
             return 0;
           });
           print(found.alsoLost.length === 0);
@@ -139,6 +151,7 @@ async function look(
     data: volumes.every((volume) => own.volumes[volume] === "data") ? "there" : "gone",
     accepted: own.accepted.includes(service.name),
     withData,
+    unreplicated: withData ? await unreplicated(service, site) : [],
   });
   // The gate's question, as it will be when every loss is accepted.
   const emptying = replacement.way === "delete and begin" ? { volumes: {} } : {};
@@ -163,6 +176,27 @@ async function look(
     refill: health.rules.refill,
     alsoLost: lost.filter((name) => name !== service.name && !known.includes(name)),
   };
+}
+
+async function unreplicated(service: PlannedService, site: Site): Promise<string[]> {
+  const up = await Promise.all(
+    site.plan.quorums.map(async (planned) => {
+      const quorum = watched(planned, site);
+      const health = await observe(quorum, site.reach);
+      return quorum.members.filter((member) => isUp(member, health)).map(({ name }) => name);
+    }),
+  );
+  return kindVerbs.flatMap((kind) => kind.unreplicated?.(site.plan, service, up.flat()) ?? []);
+}
+
+/** Members whose pending changes must wait, because the quorum needs their votes until the rebuilt member has one. */
+async function votersBeside(service: PlannedService, planned: PlannedQuorum, site: Site): Promise<string[]> {
+  const quorum = watched(planned, site);
+  const health = await observe(quorum, site.reach);
+  if (health.rules.afterLoss !== "let in by the others") return [];
+  return quorum.members
+    .map(({ name }) => name)
+    .filter((name) => name !== service.name && !isBroken(quorum, name, health));
 }
 
 function quorumOf(service: PlannedService, { plan }: Site): PlannedQuorum {
@@ -215,10 +249,15 @@ function say(text: string): void {
 /** Lines of the CLI that tell nothing new: what it reads back, and resources that stay as they are. */
 const idle = /^@| (refresh|refreshing|unchanged) \(|^ *\S+:\S+:\S+ \S+ *$|^ *$/;
 
-async function pulumi({ stack, folder }: StackPlace, args: readonly string[]): Promise<void> {
+async function pulumi(
+  { stack, folder }: StackPlace,
+  args: readonly string[],
+  held: readonly string[] = [],
+): Promise<void> {
   await runPulumi([...args, "--non-interactive", "--suppress-outputs"], {
     stack,
     folder,
+    env: { [heldVariable]: held.join(",") },
     onLine(line) {
       if (!idle.test(line)) say(`  ${line.trim()}\n`);
     },

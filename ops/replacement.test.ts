@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { type RaftAnswer, raftRules } from "../topology/fabric/ordering/raft/quorum-rules.js";
 import type { Health } from "../topology/quorum/rules.js";
+import { brokers, ensemble, ledgers, quorumOf, sealers } from "../topology/quorum/testing.js";
 import { type FoundMember, lackingOf, replacementOf } from "./replacement.js";
 
 const channel = (leads: boolean, active: number) => ({
@@ -69,4 +70,23 @@ test("an orderer lacks the channels in which it has no vote", () => {
     [],
     ["mychannel"],
   ]);
+});
+
+test.each([
+  { title: "the only ZooKeeper server", health: ensemble("S"), last: "its data" },
+  { title: "the only sealer, which is down", health: sealers("x"), last: "its data" },
+  { title: "the only replica of a partition", health: brokers(2, "2", "ch: 1/1"), last: "partition ch-0" },
+  { title: "one of three replicas", health: brokers(3, "23", "ch: 123/23"), last: undefined },
+  { title: "a broken peer beside another", health: ledgers("peer", undefined, undefined), last: undefined },
+])("--with-data on $title: last copy of $last", ({ health, last }) => {
+  const quorum = quorumOf(Object.keys(health.members).length);
+  const { refused } = replacementOf({
+    name: "1",
+    quorum,
+    health,
+    data: "there",
+    accepted: false,
+    withData: true,
+  });
+  expect(refused).toEqual(last ? [expect.stringContaining(`the last copy of ${last};`)] : []);
 });

@@ -1,4 +1,4 @@
-import { isUp } from "../topology/quorum/health.js";
+import { isBroken, isUp } from "../topology/quorum/health.js";
 import { heightsOf, heightsOfOthers } from "../topology/quorum/heights.js";
 import { lossWithout } from "../topology/quorum/may-restart.js";
 import type { Health, Quorum } from "../topology/quorum/rules.js";
@@ -14,6 +14,8 @@ export interface FoundMember {
   readonly accepted: boolean;
   /** Whether the operator gives up data that is there. */
   readonly withData: boolean;
+  /** Data that its network type knows to be on no other running node. Default: none. */
+  readonly unreplicated?: readonly string[];
 }
 
 /** What to do, and what that costs. */
@@ -31,11 +33,19 @@ export interface Replacement {
 export function replacementOf(found: FoundMember): Replacement {
   const { name, quorum, health, data, accepted, withData } = found;
   const { refused, warnings } = lossWithout(quorum, health, name);
-  const refusals = refused === undefined ? [] : [`the others cannot go on without ${name}: ${refused}`];
+  // Where members refill each other, an empty one must not become part of a majority that lacks the data.
+  const harmless = health.rules.refillsExternally && isBroken(quorum, name, health);
+  const refusals =
+    refused === undefined || harmless ? [] : [`the others cannot go on without ${name}: ${refused}`];
   if (accepted || (!withData && data === "there" && lackingOf(quorum, health, name).length > 0))
     return { way: "go on", refused: refusals, warnings };
   if (data === "gone") return { way: "begin", refused: refusals, warnings };
-  if (withData) return { way: "delete and begin", refused: refusals, warnings };
+  if (withData) {
+    const last = [...lastCopies(found), ...(found.unreplicated ?? [])].map(
+      (what) => `${name} may hold the last copy of ${what}; another member must have it and be up first`,
+    );
+    return { way: "delete and begin", refused: refusals.length > 0 ? refusals : last, warnings };
+  }
   return {
     way: "go on",
     refused: [
@@ -43,6 +53,22 @@ export function replacementOf(found: FoundMember): Replacement {
     ],
     warnings: [],
   };
+}
+
+/** What would be lost with a member's volumes. */
+function lastCopies({ name, quorum, health }: FoundMember): readonly string[] {
+  const member = quorum.members.find((one) => one.name === name);
+  if (!member || health.rules.refillsExternally) return [];
+  if (!quorum.members.some((one) => one !== member && isUp(one, health))) return ["its data"];
+  const others = heightsOfOthers(health, name);
+  // Under load a member may be read one block later than the others.
+  const ahead = Object.entries(heightsOf(health, name)).filter(
+    ([ledger, height]) => height > (others[ledger] ?? -1) + 1,
+  );
+  return [
+    ...ahead.map(([ledger]) => `blocks of ${health.rules.ledger ?? ""}${ledger}`),
+    ...(health.rules.unreplicated?.(quorum, member, health) ?? []),
+  ];
 }
 
 /** Ledgers of the others that a member which is up has not joined, or in which it has no vote. */

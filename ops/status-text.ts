@@ -98,7 +98,7 @@ function findings({ findings: rows }: StatusReport, paint: Paint): string[] {
 }
 
 function verdict(
-  { stack, good, hibernated, services: rows, findings: all }: StatusReport,
+  { stack, good, hibernated, services: rows, findings: all, notShown }: StatusReport,
   paint: Paint,
 ): string {
   const bad = all.filter(({ level }) => level === "bad").length;
@@ -108,6 +108,11 @@ function verdict(
     return paint(
       bad > 0 ? "bad" : "warn",
       `${stack} is hibernated since ${shown(hibernated.since)} by ${shown(hibernated.by)}${bad > 0 ? `, and not good: ${counted(bad, "finding")}` : ""}${said}; wake it with: ./consortium wake --stack ${stack}`,
+    );
+  if (!good && bad === 0)
+    return paint(
+      "warn",
+      `the health of ${stack} is unknown: ${counted(notShown.length, "check")} skipped${said}`,
     );
   return good
     ? paint("good", `${stack} is good: ${counted(rows.length, "service")}${said}`)

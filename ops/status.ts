@@ -24,7 +24,7 @@ judged by the same rules that let pulumi up go on. A server that does not answer
 
 Needs no Pulumi; where the stack's outputs can be read, it adds the certificates of people. Some services answer only to a
 certificate that stands in the stack's secret outputs: chaincodes, and ZooKeeper, Kafka and orderers where they ask for one.
-Without it the report says what it could not ask.
+Without it the report lists the skipped checks, and the exit status is not 0.
 
 A network that was put to sleep shows its containers as asleep, since when, and who did it; the record of that stands on
 every server. It is not good, for it does not serve, and not bad: the exit status is 3 unless something else is wrong.
@@ -39,7 +39,7 @@ Examples:
   ./consortium status --stack prod 'role:kafka' 'server:o?'
   ./consortium status --stack prod --json | jq '.findings'
 
-Exit status: 0 good, 1 something is not good, 2 it could not be asked, 3 it is hibernated and nothing else is wrong.`;
+Exit status: 0 good, 1 something is not good, 2 a check was skipped, 3 it is hibernated and nothing else is wrong.`;
 
 /** Options of the verb as commander gives them. */
 interface StatusOptions {
@@ -49,7 +49,7 @@ interface StatusOptions {
 }
 
 /** Time limit for reading the stack's outputs, in seconds. The servers are asked at the same time. */
-const outputSeconds = 30;
+const outputSeconds = 60;
 
 export const status: Verb = {
   register(program: Command, finish: Finish): void {
@@ -77,10 +77,11 @@ export const status: Verb = {
   },
 };
 
-/** 0: good. 3: hibernated and nothing else is wrong. 1: something is wrong. */
-export function exitStatusOf({ good, hibernated, findings }: StatusReport): 0 | 1 | 3 {
+/** 0: healthy. 1: unhealthy. 2: no fault found, but a check was skipped. 3: hibernated and no fault found. */
+export function exitStatusOf({ good, hibernated, findings }: StatusReport): 0 | 1 | 2 | 3 {
   if (good) return 0;
-  return hibernated && findings.every(({ level }) => level !== "bad") ? 3 : 1;
+  if (findings.some(({ level }) => level === "bad")) return 1;
+  return hibernated ? 3 : 2;
 }
 
 /** Observes the chosen services of a stack and judges the result. */

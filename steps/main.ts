@@ -16,6 +16,8 @@ const steps: Record<string, () => Promise<Step<never, never>>> = {
   "in-sync": async () => (await import("./gates/in-sync.js")).inSync,
   formed: async () => (await import("./gates/formed.js")).formed,
   whole: async () => (await import("./gates/formed.js")).whole,
+  "request-deletion": async () => (await import("./gates/deletion.js")).requestDeletion,
+  "quorum-check": async () => (await import("./gates/quorum-check.js")).quorumCheck,
   "stop-member": async () => (await import("./gates/stop-member.js")).stopMember,
   preflight: async () => (await import("./preflight/step.js")).preflight,
   "load-image": async () => (await import("./images/load.js")).loadImage,

@@ -65,6 +65,11 @@ export interface GateQuorum<Member extends GateMember = GateMember> extends Watc
  */
 export interface ReadySpec {
   readonly step: "ready";
+  /**
+   * `creations`: from a hook. Leaves working members to their own quorum check, and lists those that do not run as `stopped`.
+   * Default: the whole rolling update.
+   */
+  readonly scope?: "creations";
   readonly quorum: GateQuorum<SpecifiedMember>;
 }
 

@@ -48,7 +48,7 @@ export function containerMembers(args: ContainerMembersArgs): DescribeMember {
       server: server.forSteps,
       spec: described.spec,
       volumes,
-      create({ isNew, after, guard, updates }) {
+      create({ isNew, after, held, guard, updates }) {
         const beside = companions.map((one) =>
           one.create({
             after: isNew.then((born) => (born ? [] : after)),
@@ -67,6 +67,7 @@ export function containerMembers(args: ContainerMembersArgs): DescribeMember {
           parent,
           hooks: { ...updates.hooks, ...guard.memberHooks },
           dependsOn,
+          ...(held ? { ignoreChanges: Object.keys(described.args) } : {}),
         });
         return { resource, id: resource.id };
       },

@@ -23,12 +23,12 @@ export function podMembers(
       server,
       spec: hash,
       volumes: claims,
-      create({ after, guard, asking }) {
+      create({ after, held, guard, asking }) {
         // The hash alone would not do. After a change that failed and was taken back, the gates would see their old input.
         const revision = new random.RandomId(
           `${pod.name}-revision`,
           { byteLength: 4, keepers: { hash } },
-          { parent, dependsOn: after },
+          { parent, dependsOn: after, ...(held ? { ignoreChanges: ["keepers"] } : {}) },
         );
         const workload = new k8s.apps.v1.StatefulSet(
           pod.name,

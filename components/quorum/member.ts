@@ -17,6 +17,8 @@ export interface Turn {
   readonly isNew: Promise<boolean>;
   /** The gates after which the member may change. */
   readonly after: Promise<pulumi.Input<pulumi.Resource>[]>;
+  /** Its pending changes wait for the next update. */
+  readonly held: boolean;
   readonly guard: CreationGuard;
   readonly updates: Updates;
   /** The input of a step that asks the quorum: this spec with the quorum, and the secrets. */

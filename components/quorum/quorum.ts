@@ -1,15 +1,18 @@
 import type * as command from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
-import { deadlineSeconds, gateMember } from "../../steps/gates/member.js";
+import { deadlineSeconds, gateMember, heldMembers } from "../../steps/gates/member.js";
 import type { TlsClient } from "../../steps/tls-over.js";
 import type { PlannedQuorum } from "../../topology/model/quorum.js";
+import { quorumRulesOf } from "../../topology/networks.js";
+import { unavoidableOutage } from "../../topology/quorum/may-restart.js";
 import type { Refilled } from "../ground.js";
 import type { NetworkIdentity } from "../network-identity.js";
 import { step } from "../step.js";
 import { Births } from "./births.js";
 import { CreationGuard } from "./creation-guard.js";
-import type { DescribeMember, Running } from "./member.js";
-import { runStep } from "./run-step.js";
+import { DeletionGuard } from "./deletion-guard.js";
+import type { DescribeMember, Running, Turn } from "./member.js";
+import { runStep, stepOutput } from "./run-step.js";
 import { Turns } from "./turns.js";
 import { Updates } from "./updates.js";
 
@@ -36,6 +39,8 @@ export interface QuorumArgs {
  * The ready gate runs when a specification changes. A container may also be created for another reason: it or its
  * volume was lost. Then the same check runs before the container is created, so a volume that lost its data is refused
  * and not filled again. A container that was only started again is proved with the whole quorum at the end.
+ *
+ * Immediately before a member is deleted, the quorum is checked again ({@link DeletionGuard}).
  *
  * No member takes a property of another member as input: the engine would then delete the dependants of a replaced
  * container first, that is the whole quorum at once. Order comes from `dependsOn` alone.
@@ -86,7 +91,11 @@ export class Quorum extends pulumi.ComponentResource {
     });
     const secrets = args.client === undefined ? {} : { secrets: { client: args.client } };
     const gate = { step: "ready", spec: { step: "ready", quorum: quorumWith("specs") }, ...secrets };
-    const guard = new CreationGuard(name, () => runStep(gate));
+    const guard = new CreationGuard(name, async () => {
+      const result = await stepOutput({ ...gate, spec: { ...gate.spec, scope: "creations" } });
+      const { stopped = [] } = JSON.parse(result) as { readonly stopped?: readonly string[] };
+      for (const member of stopped) turns.advance(member);
+    });
     const ready = step(`${name}-ready`, gate, {
       parent: this,
       hooks: guard.gateHooks,
@@ -96,15 +105,32 @@ export class Quorum extends pulumi.ComponentResource {
     const updates = new Updates(name);
     const running: Running[] = [];
     const turns = new Turns(quorum, ready);
-    for (const { service, create } of members) {
+    const asking: Turn["asking"] = (step, spec) => ({
+      step,
+      spec: { ...spec, quorum: quorumWith("no specs") },
+      ...secrets,
+    });
+    const deletions = new DeletionGuard(name, network, async (member) => {
+      // Whatever would refuse the new container must refuse before the old one is deleted.
+      if (quorum.members.some((one) => one.name === member.name)) await guard.mayBeMade();
+      await runStep(asking("quorum-check", { member }));
+    });
+    const announcement = announceOutage(quorum);
+    for (const { service, server, spec, create } of members) {
       const before = turns.before(service.name);
-      const container = create({
-        isNew,
-        after: isNew.then((born) => (born ? [ready] : [ready, before])),
-        guard,
-        updates,
-        asking: (step, spec) => ({ step, spec: { ...spec, quorum: quorumWith("no specs") }, ...secrets }),
-      });
+      const member = gateMember(service, server);
+      const held = heldMembers().includes(service.name);
+      const container = deletions.protect(
+        member,
+        {
+          parent: this,
+          after: isNew.then((born) => (born ? [ready] : [ready, before])),
+          async unguarded() {
+            if (!held && !(await isNew)) await runStep(asking("quorum-check", { member, unlessSpec: spec }));
+          },
+        },
+        (after) => create({ isNew, after, held, guard, updates, asking }),
+      );
       running.push(container);
       const inSync = step(
         `${service.name}-in-sync`,
@@ -123,7 +149,7 @@ export class Quorum extends pulumi.ComponentResource {
           ...secrets,
           previousResult: "in PULUMI_COMMAND_STDOUT",
         },
-        { parent: this, dependsOn: [container.resource] },
+        { parent: this, dependsOn: [container.resource], hooks: announcement },
       );
       turns.inSync.set(service.name, inSync);
     }
@@ -141,6 +167,16 @@ export class Quorum extends pulumi.ComponentResource {
     this.refilled = this.formed.stdout.apply((result) => refilledOf(result));
     this.registerOutputs({});
   }
+}
+
+/** Hooks of the in-sync gates, which warn in the preview if the quorum is too small for a rolling update. */
+function announceOutage(quorum: PlannedQuorum): pulumi.ResourceHookBinding {
+  const outage = unavoidableOutage(quorum, quorumRulesOf(quorum.kind));
+  if (outage === undefined) return {};
+  let warned: Promise<void> | undefined;
+  const warn = () =>
+    (warned ??= pulumi.log.warn(`${quorum.name}: replacing a member causes an outage: ${outage}`));
+  return { beforeUpdate: [new pulumi.ResourceHook(`${quorum.name}-outage`, warn, { onDryRun: true })] };
 }
 
 /** From the result of the formed gate. Mocks give none. */

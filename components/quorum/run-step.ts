@@ -4,19 +4,24 @@ import { type StepArgs, stepCommand } from "../step.js";
 
 /**
  * Runs a step now, from a hook. It is the same program with the same input as when the engine runs it as a resource.
+ * @returns its standard output
  * @throws Error with what the step wrote about its failure
  */
-export async function runStep({ step, spec, secrets }: Omit<StepArgs, "previousResult">): Promise<void> {
+export async function stepOutput({ step, spec, secrets }: Omit<StepArgs, "previousResult">): Promise<string> {
   const [told, hidden] = await known(
     pulumi.all([
       pulumi.jsonStringify(spec),
       secrets === undefined ? "" : pulumi.unsecret(pulumi.jsonStringify(secrets)),
     ]),
   );
-  await new Promise<void>((resolve, reject) => {
+  return new Promise<string>((resolve, reject) => {
     const child = spawn("/bin/sh", ["-c", stepCommand(step)], {
       env: { ...process.env, CONSORTIUM_STEP: told },
-      stdio: ["pipe", "ignore", "pipe"],
+      stdio: ["pipe", "pipe", "pipe"],
+    });
+    let printed = "";
+    child.stdout.setEncoding("utf8").on("data", (text: string) => {
+      printed += text;
     });
     let said = "";
     child.stderr.setEncoding("utf8").on("data", (text: string) => {
@@ -26,14 +31,19 @@ export async function runStep({ step, spec, secrets }: Omit<StepArgs, "previousR
     child.stdin.end(hidden);
     child.on("error", reject);
     child.on("close", (code) => {
-      if (code === 0) resolve();
+      if (code === 0) resolve(printed);
       else reject(new Error(said.trim() || `step ${step} ended with status ${code}`));
     });
   });
 }
 
+/** {@link stepOutput} for a step whose result is not needed. */
+export async function runStep(args: Omit<StepArgs, "previousResult">): Promise<void> {
+  await stepOutput(args);
+}
+
 /** The value of an output that is already known: hooks run in updates only, after everything they depend on. */
-function known<T>(output: pulumi.Output<T>): Promise<T> {
+export function known<T>(output: pulumi.Output<T>): Promise<T> {
   return new Promise((resolve) => {
     output.apply((value) => resolve(value as T));
   });

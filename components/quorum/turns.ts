@@ -1,13 +1,13 @@
 import type * as command from "@pulumi/command";
-import * as pulumi from "@pulumi/pulumi";
+import type * as pulumi from "@pulumi/pulumi";
 import type { PlannedQuorum } from "../../topology/model/quorum.js";
-import { quorumRulesOf } from "../../topology/networks.js";
 import { inTurn } from "../../topology/quorum/rollout.js";
 import { Gates } from "../gates.js";
+import { known } from "./run-step.js";
 
 /**
- * Which gate each member of a quorum waits for. Where the leader goes last, the ready gate chooses the order. Its result stays in
- * the state, so an interrupted run goes on in the same order: in another one, a second member could go while the first is away.
+ * Which gate each member of a quorum waits for. The ready gate chooses the order. Its result stays in the state, so a resumed
+ * update keeps that order, except for members that have stopped since.
  */
 export class Turns {
   /** The order that the ready gate chose. Undefined: the planned one. */
@@ -16,25 +16,39 @@ export class Turns {
   readonly inSync: Gates = new Gates();
   readonly #names: pulumi.Output<string[]>;
   readonly #ready: pulumi.Resource;
+  readonly #advance = new Map<string, () => void>();
 
-  constructor({ kind, members }: PlannedQuorum, ready: command.local.Command) {
+  constructor({ members }: PlannedQuorum, ready: command.local.Command) {
     this.#ready = ready;
-    this.order = quorumRulesOf(kind).leaderLast ? ready.stdout.apply(orderIn) : pulumi.output(undefined);
+    this.order = ready.stdout.apply(orderIn);
     this.#names = this.order.apply((order) => inTurn(members, order));
   }
 
   /** The gate after which this member may change. */
   before(member: string): pulumi.Output<pulumi.Resource> {
-    return this.#names.apply((names) => this.#gateOf(names[names.indexOf(member) - 1]));
+    const advanced = new Promise<pulumi.Resource>((resolve) => {
+      this.#advance.set(member, () => resolve(this.#ready));
+    });
+    return this.#names.apply((names) =>
+      Promise.race([advanced, this.#lastOf(names.slice(0, names.indexOf(member)))]),
+    );
+  }
+
+  /** Lets a stopped member change at once: those before it cannot be spared until it is back. */
+  advance(member: string): void {
+    this.#advance.get(member)?.();
   }
 
   /** The gate that passes last. */
   last(): pulumi.Output<pulumi.Resource> {
-    return this.#names.apply((names) => this.#gateOf(names.at(-1)));
+    return this.#names.apply((names) => this.#lastOf(names));
   }
 
-  #gateOf(member: string | undefined): pulumi.Resource {
-    return member === undefined ? this.#ready : this.inSync.of(member);
+  /** Waits for all their gates, since an advanced member's may pass before earlier ones. */
+  async #lastOf(members: readonly string[]): Promise<pulumi.Resource> {
+    const gates = members.map((member) => this.inSync.of(member));
+    await Promise.all(gates.map(({ urn }) => known(urn)));
+    return gates.at(-1) ?? this.#ready;
   }
 }
 

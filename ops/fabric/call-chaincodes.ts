@@ -7,7 +7,7 @@ import type { Called } from "../kind.js";
 import type { StackPlace } from "../place.js";
 
 /** Time limit for reading the stack's outputs, in seconds. */
-const outputSeconds = 30;
+const outputSeconds = 60;
 
 /** The plan's chaincodes beside each peer, with the call that each must answer. */
 export function calledChaincodes({ networks: { fabric }, services }: Plan): CalledChaincode[] {

@@ -1,3 +1,4 @@
+import { unreplicatedData } from "../../topology/fabric/quorums/unreplicated.js";
 import { hasFabric } from "../../topology/fabric/with-fabric.js";
 import type { KindVerbs } from "../kind.js";
 import type { StateExport } from "../state.js";
@@ -14,6 +15,8 @@ export const fabricVerbs: KindVerbs = {
     service.role === "peer"
       ? { script: dropDatabases(stack, service), command: dropCommand(service) }
       : undefined,
+  unreplicated: ({ networks: { fabric } }, { name }, running) =>
+    fabric ? unreplicatedData(fabric, name, running) : [],
   async letGo(leaving) {
     if (leaving.service.role !== "orderer") return;
     // Loaded on demand, so that other verbs do not load Fabric's protocol.

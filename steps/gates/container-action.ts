@@ -4,6 +4,7 @@ import { type HostOrPod, isPod, type Pod } from "../../hosts/pod.js";
 import { dockerOf, outputOf } from "../../hosts/shell.js";
 import { commandLine } from "../../hosts/ssh/index.js";
 import type { PlannedService } from "../../topology/model/service.js";
+import { requireLease } from "./lease.js";
 
 /** What Docker does with a container. */
 export type Action = "start" | "stop" | "restart";
@@ -27,6 +28,7 @@ export async function actOn(
   server: HostOrPod,
   links: Pick<Links, "to">,
 ): Promise<void> {
+  if (action !== "start") requireLease();
   if (isPod(server)) return actOnPod(action, server);
   const link = await links.to(server);
   const result = await link.exec(actionCommand(action, service, server.ssh.user), {

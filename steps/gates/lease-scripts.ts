@@ -54,17 +54,20 @@ export function takeScript(
   return [
     ...alone(place, quorums),
     "now=$(date +%s)",
+    `store() { printf '%s %s\\n%s\\n' "$((now + ${seconds}))" "$1" "$2" >.lease.new; mv .lease.new "lease-$quorum"; }`,
     "new=",
     "for quorum; do",
-    '  if [ -f "lease-$quorum" ]; then',
-    '    { read -r until id; read -r holder; } <"lease-$quorum"',
+    // Files are replaced atomically, so a damaged one is nobody's lease.
+    `  if grep -Eqs '^[1-9][0-9]{0,17} ' "lease-$quorum" && { read -r until id && read -r holder; } <"lease-$quorum"; then`,
     `    [ "$id" != ${quote(id)} ] || continue`,
+    // The clock was set back, or the file is wrong: no lease outlasts one period.
+    `    if [ "$until" -gt "$((now + ${seconds}))" ]; then until=$((now + ${seconds})); store "$id" "$holder"; fi`,
     '    if [ "$until" -gt "$now" ]; then echo "held $((until - now)) $holder"; exit 0; fi',
     '    echo "left $holder"',
     "  fi",
     '  new="$new $quorum"',
     "done",
-    `for quorum; do printf '%s %s\\n%s\\n' "$((now + ${seconds}))" ${quote(id)} ${quote(JSON.stringify(holder))} >"lease-$quorum"; done`,
+    `for quorum; do store ${quote(id)} ${quote(JSON.stringify(holder))}; done`,
     `[ -z "$new" ] || printf '%s,"quorums":"%s"}\\n' ${quote(JSON.stringify(event).slice(0, -1))} "\${new# }" >>${quote(eventsFile(place))}`,
     "",
   ].join("\n");
@@ -76,7 +79,7 @@ export function giveBackScript(place: Place, quorums: readonly string[], { id }:
     ...alone(place, quorums),
     "for quorum; do",
     '  [ -f "lease-$quorum" ] || continue',
-    '  read -r until holder <"lease-$quorum"',
+    '  read -r until holder <"lease-$quorum" || continue',
     `  [ "$holder" != ${quote(id)} ] || rm -f "lease-$quorum"`,
     "done",
     "",
@@ -95,7 +98,32 @@ export interface Taken {
 export function parseTaken(printed: string): Taken {
   const held = /^held (\d+) (.*)$/m.exec(printed);
   return {
-    ...(held ? { held: { seconds: Number(held[1]), holder: JSON.parse(held[2] ?? "") as Holder } } : {}),
-    left: [...printed.matchAll(/^left (.*)$/gm)].map(([, holder = ""]) => JSON.parse(holder) as Holder),
+    ...(held ? { held: { seconds: Number(held[1]), holder: holderIn(held[2] ?? "") } } : {}),
+    left: [...printed.matchAll(/^left (.*)$/gm)].map(([, holder = ""]) => holderIn(holder)),
   };
+}
+
+/** Reads a holder from an untrusted record. A field that is missing or damaged is `unknown`. */
+export function holderIn(json: string): Holder {
+  const fields = fieldsIn(json);
+  const field = (name: string) => (typeof fields[name] === "string" ? fields[name] : "unknown");
+  return {
+    ...{
+      id: field("id"),
+      verb: field("verb"),
+      user: field("user"),
+      host: field("host"),
+      time: field("time"),
+    },
+    ...(typeof fields.process === "string" ? { process: fields.process } : {}),
+  };
+}
+
+/** The fields of a JSON object; none for any other text. */
+export function fieldsIn(json: string): Readonly<Record<string, unknown>> {
+  try {
+    return Object(JSON.parse(json));
+  } catch {
+    return {};
+  }
 }

@@ -1,5 +1,5 @@
 import { spawnSync } from "node:child_process";
-import { mkdir, mkdtemp, readFile, rm } from "node:fs/promises";
+import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
@@ -7,7 +7,7 @@ import type { Host } from "../../hosts/host.js";
 import type { Links } from "../../hosts/links.js";
 import { attempt } from "../../hosts/process.js";
 import { type Link, SshError } from "../../hosts/ssh/index.js";
-import { type Lease, leaseOf, leaseOfUp, withLease } from "./lease.js";
+import { type Lease, leaseOf, leaseOfUp, requireLease, withLease } from "./lease.js";
 import { eventsFile } from "./lease-scripts.js";
 
 /* Each server is a folder of this machine, in which the scripts run as they are. */
@@ -23,6 +23,7 @@ beforeEach(async () => {
     await mkdir(join(base, server, "var/lib/consortium/dev"), { recursive: true });
 });
 afterEach(async () => {
+  vi.useRealTimers();
   vi.restoreAllMocks();
   await rm(base, { recursive: true });
 });
@@ -44,6 +45,7 @@ const quorum = (name: string, ...servers: string[]) => ({
   kind: name,
   deadlineSeconds: 1,
   stack: "dev",
+  network: "3f9a",
   members: servers.map((server) => ({
     name: `${name}-${server}`,
     container: "",
@@ -54,6 +56,7 @@ const quorum = (name: string, ...servers: string[]) => ({
   })),
 });
 const kafka = quorum("kafka", "s1", "s2");
+const orderers = quorum("orderers", "s1", "s2", "s3");
 const verb = (name: string, ...quorums: Lease["quorums"]) => leaseOf(name, { stack: "dev", quorums });
 const hold = (lease: Lease, work: () => Promise<unknown> = async () => {}) =>
   withLease(lease, links, "give back", work);
@@ -76,7 +79,7 @@ test("a run that was killed on this machine is not waited for", async () => {
   const holder = { ...dead.holder, process: String(dead.holder.process).replace(/\d+$/, String(pid)) };
   await withLease({ ...dead, holder }, links, "pass on", async () => {});
   await hold(verb("stop", kafka));
-  expect(said.join("")).toMatch(/^taken over from restart by \S+ since \S+, which was killed\n$/);
+  expect(said.join("")).toMatch(/^taken over from restart by \S+ since \S+, which has exited\n$/);
 });
 
 test("another quorum on the same server is free", () =>
@@ -121,14 +124,14 @@ test("a server that writes without end or refuses us stops nobody from mending t
     to: (server: Host) => (server.name === "s1" ? Promise.resolve(flooding) : links.to(server)),
   };
   const work = vi.fn(async () => {});
-  await withLease(verb("restart", kafka), half as unknown as Links, "give back", work);
+  await withLease(verb("restart", orderers), half as unknown as Links, "give back", work);
   expect(work).toHaveBeenCalledOnce();
 });
 
 test("a server that cannot write a lease is named and stops nobody: its disk may be what has to be mended", async () => {
   await mkdir(join(base, "s1/var/lib/consortium/dev/.lease.lock"));
   const work = vi.fn(async () => {});
-  await hold(verb("restart", kafka), work);
+  await hold(verb("restart", orderers), work);
   expect(work).toHaveBeenCalledOnce();
   expect(said.join("")).toMatch(/^s1: taking the lease failed with exit status \d+/);
 });
@@ -157,4 +160,58 @@ test("the servers keep who changed which quorum, once for each run", async () =>
     },
     expect.objectContaining({ verb: "restart", quorums: "kafka zookeeper" }),
   ]);
+});
+
+const single = quorum("orderers", "s1");
+const leaseFile = () => join(base, "s1/var/lib/consortium/dev/lease-orderers");
+
+test.each(["", "17", "soon x\n{}\n", "1 x\n{", "1 x\nnull\n"])(
+  "a lease file with %j is replaced, and has one holder",
+  async (damaged) => {
+    await writeFile(leaseFile(), damaged);
+    await hold(verb("restart", single), () =>
+      expect(hold(verb("stop", single))).rejects.toThrow("restart by"),
+    );
+  },
+);
+
+test("an expiry in the far future is cut to one period", async () => {
+  await writeFile(leaseFile(), "99999999999 other\n{}\n");
+  await expect(hold(verb("stop", single))).rejects.toThrow("in 180 s");
+  expect(Number.parseInt(await readFile(leaseFile(), "utf8"), 10)).toBeLessThanOrEqual(
+    Date.now() / 1000 + 180,
+  );
+});
+
+test("without a majority of the servers only start gets the lease", async () => {
+  away = new Set(["s1", "s2"]);
+  await expect(hold(verb("restart", orderers))).rejects.toThrow("only 1 of 3 servers granted the lease");
+  await hold(verb("start", orderers));
+});
+
+test("half of the servers is not enough when the others are reachable and cannot write", async () => {
+  await mkdir(join(base, "s1/var/lib/consortium/dev/.lease.lock"));
+  await expect(hold(verb("restart", kafka))).rejects.toThrow("only 1 of 2 servers granted the lease");
+});
+
+test("a lease that another operator has taken ends the work at its renewal", async () => {
+  vi.useFakeTimers({ toFake: ["setInterval", "clearInterval"] });
+  const work = async () => {
+    await writeFile(leaseFile(), "99999999999 other\n{}\n");
+    vi.advanceTimersByTime(30_000);
+    await new Promise(() => {});
+  };
+  await expect(hold(verb("restart", single), work)).rejects.toThrow("the lease was lost");
+});
+
+test("nothing is changed after the operator's machine was suspended for longer than the lease", async () => {
+  vi.useFakeTimers({ toFake: ["Date"] });
+  const change = vi.fn();
+  const work = async () => {
+    vi.setSystemTime(Date.now() + 180_000);
+    requireLease();
+    change();
+  };
+  await expect(hold(verb("restart", single), work)).rejects.toThrow("the lease was lost");
+  expect(change).not.toHaveBeenCalled();
 });

@@ -1,16 +1,17 @@
+import { AsyncLocalStorage } from "node:async_hooks";
 import { randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { caller } from "../../hosts/caller.js";
 import { changeRecords } from "../../hosts/kubernetes/records.js";
 import { limits } from "../../hosts/limits.js";
-import { distinctServers, type Links } from "../../hosts/links.js";
+import { distinctServers, isAway, type Links } from "../../hosts/links.js";
 import { hasEnded, ownProcess } from "../../hosts/own-process.js";
 import { clusterOf } from "../../hosts/pod.js";
 import { outputOf, rootShell } from "../../hosts/shell.js";
 import { messageOf } from "../../hosts/ssh/errors.js";
-import { SshError } from "../../hosts/ssh/index.js";
 import { givingBack, taking } from "../kubernetes/lease.js";
-import type { WatchedQuorum } from "../specs.js";
+import type { GateQuorum, WatchedQuorum } from "../specs.js";
+import { runningProgram } from "./deletion.js";
 import { giveBackScript, type Holder, parseTaken, type Taken, takeScript } from "./lease-scripts.js";
 
 /**
@@ -32,6 +33,23 @@ const leaseSeconds = 180;
 
 const renewalSeconds = 30;
 
+/** A lease was refused or lost. */
+export class LeaseError extends Error {}
+
+class LeaseHeld extends LeaseError {}
+
+const lostText =
+  "the lease was lost, so another operator may be changing this network. Run the command again to continue.";
+
+/** When the lease around the running code ends, in ms since 1970. */
+const currentTerm = new AsyncLocalStorage<{ readonly until: number }>();
+
+/** Call before a change. @throws LeaseError inside {@link withLease} when the lease was lost */
+export function requireLease(): void {
+  if (Date.now() >= (currentTerm.getStore()?.until ?? Number.POSITIVE_INFINITY))
+    throw new LeaseError(lostText);
+}
+
 /** The lease of a verb's run. */
 export function leaseOf(verb: string, { stack, quorums }: Omit<Lease, "holder">): Lease {
   const known = ownProcess();
@@ -40,8 +58,10 @@ export function leaseOf(verb: string, { stack, quorums }: Omit<Lease, "holder">)
 }
 
 /** The lease of `pulumi up`. Its gates hand it on, and Pulumi's own lock lets only one `up` of a stack run. */
-export function leaseOfUp(quorum: WatchedQuorum & { readonly stack: string }): Lease {
-  return { stack: quorum.stack, quorums: [quorum], holder: holderOf("pulumi up", "pulumi-up") };
+export function leaseOfUp(quorum: GateQuorum): Lease {
+  const program = runningProgram(quorum.network);
+  const holder = { ...holderOf("pulumi up", "pulumi-up"), ...(program ? { process: program } : {}) };
+  return { stack: quorum.stack, quorums: [quorum], holder };
 }
 
 function holderOf(verb: string, id: string): Holder {
@@ -51,7 +71,7 @@ function holderOf(verb: string, id: string): Holder {
 /**
  * Runs `work` while no other operator may change these quorums.
  * @param after `pass on` leaves the lease to the next gate of the same `pulumi up`. After an error it is given back.
- * @throws Error that names the other operator, before `work` starts
+ * @throws LeaseError before `work` starts, or as soon as the lease is lost. `work` then fails at its next {@link requireLease}
  */
 export async function withLease<T>(
   lease: Lease,
@@ -59,15 +79,32 @@ export async function withLease<T>(
   after: "give back" | "pass on",
   work: () => Promise<T>,
 ): Promise<T> {
-  await take(lease, links);
-  // A renewal that fails changes nothing: the lease lasts for several of them.
+  const term = { until: 0 };
+  const extend = async () => {
+    const requested = Date.now();
+    await take(lease, links);
+    term.until = requested + (leaseSeconds - renewalSeconds) * 1000;
+  };
   let renewed = Promise.resolve();
-  const renewal = setInterval(() => {
-    renewed = take(lease, links).catch(() => {});
-  }, renewalSeconds * 1000);
+  let renewal: NodeJS.Timeout | undefined;
   let passOn = false;
   try {
-    const result = await work();
+    await extend();
+    const lost = new Promise<never>((_resolve, reject) => {
+      const renew = async () => {
+        // After a suspension of this machine another operator may have come and gone.
+        if (Date.now() < term.until)
+          await extend().catch((error: unknown) => {
+            if (error instanceof LeaseHeld) term.until = 0;
+          });
+        if (Date.now() >= term.until) reject(new LeaseError(lostText));
+      };
+      renewal = setInterval(() => {
+        renewed = renewed.then(renew);
+      }, renewalSeconds * 1000);
+    });
+    const result = await Promise.race([currentTerm.run(term, work), lost]);
+    currentTerm.run(term, requireLease);
     passOn = after === "pass on";
     return result;
   } finally {
@@ -78,18 +115,17 @@ export async function withLease<T>(
   }
 }
 
-async function take(lease: Lease, links: Links): Promise<void> {
+async function take(lease: Lease, links: Links, evicted: readonly string[] = []): Promise<void> {
   const taken = await tryToTake(lease, links);
   const refusal = taken.find(({ held }) => held !== undefined);
   if (refusal?.held) {
-    await giveBack(lease, links);
     const { seconds, holder } = refusal.held;
-    if (holder.process !== undefined && hasEnded(holder.process)) {
-      process.stderr.write(`taken over from ${nameOf(holder)}, which was killed\n`);
+    if (holder.process !== undefined && hasEnded(holder.process) && !evicted.includes(holder.id)) {
+      process.stderr.write(`taken over from ${nameOf(holder)}, which has exited\n`);
       await giveBack({ ...lease, holder }, links);
-      return take(lease, links);
+      return take(lease, links, [...evicted, holder.id]);
     }
-    throw new Error(
+    throw new LeaseHeld(
       `${nameOf(holder)} is changing this network (seen on ${refusal.server}). Nothing was changed.\n` +
         `Next: wait until it has ended. If it was killed, its right ends by itself in ${seconds} s.`,
     );
@@ -103,7 +139,9 @@ async function tryToTake(lease: Lease, links: Links): Promise<(Taken & { readonl
   const cluster = clusterOf(quorums.flatMap(({ members }) => members));
   if (!cluster) {
     const answers = await onServers(lease, links, (names) => takeScript(lease, names, holder, leaseSeconds));
-    return answers.map(({ server, printed }) => ({ server, ...parseTaken(printed) }));
+    const taken = answers.map(({ server, printed = "" }) => ({ server, ...parseTaken(printed) }));
+    if (!taken.some(({ held }) => held)) requireMajority(lease, answers);
+    return taken;
   }
   const names = quorums.map(({ name }) => name);
   let found: Taken = { left: [] };
@@ -113,6 +151,37 @@ async function tryToTake(lease: Lease, links: Links): Promise<(Taken & { readonl
     return set;
   });
   return [{ server: cluster.context, ...found }];
+}
+
+/** What a server printed, or why it did not. */
+interface Reply {
+  readonly server: string;
+  readonly printed?: string;
+  readonly failure?: { readonly reason: string; readonly unreachable: boolean };
+}
+
+/**
+ * Two majorities share a server, so only one operator gets the lease. Half is enough if the rest is unreachable, as with one of
+ * two peers: the quorum check counts those members as down. For `start`, which stops nothing, one server is then enough.
+ */
+function requireMajority({ quorums, holder }: Lease, replies: readonly Reply[]): void {
+  for (const { name, members } of quorums) {
+    const own = replies.filter(({ server }) => members.some((member) => member.server.name === server));
+    const failures = own.flatMap(({ failure }) => failure ?? []);
+    const granted = own.length - failures.length;
+    const fewest = holder.verb === "start" ? 1 : own.length / 2;
+    if (granted > own.length / 2 || (granted >= fewest && failures.every(({ unreachable }) => unreachable)))
+      continue;
+    throw new LeaseError(
+      [
+        `${name}: only ${granted} of ${own.length} servers granted the lease, and a majority is required. Nothing was changed.`,
+        ...failures.map(({ reason }) => `  ${reason}`),
+        "Next: make these servers reachable and /var/lib/consortium writable, then run the command again.",
+      ].join("\n"),
+    );
+  }
+  for (const { failure } of replies)
+    if (failure && !failure.unreachable) process.stderr.write(`${failure.reason}\n`);
 }
 
 async function giveBack(lease: Lease, links: Links): Promise<void> {
@@ -130,17 +199,14 @@ function nameOf({ verb, user, host, time }: Holder): string {
   return `${verb} by ${user}@${host} since ${time.replace(/\.\d+Z$/, "Z")}`;
 }
 
-/**
- * Runs a script on each server with members of the quorums, all at the same time. A server that gives no answer in time, or
- * cannot write, is left out: it must not keep the operator from mending it or the others.
- */
+/** Runs a script on each server with members of the quorums, in parallel. */
 async function onServers(
   { quorums }: Lease,
   links: Links,
   script: (quorums: readonly string[]) => string,
-): Promise<{ readonly server: string; readonly printed: string }[]> {
+): Promise<Reply[]> {
   const servers = distinctServers(quorums.flatMap(({ members }) => members));
-  const answers = await Promise.all(
+  return Promise.all(
     servers.map(async (server) => {
       const names = quorums
         .filter(({ members }) => members.some((member) => member.server.name === server.name))
@@ -148,15 +214,18 @@ async function onServers(
       const ask = async () => {
         const link = await links.to(server);
         const result = await link.exec(rootShell(server.ssh.user), { stdin: script(names) });
-        return [{ server: server.name, printed: outputOf(server.name, "taking the lease", result) }];
+        return { server: server.name, printed: outputOf(server.name, "taking the lease", result) };
+      };
+      const seconds = limits.leaseAnswerSeconds;
+      const late = {
+        server: server.name,
+        failure: { reason: `${server.name}: no answer within ${seconds} s`, unreachable: true },
       };
       try {
-        return await Promise.race([ask(), sleep(limits.leaseAnswerSeconds * 1000, [], { ref: false })]);
+        return await Promise.race([ask(), sleep(seconds * 1000, late, { ref: false })]);
       } catch (error) {
-        if (!(error instanceof SshError)) process.stderr.write(`${messageOf(error)}\n`);
-        return [];
+        return { server: server.name, failure: { reason: messageOf(error), unreachable: isAway(error) } };
       }
     }),
   );
-  return answers.flat();
 }

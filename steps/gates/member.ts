@@ -54,3 +54,11 @@ export function watchedQuorum(plan: Plan, { name, kind, members, minInSync }: Pl
     ...(minInSync === undefined ? {} : { minInSync }),
   };
 }
+
+/** Environment variable by which `consortium replace` postpones changes of members until the rebuilt one can vote. */
+export const heldVariable = "CONSORTIUM_HELD_MEMBERS";
+
+/** Names of the members that this update leaves unchanged. */
+export function heldMembers(): string[] {
+  return process.env[heldVariable]?.split(",") ?? [];
+}

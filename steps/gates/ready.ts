@@ -2,7 +2,7 @@ import { Links } from "../../hosts/links.js";
 import { clusterOf } from "../../hosts/pod.js";
 import type { Reach } from "../../hosts/reach.js";
 import { reachOver } from "../../hosts/reach-over.js";
-import { downMembers, isUp, whyDown } from "../../topology/quorum/health.js";
+import { downMembers, isBroken, isUp, whyDown } from "../../topology/quorum/health.js";
 import { changingMembers, mayRollOut, rolloutOrder } from "../../topology/quorum/rollout.js";
 import type { Health, QuorumRules } from "../../topology/quorum/rules.js";
 import { askerOf } from "../networks.js";
@@ -13,6 +13,7 @@ import { failureText } from "./failure.js";
 import { hibernationFile } from "./hibernation.js";
 import { isBeingBorn, type KeptByServer, readKept, stampsIn } from "./kept.js";
 import { leaseOfUp, withLease } from "./lease.js";
+import { heldMembers } from "./member.js";
 import { migrationFile } from "./migration.js";
 import { observe } from "./observe.js";
 import { Waited, waitUntil } from "./wait.js";
@@ -37,6 +38,16 @@ export const ready: Step<ReadySpec, GateSecrets> = {
       if (rules.onlyGrows) refuseUnlessGrown(quorum, found);
       const joining = names.filter((name) => !stamped(found).has(name));
       const alone = rules.afterLoss === "let in by the others" ? emptied(quorum, found) : [];
+      if (spec.scope === "creations")
+        return withLease(leaseOfUp(quorum), links, "pass on", async () => {
+          const health = await observe(quorum, reach);
+          const stopped = changingMembers(quorum, health).filter((name) =>
+            ["absent", "exited", "created"].includes(health.members[name]?.container.status ?? ""),
+          );
+          const permission = mayRollOut(quorum, health, { changing: stopped, joining });
+          if (!permission.ok) throw new Error(`${quorum.name}: ${permission.refused}; ${permission.remedy}`);
+          return { stopped };
+        });
       // The gates after the members keep it and give it back.
       const order = await withLease(leaseOfUp(quorum), links, "pass on", async () => {
         const turns = await waitUntilReplaceable(quorum, reach, { alone, joining });
@@ -68,8 +79,12 @@ async function waitUntilReplaceable(
     say: (line) => process.stderr.write(`waiting ${line}\n`),
     look: async () => {
       health = await observe(quorum, reach);
-      const changing = changingMembers(quorum, health);
-      refuseBeside(alone, changing);
+      const changing = changingMembers(quorum, health).filter((name) => !heldMembers().includes(name));
+      const observed = health;
+      refuseBeside(
+        alone,
+        changing.filter((name) => !isBroken(quorum, name, observed)),
+      );
       order = rolloutOrder(quorum, health);
       const permission = mayRollOut(quorum, health, { changing, joining });
       const starting = unsettled(quorum, health);
@@ -156,7 +171,7 @@ export function refuseBeside(empty: readonly string[], changing: readonly string
   if (empty.length === 0 || others.length === 0) return;
   throw new Error(
     `${empty.join(", ")} begins with an empty volume and has no vote until the end of this run, so nothing else may change: ${others.join(", ")} would.\n` +
-      "Undo the change of the stack file, run pulumi up, then make the change again.",
+      `Next: ./consortium replace ${empty[0]}   It rebuilds that member first, then applies the other changes.`,
   );
 }
 

@@ -4,6 +4,9 @@ import type { WatchedQuorum } from "../specs.js";
 import { patienceWith } from "./wait.js";
 import { waitOrExplain } from "./wait-or-explain.js";
 
+/** Deadline while a member is stopped: no restart policy starts it again. */
+const stoppedSeconds = 20;
+
 /** A wait for a quorum. */
 export interface QuorumWait {
   /** What does not hold when the wait fails, e.g. `kafka is not whole`. It is the first line of the error. */
@@ -36,7 +39,11 @@ export async function waitForHealth(
         const health = await look();
         const unmet = judge(health);
         const obstacles = unmet.map(({ member }) => health.members[member]?.container.obstacle);
-        return { unmet, restarts: restartsIn(health), ...patienceWith(obstacles) };
+        const stopped = unmet.some(({ member }) => health.members[member]?.container.status === "exited");
+        const deadline = stopped
+          ? { deadlineSeconds: Math.min(stoppedSeconds, quorum.deadlineSeconds) }
+          : patienceWith(obstacles);
+        return { unmet, restarts: restartsIn(health), ...deadline };
       },
       watched: quorum.members,
       ...(again === undefined ? {} : { again }),

@@ -1,5 +1,6 @@
 import type { Obstacle } from "../../hosts/docker/container-state.js";
 import type { Unmet } from "../../topology/quorum/rules.js";
+import { requireLease } from "./lease.js";
 
 /** The result of one look at a service or a quorum. */
 export interface Look {
@@ -61,6 +62,7 @@ export async function waitUntil({ deadlineSeconds: usual, look, say }: Wait): Pr
   let saidAt = Number.NEGATIVE_INFINITY;
   for (let pause = firstPauseMs; ; pause = Math.min(pause * 1.3, longestPauseMs)) {
     const { unmet, restarts, deadlineSeconds = usual } = await look();
+    requireLease();
     const now = Date.now();
     for (const [member, count] of Object.entries(restarts)) {
       first[member] ??= count;

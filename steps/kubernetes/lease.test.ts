@@ -32,3 +32,13 @@ test("only its holder gives a lease back", () => {
   expect(givingBack(held, ["orderers"], by("bob", 0).holder)).toStrictEqual({});
   expect(givingBack(held, ["orderers"], ann.holder)).toStrictEqual({ "lease.orderers": undefined });
 });
+
+test.each(["", "{", "null"])("a damaged record %j is replaced", (damaged) => {
+  expect(taking({ "lease.orderers": damaged }, ["orderers"], ann).set).toEqual(held);
+});
+
+test("an expiry in the far future is cut to one period", () => {
+  const { taken, set } = taking(taking({}, ["orderers"], by("ann", 1e15)).set, ["orderers"], by("bob", 0));
+  expect(taken.held?.seconds).toBe(180);
+  expect(taking(set, ["orderers"], by("bob", 180_000)).taken).toEqual({ left: [ann.holder] });
+});

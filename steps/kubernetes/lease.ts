@@ -1,5 +1,5 @@
-import { type Records, recordIn } from "../../hosts/kubernetes/records.js";
-import type { Holder, Taken } from "../gates/lease-scripts.js";
+import type { Records } from "../../hosts/kubernetes/records.js";
+import { fieldsIn, type Holder, holderIn, type Taken } from "../gates/lease-scripts.js";
 
 interface Held {
   /** When it ends, in ms since 1970 by its holder's clock. */
@@ -12,27 +12,42 @@ const mostEvents = 1000;
 
 const keyOf = (quorum: string) => `lease.${quorum}`;
 
+/** A damaged record is nobody's lease. */
+function leaseIn(records: Records, quorum: string): Held | undefined {
+  const { until, holder } = fieldsIn(records[keyOf(quorum)] ?? "");
+  return typeof until === "number" ? { until, holder: holderIn(JSON.stringify(holder)) } : undefined;
+}
+
 /** Takes or renews the lease of all these quorums, or of none. @returns what was found, and the records to set */
 export function taking(
   records: Records,
   quorums: readonly string[],
   { holder, seconds, now }: { readonly holder: Holder; readonly seconds: number; readonly now: number },
 ): { readonly taken: Taken; readonly set: Records } {
-  const heldIn = (quorum: string) => recordIn<Held>(records, keyOf(quorum));
+  const heldIn = (quorum: string) => leaseIn(records, quorum);
   const fresh = quorums.filter((quorum) => heldIn(quorum)?.holder.id !== holder.id);
   const others = fresh.flatMap((quorum) => heldIn(quorum) ?? []);
   const held = others.find(({ until }) => until > now);
-  if (held)
+  const until = now + seconds * 1000;
+  if (held) {
+    // Its holder's clock may be wrong: no lease outlasts one period.
+    const tooLong = fresh.filter((quorum) => (heldIn(quorum)?.until ?? 0) > until);
     return {
-      taken: { held: { seconds: Math.ceil((held.until - now) / 1000), holder: held.holder }, left: [] },
-      set: {},
+      taken: {
+        held: { seconds: Math.ceil((Math.min(held.until, until) - now) / 1000), holder: held.holder },
+        left: [],
+      },
+      set: Object.fromEntries(
+        tooLong.map((quorum) => [keyOf(quorum), JSON.stringify({ ...heldIn(quorum), until })]),
+      ),
     };
+  }
   const { id, process, ...event } = holder;
   const events = [
     ...(records.events?.split("\n") ?? []),
     JSON.stringify({ ...event, quorums: fresh.join(" ") }),
   ];
-  const lease = JSON.stringify({ until: now + seconds * 1000, holder } satisfies Held);
+  const lease = JSON.stringify({ until, holder } satisfies Held);
   return {
     taken: { left: others.map((one) => one.holder) },
     set: {
@@ -44,6 +59,6 @@ export function taking(
 
 /** The records to set when a holder gives its leases back. Another operator's stay. */
 export function givingBack(records: Records, quorums: readonly string[], { id }: Holder): Records {
-  const own = quorums.map(keyOf).filter((key) => recordIn<Held>(records, key)?.holder.id === id);
+  const own = quorums.filter((quorum) => leaseIn(records, quorum)?.holder.id === id).map(keyOf);
   return Object.fromEntries(own.map((key) => [key, undefined]));
 }

@@ -2,17 +2,14 @@ import { specAnnotation } from "../../hosts/kubernetes/names.js";
 import { endPod, findPod, scale } from "../../hosts/kubernetes/pods.js";
 import { Links } from "../../hosts/links.js";
 import type { Pod } from "../../hosts/pod.js";
-import type { Reach } from "../../hosts/reach.js";
 import { reachOver } from "../../hosts/reach-over.js";
-import { whyDown } from "../../topology/quorum/health.js";
-import { mayRestart } from "../../topology/quorum/may-restart.js";
 import { type GateSecrets, withClient } from "../gates/client-port.js";
 import { provedBefore } from "../gates/in-sync.js";
 import { isBeingBorn, readKept } from "../gates/kept.js";
 import { leaseOfUp, withLease } from "../gates/lease.js";
+import { waitUntilStoppable } from "../gates/quorum-check.js";
 import { refuseHibernated } from "../gates/ready.js";
 import { waitUntil } from "../gates/wait.js";
-import { waitForQuorum } from "../gates/wait-for-quorum.js";
 import type { GateQuorum } from "../specs.js";
 import type { Step } from "../step.js";
 
@@ -44,7 +41,7 @@ export const replacePod: Step<ReplacePodSpec, GateSecrets> = {
         if (isBeingBorn(kept)) await endPod(pod, old);
         else
           await withLease(leaseOfUp(quorum), links, "pass on", async () => {
-            await untilSpared(quorum, member, reachOver(links));
+            await waitUntilStoppable(quorum, member, reachOver(links));
             await endPod(pod, old);
           });
       }
@@ -70,22 +67,4 @@ function untilObserved(pod: Pod, deadlineSeconds: number): Promise<void> {
       };
     },
   });
-}
-
-function untilSpared(quorum: GateQuorum, member: string, reach: Reach): Promise<void> {
-  return waitForQuorum(
-    {
-      title: `${quorum.name} cannot spare ${member}`,
-      goal: `${quorum.name} can spare ${member}`,
-      quorum,
-      judge(health) {
-        // `mayRestart` takes an unknown member for down and lets it go. It may be up.
-        if (health.members[member]?.container.status === "unknown")
-          return [{ member, condition: whyDown({ name: member }, health) }];
-        const permission = mayRestart(quorum, health, [member]);
-        return permission.ok ? [] : [{ member, condition: `${permission.refused}; ${permission.remedy}` }];
-      },
-    },
-    reach,
-  );
 }

@@ -5,6 +5,12 @@ export function isUp(member: Member, health: Health): boolean {
   return health.members[member.name]?.container.status === "running" && health.rules.serves(member, health);
 }
 
+/** Whether a member is down, or runs without taking part in consensus. Stopping it costs the quorum nothing. */
+export function isBroken(quorum: Quorum, name: string, health: Health): boolean {
+  const up = quorum.members.some((member) => member.name === name && isUp(member, health));
+  return !up || (health.rules.idle?.(quorum, health).has(name) ?? false);
+}
+
 /** The member that leads, if one does. */
 export function leaderOf(quorum: Quorum, health: Health): string | undefined {
   return health.rules.leader?.(quorum, health);

@@ -145,13 +145,13 @@ test("a copy that catches up shows how far it is, so that a gate sees progress",
   );
 });
 
-describe("a roll stops when a member after the one that came back could not be spared", () => {
+describe("the gate after a member leaves the quorum check to the next member", () => {
   test.each([
     { now: "LFF", member: "1", says: "yes" },
     {
       now: "LFx",
       member: "1",
-      says: "1: is back, but 2 cannot be spared now: 1 of 3 would be left, a majority is 2; bring back first: 3",
+      says: "yes",
     },
     { now: "LFx", member: "2", says: "yes" },
     { now: "xLF", member: "3", says: "yes" },

@@ -1,5 +1,4 @@
-import { downMembers, isUp, whyDown } from "./health.js";
-import { mayRestart } from "./may-restart.js";
+import { downMembers, isBroken, isUp, whyDown } from "./health.js";
 import { inTurn } from "./rollout.js";
 import type { Health, Heights, Quorum, Unmet } from "./rules.js";
 
@@ -12,8 +11,8 @@ export function notInSync(quorum: Quorum, name: string, health: Health, target: 
 }
 
 /**
- * What keeps the roll from going on past a member: it is not back itself, or another member went down meanwhile, so
- * that one of the members `after` it in the order of the roll could not be spared.
+ * What keeps a rolling update from continuing past a member. The quorum check for the next member is not part of this: it
+ * runs immediately before that member stops.
  */
 export function cannotGoOn(
   quorum: Quorum,
@@ -22,20 +21,12 @@ export function cannotGoOn(
   { target, after }: { readonly target: Heights; readonly after: readonly string[] },
 ): readonly Unmet[] {
   const [next] = after;
-  // Creating an absent container takes nothing away. If all members were removed, none can be in sync until the others
-  // are back.
-  if (next !== undefined && health.members[next]?.container.status === "absent") return [];
-  if (next !== undefined && health.rules.provedTogether?.(quorum, health))
+  if (next === undefined) return notInSync(quorum, name, health, target);
+  // With several broken members, none may get in sync until the others are replaced too, and replacing them costs nothing.
+  if (["absent", "exited", "restarting"].includes(health.members[next]?.container.status ?? "")) return [];
+  if (isBroken(quorum, next, health) || health.rules.provedTogether?.(quorum, health))
     return downMembers(quorum, health).filter(({ member }) => member === name);
-  const unmet = notInSync(quorum, name, health, target);
-  if (unmet.length > 0) return unmet;
-  const permission = mayRestart(quorum, health, after);
-  return permission.ok
-    ? []
-    : [
-        { member: name, condition: `is back, but ${permission.refused}; ${permission.remedy}` },
-        ...downMembers(quorum, health),
-      ];
+  return notInSync(quorum, name, health, target);
 }
 
 /**

@@ -1,7 +1,11 @@
 import { interruption, type Loss, left, noLoss, refusal, type Walk } from "./rules.js";
 
 /** What a quorum that needs a majority loses while these members are away. @param what its members in messages */
-export function majorityLoss(away: readonly string[], walk: Pick<Walk, "quorum" | "up">, what: string): Loss {
+export function majorityLoss(
+  away: readonly string[],
+  walk: Pick<Walk, "quorum" | "up" | "idle">,
+  what: string,
+): Loss {
   const majority = Math.floor(walk.quorum.members.length / 2) + 1;
   return lossBelow(majority, "a majority is", away, walk, what);
 }
@@ -15,11 +19,11 @@ export function lossBelow(
   needed: number,
   because: string,
   away: readonly string[],
-  walk: Pick<Walk, "quorum" | "up">,
+  walk: Pick<Walk, "quorum" | "up" | "idle">,
   what: string,
 ): Loss {
   const size = walk.quorum.members.length;
-  const rest = left(walk, away).length;
+  const rest = left(walk, away).filter((name) => !walk.idle.has(name)).length;
   if (rest >= needed) return noLoss;
   if (needed === size && rest === size - 1) return interruption(size, what);
   return refusal(`${rest} of ${size} would be left, ${because} ${needed}`);

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { lossOfStopping, mayRestart } from "./may-restart.js";
+import { lossOfStopping, mayRestart, obstaclesToStopping, unavoidableOutage } from "./may-restart.js";
 import type { Health } from "./rules.js";
 import { brokers, ensemble, ledgers, quorumOf, saying, sealers } from "./testing.js";
 
@@ -58,13 +58,10 @@ describe("a chain keeps n - f sealers while one is away, f = (n - 1) / 3 rounded
     },
     { now: "mm", changing: "12", says: "ok, interrupted" },
     { now: "m", changing: "1", says: "ok, interrupted" },
-    {
-      now: "mx",
-      changing: "1",
-      says: "1 cannot be spared now: 0 of 2 would be left, 2 must agree on a block",
-    },
-    { now: "mx", changing: "21", says: "ok, interrupted" },
-    { now: "aa", changing: "12", says: "ok, interrupted" },
+    // These chains have halted already, and only replacing a member can repair them.
+    { now: "mx", changing: "1", says: "ok" },
+    { now: "aa", changing: "12", says: "ok" },
+    { now: "mmaa", changing: "34", says: "ok" },
     {
       now: "mmma",
       changing: "1",
@@ -77,11 +74,6 @@ describe("a chain keeps n - f sealers while one is away, f = (n - 1) / 3 rounded
       says: "1 cannot be spared now: 2 of 4 would be left, 3 must agree on a block",
     },
     { now: "mmmb", changing: "4", says: "ok" },
-    {
-      now: "mmaa",
-      changing: "1",
-      says: "1 cannot be spared now: 0 of 4 would be left, 3 must agree on a block",
-    },
   ])("$now, replacing $changing: $says", ({ now, changing, says }) => {
     expect(verdict(now.length, sealers(now, 20), changing)).toBe(says);
   });
@@ -313,4 +305,54 @@ describe("members that are stopped stay away together, and are no loss when they
   ])("$title: $loses", ({ size, health, stopping, loses }) => {
     expect(lossOfStopping(quorumOf(size, 2), health, [...stopping])).toEqual(loses);
   });
+});
+
+test.each([
+  {
+    title: "a broker that never catches up may go",
+    up: "1234",
+    partition: "ch: 123/12",
+    going: "3",
+    says: "ok",
+  },
+  { title: "and the others after it", up: "1234", partition: "ch: 123/12", going: "312", says: "ok" },
+  {
+    title: "a killed broker that is still in the ISR does not count",
+    up: "124",
+    partition: "ch: 123/123",
+    going: "1",
+    says: "1 cannot be spared now: ch-0 would have 1 in-sync copies, 2 must stay",
+  },
+])("$title", ({ up, partition, going, says }) => {
+  expect(verdict(4, brokers(4, up, partition), going, 2)).toBe(says);
+});
+
+test.each([
+  { title: "all are up", health: ensemble("LFF"), member: "2", stops: true },
+  { title: "another is down", health: ensemble("LFx"), member: "2", stops: false },
+  { title: "it is down itself", health: ensemble("sxx"), member: "1", stops: true },
+  { title: "it is unreachable and may be up", health: ensemble("L?x"), member: "2", stops: false },
+  {
+    title: "it was removed, and the other peer is up",
+    health: ledgers("peer", { ch: 5 }),
+    member: "2",
+    stops: true,
+  },
+  {
+    title: "it was removed, and the other peer is down",
+    health: ledgers("peer", undefined),
+    member: "2",
+    stops: false,
+  },
+])("the quorum check before a deletion, when $title: $stops", ({ health, member, stops }) => {
+  const quorum = quorumOf(Object.keys(health.members).length);
+  expect(obstaclesToStopping(quorum, health, member).length === 0).toBe(stops);
+});
+
+test.each([
+  { rules: ensemble("").rules, sizes: [1, 2] },
+  { rules: sealers("").rules, sizes: [1, 2, 3] },
+  { rules: ledgers("peer").rules, sizes: [1] },
+])("the preview announces an outage for $sizes $rules.members", ({ rules, sizes }) => {
+  expect([1, 2, 3, 4].filter((size) => unavoidableOutage(quorumOf(size), rules))).toEqual(sizes);
 });

@@ -1,5 +1,5 @@
-import { isUp } from "./health.js";
-import type { Health, Loss, Quorum } from "./rules.js";
+import { downMembers, isUp, whyDown } from "./health.js";
+import { type Health, interruption, type Loss, type Quorum, type QuorumRules, type Unmet } from "./rules.js";
 
 /** Whether members may be taken down and brought back one after the other. */
 export type Permission =
@@ -12,7 +12,7 @@ export type Permission =
 
 /**
  * May these members be replaced or restarted, one at a time, in this order? The walk is simulated: a member that is
- * down may always go and counts as up afterwards. A member that is up may go only if the rest keeps the quorum
+ * broken may always go and counts as up afterwards. A member that is up may go only if the rest keeps the quorum
  * meanwhile. A member that could not be seen stays down. A quorum that can never spare a member (one or two ZooKeeper servers, a single broker) may go, with a
  * warning that the service is interrupted.
  */
@@ -21,7 +21,7 @@ export function mayRestart(quorum: Quorum, health: Health, order: readonly strin
   const idle = new Map(idleMembers(quorum, health));
   const warnings = new Set<string>();
   for (const name of order) {
-    if (up.has(name)) {
+    if (up.has(name) && !idle.has(name)) {
       const loss = health.rules.lossWithout([name], { quorum, health, up, idle });
       if (loss.refused !== undefined) {
         const missing = quorum.members.flatMap((one) => {
@@ -58,9 +58,9 @@ export function lossOfStopping(
   stopping: readonly string[],
 ): readonly string[] {
   const up = upMembers(quorum, health);
-  const going = stopping.filter((name) => up.has(name));
-  if (going.length === 0) return [];
   const idle = idleMembers(quorum, health);
+  const going = stopping.filter((name) => up.has(name));
+  if (going.every((name) => idle.has(name))) return [];
   const { refused, warnings } = health.rules.lossWithout(going, { quorum, health, up, idle });
   return refused === undefined ? warnings : [refused];
 }
@@ -72,6 +72,31 @@ export function lossOfStopping(
 export function lossWithout(quorum: Quorum, health: Health, name: string): Loss {
   const up = upMembers(quorum, health).add(name);
   return health.rules.lossWithout([name], { quorum, health, up, idle: idleMembers(quorum, health) });
+}
+
+/** Why a member may not stop now. For one that was removed from the quorum, the remaining members must work without it. */
+export function obstaclesToStopping(quorum: Quorum, health: Health, name: string): readonly Unmet[] {
+  // An unreachable member may be up.
+  if (health.members[name]?.container.status === "unknown")
+    return [{ member: name, condition: whyDown({ name }, health) }];
+  const down = downMembers(quorum, health);
+  if (quorum.members.every((member) => member.name !== name)) {
+    const { refused, warnings } = lossWithout(quorum, health, name);
+    const condition = refused ?? warnings[0];
+    return condition === undefined ? [] : [{ member: "refused", condition }, ...down];
+  }
+  const permission = mayRestart(quorum, health, [name]);
+  return permission.ok
+    ? []
+    : [{ member: "refused", condition: `${permission.refused}; ${permission.remedy}` }, ...down];
+}
+
+/** Why even a healthy quorum of this size stops serving while a member is replaced. Undefined if it keeps serving. */
+export function unavoidableOutage(quorum: Quorum, rules: QuorumRules): string | undefined {
+  const names = quorum.members.map(({ name }) => name);
+  const walk = { quorum, health: { rules, members: {} }, up: new Set(names), idle: new Map() };
+  return (names.length === 1 ? interruption(1, rules.members) : rules.lossWithout(names.slice(0, 1), walk))
+    .warnings[0];
 }
 
 function upMembers(quorum: Quorum, health: Health): Set<string> {

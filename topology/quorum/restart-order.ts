@@ -1,4 +1,4 @@
-import { isUp, leaderOf, whyDown } from "./health.js";
+import { isBroken, leaderOf, whyDown } from "./health.js";
 import type { Health, Quorum } from "./rules.js";
 
 /** A member's place in the order of a restart, with the reason for it. */
@@ -15,12 +15,12 @@ export interface Turn {
 export function restartOrder(quorum: Quorum, health: Health, chosen: readonly string[]): readonly Turn[] {
   const members = quorum.members.filter(({ name }) => chosen.includes(name));
   const leader = leaderOf(quorum, health);
-  const unready = members.filter((member) => !isUp(member, health));
-  const ready = members.filter((member) => isUp(member, health));
+  const unready = members.filter((member) => isBroken(quorum, member.name, health));
+  const ready = members.filter((member) => !unready.includes(member));
   return [
     ...unready.map((member) => ({
       member: member.name,
-      reason: `not ready, so first: ${whyDown(member, health)}`,
+      reason: `not ready, so first: ${health.rules.idle?.(quorum, health).get(member.name) ?? whyDown(member, health)}`,
     })),
     ...ready
       .filter(({ name }) => name !== leader)

@@ -11,18 +11,24 @@ test("members take their turns as planned unless an order was chosen", () => {
 });
 
 test.each([
-  { joining: ["peer1"], remedy: "take two runs: first add peer1, then make the other change" },
-  { joining: [], remedy: "bring back first: peer1" },
-])("the only peer that runs is to be replaced, and $joining is new: $remedy", ({ joining, remedy }) => {
-  const health: Health<PeerAnswer> = {
-    rules: peerRules,
-    members: {
-      peer0: { container: { status: "running", restarts: 0 }, serves: true, heights: {} },
-      peer1: { container: { status: "absent", restarts: 0 }, serves: false, heights: {} },
-    },
-  };
-  expect(mayRollOut({ members }, health, { changing: ["peer0", "peer1"], joining })).toMatchObject({
-    ok: false,
-    remedy,
-  });
-});
+  {
+    joining: ["peer1"],
+    permission: { ok: false, remedy: "take two runs: first add peer1, then make the other change" },
+  },
+  // The broken one goes first.
+  { joining: [], permission: { ok: true } },
+])(
+  "the only peer that runs is to be replaced, and $joining is new: $permission.ok",
+  ({ joining, permission }) => {
+    const health: Health<PeerAnswer> = {
+      rules: peerRules,
+      members: {
+        peer0: { container: { status: "running", restarts: 0 }, serves: true, heights: {} },
+        peer1: { container: { status: "absent", restarts: 0 }, serves: false, heights: {} },
+      },
+    };
+    expect(mayRollOut({ members }, health, { changing: ["peer0", "peer1"], joining })).toMatchObject(
+      permission,
+    );
+  },
+);

@@ -1,4 +1,4 @@
-import { downMembers } from "./health.js";
+import { isBroken } from "./health.js";
 import { mayRestart, type Permission } from "./may-restart.js";
 import { restartOrder } from "./restart-order.js";
 import type { Health, Member, Quorum } from "./rules.js";
@@ -11,10 +11,10 @@ export interface Rollout {
   readonly joining: readonly string[];
 }
 
-/** Names of all members in the order in which they take their turns. Undefined where it is always the planned one. */
+/** Names of all members in the order in which they take their turns. Undefined: the planned one. */
 export function rolloutOrder(quorum: Quorum, health: Health): string[] | undefined {
-  if (!health.rules.leaderLast) return undefined;
   const all = quorum.members.map(({ name }) => name);
+  if (!health.rules.leaderLast && !all.some((name) => isBroken(quorum, name, health))) return undefined;
   return restartOrder(quorum, health, all).map(({ member }) => member);
 }
 
@@ -29,8 +29,9 @@ export function mayRollOut(quorum: Quorum, health: Health, rollout: Rollout): Pe
   const statusOf = (name: string) => health.members[name]?.container.status;
   // One that an interrupted run has made is past this question.
   const joining = rollout.joining.filter((name) => statusOf(name) === "absent");
-  const stayDown = downMembers(quorum, health)
-    .map(({ member }) => member)
+  const stayDown = quorum.members
+    .map(({ name }) => name)
+    .filter((name) => isBroken(quorum, name, health))
     .filter((name) => !changing.includes(name) || statusOf(name) === "unknown");
   // A further vote raises the majority before its owner can help: 2 of 3 work, 2 of 4 do not.
   if (health.rules.voteless && joining.length > 0 && stayDown.length > 0)
@@ -40,10 +41,12 @@ export function mayRollOut(quorum: Quorum, health: Health, rollout: Rollout): Pe
       remedy: `bring back first, or take out of the stack in a run of its own: ${stayDown.join(", ")}`,
     };
   const turns = inTurn(quorum.members, rolloutOrder(quorum, health));
+  // A new peer joins its channels only after the rolling update, so it is no spare during it.
+  const useless = health.rules.voteless ? [] : joining;
   const permission = mayRestart(
     quorum,
     health,
-    turns.filter((name) => changing.includes(name)),
+    turns.filter((name) => changing.includes(name) && !useless.includes(name)),
   );
   if (permission.ok || joining.length === 0 || stayDown.length > 0) return permission;
   return {

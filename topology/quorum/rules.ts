@@ -79,6 +79,10 @@ export interface QuorumRules<A extends Answer = Answer> {
    *   confirmed later.
    */
   readonly afterLoss?: "never starts empty" | "let in by the others";
+  /** An empty member reads its data from another quorum. Default: from the other members. */
+  readonly refillsExternally?: true;
+  /** Data of a member, besides ledgers, that no other member that is up has, e.g. `partition mychannel-0`. */
+  unreplicated?(quorum: Quorum, member: Member, health: Health<A>): readonly string[];
   /** No member may leave, and a further one has a higher id than all others. Default: members come and go. */
   readonly onlyGrows?: true;
   /** `pulumi up` replaces the leader last, because each election stops the service. Default: the planned order. */

@@ -188,7 +188,7 @@ test("a CouchDB that does not answer makes its service not good", () => {
   ]);
 });
 
-test("a chaincode that listens is good only when it answers calls, or when nobody could call it", () => {
+test("a chaincode that listens is good only when it answers calls, not when that check was skipped", () => {
   const service = "mycc-mychannel-peer0.org1.example.com";
   const services = plan.services.filter(({ name }) => name === service);
   const judged = (rest: Partial<Seen>) => {
@@ -203,7 +203,7 @@ test("a chaincode that listens is good only when it answers calls, or when nobod
     notShown: [],
   });
   expect(judged({ notAsked: ["whether it answers"] })).toEqual({
-    good: true,
+    good: false,
     says: "listens",
     notShown: ["whether it answers"],
   });

@@ -63,7 +63,10 @@ export function statusOf(
   ];
   return {
     stack: plan.stack,
-    good: hibernated === undefined && findings.every(({ level }) => level !== "bad"),
+    good:
+      hibernated === undefined &&
+      notShown(seen).length === 0 &&
+      findings.every(({ level }) => level !== "bad"),
     ...(hibernated ? { hibernated } : {}),
     services: statuses,
     ...Object.assign({}, ...kindStatuses.map((kind) => kind.parts(plan, awake))),

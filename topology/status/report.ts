@@ -51,7 +51,7 @@ export interface DiskStatus {
 /** The status of a network. Each kind of network adds its own parts, such as `kafka`. */
 export interface StatusReport extends Readonly<Record<string, unknown>> {
   readonly stack: string;
-  /** Whether the network serves as planned. False for a hibernated network, even if nothing is wrong with it. */
+  /** Whether the network serves as planned. False for a hibernated network, and when a check was skipped (`notShown`). */
   readonly good: boolean;
   /** When it was hibernated, and by whom. Absent when it is awake. */
   readonly hibernated?: SeenSleep;

@@ -1,4 +1,4 @@
-import { isUp } from "../../quorum/health.js";
+import { downMembers, isUp } from "../../quorum/health.js";
 import { heightsOf, tooLow } from "../../quorum/heights.js";
 import type { Health, Quorum, QuorumRules, Unmet } from "../../quorum/rules.js";
 import type { LedgerAnswer } from "../quorums/ledgers.js";
@@ -22,25 +22,16 @@ export interface ConsenterAnswer<View extends ChannelView> extends LedgerAnswer 
  *   of members that are down
  */
 export function consenterRules<View extends ChannelView>(
-  own: Pick<QuorumRules<ConsenterAnswer<View>>, "kind" | "backWhen" | "refill" | "afterLoss" | "lossWithout">,
+  own: Pick<
+    QuorumRules<ConsenterAnswer<View>>,
+    "kind" | "backWhen" | "refill" | "afterLoss" | "lossWithout" | "idle"
+  >,
   apart: (channel: string, views: ReadonlyMap<string, View>, down: number) => readonly Unmet[],
 ): QuorumRules<ConsenterAnswer<View>> {
-  const outOfTouch = (quorum: Quorum, health: Health<ConsenterAnswer<View>>) => {
-    const up = quorum.members.filter((member) => isUp(member, health));
-    const channels = new Set(up.flatMap(({ name }) => Object.keys(health.members[name]?.consents ?? {})));
-    return [...channels].sort().flatMap((channel) =>
-      apart(
-        channel,
-        new Map(
-          up.flatMap(({ name }) => {
-            const view = health.members[name]?.consents?.[channel];
-            return view ? [[name, view] as const] : [];
-          }),
-        ),
-        quorum.members.length - up.length,
-      ),
+  const outOfTouch = (quorum: Quorum, health: Health<ConsenterAnswer<View>>) =>
+    channelViews(quorum, health).flatMap(({ channel, views }) =>
+      apart(channel, views, downMembers(quorum, health).length),
     );
-  };
   return {
     ...own,
     members: "orderers",
@@ -70,6 +61,37 @@ export function consenterRules<View extends ChannelView>(
     },
     notWhole: outOfTouch,
   };
+}
+
+/** Every channel with the views of its consenters that are up, by name. */
+export function channelViews<View extends ChannelView>(
+  quorum: Quorum,
+  health: Health<ConsenterAnswer<View>>,
+): { readonly channel: string; readonly views: ReadonlyMap<string, View> }[] {
+  const up = quorum.members.filter((member) => isUp(member, health));
+  const channels = new Set(up.flatMap(({ name }) => Object.keys(health.members[name]?.consents ?? {})));
+  return [...channels].sort().map((channel) => ({
+    channel,
+    views: new Map(
+      up.flatMap(({ name }) => {
+        const view = health.members[name]?.consents?.[channel];
+        return view ? [[name, view] as const] : [];
+      }),
+    ),
+  }));
+}
+
+/** Consenters that are up and take part in none of their channels, each with this reason. */
+export function idleConsenters(
+  channels: readonly { readonly views: ReadonlyMap<string, unknown>; readonly active: readonly string[] }[],
+  reason: string,
+): ReadonlyMap<string, string> {
+  return new Map(
+    channels
+      .flatMap(({ views }) => [...views.keys()])
+      .filter((name) => !channels.some(({ active }) => active.includes(name)))
+      .map((name) => [name, reason]),
+  );
 }
 
 /** The orderer that leads the most channels; of several the first. */

@@ -49,6 +49,7 @@ function anyServes(node: "orderer" | "peer"): Pick<QuorumRules<LedgerAnswer>, "l
 export const ordererRules: QuorumRules<OrdererAnswer> = {
   kind: "orderer",
   members: "orderers",
+  refillsExternally: true,
   backWhen: "it has posted to every channel and has the others' heights",
   refill: "it reads every channel again from Kafka, which keeps all messages.",
   ledger: "channel ",
@@ -71,6 +72,7 @@ export const ordererRules: QuorumRules<OrdererAnswer> = {
 export const peerRules: QuorumRules<PeerAnswer> = {
   kind: "peer",
   members: "peers",
+  refillsExternally: true,
   backWhen: "it has the others' heights and its gossip knows as many peers",
   refill:
     "the same pulumi up joins it to its channels again, where it reads the ledger from the orderers, and installs its chaincodes. Private data comes back only from other peers.",

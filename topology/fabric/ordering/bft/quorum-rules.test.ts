@@ -56,3 +56,11 @@ test.each([
     unmet,
   );
 });
+
+test.each([
+  { title: "is far behind", last: orderer({ height: 2 }), may: ["orderer3"] },
+  { title: "invents a height and a view", last: orderer({ height: 999, view: 7 }), may: names },
+])("while orderer3 $title, $may may stop", ({ last, may }) => {
+  const observed = health(orderer({ leads: true }), orderer(), orderer(), last);
+  expect(names.filter((name) => mayRestart(quorum, observed, [name]).ok)).toEqual(may);
+});

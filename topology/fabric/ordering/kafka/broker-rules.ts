@@ -1,4 +1,4 @@
-import { isUp, leaderOf } from "../../../quorum/health.js";
+import { isBroken, isUp, leaderOf } from "../../../quorum/health.js";
 import {
   type Answer,
   type Health,
@@ -60,6 +60,25 @@ export const brokerRules: QuorumRules<KafkaAnswer> = {
     return members.find(({ id }) => id !== undefined && id === controller)?.name;
   },
   part: ({ name }, quorum, health) => (leaderOf(quorum, health) === name ? "controller" : "broker"),
+  idle(quorum, health) {
+    const partitions = agreedPartitions(quorum, health);
+    const lagging = quorum.members.filter((member) => {
+      const { id = -1 } = member;
+      const own = partitions.filter(({ replicas }) => replicas.includes(id));
+      return (
+        isUp(member, health) && own.length > 0 && own.every(({ isr }) => isr.length > 0 && !isr.includes(id))
+      );
+    });
+    return new Map(lagging.map(({ name }) => [name, "has no in-sync replica"]));
+  },
+  unreplicated(quorum, { id = -1 }, health) {
+    const others = quorum.members.filter((one) => one.id !== id && isUp(one, health));
+    return agreedPartitions(quorum, health)
+      .filter(
+        ({ replicas, isr }) => replicas.includes(id) && !others.some((one) => isr.includes(one.id ?? -1)),
+      )
+      .map(({ topic, partition }) => `partition ${topic}-${partition}`);
+  },
   lossWithout(away, walk) {
     const size = walk.quorum.members.length;
     if (size > 1 && left(walk, away).length === 0) return refusal("no other broker is up");
@@ -72,23 +91,24 @@ export const brokerRules: QuorumRules<KafkaAnswer> = {
   ],
 };
 
-function partitionLoss(away: readonly string[], { quorum, health, up }: Walk<KafkaAnswer>): Loss {
+function partitionLoss(away: readonly string[], { quorum, health, up, idle }: Walk<KafkaAnswer>): Loss {
   const minInSync = quorum.minInSync ?? 1;
   const names = new Map(quorum.members.map(({ id, name }) => [id, name]));
   const goes = (id: number) => away.includes(names.get(id) ?? "");
+  const isLive = (id: number) => up.has(names.get(id) ?? "");
+  const replaced = [...up].filter((name) => !idle.has(name) && isBroken(quorum, name, health));
   const warnings: string[] = [];
   for (const { topic, partition, replicas, isr } of agreedPartitions(quorum, health)) {
-    const replaced = (id: number) => {
-      const broker = quorum.members.find((one) => one.id === id);
-      return broker !== undefined && up.has(broker.name) && !isUp(broker, health);
-    };
-    const inSync = replicas.filter((id) => isr.includes(id) || replaced(id));
-    const copying = replicas.filter((id) => !inSync.includes(id) && up.has(names.get(id) ?? ""));
+    // A broker that was killed stays in the ISR until its ZooKeeper session expires.
+    const inSync = replicas.filter(
+      (id) => (isr.includes(id) && isLive(id)) || replaced.includes(names.get(id) ?? ""),
+    );
+    const copying = replicas.filter((id) => !inSync.includes(id) && isLive(id) && !goes(id));
     if (copying.length > 0)
       return refusal(
         `${topic}-${partition} is still being copied to ${copying.map((id) => names.get(id)).join(", ")}`,
       );
-    if (!replicas.some(goes)) continue;
+    if (!inSync.some(goes)) continue;
     const rest = inSync.filter((id) => !goes(id)).length;
     if (rest >= minInSync) continue;
     if (replicas.length > minInSync)

@@ -168,3 +168,39 @@ describe("a rollout", () => {
     },
   );
 });
+
+describe.each([
+  { title: "never had contact", broken: orderer(3, { hasSeenLeader: false }) },
+  { title: "has lost contact", broken: orderer(3) },
+])("an orderer that runs and $title", ({ broken }) => {
+  const observed = health(leader(2), orderer(9, { active: 2 }), broken);
+
+  test("may be replaced, and goes first", () => {
+    expect(mayRestart(quorum, observed, ["orderer2"]).ok).toBe(true);
+    expect(rolloutOrder(quorum, observed)).toEqual(["orderer2", "orderer1", "orderer0"]);
+    expect(
+      mayRollOut(quorum, observed, { changing: ["orderer0", "orderer1", "orderer2"], joining: [] }).ok,
+    ).toBe(true);
+  });
+
+  test("is subtracted once, and named in the refusal for another", () => {
+    expect(mayRestart(quorum, observed, ["orderer1"])).toEqual({
+      ok: false,
+      refused: "orderer1 cannot be spared now: 1 of 3 would be left, a majority is 2",
+      remedy: "bring back first: orderer2 (has no connection to a Raft leader)",
+    });
+  });
+});
+
+test("two orderers that are electing a leader are not broken", () => {
+  expect(mayRestart(quorum, health(down, orderer(9), orderer(9)), ["orderer1"]).ok).toBe(false);
+});
+
+test("neither of two consenters may stop while the third is being rebuilt", () => {
+  const two = { size: 2, active: 2 };
+  const observed = health(orderer(9, { ...two, leads: true }), orderer(9, two), without);
+  expect(["orderer1", "orderer2"].map((name) => mayRestart(quorum, observed, [name]).ok)).toEqual([
+    false,
+    true,
+  ]);
+});

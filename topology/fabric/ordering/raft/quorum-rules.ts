@@ -1,7 +1,13 @@
-import { isUp } from "../../../quorum/health.js";
+import { downMembers, isBroken } from "../../../quorum/health.js";
 import { majorityLoss } from "../../../quorum/majority.js";
-import { type Loss, refusal, type Walk } from "../../../quorum/rules.js";
-import { type ChannelView, type ConsenterAnswer, consenterRules } from "../consenter-rules.js";
+import { type Health, type Loss, type Quorum, refusal, type Walk } from "../../../quorum/rules.js";
+import {
+  type ChannelView,
+  type ConsenterAnswer,
+  channelViews,
+  consenterRules,
+  idleConsenters,
+} from "../consenter-rules.js";
 
 /** A channel as one of its consenters sees it. */
 export interface ConsenterView extends ChannelView {
@@ -29,30 +35,39 @@ function leadersView(views: readonly ConsenterView[], down: number): ConsenterVi
   return views.find(({ leads }) => leads) ?? (ledFromOutside ? views[0] : undefined);
 }
 
+/** Every channel with the consenters that are connected to its leader, or were until an election began. */
+function connections(quorum: Quorum, health: Health<RaftAnswer>) {
+  return channelViews(quorum, health).map(({ channel, views }) => {
+    const size = Math.max(...[...views.values()].map((view) => view.size));
+    const majority = Math.floor(size / 2) + 1;
+    const started = [...views].filter(([, { hasSeenLeader }]) => hasSeenLeader);
+    const following = started.filter(([, { leads, active }]) => leads || active > 0);
+    // Around an election every follower reports 0, so it means "disconnected" only beside a majority that does not.
+    const active = (following.length >= majority ? following : started).map(([name]) => name);
+    return { channel, views, size, majority, active };
+  });
+}
+
 /**
  * A channel in which no majority of the consenters would be left. An orderer may be up and have no vote, so counting those
  * that are up is not enough. The leader knows whom it is in touch with.
  */
 function withoutMajority(
   away: readonly string[],
-  { quorum, health, up }: Walk<RaftAnswer>,
+  { quorum, health, up, idle }: Walk<RaftAnswer>,
 ): Loss | undefined {
-  const before = quorum.members.filter((member) => isUp(member, health)).map(({ name }) => name);
-  const back = [...up].filter((name) => !before.includes(name)).length;
-  const viewsOf = (channel: string) =>
-    before.flatMap((name) => health.members[name]?.consents?.[channel] ?? []);
-  const channels = new Set(before.flatMap((name) => Object.keys(health.members[name]?.consents ?? {})));
-  for (const channel of channels) {
-    const views = viewsOf(channel);
-    const size = Math.max(...views.map((view) => view.size));
-    const leaderless = views.filter(({ hasSeenLeader }) => !hasSeenLeader).length;
-    const active =
-      (leadersView(views, quorum.members.length - before.length)?.active ?? views.length) - leaderless;
-    // One that is up without a vote is not among those that are in touch.
-    const going = away.filter((name) => !before.includes(name) || health.members[name]?.consents?.[channel]);
-    const left = Math.min(size, active + back) - going.length;
-    const majority = Math.floor(size / 2) + 1;
-    if (size > 2 && left < majority)
+  const down = downMembers(quorum, health).length;
+  const back = [...up].filter((name) => !idle.has(name) && isBroken(quorum, name, health));
+  for (const { channel, views, size, majority, active } of connections(quorum, health)) {
+    const leader = leadersView([...views.values()], down);
+    const outside = Math.max(0, size - quorum.members.length);
+    // The leader counts a consenter for some seconds after it has stopped.
+    const voting = leader ? Math.min(leader.active, active.length + outside) : active.length;
+    const going = away.filter((name) => back.includes(name) || active.includes(name));
+    const left = Math.min(size, voting + back.length) - going.length;
+    // One or two consenters never have a spare. That is accepted unless a third is about to join.
+    const expectsSpare = size > 2 || (quorum.members.length > 2 && going.some((name) => views.has(name)));
+    if (going.length > 0 && expectsSpare && left < majority)
       return refusal(`${left} of ${size} consenters of ${channel} would be left, a majority is ${majority}`);
   }
   return undefined;
@@ -66,6 +81,8 @@ export const raftRules = consenterRules<ConsenterView>(
     refill:
       "it gets new keys, leaves the consenters of every channel, copies the blocks from the other orderers and comes back as a new consenter.",
     afterLoss: "let in by the others",
+    idle: (quorum, health) =>
+      idleConsenters(connections(quorum, health), "has no connection to a Raft leader"),
     lossWithout(away, walk) {
       const loss = majorityLoss(away, walk, "orderers");
       return loss.refused === undefined ? (withoutMajority(away, walk) ?? loss) : loss;

@@ -1,0 +1,35 @@
+import { randomBytes } from "node:crypto";
+import { once } from "node:events";
+import { createServer } from "node:net";
+import { expect, test, vi } from "vitest";
+import { deletionSocket, requestDeletion, runningProgram } from "../../steps/gates/deletion.js";
+import type { GateMember } from "../../steps/specs.js";
+import { serveDeletions } from "./deletion-guard.js";
+
+const member = { name: "orderer1" } as GateMember;
+const newNetwork = () => randomBytes(8).toString("hex");
+const request = (network: string, quorum = "orderers") =>
+  requestDeletion.run({ network, quorum, member }, {});
+
+test("without a running program, as in pulumi destroy, a deletion needs no check", async () => {
+  await expect(request(newNetwork())).resolves.toBeUndefined();
+});
+
+test("the running program decides each deletion separately", async () => {
+  const network = newNetwork();
+  const check = vi.fn().mockResolvedValueOnce(undefined).mockRejectedValue(new Error("1 of 3 would be left"));
+  await serveDeletions(network, "orderers", check);
+  await request(network);
+  await expect(request(network)).rejects.toThrow("1 of 3 would be left");
+  await request(network, "a removed quorum");
+  expect(check.mock.calls).toEqual([[member], [member]]);
+  expect(runningProgram(network)).toMatch(new RegExp(` ${process.pid}$`));
+});
+
+test("a program that exits during the check has not allowed the deletion", async () => {
+  const network = newNetwork();
+  const server = createServer((socket) => socket.resume()).listen(deletionSocket(network));
+  await once(server, "listening");
+  await expect(request(network)).rejects.toThrow("orderer1 was not deleted");
+  server.close();
+});

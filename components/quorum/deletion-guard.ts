@@ -1,0 +1,135 @@
+import { once } from "node:events";
+import { chmodSync, rmSync, writeFileSync } from "node:fs";
+import { createServer } from "node:net";
+import * as command from "@pulumi/command";
+import * as pulumi from "@pulumi/pulumi";
+import { ownProcess } from "../../hosts/own-process.js";
+import { messageOf } from "../../hosts/ssh/errors.js";
+import { allowed, type DeletionSpec, deletionSocket, programFile } from "../../steps/gates/deletion.js";
+import type { GateMember } from "../../steps/specs.js";
+import type { NetworkIdentity } from "../network-identity.js";
+import { stepCommand } from "../step.js";
+import type { Running, Turn } from "./member.js";
+import { known } from "./run-step.js";
+
+/** Throws unless the member, given as it was last applied, may be deleted now. */
+type Check = (member: GateMember) => Promise<void>;
+
+/**
+ * Runs a check before the engine deletes a member of a quorum, whatever the cause: a changed input, `--replace`, a diff that
+ * only the provider sees, or removal from the stack.
+ *
+ * A `beforeDelete` hook would break plain `pulumi destroy`. Instead each member has a command that depends on its id. The engine
+ * deletes that command first, and its delete step calls back into this program.
+ */
+export class DeletionGuard {
+  readonly #quorum: string;
+  /** Resolves once the program listens. */
+  readonly #network: pulumi.Output<string>;
+  readonly #phases = new Map<string, "waiting" | "updating" | "done">();
+
+  constructor(quorum: string, network: NetworkIdentity, check: Check) {
+    this.#quorum = quorum;
+    this.#network = network.id.apply(async (id) => {
+      if (pulumi.runtime.isDryRun() || !pulumi.runtime.hasEngine()) return id;
+      await serveDeletions(id, quorum, async (member) => {
+        const phase = this.#phases.get(member.name);
+        if (phase === "waiting")
+          throw new Error(
+            `${member.name} was not deleted: replacing a resource that it depends on would delete it outside the rolling update of ${quorum}`,
+          );
+        // Once the member is done, only the command is replaced, or this is `pulumi destroy --run-program`.
+        if (phase !== "done") await check(member);
+      });
+      return id;
+    });
+  }
+
+  /**
+   * Creates a member with its guard.
+   * @param args.after the gates that precede the member's turn
+   * @param args.unguarded runs in its turn if the state has no guard yet, as in the first update after an older release
+   */
+  protect(
+    member: GateMember,
+    args: Pick<Turn, "after"> & { readonly parent: pulumi.Resource; unguarded(): Promise<void> },
+    create: (after: Turn["after"]) => Running,
+  ): Running {
+    const name = `${member.name}-guard`;
+    this.#phases.set(member.name, "waiting");
+    const guard = new pulumi.ComponentResource(
+      "consortium:quorum:DeletionGuard",
+      name,
+      {},
+      {
+        parent: args.parent,
+        dependsOn: args.after,
+        hooks: { beforeCreate: [new pulumi.ResourceHook(name, args.unguarded)] },
+      },
+    );
+    const running = create(
+      known(guard.urn).then(async () => {
+        if (!pulumi.runtime.isDryRun()) await known(this.#network);
+        this.#phases.set(member.name, "updating");
+        return args.after;
+      }),
+    );
+    running.resource.urn.apply(() => this.#phases.set(member.name, "done"));
+    new command.local.Command(
+      `${member.name}-quorum-check`,
+      {
+        delete: stepCommand("request-deletion"),
+        environment: {
+          CONSORTIUM_STEP: pulumi.jsonStringify({ network: this.#network, quorum: this.#quorum, member }),
+        },
+        triggers: [running.id],
+        addPreviousOutputInEnv: false,
+        logging: command.local.Logging.None,
+      },
+      {
+        parent: guard,
+        dependsOn: [running.resource],
+        deleteBeforeReplace: true,
+        replaceOnChanges: ["triggers"],
+      },
+    );
+    return running;
+  }
+}
+
+/** The checks by quorum, for each network that this process has a socket for. */
+const listeners = new Map<string, Promise<Map<string, Check>>>();
+
+/** Answers deletion requests for a quorum. Those for a quorum that was removed as a whole are allowed. */
+export async function serveDeletions(network: string, quorum: string, check: Check): Promise<void> {
+  const listener = listeners.get(network) ?? listen(network);
+  listeners.set(network, listener);
+  (await listener).set(quorum, check);
+}
+
+async function listen(network: string): Promise<Map<string, Check>> {
+  const checks = new Map<string, Check>();
+  const server = createServer({ allowHalfOpen: true }, (socket) => {
+    const chunks: Buffer[] = [];
+    socket.on("error", () => {}).on("data", (chunk) => chunks.push(chunk));
+    socket.on("end", async () => {
+      try {
+        const { quorum, member } = JSON.parse(Buffer.concat(chunks).toString()) as DeletionSpec;
+        await checks.get(quorum)?.(member);
+        socket.end(allowed);
+      } catch (error) {
+        socket.end(messageOf(error));
+      }
+    });
+  });
+  const path = deletionSocket(network);
+  const remove = () => {
+    for (const file of [path, programFile(network)]) rmSync(file, { force: true });
+  };
+  remove();
+  writeFileSync(programFile(network), ownProcess() ?? "", { flag: "wx", mode: 0o600 });
+  process.once("exit", remove);
+  await once(server.listen(path).unref(), "listening");
+  chmodSync(path, 0o600);
+  return checks;
+}

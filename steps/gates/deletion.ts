@@ -1,0 +1,52 @@
+import { readFileSync } from "node:fs";
+import { connect } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { text } from "node:stream/consumers";
+import type { GateMember } from "../specs.js";
+import type { Step } from "../step.js";
+
+/** A quorum member whose container or StatefulSet the engine is about to delete. */
+export interface DeletionSpec {
+  /** Id of the network. */
+  readonly network: string;
+  readonly quorum: string;
+  /** As it was last applied. */
+  readonly member: GateMember;
+}
+
+/** The program's reply when the deletion may proceed. Any other reply is the reason for a refusal. */
+export const allowed = "allowed";
+
+/** Path of the Unix socket on which the Pulumi program of a network listens during an update. */
+export function deletionSocket(network: string): string {
+  return join(tmpdir(), `consortium-${network}.sock`);
+}
+
+/** Path of the file that identifies that program's process. */
+export function programFile(network: string): string {
+  return `${deletionSocket(network)}.pid`;
+}
+
+/** That program's process, in the format of `ownProcess`. Undefined if it is not known. */
+export function runningProgram(network: string): string | undefined {
+  try {
+    return readFileSync(programFile(network), "utf8") || undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Requests permission for a deletion from the running Pulumi program. `pulumi destroy` runs no program and needs none. */
+export const requestDeletion: Step<DeletionSpec> = {
+  async run(spec) {
+    const reply = await text(connect(deletionSocket(spec.network)).end(JSON.stringify(spec))).catch(
+      (error: NodeJS.ErrnoException) => {
+        if (error.code === "ENOENT" || error.code === "ECONNREFUSED") return allowed;
+        throw error;
+      },
+    );
+    if (reply !== allowed)
+      throw new Error(reply || `${spec.member.name} was not deleted: the quorum check was interrupted`);
+  },
+};

@@ -1,0 +1,61 @@
+import { Links } from "../../hosts/links.js";
+import type { Reach } from "../../hosts/reach.js";
+import { reachOver } from "../../hosts/reach-over.js";
+import { isUp } from "../../topology/quorum/health.js";
+import { obstaclesToStopping } from "../../topology/quorum/may-restart.js";
+import type { GateMember, GateQuorum } from "../specs.js";
+import type { Step } from "../step.js";
+import { type GateSecrets, withClient } from "./client-port.js";
+import { isBeingBorn, readKept } from "./kept.js";
+import { leaseOfUp, withLease } from "./lease.js";
+import { observe } from "./observe.js";
+import { waitForQuorum } from "./wait-for-quorum.js";
+
+/** A member that is about to be deleted. It is not in `quorum` if it was removed from the stack. */
+export interface QuorumCheckSpec {
+  readonly quorum: GateQuorum;
+  /** As it was last applied. */
+  readonly member: GateMember;
+  /** Skips the check if the container already has this `consortium.spec`. */
+  readonly unlessSpec?: string;
+}
+
+/** Passes if the quorum keeps working without a member. Runs immediately before the member is deleted. */
+export const quorumCheck: Step<QuorumCheckSpec, GateSecrets> = {
+  run: ({ member, unlessSpec, ...spec }, secrets) =>
+    Links.during(async (links) => {
+      const reach = reachOver(links);
+      const planned = withClient(spec.quorum, secrets);
+      if (isBeingBorn(await readKept(planned, links))) return;
+      if (unlessSpec !== undefined) {
+        const container = await (await reach.to(member)).state();
+        if (container.status === "absent" || container.spec === unlessSpec) return;
+      }
+      const replaced = planned.members.some(({ name }) => name === member.name);
+      const quorum = replaced ? await atOldEndpoint(planned, { ...member, ...secrets }, reach) : planned;
+      await withLease(leaseOfUp(planned), links, replaced ? "pass on" : "give back", () =>
+        waitUntilStoppable(quorum, member.name, reach),
+      );
+    }),
+};
+
+/** A member whose port or server changes still serves at the old one. At the planned one it would count as down. */
+async function atOldEndpoint(quorum: GateQuorum, old: GateMember, reach: Reach): Promise<GateQuorum> {
+  const health = await observe({ ...quorum, members: [old] }, reach).catch(() => undefined);
+  if (!health || !isUp(old, health)) return quorum;
+  return { ...quorum, members: quorum.members.map((one) => (one.name === old.name ? old : one)) };
+}
+
+/** Waits until the quorum keeps working without this member. @throws Error with the reason and the remedy */
+export function waitUntilStoppable(quorum: GateQuorum, member: string, reach: Reach): Promise<void> {
+  return waitForQuorum(
+    {
+      title: `${quorum.name}: the quorum check failed, so ${member} was not stopped`,
+      goal: `${quorum.name} can spare ${member}`,
+      quorum,
+      judge: (health) => obstaclesToStopping(quorum, health, member),
+      again: 'run pulumi up again; see "Quorum check" in docs/how-up-works.md',
+    },
+    reach,
+  );
+}

@@ -1,0 +1,33 @@
+import { expect, test } from "vitest";
+import type { FabricPlan } from "../types.js";
+import { unreplicatedData } from "./unreplicated.js";
+
+const plan = (policy: string) =>
+  ({
+    ordering: { endpoints: { orderer0: {} } },
+    organizations: [
+      { mspId: "A", peers: ["a0", "a1"] },
+      { mspId: "B", peers: ["b0"] },
+    ],
+    channels: [
+      {
+        name: "ch",
+        peers: ["a0", "a1", "b0"],
+        chaincodes: [{ name: "cc", collections: [{ name: "prices", policy }] }],
+      },
+    ],
+  }) as unknown as FabricPlan;
+
+test.each([
+  { policy: "OR('A.member')", running: ["orderer0", "a1"], lost: [] },
+  {
+    policy: "OR('A.member')",
+    running: ["orderer0", "a0", "b0"],
+    lost: ["private data collection prices of cc"],
+  },
+  { policy: "OR('A.member','B.member')", running: ["orderer0", "b0"], lost: [] },
+  { policy: "OR('B.member')", running: ["orderer0"], lost: [] },
+  { policy: "OR('B.member')", running: [], lost: ["blocks of channel ch"] },
+])("peer a0, collection $policy, running $running: $lost", ({ policy, running, lost }) => {
+  expect(unreplicatedData(plan(policy), "a0", running)).toEqual(lost);
+});
