@@ -143,7 +143,7 @@ function recordedIn<Values>({
 }
 
 /** Ends the program, already in the preview, if the configuration contradicts the founding. @throws pulumi.RunError */
-function refuseContradictions(stack: string, findings: readonly Finding[]): void {
+export function refuseContradictions(stack: string, findings: readonly Finding[]): void {
   try {
     throwOnErrors(stack, findings);
   } catch (error) {

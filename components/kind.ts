@@ -1,6 +1,8 @@
 import type * as pulumi from "@pulumi/pulumi";
+import type { Finding } from "../config/findings.js";
 import type { NetworkKey } from "../config/networks.js";
 import type { Plan } from "../topology/model/plan.js";
+import type { StoredResource } from "../topology/model/stored-resource.js";
 import type { PackageSecrets } from "../topology/package-secrets.js";
 import type { Ground } from "./ground.js";
 import type { Material } from "./service/material.js";
@@ -51,11 +53,20 @@ export interface NetworkComponent extends pulumi.Resource {
 /** What a kind of network adds to the components. */
 export interface KindComponents {
   readonly key: NetworkKey;
+  /** Adds to the plan what only the state knows. An error among the findings ends the run before any resource changes. */
+  reconcile?(
+    plan: Plan,
+    previous: readonly StoredResource[],
+  ): { readonly plan: Plan; readonly findings: readonly Finding[] };
   /**
    * Creates its component. Returns undefined when the stack has no such network.
    * @param parent the common parent of all networks, if any
    */
-  make(plan: Plan, parent: pulumi.Resource | undefined): NetworkComponent | undefined;
+  make(
+    plan: Plan,
+    parent: pulumi.Resource | undefined,
+    previous: readonly StoredResource[],
+  ): NetworkComponent | undefined;
   /**
    * The stack's shared resources are children of this kind's component and use its key as name prefix. It stays so
    * because older states, from the time before other kinds, have these names.

@@ -4,6 +4,7 @@ import { hasCluster } from "../topology/model/plan.js";
 import { DockerGround } from "./docker/ground.js";
 import { fabricComponents } from "./fabric/kind.js";
 import { fiscoComponents } from "./fisco/kind.js";
+import { refuseContradictions } from "./founding.js";
 import type { Ground, GroundArgs } from "./ground.js";
 import type { KindComponents, MadeNetwork, OwnOutputs } from "./kind.js";
 import { KubernetesGround } from "./kubernetes/ground.js";
@@ -33,14 +34,19 @@ export interface StackOutputs extends Partial<OwnOutputs> {
  * @param parent the common parent of all resources; the top of the stack by default
  */
 export function makeNetworks(stack: CheckedStack, parent?: pulumi.Resource): StackOutputs {
-  const { plan, secrets } = stack;
+  const { secrets, previous } = stack;
+  const plan = kinds.reduce((known, kind) => {
+    const reconciled = kind.reconcile?.(known, previous);
+    refuseContradictions(known.stack, reconciled?.findings ?? []);
+    return reconciled?.plan ?? known;
+  }, stack.plan);
   const networks = kinds.flatMap((kind) => {
-    const network = kind.make(plan, parent);
+    const network = kind.make(plan, parent, previous);
     return network ? [{ ...kind, network }] : [];
   });
   const holder = networks.find(({ holdsGround }) => holdsGround);
   const args: GroundArgs = {
-    stack,
+    stack: { ...stack, plan },
     founded: (id) => networks.reduce((known, { network }) => network.founded?.(known) ?? known, id),
   };
   const place = holder

@@ -22,9 +22,11 @@ import { neededImages } from "../topology/images/needed.js";
 import { registryAddress } from "../topology/images/registry.js";
 import { type VendorImage, vendorImages } from "../topology/images/vendor-images.js";
 import type { Plan } from "../topology/model/plan.js";
+import type { StoredResource } from "../topology/model/stored-resource.js";
 import { kinds } from "../topology/networks.js";
 import type { PackageSecrets } from "../topology/package-secrets.js";
 import { checkArchivedImages } from "../topology/rules/archived-images.js";
+import { previousState } from "./previous-state.js";
 import type { RegistryLogin } from "./server/server.js";
 import { refuseHarmfulSettings } from "./server/ssh-settings.js";
 
@@ -34,6 +36,8 @@ export interface CheckedStack {
   /** Passwords of vendors' packages, under the names that the plan uses. */
   readonly secrets: PackageSecrets;
   readonly images: readonly ResolvedImage[];
+  /** The state before this run. */
+  readonly previous: readonly StoredResource[];
   /** Login for the user's registry. */
   readonly login?: RegistryLogin;
 }
@@ -94,7 +98,13 @@ export async function checkedStack(loaded: LoadedStack): Promise<CheckedStack> {
     warn([...findings, ...imageFindings]);
     await refuseHarmfulSettings(plan.servers);
     const { credentials } = settings.images;
-    return { plan, secrets, images, ...(credentials ? { login: credentials } : {}) };
+    return {
+      plan,
+      secrets,
+      images,
+      previous: await previousState(),
+      ...(credentials ? { login: credentials } : {}),
+    };
   } catch (error) {
     throw error instanceof ConfigurationError ? new SettingsError(error) : error;
   }

@@ -6,6 +6,8 @@ export const beds = {
   couchdb: "Fabric on Raft with CouchDB, 4 hosts",
   bft: "Fabric 3.1 on BFT, 4 hosts",
   kafkaTls: "Fabric on Kafka with TLS and kept data, 5 hosts",
+  raftSmall: "Fabric on Raft with kept data, 1 host",
+  kafkaSmall: "Fabric on Kafka with TLS and kept data, 1 host",
   kafka13: "Fabric on Kafka, 13 hosts",
   kubernetes: "Fabric on Raft with CouchDB, a cluster of 3 nodes",
   kubernetesSmall: "Fabric on Raft, a cluster of 1 node",

@@ -55,6 +55,11 @@ const minimal: Edit = (config) => {
   organizationOf(config, "Org5").peers = { bar: "s2" };
 };
 
+/** Moves every node and the registry to host `s1`. */
+const onOneHost: Edit = (config) => {
+  Object.assign(config, JSON.parse(JSON.stringify(config).replace(/"[sb]\d"/g, '"s1"')));
+};
+
 /** The shape of every bed. */
 export const shapes: Readonly<Record<BedName, Shape>> = {
   kafka: { ...onKafka, stack: "faults", ownDisk: ["b4"] },
@@ -81,6 +86,26 @@ export const shapes: Readonly<Record<BedName, Shape>> = {
     // The fifth is for a further broker.
     hosts: [...onKafka.hosts, "b5"],
     prepare: async () => keptWithTls,
+  },
+  raftSmall: {
+    file: onRaft.file,
+    hosts: ["s1"],
+    stack: "faults-small",
+    prepare: async () => (config) => {
+      onOneHost(config);
+      config["consortium:data"] = "keep";
+      organizationOf(config, "Org5").users = ["User1", "Eve"];
+    },
+  },
+  kafkaSmall: {
+    file: onKafka.file,
+    hosts: ["s1"],
+    stack: "faults-small",
+    prepare: async () => (config) => {
+      onOneHost(config);
+      keptWithTls(config);
+      delete config["consortium:images"]?.registry;
+    },
   },
   kafka13: { stack: "faults13", file: "test/stacks/lab13.yaml", hosts: thirteen },
   kubernetes: {

@@ -6,6 +6,13 @@ import { containerRemoved, raftContainerRemoved } from "./trials/container-remov
 import { couchdbChanged } from "./trials/couchdb.js";
 import { diskFull } from "./trials/disk-full.js";
 import { raftDisksLost, raftMachineLost } from "./trials/disk-lost.js";
+import {
+  bftExpired,
+  expiredInHibernation,
+  kafkaExpired,
+  podsExpired,
+  raftExpired,
+} from "./trials/expired.js";
 import { hostDown } from "./trials/host-down.js";
 import { hostLostInFirstUp } from "./trials/host-lost-in-first-up.js";
 import { hostCut, hostsPowerCut, hostsRestarted, raftHostCut, raftHostsPowerCut } from "./trials/hosts.js";
@@ -25,6 +32,7 @@ import { kafkaMigrated } from "./trials/migrated.js";
 import { persistence } from "./trials/persistence.js";
 import { clockOff, wrongHostKey } from "./trials/refused.js";
 import { revertScenarios } from "./trials/reverted.js";
+import { revoked } from "./trials/revoked.js";
 import { brokersRolled, orderersRolled, raftOrderersRolled, restartedByVerb } from "./trials/rolled.js";
 import { stockSshd } from "./trials/stock-sshd.js";
 
@@ -56,12 +64,18 @@ export const trials: readonly Trial[] = [
   raftChangesCut,
   couchdbChanged,
   persistence,
+  expiredInHibernation,
+  raftExpired,
+  revoked,
+  kafkaExpired,
+  bftExpired,
   bftChanged,
   kafkaMigrated,
   stockSshd,
   brokersRolled,
   orderersRolled,
   restartedByVerb,
+  podsExpired,
   podsDeleted,
   nodeLost,
   volumesLost,

@@ -1,12 +1,13 @@
 import type { Command } from "commander";
 import { lastLines } from "../hosts/process.js";
 import { shown } from "../hosts/shown.js";
-import { certificateDays, certificateDrift } from "../topology/drift/certificates.js";
+import { certificateDrift } from "../topology/drift/certificates.js";
 import { inOrder, serverDrift } from "../topology/drift/compare.js";
 import { desiredByPlan } from "../topology/drift/from-plan.js";
 import type { ActualServers, Desired, Drift } from "../topology/drift/types.js";
 import { hasCluster, type Plan } from "../topology/model/plan.js";
 import { byName } from "../topology/names.js";
+import { leafLifetime } from "../topology/networks.js";
 import { desiredByState } from "./drift-desired.js";
 import { type NotAsked, seeServers } from "./drift-read.js";
 import type { GroundDrift, NetworkDrift } from "./kind.js";
@@ -30,7 +31,7 @@ Compares what the last pulumi up made with what is on the servers now and change
   hosts          the claim, the preparing script's stamp and the files it wrote, held packages, formed stamps
   objects        on a cluster, in place of the above: missing, changed, stopped, unknown to the state
   channels       of a Fabric network: organisations, anchor peers, joined peers, chaincodes installed and committed
-  certificates   those that end within ${certificateDays} days
+  certificates   those that are overdue for renewal: by default, that expire within 30 days
 
 What should be there is taken from the stack's state; changes of the stack file that were not applied yet are no drift:
 pulumi preview shows them. Where no state can be read the stack file alone is compared: containers, public files and
@@ -105,7 +106,7 @@ async function compare(place: StackPlace): Promise<DriftReport> {
     drift: inOrder([
       ...ground.drift,
       ...networks.flatMap((one) => one.drift),
-      ...certificateDrift(outputs.certificates ?? {}, new Date()),
+      ...certificateDrift(outputs.certificates ?? {}, new Date(), leafLifetime(plan)),
     ]),
     notAsked: [...ground.notAsked, ...networks.flatMap((one) => one.notAsked)].sort((a, b) =>
       byName(a.what, b.what),

@@ -1,4 +1,5 @@
 import type { Plan } from "../topology/model/plan.js";
+import { certs } from "./fabric/certs.js";
 import { init } from "./fabric/init.js";
 import { fabricVerbs } from "./fabric/kind.js";
 import { migrate } from "./fabric/migrate.js";
@@ -14,7 +15,7 @@ import { wefePackage } from "./wefe/wefe-package.js";
 export const kindVerbs: readonly KindVerbs[] = [fabricVerbs];
 
 /** Verbs of kinds of networks that write or complete a stack file. */
-export const writingVerbs: readonly Verb[] = [init, wefePackage];
+export const writingVerbs: readonly Verb[] = [init, wefePackage, certs];
 
 /** Verbs of kinds of networks that use a network as applications do. */
 export const provingVerbs: readonly Verb[] = [verify, sdk];

@@ -14,6 +14,8 @@ export interface StateResource {
   readonly type: string;
   /** Physical id, e.g. a container's. */
   readonly id?: string;
+  /** When it was created, ISO 8601. */
+  readonly created?: string;
   /** URN of its parent component. */
   readonly parent?: string;
   /** `<urn>::<id>` of its provider. */

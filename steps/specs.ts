@@ -22,6 +22,8 @@ export interface GateMember {
   readonly operations?: { readonly host: string; readonly port: number };
   /** The number by which other members know it; for a sealer, the id of its group. */
   readonly id?: number;
+  /** One of its keys was revoked. Until it is replaced, members that already have the CRL may reject it. */
+  readonly rekeyed?: true;
   /** Name by which others dial it (Kafka's advertised name). */
   readonly host: string;
   /** The authority of the certificates that the client port requires. Undefined: the port uses plain text. */

@@ -48,6 +48,22 @@ export async function answersTls(socket: Duplex, protocol: string): Promise<void
   (await shaken(socket, secure, limits.answerSeconds)).destroy();
 }
 
+/**
+ * Returns when the certificate that a server presents expires, without verifying it, and closes the connection.
+ * @param client for a server that requires a client certificate
+ * @throws Error when the handshake fails or times out
+ */
+export async function presentedExpiry(socket: Duplex, client: TlsClient | undefined): Promise<Date> {
+  const secure = connect({
+    socket,
+    rejectUnauthorized: false,
+    ...(client ? { cert: client.certificate, key: client.key } : { ALPNProtocols: ["h2"] }),
+  });
+  const certificate = (await shaken(socket, secure, limits.answerSeconds)).getPeerCertificate();
+  secure.on("error", () => {}).destroy();
+  return new Date(certificate.valid_to);
+}
+
 /** Waits for the end of a handshake on `socket`. The stream is destroyed when it fails. */
 function shaken(socket: Duplex, secure: TLSSocket, seconds: number): Promise<TLSSocket> {
   return new Promise((resolve, reject) => {

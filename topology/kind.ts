@@ -7,6 +7,7 @@ import type { EngineRange } from "./engine-range.js";
 import type { KindFounding } from "./founding.js";
 import type { VendorArchive } from "./images/vendor-archive.js";
 import type { KnownReason } from "./model/known-reason.js";
+import type { Lifetime } from "./model/lifetime.js";
 import type { Networks, Plan } from "./model/plan.js";
 import type { PlannedQuorum } from "./model/quorum.js";
 import type { RoleTraits } from "./model/role-traits.js";
@@ -105,6 +106,8 @@ export interface NetworkKind {
   readonly reasons?: readonly KnownReason[];
   /** Name, in the stack's outputs, of the certificate in this material. Undefined for other networks' material. */
   certificate?(material: string): string | undefined;
+  /** Validity of the leaf certificates that `pulumi up` renews, if its settings choose one. */
+  lifetime?(plan: Plan): Lifetime | undefined;
   /** How a new end date is given to one of its certificates. Undefined for other networks' certificates. */
   renewal?(certificate: string): string | undefined;
   /** What the page about the stack says about this network. */

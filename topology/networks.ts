@@ -3,6 +3,7 @@ import { fabricKind } from "./fabric/kind.js";
 import { fiscoKind } from "./fisco/kind.js";
 import { registryPhase, registryRole, registryTraits } from "./images/registry-role.js";
 import type { NetworkKind } from "./kind.js";
+import { defaultLifetime, type Lifetime } from "./model/lifetime.js";
 import type { Plan } from "./model/plan.js";
 import type { RoleTraits } from "./model/role-traits.js";
 import type { QuorumRules } from "./quorum/rules.js";
@@ -57,4 +58,9 @@ export function enginesOf(plan: Plan): EngineRange {
 /** What the lines of a log mean, where one of our programs has ended for a reason that we know. */
 export function meaningOf(log: string): string | undefined {
   return kinds.flatMap(({ reasons = [] }) => reasons).find(({ said }) => said.test(log))?.means;
+}
+
+/** Validity of the leaf certificates that `pulumi up` renews. */
+export function leafLifetime(plan: Plan): Lifetime {
+  return kinds.flatMap((kind) => kind.lifetime?.(plan) ?? [])[0] ?? defaultLifetime;
 }

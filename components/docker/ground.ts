@@ -5,6 +5,7 @@ import * as random from "@pulumi/random";
 import { registryAddress } from "../../topology/images/registry.js";
 import type { PlannedQuorum } from "../../topology/model/quorum.js";
 import type { PlannedService } from "../../topology/model/service.js";
+import { leafLifetime } from "../../topology/networks.js";
 import type { Ground, GroundArgs, QuorumSurroundings, ServiceSurroundings, StateParent } from "../ground.js";
 import { Images } from "../images/images.js";
 import { RegistryAccess } from "../images/registry.js";
@@ -63,7 +64,11 @@ export class DockerGround implements Ground {
       registryService &&
       new RegistryAccess(
         "registry",
-        { service: registryService, address: registryService.ports[0]?.address ?? "" },
+        {
+          service: registryService,
+          address: registryService.ports[0]?.address ?? "",
+          lifetime: leafLifetime(plan),
+        },
         standing(place, "registry"),
       );
     const ownRegistry = registryService && access && { address: registryAddress(registryService), access };

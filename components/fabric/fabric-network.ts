@@ -5,6 +5,7 @@ import { material } from "../../topology/fabric/material.js";
 import { kafkaQuorum } from "../../topology/fabric/ordering/kafka/brokers.js";
 import { zookeeperQuorum } from "../../topology/fabric/ordering/kafka/zookeeper.js";
 import { ordererQuorum } from "../../topology/fabric/ordering/orderer.js";
+import type { Issued } from "../../topology/fabric/pki/issued.js";
 import type { PlannedOrganization } from "../../topology/fabric/types.js";
 import type { PlanWithFabric } from "../../topology/fabric/with-fabric.js";
 import { Founding } from "../founding.js";
@@ -21,6 +22,7 @@ import { couchdbMaterial, messagingPki } from "./material.js";
 import { migrations, removeSystemChannel } from "./migration.js";
 import { Organization } from "./organization.js";
 import { fabricOutputs } from "./outputs.js";
+import { caDatabase } from "./pki/ca-database.js";
 import type { MessagingPki } from "./pki/messaging-pki.js";
 import { adminPlace, peerServices } from "./places.js";
 
@@ -36,8 +38,9 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
   readonly #organizations: ReadonlyMap<string, Organization>;
   readonly #messaging: MessagingPki | undefined;
   readonly #founding: Founding<FabricFounding>;
+  readonly #caDatabase: pulumi.Resource;
 
-  constructor(name: string, plan: PlanWithFabric, opts?: pulumi.ComponentResourceOptions) {
+  constructor(name: string, plan: PlanWithFabric, issued: Issued, opts?: pulumi.ComponentResourceOptions) {
     super("consortium:fabric:FabricNetwork", name, {}, opts);
     const keep = plan.data === "keep";
     const { ordering, organizations } = plan.networks.fabric;
@@ -48,9 +51,18 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
         .filter(({ owner }) => owner === "ours")
         .map((organization) => [
           organization.name,
-          new Organization(organization.name, { plan, organization, keep }, { parent: this }),
+          new Organization(
+            organization.name,
+            { plan, organization, keep, keys: issued.keys },
+            { parent: this },
+          ),
         ]),
     );
+    const identities = [...this.#organizations.values()].flatMap(({ pki }) => pki.identities);
+    this.#caDatabase = caDatabase([...issued.certificates, ...identities], plan.networks.fabric.revoked, {
+      parent: this,
+      protect: keep,
+    });
     this.#messaging = messagingPki(plan, keep, this);
     this.#founding = new Founding(
       "consortium:fabric:Founding",
@@ -71,7 +83,8 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
    * check.
    */
   founded<T>(value: pulumi.Output<T>): pulumi.Output<T> {
-    return this.#founding.checked(value);
+    // No certificate or CRL reaches a server before the state has recorded it.
+    return this.#founding.checked(this.#caDatabase.urn.apply(() => value));
   }
 
   /** Creates everything that runs and returns its outputs. Call it once. */

@@ -1,3 +1,5 @@
+import { issuedIn } from "../../topology/fabric/pki/issued.js";
+import { reconcileRevocations } from "../../topology/fabric/pki/revocation.js";
 import { hasFabric } from "../../topology/fabric/with-fabric.js";
 import type { KindComponents } from "../kind.js";
 import { FabricNetwork } from "./fabric-network.js";
@@ -5,7 +7,9 @@ import { FabricNetwork } from "./fabric-network.js";
 /** Hyperledger Fabric. */
 export const fabricComponents: KindComponents = {
   key: "fabric",
-  make: (plan, parent) =>
-    hasFabric(plan) ? new FabricNetwork("fabric", plan, parent && { parent }) : undefined,
+  reconcile: (plan, previous) =>
+    hasFabric(plan) ? reconcileRevocations(plan, issuedIn(previous)) : { plan, findings: [] },
+  make: (plan, parent, previous) =>
+    hasFabric(plan) ? new FabricNetwork("fabric", plan, issuedIn(previous), parent && { parent }) : undefined,
   holdsGround: true,
 };

@@ -16,7 +16,12 @@ export function messagingPki(
   if (consensus.type !== "kafka" || !consensus.messagingTls || !owner) return undefined;
   return new MessagingPki(
     "messaging",
-    { domain: owner.domain, certificates: consensus.messagingTls, protect: keep },
+    {
+      domain: owner.domain,
+      certificates: consensus.messagingTls,
+      protect: keep,
+      lifetime: plan.networks.fabric.certificates,
+    },
     { parent },
   );
 }

@@ -1,6 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import { companionsOf } from "../../topology/companions.js";
 import { material } from "../../topology/fabric/material.js";
+import { domainOf, type IdentityKey } from "../../topology/fabric/pki/issued.js";
 import type { PlannedOrganization } from "../../topology/fabric/types.js";
 import type { PlanWithFabric } from "../../topology/fabric/with-fabric.js";
 import type { PlannedService } from "../../topology/model/service.js";
@@ -17,6 +18,8 @@ export interface OrganizationArgs {
   readonly organization: PlannedOrganization;
   /** Keeps every key when the rest is destroyed. */
   readonly keep: boolean;
+  /** The keys of all identities in the state before this run. */
+  readonly keys: readonly IdentityKey[];
 }
 
 /**
@@ -42,6 +45,7 @@ export class Organization extends pulumi.ComponentResource {
     this.planned = organization;
     this.#plan = plan;
     this.#network = opts.parent;
+    const isOwn = ({ identity }: { readonly identity: string }) => domainOf(identity) === organization.domain;
     this.pki = organizationPki(
       {
         organization: organization.name,
@@ -56,6 +60,9 @@ export class Organization extends pulumi.ComponentResource {
           plan.networks.fabric.ordering.consensus.type !== "kafka" && organization.orderers.length > 0,
         users: organization.users,
         protect: keep,
+        lifetime: plan.networks.fabric.certificates,
+        keys: args.keys.filter(isOwn),
+        revoked: plan.networks.fabric.revoked.filter(isOwn),
       },
       this,
     );

@@ -1,6 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
 import { registryMaterial, registryUsername } from "../../topology/images/registry.js";
+import type { Lifetime } from "../../topology/model/lifetime.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import { Authority } from "../pki/authority.js";
 import { profiles } from "../pki/profiles.js";
@@ -11,6 +12,8 @@ export interface RegistryAccessArgs {
   readonly service: PlannedService;
   /** Address of its server; part of its certificate. */
   readonly address: string;
+  /** Validity of the leaf certificates. */
+  readonly lifetime: Lifetime;
 }
 
 /** Access to the stack's own registry: an authority, a certificate and one password. */
@@ -26,7 +29,7 @@ export class RegistryAccess extends pulumi.ComponentResource {
     super("consortium:images:RegistryAccess", name, {}, opts);
     const authority = new Authority(
       `${name}-ca`,
-      { commonName: "registry ca", organization: "consortium", protect: false },
+      { commonName: "registry ca", organization: "consortium", protect: false, lifetime: args.lifetime },
       { parent: this },
     );
     const pair = authority.issue(`${name}-tls`, {

@@ -1,10 +1,5 @@
-/** Validity in hours. fabric-ca's defaults: roots 131400 h (15 years), leaves 8760 h (1 year). */
-export const lifetimes = {
-  authorityHours: 131_400,
-  leafHours: 8_760,
-  /** A leaf this close to its end is renewed by the next `up`, with the same key (60 days). */
-  renewalHours: 1_440,
-} as const;
+/** Validity of a CA's certificate: 15 years, as in Fabric CA. */
+export const caHours = 131_400;
 
 /**
  * Uses of a certificate. An identity carries no extended use at all: Fabric's MSP refuses one that names any without

@@ -84,7 +84,7 @@ export class Quorum extends pulumi.ComponentResource {
       kind: quorum.kind,
       members: members.map(({ service, server, spec }) => ({
         ...gateMember(service, server),
-        ...(withSpecs === "specs" ? { spec } : {}),
+        ...(withSpecs === "specs" || service.rekeyed ? { spec } : {}),
       })),
       deadlineSeconds,
       ...(quorum.minInSync === undefined ? {} : { minInSync: quorum.minInSync }),

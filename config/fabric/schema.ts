@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { imageReference } from "../images-schema.js";
 import { bytes, domain, name, port } from "../server-schema.js";
+import { certificates, revocation } from "./certificates.js";
 import { collection } from "./collection.js";
 import { index } from "./index-schema.js";
 import { ordering } from "./ordering.js";
@@ -24,7 +25,10 @@ export const organization = z.strictObject({
   stateDatabase: z.enum(["goleveldb", "couchdb"]).default("goleveldb").meta({
     description: "State database of its peers. When it changes, each peer fills the new one from its blocks.",
   }),
-  users: z.array(name).default(["User1"]).meta({ description: "Client identities to make besides Admin." }),
+  users: z
+    .array(name)
+    .default(["User1"])
+    .meta({ description: "Client identities besides Admin. Revoke a user before you remove or rename it." }),
   foreign: z
     .strictObject({
       bundle: z.string().min(1).meta({ description: "File with its MSP certificates and endpoints." }),
@@ -149,6 +153,14 @@ export const fabric = z.strictObject({
     .meta({ description: "Fabric's minor version. 2.4, 2.5 and 3.1 are built." }),
   ordering,
   organizations: z.record(name, organization).meta({ description: "Peer organisations by name." }),
+  certificates: certificates.prefault({}).meta({
+    description:
+      "Validity of the certificates of nodes, admins, users, Kafka, ZooKeeper and the stack's registry.",
+  }),
+  revoked: z.array(revocation).default([]).meta({
+    description:
+      "Revoked keys, written by `./consortium certs revoke`. Once applied, deleting an entry does not undo it.",
+  }),
   chaincodeSubnet: z
     .cidrv4()
     .default("172.29.255.0/24")

@@ -1,6 +1,7 @@
 import type { ReachedService } from "../../hosts/reach.js";
 import { type BftAnswer, type BftView, bftRules } from "../../topology/fabric/ordering/bft/quorum-rules.js";
 import type { OwnAnswer, QuorumAsker } from "../gates/asker.js";
+import { tlsExpiry } from "../gates/client-port.js";
 import type { GateMember } from "../specs.js";
 import { askNode, byLabel, readHeights, silent } from "./ledger.js";
 
@@ -34,4 +35,9 @@ export function readBftConsents(metrics: string): Record<string, BftView> {
 }
 
 /** Asks orderers on BFT through their operations endpoint. */
-export const bftAsker: QuorumAsker<BftAnswer> = { rules: bftRules, silent, ask: askBftConsenter };
+export const bftAsker: QuorumAsker<BftAnswer> = {
+  rules: bftRules,
+  silent,
+  ask: askBftConsenter,
+  expiry: tlsExpiry,
+};

@@ -6,7 +6,7 @@ import {
   type KafkaAnswer,
 } from "../../topology/fabric/ordering/kafka/broker-rules.js";
 import type { OwnAnswer, QuorumAsker } from "../gates/asker.js";
-import { openClientPort } from "../gates/client-port.js";
+import { mutualTlsExpiry, openClientPort } from "../gates/client-port.js";
 import type { GateMember } from "../specs.js";
 import { copiesBehind, logDirsRequest, readLogDirs } from "./kafka-log-dirs.js";
 import { metadataRequest, readMetadata } from "./kafka-metadata.js";
@@ -52,4 +52,9 @@ export async function send(service: ReachedService, member: GateMember, request:
 }
 
 /** Asks brokers for their metadata. */
-export const kafkaAsker: QuorumAsker<KafkaAnswer> = { rules: brokerRules, silent: {}, ask: askBroker };
+export const kafkaAsker: QuorumAsker<KafkaAnswer> = {
+  rules: brokerRules,
+  silent: {},
+  ask: askBroker,
+  expiry: mutualTlsExpiry,
+};

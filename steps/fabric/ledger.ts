@@ -8,6 +8,7 @@ import {
   peerRules,
 } from "../../topology/fabric/quorums/ledgers.js";
 import type { OwnAnswer, QuorumAsker } from "../gates/asker.js";
+import { tlsExpiry } from "../gates/client-port.js";
 import type { GateMember } from "../specs.js";
 import { answersTls } from "../tls-over.js";
 
@@ -108,7 +109,17 @@ export function byLabel(metrics: string, name: string, label: string): Record<st
 export const silent: OwnAnswer<LedgerAnswer> = { serves: false, heights: {} };
 
 /** Asks orderers through their operations endpoint. */
-export const ordererAsker: QuorumAsker<OrdererAnswer> = { rules: ordererRules, silent, ask: askOrderer };
+export const ordererAsker: QuorumAsker<OrdererAnswer> = {
+  rules: ordererRules,
+  silent,
+  ask: askOrderer,
+  expiry: tlsExpiry,
+};
 
 /** Asks peers through their operations endpoint. */
-export const peerAsker: QuorumAsker<PeerAnswer> = { rules: peerRules, silent, ask: askPeer };
+export const peerAsker: QuorumAsker<PeerAnswer> = {
+  rules: peerRules,
+  silent,
+  ask: askPeer,
+  expiry: tlsExpiry,
+};

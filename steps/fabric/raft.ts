@@ -5,6 +5,7 @@ import {
   raftRules,
 } from "../../topology/fabric/ordering/raft/quorum-rules.js";
 import type { OwnAnswer, QuorumAsker } from "../gates/asker.js";
+import { tlsExpiry } from "../gates/client-port.js";
 import type { GateMember } from "../specs.js";
 import { askNode, byLabel, readHeights, silent } from "./ledger.js";
 
@@ -38,4 +39,9 @@ export function readConsents(metrics: string): Record<string, ConsenterView> {
 }
 
 /** Asks orderers on Raft through their operations endpoint. */
-export const raftAsker: QuorumAsker<RaftAnswer> = { rules: raftRules, silent, ask: askConsenter };
+export const raftAsker: QuorumAsker<RaftAnswer> = {
+  rules: raftRules,
+  silent,
+  ask: askConsenter,
+  expiry: tlsExpiry,
+};

@@ -5,7 +5,7 @@ import {
   zookeeperRules,
 } from "../../topology/fabric/ordering/kafka/zookeeper-rules.js";
 import type { OwnAnswer, QuorumAsker } from "../gates/asker.js";
-import { openClientPort } from "../gates/client-port.js";
+import { mutualTlsExpiry, openClientPort } from "../gates/client-port.js";
 import type { GateMember } from "../specs.js";
 
 /**
@@ -52,4 +52,5 @@ export const zookeeperAsker: QuorumAsker<ZooKeeperAnswer> = {
   rules: zookeeperRules,
   silent: {},
   ask: askZooKeeper,
+  expiry: mutualTlsExpiry,
 };

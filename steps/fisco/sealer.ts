@@ -1,7 +1,9 @@
+import { X509Certificate } from "node:crypto";
 import { httpPost, shortReason } from "../../hosts/exchange.js";
 import type { ReachedService } from "../../hosts/reach.js";
 import type { NodeAnswers } from "../../topology/fisco/health/readings.js";
 import { answersOf, type Method, methods, requestBody } from "../../topology/fisco/health/rpc.js";
+import { nodeFolder } from "../../topology/fisco/node.js";
 import type { SealerAnswer } from "../../topology/fisco/quorum/consensus.js";
 import { sealerRules } from "../../topology/fisco/quorum/sealer.js";
 import type { OwnAnswer, QuorumAsker } from "../gates/asker.js";
@@ -77,5 +79,10 @@ export const sealerAsker: QuorumAsker<SealerAnswer> = {
   rules: sealerRules,
   silent: { heights: {} },
   ask: askSealer,
+  // From the file: a node completes no TLS handshake without a client certificate of the chain.
+  async expiry(service) {
+    const { stdout } = await service.run(["cat", `${nodeFolder}/conf/node.crt`]);
+    return new Date(new X509Certificate(stdout).validTo);
+  },
   stopped: forgetSealer,
 };

@@ -12,6 +12,8 @@ export interface QuorumAsker<A extends Answer = Answer> {
   readonly silent: OwnAnswer<A>;
   /** Asks one member whose container runs. Never throws: a member that does not answer is a finding. */
   ask(service: ReachedService, member: GateMember): Promise<OwnAnswer<A>>;
+  /** When the certificate of a running member expires. Undefined: it has none. @throws Error when it cannot be read */
+  expiry?(service: ReachedService, member: GateMember): Promise<Date | undefined>;
   /** Called when a member's container does not run, so that an asker can forget that member's earlier answers. */
   stopped?(member: GateMember): void;
 }

@@ -1,7 +1,7 @@
 import type { Duplex } from "node:stream";
 import type { ReachedService } from "../../hosts/reach.js";
 import type { GateMember, WatchedQuorum } from "../specs.js";
-import { type TlsClient, tlsOver } from "../tls-over.js";
+import { presentedExpiry, type TlsClient, tlsOver } from "../tls-over.js";
 
 /** The secrets that a gate reads from stdin. */
 export interface GateSecrets {
@@ -28,4 +28,17 @@ export async function openClientPort(service: ReachedService, member: GateMember
   if (client === undefined)
     throw new Error(`asks for a certificate of the stack's ${authority} authority, and none was given`);
   return tlsOver(await service.dial(member.server.address, member.port), member.host, client);
+}
+
+/** When the TLS certificate of a member's client port expires. @throws Error when there is no handshake */
+export async function tlsExpiry(service: ReachedService, member: GateMember): Promise<Date> {
+  return presentedExpiry(await service.dial(member.server.address, member.port), member.client);
+}
+
+/** {@link tlsExpiry} for a port that uses either mutual TLS or plain text. Undefined for plain text. */
+export async function mutualTlsExpiry(
+  service: ReachedService,
+  member: GateMember,
+): Promise<Date | undefined> {
+  return member.authority === undefined ? undefined : tlsExpiry(service, member);
 }

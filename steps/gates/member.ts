@@ -26,6 +26,7 @@ export function gateMember(service: PlannedService, server: HostOrPod): GateMemb
     ...(client.authority === undefined ? {} : { authority: client.authority }),
     ...(operations ? { operations: { host: operations.address, port: operations.port } } : {}),
     ...(service.memberId === undefined ? {} : { id: service.memberId }),
+    ...(service.rekeyed ? { rekeyed: true } : {}),
     volumes: keptVolumes(service).map(({ name }) => name),
   };
 }

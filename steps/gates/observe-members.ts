@@ -27,7 +27,7 @@ const unknown: ContainerState = { status: "unknown", restarts: 0 };
 async function observeOne(
   reach: Reach,
   member: GateMember,
-  { silent, ask, stopped }: QuorumAsker,
+  { silent, ask, expiry, stopped }: QuorumAsker,
 ): Promise<Answer> {
   let service: ReachedService;
   try {
@@ -39,7 +39,17 @@ async function observeOne(
   }
   try {
     const container = await service.state();
-    if (container.status === "running") return { ...(await ask(service, member)), container };
+    if (container.status === "running") {
+      const [answer, expires] = await Promise.all([
+        ask(service, member),
+        cachedExpiry(member, container, async () => expiry?.(service, member)),
+      ]);
+      return {
+        ...answer,
+        container,
+        ...(expires && expires < new Date() ? { expired: expires.toISOString() } : {}),
+      };
+    }
     stopped?.(member);
     return { ...silent, container };
   } catch (error) {
@@ -50,4 +60,19 @@ async function observeOne(
       problem: `${isPod(member.server) ? "Kubernetes" : "Docker"}: ${shortReason(error)}`,
     };
   }
+}
+
+/** By container and specification: a certificate changes only with them, and gates poll several times a second. */
+const expiries = new Map<string, Date>();
+
+/** A member whose certificate cannot be read does not count as expired: that would allow stopping it. */
+async function cachedExpiry(
+  member: GateMember,
+  { spec }: ContainerState,
+  read: () => Promise<Date | undefined>,
+): Promise<Date | undefined> {
+  const key = `${member.server.name} ${member.container} ${spec}`;
+  const expires = expiries.get(key) ?? (await read().catch(() => undefined));
+  if (expires && spec !== undefined) expiries.set(key, expires);
+  return expires;
 }

@@ -124,6 +124,7 @@ function allUp(quorum: GateQuorum, health: Health): boolean {
 /** Members that run, or whose pod is on its way, and that do not serve: they may be starting. */
 function unsettled(quorum: GateQuorum, health: Health) {
   const begins = (name: string) => {
+    if (health.members[name]?.expired) return false;
     const { status, obstacle } = health.members[name]?.container ?? {};
     return status === "running" || (status === "waiting" && (!obstacle || obstacle.kind === "scheduling"));
   };

@@ -15,7 +15,10 @@ const questions = 8;
  * what they saw with every peer's ledger.
  */
 export class Load {
-  readonly #clients: readonly LoadClient[];
+  readonly #name: string;
+  #clients: readonly LoadClient[];
+  /** Clients that were replaced. */
+  readonly #former: LoadClient[] = [];
   readonly #connections: GatewayPeer[] = [];
   readonly #destination: { readonly channel: string; readonly chaincode: string };
   readonly #begun = Date.now();
@@ -30,8 +33,22 @@ export class Load {
     const chaincode = channel?.chaincodes[0];
     if (!channel || !chaincode) throw new Error("the network has no channel with a chaincode");
     this.#destination = { channel: channel.name, chaincode: chaincode.name };
-    const members = operations.organizations.filter((one) => channel.organizations.includes(one.name));
-    this.#clients = members.map((member) => {
+    this.#name = name;
+    this.#clients = this.#start(name, operations);
+  }
+
+  /** Stops the applications during `work`, and starts them again with the credentials that it returns. */
+  async interrupt(work: () => Promise<Operations>): Promise<void> {
+    for (const client of this.#clients) client.stop();
+    const operations = await work();
+    this.#former.push(...this.#clients);
+    this.#clients = this.#start(`${this.#name}-${this.#former.length}`, operations);
+  }
+
+  #start(name: string, operations: Operations): LoadClient[] {
+    const channel = operations.channels.find((one) => one.name === this.#destination.channel);
+    const members = operations.organizations.filter((one) => channel?.organizations.includes(one.name));
+    return members.map((member) => {
       const ownFirst = [member, ...members.filter((other) => other !== member)];
       const peers = this.#connect(member, ownFirst.flatMap(peersOf));
       return new LoadClient(member.name, `${name}-${member.name}`, peers, this.#destination);
@@ -57,7 +74,9 @@ export class Load {
   async stop(): Promise<LoadRecord> {
     for (const client of this.#clients) client.stop();
     const ended = Date.now();
-    const transactions = await Promise.all(this.#clients.map((client) => client.settled()));
+    const transactions = await Promise.all(
+      [...this.#former, ...this.#clients].map((client) => client.settled()),
+    );
     return { begun: this.#begun, ended, transactions: transactions.flat() };
   }
 

@@ -24,7 +24,7 @@ beforeAll(async () => {
     const parent = new pulumi.ComponentResource("test:Package", "package");
     const ground = new DockerGround(
       {
-        stack: { plan, secrets: new Map(), images: Object.values(imageOf).map(image) },
+        stack: { plan, secrets: new Map(), previous: [], images: Object.values(imageOf).map(image) },
         founded: (id) => id,
       },
       { name: "network" },

@@ -37,6 +37,7 @@ export const fabricKind: NetworkKind = {
   quorums: [zookeeperRules, brokerRules, ordererRules, raftRules, bftRules, peerRules],
   founding: fabricFounding,
   engines: ({ networks: { fabric } }) => fabric && engineRange(fabric.version, "service"),
+  lifetime: ({ networks: { fabric } }) => fabric?.certificates,
   status: fabricStatus,
   reasons: couchdbReasons,
   text: ({ networks: { fabric } }) => fabric && fabricText(fabric),

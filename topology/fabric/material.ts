@@ -8,6 +8,8 @@ import type { MessagingCluster } from "./types.js";
 export const material = {
   /** Certificate of an organisation's identity CA. */
   ca: (organization: string) => `${organization}/ca`,
+  /** CRL of an organisation's identity CA. It exists once a key is revoked. */
+  crl: (organization: string) => `${organization}/crl`,
   /** Certificate of an organisation's TLS CA. */
   tlsCa: (organization: string) => `${organization}/tlsca`,
   /** Certificate of the authority whose clients may use the admin port of an organisation's orderers. */
@@ -71,4 +73,13 @@ export function nodeFiles(directory: string, organization: string, node: string)
     certificate(`${directory}/tls/server.crt`, material.tlsCertificate(node)),
     key(`${directory}/tls/server.key`, material.tlsKey(node)),
   ];
+}
+
+/** Adds the organisation's CRL to the local MSP among these files, if they have one. */
+export function withCrlFile(files: readonly PlannedFile[], organization: string): readonly PlannedFile[] {
+  const path = files
+    .find((file) => file.path.endsWith("/msp/config.yaml"))
+    ?.path.replace(/[^/]+$/, "crls/crl.pem");
+  if (path === undefined || files.some((file) => file.path === path)) return files;
+  return [...files, certificate(path, material.crl(organization))];
 }

@@ -1,4 +1,5 @@
 import type { NetworkPart, NetworkPlanner } from "../kind.js";
+import { defaultLifetime, type Lifetime } from "../model/lifetime.js";
 import type { PlannedQuorum } from "../model/quorum.js";
 import { chaincodeBridges, planChaincodeServices, planChannels } from "./chaincode.js";
 import type { FabricContext } from "./context.js";
@@ -9,6 +10,7 @@ import { type OrdererMember, ordererEndpoints, ordererQuorum, planOrderers } fro
 import { everyOrganization } from "./organizations.js";
 import { type PeerMember, placePeers, planPeer } from "./peer.js";
 import type { PeerOnServer } from "./peer-on-server.js";
+import { withLocalCrls } from "./pki/revocation.js";
 import { placementsOf } from "./placements.js";
 import type { PlannedOrganization } from "./types.js";
 
@@ -77,7 +79,7 @@ function planFabric(context: FabricContext, consensus: Consensus): NetworkPart {
       .filter((quorum) => quorum.members.length > 0),
   ];
 
-  return {
+  const part = {
     services: [...consensus.services, ...orderers, ...couchdbs.values(), ...peers, ...chaincodes],
     quorums,
     bridges: chaincodeBridges(context, chaincodes),
@@ -98,9 +100,19 @@ function planFabric(context: FabricContext, consensus: Consensus): NetworkPart {
         },
         organizations,
         channels,
+        certificates: lifetimeOf(fabric),
+        revoked: fabric.revoked,
       },
     },
-  };
+  } satisfies NetworkPart;
+  return withLocalCrls(part, part.own.fabric);
+}
+
+function lifetimeOf({ certificates: { duration, renewBefore } }: FabricContext["fabric"]): Lifetime {
+  const hourMs = 3_600_000;
+  const durationHours = duration / hourMs;
+  const byDefault = Math.min(defaultLifetime.renewBeforeHours, Math.floor(durationHours / 3));
+  return { durationHours, renewBeforeHours: renewBefore === undefined ? byDefault : renewBefore / hourMs };
 }
 
 /** Who dials orderers by address: each of them the others, and every peer. */

@@ -1,4 +1,6 @@
+import type { Revocation } from "../../config/fabric/certificates.js";
 import type { BftOrderingSettings, RaftOrderingSettings } from "../../config/fabric/ordering.js";
+import type { Lifetime } from "../model/lifetime.js";
 import type { Agreement } from "./blocks/index.js";
 
 /** An organisation's public half: enough when nothing is signed for it. A foreign organisation would have only this. */
@@ -104,6 +106,8 @@ export interface FabricPlan {
   readonly ordering: OrderingPlan;
   readonly organizations: readonly PlannedOrganization[];
   readonly channels: readonly PlannedChannel[];
+  readonly certificates: Lifetime;
+  readonly revoked: readonly Revocation[];
 }
 
 declare module "../model/plan.js" {

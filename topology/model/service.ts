@@ -164,6 +164,8 @@ export interface PlannedService {
   readonly belongsTo?: string;
   /** The number by which the other members of its quorum know it, such as Kafka's `broker.id`. */
   readonly memberId?: number;
+  /** One of its keys was revoked. Until it is replaced, members that already have the CRL may reject it. */
+  readonly rekeyed?: true;
   /** What must be ready before it starts: names of quorums, of services, or of steps of its network. */
   readonly after?: readonly string[];
   /** The gate that proves that it works, if this is not its own gate. */

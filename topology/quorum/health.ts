@@ -2,7 +2,8 @@ import type { Health, Member, Quorum, Unmet } from "./rules.js";
 
 /** Whether a member takes part in its quorum now. */
 export function isUp(member: Member, health: Health): boolean {
-  return health.members[member.name]?.container.status === "running" && health.rules.serves(member, health);
+  const answer = health.members[member.name];
+  return answer?.container.status === "running" && !answer.expired && health.rules.serves(member, health);
 }
 
 /** Whether a member is down, or runs without taking part in consensus. Stopping it costs the quorum nothing. */
@@ -28,6 +29,7 @@ export function whyDown(member: Member, health: Health): string {
   if (status === "unknown") return `its server does not answer${problem}`;
   if (status !== "running")
     return `its container is ${status}${exitCode === undefined ? "" : `, exit code ${exitCode}`}${memory}`;
+  if (answer.expired) return `its certificate expired at ${answer.expired}`;
   return health.rules.trouble?.(member, health) ?? `runs and does not serve yet${problem}${memory}`;
 }
 

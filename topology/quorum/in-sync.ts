@@ -24,6 +24,9 @@ export function cannotGoOn(
   if (next === undefined) return notInSync(quorum, name, health, target);
   // With several broken members, none may get in sync until the others are replaced too, and replacing them costs nothing.
   if (["absent", "exited", "restarting"].includes(health.members[next]?.container.status ?? "")) return [];
+  // A renewed member rejects those whose certificates have expired, so it may not even serve until they are renewed too.
+  const renewing = after.some((other) => health.members[other]?.expired) && isBroken(quorum, next, health);
+  if (renewing && health.members[name]?.container.status === "running") return [];
   if (isBroken(quorum, next, health) || health.rules.provedTogether?.(quorum, health))
     return downMembers(quorum, health).filter(({ member }) => member === name);
   return notInSync(quorum, name, health, target);

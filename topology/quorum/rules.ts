@@ -5,6 +5,10 @@ export interface Member {
   readonly name: string;
   /** The number by which the members know it, such as Kafka's `broker.id`. */
   readonly id?: number;
+  /** One of its keys was revoked. Until it is replaced, members that already have the CRL may reject it. */
+  readonly rekeyed?: true;
+  /** Hash of its planned container, where a gate is given it. */
+  readonly spec?: string;
 }
 
 /** A quorum as the rules know it: its members in the order in which they are replaced. */
@@ -22,6 +26,8 @@ export interface Answer {
   readonly container: ContainerState;
   /** Why the service could not be read at the last look. */
   readonly problem?: string;
+  /** When its certificate expired, ISO 8601. It then counts as down: nobody can open a new connection to it. */
+  readonly expired?: string;
   /** Heights of its ledgers. Absent when it keeps none. */
   readonly heights?: Heights;
 }

@@ -1,6 +1,7 @@
-import { certificateDays, renewalOf } from "../drift/certificates.js";
+import { renewalOf, warningDays } from "../drift/certificates.js";
 import type { Plan } from "../model/plan.js";
 import type { PlannedService } from "../model/service.js";
+import { leafLifetime } from "../networks.js";
 import { notFormed } from "../quorum/in-sync.js";
 import { heightsOf } from "./heights.js";
 import { machinesAtRisk } from "./machines.js";
@@ -36,7 +37,7 @@ export function statusOf(
   examined: readonly StatusFinding[] = [],
 ): StatusReport {
   const statuses = services.map((service) => serviceStatus(service, seen));
-  const certificates = certificatesOf(seen);
+  const certificates = certificatesOf(plan, seen);
   const disks = disksOf(seen);
   const hibernated = sleepOf(seen);
   // In a hibernated network no quorum is up, and that is as it should be.
@@ -159,7 +160,7 @@ function disksFull(disks: readonly DiskStatus[]): StatusFinding[] {
 }
 
 /** Certificates as the servers hold them. The outputs add those on no server, such as people's certificates. */
-function certificatesOf({ servers, outputs, now }: Seen): CertificateStatus[] {
+function certificatesOf(plan: Plan, { servers, outputs, now }: Seen): CertificateStatus[] {
   const ends = new Map(Object.entries(outputs?.certificates ?? {}));
   const held = new Map<string, string>();
   for (const { certificates } of Object.values(servers))
@@ -169,8 +170,10 @@ function certificatesOf({ servers, outputs, now }: Seen): CertificateStatus[] {
     }
   return [...new Map([...ends, ...held])]
     .map(([name, notAfter]): CertificateStatus => {
-      const daysLeft = Math.floor((Date.parse(notAfter) - now.getTime()) / dayMs);
-      const level: Level = daysLeft < 0 ? "bad" : daysLeft < certificateDays ? "warn" : "good";
+      const left = (Date.parse(notAfter) - now.getTime()) / dayMs;
+      const daysLeft = Math.floor(left);
+      const level: Level =
+        daysLeft < 0 ? "bad" : left < warningDays(name, leafLifetime(plan)) ? "warn" : "good";
       return { name, notAfter, daysLeft, level };
     })
     .sort((a, b) => a.daysLeft - b.daysLeft || (a.name < b.name ? -1 : 1));

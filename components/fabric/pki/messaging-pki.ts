@@ -3,6 +3,7 @@ import type { TlsClient } from "../../../steps/tls-over.js";
 import { material } from "../../../topology/fabric/material.js";
 import { operator } from "../../../topology/fabric/ordering/kafka/messaging.js";
 import type { MessagingCluster, PlannedCertificate } from "../../../topology/fabric/types.js";
+import type { Lifetime } from "../../../topology/model/lifetime.js";
 import { Authority } from "../../pki/authority.js";
 import { profiles } from "../../pki/profiles.js";
 
@@ -12,6 +13,8 @@ export interface MessagingPkiArgs {
   readonly certificates: readonly PlannedCertificate[];
   /** Keeps every key when the rest is destroyed. */
   readonly protect: boolean;
+  /** Validity of the leaf certificates. */
+  readonly lifetime: Lifetime;
 }
 
 /** The authorities of ZooKeeper and Kafka, one each, and what they issued. */
@@ -25,13 +28,13 @@ export class MessagingPki extends pulumi.ComponentResource {
 
   constructor(name: string, args: MessagingPkiArgs, opts?: pulumi.ComponentResourceOptions) {
     super("consortium:pki:MessagingPki", name, {}, opts);
-    const { domain, protect } = args;
+    const { domain, protect, lifetime } = args;
     const found = new Map<string, pulumi.Output<string>>();
     const expiry = new Map<string, pulumi.Output<string>>();
     const clientOf = (cluster: MessagingCluster): pulumi.Output<TlsClient> => {
       const authority = new Authority(
         `${name}-${cluster}-ca`,
-        { commonName: `${cluster}-ca.${domain}`, organization: domain, protect },
+        { commonName: `${cluster}-ca.${domain}`, organization: domain, protect, lifetime },
         { parent: this },
       );
       found.set(material.clusterCa(cluster), authority.certificatePem);

@@ -1,7 +1,11 @@
 import * as pulumi from "@pulumi/pulumi";
+import type { Revocation } from "../../../config/fabric/certificates.js";
 import type { TlsClient } from "../../../steps/tls-over.js";
 import { certificateNames } from "../../../topology/fabric/certificate-names.js";
 import { material } from "../../../topology/fabric/material.js";
+import { issueCrl } from "../../../topology/fabric/pki/crl.js";
+import { type IdentityKey, latestKey } from "../../../topology/fabric/pki/issued.js";
+import type { Lifetime } from "../../../topology/model/lifetime.js";
 import { Authority, type KeyPair } from "../../pki/authority.js";
 import { profiles } from "../../pki/profiles.js";
 import type { PublicBundle } from "./public-bundle.js";
@@ -27,6 +31,12 @@ export interface OrganizationPkiArgs {
   readonly ordererAdmin: boolean;
   /** Keeps every key when the rest is destroyed. */
   readonly protect: boolean;
+  /** Validity of the leaf certificates. */
+  readonly lifetime: Lifetime;
+  /** Its identities' keys in the state before this run. */
+  readonly keys: readonly IdentityKey[];
+  /** Its revoked keys. */
+  readonly revoked: readonly Revocation[];
 }
 
 /** The two authorities (identities and TLS) of an organisation whose keys this stack holds, and what they issued. */
@@ -35,6 +45,8 @@ export interface OrganizationPki extends PublicBundle {
   readonly material: ReadonlyMap<string, pulumi.Output<string>>;
   /** Identities of people by name: `Admin`, `User1`. */
   readonly people: ReadonlyMap<string, KeyPair>;
+  /** The certificates of its nodes, admin and users, PEM. */
+  readonly identities: readonly pulumi.Output<string>[];
   /** End of validity by certificate name. */
   readonly expiry: ReadonlyMap<string, pulumi.Output<string>>;
   /** The client for the admin port of its orderers, if these have one. Secret. */
@@ -43,15 +55,15 @@ export interface OrganizationPki extends PublicBundle {
 
 /** Creates an organisation's identities as children of its component. */
 export function organizationPki(args: OrganizationPkiArgs, parent: pulumi.Resource): OrganizationPki {
-  const { organization, mspId, domain, protect } = args;
+  const { organization, mspId, domain, protect, lifetime } = args;
   const ca = new Authority(
     `${organization}-ca`,
-    { commonName: `ca.${domain}`, organization: domain, protect },
+    { commonName: `ca.${domain}`, organization: domain, protect, lifetime },
     { parent },
   );
   const tlsCa = new Authority(
     `${organization}-tlsca`,
-    { commonName: `tlsca.${domain}`, organization: domain, protect },
+    { commonName: `tlsca.${domain}`, organization: domain, protect, lifetime },
     { parent },
   );
   const found = new Map<string, pulumi.Output<string>>([
@@ -63,6 +75,16 @@ export function organizationPki(args: OrganizationPkiArgs, parent: pulumi.Resour
     [`tlsca.${domain}`, tlsCa.notAfter],
   ]);
   const people = new Map<string, KeyPair>();
+  const identities: pulumi.Output<string>[] = [];
+
+  const generationOf = (identity: string) => {
+    const { generation = 1, fingerprint } = latestKey(args, identity) ?? {};
+    return args.revoked.some(({ key }) => key === fingerprint) ? generation + 1 : generation;
+  };
+  for (const { identity, generation, resource } of args.keys)
+    if (generation < generationOf(identity)) ca.retire(resource);
+  const crl = args.revoked.length > 0 ? ca.sign((signer) => issueCrl(signer, args.revoked)) : undefined;
+  if (crl) found.set(material.crl(organization), crl);
 
   for (const node of args.nodes) {
     const identity = ca.issue(`${node.name}-identity`, {
@@ -70,7 +92,9 @@ export function organizationPki(args: OrganizationPkiArgs, parent: pulumi.Resour
       organization: domain,
       organizationalUnit: node.role,
       profile: profiles.identity,
+      generation: generationOf(node.name),
     });
+    identities.push(identity.certificatePem);
     const server = tlsCa.issue(`${node.name}-tls`, {
       commonName: node.name,
       organization: domain,
@@ -90,19 +114,28 @@ export function organizationPki(args: OrganizationPkiArgs, parent: pulumi.Resour
       organization: domain,
       organizationalUnit: person === "Admin" ? "admin" : "client",
       profile: profiles.identity,
+      generation: generationOf(`${person}@${domain}`),
     });
+    identities.push(identity.certificatePem);
     people.set(person, identity);
     expiry.set(`${person}@${domain}`, identity.notAfter);
   }
 
   const ordererAdmin = args.ordererAdmin
-    ? ordererAdminOf({ organization, domain, protect, tlsCaPem: tlsCa.certificatePem }, parent, found, expiry)
+    ? ordererAdminOf(
+        { organization, domain, protect, lifetime, tlsCaPem: tlsCa.certificatePem },
+        parent,
+        found,
+        expiry,
+      )
     : undefined;
 
   return {
     ...(ordererAdmin ? { ordererAdmin } : {}),
     material: found,
     people,
+    identities,
+    crls: crl?.apply((pem) => [pem]),
     expiry,
     mspId,
     caPem: ca.certificatePem,
@@ -119,8 +152,9 @@ function ordererAdminOf(
     organization,
     domain,
     protect,
+    lifetime,
     tlsCaPem,
-  }: Pick<OrganizationPkiArgs, "organization" | "domain" | "protect"> & {
+  }: Pick<OrganizationPkiArgs, "organization" | "domain" | "protect" | "lifetime"> & {
     readonly tlsCaPem: pulumi.Output<string>;
   },
   parent: pulumi.Resource,
@@ -129,7 +163,7 @@ function ordererAdminOf(
 ): pulumi.Output<TlsClient> {
   const authority = new Authority(
     `${organization}-adminca`,
-    { commonName: `adminca.${domain}`, organization: domain, protect },
+    { commonName: `adminca.${domain}`, organization: domain, protect, lifetime },
     { parent },
   );
   const client = authority.issue(`${organization}-operator`, {

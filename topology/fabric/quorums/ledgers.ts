@@ -92,11 +92,16 @@ export const peerRules: QuorumRules<PeerAnswer> = {
  */
 function alone({ members }: Quorum, name: string, health: Health<PeerAnswer>): Unmet[] {
   const own = health.members[name];
+  // This peer's CRL keeps it from gossiping with those that still run with a revoked key.
+  const rejected = members.filter(
+    (other) =>
+      other.rekeyed && other.spec !== undefined && other.spec !== health.members[other.name]?.container.spec,
+  );
   return Object.keys(own?.heights ?? {}).flatMap((channel) => {
     const others = members
       .filter((other) => other.name !== name && isUp(other, health))
       .flatMap((other) => health.members[other.name]?.peersKnown?.[channel] ?? []);
-    const wanted = Math.max(0, ...others);
+    const wanted = Math.max(0, ...others) - rejected.length;
     const known = own?.peersKnown?.[channel] ?? 0;
     return known >= wanted
       ? []

@@ -9,9 +9,11 @@ import { foundingRule } from "../founding.js";
 import { bftFindings, bftRuleGroup } from "../ordering/bft/rules/index.js";
 import { kafkaFindings, kafkaRuleGroup } from "../ordering/kafka/rules/index.js";
 import { raftFindings, raftRuleGroup } from "../ordering/raft/rules/index.js";
+import { revocationRules } from "../pki/revocation.js";
 import { anchorMissing, anchorUnknown } from "./anchors.js";
 import { batchPreferred, batchSizes } from "./batch.js";
 import { certificateName } from "./certificate-name.js";
+import { certificateLifetime, revokedOrganization } from "./certificates.js";
 import { chaincodeEnv } from "./chaincode-env.js";
 import { chaincodeIndex } from "./chaincode-index.js";
 import { chaincodePolicy } from "./chaincode-policy.js";
@@ -43,6 +45,8 @@ const stackRules: readonly Rule<FabricStack>[] = [
   portUnwritten,
   imageVersion,
   editionLimit,
+  certificateLifetime,
+  revokedOrganization,
 ];
 
 const orderingRules: readonly Rule<OrderingSettings>[] = [batchSizes, batchPreferred];
@@ -72,7 +76,7 @@ const networkRules: readonly Rule<FabricSettings>[] = [
 
 const planRules: readonly Rule<Plan>[] = [certificateName, ordererNames];
 
-const founding: readonly RuleDescription[] = [foundingRule];
+const founding: readonly RuleDescription[] = [foundingRule, ...revocationRules];
 
 /** Rules about a Fabric network. */
 export const fabricRules: KindRules = {

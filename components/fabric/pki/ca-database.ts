@@ -1,0 +1,12 @@
+import * as pulumi from "@pulumi/pulumi";
+import { type CaDatabase, caDatabaseName } from "../../../topology/fabric/pki/issued.js";
+
+/** Stores the {@link CaDatabase} in the state, from where the next run reads it. @param certificates PEM */
+export function caDatabase(
+  certificates: pulumi.Input<string>[],
+  revoked: CaDatabase["revoked"],
+  opts: pulumi.CustomResourceOptions,
+): pulumi.Resource {
+  const all = pulumi.all(certificates).apply((known) => [...new Set(known)].sort());
+  return new pulumi.Stash(caDatabaseName, { input: { certificates: all, revoked } }, opts);
+}

@@ -1,0 +1,52 @@
+import * as pulumi from "@pulumi/pulumi";
+import resourceProto from "@pulumi/pulumi/proto/resource_pb.js";
+import structProto from "google-protobuf/google/protobuf/struct_pb.js";
+import type { StoredResource } from "../topology/model/stored-resource.js";
+
+type Response = { readonly outputs?: Readonly<Record<string, Pick<StoredResource, "type" | "outputs">>> };
+
+/**
+ * Returns the resources that the stack's state held before this run, also in a preview. Secret outputs are in plain text:
+ * never pass one on to a resource or a log.
+ * @throws pulumi.RunError when the engine cannot read the state
+ */
+export async function previousState(): Promise<StoredResource[]> {
+  const [organization, stack] = [organizationName(), pulumi.getStack()];
+  // DIY backends have this fixed organisation, and their legacy layout accepts no qualified name.
+  const stackName =
+    organization === "organization" ? stack : `${organization}/${pulumi.getProject()}/${stack}`;
+  const request = new resourceProto.ResourceInvokeRequest();
+  request.setTok("pulumi:pulumi:readStackResourceOutputs");
+  request.setArgs(structProto.Struct.fromJavaScript({ stackName }));
+  // `pulumi.runtime.invoke` would resolve resource references in the outputs, and fail for those not registered yet.
+  const { outputs = {} } = await new Promise<Response>((resolve, reject) => {
+    const fail = (reason: string) =>
+      reject(new pulumi.RunError(`cannot read the state of stack ${stack}: ${reason}`));
+    const monitor = pulumi.runtime.getMonitor();
+    if (!monitor) return fail("no connection to the Pulumi engine");
+    monitor.invoke(request, (error, response) =>
+      error ? fail(error.message) : resolve(unwrapped(response.getReturn()?.toJavaScript()) as Response),
+    );
+  });
+  return Object.entries(outputs).map(([urn, one]) => ({
+    ...one,
+    urn,
+    name: urn.split("::").slice(3).join("::"),
+  }));
+}
+
+function organizationName(): string {
+  try {
+    return pulumi.getOrganization();
+  } catch {
+    // Legacy DIY backends and mocks have none.
+    return "organization";
+  }
+}
+
+function unwrapped(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(unwrapped);
+  if (typeof value !== "object" || value === null) return value;
+  if (pulumi.runtime.isRpcSecret(value)) return unwrapped(pulumi.runtime.unwrapRpcSecret(value));
+  return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, unwrapped(inner)]));
+}

@@ -1,0 +1,41 @@
+import { z } from "zod";
+import { milliseconds } from "../server-schema.js";
+
+/** Validity of leaf certificates. */
+export const certificates = z.strictObject({
+  duration: milliseconds.prefault("8760h").meta({
+    description: "Validity in whole hours. A change reissues all leaf certificates and restarts all nodes.",
+    examples: ["2160h"],
+  }),
+  renewBefore: milliseconds.optional().meta({
+    description:
+      "`pulumi up` renews a certificate that expires within this time. Default: a third of `duration`, at most 1440h.",
+    examples: ["720h"],
+  }),
+});
+
+/** A revoked key. */
+export const revocation = z.strictObject({
+  identity: z
+    .string()
+    .regex(/^[A-Za-z0-9-]+[@.][A-Za-z0-9.-]+$/, "USER@DOMAIN or NODE.DOMAIN")
+    .meta({
+      description: "The user, admin or node that held the key.",
+      examples: ["User1@org1.example.com"],
+    }),
+  key: z
+    .string()
+    .regex(/^sha256:[0-9a-f]{64}$/, "sha256: and 64 hexadecimal digits")
+    .meta({ description: "Fingerprint of the public key. Every certificate of this key is revoked." }),
+  date: z.iso
+    .datetime()
+    .meta({ description: "Revocation date in the CRL, UTC.", examples: ["2026-12-01T09:30:00Z"] }),
+  serials: z
+    .array(
+      z.string().regex(/^[1-9a-f][0-9a-f]{0,39}$/, "lower-case hexadecimal digits without leading zeros"),
+    )
+    .min(1)
+    .meta({ description: "Serial numbers of the key's certificates that were known on that date." }),
+});
+
+export type Revocation = z.output<typeof revocation>;

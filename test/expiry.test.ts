@@ -1,0 +1,111 @@
+import { once } from "node:events";
+import { type AddressInfo, connect } from "node:net";
+import { createServer } from "node:tls";
+import { describe, expect, onTestFinished, test } from "vitest";
+import type { ReachedService } from "../hosts/reach.js";
+import { observeMembers } from "../steps/gates/observe-members.js";
+import { quorum } from "../steps/gates/testing.js";
+import { askerOf } from "../steps/networks.js";
+import { sealerRules } from "../topology/fisco/quorum/sealer.js";
+import { isUp } from "../topology/quorum/health.js";
+import { cannotGoOn, notInSync } from "../topology/quorum/in-sync.js";
+import { mayRestart } from "../topology/quorum/may-restart.js";
+import { mayRollOut, rolloutOrder } from "../topology/quorum/rollout.js";
+import type { Answer, Health } from "../topology/quorum/rules.js";
+import {
+  brokers,
+  ensemble,
+  gossiping,
+  ledgers,
+  quorumOf,
+  running,
+  sealers,
+} from "../topology/quorum/testing.js";
+import { testCa } from "./test-ca.js";
+
+const ca = await testCa();
+const expired = { expired: "2026-01-01T00:00:00.000Z" };
+const crashLoop = { container: { status: "restarting", restarts: 9 } };
+
+function withMember(health: Health, name: string, change: Partial<Answer>): Health {
+  return {
+    ...health,
+    members: { ...health.members, [name]: { container: running, ...health.members[name], ...change } },
+  };
+}
+
+describe.each(["zookeeper", "kafka", "orderer", "etcdraft", "BFT", "peer", sealerRules.kind])(
+  "%s",
+  (kind) => {
+    test.each([
+      { hours: 0, up: false },
+      { hours: 1, up: true },
+    ])("a serving member whose certificate has $hours h left is up: $up", async ({ hours, up }) => {
+      const { certificate, key } = await ca.issue("node.example.com", hours);
+      const server = createServer({ cert: certificate, key }).listen(0, "127.0.0.1");
+      onTestFinished(() => void server.close());
+      await once(server, "listening");
+      const service = {
+        state: async () => ({ ...running, spec: `${kind}${hours}` }),
+        dial: async () => connect((server.address() as AddressInfo).port, "127.0.0.1"),
+        run: async () => ({ code: 0, stdout: certificate, stderr: "" }),
+      } as unknown as ReachedService;
+      const asker = await askerOf(kind);
+      const serving = {
+        ...asker,
+        ask: async () => asker.silent,
+        rules: { ...asker.rules, serves: () => true },
+      };
+      const members = quorum.members.slice(0, 1).map((member) => ({ ...member, authority: kind }));
+      expect(
+        isUp({ name: "kafka1" }, await observeMembers(serving, members, { to: async () => service })),
+      ).toBe(up);
+    });
+  },
+);
+
+test.each([
+  { next: "has expired", health: withMember(ensemble("sFL"), "2", expired), goesOn: true },
+  { next: "is in a crash loop", health: withMember(ensemble("sss"), "2", crashLoop), goesOn: true },
+  { next: "is only electing", health: ensemble("sss"), goesOn: false },
+  { next: "is unreachable", health: ensemble("s?s"), goesOn: false },
+  {
+    next: "is healthy, and a later one has expired",
+    health: withMember(ensemble("sFL"), "3", expired),
+    goesOn: false,
+  },
+  {
+    next: "has expired, but the new container crashes",
+    health: withMember(withMember(ensemble("sFL"), "2", expired), "1", crashLoop),
+    goesOn: false,
+  },
+])(
+  "a replaced member is not in sync and the next $next: the rollout continues: $goesOn",
+  ({ health, goesOn }) => {
+    expect(cannotGoOn(quorumOf(3), "1", health, { target: {}, after: ["2", "3"] }).length === 0).toBe(goesOn);
+  },
+);
+
+test.each([
+  { kind: "ZooKeeper", size: 3, all: ensemble("FFL") },
+  { kind: "Kafka", size: 4, all: brokers(4, "1234", "ch: 123/13") },
+  { kind: "peers", size: 2, all: ledgers("peer", { ch: 5 }, { ch: 5 }) },
+  { kind: "FISCO BCOS", size: 4, all: sealers("mmmm") },
+])("$kind: no healthy member stops before the expired one is renewed", ({ size, all }) => {
+  const [members, health] = [quorumOf(size, 2), withMember(all, "2", expired)];
+  expect(mayRestart(members, health, ["1"]).ok).toBe(false);
+  expect(rolloutOrder(members, health)?.[0]).toBe("2");
+  expect(mayRollOut(members, health, { changing: ["1", "2"], joining: [] }).ok).toBe(true);
+});
+
+test.each([
+  { spec: "old", inSync: true },
+  { spec: "new", inSync: false },
+])(
+  "a peer does not gossip with a revoked sibling in its $spec container: in sync: $inSync",
+  ({ spec, inSync }) => {
+    const members = [{ name: "1" }, { name: "2", rekeyed: true as const, spec: "new" }];
+    const health = withMember(gossiping(1, 2), "2", { container: { ...running, spec } });
+    expect(notInSync({ members }, "1", health, {}).length === 0).toBe(inSync);
+  },
+);

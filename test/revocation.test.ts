@@ -1,0 +1,195 @@
+import { spawnSync } from "node:child_process";
+import { mkdtempSync, readFileSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { describe, expect, test } from "vitest";
+import { parse } from "yaml";
+import type { Revocation } from "../config/fabric/certificates.js";
+import { planRevocation, withRevoked } from "../ops/fabric/certs-revoke.js";
+import { issueCrl } from "../topology/fabric/pki/crl.js";
+import { issuedIn, summarize } from "../topology/fabric/pki/issued.js";
+import { reconcileRevocations } from "../topology/fabric/pki/revocation.js";
+import { fabricPlanOf, manualStack } from "../topology/testing/stack.js";
+import { stored, testCa } from "./test-ca.js";
+
+const identity = "Eve@org1.example.com";
+const date = "2026-01-02T03:04:05Z";
+const ca = await testCa();
+const eve = await ca.issue(identity);
+const renewed = await ca.issue(identity, 24, eve.keyObject);
+const rekeyed = await ca.issue(identity);
+const admin = await ca.issue("Admin@org1.example.com");
+const entry = { identity, key: summarize(eve.certificate).key, date, serials: [eve.serial] };
+const database = (certificates: string[], revoked: Revocation[]) =>
+  stored("fabric-ca-database", { input: { certificates, revoked } });
+
+function planWith(users: string[], revoked: Revocation[]) {
+  const stack = manualStack();
+  Object.assign(stack.fabric.organizations.Org1 ?? {}, { users });
+  return fabricPlanOf({ ...stack, fabric: { ...stack.fabric, revoked } }, "prod");
+}
+
+describe("the stack file against the state", () => {
+  test.each([
+    { change: "none", users: ["Eve"], revoked: [], rules: [] },
+    { change: "user removed", users: [], revoked: [], rules: ["user-not-revoked"] },
+    { change: "user renamed", users: ["eve"], revoked: [], rules: ["user-not-revoked"] },
+    { change: "user revoked and removed", users: [], revoked: [entry], rules: [] },
+    {
+      change: "another's serial",
+      users: [],
+      revoked: [{ ...entry, serials: [admin.serial] }],
+      rules: ["revocation-mismatch"],
+    },
+    {
+      change: "mistyped key",
+      users: ["Eve"],
+      revoked: [{ ...entry, key: `sha256:${"0".repeat(64)}` }],
+      rules: ["revocation-mismatch"],
+    },
+    {
+      change: "mistyped identity",
+      users: ["Eve"],
+      revoked: [{ ...entry, identity: "Eve@org5.example.com" }],
+      rules: ["revocation-mismatch"],
+    },
+  ])("$change: $rules", ({ users, revoked, rules }) => {
+    const { findings } = reconcileRevocations(
+      planWith(users, revoked),
+      issuedIn([...eve.state, ...admin.state]),
+    );
+    expect(findings.map(({ rule }) => rule)).toEqual(rules);
+  });
+
+  test("revoking a former key does not allow removing the user", () => {
+    const issued = issuedIn([...rekeyed.state, database([eve.certificate], [entry])]);
+    expect(reconcileRevocations(planWith([], [entry]), issued).findings).toMatchObject([
+      { rule: "user-not-revoked" },
+    ]);
+  });
+
+  test("a certificate renewed after the command is revoked too", () => {
+    const { plan } = reconcileRevocations(planWith([], [entry]), issuedIn(renewed.state));
+    expect(plan.networks.fabric.revoked[0]?.serials).toEqual([eve.serial, renewed.serial].sort());
+  });
+
+  test("deleting an applied entry changes nothing, and only that organisation's nodes have the CRL", () => {
+    const issued = issuedIn([database([eve.certificate], [entry])]);
+    const { plan } = reconcileRevocations(planWith([], []), issued);
+    expect(plan).toEqual(reconcileRevocations(planWith([], [entry]), issued).plan);
+    const holders = plan.quorums
+      .flatMap(({ members }) => members)
+      .filter(({ files }) => files.some(({ path }) => path.endsWith("/msp/crls/crl.pem")));
+    expect(holders.map(({ name }) => name)).toEqual(["peer0.org1.example.com"]);
+  });
+
+  test.each([
+    { type: "etcdraft", rules: [] },
+    { type: "BFT", rules: ["revoked-consenter"] },
+  ] as const)("revoking a consenter on $type: $rules", async ({ type, rules }) => {
+    const orderer = await ca.issue("orderer0.example.com");
+    const { name, key, serial } = summarize(orderer.certificate);
+    const stack = manualStack();
+    const { organization, orderers } = stack.fabric.ordering;
+    const revoked = [{ identity: name, key, date, serials: [serial] }];
+    const plan = fabricPlanOf(
+      {
+        ...stack,
+        fabric: { ...stack.fabric, version: "3.1", ordering: { type, organization, orderers }, revoked },
+      },
+      "prod",
+    );
+    expect(reconcileRevocations(plan, issuedIn(orderer.state)).findings.map(({ rule }) => rule)).toEqual(
+      rules,
+    );
+  });
+});
+
+describe("certs revoke", () => {
+  const issued = issuedIn([
+    ...renewed.state,
+    ...admin.state,
+    database([eve.certificate, rekeyed.certificate], []),
+  ]);
+  const inventory = {
+    fabric: planWith([], []).networks.fabric,
+    issued,
+    current: [],
+    identities: issued.certificates.map(summarize),
+    created: new Map(),
+  };
+
+  test.each([
+    { key: "", serials: [eve.serial, renewed.serial, rekeyed.serial] },
+    { key: entry.key.slice(0, 19), serials: [eve.serial, renewed.serial] },
+  ])("takes every certificate of the chosen keys (%#)", ({ key, serials }) => {
+    const { revoked, warnings } = planRevocation(inventory, identity, key, new Date());
+    expect(revoked.flatMap((one) => one.serials).sort()).toEqual(serials.sort());
+    expect(warnings).toEqual([]);
+  });
+
+  test.each([
+    { name: "Eve", key: "", says: 'did you mean "Eve@org1.example.com"?' },
+    { name: "Eva@org1.example.com", key: "", says: 'did you mean "Eve@org1.example.com"?' },
+    { name: "kafka1", key: "", says: "no such user" },
+    { name: identity, key: "sha256:", says: "must match one of its keys" },
+  ])("refuses $name $key", ({ name, key, says }) => {
+    expect(planRevocation(inventory, name, key, new Date())).toMatchObject({
+      refused: expect.stringContaining(says),
+      revoked: [],
+    });
+  });
+
+  test("warns when a key is older than its known certificates", () => {
+    const created = new Map([[`${identity}-key`, "2020-01-01T00:00:00Z"]]);
+    expect(planRevocation({ ...inventory, created }, identity, "", new Date()).warnings).toEqual([
+      expect.stringContaining("Earlier certificates are NOT revoked"),
+    ]);
+  });
+
+  test.each(["Pulumi.dev.yaml", "Pulumi.prod.yaml"])("only adds lines to %s", (file) => {
+    const text = readFileSync(file, "utf8");
+    const edited = withRevoked(text, [entry]);
+    expect(edited.replace(/^ {4}revoked:\n( {6}.*\n)+/m, "")).toBe(text);
+    expect(parse(edited, { version: "1.1" }).config["consortium:fabric"].revoked).toEqual([entry]);
+  });
+
+  test.each([
+    "{ version: a }",
+    "\n    version: a # why\n    # more",
+    "\n    revoked: [] # none\n    version: a",
+    "\r\n    revoked:\r\n    - old\r\n    # why\r\n    version: a\r",
+  ])("edits %j twice", (fabric) => {
+    const once = withRevoked(`config:\n  consortium:fabric: ${fabric}\n  other: b\n`, [
+      { ...entry, serials: ["1"] },
+    ]);
+    expect(parse(withRevoked(once, [entry])).config).toEqual({
+      "consortium:fabric": { version: "a", revoked: [entry] },
+      other: "b",
+    });
+  });
+
+  test("edits settings that pulumi config set stored as JSON", () => {
+    const edited = withRevoked(`config:\n  consortium:fabric: '{"version":"2.5"}'\n`, [entry]);
+    expect(JSON.parse(parse(edited).config["consortium:fabric"])).toEqual({
+      version: "2.5",
+      revoked: [entry],
+    });
+  });
+});
+
+test("OpenSSL enforces the CRL, whose bytes never vary", () => {
+  const revoked = [{ ...entry, serials: [eve.serial, "ff01", "abc"] }];
+  const crl = issueCrl(ca, revoked);
+  expect(issueCrl(ca, revoked)).toBe(crl);
+  const trusted = join(mkdtempSync(join(tmpdir(), "crl-")), "ca.pem");
+  writeFileSync(trusted, ca.certificate + crl);
+  const openssl = (input: string, ...args: string[]) => spawnSync("openssl", args, { input }).output.join("");
+  expect(openssl(eve.certificate, "verify", "-crl_check", "-CAfile", trusted)).toContain(
+    "certificate revoked",
+  );
+  expect(openssl(admin.certificate, "verify", "-crl_check", "-CAfile", trusted)).toContain("OK");
+  expect(openssl(crl, "crl", "-text")).toMatch(
+    /Authority Key Identifier.*Serial Number: FF01.*Serial Number: 0ABC/s,
+  );
+});

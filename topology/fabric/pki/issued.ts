@@ -1,0 +1,100 @@
+import { createPublicKey, type KeyObject, X509Certificate } from "node:crypto";
+import type { Revocation } from "../../../config/fabric/certificates.js";
+import type { StoredResource } from "../../model/stored-resource.js";
+import { sha256 } from "../../sha256.js";
+
+/** Name of the resource that holds the {@link CaDatabase}. */
+export const caDatabaseName = "fabric-ca-database";
+
+/**
+ * What the identity CAs have ever issued and revoked. It only grows. Expired certificates stay, because Fabric still accepts
+ * their signatures on endorsements and configuration updates (msp/mspimplvalidate.go validates at `notBefore`).
+ */
+export interface CaDatabase {
+  /** PEM, sorted. */
+  readonly certificates: readonly string[];
+  readonly revoked: readonly Revocation[];
+}
+
+/** A private key of an identity in the state. */
+export interface IdentityKey {
+  readonly identity: string;
+  /** Logical name of its resource. */
+  readonly resource: string;
+  /** Starts at 1, and rises with each revocation. */
+  readonly generation: number;
+  /** `sha256:` and the hash of the public key. */
+  readonly fingerprint: string;
+}
+
+/** The identities in a state. */
+export interface Issued extends CaDatabase {
+  readonly keys: readonly IdentityKey[];
+}
+
+/** The fields of a certificate that identify it. */
+export interface CertificateSummary {
+  /** Common name of the subject. */
+  readonly name: string;
+  /** Common name of the CA. */
+  readonly issuer: string;
+  /** Hexadecimal, without leading zeros. */
+  readonly serial: string;
+  /** `sha256:` and the hash of the public key. */
+  readonly key: string;
+  /** ISO 8601. */
+  readonly notBefore: string;
+  readonly notAfter: string;
+}
+
+/** Reads the CA database of a state, and adds the certificates that it lacks after an upgrade or an interrupted run. */
+export function issuedIn(state: readonly StoredResource[]): Issued {
+  const recorded = state.find(({ name }) => name === caDatabaseName)?.outputs.input as CaDatabase | undefined;
+  const certificates = new Set(recorded?.certificates);
+  const keys: IdentityKey[] = [];
+  for (const { name, outputs } of state.filter(isPkiResource)) {
+    const [, user, node, kind, generation = 1] =
+      /^(?:(.+@.+)|(.+)-identity)-(cert|key)(?:-(\d+))?$/.exec(name) ?? [];
+    const identity = user ?? node;
+    if (identity === undefined) continue;
+    if (kind === "cert") certificates.add(String(outputs.certPem));
+    else {
+      const fingerprint = fingerprintOf(createPublicKey(String(outputs.publicKeyPem)));
+      keys.push({ identity, resource: name, generation: Number(generation), fingerprint });
+    }
+  }
+  return { certificates: [...certificates].sort(), revoked: recorded?.revoked ?? [], keys };
+}
+
+/** Whether a resource is a key, request or certificate of one of the stack's CAs. */
+export function isPkiResource({ urn }: StoredResource): boolean {
+  return urn.includes("consortium:pki:Authority$tls:");
+}
+
+/** The newest key of an identity. */
+export function latestKey({ keys }: Pick<Issued, "keys">, identity: string): IdentityKey | undefined {
+  return keys.filter((key) => key.identity === identity).sort((a, b) => b.generation - a.generation)[0];
+}
+
+/** @throws Error when `pem` is no certificate */
+export function summarize(pem: string): CertificateSummary {
+  const certificate = new X509Certificate(pem);
+  const commonName = (name: string) => /^CN=(.*)$/m.exec(name)?.[1] ?? name;
+  return {
+    name: commonName(certificate.subject),
+    issuer: commonName(certificate.issuer),
+    serial: BigInt(`0x${certificate.serialNumber}`).toString(16),
+    key: fingerprintOf(certificate.publicKey),
+    notBefore: new Date(certificate.validFrom).toISOString(),
+    notAfter: new Date(certificate.validTo).toISOString(),
+  };
+}
+
+/** The organisation's domain in `User1@org1.example.com` or `peer0.org1.example.com`. */
+export function domainOf(identity: string): string {
+  return identity.replace(/^[^@.]*[@.]/, "");
+}
+
+function fingerprintOf(key: KeyObject): string {
+  return `sha256:${sha256(key.export({ type: "spki", format: "der" }))}`;
+}

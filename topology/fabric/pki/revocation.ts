@@ -1,0 +1,164 @@
+import type { Revocation } from "../../../config/fabric/certificates.js";
+import type { Finding, RuleDescription } from "../../../config/findings.js";
+import type { Plan } from "../../model/plan.js";
+import type { PlannedService } from "../../model/service.js";
+import { type Rule, runRules } from "../../rules/rule.js";
+import { withCrlFile } from "../material.js";
+import type { FabricPlan, PlannedOrganization } from "../types.js";
+import type { PlanWithFabric } from "../with-fabric.js";
+import { type CertificateSummary, domainOf, type Issued, latestKey, summarize } from "./issued.js";
+
+/** The organisation whose CA issues an identity's certificates. */
+export function organizationOf(fabric: FabricPlan, identity: string): PlannedOrganization | undefined {
+  return [...fabric.organizations, ...fabric.ordering.organizations].find(
+    ({ domain }) => domain === domainOf(identity),
+  );
+}
+
+/** Names of an organisation's admin, users and nodes. */
+export function identitiesOf({ domain, users, peers, orderers }: PlannedOrganization): string[] {
+  return [...["Admin", ...users].map((user) => `${user}@${domain}`), ...peers, ...orderers];
+}
+
+/** One entry per key, with all known serial numbers of that key. Of several entries the first gives the date. */
+export function mergeRevocations(
+  entries: readonly Revocation[],
+  certificates: readonly CertificateSummary[],
+): Revocation[] {
+  const merged = new Map<string, Revocation>();
+  for (const entry of entries) {
+    const first = merged.get(entry.key) ?? entry;
+    const issued = certificates.filter(({ key }) => key === entry.key).map(({ serial }) => serial);
+    merged.set(entry.key, {
+      ...first,
+      serials: [...new Set([...first.serials, ...entry.serials, ...issued])].sort(),
+    });
+  }
+  return [...merged.values()];
+}
+
+/** Adds a CRL to the local MSP of every node whose organisation has revoked a key. */
+export function withLocalCrls<Part extends Pick<Plan, "services" | "quorums">>(
+  part: Part,
+  fabric: FabricPlan,
+): Part {
+  const amend = (service: PlannedService): PlannedService => {
+    const organization = organizationOf(fabric, service.name);
+    const revoked = fabric.revoked.filter(({ identity }) => domainOf(identity) === organization?.domain);
+    if (!organization || revoked.length === 0) return service;
+    return {
+      ...service,
+      files: withCrlFile(service.files, organization.name),
+      ...(revoked.some(({ identity }) => identity === service.name) ? { rekeyed: true } : {}),
+    };
+  };
+  return {
+    ...part,
+    services: part.services.map(amend),
+    quorums: part.quorums.map((quorum) => ({ ...quorum, members: quorum.members.map(amend) })),
+  };
+}
+
+/** Adds the revocations in the state to those of the stack file, so that no edit of the file undoes one. */
+export function reconcileRevocations(
+  plan: PlanWithFabric,
+  issued: Issued,
+): { readonly plan: PlanWithFabric; readonly findings: readonly Finding[] } {
+  const written = plan.networks.fabric;
+  const certificates = issued.certificates.map(summarize);
+  const revoked = mergeRevocations([...issued.revoked, ...written.revoked], certificates);
+  const fabric = { ...written, revoked };
+  return {
+    plan: withLocalCrls({ ...plan, networks: { ...plan.networks, fabric } }, fabric),
+    findings: runRules(rules, { stack: plan.stack, written, issued, certificates, revoked }, ["fabric"]),
+  };
+}
+
+/** Whether a channel's configuration names this key as that of a BFT consenter, which cannot sign with another. */
+export function isConsenterKey(fabric: FabricPlan, issued: Issued, { identity, key }: Revocation): boolean {
+  return (
+    fabric.ordering.consensus.type === "BFT" &&
+    fabric.ordering.organizations.some(({ orderers }) => orderers.includes(identity)) &&
+    latestKey(issued, identity)?.fingerprint === key
+  );
+}
+
+/** How the key of a BFT consenter is revoked. */
+export const consenterRemedy =
+  "replace the orderer by one with another name (docs/bft.md), run pulumi up, then revoke it";
+
+interface Subject {
+  readonly stack: string;
+  /** As in the stack file. */
+  readonly written: FabricPlan;
+  readonly issued: Issued;
+  readonly certificates: readonly CertificateSummary[];
+  /** Those of the state and of the stack file. */
+  readonly revoked: readonly Revocation[];
+}
+
+const userNotRevoked: Rule<Subject> = {
+  id: "user-not-revoked",
+  severity: "error",
+  holds: "a user is revoked before it is removed or renamed",
+  source: "Fabric docs, msp.rst: every certificate of the CA is valid until a CRL lists it",
+  check({ stack, written, issued, certificates, revoked }, at) {
+    const users = new Set(issued.keys.map(({ identity }) => identity).filter((name) => name.includes("@")));
+    return [...users].flatMap((user) => {
+      // An organisation that leaves the stack leaves the channels, with all its users.
+      const organization = organizationOf(written, user);
+      if (!organization || identitiesOf(organization).includes(user)) return [];
+      if (certificates.every(({ name, key }) => name !== user || revoked.some((one) => one.key === key)))
+        return [];
+      return at(["organizations", organization.name, "users"], {
+        message: `${user} was removed or renamed, but is not revoked and could still submit transactions`,
+        found: `[${organization.users.join(", ")}]`,
+        allowed: "a list with every user that is not revoked",
+        remedy: `put the user back, or revoke it permanently: ./consortium certs revoke ${user} --stack ${stack}`,
+      });
+    });
+  },
+};
+
+const revocationMismatch: Rule<Subject> = {
+  id: "revocation-mismatch",
+  severity: "error",
+  holds: "the identity, key and serial numbers of an entry of `revoked` belong together",
+  source: "own: a revocation is permanent, so it must not follow from a typo",
+  check: ({ written, certificates }, at) =>
+    written.revoked.flatMap(({ identity, key, serials }, index) => {
+      const other = certificates
+        .filter((one) => one.key === key || serials.includes(one.serial))
+        .find((one) => one.key !== key || one.name !== identity);
+      if (!other) return [];
+      return at(["revoked", index], {
+        message: `the entry does not match certificate ${other.serial}, which it would revoke`,
+        found: `${identity} with key ${key}`,
+        allowed: `${other.name} with key ${other.key}`,
+        remedy: "delete the entry, and let ./consortium certs revoke write it",
+      });
+    }),
+};
+
+const revokedConsenter: Rule<Subject> = {
+  id: "revoked-consenter",
+  severity: "error",
+  holds: "a BFT consenter is removed before its key is revoked",
+  source: "Fabric docs, bft_configuration.md: the consenter mapping holds each orderer's identity",
+  check: ({ written, issued }, at) =>
+    written.revoked.flatMap((entry, index) =>
+      isConsenterKey(written, issued, entry)
+        ? at(["revoked", index], {
+            message: "a BFT consenter cannot change its key",
+            found: entry.identity,
+            allowed: "an orderer that has left the stack",
+            remedy: `delete the entry; ${consenterRemedy}`,
+          })
+        : [],
+    ),
+};
+
+const rules = [userNotRevoked, revocationMismatch, revokedConsenter];
+
+/** Rules that compare the stack file with the certificates in the state. */
+export const revocationRules: readonly RuleDescription[] = rules;

@@ -1,0 +1,67 @@
+import { goDuration } from "../../go-duration.js";
+import type { Rule } from "../../rules/rule.js";
+import { everyOrganization } from "../organizations.js";
+import { domainOf } from "../pki/issued.js";
+import type { FabricStack } from "./stack.js";
+
+const [minuteMs, hourMs] = [60_000, 3_600_000];
+
+export const certificateLifetime: Rule<FabricStack> = {
+  id: "certificate-lifetime",
+  severity: "error",
+  holds: "`renewBefore` is shorter than `duration`, and both are whole hours outside the trial tier",
+  source: "own; Pulumi's TLS provider takes whole hours",
+  check({ tier, fabric: { certificates } }, at) {
+    const { duration, renewBefore = 0 } = certificates;
+    const refuse = (field: keyof typeof certificates, message: string, allowed: string, remedy: string) =>
+      at(["fabric", "certificates", field], {
+        message,
+        found: goDuration(certificates[field] ?? 0),
+        allowed,
+        remedy,
+      });
+    if (duration < minuteMs)
+      return [
+        refuse(
+          "duration",
+          "certificates would expire before the nodes start",
+          "1h or more; in the trial tier 1m or more",
+          "write a longer duration, e.g. 8760h",
+        ),
+      ];
+    if (renewBefore >= duration)
+      return [
+        refuse(
+          "renewBefore",
+          "every pulumi up would renew all certificates and restart all nodes",
+          `less than the duration, ${goDuration(duration)}`,
+          "lower renewBefore, or remove it",
+        ),
+      ];
+    return (["duration", "renewBefore"] as const)
+      .filter((field) => tier !== "trial" && (certificates[field] ?? 0) % hourMs !== 0)
+      .map((field) =>
+        refuse(field, "not a whole number of hours", "whole hours, e.g. 720h", "round it to hours"),
+      );
+  },
+};
+
+export const revokedOrganization: Rule<FabricStack> = {
+  id: "revoked-organization",
+  severity: "error",
+  holds: "every entry of `revoked` belongs to an organisation of the stack",
+  source: "own: only the issuing CA can revoke a certificate",
+  check({ fabric }, at) {
+    const domains = everyOrganization(fabric).map(({ domain }) => domain);
+    return fabric.revoked.flatMap(({ identity }, index) =>
+      domains.includes(domainOf(identity))
+        ? []
+        : at(["fabric", "revoked", index, "identity"], {
+            message: "no organisation has this domain",
+            found: identity,
+            allowed: `an identity of ${domains.join(", ")}`,
+            remedy: "correct the name; if the organisation has left the stack, delete this entry",
+          }),
+    );
+  },
+};
