@@ -1,3 +1,5 @@
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
 import type { Revocation } from "../../config/fabric/certificates.js";
 import { revealed } from "../../ops/revealed.js";
 import { nameIn, type StateExport } from "../../ops/state.js";
@@ -66,6 +68,17 @@ export const revoked: Trial = {
     await expectAccess(stage, stolen, ["mychannel", "later"], "denied");
     await expectAccess(stage, await steal(bed, [eve, admin]), ["mychannel", "later"], "granted");
     await bed.stack.consortium("drift");
+
+    const old = join(bed.stack.temporary, "old-state.json");
+    await writeFile(old, JSON.stringify(await bed.state()));
+    const key = recorded.revoked[0]?.key.slice(0, 19) ?? "";
+    await bed.stack.consortium("certs", "revoke", eve, "--key", key, "--from", old, "--yes");
+    const listed = await bed.stack.consortium<{ name: string; status: string }[]>("certs", "list");
+    const statuses = listed
+      .filter(({ name }) => name === eve)
+      .map(({ status }) => status)
+      .join();
+    findings.expect(statuses.endsWith("revoked,revoked,valid"), `certs list shows ${eve} as ${statuses}`);
   },
 };
 
