@@ -55,11 +55,6 @@ const minimal: Edit = (config) => {
   organizationOf(config, "Org5").peers = { bar: "s2" };
 };
 
-/** Moves every node and the registry to host `s1`. */
-const onOneHost: Edit = (config) => {
-  Object.assign(config, JSON.parse(JSON.stringify(config).replace(/"[sb]\d"/g, '"s1"')));
-};
-
 /** The shape of every bed. */
 export const shapes: Readonly<Record<BedName, Shape>> = {
   kafka: { ...onKafka, stack: "faults", ownDisk: ["b4"] },
@@ -87,24 +82,16 @@ export const shapes: Readonly<Record<BedName, Shape>> = {
     hosts: [...onKafka.hosts, "b5"],
     prepare: async () => keptWithTls,
   },
-  raftSmall: {
+  raftKept: {
     file: onRaft.file,
-    hosts: ["s1"],
-    stack: "faults-small",
+    hosts: ["s1", "s2"],
+    stack: "faults-kept",
     prepare: async () => (config) => {
-      onOneHost(config);
+      config["consortium:fabric"].ordering.orderers = { orderer0: "s1", orderer1: "s1", orderer2: "s1" };
+      organizationOf(config, "Org1").peers = { peer0: "s1" };
+      organizationOf(config, "Org5").peers = { bar: "s2", foo27: "s2" };
       config["consortium:data"] = "keep";
       organizationOf(config, "Org5").users = ["User1", "Eve"];
-    },
-  },
-  kafkaSmall: {
-    file: onKafka.file,
-    hosts: ["s1"],
-    stack: "faults-small",
-    prepare: async () => (config) => {
-      onOneHost(config);
-      keptWithTls(config);
-      delete config["consortium:images"]?.registry;
     },
   },
   kafka13: { stack: "faults13", file: "test/stacks/lab13.yaml", hosts: thirteen },

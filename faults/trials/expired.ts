@@ -83,8 +83,8 @@ function expired(name: string, on: BedName, duration: string): Trial {
   };
 }
 
-export const raftExpired = expired("raft-expired", "raftSmall", "4m");
-export const kafkaExpired = expired("kafka-expired", "kafkaSmall", "7m");
+export const raftExpired = expired("raft-expired", "raftKept", "4m");
+export const kafkaExpired = expired("kafka-expired", "kafkaTls", "7m");
 export const bftExpired = expired("bft-expired", "bft", "5m");
 export const podsExpired = expired("pods-expired", "kubernetes", "5m");
 
@@ -93,7 +93,7 @@ export const expiredInHibernation: Trial = {
   title: "all leaf certificates expire while the network is hibernated",
   holds: "wake --force and one pulumi up bring it back; nothing is lost",
   starts: "nothing",
-  bed: "raftSmall",
+  bed: "raftKept",
   async run(stage) {
     const { bed } = stage;
     const { last } = await shortLived(bed, "4m");

@@ -25,7 +25,7 @@ export const revoked: Trial = {
     "a renewed user, two admins, a peer and an orderer are revoked; then the stack file is reverted and a channel added",
   holds: "the stolen certificates are rejected by both channels and the local MSPs; nothing is lost",
   starts: "network",
-  bed: "raftSmall",
+  bed: "raftKept",
   async run(stage) {
     const { bed, findings } = stage;
     const stolen = await steal(bed, [eve, admin, `${peer}-identity`]);
