@@ -32,6 +32,7 @@ export const rightsKeys = [
   "security_opt",
   "network_mode",
   "group_add",
+  "volumes",
 ] as const;
 
 /** The vendor's closed package, which the user brings. */

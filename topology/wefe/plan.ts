@@ -15,6 +15,7 @@ import { settingFinding, wefeFinding } from "./findings.js";
 import { circleFindings, orderOf } from "./order.js";
 import { findVendorImages, type NeededVendorImage } from "./package/images.js";
 import { type PlacedService, placementOf, withFiles } from "./place.js";
+import { nestedBindFindings } from "./rights.js";
 import { rootOrganizationsOf } from "./root-organization.js";
 import { hideInChange, hideInPlacement, hideInService, knownCredentials } from "./secrets.js";
 import { bridgeName, planService, sideServices } from "./service.js";
@@ -103,6 +104,12 @@ function wefePart(context: WefeContext, { fisco }: Networks): NetworkPart {
       ...subnet.findings,
       ...planned.flatMap(({ findings }) => findings),
       ...sharedData(planned),
+      ...servers.flatMap((server) =>
+        nestedBindFindings(
+          found.filter(({ side }) => side.server === server).map(({ vendor }) => vendor),
+          wefe.package,
+        ),
+      ),
       ...circleFindings(found, after),
       ...roots.findings,
       ...(where.chain ? contractFilesOf(wefe, vendorPackage).findings : []),

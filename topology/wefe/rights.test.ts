@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import type { ContainerOptions } from "../model/service.js";
 import type { VendorService } from "./package/types.js";
 import { rightsFindings } from "./rights.js";
+import { planOf, wefeStack } from "./testing/stack.js";
 
 const service = (options: ContainerOptions, kind: "bridge" | "host" = "bridge"): VendorService => ({
   name: "wefe-x",
@@ -56,3 +57,35 @@ test("a service that is named for the key may have it, another key or service ma
   expect(keys({ privileged: ["wefe-x"] })).toEqual(["network_mode"]);
   expect(keys({ privileged: ["wefe-y"], network_mode: ["wefe-x"] })).toEqual(["privileged"]);
 });
+
+test.each([
+  { by: "wefe-gateway", source: "wefe-gateway", access: "write", granted: [], refused: true },
+  { by: "wefe-flow", source: "wefe-gateway", access: "write", granted: ["wefe-gateway"], refused: true },
+  { by: "wefe-flow", source: "wefe-gateway", access: "write", granted: ["wefe-flow"], refused: false },
+  { by: "wefe-flow", source: "wefe-gateway", access: "read", granted: [], refused: false },
+  { by: "wefe-flow", source: "wefe-gateway/config", access: "write", granted: [], refused: false },
+  // It runs on another server.
+  { by: "wefe-union-service", source: "wefe-gateway", access: "write", granted: [], refused: false },
+] as const)(
+  "wefe-gateway/config is mounted and $by may $access $source, granted to $granted: refused $refused",
+  async ({ by, source, access, granted, refused }) => {
+    const stack = wefeStack({
+      package: {
+        path: "wefe.tar",
+        sha256: "0".repeat(64),
+        rights: granted.length > 0 ? { volumes: [...granted] } : {},
+      },
+    });
+    const { findings } = await planOf(stack, (read) => ({
+      ...read,
+      services: read.services.map((one) =>
+        one.name === by
+          ? { ...one, mounts: [...one.mounts, { kind: "package", source, path: "/app", access }] }
+          : one,
+      ),
+    }));
+    expect(findings.map(({ found }) => found)).toEqual(
+      refused ? ["wefe-gateway is writable, and wefe-gateway mounts wefe-gateway/config"] : [],
+    );
+  },
+);

@@ -45,3 +45,33 @@ export function rightsFindings(vendor: VendorService, { rights }: WefeSettings["
       }),
     );
 }
+
+/**
+ * A finding for each service that can write to a directory above the source of a bind mount, its own or another's. It
+ * could replace that source with a symbolic link to any path of the server, which Docker follows at the next start.
+ * @param services all services of one server
+ */
+export function nestedBindFindings(
+  services: readonly VendorService[],
+  { rights }: WefeSettings["package"],
+): Finding[] {
+  const binds = services.flatMap(({ name, mounts }) =>
+    mounts.filter(({ kind }) => kind === "package").map((mount) => ({ ...mount, service: name })),
+  );
+  return services.flatMap(({ name, place }) => {
+    const nested = binds
+      .filter(({ service, access }) => service === name && access === "write")
+      .flatMap((outer) =>
+        binds
+          .filter(({ source }) => source.startsWith(`${outer.source}/`))
+          .map((inner) => `${outer.source} is writable, and ${inner.service} mounts ${inner.source}`),
+      );
+    if (nested.length === 0 || rights.volumes?.includes(name)) return [];
+    return wefeFinding("wefe-rights", place, `services.${name}.volumes`, {
+      message: `${name} could redirect a bind mount to any path of its server`,
+      found: nested.join("; "),
+      allowed: "no bind mount source below a writable bind mount, or a service that the stack file names",
+      remedy: `mount the outer directory with :ro, or if you trust its image as much as the server: wefe.package.rights: { volumes: [${name}] }`,
+    });
+  });
+}

@@ -186,3 +186,11 @@ test("a link that a container put in a folder's place leads root nowhere", async
   await attempt(["sh", "-c", removeCommand(placement(), "r1", base)]);
   expect(await readFile(join(outside, "application.properties"), "utf8")).toBe("of the system\n");
 });
+
+test("a file behind a symbolic link differs even when its content is right", async () => {
+  await place({ [config.path]: "a=1\n" }, [config]);
+  const [inside, outside] = [join(placement().root, "board/config"), join(base, "outside")];
+  await rename(inside, outside);
+  await symlink(outside, inside);
+  expect(await differing([config])).toEqual([config.path]);
+});

@@ -53,8 +53,11 @@ export function compareCommand(placement: PlacedRoot, base = ""): string {
     "set -eu",
     `cd ${root} 2>/dev/null || { sed 's/^[^ ]* [^ ]* /differs /'; exit 0; }`,
     `ours=$(sed -n 's/^file [0-9a-f]* //p' ${stampFile(placement, base)} 2>/dev/null || true)`,
+    "real=$(pwd -P)",
     "while read -r mode sum path; do",
     '  seen=$(stat -c %04a -- "$path" 2>/dev/null || true)',
+    // A file behind a symbolic link is not ours, whatever its content: Docker would mount the link's target.
+    '  [ "$(readlink -f -- "$path")" = "$real/$path" ] || seen=',
     '  if [ "$seen" = "$mode" ] && [ "$(sha256sum -- "$path" 2>/dev/null | cut -c1-64)" = "$sum" ]; then continue; fi',
     "  word=differs",
     // An empty folder holds no files of others; a folder that is not empty stops the move.
