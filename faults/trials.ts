@@ -4,6 +4,7 @@ import { raftChanged } from "./trials/changed.js";
 import { raftChangesCut } from "./trials/changes-cut.js";
 import { containerRemoved, raftContainerRemoved } from "./trials/container-removed.js";
 import { couchdbChanged } from "./trials/couchdb.js";
+import { daemonDefaults } from "./trials/daemon-defaults.js";
 import { diskFull } from "./trials/disk-full.js";
 import { raftDisksLost, raftMachineLost } from "./trials/disk-lost.js";
 import {
@@ -57,6 +58,7 @@ export const trials: readonly Trial[] = [
   raftHostCut,
   raftHostsPowerCut,
   raftContainerRemoved,
+  daemonDefaults,
   raftOrderersRolled,
   raftDisksLost,
   raftMachineLost,

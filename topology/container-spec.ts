@@ -1,3 +1,4 @@
+import { everyContainer } from "./container.js";
 import type { PlannedService } from "./model/service.js";
 
 /** A planned service with the fields that only some kinds have and that the first specifications contained. */
@@ -31,6 +32,9 @@ export function containerSpecV1(service: SpecifiedService): string {
   const files = service.files.map(({ path, mode }) => ({ path, mode }));
   return JSON.stringify(listV1(service, files, undefined));
 }
+
+/** The log options that version 1 implies. Others must change the text, because the provider does not compare them. */
+const logOptsV1 = '{"max-file":"5","max-size":"50m"}';
 
 /** The frozen list. JSON leaves out what is undefined. */
 function listV1(service: SpecifiedService, files: readonly object[], ready: PlannedService["ready"]): object {
@@ -102,5 +106,6 @@ function listV1(service: SpecifiedService, files: readonly object[], ready: Plan
       entrypoint: secrets.entrypoint,
       healthcheck: secrets.healthcheck,
     },
+    logOpts: JSON.stringify(everyContainer.logOpts) === logOptsV1 ? undefined : everyContainer.logOpts,
   };
 }

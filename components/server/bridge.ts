@@ -23,12 +23,23 @@ export function bridge(
       driver: "bridge",
       // Only some versions of Docker report a gateway that was not set. An explicit gateway never looks like a change.
       ipamConfigs: [{ subnet: planned.subnet, gateway: gatewayOf(planned.subnet) }],
-      ...(planned.apart ? { options: { "com.docker.network.bridge.enable_icc": "false" } } : {}),
+      options: {
+        // A daemon that enables IPv6 by default would add a subnet, which the provider takes for a change.
+        "com.docker.network.enable_ipv6": "false",
+        ...(planned.apart ? { "com.docker.network.bridge.enable_icc": "false" } : {}),
+      },
       labels: [
         { label: "consortium.network", value: network.id },
         { label: "consortium.stack", value: network.stack },
       ],
     },
-    { ...opts, parent: server, provider: server.provider, deleteBeforeReplace: true },
+    // Docker merges `default-network-opts` of daemon.json into the options. Ours never change for a given name.
+    {
+      ...opts,
+      parent: server,
+      provider: server.provider,
+      deleteBeforeReplace: true,
+      ignoreChanges: ["options"],
+    },
   );
 }

@@ -74,6 +74,13 @@ export function dataVolume(
 /** Fields that Docker cannot change in place although the plugin plans an update. */
 const replacedByHand = ["healthcheck", "tmpfs", "init", "cpuPeriod", "cpuQuota"];
 
+/**
+ * Docker merges `log-opts` and `default-ulimits` of daemon.json into these, and the provider takes that for a change.
+ * An intended change still arrives: it changes the label `consortium.spec`, and Pulumi creates a replacement from the
+ * program's inputs, ignored ones included.
+ */
+const mergedWithDaemonDefaults = ["logOpts", "ulimits"];
+
 /** A service's container as it should run, before it is made. */
 export interface DescribedContainer {
   readonly args: docker.ContainerArgs;
@@ -183,5 +190,6 @@ export function createContainer(
     ...(service.secrets ? { additionalSecretOutputs: [...secretFields] } : {}),
     deleteBeforeReplace: true,
     replaceOnChanges: replacedByHand,
+    ignoreChanges: mergedWithDaemonDefaults,
   });
 }

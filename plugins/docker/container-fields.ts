@@ -95,6 +95,7 @@ export const containerFields = {
   deleteBeforeReplace: true,
   replaces: (key: string) => key === "image" || forceNew.includes(key),
   asRead: containerAsRead,
+  readBack: ["logOpts", "ulimits"],
   sets: [
     "capabilities.adds",
     "capabilities.drops",

@@ -199,7 +199,11 @@ async function remove(engine: Engine, operation: Operation, { id, inputs }: Reco
 
 function outputsOf(seen: Inspected | undefined): Props {
   if (seen === undefined) return {};
+  const { LogConfig, Ulimits } = seen.HostConfig;
   return {
+    // With the daemon's defaults merged in, as the official provider records them.
+    logOpts: LogConfig.Config ?? {},
+    ulimits: (Ulimits ?? []).map(({ Name, Soft, Hard }) => ({ name: Name, soft: Soft, hard: Hard })),
     bridge: "",
     exitCode: seen.State.Running ? 0 : seen.State.ExitCode,
     networkDatas: Object.entries(seen.NetworkSettings.Networks ?? {}).map(([networkName, at]) => ({

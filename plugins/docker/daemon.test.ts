@@ -199,6 +199,11 @@ describe("Container", () => {
       MemorySwap: 536870912,
       NanoCpus: 1500000000,
       RestartPolicy: { Name: "unless-stopped" },
+      LogConfig: { Type: "json-file", Config: { "max-file": "5", compress: "true" } },
+      Ulimits: [
+        { Name: "nofile", Soft: 9, Hard: 9 },
+        { Name: "core", Soft: 0, Hard: 0 },
+      ],
     },
     State: { Status: "running", Running: true, ExitCode: 0, Error: "" },
     NetworkSettings: { Networks: null },
@@ -208,6 +213,33 @@ describe("Container", () => {
     answers["GET /containers/c1/json"] = json(200, seen);
     return (await kind(container).read?.(operation, { id: "c1", inputs: wanted, outputs: {} }))?.inputs;
   };
+
+  test.each<{ type: string; wanted: Props; replaces: string[] }>([
+    { type: container, wanted: inputs, replaces: [] },
+    { type: container, wanted: { ...inputs, logOpts: { "max-file": "5" } }, replaces: ["logOpts"] },
+    {
+      type: container,
+      wanted: { ...inputs, ulimits: [{ name: "nofile", soft: 9, hard: 9 }] },
+      replaces: ["ulimits"],
+    },
+    { type: "docker:index/network:Network", wanted: { options: { icc: "false" } }, replaces: ["options"] },
+  ])(
+    "daemon defaults that Docker merged into a given input force a replacement: $replaces",
+    async ({ type, wanted, replaces }) => {
+      answers["GET /containers/c1/json"] = json(200, living);
+      answers["GET /networks/c1"] = json(200, {
+        Driver: "bridge",
+        Scope: "local",
+        Internal: false,
+        IPAM: {},
+        Options: { icc: "false", mtu: "1450" },
+      });
+      const found = await kind(type).read?.(operation, { id: "c1", inputs: wanted, outputs: {} });
+      const engine = await engineSide(dockerPackage("5.2.0", new SshPool()));
+      const diff = await engine.diff(type, wanted, wanted, found?.outputs).finally(() => engine.close());
+      expect(diff.replaces).toEqual(replaces);
+    },
+  );
 
   test("a container as it was made is read without any change, whatever its image brings besides", async () => {
     expect(await readInputs(living)).toEqual({});

@@ -26,7 +26,10 @@ export interface Inspected {
     /** Billionths of a processor. */
     readonly NanoCpus?: number;
     readonly RestartPolicy?: { readonly Name: string };
-    readonly LogConfig: { readonly Type: string };
+    readonly LogConfig: { readonly Type: string; readonly Config?: Readonly<Record<string, string>> | null };
+    readonly Ulimits?:
+      | readonly { readonly Name: string; readonly Soft: number; readonly Hard: number }[]
+      | null;
     readonly IpcMode: string;
     readonly Runtime: string;
     readonly ShmSize: number;

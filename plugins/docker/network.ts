@@ -11,6 +11,7 @@ interface InspectedNetwork {
   readonly Driver: string;
   readonly Scope: string;
   readonly Internal: boolean;
+  readonly Options?: Readonly<Record<string, string>> | null;
   readonly IPAM: { readonly Config: readonly IpamConfig[] | null };
   readonly Containers?: Readonly<Record<string, { readonly Name: string }>>;
 }
@@ -40,6 +41,7 @@ export function networkKind(engine: () => Engine): Kind {
       "options",
     ],
     computed: ["driver", "internal", "ipamConfigs", "options", "scope"],
+    readBack: ["options"],
     autonamed: true,
     replaces: () => true,
     sets: ["labels", "ipamConfigs"],
@@ -86,12 +88,12 @@ async function create(engine: Engine, operation: Operation, inputs: Fields): Pro
     },
   });
   const made = await inspectNetwork(engine, body.Id);
-  return { id: body.Id, outputs: made === undefined ? {} : outputsOf(made, inputs) };
+  return { id: body.Id, outputs: made === undefined ? {} : outputsOf(made) };
 }
 
 async function read(engine: Engine, operation: Operation, { id }: Recorded) {
   const seen = await inspectNetwork(engine, id, operation.signal);
-  return seen === undefined ? undefined : { inputs: {}, outputs: { driver: seen.Driver, scope: seen.Scope } };
+  return seen === undefined ? undefined : { inputs: {}, outputs: outputsOf(seen) };
 }
 
 async function remove(engine: Engine, operation: Operation, { id }: Recorded): Promise<void> {
@@ -142,12 +144,12 @@ async function inspectNetwork(
   return status === 404 ? undefined : body;
 }
 
-function outputsOf(network: InspectedNetwork, inputs: Fields): Props {
+function outputsOf(network: InspectedNetwork): Props {
   return {
     driver: network.Driver,
     scope: network.Scope,
     internal: network.Internal,
-    options: inputs.textMap("options") ?? {},
+    options: network.Options ?? {},
     ipamConfigs: (network.IPAM.Config ?? []).map((config) => ({
       subnet: config.Subnet ?? "",
       gateway: config.Gateway ?? "",

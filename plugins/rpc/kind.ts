@@ -59,6 +59,8 @@ export interface Kind {
   readonly sets?: readonly string[];
   /** The inputs as they are read back from the living thing; as in `DiffRules`. */
   readonly asRead?: (recorded: Props) => Props;
+  /** Inputs that, where given, are compared with the output of the same name, to which the server may have added. */
+  readonly readBack?: readonly string[];
   /** Inputs that make no difference by themselves. */
   readonly ignored?: readonly string[];
   /** Values the outputs show for inputs that were not given. */

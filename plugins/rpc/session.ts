@@ -92,8 +92,9 @@ export class Session {
     const olds = fromStruct(request.getOldInputs());
     const news = fromStruct(request.getNews());
     const ignored = [...(kind.ignored ?? []), ...request.getIgnorechangesList()];
-    const changes = diffInputs(olds, news, { ...kind, ignored });
     const recorded = clear(request.getId(), olds, fromStruct(request.getOlds()));
+    const readBack = pick(recorded.outputs, kind.readBack?.filter((key) => key in olds) ?? []);
+    const changes = diffInputs({ ...olds, ...readBack }, news, { ...kind, ignored });
     const drift = kind.drift?.(recorded, revealProps(news), new Date()) ?? [];
     return diffResponse(
       [...changes, ...drift],
@@ -147,7 +148,7 @@ export class Session {
     const news = fromStruct(request.getNews());
     const oldInputs = fromStruct(request.getOldInputs());
     const olds = fromStruct(request.getOlds());
-    const kept = pick(olds, kind.computed);
+    const kept = pick(olds, [...kind.computed, ...(kind.readBack ?? [])]);
     const response = new rpc.UpdateResponse();
     if (request.getPreview()) {
       await this.#preview(kind, request, news);

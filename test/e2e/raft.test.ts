@@ -8,7 +8,15 @@ import { currentLab } from "../../lab/lab.js";
 import type { ReplaceReport } from "../../ops/replace.js";
 import type { RaftStatus } from "../../topology/fabric/status/raft.js";
 import type { StatusReport } from "../../topology/status/report.js";
-import { changed, containers, leftOn, logins, newLogins, onHost } from "./support/hosts.js";
+import {
+  changed,
+  containers,
+  leftOn,
+  logins,
+  newLogins,
+  onHost,
+  setDaemonDefaults,
+} from "./support/hosts.js";
 import { callWithBundle } from "./support/sdk.js";
 import { LabStack } from "./support/stack.js";
 
@@ -43,6 +51,8 @@ beforeAll(async () => {
     say: (line) => console.log(line),
   });
   stack = await LabStack.create("raft", "Pulumi.dev.yaml");
+  // They must not look like a change in any run below.
+  return setDaemonDefaults("s2");
 });
 
 describe("the first up", () => {

@@ -52,9 +52,9 @@ docker:index/container:Container:
   bft-peer0.org1.example.com: a7dd8c3342d866ed spec f8638eaaa4aab3f3
   bft-registry: 5ace94a49bd09d5f spec 89e7ed324e25099b
 docker:index/network:Network:
-  bft-chaincode-on-s1: 7c6378c5d6c25b45
-  bft-chaincode-on-s3: 7c6378c5d6c25b45
-  bft-chaincode-on-s4: 7c6378c5d6c25b45
+  bft-chaincode-on-s1: 2c622b328c02e461
+  bft-chaincode-on-s3: 2c622b328c02e461
+  bft-chaincode-on-s4: 2c622b328c02e461
 docker:index/remoteImage:RemoteImage:
   fabric-orderer-f5cd66af-on-s1: f97af58f2a5a74d9
   fabric-orderer-f5cd66af-on-s2: f97af58f2a5a74d9

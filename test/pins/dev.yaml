@@ -50,9 +50,9 @@ docker:index/container:Container:
   dev-peer0.org1.example.com: fa2070a59f988e8f spec e680c9b9ebca5235
   dev-registry: 795b5aa97f20ca74 spec cbeba82a93fc2749
 docker:index/network:Network:
-  dev-chaincode-on-s2: 57c052c928364f7b
-  dev-chaincode-on-s3: 57c052c928364f7b
-  dev-chaincode-on-s4: 57c052c928364f7b
+  dev-chaincode-on-s2: 64de3d4c8fdc52ff
+  dev-chaincode-on-s3: 64de3d4c8fdc52ff
+  dev-chaincode-on-s4: 64de3d4c8fdc52ff
 docker:index/remoteImage:RemoteImage:
   fabric-orderer-f5ddcfb5-on-s1: f9307a2462af7877
   fabric-orderer-f5ddcfb5-on-s2: f9307a2462af7877

@@ -50,9 +50,9 @@ docker:index/container:Container:
   raft-orgs-peer0.org1.example.com: 4064fae7477ed83b spec be7aacc6b14a3695
   raft-orgs-registry: 05d605fce444c66a spec fd717acde251bb72
 docker:index/network:Network:
-  raft-orgs-chaincode-on-s1: cb809b032fbe206d
-  raft-orgs-chaincode-on-s3: cb809b032fbe206d
-  raft-orgs-chaincode-on-s4: cb809b032fbe206d
+  raft-orgs-chaincode-on-s1: 7395b9f133dad976
+  raft-orgs-chaincode-on-s3: 7395b9f133dad976
+  raft-orgs-chaincode-on-s4: 7395b9f133dad976
 docker:index/remoteImage:RemoteImage:
   fabric-orderer-f5cd66af-on-s1: f97af58f2a5a74d9
   fabric-orderer-f5cd66af-on-s2: f97af58f2a5a74d9

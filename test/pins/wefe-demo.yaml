@@ -60,8 +60,8 @@ docker:index/container:Container:
   wefe-demo-union-wefe-manager-website: 85e5eee08a72f74e spec 34dad1d6e76904e0
   wefe-demo-union-wefe-union-service: 5396d11a7d9605e0 spec b4796fa3e41bc17b
 docker:index/network:Network:
-  wefe-demo-wefe-on-m1: 67d31277044701e9
-  wefe-demo-wefe-on-u1: 67d31277044701e9
+  wefe-demo-wefe-on-m1: eb9c2ebcf000ed7d
+  wefe-demo-wefe-on-u1: eb9c2ebcf000ed7d
 docker:index/remoteImage:RemoteImage:
   clickhouse-stand-in-22.8-b2666b81-on-m1: d94a70f53d6f6fe2
   fisco-bcos-9f6b26a0-on-u1: cf75f76284a271f2

@@ -123,10 +123,10 @@ docker:index/container:Container:
   wefe-prod-union-wefe-manager-website: ea3cc38072e896d1 spec cc0d851c45578dc1
   wefe-prod-union-wefe-union-service: bd53ea7fef88c382 spec 5c40fd826dd387b1
 docker:index/network:Network:
-  wefe-prod-wefe-on-m1: f91c1c9e420cc4c8
-  wefe-prod-wefe-on-m2: f91c1c9e420cc4c8
-  wefe-prod-wefe-on-m3: f91c1c9e420cc4c8
-  wefe-prod-wefe-on-u1: f91c1c9e420cc4c8
+  wefe-prod-wefe-on-m1: 6d32e23221830b0c
+  wefe-prod-wefe-on-m2: 6d32e23221830b0c
+  wefe-prod-wefe-on-m3: 6d32e23221830b0c
+  wefe-prod-wefe-on-u1: 6d32e23221830b0c
 docker:index/remoteImage:RemoteImage:
   clickhouse-stand-in-22.8-7cd88acb-on-m1: 91c33fd891793c19
   clickhouse-stand-in-22.8-7cd88acb-on-m2: 91c33fd891793c19

@@ -57,6 +57,7 @@ test("a Docker network goes to its server's engine, with the stack's labels and 
   expect(network.inputs).toEqual({
     name: "prod-wefe",
     driver: "bridge",
+    options: { "com.docker.network.enable_ipv6": "false" },
     ipamConfigs: [{ subnet: "172.30.0.0/16", gateway: "172.30.0.1" }],
     labels: [
       { label: "consortium.network", value: "0011223344556677" },

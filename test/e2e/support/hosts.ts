@@ -1,4 +1,5 @@
 import { inside } from "../../../lab/docker.js";
+import { healFaults, makeFault } from "../../../lab/faults/index.js";
 import { containerOf, currentLab } from "../../../lab/lab.js";
 import { thirteen } from "../../../lab/names.js";
 import { acceptedLogins } from "../../../lab/status.js";
@@ -26,6 +27,24 @@ export async function onHosts(
 ): Promise<Record<string, string>> {
   const outputs = await Promise.all(hosts.map(async (host) => [host, await onHost(host, script)] as const));
   return Object.fromEntries(outputs);
+}
+
+/**
+ * Restarts a host's Docker daemon with defaults that it merges into every new container.
+ * @returns a function that removes them again
+ */
+export async function setDaemonDefaults(host: string): Promise<() => Promise<void>> {
+  const defaults = {
+    "log-opts": { "max-size": "100m", compress: "true" },
+    "default-ulimits": { core: { Name: "core", Soft: 0, Hard: 0 } },
+  };
+  const restartAfter = async (script: string) => {
+    await makeFault(lab, "engine-stop", [host], {});
+    await onHost(host, script);
+    await healFaults(lab, [host]);
+  };
+  await restartAfter(`mkdir -p /etc/docker; echo '${JSON.stringify(defaults)}' >/etc/docker/daemon.json`);
+  return () => restartAfter("rm /etc/docker/daemon.json");
 }
 
 /** What a stack has left on hosts: containers, volumes, networks, images, files of ours. By host, empty where nothing is. */
