@@ -35,6 +35,8 @@ const upload = z.object({
 const containerInputs = z.object({
   name: z.string(),
   image: z.string(),
+  user: z.string().optional(),
+  entrypoints: z.array(z.string()).optional(),
   command: z.array(z.string()).default([]),
   networkMode: z.string(),
   networksAdvanced: z.array(z.object({ name: z.string(), aliases: z.array(z.string()) })).default([]),
@@ -153,6 +155,7 @@ export function ansibleInventory(
 
 /** The words of `docker create` for a container. */
 export function createArguments(container: ContainerInputs): string[] {
+  const [entrypoint, ...entrypointArguments] = container.entrypoints ?? [];
   return [
     `--name=${container.name}`,
     ...(container.networksAdvanced.length === 0 ? [`--network=${container.networkMode}`] : []),
@@ -176,7 +179,10 @@ export function createArguments(container: ContainerInputs): string[] {
     ...container.ulimits.map(({ name, soft, hard }) => `--ulimit=${name}=${soft}:${hard}`),
     `--stop-timeout=${container.stopTimeout}`,
     ...container.labels.map(({ label, value }) => `--label=${label}=${value}`),
+    ...(container.user === undefined ? [] : [`--user=${container.user}`]),
+    ...(entrypoint === undefined ? [] : [`--entrypoint=${entrypoint}`]),
     container.image,
+    ...entrypointArguments,
     ...container.command,
   ];
 }

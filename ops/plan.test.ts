@@ -64,14 +64,14 @@ test("--check of plans that differ ends with 1, shows the difference and writes 
   expect(printed).toBe(`${directory}/prod: 14 files, as planned\n`);
 
   const file = join(directory, "prod", "k2.yaml");
-  const edited = readFileSync(file, "utf8").replace('KAFKA_BROKER_ID: "2"', 'KAFKA_BROKER_ID: "7"');
+  const edited = readFileSync(file, "utf8").replace('broker.id: "2"', 'broker.id: "7"');
   writeFileSync(file, edited);
   expect(await run(production, "--out", directory, "--check")).toBe(1);
   expect(printed.split("\n").filter((line) => /^[-+]/.test(line))).toEqual([
     `--- a${file}`,
     `+++ b${file}`,
-    '-      KAFKA_BROKER_ID: "7"',
-    '+      KAFKA_BROKER_ID: "2"',
+    '-      broker.id: "7"',
+    '+      broker.id: "2"',
   ]);
   expect(printed).toContain(
     "1 of 14 files differ; if that is what you want, run ./consortium plan and commit",

@@ -1,4 +1,5 @@
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { everyContainer } from "./container.js";
 import { containerSpecV1 } from "./container-spec.js";
 import type { PlannedService } from "./model/service.js";
 import { planNetwork } from "./plan.js";
@@ -33,8 +34,8 @@ const pin = (service: PlannedService) => sha256(containerSpecV1(service)).slice(
 // A text that changes makes every running container anew: never renew these, add a version 2.
 test.each([
   { name: "couchdb-bar.org5.example.com", hash: "0b0537f2ec284294" },
-  { name: "zookeeper1", hash: "d4b85d748e388da0" },
-  { name: "kafka1", hash: "9f37312fe67a8623" },
+  { name: "zookeeper1", hash: "b59d03a488be0320" },
+  { name: "kafka1", hash: "cd9bcd7b8235b537" },
   { name: "orderer0.example.com", hash: "5b97152aa5df4bbc" },
   { name: "bar.org5.example.com", hash: "b2d88f70f09fd223" },
 ])("the specification of $name is what it was, with CouchDB and TLS in the messaging", ({ name, hash }) => {
@@ -80,4 +81,17 @@ test("what the plan holds beside the list makes no other container", () => {
   const { ready: _, ...without } = bridgedService;
   const more = { ...bridgedService, ready: [], owner: "Org1", belongsTo: "peer0" };
   expect(containerSpecV1(more)).toBe(containerSpecV1(without));
+});
+
+test("log options and ulimits, which the provider is told to ignore, change the specification", () => {
+  const { limits, options } = bridgedService;
+  const before = pin(bridgedService);
+  expect(pin({ ...bridgedService, limits: { ...limits, openFiles: 777 } })).not.toBe(before);
+  expect(pin({ ...bridgedService, options: { ...options, ulimits: {} } })).not.toBe(before);
+  const settings: { logOpts: object } = everyContainer;
+  const changed = vi
+    .spyOn(settings, "logOpts", "get")
+    .mockReturnValue({ "max-file": "6", "max-size": "50m" });
+  onTestFinished(() => changed.mockRestore());
+  expect(pin(bridgedService)).not.toBe(before);
 });

@@ -1,6 +1,6 @@
 /**
  * What is the same for every container of ours, whatever its role. The components set it and the plan's text shows it.
- * It sets no user: every container runs as the user that its image names.
+ * It sets no user: a container starts as its image's user unless its service names another.
  */
 export const everyContainer = {
   /** The server's own network: no address translation between what a node advertises and what others dial. */

@@ -8,7 +8,10 @@ test("no container of ours has a capability that its role does not need, or can 
   const entrypointSwitchesUser = ["CHOWN", "DAC_OVERRIDE", "FOWNER", "SETGID", "SETUID"];
   for (const { name, role, options } of plan.services)
     expect(options, name).toMatchObject({
-      capabilities: { drop: ["ALL"], add: role === "zookeeper" ? entrypointSwitchesUser : [] },
+      capabilities: {
+        drop: ["ALL"],
+        add: ["zookeeper", "kafka"].includes(role) ? entrypointSwitchesUser : [],
+      },
       securityOptions: ["no-new-privileges"],
     });
 });

@@ -56,18 +56,20 @@ describe("the manual's network on thirteen servers", () => {
   });
 
   test("ZooKeeper listens for clients on the private address only", () => {
-    expect(serviceOf(plan, "zookeeper2").env.ZOO_SERVERS).toBe(
-      "server.1=zookeeper1:2888:3888;10.0.0.11:2181 server.2=zookeeper2:2888:3888;10.0.0.12:2181 server.3=zookeeper3:2888:3888;10.0.0.13:2181",
-    );
+    expect(serviceOf(plan, "zookeeper2").properties).toMatchObject({
+      "server.1": "zookeeper1:2888:3888;10.0.0.11:2181",
+      "server.2": "zookeeper2:2888:3888;10.0.0.12:2181",
+      "server.3": "zookeeper3:2888:3888;10.0.0.13:2181",
+    });
   });
 
   test("a broker advertises its name and fetches messages a mebibyte larger than the largest block", () => {
-    const { env, hosts } = serviceOf(plan, "kafka3");
-    expect(env.KAFKA_LISTENERS).toBe("PLAINTEXT://10.0.0.16:9092");
-    expect(env.KAFKA_ADVERTISED_LISTENERS).toBe("PLAINTEXT://kafka3:9092");
-    expect(env.KAFKA_MESSAGE_MAX_BYTES).toBe("11534336");
-    expect(env.KAFKA_REPLICA_FETCH_MAX_BYTES).toBe("11534336");
-    expect(env.KAFKA_BROKER_RACK).toBe("c");
+    const { properties, hosts } = serviceOf(plan, "kafka3");
+    expect(properties?.listeners).toBe("PLAINTEXT://10.0.0.16:9092");
+    expect(properties?.["advertised.listeners"]).toBe("PLAINTEXT://kafka3:9092");
+    expect(properties?.["message.max.bytes"]).toBe("11534336");
+    expect(properties?.["replica.fetch.max.bytes"]).toBe("11534336");
+    expect(properties?.["broker.rack"]).toBe("c");
     expect(Object.keys(hosts).sort()).toEqual([
       "kafka1",
       "kafka2",
@@ -166,7 +168,7 @@ describe("everything on one server", () => {
 
   test("brokers keep their ids and get ports of their own", () => {
     const brokers = plan.services.filter((s) => s.role === "kafka");
-    expect(brokers.map((s) => [s.env.KAFKA_BROKER_ID, s.env.KAFKA_LISTENERS])).toEqual([
+    expect(brokers.map((s) => [s.properties?.["broker.id"], s.properties?.listeners])).toEqual([
       ["1", "PLAINTEXT://10.0.0.11:9092"],
       ["2", "PLAINTEXT://10.0.0.11:10092"],
       ["3", "PLAINTEXT://10.0.0.11:11092"],

@@ -19,7 +19,7 @@ make() { # stdin: a folder a container: create.args (a word a line), recipe.sha2
 }
 
 replace() { # CONTAINER…, stdin as make: for those who run it again; containers of these names go first, volumes stay
-  docker rm -f "$@" > /dev/null 2>&1 || true
+  docker rm -fv "$@" > /dev/null 2>&1 || true
   make
 }
 

@@ -18,7 +18,7 @@ function containersRemoved(name: string, on: BedName, services: readonly string[
         const before = await bed.containers();
         const removed = await Promise.all(services.map((service) => bed.service(service)));
         for (const { server, container } of removed)
-          await onHost(server, `docker rm -f ${container} >/dev/null`);
+          await onHost(server, `docker rm -fv ${container} >/dev/null`);
         const { code, stdout, stderr } = await bed.stack.ask("drift");
         findings.expect(code === 1, `drift: exit status ${code} ${stderr.slice(-400)}`);
         if (code !== 2) {

@@ -22,3 +22,9 @@ export async function jarEntries(
   const jars = (await readdir(folder)).filter((name) => name.endsWith(".jar"));
   return Promise.all(jars.map((jar) => fileEntry(`${path}/${jar}`, join(folder, jar))));
 }
+
+/** Makes slf4j-simple log as the published images' loggers do: to standard output, with the time. */
+export const loggingVariable = `JAVA_TOOL_OPTIONS=${["logFile=System.out", "showDateTime=true", "dateTimeFormat='yyyy-MM-dd HH:mm:ss,SSS'", "log.kafka.request.logger=warn"].map((setting) => `-Dorg.slf4j.simpleLogger.${setting}`).join(" ")}`;
+
+/** Default command of an image whose published counterpart has a start script that a stack must not rely on. */
+export const noStartScript = ["sh", "-c", "echo this lab image has no start script >&2; exit 1"];

@@ -122,7 +122,7 @@ describe("no secret stands", () => {
 
   test("in what drift says, where everything differs", () => {
     const text = driftWhereAllDiffers("test", all);
-    expect(text.includes("test-kafka1 env KAFKA_BROKER_ID")).toBe(true);
+    expect(text.includes("test-orderer0.example.com env FABRIC_LOGGING_SPEC")).toBe(true);
     expect(found(text)).toEqual([]);
   });
 

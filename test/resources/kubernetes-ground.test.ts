@@ -30,7 +30,7 @@ test("no resource takes data with it: claims are protected and retained, and the
 });
 
 test("no secret is in clear, and nothing of the operator's machine is an input", () => {
-  expect(ofKind("Secret").map(({ inputs }) => isSecret(inputs.data))).toEqual(Array(7).fill(true));
+  expect(ofKind("Secret").map(({ inputs }) => isSecret(inputs.data))).toEqual(Array(14).fill(true));
   expect(JSON.stringify(registered.map(({ inputs }) => inClear(inputs)))).not.toMatch(
     /KEY of|hunter22|home\/ann/,
   );
@@ -40,7 +40,7 @@ test("nothing of a member changes before the one ahead of it is in sync", () => 
   expect(before("kafka2-revision")).toEqual([expect.arrayContaining(["kafka1-in-sync"])]);
   expect(
     before("kafka2").map((names) => names.includes("kafka2-revision") || names.includes("kafka2")),
-  ).toEqual([true, true, true]);
+  ).toEqual([true, true, true, true]);
   expect(before("kafka2-pod")).toEqual([expect.arrayContaining(["kafka2"])]);
   expect(before("kafka2-in-sync")).toEqual([expect.arrayContaining(["kafka2-pod"])]);
 });

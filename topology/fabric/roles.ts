@@ -9,7 +9,7 @@ export const rolePorts = {
   peer: { grpc: 7051, chaincode: 7052, operations: 9443 },
 } as const;
 
-/** Needed by images that start as root, give the data to their own user, and go on as that user. */
+/** Needed by entrypoints that start as root, give the data to their own user, and go on as that user. */
 const switchesUser = ["CHOWN", "DAC_OVERRIDE", "FOWNER", "SETGID", "SETUID"];
 
 /** The roles of a Fabric network. */
@@ -20,16 +20,14 @@ export const fabricRoles: Readonly<Record<string, RoleTraits>> = {
     dials: ["zookeeper"],
     dataPaths: () => ["/data", "/datalog"],
     reverseLookup: true,
-    writes: ["/conf", "/logs"],
     capabilities: switchesUser,
   },
   kafka: {
     title: "Kafka",
     callers: { client: ["kafka", "orderer"] },
     dials: ["zookeeper", "kafka"],
-    // The default is below /tmp in the container, and the image declares no volume.
-    dataPaths: ({ env }) => [env.KAFKA_LOG_DIRS ?? "/tmp/kafka-logs"],
-    writes: ["/opt/kafka/config", "/opt/kafka/logs"],
+    dataPaths: ({ properties }) => [properties?.["log.dirs"] ?? "/tmp/kafka-logs"],
+    capabilities: switchesUser,
   },
   orderer: {
     title: "Orderers",

@@ -41,6 +41,7 @@ export function containerOf(service: PlannedService, image: PodImage) {
   return {
     ...common(service, image),
     name: service.container,
+    ...(service.options?.entrypoint ? { command: service.options.entrypoint.map(literal) } : {}),
     ...(service.command.length > 0 ? { args: service.command.map(literal) } : {}),
     // Its user has no home in the image.
     env: sortedEntries({ HOME: "/tmp", ...service.env, ...podEnv }).map(([name, value]) =>

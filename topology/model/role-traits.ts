@@ -25,7 +25,7 @@ export interface RoleTraits {
    * Paths of data that must outlive the container, read from the service's settings where these can set them. Default:
    * none.
    */
-  dataPaths?(service: Pick<PlannedService, "env">): readonly string[];
+  dataPaths?(service: Pick<PlannedService, "env" | "properties">): readonly string[];
   /** Its images come with a vendor's package, unless the user's own registry has them. */
   readonly packaged?: true;
   /** A picture shows its owner beside it, because services of this role have several owners. */

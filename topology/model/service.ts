@@ -180,6 +180,8 @@ export interface PlannedService {
   readonly image: string;
   readonly command: readonly string[];
   readonly env: Readonly<Record<string, string>>;
+  /** Entries of the Java properties file among its `files`. The rendered plan lists them for review. */
+  readonly properties?: Readonly<Record<string, string>>;
   /** Names it dials by configuration, resolved by host entries: name → address. */
   readonly hosts: Readonly<Record<string, string>>;
   readonly volumes: readonly PlannedVolume[];

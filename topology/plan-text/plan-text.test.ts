@@ -45,8 +45,12 @@ describe("a small change of the configuration is a small difference", () => {
     });
   });
 
-  test("a Kafka property: one line of each broker's server", () => {
-    const line = ['+      KAFKA_NUM_IO_THREADS: "16"'];
+  test("a Kafka property: its line and the file's checksum on each broker's server", () => {
+    const line = [
+      expect.stringMatching(/^- .*server.properties: 0644 sha256:/),
+      '+      num.io.threads: "16"',
+      expect.stringMatching(/^\+ .*server.properties: 0644 sha256:/),
+    ];
     expect(differences(filesWith({ "fabric.ordering.kafkaProperties": { "num.io.threads": 16 } }))).toEqual({
       "k1.yaml": line,
       "k2.yaml": line,

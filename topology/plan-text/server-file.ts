@@ -99,6 +99,7 @@ function serviceText(plan: Plan, images: ImageSettings, service: PlannedService)
     ports: Object.fromEntries(service.ports.map((port) => [port.name, portText(port)])),
     ...section("hosts", service.hosts),
     ...section("env", envText(service)),
+    ...section("properties", service.properties ?? {}),
     ...section(
       "volumes",
       Object.fromEntries(

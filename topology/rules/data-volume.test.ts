@@ -13,7 +13,7 @@ test.each([
     found: ["/data in the container", "/datalog in the container"],
   },
   { service: "kafka1", edit: { volumes: [] }, found: ["/var/lib/kafka/data in the container"] },
-  { service: "kafka1", edit: { env: {} }, found: ["/tmp/kafka-logs in the container"] },
+  { service: "kafka1", edit: { properties: {} }, found: ["/tmp/kafka-logs in the container"] },
   {
     service: "orderer0.example.com",
     edit: { volumes: [] },

@@ -1,11 +1,13 @@
 import { source } from "../../../ops/checkout.js";
 import { baseEntries } from "../base.js";
 import { type LabImage, originLabels, searchPath } from "../image.js";
-import { jarEntries } from "../java.js";
+import { jarEntries, loggingVariable, noStartScript } from "../java.js";
 import { jreEntries } from "../jre.js";
-import { fileEntry } from "../layer.js";
 
 const folder = source("lab", "images", "fabric-kafka");
+/** As in apache/kafka. */
+const appuser = 1000;
+const volumes = ["/etc/kafka/secrets", "/var/lib/kafka/data", "/mnt/shared/config"];
 
 /** Contract: README.md in this folder. */
 export const fabricKafka: LabImage = {
@@ -16,25 +18,24 @@ export const fabricKafka: LabImage = {
     return {
       config: {
         env: [
-          `PATH=/opt/kafka/bin:/opt/java/bin:${searchPath.replace("PATH=", "")}`,
+          `PATH=/opt/java/bin:${searchPath.replace("PATH=", "")}`,
           "JAVA_HOME=/opt/java",
-          "KAFKA_HOME=/opt/kafka",
-          "KAFKA_LOG_DIRS=/tmp/kafka-logs",
+          loggingVariable,
         ],
-        entrypoint: ["/docker-entrypoint.sh"],
-        command: ["kafka-server-start.sh", "/opt/kafka/config/server.properties"],
-        workingDir: "/opt/kafka",
-        ports: ["9092/tcp", "9093/tcp"],
+        user: "appuser",
+        command: noStartScript,
+        volumes,
+        ports: ["9092/tcp"],
         labels: originLabels("fabric-kafka", "3.9.1", "Maven Central, OpenJDK of this machine"),
       },
       layers: [
-        await baseEntries(),
+        await baseEntries({ appuser }),
         await jreEntries(onLine),
         [
           ...(await jarEntries(`${folder}/pom.xml`, "/opt/kafka/libs", onLine)),
-          await fileEntry("/docker-entrypoint.sh", `${folder}/docker-entrypoint.sh`),
-          await fileEntry("/opt/kafka/bin/kafka-server-start.sh", `${folder}/kafka-server-start.sh`),
-          { kind: "directory", path: "/opt/kafka/config" },
+          ...["/opt/kafka", "/etc/kafka", "/var/lib/kafka", ...volumes].map(
+            (path) => ({ kind: "directory", path, owner: appuser }) as const,
+          ),
         ],
       ],
     };

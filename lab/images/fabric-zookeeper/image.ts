@@ -1,7 +1,7 @@
 import { source } from "../../../ops/checkout.js";
 import { baseEntries } from "../base.js";
 import { type LabImage, originLabels, searchPath } from "../image.js";
-import { jarEntries } from "../java.js";
+import { jarEntries, loggingVariable, noStartScript } from "../java.js";
 import { jreEntries } from "../jre.js";
 import { fileEntry } from "../layer.js";
 
@@ -22,21 +22,9 @@ export const fabricZookeeper: LabImage = {
         env: [
           `PATH=${home}/bin:/opt/java/bin:${searchPath.replace("PATH=", "")}`,
           "JAVA_HOME=/opt/java",
-          "ZOO_CONF_DIR=/conf",
-          "ZOO_DATA_DIR=/data",
-          "ZOO_DATA_LOG_DIR=/datalog",
-          "ZOO_LOG_DIR=/logs",
-          "ZOO_TICK_TIME=2000",
-          "ZOO_INIT_LIMIT=5",
-          "ZOO_SYNC_LIMIT=2",
-          "ZOO_AUTOPURGE_PURGEINTERVAL=0",
-          "ZOO_AUTOPURGE_SNAPRETAINCOUNT=3",
-          "ZOO_MAX_CLIENT_CNXNS=60",
-          "ZOO_STANDALONE_ENABLED=true",
-          "ZOO_ADMINSERVER_ENABLED=true",
+          loggingVariable,
         ],
-        entrypoint: ["/docker-entrypoint.sh"],
-        command: ["zkServer.sh", "start-foreground"],
+        entrypoint: noStartScript,
         workingDir: home,
         volumes: ["/data", "/datalog", "/logs"],
         ports: ["2181/tcp", "2888/tcp", "3888/tcp", "8080/tcp"],
@@ -47,8 +35,6 @@ export const fabricZookeeper: LabImage = {
         await jreEntries(onLine),
         [
           ...(await jarEntries(`${folder}/pom.xml`, `${home}/lib`, onLine)),
-          await fileEntry("/docker-entrypoint.sh", `${folder}/docker-entrypoint.sh`),
-          await fileEntry(`${home}/bin/zkServer.sh`, `${folder}/zkServer.sh`),
           await fileEntry(`${home}/bin/zkCli.sh`, `${folder}/zkCli.sh`),
           ...owned.map((path) => ({ kind: "directory", path, owner: zookeeperUser }) as const),
         ],

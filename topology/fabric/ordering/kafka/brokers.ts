@@ -3,6 +3,7 @@ import type { PlannedService } from "../../../model/service.js";
 import { sortedEntries } from "../../../names.js";
 import { rolePorts } from "../../roles.js";
 import type { KafkaContext } from "./context.js";
+import { javaServer, propertiesFile } from "./java-server.js";
 import { brokerPart, noPart, speaksTls } from "./messaging.js";
 import { connectString, type ZooKeeperMember, zookeeperQuorum } from "./zookeeper.js";
 
@@ -18,6 +19,24 @@ export interface KafkaMember extends PlannedService {
 
 /** Room for a message's headers above the largest block (Fabric docs, kafka.rst: 1 MiB is enough). */
 const headerBytes = 1024 ** 2;
+
+/** The garbage collector settings that Kafka's documentation recommends ("Java Version"). */
+const gcOptions = [
+  "-XX:+UseG1GC",
+  "-XX:MaxGCPauseMillis=20",
+  "-XX:InitiatingHeapOccupancyPercent=35",
+  "-XX:+ExplicitGCInvokesConcurrent",
+];
+
+/** Standard output only: Kafka's default configuration also writes files that nothing deletes. */
+const logging = propertiesFile("log4j.properties", {
+  "log4j.rootLogger": "INFO, stdout",
+  "log4j.appender.stdout": "org.apache.log4j.ConsoleAppender",
+  "log4j.appender.stdout.layout": "org.apache.log4j.PatternLayout",
+  "log4j.appender.stdout.layout.ConversionPattern": "[%d] %p %m (%c)%n",
+  // At INFO it logs every request of an orderer, whose protocol version is deprecated.
+  "log4j.logger.kafka.request.logger": "WARN",
+});
 
 /** The brokers in order of id, with the manual's settings. docs/departures.md lists where we depart from it. */
 export function planKafka(context: KafkaContext, zookeeper: readonly ZooKeeperMember[]): KafkaMember[] {
@@ -39,6 +58,7 @@ export function planKafka(context: KafkaContext, zookeeper: readonly ZooKeeperMe
   const hosts = placement.hostEntries([...zookeeper, ...brokers]);
   const messageMaxBytes = String(batch.absoluteMaxBytes + headerBytes);
   const limits = limitsOf(context, "kafka");
+  const { heapMiB = 512 } = limits;
 
   const tls = speaksTls(context.tier, context.fabric.ordering);
   const names = brokers.map(({ name }) => name);
@@ -56,34 +76,41 @@ export function planKafka(context: KafkaContext, zookeeper: readonly ZooKeeperMe
       phase: "kafka",
       server: broker.server,
       image: "fabric-kafka",
-      command: [],
-      env: {
-        ...Object.fromEntries(
-          Object.entries(kafkaProperties).map(([key, value]) => [propertyVariable(key), String(value)]),
-        ),
-        KAFKA_BROKER_ID: String(broker.id),
-        KAFKA_ZOOKEEPER_CONNECT: connectString(zookeeper),
-        KAFKA_LISTENERS: `${protocol}://${broker.address}:${broker.client}`,
-        KAFKA_ADVERTISED_LISTENERS: `${protocol}://${broker.name}:${broker.client}`,
-        KAFKA_LOG_DIRS: "/var/lib/kafka/data",
-        KAFKA_MIN_INSYNC_REPLICAS: String(minInSync),
-        KAFKA_DEFAULT_REPLICATION_FACTOR: String(replicas),
-        KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: String(replicas),
-        KAFKA_UNCLEAN_LEADER_ELECTION_ENABLE: "false",
-        // Whoever reaches a broker could delete a channel's blocks.
-        KAFKA_DELETE_TOPIC_ENABLE: "false",
-        KAFKA_LOG_RETENTION_MS: "-1",
-        KAFKA_MESSAGE_MAX_BYTES: messageMaxBytes,
-        KAFKA_REPLICA_FETCH_MAX_BYTES: messageMaxBytes,
-        ...(everyBrokerHasZone ? { KAFKA_BROKER_RACK: zoneOf(broker.server) ?? "" } : {}),
-        KAFKA_HEAP_OPTS: `-Xms${(limits.heapMiB ?? 512) / 4}m -Xmx${limits.heapMiB ?? 512}m`,
-        ...part.env,
-      },
+      ...javaServer({
+        libraries: ["/opt/kafka/libs", "/usr/share/java/kafka"],
+        jvmOptions: [
+          `-Xms${heapMiB / 4}m`,
+          `-Xmx${heapMiB}m`,
+          ...gcOptions,
+          `-Dlog4j.configuration=file:${logging.path}`,
+        ],
+        mainClass: "kafka.Kafka",
+        configFile: "server.properties",
+        properties: {
+          ...Object.fromEntries(Object.entries(kafkaProperties).map(([key, value]) => [key, String(value)])),
+          "broker.id": String(broker.id),
+          "zookeeper.connect": connectString(zookeeper),
+          listeners: `${protocol}://${broker.address}:${broker.client}`,
+          "advertised.listeners": `${protocol}://${broker.name}:${broker.client}`,
+          "log.dirs": "/var/lib/kafka/data",
+          "min.insync.replicas": String(minInSync),
+          "default.replication.factor": String(replicas),
+          "offsets.topic.replication.factor": String(replicas),
+          "unclean.leader.election.enable": "false",
+          // Whoever reaches a broker could delete a channel's blocks.
+          "delete.topic.enable": "false",
+          "log.retention.ms": "-1",
+          "message.max.bytes": messageMaxBytes,
+          "replica.fetch.max.bytes": messageMaxBytes,
+          ...(everyBrokerHasZone ? { "broker.rack": zoneOf(broker.server) ?? "" } : {}),
+          ...part.properties,
+        },
+        volumes: [
+          dataVolume(context, broker.name, "data", "/var/lib/kafka/data", { "broker.id": String(broker.id) }),
+        ],
+        files: [logging, ...part.files],
+      }),
       hosts,
-      volumes: [
-        dataVolume(context, broker.name, "data", "/var/lib/kafka/data", { "broker.id": String(broker.id) }),
-      ],
-      files: part.files,
       ports: [{ ...placement.sharedPort("client", broker.server, broker.client), ...part.clientPort }],
       limits,
       // A controlled shutdown hands over the broker's partitions first (measured: 1.6-3.3 s without load).
@@ -91,9 +118,4 @@ export function planKafka(context: KafkaContext, zookeeper: readonly ZooKeeperMe
       clientPort: broker.client,
     };
   });
-}
-
-/** Environment variable that sets a broker property: `num.io.threads` is `KAFKA_NUM_IO_THREADS`. */
-export function propertyVariable(property: string): string {
-  return `KAFKA_${property.toUpperCase().replaceAll(".", "_")}`;
 }

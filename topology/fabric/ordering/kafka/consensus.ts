@@ -34,7 +34,7 @@ export function planKafkaConsensus(context: KafkaContext): Consensus {
           ORDERER_KAFKA_RETRY_LONGTOTAL: "12h",
           ORDERER_KAFKA_TOPIC_REPLICATIONFACTOR: String(ordering.replicas),
         },
-        lastEnv: part.env,
+        lastEnv: part.env ?? {},
         files: part.files,
       };
     },

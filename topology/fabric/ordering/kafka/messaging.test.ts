@@ -21,7 +21,7 @@ const serviceOf = (plan: Plan, name: string) => {
   return service;
 };
 const filesOf = (files: readonly PlannedFile[]) =>
-  files.map(({ path, mode, source }) => `${mode} ${path} ${source.kind === "text" ? "" : source.name}`);
+  files.flatMap(({ path, mode, source }) => (source.kind === "text" ? [] : `${mode} ${path} ${source.name}`));
 
 test.each([
   { tier: "trial", tls: undefined, speaks: false },
@@ -43,26 +43,30 @@ describe("with TLS", () => {
   const plan = planWith(true);
 
   test("a ZooKeeper server listens for clients on TLS only, and asks them and its ensemble for certificates", () => {
-    const { env, files } = serviceOf(plan, "zookeeper2");
-    expect(env.ZOO_SERVERS).toBe(
-      "server.1=zookeeper1:2888:3888 server.2=zookeeper2:2888:3888 server.3=zookeeper3:2888:3888",
+    const { files } = serviceOf(plan, "zookeeper2");
+    const config = files.find(({ path }) => path === "/etc/consortium/zoo.cfg")?.source;
+    const lines = config?.kind === "text" ? config.text.split("\n") : [];
+    expect(new Set(lines.filter((line) => /^(server|secure|client|ssl)/.test(line)))).toEqual(
+      new Set([
+        "server.1=zookeeper1:2888:3888",
+        "server.2=zookeeper2:2888:3888",
+        "server.3=zookeeper3:2888:3888",
+        "serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory",
+        "secureClientPort=2181",
+        "secureClientPortAddress=10.0.0.12",
+        "ssl.keyStore.location=/conf/tls/server.pem",
+        "ssl.keyStore.type=PEM",
+        "ssl.trustStore.location=/conf/tls/ca.pem",
+        "ssl.trustStore.type=PEM",
+        "ssl.clientAuth=need",
+        "sslQuorum=true",
+        "ssl.quorum.keyStore.location=/conf/tls/server.pem",
+        "ssl.quorum.keyStore.type=PEM",
+        "ssl.quorum.trustStore.location=/conf/tls/ca.pem",
+        "ssl.quorum.trustStore.type=PEM",
+        "ssl.quorum.clientAuth=need",
+      ]),
     );
-    expect(env.ZOO_CFG_EXTRA?.split(" ")).toEqual([
-      "serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory",
-      "secureClientPort=2181",
-      "secureClientPortAddress=10.0.0.12",
-      "ssl.keyStore.location=/conf/tls/server.pem",
-      "ssl.keyStore.type=PEM",
-      "ssl.trustStore.location=/conf/tls/ca.pem",
-      "ssl.trustStore.type=PEM",
-      "ssl.clientAuth=need",
-      "sslQuorum=true",
-      "ssl.quorum.keyStore.location=/conf/tls/server.pem",
-      "ssl.quorum.keyStore.type=PEM",
-      "ssl.quorum.trustStore.location=/conf/tls/ca.pem",
-      "ssl.quorum.trustStore.type=PEM",
-      "ssl.quorum.clientAuth=need",
-    ]);
     expect(filesOf(files)).toEqual([
       "0600 /conf/tls/server.pem messaging/zookeeper/zookeeper2/pair",
       "0644 /conf/tls/ca.pem messaging/zookeeper/ca",
@@ -70,25 +74,26 @@ describe("with TLS", () => {
   });
 
   test("a broker has no plain listener, asks for certificates, and dials ZooKeeper with one of its own", () => {
-    const { env, files } = serviceOf(plan, "kafka3");
-    const { KAFKA_HEAP_OPTS: _heap, ...rest } = env;
+    const { properties = {}, files } = serviceOf(plan, "kafka3");
     expect(
-      Object.fromEntries(Object.entries(rest).filter(([key]) => /LISTENERS|SSL|SECURITY|OPTS/.test(key))),
+      Object.fromEntries(
+        Object.entries(properties).filter(([key]) => /listeners|ssl|security|Socket/.test(key)),
+      ),
     ).toEqual({
-      KAFKA_LISTENERS: "SSL://10.0.0.16:9092",
-      KAFKA_ADVERTISED_LISTENERS: "SSL://kafka3:9092",
-      KAFKA_SECURITY_INTER_BROKER_PROTOCOL: "SSL",
-      KAFKA_SSL_CLIENT_AUTH: "required",
-      KAFKA_SSL_KEYSTORE_TYPE: "PEM",
-      KAFKA_SSL_KEYSTORE_LOCATION: "/etc/kafka/tls/broker.pem",
-      KAFKA_SSL_TRUSTSTORE_TYPE: "PEM",
-      KAFKA_SSL_TRUSTSTORE_LOCATION: "/etc/kafka/tls/kafka-ca.pem",
-      KAFKA_ZOOKEEPER_SSL_CLIENT_ENABLE: "true",
-      KAFKA_ZOOKEEPER_SSL_KEYSTORE_TYPE: "PEM",
-      KAFKA_ZOOKEEPER_SSL_KEYSTORE_LOCATION: "/etc/kafka/tls/zookeeper-client.pem",
-      KAFKA_ZOOKEEPER_SSL_TRUSTSTORE_TYPE: "PEM",
-      KAFKA_ZOOKEEPER_SSL_TRUSTSTORE_LOCATION: "/etc/kafka/tls/zookeeper-ca.pem",
-      KAFKA_OPTS: "-Dzookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty",
+      listeners: "SSL://10.0.0.16:9092",
+      "advertised.listeners": "SSL://kafka3:9092",
+      "security.inter.broker.protocol": "SSL",
+      "ssl.client.auth": "required",
+      "ssl.keystore.type": "PEM",
+      "ssl.keystore.location": "/etc/kafka/tls/broker.pem",
+      "ssl.truststore.type": "PEM",
+      "ssl.truststore.location": "/etc/kafka/tls/kafka-ca.pem",
+      "zookeeper.ssl.client.enable": "true",
+      "zookeeper.ssl.keystore.type": "PEM",
+      "zookeeper.ssl.keystore.location": "/etc/kafka/tls/zookeeper-client.pem",
+      "zookeeper.ssl.truststore.type": "PEM",
+      "zookeeper.ssl.truststore.location": "/etc/kafka/tls/zookeeper-ca.pem",
+      "zookeeper.clientCnxnSocket": "org.apache.zookeeper.ClientCnxnSocketNetty",
     });
     expect(filesOf(files)).toEqual([
       "0600 /etc/kafka/tls/broker.pem messaging/kafka/kafka3/pair",

@@ -19,16 +19,18 @@ export function speaksTls(tier: Tier, ordering: Pick<KafkaOrderingSettings, "tls
 
 /** What a planner adds to a service that takes part in messaging. */
 export interface MessagingPart {
-  readonly env: Readonly<Record<string, string>>;
+  /** An orderer's environment variables. */
+  readonly env?: Readonly<Record<string, string>>;
+  /** Entries of a broker's or ZooKeeper server's configuration file. */
+  readonly properties?: Readonly<Record<string, string>>;
   readonly files: readonly PlannedFile[];
   /** The authority whose certificate its client port asks for. */
   readonly clientPort: Pick<PlannedPort, "authority">;
 }
 
 /** The part of a service in a cluster without TLS. */
-export const noPart: MessagingPart = { env: {}, files: [], clientPort: {} };
+export const noPart: MessagingPart = { files: [], clientPort: {} };
 
-/** ZooKeeper's entrypoint gives this folder to the server's user, so that the server can read its key. */
 const zookeeperFolder = "/conf/tls";
 const brokerFolder = "/etc/kafka/tls";
 
@@ -36,23 +38,21 @@ const brokerFolder = "/etc/kafka/tls";
 export function zookeeperPart(name: string, address: string, clientPort: number): MessagingPart {
   const pair = `${zookeeperFolder}/server.pem`;
   const authority = `${zookeeperFolder}/ca.pem`;
-  const stores = (prefix: string) => [
-    `${prefix}.keyStore.location=${pair}`,
-    `${prefix}.keyStore.type=PEM`,
-    `${prefix}.trustStore.location=${authority}`,
-    `${prefix}.trustStore.type=PEM`,
-    `${prefix}.clientAuth=need`,
-  ];
+  const stores = (prefix: string) => ({
+    [`${prefix}.keyStore.location`]: pair,
+    [`${prefix}.keyStore.type`]: "PEM",
+    [`${prefix}.trustStore.location`]: authority,
+    [`${prefix}.trustStore.type`]: "PEM",
+    [`${prefix}.clientAuth`]: "need",
+  });
   return {
-    env: {
-      ZOO_CFG_EXTRA: [
-        "serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory",
-        `secureClientPort=${clientPort}`,
-        `secureClientPortAddress=${address}`,
-        ...stores("ssl"),
-        "sslQuorum=true",
-        ...stores("ssl.quorum"),
-      ].join(" "),
+    properties: {
+      serverCnxnFactory: "org.apache.zookeeper.server.NettyServerCnxnFactory",
+      secureClientPort: String(clientPort),
+      secureClientPortAddress: address,
+      ...stores("ssl"),
+      sslQuorum: "true",
+      ...stores("ssl.quorum"),
     },
     files: [secret(pair, material.clusterPair("zookeeper", name)), authorityFile(authority, "zookeeper")],
     clientPort: { authority: "zookeeper" },
@@ -72,24 +72,22 @@ export function brokerPart(name: string, brokers: readonly string[], domain: str
   const zookeeperPair = `${brokerFolder}/zookeeper-client.pem`;
   const zookeeperAuthority = `${brokerFolder}/zookeeper-ca.pem`;
   return {
-    env: {
-      KAFKA_SECURITY_INTER_BROKER_PROTOCOL: "SSL",
-      KAFKA_SSL_CLIENT_AUTH: "required",
-      KAFKA_AUTHORIZER_CLASS_NAME: "kafka.security.authorizer.AclAuthorizer",
-      KAFKA_ALLOW_EVERYONE_IF_NO_ACL_FOUND: "true",
-      KAFKA_SUPER_USERS: [...brokers, operator].map((holder) => `User:CN=${holder},O=${domain}`).join(";"),
-      KAFKA_SSL_KEYSTORE_TYPE: "PEM",
-      KAFKA_SSL_KEYSTORE_LOCATION: pair,
-      KAFKA_SSL_TRUSTSTORE_TYPE: "PEM",
-      KAFKA_SSL_TRUSTSTORE_LOCATION: authority,
-      KAFKA_ZOOKEEPER_SSL_CLIENT_ENABLE: "true",
-      KAFKA_ZOOKEEPER_SSL_KEYSTORE_TYPE: "PEM",
-      KAFKA_ZOOKEEPER_SSL_KEYSTORE_LOCATION: zookeeperPair,
-      KAFKA_ZOOKEEPER_SSL_TRUSTSTORE_TYPE: "PEM",
-      KAFKA_ZOOKEEPER_SSL_TRUSTSTORE_LOCATION: zookeeperAuthority,
-      // This property has a capital letter, which the entrypoint's variables cannot express. Kafka also reads it from
-      // the JVM.
-      KAFKA_OPTS: "-Dzookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty",
+    properties: {
+      "security.inter.broker.protocol": "SSL",
+      "ssl.client.auth": "required",
+      "authorizer.class.name": "kafka.security.authorizer.AclAuthorizer",
+      "allow.everyone.if.no.acl.found": "true",
+      "super.users": [...brokers, operator].map((holder) => `User:CN=${holder},O=${domain}`).join(";"),
+      "ssl.keystore.type": "PEM",
+      "ssl.keystore.location": pair,
+      "ssl.truststore.type": "PEM",
+      "ssl.truststore.location": authority,
+      "zookeeper.ssl.client.enable": "true",
+      "zookeeper.ssl.keystore.type": "PEM",
+      "zookeeper.ssl.keystore.location": zookeeperPair,
+      "zookeeper.ssl.truststore.type": "PEM",
+      "zookeeper.ssl.truststore.location": zookeeperAuthority,
+      "zookeeper.clientCnxnSocket": "org.apache.zookeeper.ClientCnxnSocketNetty",
     },
     files: [
       secret(pair, material.clusterPair("kafka", name)),

@@ -4,6 +4,7 @@ import { sortedEntries } from "../../../names.js";
 import { besideWritten } from "../../../ports.js";
 import { rolePorts } from "../../roles.js";
 import type { KafkaContext } from "./context.js";
+import { javaServer } from "./java-server.js";
 import { noPart, speaksTls, zookeeperPart } from "./messaging.js";
 
 /** Name of the ensemble's quorum. */
@@ -15,6 +16,20 @@ export interface ZooKeeperMember extends PlannedService {
   readonly memberId: number;
   readonly clientPort: number;
 }
+
+const commonProperties = {
+  dataDir: "/data",
+  dataLogDir: "/datalog",
+  // The defaults of the zookeeper image.
+  tickTime: "2000",
+  initLimit: "5",
+  syncLimit: "2",
+  // The gates read srvr and mntr. Every other command stays off.
+  "4lw.commands.whitelist": "srvr,mntr",
+  "admin.enableServer": "false",
+  "autopurge.snapRetainCount": "3",
+  "autopurge.purgeInterval": "1",
+};
 
 /**
  * The ensemble, in order of id. It listens on the private address only: 3.8 takes the address of a plain port from the
@@ -40,19 +55,18 @@ export function planZooKeeper(context: KafkaContext): ZooKeeperMember[] {
     });
 
   const tls = speaksTls(context.tier, context.fabric.ordering);
-  const servers = members
-    .map((m) => `server.${m.id}=${m.name}:${m.quorum}:${m.election}${tls ? "" : `;${m.address}:${m.client}`}`)
-    .join(" ");
+  const servers = Object.fromEntries(
+    members.map((m) => [
+      `server.${m.id}`,
+      `${m.name}:${m.quorum}:${m.election}${tls ? "" : `;${m.address}:${m.client}`}`,
+    ]),
+  );
   const hosts = placement.hostEntries(members);
   const limits = limitsOf(context, "zookeeper");
+  const { heapMiB = 256 } = limits;
 
   return members.map((member): ZooKeeperMember => {
     const part = tls ? zookeeperPart(member.name, member.address, member.client) : noPart;
-    // By default its quorum ports bind the address that its name resolves to. A new pod may not have that one.
-    const extra = [
-      ...(part.env.ZOO_CFG_EXTRA ? [part.env.ZOO_CFG_EXTRA] : []),
-      ...(member.address === placement.addressOf(member.server) ? [] : ["quorumListenOnAllIPs=true"]),
-    ];
     return {
       name: member.name,
       container: containerOf(context, member.name),
@@ -62,24 +76,28 @@ export function planZooKeeper(context: KafkaContext): ZooKeeperMember[] {
       phase: "zookeeper",
       server: member.server,
       image: "fabric-zookeeper",
-      command: [],
-      env: {
-        ZOO_MY_ID: String(member.id),
-        ZOO_SERVERS: servers,
-        // The gates read srvr and mntr. Every other command stays off.
-        ZOO_4LW_COMMANDS_WHITELIST: "srvr,mntr",
-        ZOO_ADMINSERVER_ENABLED: "false",
-        ZOO_AUTOPURGE_SNAPRETAINCOUNT: "3",
-        ZOO_AUTOPURGE_PURGEINTERVAL: "1",
-        JVMFLAGS: `-Xms${(limits.heapMiB ?? 256) / 2}m -Xmx${limits.heapMiB ?? 256}m`,
-        ...(extra.length > 0 ? { ZOO_CFG_EXTRA: extra.join(" ") } : {}),
-      },
+      ...javaServer({
+        libraries: ["/apache-zookeeper-*/lib"],
+        // The image's logging configuration.
+        classPath: ["/conf"],
+        setup: [`[ -s /data/myid ] || echo ${member.id} >/data/myid`],
+        jvmOptions: [`-Xms${heapMiB / 2}m`, `-Xmx${heapMiB}m`],
+        mainClass: "org.apache.zookeeper.server.quorum.QuorumPeerMain",
+        configFile: "zoo.cfg",
+        properties: {
+          ...commonProperties,
+          ...servers,
+          ...part.properties,
+          // By default its quorum ports bind the address that its name resolves to. A new pod may not have that one.
+          ...(member.address === placement.addressOf(member.server) ? {} : { quorumListenOnAllIPs: "true" }),
+        },
+        volumes: [
+          dataVolume(context, member.name, "data", "/data", { myid: String(member.id) }),
+          dataVolume(context, member.name, "datalog", "/datalog"),
+        ],
+        files: part.files,
+      }),
       hosts,
-      volumes: [
-        dataVolume(context, member.name, "data", "/data", { myid: String(member.id) }),
-        dataVolume(context, member.name, "datalog", "/datalog"),
-      ],
-      files: part.files,
       ports: [
         { ...placement.sharedPort("client", member.server, member.client), ...part.clientPort },
         placement.sharedPort("quorum", member.server, member.quorum),

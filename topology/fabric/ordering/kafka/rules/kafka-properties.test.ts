@@ -37,12 +37,7 @@ test("every property that a planned broker is given is refused from the user", (
   const [broker] = planNetwork(settingsWith(), { stack: "test" }).services.filter(
     ({ role }) => role === "kafka",
   );
-  const properties = Object.keys(broker?.env ?? {}).map((key) =>
-    key
-      .replace(/^KAFKA_/, "")
-      .toLowerCase()
-      .replaceAll("_", "."),
-  );
+  const properties = Object.keys(broker?.properties ?? {}).map((key) => key.toLowerCase());
   const { ordering } = fabricWith({
     "fabric.ordering.kafkaProperties": Object.fromEntries(properties.map((property) => [property, 1])),
   });

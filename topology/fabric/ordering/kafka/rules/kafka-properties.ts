@@ -29,6 +29,7 @@ const managed: Readonly<Record<string, string>> = {
   "heap.opts": "the tier's heap",
   "jvm.opts": "the tier's heap",
   opts: "ordering.tls",
+  "zookeeper.clientcnxnsocket": "ordering.tls",
   "security.inter.broker.protocol": "ordering.tls",
   "authorizer.class.name": "ordering.tls",
   "super.users": "ordering.tls",
@@ -45,7 +46,7 @@ const managedTls = /^(zookeeper\.|listener\.name\.[^.]+\.)?ssl\.(client|key|trus
 const secretProperty =
   /password|secret|token|credential|jaas\.config|(keystore|master|private)\.key|certificate\.chain|truststore\.certificates/;
 
-/** Whether a property is a secret or has one in it. These properties stand in the committed plan and in `docker inspect`. */
+/** Whether a property is a secret or has one in it. These properties stand in the committed plan. */
 function isSecret(property: string, value: string): boolean {
   return secretProperty.test(property) || withoutLogins(value) !== value;
 }
@@ -71,7 +72,7 @@ export const kafkaProperties: Rule<KafkaOrderingSettings> = {
             message: "a broker property that holds a secret",
             found: "(not shown)",
             allowed:
-              "properties that everybody may read: they stand in the plan and in the container's environment",
+              "properties that everybody may read: they stand in the plan and in the broker's configuration file",
             remedy: "remove it, and change the secret if this file was committed",
           }),
         ];
