@@ -25,7 +25,8 @@ faults/RESULTS.md; with --no-record they are only shown.
 
 Examples:
   npm run faults -- --list
-  npm run faults -- --only broker-killed host-cut
+  npm run faults -- --only disk-full host-cut
+  npm run faults -- --only random-raft --seed 3 --steps 40
   npm run faults -- --few 2 --seed 7 --no-record
 
 Exit status: 0 all survived, 1 one did not, 2 wrong usage, or one that was named cannot run here.`;
@@ -35,6 +36,7 @@ interface Options {
   readonly only: readonly string[];
   readonly few?: number;
   readonly seed: number;
+  readonly steps: number;
   readonly record: boolean;
   readonly keep?: true;
 }
@@ -61,6 +63,7 @@ const program = new Command("faults")
     whole,
     Date.now() % 100_000,
   )
+  .option("--steps <count>", "steps of a randomised scenario", whole, 20)
   .option("--no-record", "leave the result files as they are")
   .option("--keep", "leave the hosts and the network")
   .addHelpText("after", details)
@@ -91,7 +94,7 @@ async function main(options: Options): Promise<void> {
     }
     const bed = await Bed.make(name, say);
     for (const trial of here) {
-      const result = await runTrial(trial, bed, options.seed);
+      const result = await runTrial(trial, bed, options);
       results.push(result);
       if (options.record) await record(results);
     }
@@ -106,13 +109,13 @@ async function main(options: Options): Promise<void> {
   if (lost.length > 0) process.exitCode = 1;
 }
 
-async function runTrial(trial: Trial, bed: Bed, seed: number): Promise<TrialResult> {
+async function runTrial(trial: Trial, bed: Bed, { seed, steps }: Options): Promise<TrialResult> {
   say(`== ${trial.name}: ${trial.title}`);
   const findings = new Findings((line) => say(`   ${line}`));
   try {
     if (trial.starts === "network") await bed.network();
     // Each trial has its own numbers, so that it runs the same alone.
-    await trial.run({ bed, findings, chance: chanceOf(seed) });
+    await trial.run({ bed, findings, seed, steps, chance: chanceOf(seed) });
   } catch (error) {
     findings.problem(messageOf(error));
     bed.unsure();

@@ -7,6 +7,9 @@ import type { Findings } from "./result.js";
 export interface Stage {
   readonly bed: Bed;
   readonly chance: Chance;
+  readonly seed: number;
+  /** How many steps a randomised scenario draws. */
+  readonly steps: number;
   readonly findings: Findings;
 }
 

@@ -1,3 +1,4 @@
+import { randomisedScenarios } from "./random/run.js";
 import type { Trial } from "./trial.js";
 import { bftChanged } from "./trials/bft.js";
 import { raftChanged } from "./trials/changed.js";
@@ -17,20 +18,13 @@ import {
 import { hostDown } from "./trials/host-down.js";
 import { hostLostInFirstUp } from "./trials/host-lost-in-first-up.js";
 import { hostCut, hostsPowerCut, hostsRestarted, raftHostCut, raftHostsPowerCut } from "./trials/hosts.js";
-import { interruptedRoll } from "./trials/interrupted-roll.js";
 import { killFirstUp } from "./trials/kill-first-up.js";
-import {
-  brokerKilled,
-  ordererKilled,
-  peerKilled,
-  raftOrdererKilled,
-  zookeeperKilled,
-} from "./trials/killed.js";
 import { alarmsRaised } from "./trials/kubernetes/alarms.js";
 import { clusterChanged, imagesChanged, kafkaInPods, podsRolled } from "./trials/kubernetes/changed.js";
 import { nodeLost, podsDeleted, volumesLost } from "./trials/kubernetes/lost.js";
 import { kafkaMigrated } from "./trials/migrated.js";
 import { persistence } from "./trials/persistence.js";
+import { quorumCheck } from "./trials/quorum-check.js";
 import { clockOff, wrongHostKey } from "./trials/refused.js";
 import { revertScenarios } from "./trials/reverted.js";
 import { revoked } from "./trials/revoked.js";
@@ -44,26 +38,22 @@ export const trials: readonly Trial[] = [
   wrongHostKey,
   clockOff,
   hostDown,
-  interruptedRoll,
-  brokerKilled,
-  zookeeperKilled,
-  ordererKilled,
-  peerKilled,
   hostCut,
   hostsRestarted,
   hostsPowerCut,
   diskFull,
   containerRemoved,
-  raftOrdererKilled,
   raftHostCut,
   raftHostsPowerCut,
   raftContainerRemoved,
   daemonDefaults,
   raftOrderersRolled,
+  quorumCheck,
   raftDisksLost,
   raftMachineLost,
   raftChanged,
   raftChangesCut,
+  ...randomisedScenarios,
   couchdbChanged,
   persistence,
   expiredInHibernation,

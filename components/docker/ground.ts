@@ -42,8 +42,10 @@ export class DockerGround implements Ground {
   readonly #keep: boolean;
   readonly #servers: ReadonlyMap<string, Server>;
   readonly #bridges: ReadonlyMap<string, docker.Network>;
+  readonly #previous: GroundArgs["stack"]["previous"];
 
   constructor({ stack, founded }: GroundArgs, place: StateParent) {
+    this.#previous = stack.previous;
     const { plan, login } = stack;
     this.#keep = plan.data === "keep";
     const id = `${place.name}-id`;
@@ -143,6 +145,7 @@ export class DockerGround implements Ground {
       {
         quorum,
         network: this.network,
+        previous: this.#previous,
         after,
         ...(client ? { client } : {}),
         describe: containerMembers({

@@ -37,8 +37,10 @@ export class KubernetesGround implements Ground {
   /** The gate of each member's quorum, by member. */
   readonly #formed = new Gates();
   readonly outside: Ground["outside"];
+  readonly #previous: GroundArgs["stack"]["previous"];
 
   constructor(plan: ClusterPlan, { stack, founded }: GroundArgs, { name, parent }: StateParent) {
+    this.#previous = stack.previous;
     const options = parent ? { parent } : {};
     const id = new random.RandomId(
       `${name}-id`,
@@ -103,7 +105,14 @@ export class KubernetesGround implements Ground {
     const made = new Quorum(
       type,
       quorum.name,
-      { quorum, network: this.network, describe, after, ...(client ? { client } : {}) },
+      {
+        quorum,
+        network: this.network,
+        previous: this.#previous,
+        describe,
+        after,
+        ...(client ? { client } : {}),
+      },
       { parent },
     );
     for (const { name } of quorum.members) this.#formed.set(name, made.formed);

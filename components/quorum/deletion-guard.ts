@@ -48,30 +48,28 @@ export class DeletionGuard {
   /**
    * Creates a member with its guard.
    * @param args.after the gates that precede the member's turn
-   * @param args.unguarded runs in its turn if the state has no guard yet, as in the first update after an older release
+   * @param args.firstCheck runs in its turn. For a member of an older release, which has no guard in the state yet
    */
   protect(
     member: GateMember,
-    args: Pick<Turn, "after"> & { readonly parent: pulumi.Resource; unguarded(): Promise<void> },
+    args: Pick<Turn, "after"> & {
+      readonly parent: pulumi.Resource;
+      readonly firstCheck: (() => Promise<void>) | undefined;
+    },
     create: (after: Turn["after"]) => Running,
   ): Running {
-    const name = `${member.name}-guard`;
     this.#phases.set(member.name, "waiting");
-    const guard = new pulumi.ComponentResource(
-      "consortium:quorum:DeletionGuard",
-      name,
-      {},
-      {
-        parent: args.parent,
-        dependsOn: args.after,
-        hooks: { beforeCreate: [new pulumi.ResourceHook(name, args.unguarded)] },
-      },
-    );
     const running = create(
-      known(guard.urn).then(async () => {
-        if (!pulumi.runtime.isDryRun()) await known(this.#network);
+      args.after.then(async (gates) => {
+        if (pulumi.runtime.isDryRun()) return gates;
+        await known(
+          pulumi.all([this.#network, ...gates.map((gate) => pulumi.output(gate).apply(({ urn }) => urn))]),
+        );
+        await args.firstCheck?.().catch((error: unknown) => {
+          throw new pulumi.RunError(messageOf(error));
+        });
         this.#phases.set(member.name, "updating");
-        return args.after;
+        return gates;
       }),
     );
     running.resource.urn.apply(() => this.#phases.set(member.name, "done"));
@@ -87,7 +85,7 @@ export class DeletionGuard {
         logging: command.local.Logging.None,
       },
       {
-        parent: guard,
+        parent: args.parent,
         dependsOn: [running.resource],
         deleteBeforeReplace: true,
         replaceOnChanges: ["triggers"],

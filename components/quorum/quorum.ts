@@ -3,6 +3,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { deadlineSeconds, gateMember, heldMembers } from "../../steps/gates/member.js";
 import type { TlsClient } from "../../steps/tls-over.js";
 import type { PlannedQuorum } from "../../topology/model/quorum.js";
+import type { StoredResource } from "../../topology/model/stored-resource.js";
 import { quorumRulesOf } from "../../topology/networks.js";
 import { unavoidableOutage } from "../../topology/quorum/may-restart.js";
 import type { Refilled } from "../ground.js";
@@ -19,6 +20,8 @@ import { Updates } from "./updates.js";
 export interface QuorumArgs {
   readonly quorum: PlannedQuorum;
   readonly network: NetworkIdentity;
+  /** The state before this run. */
+  readonly previous: readonly StoredResource[];
   readonly describe: DescribeMember;
   /**
    * What must be good before a member runs. The volumes do not wait for it, because volumes that already hold data must
@@ -120,14 +123,17 @@ export class Quorum extends pulumi.ComponentResource {
       const before = turns.before(service.name);
       const member = gateMember(service, server);
       const held = heldMembers().includes(service.name);
+      const stored = (suffix: string) =>
+        args.previous.some((one) => one.name === `${service.name}-${suffix}`);
+      const unguarded = !held && stored("in-sync") && !stored("quorum-check");
       const container = deletions.protect(
         member,
         {
           parent: this,
           after: isNew.then((born) => (born ? [ready] : [ready, before])),
-          async unguarded() {
-            if (!held && !(await isNew)) await runStep(asking("quorum-check", { member, unlessSpec: spec }));
-          },
+          firstCheck: unguarded
+            ? () => runStep(asking("quorum-check", { member, unlessSpec: spec }))
+            : undefined,
         },
         (after) => create({ isNew, after, held, guard, updates, asking }),
       );

@@ -100,6 +100,7 @@ export class GatewayPeer {
     channel: string,
     chaincode: string,
     call: readonly [string, ...string[]],
+    encoding: BufferEncoding = "utf8",
   ): Promise<{ readonly answer: string } | { readonly refused: string }> {
     const [name, ...args] = call;
     const proposal = this.#gateway
@@ -110,7 +111,7 @@ export class GatewayPeer {
     if (!unsigned) throw new Error("the proposal is empty");
     unsigned.setSignature(await this.#signer(proposal.getDigest()));
     const response = (await this.#endorser(unsigned)).getResponse();
-    const payload = Buffer.from(response?.getPayload_asU8() ?? []).toString();
+    const payload = Buffer.from(response?.getPayload_asU8() ?? []).toString(encoding);
     return response?.getStatus() === 200
       ? { answer: payload }
       : { refused: `${response?.getStatus() ?? "no status"} ${response?.getMessage() ?? ""}` };

@@ -1,0 +1,69 @@
+import { batchChanged } from "../changes.js";
+import { type Edit, mychannelOf, organizationOf, otherLogLevel } from "../edits.js";
+
+/** A valid edit that can be applied and reverted at any time. */
+export interface ReversibleEdit {
+  /** The quorum whose members it replaces. */
+  readonly rolls?: string;
+  /** @param id differs for each use: a removed node's volume stays, so its name is not used again */
+  edit(id: number): Edit;
+}
+
+/** The valid edits of a network on these four hosts. */
+export function validEdits(consensus: string, hosts: readonly string[]): Record<string, ReversibleEdit> {
+  const [first = "", , third = "", fourth = ""] = hosts;
+  const brokers: ReversibleEdit = {
+    rolls: "kafka",
+    edit: () => (config) => {
+      config["consortium:fabric"].ordering.kafkaProperties = { "num.io.threads": 4 };
+    },
+  };
+  const consenter: ReversibleEdit = {
+    edit: (id) => (config) => {
+      config["consortium:fabric"].ordering.orderers[`orderer${100 + id}`] = {
+        server: fourth,
+        port: 7150 + 10 * id,
+      };
+    },
+  };
+  return {
+    "orderers' log level": { rolls: "orderers", edit: () => otherLogLevel },
+    "peers' log level": {
+      rolls: "peers-Org5",
+      edit: () => (config) => {
+        const logLevel = "gossip=warn:info";
+        organizationOf(config, "Org5").peers = {
+          foo27: { server: third, logLevel },
+          bar: { server: fourth, logLevel },
+        };
+      },
+    },
+    "batch size": { edit: () => batchChanged.edit },
+    "another peer": {
+      edit: (id) => (config) => {
+        const organization = organizationOf(config, "Org1");
+        organization.peers = {
+          ...organization.peers,
+          [`peer${100 + id}`]: { server: first, port: 7151 + 10 * id },
+        };
+      },
+    },
+    ...(consensus === "kafka" ? { "brokers' properties": brokers } : { "another orderer": consenter }),
+  };
+}
+
+/** Mistyped edits. Each must be refused before anything changes. */
+export const mistakes: Readonly<Record<string, Edit>> = {
+  "ordering organisation's name": (config) => {
+    Object.assign(config["consortium:fabric"].ordering.organization ?? {}, { name: "OrdererOrgs" });
+  },
+  "organisation's domain": (config) => {
+    organizationOf(config, "Org5").domain = "org5.exmaple.com";
+  },
+  "user's name": (config) => {
+    organizationOf(config, "Org5").users = ["Usr1", "Eve"];
+  },
+  "policy without admins": (config) => {
+    mychannelOf(config).policies = { Admins: "OR('Org1MSP.peer')" };
+  },
+};

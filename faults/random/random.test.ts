@@ -1,0 +1,51 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { chanceOf } from "../chance.js";
+import { quorumLosses } from "./quorum-history.js";
+import { drawSteps } from "./schedule.js";
+
+const choices = {
+  quorums: { a: ["a1", "a2", "a3"], b: ["b1", "b2"] },
+  edits: { level: { rolls: "a" }, batch: {} },
+  mistakes: ["typo"],
+};
+
+test("a seed gives the same steps, also in a shorter run, and every run ends with healing", () => {
+  fc.assert(
+    fc.property(fc.nat(), (seed) => {
+      const long = drawSteps(chanceOf(seed), 30, choices);
+      expect(drawSteps(chanceOf(seed), 10, choices)).toEqual([...long.slice(0, 9), { op: "heal" }]);
+    }),
+  );
+});
+
+test("no quorum gets a second fault before it is healed", () => {
+  fc.assert(
+    fc.property(fc.nat(), (seed) => {
+      const faulty = new Set<string>();
+      for (const step of drawSteps(chanceOf(seed), 40, choices)) {
+        if (step.op === "heal") faulty.clear();
+        if (step.op !== "fault") continue;
+        expect(faulty).not.toContain(step.member.charAt(0));
+        if (step.fault !== "crash") faulty.add(step.member.charAt(0));
+      }
+    }),
+  );
+});
+
+test.each([
+  { before: "abc", events: "kill a, die a, start a, kill b", losses: 0 },
+  { before: "abc", events: "kill a, kill b, start a", losses: 1 },
+  { before: "bc", events: "kill b, kill b, die b", losses: 1 },
+  { before: "bc", events: "kill a", losses: 0 },
+  { before: "bc", events: "die b", losses: 0 },
+  { before: "abc", events: "die a, kill b", losses: 1 },
+])("$before run, then $events: $losses quorum losses are ours", ({ before, events, losses }) => {
+  const history = events.split(", ").map((event, timeMs) => {
+    const [action = "", member = ""] = event.split(" ");
+    return { timeMs, action, member };
+  });
+  expect(quorumLosses([{ name: "q", members: [..."abc"], needed: 2 }], [...before], history)).toHaveLength(
+    losses,
+  );
+});

@@ -1,0 +1,289 @@
+import { X509Certificate } from "node:crypto";
+import { setTimeout as pause } from "node:timers/promises";
+import type { Revocation } from "../../config/fabric/certificates.js";
+import { messageOf } from "../../hosts/ssh/errors.js";
+import { revealed } from "../../ops/revealed.js";
+import { nameIn, type StateExport } from "../../ops/state.js";
+import { changed, onHost } from "../../test/e2e/support/hosts.js";
+import type { Person } from "../../test/load/gateway-peer.js";
+import type { Load } from "../../test/load/load.js";
+import { editMsp } from "../../topology/fabric/blocks/testing/edits.js";
+import { issueCrl } from "../../topology/fabric/pki/crl.js";
+import type { Bed } from "../bed.js";
+import type { BedName } from "../beds.js";
+import { changing, cutUp } from "../cut-run.js";
+import { type Edit, organizationOf } from "../edits.js";
+import { updateByHand } from "../orderers.js";
+import type { Trial } from "../trial.js";
+import { underLoad } from "../under-load.js";
+import { mistakes, type ReversibleEdit, validEdits } from "./edits.js";
+import {
+  commonBlock,
+  keepingQuorums,
+  requiredMembers,
+  requireEqualHashes,
+  requireRevoked,
+  userOf,
+} from "./invariants.js";
+import type { RequiredMembers } from "./quorum-history.js";
+import { drawSteps, type Interruption, type Step, stepText } from "./schedule.js";
+
+type Fault = Extract<Step, { op: "fault" }>["fault"];
+
+/** Carries out steps on a network and checks the invariants after each. */
+class Run {
+  readonly #bed: Bed;
+  readonly #load: Load;
+  readonly #quorums: readonly RequiredMembers[];
+  readonly #edits: Readonly<Record<string, ReversibleEdit>>;
+  readonly #applied = new Map<string, Edit>();
+  /** Lasting faults by member. */
+  readonly #faults = new Map<string, Fault>();
+  readonly #revoked: Person[];
+  /** Leaves the stack file once it is applied, which must not undo it. */
+  #revocation: Revocation[] | undefined;
+  #converged = true;
+
+  constructor(
+    bed: Bed,
+    load: Load,
+    network: { quorums: RequiredMembers[]; edits: Record<string, ReversibleEdit>; revoked: Person },
+  ) {
+    this.#bed = bed;
+    this.#load = load;
+    this.#quorums = network.quorums;
+    this.#edits = network.edits;
+    this.#revoked = [network.revoked];
+  }
+
+  /** @returns its outcome in a few words. @throws Error when an invariant does not hold */
+  async take(step: Step, id: number): Promise<string> {
+    if (step.op === "fault") return this.#inject(step.fault, step.member);
+    if (step.op === "heal") await this.#undoFaults();
+    let outcome = "";
+    await keepingQuorums(this.#bed, this.#quorums, async () => {
+      outcome = await this.#act(step, id);
+    });
+    if (this.#healthy && step.op !== "mistake") {
+      await this.#load.commits(5, 180);
+      await requireRevoked(await this.#bed.operations(), this.#revoked);
+    }
+    return outcome;
+  }
+
+  get #healthy(): boolean {
+    return this.#converged && this.#faults.size === 0;
+  }
+
+  async #act(step: Exclude<Step, { op: "fault" }>, id: number): Promise<string> {
+    switch (step.op) {
+      case "apply":
+        this.#applied.set(step.edit, this.#edits[step.edit]?.edit(id) ?? (() => {}));
+        return this.#up(step.interruption);
+      case "revert":
+        this.#applied.delete(step.edit);
+        return this.#up(step.interruption);
+      case "resume":
+        return this.#up();
+      case "mistake":
+        return this.#mistype(step.edit);
+      case "revoke":
+        return this.#revoke();
+      case "command":
+        return this.#command(step.command, step.member);
+      case "heal":
+        return this.#heal();
+    }
+  }
+
+  #write(mistake?: Edit): Promise<void> {
+    return this.#bed.configure((config) => {
+      for (const edit of this.#applied.values()) edit(config);
+      if (this.#revocation) config["consortium:fabric"].revoked = this.#revocation;
+      mistake?.(config);
+    });
+  }
+
+  /** On a healthy network an update must succeed. With a fault it may fail, and a gate that keeps waiting gets Ctrl-C. */
+  async #up(interruption?: Interruption, ...args: string[]): Promise<string> {
+    await this.#write();
+    const { how = "ctrl-c", delayMs = 0, at } = interruption ?? {};
+    const mustSucceed = this.#healthy;
+    const operations = new Set<string | undefined>([undefined]);
+    const when = (line: string) =>
+      (at === "first member"
+        ? /in-sync updated/.test(line)
+        : operations.add(changing(line)).size - 1 === at) ||
+      (this.#faults.size > 0 && Number(/waiting.*since (\d+) s/.exec(line)?.[1]) >= 15);
+    const run = await cutUp(this.#bed.stack, { how, delayMs, when }, ...args);
+    this.#converged = run.code === 0;
+    if (run.code === 0) {
+      this.#revocation = undefined;
+      return "applied";
+    }
+    if (run.at === undefined && mustSucceed) throw new Error(`pulumi up failed:\n${run.text.slice(-3000)}`);
+    if (run.at === undefined) return "failed";
+    if (how === "kill") await this.#bed.stack.consortium("repair", "--yes");
+    return `interrupted at ${run.at.slice(0, 200)}`;
+  }
+
+  async #mistype(name: string): Promise<string> {
+    const before = await this.#bed.containers();
+    await this.#write(mistakes[name]);
+    const refusal = await this.#bed.refusal("up", "--yes", "--skip-preview");
+    await this.#write();
+    const replaced = changed(before, await this.#bed.containers());
+    if (refusal === "" || replaced.length > 0 || / deleted /.test(refusal))
+      throw new Error(
+        `the mistake was not refused before any change (${replaced.join(", ")}):\n${refusal.slice(-2000)}`,
+      );
+    return "refused";
+  }
+
+  async #revoke(): Promise<string> {
+    if (!this.#revocation) {
+      this.#revoked.push(userOf(await this.#bed.operations(), "Org5", "Eve"));
+      const report = await this.#bed.stack.consortium<{ revoked: Revocation[] }>(
+        "certs",
+        "revoke",
+        "Eve@org5.example.com",
+        "--yes",
+      );
+      this.#revocation = report.revoked;
+    }
+    return this.#up();
+  }
+
+  async #command(command: string, member: string): Promise<string> {
+    if (command === "up --replace")
+      return this.#up(undefined, "--replace", `**::${(await this.#bed.service(member)).container}`);
+    const { code, stdout, stderr } = await this.#bed.stack.ask(command, member, "--yes");
+    if (code !== 0 && this.#healthy)
+      throw new Error(`${command} failed on a healthy network:\n${stdout}${stderr}`);
+    if (code === 0 && command === "stop" && !this.#faults.has(member)) this.#faults.set(member, "stop");
+    return code === 0 ? "done" : "refused";
+  }
+
+  async #inject(fault: Fault, member: string): Promise<string> {
+    const bed = this.#bed;
+    const containers = await bed.containers();
+    const { members = [] } = this.#quorums.find((quorum) => quorum.members.includes(member)) ?? {};
+    if (members.some((name) => containers[name]?.status !== "running"))
+      return "skipped: a member is down already";
+    const service = await bed.service(member);
+    if (fault === "crash") {
+      await bed.kill(service);
+      await pause(2000);
+      if (this.#healthy) await bed.whole();
+      return "done";
+    }
+    this.#faults.set(member, fault);
+    if (fault === "lose disk") await bed.loseDisk(member);
+    else
+      await onHost(
+        service.server,
+        `docker ${{ stop: "kill", pause: "pause", "remove container": "rm -fv" }[fault]} ${service.container}`,
+      );
+    return "done";
+  }
+
+  async #undoFaults(): Promise<void> {
+    for (const [member, { host, id, status }] of Object.entries(await this.#bed.containers()))
+      if (this.#faults.has(member) && status !== "running")
+        await onHost(host, `docker ${status === "paused" ? "unpause" : "start"} ${id}`);
+  }
+
+  async #heal(): Promise<string> {
+    const bed = this.#bed;
+    const [lost] = [...this.#faults].find(([, fault]) => fault === "lose disk") ?? [];
+    if (lost === undefined) await bed.up("--refresh");
+    else await bed.stack.consortium("replace", lost, "--yes");
+    this.#faults.clear();
+    this.#converged = true;
+    this.#revocation = undefined;
+    await this.#write();
+    await bed.whole();
+    const block = await commonBlock(bed);
+    await bed.up("--expect-no-changes");
+    await this.#load.commits(5, 180);
+    const operations = await bed.operations();
+    // A peer that was down may take a while to reconnect to an orderer.
+    for (const deadline = Date.now() + 120_000; ; await pause(5000))
+      try {
+        await requireEqualHashes(bed, operations, block);
+        return `converged, 0 changes, block ${block} equal`;
+      } catch (error) {
+        if (Date.now() > deadline) throw error;
+      }
+  }
+}
+
+/** Revokes Eve of Org1 in the channel only, so that the stack does not know of it. */
+async function revokeByHand(bed: Bed): Promise<Person> {
+  const user = userOf(await bed.operations(), "Org1", "Eve");
+  const { stdout } = await bed.stack.silently("stack", "export", "--show-secrets", "--stack", bed.stack.name);
+  const ca = (JSON.parse(stdout) as StateExport).deployment?.resources?.find(
+    ({ urn }) => nameIn(urn) === "Org1-ca-cert",
+  );
+  const serials = [new X509Certificate(user.certificate).serialNumber.toLowerCase()];
+  const crl = issueCrl(
+    { certificate: String(ca?.outputs?.certPem), key: String(revealed(ca?.inputs?.privateKeyPem)) },
+    [{ identity: "Eve", key: "", date: new Date().toISOString(), serials }],
+  );
+  await updateByHand(
+    bed,
+    editMsp((msp) => msp.addRevocationList(Buffer.from(crl))),
+  );
+  return user;
+}
+
+function randomised(on: BedName): Trial {
+  const name = `random-${on}`;
+  return {
+    name,
+    title:
+      "stack edits, mistakes, interruptions, commands and member faults, drawn from the seed, under load",
+    holds:
+      "nothing is lost, block hashes are equal, no command takes a quorum down, revocations stay, and up converges",
+    starts: "nothing",
+    bed: on,
+    async run(stage) {
+      const { bed, findings, chance, seed } = stage;
+      await bed.nothing();
+      await bed.change((config) => {
+        for (const organization of ["Org1", "Org5"])
+          organizationOf(config, organization).users = ["User1", "Eve"];
+      });
+      await bed.up();
+      const quorums = requiredMembers(await bed.plan());
+      const edits = validEdits(on, bed.hosts);
+      const revoked = await revokeByHand(bed);
+      const steps = drawSteps(chance, stage.steps, {
+        quorums: Object.fromEntries(quorums.map((quorum) => [quorum.name, quorum.members])),
+        edits,
+        mistakes: Object.keys(mistakes),
+      });
+      const rows: string[][] = [];
+      await underLoad(name, stage, async (load) => {
+        const run = new Run(bed, load, { quorums, edits, revoked });
+        for (const [index, step] of steps.entries()) {
+          const outcome = await run.take(step, index).catch((error: unknown) => {
+            const history = [...rows, [index + 1, stepText(step), "FAILED"]].map(
+              (row) => `  ${row.join(" | ")}`,
+            );
+            const repeat = `npm run faults -- --only ${name} --seed ${seed} --steps ${steps.length} --no-record`;
+            throw new Error(
+              [messageOf(error), `seed ${seed}:`, ...history, `To repeat it: ${repeat}`].join("\n"),
+            );
+          });
+          rows.push([String(index + 1), stepText(step), outcome]);
+          findings.say(rows[index]?.join(" | ") ?? "");
+        }
+      });
+      findings.detail({ title: `Steps of seed ${seed}`, header: ["", "step", "outcome"], rows });
+    },
+  };
+}
+
+/** Randomised fault tests in the manner of Jepsen. */
+export const randomisedScenarios: readonly Trial[] = [randomised("raft"), randomised("kafka")];

@@ -1,0 +1,105 @@
+import { type Chance, oneOf } from "../chance.js";
+
+/** How `pulumi up` is interrupted. */
+export interface Interruption {
+  readonly how: "kill" | "ctrl-c";
+  /** After the first member of a rolling update, or at the nth resource operation. */
+  readonly at: "first member" | number;
+  readonly delayMs: number;
+}
+
+const faults = ["stop", "stop", "pause", "crash", "remove container", "lose disk"] as const;
+const commands = ["restart", "stop", "up --replace"] as const;
+
+/** One step of a randomised run. Every step that edits the stack file also runs `pulumi up`. */
+export type Step =
+  | { readonly op: "apply" | "revert"; readonly edit: string; readonly interruption?: Interruption }
+  | { readonly op: "mistake"; readonly edit: string }
+  | { readonly op: "fault"; readonly fault: (typeof faults)[number]; readonly member: string }
+  | { readonly op: "command"; readonly command: (typeof commands)[number]; readonly member: string }
+  | { readonly op: "revoke" | "resume" | "heal" };
+
+/** What steps are drawn from. */
+export interface Choices {
+  /** Member names by quorum. */
+  readonly quorums: Readonly<Record<string, readonly string[]>>;
+  /** Valid edits by name, each with the quorum whose members it replaces. */
+  readonly edits: Readonly<Record<string, { readonly rolls?: string }>>;
+  readonly mistakes: readonly string[];
+}
+
+/**
+ * Draws `count` steps, of which the last is `heal`. They depend on the seed alone, and a shorter run is a prefix of a longer one.
+ * Until the next `heal`, each quorum gets at most one lasting fault and the network loses at most one disk.
+ */
+export function drawSteps(chance: Chance, count: number, { quorums, edits, mistakes }: Choices): Step[] {
+  const applied = new Set<string>();
+  const faulty = new Map<string, string>();
+  let interrupted = false;
+  // Defects need several things to happen to the same quorum, so most steps stay with the last one.
+  let focus = oneOf(chance, Object.keys(quorums));
+
+  const edit = (): Step => {
+    const name = oneOf(chance, applied.size > 0 && chance() < 0.3 ? [...applied] : Object.keys(edits));
+    const op = applied.delete(name) ? "revert" : "apply";
+    if (op === "apply") applied.add(name);
+    const rolls = edits[name]?.rolls;
+    focus = rolls ?? focus;
+    interrupted = chance() < 0.6;
+    if (!interrupted) return { op, edit: name };
+    const how = oneOf(chance, ["kill", "ctrl-c", "ctrl-c"] as const);
+    const moment =
+      rolls && chance() < 0.5
+        ? { at: "first member" as const, delayMs: 0 }
+        : { at: 1 + Math.floor(chance() * 12), delayMs: Math.floor(chance() * 1500) };
+    return { op, edit: name, interruption: { how, ...moment } };
+  };
+  const member = () => oneOf(chance, quorums[focus] ?? []);
+  const fault = (): Step => {
+    const diskLost = [...faulty.values()].includes("lose disk");
+    const drawn = oneOf(
+      chance,
+      faults.filter((one) => one !== "lose disk" || !diskLost),
+    );
+    if (drawn !== "crash") faulty.set(focus, drawn);
+    return { op: "fault", fault: drawn, member: member() };
+  };
+  const command = (): Step => {
+    const drawn = oneOf(chance, commands);
+    if (drawn === "stop" && !faulty.has(focus)) faulty.set(focus, drawn);
+    return { op: "command", command: drawn, member: member() };
+  };
+  const settle = (op: "resume" | "heal") => (): Step => {
+    interrupted = false;
+    if (op === "heal") faulty.clear();
+    return { op };
+  };
+
+  const next = (): Step => {
+    if (chance() < 0.25) focus = oneOf(chance, Object.keys(quorums));
+    const weighted: [number, () => Step][] = [
+      [faulty.size > 0 ? 2 : 6, edit],
+      [2, () => ({ op: "mistake", edit: oneOf(chance, mistakes) })],
+      [1, () => ({ op: "revoke" })],
+      [faulty.has(focus) ? 0 : interrupted ? 12 : 3, fault],
+      [faulty.has(focus) ? 6 : 1, command],
+      [interrupted ? 2 + 14 * faulty.size : 0, settle("resume")],
+      [4 * faulty.size, settle("heal")],
+    ];
+    return oneOf(
+      chance,
+      weighted.flatMap(([weight, draw]) => Array.from({ length: weight }, () => draw)),
+    )();
+  };
+  return [...Array.from({ length: count - 1 }, next), { op: "heal" }];
+}
+
+/** A step as one line. */
+export function stepText(step: Step): string {
+  if (step.op === "fault") return `fault: ${step.fault} ${step.member}`;
+  if (step.op === "command") return `command: ${step.command} ${step.member}`;
+  if (!("edit" in step)) return step.op;
+  const cut = "interruption" in step ? step.interruption : undefined;
+  const at = typeof cut?.at === "number" ? `operation ${cut.at}` : `the ${cut?.at}`;
+  return `${step.op}: ${step.edit}${cut ? ` (${cut.how} ${cut.delayMs} ms after ${at})` : ""}`;
+}
