@@ -3,6 +3,7 @@ import type { Trial } from "./trial.js";
 import { bftChanged } from "./trials/bft.js";
 import { raftChanged } from "./trials/changed.js";
 import { raftChangesCut } from "./trials/changes-cut.js";
+import { channelChangedByHand } from "./trials/channel-updates.js";
 import { containerRemoved, raftContainerRemoved } from "./trials/container-removed.js";
 import { couchdbChanged } from "./trials/couchdb.js";
 import { daemonDefaults } from "./trials/daemon-defaults.js";
@@ -54,6 +55,7 @@ export const trials: readonly Trial[] = [
   raftChanged,
   raftChangesCut,
   ...randomisedScenarios,
+  channelChangedByHand,
   couchdbChanged,
   persistence,
   expiredInHibernation,

@@ -1,10 +1,14 @@
 import { type ClientHttp2Stream, connect, constants } from "node:http2";
+import { unescape as percentDecode } from "node:querystring";
 import type { Duplex } from "node:stream";
 import { Bytes } from "./bytes.js";
 import { limits } from "./limits.js";
 
 /** Flag and length before each message. */
 const prefixBytes = 5;
+
+/** With the default of 64 KiB, a block of 49 MiB takes 800 round trips. */
+const windowBytes = 4 * 1024 * 1024;
 
 /** A gRPC call that ended with a status other than OK. */
 export class GrpcError extends Error {
@@ -22,7 +26,7 @@ export class GrpcError extends Error {
  * takes one, and ours go through SSH. The connection is closed afterwards.
  * @param path of the method, e.g. `/orderer.AtomicBroadcast/Deliver`
  * @param isLast whether no answer after this one is wanted
- * @param seconds until the last answer must be there
+ * @param seconds until the last answer must be there, plus the time to transfer what has arrived
  * @throws GrpcError, or Error when the connection breaks or no answer comes in time
  */
 export async function grpcCall(
@@ -32,7 +36,11 @@ export async function grpcCall(
   isLast: (answer: Uint8Array) => boolean,
   seconds: number = limits.answerSeconds,
 ): Promise<Uint8Array[]> {
-  const session = connect("https://grpc", { createConnection: () => socket });
+  const session = connect("https://grpc", {
+    createConnection: () => socket,
+    settings: { initialWindowSize: windowBytes },
+  });
+  session.once("connect", () => session.destroyed || session.setLocalWindowSize(windowBytes));
   let timer: NodeJS.Timeout | undefined;
   try {
     return await new Promise<Uint8Array[]>((resolve, reject) => {
@@ -44,7 +52,16 @@ export async function grpcCall(
         [constants.HTTP2_HEADER_CONTENT_TYPE]: "application/grpc",
         [constants.HTTP2_HEADER_TE]: "trailers",
       });
-      timer = setTimeout(() => reject(new Error(`no answer within ${seconds} s`)), seconds * 1000);
+      let received = 0;
+      stream.on("data", (chunk: Buffer) => {
+        received += chunk.length;
+      });
+      const expire = (credited: number) => {
+        const total = Math.min(received, limits.grpcBytes);
+        if (total === credited) return reject(new Error(`no answer within ${seconds} s`));
+        timer = setTimeout(expire, ((total - credited) / limits.grpcBytesPerSecond) * 1000, total);
+      };
+      timer = setTimeout(expire, seconds * 1000, 0);
       collect(stream, isLast, resolve, reject);
       const prefix = Buffer.alloc(prefixBytes);
       prefix.writeUInt32BE(message.length, 1);
@@ -70,7 +87,7 @@ function collect(
   const ended = (headers: Readonly<Record<string, unknown>>) => {
     const status = headers["grpc-status"];
     if (status === undefined) return;
-    const text = decodeURIComponent(String(headers["grpc-message"] ?? ""));
+    const text = percentDecode(String(headers["grpc-message"] ?? ""));
     if (Number(status) === 0) resolve(answers);
     else reject(new GrpcError(Number(status), text));
   };
@@ -79,8 +96,8 @@ function collect(
   stream.on("error", reject);
   stream.on("data", (chunk: Buffer) => {
     bytes.push(chunk);
-    if (bytes.length > limits.outputBytes + prefixBytes)
-      reject(new Error(`the answer is longer than ${limits.outputBytes / 1024 / 1024} MiB`));
+    if (bytes.length > limits.grpcBytes + prefixBytes)
+      reject(new Error(`the answer is longer than ${limits.grpcBytes / 1024 / 1024} MiB`));
     for (;;) {
       const prefix = bytes.first(prefixBytes);
       if (prefix.length < prefixBytes) return;

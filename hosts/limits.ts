@@ -37,6 +37,12 @@ export const limits = {
   apiSeconds: 35,
   /** A service's answer to a health request. */
   answerSeconds: 5,
+  /** Until the first byte of a block, which a node reads from disk and encodes whole. */
+  blockSeconds: 20,
+  /** The slowest transfer of a gRPC answer that is waited for: 2 Mbit/s. */
+  grpcBytesPerSecond: MiB / 4,
+  /** One gRPC message. Nodes send and accept up to 100 MiB by default. */
+  grpcBytes: 100 * MiB,
   /** One container's whole log. Our containers keep five files of 50 MB. */
   logBytes: 300 * MiB,
   /** Output that is collected in memory. The longest that we ask for, a status of 100 containers, is under 1 MiB. */

@@ -257,7 +257,6 @@ test.each([
       name: "mychannel",
       ...again,
       server: "p1",
-      mspIds: ["Org1MSP"],
       anchors: { Org1: { mspId: "Org1MSP", anchors: ["10.0.0.21:7051"] } },
       members: { Org1: { server: "p1", peers: ["peer0.org1.example.com"] } },
       chaincodes: [

@@ -1,5 +1,9 @@
-import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
+import { startAgent, startServer } from "../hosts/ssh/test-server.js";
+import { useLimits } from "../hosts/testing.js";
 import { forgetIn } from "./forget.js";
+
+useLimits({ openSeconds: 1, dialSeconds: 3 });
 
 let printed = "";
 beforeEach(() => {
@@ -12,6 +16,7 @@ beforeEach(() => {
 });
 afterEach(() => {
   vi.restoreAllMocks();
+  vi.unstubAllEnvs();
 });
 
 test("a server that is not forgotten is a report, too: nothing was removed, and why", async () => {
@@ -28,4 +33,25 @@ test("a server that is not forgotten is a report, too: nothing was removed, and 
   printed = "";
   expect(await forgetIn({}, meant, { yes: true })).toBe(1);
   expect(printed).toBe("");
+});
+
+test("a server is not forgotten on its jump host's word while another server reaches it", async () => {
+  const agent = await startAgent();
+  const authorized = agent.publicKey;
+  const [lost, other, jump] = await Promise.all([
+    startServer({ authorized }),
+    startServer({ authorized }),
+    startServer({ authorized, fault: "no-channel" }),
+  ]);
+  onTestFinished(async () => void (await Promise.all([agent, lost, other, jump].map((one) => one.close()))));
+  vi.stubEnv("SSH_AUTH_SOCK", agent.socket);
+  const servers = [
+    { name: "k1", ssh: { ...lost.target, jump: jump.target } },
+    { name: "k2", ssh: other.target },
+  ];
+  const inputs = { delete: "run teardown", environment: { CONSORTIUM_STEP: JSON.stringify({ servers }) } };
+  const state = { deployment: { resources: [{ urn: "::teardown", type: "command:local:Command", inputs }] } };
+  const place = { stack: "prod", label: "prod", file: "Pulumi.prod.yaml", folder: "." };
+  expect(await forgetIn(state, { place, server: "k1", named: undefined }, { yes: true, json: true })).toBe(1);
+  expect(printed).toContain("k2 still gets an SSH greeting");
 });

@@ -1,6 +1,8 @@
+import { once } from "node:events";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { Command } from "commander";
+import { limits } from "../hosts/limits.js";
 import { dial, SshError, type SshTarget } from "../hosts/ssh/index.js";
 import { confirm } from "./confirm.js";
 import { type Answering, forgetRefusals } from "./forget-refusal.js";
@@ -135,10 +137,31 @@ async function whoAnswers(state: StateExport, server: string, target: SshTarget)
     return { kind: "unknown", reason: failure.message };
   const others = serversIn(state).filter(({ name }) => name !== server);
   if (others.length === 0) return { kind: "nothing" };
-  const found = await Promise.all(others.map(({ ssh }) => failureOf(ssh)));
-  return found.includes(undefined)
+  const found = await Promise.all(others.map(({ ssh }) => reaches(ssh, target)));
+  const witness = others[found.indexOf(true)];
+  if (witness)
+    return {
+      kind: "unknown",
+      reason: `${witness.name} still gets an SSH greeting from ${target.host}; only this machine or its jump host is cut off`,
+    };
+  return found.includes(false)
     ? { kind: "nothing" }
     : { kind: "unknown", reason: "no other server of the stack answers either; this machine may be cut off" };
+}
+
+/** Whether an SSH server answers at the target's address when dialled from another server. Undefined when that one is down. */
+async function reaches(from: SshTarget, { host, port }: SshTarget): Promise<boolean | undefined> {
+  const link = await dial(from).catch(() => undefined);
+  if (!link) return undefined;
+  try {
+    const signal = AbortSignal.timeout(limits.openSeconds * 1000);
+    const [greeting] = await once(await link.connectTcp(host, port), "data", { signal });
+    return String(greeting).startsWith("SSH-");
+  } catch {
+    return false;
+  } finally {
+    await link.close();
+  }
 }
 
 /** Why a server cannot be logged in to; undefined when it can. */

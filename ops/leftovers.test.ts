@@ -87,3 +87,10 @@ test("Docker networks of the state's network go with its volumes, others stay", 
     others: [],
   });
 });
+
+test("servers that report no container are not enough while the state has one", () => {
+  expect(leftovers("ours", [], [data], [], ["k1"])).toEqual({
+    kind: "refuse",
+    reasons: ["k1 is still in the state"],
+  });
+});

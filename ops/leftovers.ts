@@ -15,16 +15,19 @@ export type Leftovers =
 /**
  * Decides whether a stack's volumes and Docker networks may be removed: not while a container of the stack exists
  * anywhere, and only those that carry the id of the state's own network.
+ * @param inState names of the containers or workloads in the state: a server's word that nothing runs is not enough
  */
 export function leftovers(
   network: string | undefined,
   containers: readonly Labelled[],
   volumes: readonly Labelled[],
   bridges: readonly Labelled[],
+  inState: readonly string[] = [],
 ): Leftovers {
   const reasons = [
     ...(network === undefined ? ["the state holds no network, so no volume can be told to be its own"] : []),
     ...containers.map(({ server, name }) => `container ${name} exists on ${server}`),
+    ...(containers.length === 0 ? inState.map((name) => `${name} is still in the state`) : []),
   ];
   if (reasons.length > 0) return { kind: "refuse", reasons };
   const own = (one: Labelled) => one.network === network;

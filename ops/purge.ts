@@ -10,7 +10,7 @@ import { orphans } from "./orphans.js";
 import { exportState, placeOf, planOf, type StackPlace, serversOf } from "./place.js";
 import { runPulumi } from "./pulumi.js";
 import { recordEvent } from "./record-event.js";
-import { networkOf, type StateExport } from "./state.js";
+import { nameIn, networkOf, type StateExport } from "./state.js";
 import type { Finish, Verb } from "./verb.js";
 
 const details = `
@@ -87,7 +87,13 @@ async function keptOnServers(place: StackPlace, state: StateExport): Promise<Kep
   ]);
   return {
     // Docker networks that the state knows are removed with the state.
-    decision: leftovers(networkOf(state), containers, volumes, orphans(state, "network", bridges).remove),
+    decision: leftovers(
+      networkOf(state),
+      containers,
+      volumes,
+      orphans(state, "network", bridges).remove,
+      workloadsIn(state),
+    ),
     async remove(decided) {
       await removeLabelled("volume", decided.volumes, servers);
       await removeLabelled("network", decided.bridges, servers);
@@ -105,11 +111,17 @@ async function keptInCluster(plan: ClusterPlan, state: StateExport): Promise<Kep
   if (createNamespace)
     process.stderr.write(`namespace ${cluster.namespace} goes with the data, and so does all else in it\n`);
   return {
-    decision: leftovers(network, workloads, claims, []),
+    decision: leftovers(network, workloads, claims, [], workloadsIn(state)),
     remove: async () =>
       network &&
       leaveNamespace.run({ cluster, stack: plan.stack, network, data: "delete", createNamespace }, {}),
   };
+}
+
+function workloadsIn({ deployment }: StateExport): string[] {
+  return (deployment?.resources ?? [])
+    .filter(({ type }) => /^(docker:.*:Container|kubernetes:.*:(StatefulSet|Deployment))$/.test(type))
+    .map(({ urn }) => nameIn(urn));
 }
 
 /** Those of the spare servers that still hold volumes of the stack. One that cannot be asked is named and left out. */

@@ -47,7 +47,8 @@ export function actingOn(channel: string, parent: pulumi.Resource): Act {
     );
 }
 
-function adminOf(pki: OrganizationPki) {
+/** The secrets of a step that acts as an organisation's admin. */
+export function adminOf(pki: OrganizationPki) {
   const admin = pki.people.get("Admin");
   if (!admin) throw new Error("an organisation of ours has an admin");
   return { adminCert: admin.certificatePem, adminKey: admin.keyPem };

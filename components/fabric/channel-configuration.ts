@@ -1,8 +1,12 @@
-import type * as pulumi from "@pulumi/pulumi";
-import type { ChannelOrderer } from "../../steps/fabric/specs.js";
+import * as pulumi from "@pulumi/pulumi";
+import type { ChannelOrderer, ConfigureChannelSpec, ManagedSpec } from "../../steps/fabric/specs.js";
 import { gateMember } from "../../steps/gates/member.js";
+import { channelRoot, settingsOf } from "../../topology/fabric/blocks/index.js";
+import { type Applied, baselineRevisions, type Managed } from "../../topology/fabric/managed.js";
+import { material } from "../../topology/fabric/material.js";
 import type { PlanWithFabric } from "../../topology/fabric/with-fabric.js";
 import type { PlannedService } from "../../topology/model/service.js";
+import type { StoredResource } from "../../topology/model/stored-resource.js";
 import type { Ground } from "../ground.js";
 import { runStep } from "../quorum/run-step.js";
 import { step } from "../step.js";
@@ -23,6 +27,8 @@ export interface OrderingService {
   readonly isNew: Promise<boolean>;
   /** Whether the network was founded on Kafka and has left it. */
   readonly migrated: pulumi.Output<boolean>;
+  /** The state before this run. */
+  readonly previous: readonly StoredResource[];
 }
 
 export interface ChannelConfigurationArgs {
@@ -36,6 +42,8 @@ export interface ChannelConfigurationArgs {
   /** Every organisation whose keys the stack holds: their admins sign changes. */
   readonly signers: readonly Organization[];
   readonly ground: Ground;
+  /** On Kafka: the result of the step that created the channel, with the hash of its block 0. */
+  readonly created?: pulumi.Output<string> | undefined;
   /** What must be done before. */
   readonly after: Promise<readonly pulumi.Resource[]>;
 }
@@ -43,12 +51,13 @@ export interface ChannelConfigurationArgs {
 /**
  * Keeps a channel as the stack says: its organisations, consenters, batches and policies. Without a system channel it also
  * makes the channel: its first block is made once and kept in the state, and the orderers join with it.
- * @returns the resource that proves that the orderers serve the channel and that its configuration is the stack's
+ * @returns the resource that proves that the orderers serve the channel and that its configuration is the stack's, and the
+ * hash of the channel's block 0
  */
 export function channelConfiguration(
   args: ChannelConfigurationArgs,
   parent: pulumi.Resource,
-): pulumi.Resource {
+): { readonly configured: pulumi.Resource; readonly genesisHash: pulumi.Output<string> } {
   const { plan, channel, kind, members, ordering, signers, ground, after } = args;
   const wanted = genesisOf(plan, channel, ordering.organizations, members);
   const [owner] = ordering.organizations;
@@ -72,43 +81,41 @@ export function channelConfiguration(
             )
           : step(`${channel}-genesis`, { step: "genesis", spec: { genesis: wanted } }, frozen),
       );
-  const { version, ordering: planned } = plan.networks.fabric;
-  const preview = channelPreview(
-    args,
+  const created = first?.stdout ?? args.created;
+  const pinned = step(
+    `${channel}-genesis-hash`,
     {
-      organizations: members.map(({ mspId }) => mspId),
-      ordering: ordering.organizations.map(({ pki }) => pki.mspId),
-      orderers: orderers.map(({ name }) => name),
-      brokers: planned.consensus.type === "kafka" ? planned.consensus.brokers : [],
-      batch: planned.batch,
-      version,
-      consensus: planned.consensus.type,
-      ...(wanted.agreement ? { agreement: wanted.agreement } : {}),
+      step: "genesis-hash",
+      spec: { channel, created: created && hashIn(created), orderers, deadlineSeconds: adminDeadlineSeconds },
+      secrets: { sender: adminOf(owner.pki) },
     },
-    signers.map(({ pki }) => pki.mspId),
-    () => runStep({ step: "versions", spec: { version, nodes: nodesOf(args) } }),
+    { parent, dependsOn: [ordering.formed], ignoreChanges: [...frozen.ignoreChanges, "stdin"] },
   );
+  const genesisHash = hashIn(pinned.stdout);
+  const { baseline, history } = earlierUpdates(args);
+  const { version } = plan.networks.fabric;
+  const hooks = channelPreview({
+    channel,
+    kind,
+    wanted,
+    history,
+    signers: signers.map(({ pki }) => pki.mspId),
+    isNew: ordering.isNew,
+    checkVersions: () => runStep({ step: "versions", spec: { version, nodes: nodesOf(args) } }),
+  });
   const managed = step(
     `${channel}-managed`,
-    {
-      step: "managed",
-      spec: {
-        organizations: [...members, ...ordering.organizations.map(({ pki }) => pki)].map(
-          ({ mspId }) => mspId,
-        ),
-        consenters: onKafka ? [] : orderers.map(({ host, port }) => `${host}:${port}`),
-      },
-      previousResult: "in PULUMI_COMMAND_STDOUT",
-    },
+    { step: "managed", spec: { kind, wanted, baseline }, previousResult: "in PULUMI_COMMAND_STDOUT" },
     { parent },
   );
   const dependsOn: Promise<pulumi.Resource[]> = after.then((done) => [ordering.formed, ...done]);
-  return step(
+  const configured = step(
     `${channel}-config`,
     {
       step: "configure-channel",
       spec: {
         channel,
+        genesisHash,
         kind,
         wanted,
         managed: managed.stdout.apply((noted) => JSON.parse(noted || "{}") as unknown),
@@ -118,16 +125,50 @@ export function channelConfiguration(
       secrets: {
         ...(first ? { firstBlock: genesisBlockIn(first.stdout) } : {}),
         ...administrators(owner, signers),
+        nodes: signers.flatMap(nodeIdentities),
         clients: ordererAdmins(ordering.organizations),
       },
       previousResult: "in PULUMI_COMMAND_STDOUT",
     },
-    {
-      parent,
-      dependsOn,
-      hooks: { beforeUpdate: [preview] },
-    },
+    { parent, dependsOn, hooks },
   );
+  return { configured, genesisHash };
+}
+
+function hashIn(result: pulumi.Output<string>): pulumi.Output<string> {
+  return pulumi.unsecret(result.apply((printed) => (JSON.parse(printed) as { readonly hash: string }).hash));
+}
+
+function nodeIdentities({ planned, pki }: Organization) {
+  return [...planned.orderers, ...planned.peers].map((node) => ({
+    mspId: pki.mspId,
+    certificate: pki.material.get(material.certificate(node)),
+  }));
+}
+
+/** The spec and result of a step's last successful run. */
+export function lastRun<Spec, Result>(previous: readonly StoredResource[], step: string) {
+  const stored = previous.find(({ type, name }) => type === "command:local:Command" && name === step);
+  const { environment, stdout } = (stored?.outputs ?? {}) as {
+    environment?: { CONSORTIUM_STEP: string };
+    stdout?: string;
+  };
+  return environment && stdout
+    ? { spec: JSON.parse(environment.CONSORTIUM_STEP) as Spec, result: JSON.parse(stdout) as Result }
+    : undefined;
+}
+
+/** What the state holds about the channel's updates. */
+function earlierUpdates({ channel, kind, ordering: { previous } }: ChannelConfigurationArgs) {
+  const config = lastRun<ConfigureChannelSpec, Applied>(previous, `${channel}-config`);
+  const managed = lastRun<ManagedSpec, Partial<Managed>>(previous, `${channel}-managed`);
+  // Kept after the upgrade, so that the next run shows no change.
+  const baseline =
+    config && !config.result.revisions
+      ? baselineRevisions(settingsOf(channelRoot(config.spec.wanted, kind)))
+      : managed?.spec.baseline;
+  const revisions = managed?.result.revisions ?? baseline ?? {};
+  return { baseline, history: config && { wanted: config.spec.wanted, applied: config.result, revisions } };
 }
 
 /** The orderers, and the peers of the channel's organisations. */

@@ -1,58 +1,73 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { ConfigureChannelSpec } from "../../steps/fabric/specs.js";
+import { type Genesis, unknownCertificate } from "../../topology/fabric/blocks/index.js";
 import {
-  type ChannelFacts,
+  type ChannelHistory,
   cannotChangeBrokers,
   cannotClimb,
   cannotSign,
-  channelChanges,
-  signaturesNeeded,
+  channelFacts,
+  previewUpdate,
 } from "../../topology/fabric/channel-changes.js";
 
-/**
- * Tells in the preview, and again in the update, what a change of the stack does to a channel. Refuses one that the stack
- * could not sign, and a version of Fabric that the channel cannot have.
- * @param now what the stack says of the channel; known before any key is made
- * @param signers MSP ids of the organisations whose keys the stack holds
- * @param allRun throws unless all nodes run the stack's version. Asked in an update that raises the version.
- */
-export function channelPreview(
-  { channel, kind }: Pick<ConfigureChannelSpec, "channel" | "kind">,
-  now: ChannelFacts,
-  signers: readonly string[],
-  allRun: () => Promise<void>,
-): pulumi.ResourceHook {
-  return new pulumi.ResourceHook(
-    `${channel}-changes`,
-    async ({ oldInputs }) => {
-      const before = factsIn(oldInputs);
-      if (!before) return;
-      const refused =
-        cannotClimb(before, now) ?? cannotChangeBrokers(before, now) ?? cannotSign(before, now, signers);
-      if (refused !== undefined) throw new Error(`channel ${channel}: ${refused}`);
-      // In the system channel the ordering organisation alone decides.
-      const signatures = kind === "system" ? [] : signaturesNeeded(before, now);
-      for (const line of [...channelChanges(before, now), ...signatures])
-        await pulumi.log.info(`channel ${channel}: ${line}`);
-      if (before.version !== now.version && !pulumi.runtime.isDryRun()) await allRun();
-    },
-    { onDryRun: true },
-  );
+export interface ChannelPreviewArgs extends Pick<ConfigureChannelSpec, "channel" | "kind"> {
+  /** A `Genesis` whose certificates and CRLs are Pulumi inputs. */
+  readonly wanted: object;
+  /** Undefined when the state has no successful update of the channel. */
+  readonly history: ChannelHistory | undefined;
+  /** MSP ids of the organisations whose keys the stack holds. */
+  readonly signers: readonly string[];
+  /** Whether all orderers are created in this run. */
+  readonly isNew: Promise<boolean>;
+  /** Throws unless all nodes run the stack's version. Called in an update that raises the version. */
+  readonly checkVersions: () => Promise<void>;
 }
 
-/** The facts in the inputs of the last run's step. */
-function factsIn(inputs: Readonly<Record<string, unknown>> | undefined): ChannelFacts | undefined {
-  const { CONSORTIUM_STEP: spec } = (inputs?.environment ?? {}) as { readonly CONSORTIUM_STEP?: string };
-  if (spec === undefined) return undefined;
-  const { wanted, orderers } = JSON.parse(spec) as ConfigureChannelSpec;
-  return {
-    organizations: wanted.organizations.map(({ mspId }) => mspId),
-    ordering: wanted.ordering.organizations.map(({ mspId }) => mspId),
-    orderers: orderers.map(({ name }) => name),
-    brokers: wanted.ordering.consensus.type === "kafka" ? wanted.ordering.consensus.brokers : [],
-    batch: wanted.ordering.batch,
-    version: wanted.version,
-    consensus: wanted.ordering.consensus.type,
-    ...(wanted.agreement ? { agreement: wanted.agreement } : {}),
+/**
+ * Hooks that list, in the preview and again in the update, the settings of a channel that will change. They refuse a change
+ * that the stack could not sign, and a version of Fabric that the channel cannot have. They do not contact the orderers,
+ * which may be down or have expired certificates until this very update.
+ */
+export function channelPreview(args: ChannelPreviewArgs): pulumi.ResourceHookBinding {
+  const { channel, kind, history, signers } = args;
+  const known = knownPart(args.wanted, "");
+  const say = (line: string) => pulumi.log.info(`channel ${channel}: ${line}`);
+  const changes = async () => {
+    if (!history) return;
+    const wanted = known() as Genesis;
+    const [before, now] = [channelFacts(history.wanted), channelFacts(wanted)];
+    const refused =
+      cannotClimb(before, now) ?? cannotChangeBrokers(before, now) ?? cannotSign(before, now, signers);
+    if (refused !== undefined) throw new Error(`channel ${channel}: ${refused}`);
+    for (const line of previewUpdate(history, wanted, kind, signers)) await say(line);
+    if (before.version !== now.version && !pulumi.runtime.isDryRun()) await args.checkVersions();
   };
+  const reset = async () => {
+    await changes();
+    if (!(await args.isNew))
+      await say(
+        "every setting that the stack manages is set as in the stack file, also one that was changed by hand",
+      );
+  };
+  return {
+    beforeCreate: [new pulumi.ResourceHook(`${channel}-reset`, reset, { onDryRun: true })],
+    beforeUpdate: [new pulumi.ResourceHook(`${channel}-changes`, changes, { onDryRun: true })],
+  };
+}
+
+/** Returns a getter for the value with placeholders where it is unknown. Pulumi would make the whole of it unknown. */
+function knownPart(value: unknown, key: string): () => unknown {
+  if (pulumi.Output.isInstance(value)) {
+    let known: unknown = key === "crls" ? [unknownCertificate] : unknownCertificate;
+    (value as pulumi.Output<unknown>).apply((resolved) => {
+      known = resolved;
+    });
+    return () => known;
+  }
+  if (typeof value !== "object" || value === null) return () => value;
+  const parts = Object.entries(value).map(([name, part]) => [name, knownPart(part, name)] as const);
+  return () =>
+    Array.isArray(value)
+      ? parts.map(([, get]) => get())
+      : Object.fromEntries(parts.map(([name, get]) => [name, get()]));
 }

@@ -1,12 +1,15 @@
+import { isDeepStrictEqual } from "node:util";
 import type * as command from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
+import type { AnchorsSpec } from "../../steps/fabric/specs.js";
 import type { PlannedChannel } from "../../topology/fabric/types.js";
 import type { PlanWithFabric } from "../../topology/fabric/with-fabric.js";
 import type { Ground } from "../ground.js";
 import { serviceReady } from "../service/ready.js";
-import { actingOn, type ChannelOrganization } from "./act.js";
+import { step } from "../step.js";
+import { actingOn, adminOf, type ChannelOrganization } from "./act.js";
 import { commitChaincode, peersOf } from "./chaincode.js";
-import { channelConfiguration, type OrderingService } from "./channel-configuration.js";
+import { channelConfiguration, lastRun, type OrderingService } from "./channel-configuration.js";
 import type { Organization } from "./organization.js";
 import { fabricNode } from "./places.js";
 
@@ -28,6 +31,8 @@ export interface ChannelArgs {
 export class Channel extends pulumi.ComponentResource {
   /** Proves that the peers of every organisation give the same answers. */
   readonly smoke: command.local.Command;
+  /** Hash of its block 0, in hex: the trust anchor for its configuration. */
+  readonly genesisHash: pulumi.Output<string>;
 
   constructor(name: string, args: ChannelArgs, opts: { readonly parent: pulumi.Resource }) {
     super("consortium:fabric:Channel", name, {}, opts);
@@ -49,11 +54,12 @@ export class Channel extends pulumi.ComponentResource {
             ),
           ]
         : [];
-    const made = channelConfiguration(
+    const { configured: made, genesisHash } = channelConfiguration(
       {
         ...args,
         channel: name,
         kind: "application",
+        created: created[0]?.stdout,
         members: organizations.map(({ pki }) => pki),
         // Capabilities rise after the peers that must know them. New orderers have none to raise.
         after: args.ordering.isNew.then((isNew) => [
@@ -63,13 +69,14 @@ export class Channel extends pulumi.ComponentResource {
       },
       this,
     );
+    this.genesisHash = genesisHash;
     const members = organizations.map((member) => ({
       ...member,
       joined: act(
         `${name}-join-${member.organization.name}`,
         "join",
         member,
-        { peers: member.peers.map(fabricNode), refilled: member.running.refilled },
+        { genesisHash, peers: member.peers.map(fabricNode), refilled: member.running.refilled },
         [made, member.running.formed],
       ),
     }));
@@ -82,10 +89,19 @@ export class Channel extends pulumi.ComponentResource {
         nodes.some((node) => node.address === host && node.port === port),
       );
       if (anchors.length === 0) continue;
-      last = act(`${name}-anchors-${member.organization.name}`, "anchors", member, { anchors }, [
-        ...members.map(({ joined }) => joined),
-        last,
-      ]);
+      const named = `${name}-anchors-${member.organization.name}`;
+      const before = lastRun<AnchorsSpec, unknown>(args.ordering.previous, named)?.spec;
+      const revision = (before?.revision ?? 0) + (isDeepStrictEqual(before?.anchors, anchors) ? 0 : 1);
+      last = step(
+        named,
+        {
+          step: "anchors",
+          spec: { place: member.place, channel: channel.name, genesisHash, anchors, revision },
+          secrets: adminOf(member.pki),
+          previousResult: "in PULUMI_COMMAND_STDOUT",
+        },
+        { parent: this, dependsOn: [...members.map(({ joined }) => joined), last] },
+      );
     }
 
     const committed = channel.chaincodes.map((chaincode) => {

@@ -5,9 +5,10 @@ import { material } from "../../topology/fabric/material.js";
 import { kafkaQuorum } from "../../topology/fabric/ordering/kafka/brokers.js";
 import { zookeeperQuorum } from "../../topology/fabric/ordering/kafka/zookeeper.js";
 import { ordererQuorum } from "../../topology/fabric/ordering/orderer.js";
-import type { Issued } from "../../topology/fabric/pki/issued.js";
+import { issuedIn } from "../../topology/fabric/pki/issued.js";
 import type { PlannedOrganization } from "../../topology/fabric/types.js";
 import type { PlanWithFabric } from "../../topology/fabric/with-fabric.js";
+import type { StoredResource } from "../../topology/model/stored-resource.js";
 import { Founding } from "../founding.js";
 import { Gates } from "../gates.js";
 import type { Ground } from "../ground.js";
@@ -34,17 +35,25 @@ import { adminPlace, peerServices } from "./places.js";
  */
 export class FabricNetwork extends pulumi.ComponentResource implements NetworkComponent {
   readonly #plan: PlanWithFabric;
+  readonly #previous: readonly StoredResource[];
   /** All organisations whose keys this stack holds, by name. */
   readonly #organizations: ReadonlyMap<string, Organization>;
   readonly #messaging: MessagingPki | undefined;
   readonly #founding: Founding<FabricFounding>;
   readonly #caDatabase: pulumi.Resource;
 
-  constructor(name: string, plan: PlanWithFabric, issued: Issued, opts?: pulumi.ComponentResourceOptions) {
+  constructor(
+    name: string,
+    plan: PlanWithFabric,
+    previous: readonly StoredResource[],
+    opts?: pulumi.ComponentResourceOptions,
+  ) {
     super("consortium:fabric:FabricNetwork", name, {}, opts);
     const keep = plan.data === "keep";
     const { ordering, organizations } = plan.networks.fabric;
     const planned = new Map([...ordering.organizations, ...organizations].map((one) => [one.name, one]));
+    const issued = issuedIn(previous);
+    this.#previous = previous;
     this.#plan = plan;
     this.#organizations = new Map(
       [...planned.values()]
@@ -147,6 +156,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
       organizations: orderedBy,
       formed: gates.of(ordererQuorum),
       isNew: newOrderers,
+      previous: this.#previous,
       migrated: this.#founding.taken.apply((taken) => taken.includes("kafka-to-raft")),
     };
     const signers = [...this.#organizations.values()];
@@ -159,6 +169,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
               plan,
               channel: ordering.consensus.systemChannel,
               kind: "system",
+              created: this.#founding.result,
               members: this.#of(organizations).map(({ pki }) => pki),
               ordering: ordered,
               signers,
@@ -166,10 +177,11 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
               after: Promise.resolve([]),
             },
             this,
-          )
+          ).configured
         : ordered.formed;
-    for (const channel of channels)
-      new Channel(
+    const genesisHashes = new Map<string, pulumi.Output<string>>();
+    for (const channel of channels) {
+      const { genesisHash } = new Channel(
         channel.name,
         {
           plan,
@@ -185,10 +197,18 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
         },
         { parent: this },
       );
+      genesisHashes.set(channel.name, genesisHash);
+    }
     this.registerOutputs({});
     return fabricOutputs(
       plan,
-      { ordererTlsCa, organizations: [...this.#organizations.values()], messaging, outside: ground.outside },
+      {
+        ordererTlsCa,
+        genesisHashes,
+        organizations: [...this.#organizations.values()],
+        messaging,
+        outside: ground.outside,
+      },
       members,
     );
   }

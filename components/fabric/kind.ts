@@ -10,6 +10,6 @@ export const fabricComponents: KindComponents = {
   reconcile: (plan, previous) =>
     hasFabric(plan) ? reconcileRevocations(plan, issuedIn(previous)) : { plan, findings: [] },
   make: (plan, parent, previous) =>
-    hasFabric(plan) ? new FabricNetwork("fabric", plan, issuedIn(previous), parent && { parent }) : undefined,
+    hasFabric(plan) ? new FabricNetwork("fabric", plan, previous, parent && { parent }) : undefined,
   holdsGround: true,
 };

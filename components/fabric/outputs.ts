@@ -26,12 +26,15 @@ export function fabricOutputs(
   plan: PlanWithFabric,
   {
     ordererTlsCa,
+    genesisHashes,
     organizations,
     messaging,
     outside,
   }: {
     /** Certificates of the authorities that vouch for the orderers. */
     readonly ordererTlsCa: pulumi.Output<string>;
+    /** Hashes of block 0, by channel. */
+    readonly genesisHashes: ReadonlyMap<string, pulumi.Output<string>>;
     /** All organisations whose keys this stack holds. */
     readonly organizations: readonly Organization[];
     readonly messaging: MessagingPki | undefined;
@@ -89,6 +92,7 @@ export function fabricOutputs(
       channels: plan.networks.fabric.channels.map(
         ({ name, organizations, peers, agreement, chaincodes }) => ({
           name,
+          genesisHash: genesisHashes.get(name),
           organizations,
           peers,
           chaincodes: chaincodes.map(({ name: chaincode, sequence, policy, check }) => ({

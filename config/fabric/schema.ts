@@ -136,7 +136,7 @@ export const channel = z.strictObject({
     .meta({
       description:
         "Which policy guards a resource of the peers. Default: Fabric's own, or what somebody has set by hand; `{}` goes back to Fabric's own.",
-      examples: [{ "event/Block": "Admins" }],
+      examples: [{ "event/Block": "Writers" }],
     }),
   chaincodes: z
     .record(z.string().regex(/^[A-Za-z0-9]+([-_][A-Za-z0-9]+)*$/, "letters, digits, - and _"), chaincode)

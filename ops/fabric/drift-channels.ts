@@ -19,7 +19,6 @@ export function desiredChannels(state: StateExport): DesiredChannel[] {
       name: channel,
       ...(maker ? { madeBy: maker.name } : {}),
       server: joins[0]?.place.server.name ?? "",
-      mspIds: joins.map(({ place: { organization } }) => organization.mspId),
       anchors: Object.fromEntries(
         own<AnchorsSpec>("anchors").map(({ place: { organization }, anchors }) => [
           organization.name,

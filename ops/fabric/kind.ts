@@ -42,12 +42,23 @@ export const fabricVerbs: KindVerbs = {
     const { operations } = outputs as { readonly operations?: ToldByStack };
     const found =
       operations && tellsOfFabric(operations)
-        ? await chainDrift(operations, desiredChannels(state), running)
-        : { drift: [], notAsked: [] };
+        ? (
+            await Promise.all([
+              import("./drift-configuration.js").then((loaded) =>
+                loaded.configurationDrift(operations, state),
+              ),
+              chainDrift(operations, desiredChannels(state), running),
+            ])
+          ).flat()
+        : [];
     const notShown =
       fabric && !operations
         ? ["channels: the state has no output operations; it is there after a pulumi up that was done"]
         : [];
-    return { ...found, notShown };
+    return {
+      drift: found.flatMap(({ drift }) => drift),
+      notAsked: found.flatMap(({ notAsked }) => notAsked),
+      notShown,
+    };
   },
 };

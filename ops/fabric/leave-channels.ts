@@ -19,7 +19,7 @@ export async function leaveChannels({
   reach,
   place,
 }: LeavingMember): Promise<void> {
-  const { administrators, orderers: known } = await readOperations(place);
+  const { administrators, channels, orderers: known } = await readOperations(place);
   // Outputs of an earlier release do not tell who signs. It then leaves once it runs.
   if (!administrators) return;
   const all = dialledOrderers(quorum, plan, known.tlsCaCertificate);
@@ -28,10 +28,10 @@ export async function leaveChannels({
   if (!leaving) throw new Error(`${name} is none of the orderers`);
   const secrets = { ...administrators, clients: {} };
   for (const channel of ledgers) {
-    const others = new ChannelOrderers({ channel, orderers, deadlineSeconds }, secrets, reach);
-    const { config } = configOf(await others.configBlock());
-    const present = config.getChannelGroup();
-    const change = present && withoutOrderer(present, `${leaving.host}:${leaving.port}`);
+    const { genesisHash } = channels.find((one) => one.name === channel) ?? {};
+    const others = new ChannelOrderers({ channel, genesisHash, orderers, deadlineSeconds }, secrets, reach);
+    const { config, root: present } = configOf(await others.configBlock());
+    const change = withoutOrderer(present, `${leaving.host}:${leaving.port}`);
     if (!change) continue;
     process.stderr.write(`${channel}: ${change.what}\n`);
     await others.change(config, change);

@@ -1,11 +1,12 @@
 import { readFileSync } from "node:fs";
+import { isDeepStrictEqual } from "node:util";
 import { Argument, type Command } from "commander";
 import { caller } from "../../hosts/caller.js";
 import { messageOf } from "../../hosts/ssh/errors.js";
 import {
+  agreedRecord,
   type Phase,
   phasesLeft,
-  recordOf,
   type Way,
   type WayThere,
 } from "../../topology/fabric/migration/phases.js";
@@ -109,12 +110,15 @@ async function migrateSite(
   const { forgetProgress, readProgress, writeProgress } = await import("./migration/record.js");
   const { obstacles, work } = await import("./migration/run.js");
   const { next, ...known } = await migrationOf(there, place, site);
-  const { network, record: found } = await readProgress(site);
-  const record = recordOf(there, found);
+  const { restoreObstacles } = await import("./migration/channels.js");
+  const { network, records } = await readProgress(site);
+  const agreed = agreedRecord(there, way, records);
+  const record = "record" in agreed ? agreed.record : undefined;
   const migration: Migration = { ...known, network };
-  const left = phasesLeft(way, record);
+  const left = "refused" in agreed ? agreed : phasesLeft(way, record);
   const phases = "phases" in left ? left.phases : [];
   const inTheWay = "refused" in left ? [left.refused] : record ? [] : await obstacles(migration);
+  if (phases.includes("restore")) inTheWay.push(...(await restoreObstacles(migration)));
   const report: MigrateReport = {
     stack: place.stack,
     way,
@@ -125,7 +129,7 @@ async function migrateSite(
   };
   const print = (more: Pick<MigrateReport, "done" | "failed">) => {
     if (options.json) process.stdout.write(`${JSON.stringify({ ...report, ...more }, null, 2)}\n`);
-    else if (more.failed === undefined && more.done.length === phases.length)
+    else if (inTheWay.length === 0 && more.failed === undefined && more.done.length === phases.length)
       shown.write(endText(target, report));
   };
   shown.write(intentOf(target, report));
@@ -146,8 +150,13 @@ async function migrateSite(
   return recordEvent(place, { verb: target.verb, arguments: { way, phases } }, async () => {
     const done: Phase[] = [];
     try {
-      await alone(target.verb, wavesOf(site.plan, site.plan.services), site, () =>
-        goThrough(phases, way, {
+      await alone(target.verb, wavesOf(site.plan, site.plan.services), site, async () => {
+        // Somebody may have gone on while this command waited for confirmation.
+        if (!isDeepStrictEqual((await readProgress(site)).records, records))
+          throw new Error("the servers' migration records have changed meanwhile");
+        // A further interruption must not leave three different records.
+        if (record) await writeProgress(site, record);
+        await goThrough(phases, way, {
           record: (phase) => writeProgress(site, { ...begun, way, phase }),
           forget: () => forgetProgress(site),
           async run(phase) {
@@ -155,8 +164,8 @@ async function migrateSite(
             await work[phase](migration);
             done.push(phase);
           },
-        }),
-      );
+        });
+      });
       await tidy(place, migration, way);
       print({ done });
       return 0;
@@ -198,7 +207,7 @@ async function migrationOf(
   const target = await planAfter((written) => movedOn(way, written), place);
   if (!hasFabric(target)) throw new Error("the plan has lost its Fabric network");
   const { readOperations } = await import("./operations.js");
-  const { administrators, orderers } = await readOperations(place);
+  const { administrators, channels, orderers } = await readOperations(place);
   if (!administrators)
     throw new UsageError(
       `the outputs of stack ${place.stack} do not tell who signs for its orderers; they do after a pulumi up of this release`,
@@ -207,7 +216,8 @@ async function migrationOf(
   const { tlsCaCertificate } = orderers;
   const say = (line: string) => process.stderr.write(`${line}\n`);
   const next = linesToChange(way, readFileSync(place.file, "utf8"));
-  return { way, site, target, systemChannel, administrators, tlsCaCertificate, say, next };
+  const genesisHashes = new Map(channels.map(({ name, genesisHash }) => [name, genesisHash]));
+  return { way, site, target, genesisHashes, systemChannel, administrators, tlsCaCertificate, say, next };
 }
 
 /** The stack after its migration. */

@@ -6,11 +6,16 @@ import { until } from "./wait.js";
 
 /** Sets the organisation's anchor peers in the channel's configuration, unless they are already as planned. */
 export const anchors: Step<AnchorsSpec, Secrets> = {
-  run({ place, channel, anchors }, secrets) {
+  run({ place, channel, genesisHash, anchors, revision = 0 }, secrets) {
+    const last = process.env.PULUMI_COMMAND_STDOUT;
+    // A renewed certificate runs the step too, and must not overwrite anchor peers that were changed by hand.
+    if (last && ((JSON.parse(last) as Partial<AnchorsSpec>).revision ?? 0) === revision)
+      return Promise.resolve({ changed: false, revision });
     return OrganizationClient.use(place, secrets, async (client) => {
+      const reader = client.reader({ channel, genesisHash });
       let changed = false;
       await until(client.deadline, `the anchor peers in channel ${channel}`, async () => {
-        const block = await client.block(channel, "configuration");
+        const block = await reader.configBlock();
         if (!block) throw client.error(`channel ${channel} is not on the orderers`);
         const update = anchorUpdate(block, place.organization.mspId, anchors);
         if (!update) return { done: true };
@@ -21,7 +26,7 @@ export const anchors: Step<AnchorsSpec, Secrets> = {
         changed ||= refused === undefined;
         return { instead: refused ? "someone else changed the channel" : "the update is not ordered yet" };
       });
-      return { changed };
+      return { changed, revision };
     });
   },
 };

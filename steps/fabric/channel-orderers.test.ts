@@ -4,12 +4,15 @@ import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import type { Reach } from "../../hosts/reach.js";
 import { issue } from "../../lab/stand-ins/testing/certificates.js";
 import { channelRoot, type Genesis, genesisBlock, nextChange } from "../../topology/fabric/blocks/index.js";
+import { forged } from "../../topology/fabric/blocks/testing/edits.js";
 import { bftChannel, origin, raftChannel } from "../../topology/fabric/blocks/testing/network.js";
 import type { TlsClient } from "../tls-over.js";
 import { ChannelOrderers } from "./channel-orderers.js";
 import { OrdererClient } from "./orderer-client.js";
 import { Participation } from "./participation.js";
 import type { ChannelOrderer } from "./specs.js";
+
+const ca = issue({ commonName: "ca", unit: "ca", kind: "ec", ca: true });
 
 /** Orderers that got an update, and the channel's newest configuration. */
 const got: string[] = [];
@@ -66,12 +69,18 @@ test("nobody waits for a new orderer, which gets no blocks before its organisati
 });
 
 /** Lets the orderers change when the channel's blocks are cut. */
-async function changeBatch(channel: Genesis): Promise<void> {
+async function changeBatch(given: Genesis): Promise<void> {
+  const ours = <T>(all: readonly T[]) => all.map((one) => ({ ...one, caCertificate: ca.pem }));
+  const channel = {
+    ...given,
+    organizations: ours(given.organizations),
+    ordering: { ...given.ordering, organizations: ours(given.ordering.organizations) },
+  };
   block = genesisBlock(channel, origin);
   const root = channelRoot(channel);
   const { ordering } = channel;
   const wanted = { ...channel, ordering: { ...ordering, batch: { ...ordering.batch, maxMessageCount: 7 } } };
-  const change = nextChange(root, channelRoot(wanted), { organizations: [], consenters: [] });
+  const change = nextChange(root, channelRoot(wanted), () => true);
   if (!change) throw new Error("nothing was left to do");
   const asked = orderersOf();
   const config = new common.Config();
@@ -83,7 +92,7 @@ async function changeBatch(channel: Genesis): Promise<void> {
 function orderersOf(): ChannelOrderers {
   const key = generateKeyPairSync("ec", { namedCurve: "P-256" }).privateKey;
   const identity = {
-    certificate: issue({ commonName: "Admin", unit: "admin", kind: "ec", ca: false, key }).pem,
+    certificate: issue({ commonName: "Admin", unit: "admin", kind: "ec", ca: false, key, issuer: ca }).pem,
     privateKey: key.export({ format: "pem", type: "pkcs8" }).toString(),
   };
   const [sender, ...others] = ["OrdererMSP", "Org1MSP", "Org5MSP"].map((mspId) => ({ mspId, ...identity }));
@@ -100,13 +109,5 @@ function orderersOf(): ChannelOrderers {
 
 /** A configuration block whose configuration is the n-th. */
 function withSequence(bytes: Uint8Array, sequence: number): Uint8Array {
-  const block = common.Block.deserializeBinary(bytes);
-  const envelope = common.Envelope.deserializeBinary(block.getData()?.getDataList_asU8()[0] ?? bytes);
-  const payload = common.Payload.deserializeBinary(envelope.getPayload_asU8());
-  const content = common.ConfigEnvelope.deserializeBinary(payload.getData_asU8());
-  content.getConfig()?.setSequence(sequence);
-  payload.setData(content.serializeBinary());
-  envelope.setPayload(payload.serializeBinary());
-  block.getData()?.setDataList([envelope.serializeBinary()]);
-  return block.serializeBinary();
+  return forged(bytes, (content) => content.getConfig()?.setSequence(sequence));
 }

@@ -3,29 +3,31 @@ import type { common } from "@hyperledger/fabric-protos";
 import { shortReason } from "../../hosts/exchange.js";
 import type { Reach } from "../../hosts/reach.js";
 import {
+  authorizeUpdate,
   type ChannelChange,
   configOf,
   configSignature,
-  configUpdate,
   consensusTypeIn,
   consentersOf,
-  unsigned,
+  membershipIn,
   updateEnvelope,
 } from "../../topology/fabric/blocks/index.js";
+import { ChannelReader } from "./channel-reader.js";
 import { type MissingOrderer, ordererJoin } from "./join-action.js";
-import { OrdererClient, type OrdererRefusal } from "./orderer-client.js";
+import { OrdererClient } from "./orderer-client.js";
 import { adminPortOf, type ChannelAtOrderer, type Participation } from "./participation.js";
 import type { ChannelOrderer, ConfigureChannelSecrets, ConfigureChannelSpec } from "./specs.js";
 import { throughOrderers } from "./through-orderers.js";
 import { Deadline, until } from "./wait.js";
 
-/** The orderers of one channel. They are asked one after the other until one answers. */
+/** The orderers of one channel. Every update is built on a verified configuration and authorised before it is signed. */
 export class ChannelOrderers {
   readonly #channel: string;
   readonly #orderers: readonly ChannelOrderer[];
   readonly #secrets: ConfigureChannelSecrets;
   readonly #reach: Reach;
   readonly #deadline: Deadline;
+  readonly #reader: ChannelReader;
   /** `host:port` of orderers that have become consenters here. */
   readonly #added: string[] = [];
   /** Its consenters. An orderer that only copies the channel's blocks gives them to nobody. */
@@ -34,9 +36,10 @@ export class ChannelOrderers {
   constructor(
     {
       channel,
+      genesisHash,
       orderers,
       deadlineSeconds,
-    }: Pick<ConfigureChannelSpec, "channel" | "orderers" | "deadlineSeconds">,
+    }: Pick<ConfigureChannelSpec, "channel" | "genesisHash" | "orderers" | "deadlineSeconds">,
     secrets: ConfigureChannelSecrets,
     reach: Reach,
   ) {
@@ -46,6 +49,8 @@ export class ChannelOrderers {
     this.#secrets = secrets;
     this.#reach = reach;
     this.#deadline = new Deadline(deadlineSeconds);
+    const clients = orderers.map((orderer) => this.#clientOf(orderer));
+    this.#reader = new ChannelReader({ channel, genesisHash }, clients, this.#deadline);
   }
 
   /**
@@ -64,8 +69,10 @@ export class ChannelOrderers {
     await until(this.#deadline, `the orderers to serve ${this.#channel}`, async () => {
       const seen = await Promise.all(this.#orderers.map((orderer) => this.#stateAt(orderer)));
       const silent = seen.flatMap(({ problem }) => problem ?? []);
-      if (silent.length > 0) return { instead: silent.join("; ") };
-      const missing = seen.filter(({ state }) => state === undefined);
+      const canSpare = channel === "founded" && silent.length < seen.length / 2;
+      if (silent.length > 0 && !(canSpare && (await this.#hasConsentersOf(wanted))))
+        return { instead: silent.join("; ") };
+      const missing = seen.filter(({ state, problem }) => state === undefined && problem === undefined);
       const heights = seen.map(({ state }) => state?.height ?? 0);
       const consenters = seen.filter(({ state }) => state?.consensusRelation === "consenter");
       if (consenters.length > 0) this.#consenters = consenters.map(({ orderer }) => orderer);
@@ -91,39 +98,48 @@ export class ChannelOrderers {
     });
   }
 
-  /** The channel's newest configuration block. */
-  async configBlock(): Promise<Uint8Array> {
-    const block = await this.#through("give its configuration", (client) =>
-      client.configBlock(this.#channel),
+  /** Whether no consenter has to change. Only then may an update go ahead while an orderer is down. */
+  async #hasConsentersOf(wanted: common.ConfigGroup): Promise<boolean> {
+    const planned = membershipIn(wanted)?.of(wanted) ?? [];
+    return (
+      consentersOf(await this.configBlock(), wanted)
+        .sort()
+        .join() === planned.sort().join()
     );
-    if (block instanceof Uint8Array) return block;
-    throw new Error(`the orderers do not give the configuration of ${this.#channel}: ${block.status}`);
   }
 
-  /** Makes a change and waits until it is in force. @throws Error when signatures are missing or it is refused */
-  async change(config: common.Config, { what, to, consenter }: ChannelChange): Promise<void> {
+  /** The channel's newest configuration block, verified. */
+  async configBlock(): Promise<Uint8Array> {
+    const block = await this.#reader.configBlock();
+    if (!block) throw new Error(`channel ${this.#channel} is not on the orderers`);
+    return block;
+  }
+
+  /** The update for a change, and who signs it. @throws Error when it would lock somebody out, or signatures are missing */
+  authorize(present: common.ConfigGroup, { what, to }: ChannelChange) {
+    const decision = authorizeUpdate(this.#channel, present, to, this.#secrets);
+    if ("refused" in decision) throw new Error(`${this.#channel}: ${what}. ${decision.refused}`);
+    return decision;
+  }
+
+  /** Makes a change and waits until it is in force. @throws Error when it is not authorised, or the orderers refuse it */
+  async change(config: common.Config, change: ChannelChange): Promise<void> {
+    const { what, consenter } = change;
     const present = config.getChannelGroup();
-    const update = present && configUpdate(this.#channel, present, to);
-    if (!update) throw new Error(`${this.#channel}: ${what}, and yet nothing differs`);
-    const { admins } = this.#secrets;
-    const lacks = unsigned(
-      update,
-      present,
-      admins.map(({ mspId }) => mspId),
-    );
-    if (lacks !== undefined)
-      throw new Error(`${this.#channel}: ${what}. This stack cannot sign for it: ${lacks}`);
+    if (!present) throw new Error(`the configuration of ${this.#channel} is empty`);
+    const { update, signers } = this.authorize(present, change);
     if (consenter !== undefined) await this.#untilCaughtUp(consenter);
-    const signatures = admins.map((admin) => configSignature(update, admin, randomBytes(24)));
+    const signatures = signers.map((admin) => configSignature(update, admin, randomBytes(24)));
     const envelope = updateEnvelope(update, signatures);
     const send = async (client: OrdererClient) => (await client.update(this.#channel, envelope)) ?? "taken";
-    const answer = await this.#through("take a change", send);
+    const clients = this.#consenters.map((orderer) => this.#clientOf(orderer));
+    const how = { deadline: this.#deadline, what: `take a change (${this.#channel})` };
+    const answer = await throughOrderers<"taken">(clients, how, send);
     // Somebody else changed the channel first: the next look shows what is left to do.
     if (answer !== "taken" && !/currently at version/.test(answer.info))
       throw new Error(`${this.#channel}: ${what}. The orderers refuse it: ${answer.info || answer.status}`);
     // On BFT an orderer may keep it to itself; one that has just come back does. The others take it once, however often it comes.
-    if (consensusTypeIn(present).getType() === "BFT")
-      await Promise.allSettled(this.#consenters.map((orderer) => send(this.#clientOf(orderer))));
+    if (consensusTypeIn(present).getType() === "BFT") await Promise.allSettled(clients.map(send));
     await until(this.#deadline, `${this.#channel}: ${what}`, async () => {
       const now = configOf(await this.configBlock()).config.getSequence();
       return now > config.getSequence() ? { done: true } : { instead: "it is not in a block yet" };
@@ -151,14 +167,6 @@ export class ChannelOrderers {
     const orderer = this.#orderers.find(({ host, port }) => `${host}:${port}` === address);
     if (!orderer) throw new Error(`${this.#channel}: no orderer of the stack is at ${address}`);
     return orderer;
-  }
-
-  #through<T extends Uint8Array | "taken">(
-    what: string,
-    ask: (client: OrdererClient) => Promise<T | OrdererRefusal>,
-  ): Promise<T | OrdererRefusal> {
-    const clients = this.#consenters.map((orderer) => this.#clientOf(orderer));
-    return throughOrderers(clients, { deadline: this.#deadline, what: `${what} (${this.#channel})` }, ask);
   }
 
   #clientOf(orderer: ChannelOrderer): OrdererClient {

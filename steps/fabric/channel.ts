@@ -12,7 +12,7 @@ export const channel: Step<ChannelSpec, Secrets> = {
   run({ place, channel, version, mspIds }, secrets) {
     return OrganizationClient.use(place, secrets, async (client) => {
       const hash = await until(client.deadline, `channel ${channel} on the orderers`, async () => {
-        const block = await client.block(channel, "first");
+        const block = await client.reader({ channel }).genesisBlock();
         if (block) return { done: readBlock(block).hash };
         const refused = await client.change(channel, channelCreation({ version, channel, mspIds }));
         // Sent again until the channel is there: the orderers make it once. "Outdated" means that someone else created the channel meanwhile.

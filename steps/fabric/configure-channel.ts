@@ -1,28 +1,51 @@
 import { Links } from "../../hosts/links.js";
+import type { Reach } from "../../hosts/reach.js";
 import { reachOver } from "../../hosts/reach-over.js";
-import { channelRoot, configOf, nextChange } from "../../topology/fabric/blocks/index.js";
+import { channelRoot, configOf, planChanges } from "../../topology/fabric/blocks/index.js";
+import { configDrift } from "../../topology/fabric/drift/configuration.js";
+import { type Applied, updateScope } from "../../topology/fabric/managed.js";
 import type { Step } from "../step.js";
 import { ChannelOrderers } from "./channel-orderers.js";
 import type { ConfigureChannelSecrets, ConfigureChannelSpec } from "./specs.js";
 
 /**
- * Brings a channel to what the stack says: orderers that lack it join, then its configuration is changed, one change after
+ * Applies the stack file's edits to a channel: orderers that lack it join, then its configuration is changed, one update after
  * the other, each signed by the organisations that it needs. Interrupted anywhere, the next run goes on.
  */
 export const configureChannel: Step<ConfigureChannelSpec, ConfigureChannelSecrets> = {
-  run: (spec, secrets) =>
-    Links.during(async (links) => {
-      const { channel, wanted, kind, managed } = spec;
-      const orderers = new ChannelOrderers(spec, secrets, reachOver(links));
-      const root = channelRoot(wanted, kind);
-      await orderers.join(secrets.firstBlock, root, process.env.PULUMI_COMMAND_STDOUT ? "founded" : "new");
-      for (;;) {
-        const { config } = configOf(await orderers.configBlock());
-        const present = config.getChannelGroup();
-        const change = present && nextChange(present, root, managed);
-        if (!present || !change) return { channel };
-        process.stderr.write(`${channel}: ${change.what}\n`);
-        await orderers.change(config, change);
-      }
-    }),
+  run(spec, secrets) {
+    const last = process.env.PULUMI_COMMAND_STDOUT;
+    const applied = last ? (JSON.parse(last) as Applied) : undefined;
+    return Links.during((links) => updateChannel(spec, secrets, applied, reachOver(links)));
+  },
 };
+
+/** @param applied the result of the last successful run; undefined when the step is created or replaced */
+export async function updateChannel(
+  spec: ConfigureChannelSpec,
+  secrets: ConfigureChannelSecrets,
+  applied: Applied | undefined,
+  reach: Reach,
+): Promise<Applied & { readonly channel: string }> {
+  const { channel, kind, managed } = spec;
+  const orderers = new ChannelOrderers(spec, secrets, reach);
+  const wanted = channelRoot(spec.wanted, kind);
+  const inScope = updateScope(managed, applied);
+  await orderers.join(secrets.firstBlock, wanted, applied ? "founded" : "new");
+  for (;;) {
+    const { config, root } = configOf(await orderers.configBlock());
+    const changes = planChanges(root, wanted, inScope);
+    // A sequence that cannot be completed is not begun.
+    for (const change of changes) orderers.authorize(change.from, change);
+    const [next] = changes;
+    if (!next) {
+      for (const { name, found, expected, remedy } of configDrift(channel, root, wanted, managed))
+        process.stderr.write(
+          `warning: ${name} is left as it is: ${found} (stack file: ${expected}). Remedy: ${remedy}\n`,
+        );
+      return { channel, revisions: managed.revisions };
+    }
+    process.stderr.write(`${channel}: ${next.what}\n`);
+    await orderers.change(config, next);
+  }
+}

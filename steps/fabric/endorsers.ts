@@ -1,9 +1,11 @@
 import {
+  implicitGate,
   isSatisfied,
   parseSignaturePolicy,
   type Rule,
   readCounted,
   type SignatureTree,
+  signerInRole,
 } from "../../topology/fabric/blocks/index.js";
 
 /**
@@ -18,7 +20,7 @@ export function endorsingOrganizations(policy: string, mspIds: readonly string[]
     const found = subsets(mspIds, size).find((some) =>
       isSatisfied(
         tree,
-        some.flatMap((mspId) => [`${mspId}.peer`, `${mspId}.member`]),
+        some.map((mspId) => signerInRole(mspId, "peer")),
       ),
     );
     if (found) return found;
@@ -32,8 +34,10 @@ function treeOf(policy: string, mspIds: readonly string[]): SignatureTree {
 }
 
 function counting(rule: Rule, mspIds: readonly string[]): SignatureTree {
-  const outOf = { ANY: 1, ALL: mspIds.length, MAJORITY: Math.floor(mspIds.length / 2) + 1 }[rule];
-  return { outOf, of: mspIds.map((mspId) => `${mspId}.peer`) };
+  return implicitGate(
+    rule,
+    mspIds.map((mspId) => `${mspId}.peer`),
+  );
 }
 
 /** Subsets of a size, in the order of their first members. */

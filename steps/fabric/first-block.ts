@@ -3,6 +3,7 @@ import { Links } from "../../hosts/links.js";
 import { reachOver } from "../../hosts/reach-over.js";
 import { readBlock } from "../../topology/fabric/blocks/index.js";
 import type { Step } from "../step.js";
+import { ChannelReader } from "./channel-reader.js";
 import { genesis } from "./genesis.js";
 import { OrdererClient, type OrdererRefusal } from "./orderer-client.js";
 import type { ConfigureChannelSecrets, FirstBlockSpec } from "./specs.js";
@@ -14,23 +15,43 @@ export const firstBlock: Step<FirstBlockSpec, Pick<ConfigureChannelSecrets, "sen
     Links.during(async (links) => {
       const reach = reachOver(links);
       const { channel } = spec.genesis;
-      const found = await until(
-        new Deadline(spec.deadlineSeconds),
-        `the orderers to tell of ${channel}`,
-        async () => {
-          try {
-            return firstOf(
-              await Promise.all(
-                spec.orderers.map((orderer) => new OrdererClient(orderer, sender, reach).block(channel, 0)),
-              ),
-            );
-          } catch (error) {
-            return { instead: shortReason(error) };
-          }
-        },
-      );
+      const deadline = new Deadline(spec.deadlineSeconds);
+      const clients = spec.orderers.map((orderer) => new OrdererClient(orderer, sender, reach));
+      const found = await until(deadline, `the orderers to tell of ${channel}`, async () => {
+        try {
+          return firstOf(await Promise.all(clients.map((client) => client.block(channel, 0))));
+        } catch (error) {
+          return { instead: shortReason(error) };
+        }
+      });
       if (found === "none") return genesis.run(spec, {});
-      return { block: Buffer.from(found).toString("base64"), hash: readBlock(found).hash };
+      const block = await new ChannelReader({ channel }, clients, deadline).genesisBlock();
+      if (!block) throw new Error(`channel ${channel} is no longer on the orderers`);
+      return { block: Buffer.from(block).toString("base64"), hash: readBlock(block).hash };
+    }),
+};
+
+/** `genesis-hash`: finds the hash of a channel's block 0, which the state then keeps as its trust anchor. Result `{ hash }`. */
+export interface GenesisHashSpec extends Omit<FirstBlockSpec, "genesis"> {
+  readonly channel: string;
+  /** Hash of the block that the stack created. A channel that returns to the stack file keeps its older one. */
+  readonly created?: string;
+}
+
+export const genesisHash: Step<GenesisHashSpec, Pick<ConfigureChannelSecrets, "sender">> = {
+  run: ({ channel, created, orderers, deadlineSeconds }, { sender }) =>
+    Links.during(async (links) => {
+      const clients = orderers.map((orderer) => new OrdererClient(orderer, sender, reachOver(links)));
+      const block = await new ChannelReader({ channel }, clients, new Deadline(deadlineSeconds)).genesisBlock(
+        created,
+      );
+      const hash = block ? readBlock(block).hash : created;
+      if (hash === undefined) throw new Error(`channel ${channel} is not on the orderers`);
+      if (created !== undefined && hash !== created)
+        process.stderr.write(
+          `warning: the orderers already have a channel ${channel}; its genesis block ${hash} is trusted from now on\n`,
+        );
+      return { hash };
     }),
 };
 

@@ -12,6 +12,7 @@ export const fabricSteps: KindSteps = {
     "no-system-channel": async () => (await import("./no-system-channel.js")).noSystemChannel,
     genesis: async () => (await import("./genesis.js")).genesis,
     "first-block": async () => (await import("./first-block.js")).firstBlock,
+    "genesis-hash": async () => (await import("./first-block.js")).genesisHash,
     channel: async () => (await import("./channel.js")).channel,
     "configure-channel": async () => (await import("./configure-channel.js")).configureChannel,
     managed: async () => (await import("./managed.js")).managed,

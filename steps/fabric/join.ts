@@ -9,9 +9,9 @@ import { until } from "./wait.js";
 
 /** Joins the organisation's peers that have not joined; a peer with another network's ledger is refused. */
 export const join: Step<JoinSpec, Secrets> = {
-  run({ place, channel, peers }, secrets) {
+  run({ place, channel, genesisHash, peers }, secrets) {
     return OrganizationClient.use(place, secrets, async (client) => {
-      const block = await client.block(channel, "first");
+      const block = await client.reader({ channel, genesisHash }).genesisBlock();
       if (!block) throw client.error(`channel ${channel} is not on the orderers`);
       const joined = targetsIn({ ...place.organization, peers }).map(async (target) => {
         const { name } = target.node;

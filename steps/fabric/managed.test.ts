@@ -1,11 +1,24 @@
 import { expect, test } from "vitest";
+import { channelRoot, settingsOf } from "../../topology/fabric/blocks/index.js";
+import { raftChannel } from "../../topology/fabric/blocks/testing/network.js";
+import { baselineRevisions, pendingSettings } from "../../topology/fabric/managed.js";
 import { alsoManaged } from "./managed.js";
 
+const spec = { kind: "application", wanted: raftChannel } as const;
+const earlier = JSON.stringify({ organizations: ["Org7MSP"], consenters: ["10.0.0.1:7050"] });
+
 test("what the stack has once brought into a channel stays known as its own", () => {
-  const first = alsoManaged("", { organizations: ["Org1MSP"], consenters: ["10.0.0.1:7050"] });
-  const second = { organizations: ["Org1MSP", "Org5MSP"], consenters: ["10.0.0.2:7050"] };
-  expect(alsoManaged(JSON.stringify(first), second)).toEqual({
-    organizations: ["Org1MSP", "Org5MSP"],
-    consenters: ["10.0.0.1:7050", "10.0.0.2:7050"],
+  const managed = alsoManaged(earlier, spec);
+  expect(managed).toMatchObject({
+    organizations: ["Org7MSP", "Org1MSP", "Org5MSP", "OrdererMSP"],
+    consenters: ["10.0.0.1:7050", "10.0.1.31:7050", "10.0.1.32:7050", "10.0.1.41:7050"],
   });
+  expect(alsoManaged(JSON.stringify(managed), spec)).toEqual(managed);
+});
+
+test("the upgrade from a release without revisions changes only what was edited with it", () => {
+  const baseline = baselineRevisions(settingsOf(channelRoot(raftChannel)));
+  const wanted = { ...raftChannel, agreement: { policies: { Admins: "ANY Admins" } } };
+  const { revisions } = alsoManaged(earlier, { ...spec, wanted, baseline });
+  expect(pendingSettings(revisions, {})).toEqual(["Application/Policies/Admins"]);
 });

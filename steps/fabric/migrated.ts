@@ -1,6 +1,6 @@
 import { Links } from "../../hosts/links.js";
 import { outputOf, rootShell } from "../../hosts/shell.js";
-import { furthest, recordOf } from "../../topology/fabric/migration/phases.js";
+import { agreedRecord } from "../../topology/fabric/migration/phases.js";
 import { targets } from "../../topology/fabric/migration/targets.js";
 import type { Step } from "../step.js";
 import { migrationRecord } from "./migration-record.js";
@@ -18,10 +18,15 @@ export const migrated: Step<MigratedSpec> = {
           return migrationRecord.parse(outputOf(server.name, "reading the record of a migration", result));
         }),
       );
-      const own = found.flatMap(({ network, record }) =>
-        record && record.network === network ? [record] : [],
+      // A server that joins in this run belongs to no network yet.
+      const own = found.flatMap(({ network, record }, index) =>
+        network === undefined
+          ? []
+          : [[servers[index]?.name ?? "", record?.network === network ? record : undefined] as const],
       );
-      const record = recordOf(way, furthest(own));
+      const agreed = agreedRecord(way, way, Object.fromEntries(own));
+      if ("refused" in agreed) throw new Error(`${stack}: ${agreed.refused}`);
+      const { record } = agreed;
       if (record?.way === way && record.phase === "done") return { ...transition, at: record.since };
       throw new Error(
         `${stack} did not go ${way} yet${record ? `, its migration is in phase ${record.phase}` : ""}; nothing was changed.\n` +

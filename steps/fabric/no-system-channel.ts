@@ -93,9 +93,8 @@ async function close(
   reach: Reach,
 ): Promise<void> {
   const asked = new ChannelOrderers({ channel: system, orderers, deadlineSeconds }, secrets, reach);
-  const { config } = configOf(await asked.configBlock());
-  const present = config.getChannelGroup();
-  const change = present && stateChange(present, "maintenance");
+  const { config, root } = configOf(await asked.configBlock());
+  const change = stateChange(root, "maintenance");
   if (change) await asked.change(config, change);
 }
 

@@ -1,6 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { common, orderer } from "@hyperledger/fabric-protos";
 import { grpcCall } from "../../hosts/grpc.js";
+import { limits } from "../../hosts/limits.js";
 import type { Reach } from "../../hosts/reach.js";
 import { lastConfigIn, type SigningIdentity, signedEnvelope } from "../../topology/fabric/blocks/index.js";
 import { tlsOver } from "../tls-over.js";
@@ -25,7 +26,7 @@ export class OrdererClient {
     this.#reach = reach;
   }
 
-  /** The newest configuration block of a channel. */
+  /** The newest configuration block of a channel, unverified. Use `ChannelReader` for one to build on. */
   async configBlock(channel: string): Promise<Uint8Array | OrdererRefusal> {
     const newest = await this.block(channel, "newest");
     return newest instanceof Uint8Array ? this.block(channel, lastConfigIn(newest)) : newest;
@@ -72,7 +73,8 @@ export class OrdererClient {
     const { name, host, port, tlsCaCertificate } = this.orderer;
     const service = await this.#reach.to(this.orderer);
     const socket = await tlsOver(await service.dial(host, port), name, { ca: tlsCaCertificate }, "h2");
-    return grpcCall(socket, `/orderer.AtomicBroadcast/${method}`, message, () => true);
+    const seconds = method === "Deliver" ? limits.blockSeconds : limits.answerSeconds;
+    return grpcCall(socket, `/orderer.AtomicBroadcast/${method}`, message, () => true, seconds);
   }
 }
 

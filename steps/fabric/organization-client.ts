@@ -8,16 +8,18 @@ import { reachOver } from "../../hosts/reach-over.js";
 import {
   type ChaincodeCall,
   configSignature,
+  foreignEndorsement,
   proposalOf,
   type SigningIdentity,
   transactionOf,
   updateEnvelope,
 } from "../../topology/fabric/blocks/index.js";
+import { ChannelReader } from "./channel-reader.js";
 import { AdminError, logsOf } from "./errors.js";
 import { classify, type Failure } from "./failures.js";
 import { OrdererClient, type OrdererRefusal } from "./orderer-client.js";
 import { PeerClient } from "./peer-client.js";
-import type { AdminPlace, FabricNode, Secrets } from "./specs.js";
+import type { AdminPlace, FabricNode, PinnedChannel, Secrets } from "./specs.js";
 import type { Target } from "./targets.js";
 import { throughOrderers } from "./through-orderers.js";
 import { Deadline, until, WaitedInVain } from "./wait.js";
@@ -101,8 +103,14 @@ export class OrganizationClient {
     const proposal = this.#propose(call);
     const endorsed = await Promise.all(endorsers.map((one) => this.#endorse(one, proposal, callSeconds)));
     const responses: peer.ProposalResponse[] = [];
-    for (const { response, refused } of endorsed) {
+    for (const [index, { response, refused }] of endorsed.entries()) {
       if (refused) return refused;
+      const foreign = foreignEndorsement(call, this.#identity.mspId, response);
+      if (foreign)
+        throw this.error(
+          `peer ${endorsers[index]?.node.name} may be compromised; the transaction is not signed`,
+          foreign,
+        );
       responses.push(response);
     }
     const transaction = transactionOf(proposal, responses, this.#identity);
@@ -132,27 +140,9 @@ export class OrganizationClient {
     return this.#send(`change channel ${channel}`, (orderer) => orderer.update(channel, envelope));
   }
 
-  /**
-   * A channel's first block or newest configuration. Undefined when no orderer has the channel: one that has just started
-   * may be behind, so all are asked.
-   */
-  block(channel: string, which: "first" | "configuration"): Promise<Uint8Array | undefined> {
-    return until(this.deadline, `an orderer to give the ${which} block of ${channel}`, async () => {
-      const seen: string[] = [];
-      let unknown = false;
-      for (const orderer of this.#orderers()) {
-        const { name } = orderer.orderer;
-        try {
-          const answer = await (which === "first" ? orderer.block(channel, 0) : orderer.configBlock(channel));
-          if (answer instanceof Uint8Array) return { done: answer };
-          unknown ||= answer.status === "NOT_FOUND";
-          seen.push(`${name}: ${answer.info || answer.status}`);
-        } catch (error) {
-          seen.push(`${name}: ${shortReason(error)}`);
-        }
-      }
-      return unknown ? { done: undefined } : { instead: seen.join("; ") };
-    });
+  /** Reads a channel's verified genesis block and configuration from the orderers. */
+  reader(channel: PinnedChannel): ChannelReader {
+    return new ChannelReader(channel, this.#orderers(), this.deadline);
   }
 
   #propose(call: ChaincodeCall) {

@@ -39,7 +39,8 @@ export function readChannels(
       packages: await packagesOf(client, target),
     }));
     const seen = channels.map(async ({ name, chaincodes }) => {
-      const block = await client.block(name, "configuration");
+      const { genesisHash } = operations.channels.find((one) => one.name === name) ?? {};
+      const block = await client.reader({ channel: name, genesisHash }).configBlock();
       const told = await atEach(targets, async (target): Promise<SeenPeer> => {
         const { joined = [], packages = [] } = facts[target.node.name] ?? {};
         const there = joined.includes(name);

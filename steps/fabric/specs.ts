@@ -10,10 +10,11 @@ import type {
   Anchor,
   FabricVersion,
   Genesis,
-  Managed,
+  Identity,
   SigningIdentity,
 } from "../../topology/fabric/blocks/index.js";
 import type { FabricFounding } from "../../topology/fabric/founding-record.js";
+import type { Managed, Revisions } from "../../topology/fabric/managed.js";
 import type { WayThere } from "../../topology/fabric/migration/phases.js";
 import type { PlacedBroker } from "../../topology/fabric/ordering/kafka/reassignment.js";
 import type { MessagingCluster } from "../../topology/fabric/types.js";
@@ -119,12 +120,23 @@ export interface ChannelOrderer extends DialledOrderer {
   readonly admin?: { readonly host: string; readonly port: number };
 }
 
-/** `configure-channel`: brings a channel to what the stack says. Result `{ channel }`. */
-export interface ConfigureChannelSpec {
+/** A channel, with the hash of its block 0 as the step `genesis-hash` pinned it. */
+export interface PinnedChannel {
   readonly channel: string;
+  readonly genesisHash?: string | undefined;
+}
+
+/** `managed`: records what the stack puts into a channel. Result: `Managed`. */
+export interface ManagedSpec {
   readonly kind: "system" | "application";
   /** The channel as it would be founded today. */
   readonly wanted: Genesis;
+  /** What a release that recorded no revisions had applied. */
+  readonly baseline?: Revisions | undefined;
+}
+
+/** `configure-channel`: applies the stack file's edits to a channel. Result `{ channel, revisions }`. */
+export interface ConfigureChannelSpec extends PinnedChannel, Omit<ManagedSpec, "baseline"> {
   /** From the step `managed`, which has noted it before. */
   readonly managed: Managed;
   readonly orderers: readonly ChannelOrderer[];
@@ -140,6 +152,8 @@ export interface ConfigureChannelSecrets {
   readonly sender: SigningIdentity;
   /** Administrators who sign changes, of every organisation whose keys the stack holds. */
   readonly admins: readonly SigningIdentity[];
+  /** Enrollment certificates of peers and orderers, which no update may invalidate. */
+  readonly nodes?: readonly Identity[];
   /** Clients for the admin ports by organisation. */
   readonly clients: Readonly<Record<string, TlsClient>>;
 }
@@ -195,18 +209,18 @@ export interface ChannelSpec {
 type Refilled = Readonly<Record<string, string>>;
 
 /** `join`: the organisation's peers join the channel. Result `{ heights }` by peer. */
-export interface JoinSpec {
+export interface JoinSpec extends PinnedChannel {
   readonly place: AdminPlace;
-  readonly channel: string;
   readonly peers: readonly FabricNode[];
   readonly refilled?: Refilled;
 }
 
-/** `anchors`: the organisation's anchor peers in the channel. Result `{ changed }`. */
-export interface AnchorsSpec {
+/** `anchors`: the organisation's anchor peers in the channel. Result `{ changed, revision }`. */
+export interface AnchorsSpec extends PinnedChannel {
   readonly place: AdminPlace;
-  readonly channel: string;
   readonly anchors: readonly Anchor[];
+  /** How often the stack file has changed them. Default: 0. */
+  readonly revision?: number;
 }
 
 /** `install-chaincode`: on each of the organisation's peers. Result `{ packageId, installed }`, the peers that lacked it. */
@@ -271,6 +285,8 @@ export interface Operations {
   readonly organizations: readonly OperatedOrganization[];
   readonly channels: readonly {
     readonly name: string;
+    /** Hash of its block 0. Absent in outputs of earlier releases. */
+    readonly genesisHash?: string;
     /** Names of its organisations. */
     readonly organizations: readonly string[];
     /** Names of the peers that join it. Absent in outputs of earlier releases: all of its organisations. */

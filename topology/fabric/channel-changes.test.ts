@@ -1,47 +1,59 @@
 import { expect, test } from "vitest";
+import { channelRoot, type Genesis, settingsOf, unknownCertificate } from "./blocks/index.js";
+import { raftChannel } from "./blocks/testing/network.js";
 import {
   type ChannelFacts,
   cannotChangeBrokers,
   cannotClimb,
   cannotSign,
-  channelChanges,
-  signaturesNeeded,
+  previewUpdate,
 } from "./channel-changes.js";
+import { nextRevisions } from "./managed.js";
 
 const before: ChannelFacts = {
   organizations: ["Org1MSP", "Org5MSP"],
   ordering: ["OrdererMSP"],
-  orderers: ["orderer0.example.com", "orderer1.example.com"],
   brokers: [],
-  batch: { timeoutMs: 2000, maxMessageCount: 10, absoluteMaxBytes: 1000, preferredMaxBytes: 100 },
   version: "2.4",
   consensus: "etcdraft",
 };
 
-test("a preview says what happens to a channel", () => {
-  expect(channelChanges(before, before)).toEqual([]);
-  const now = {
-    ...before,
-    organizations: ["Org1MSP", "Org7MSP"],
-    orderers: ["orderer1.example.com", "orderer2.example.com"],
-    batch: { ...before.batch, timeoutMs: 500 },
-    version: "2.5",
-  };
-  expect(channelChanges(before, now)).toEqual([
-    "Org7MSP joins the channel",
-    "Org5MSP leaves the channel",
-    "orderer2.example.com orders for the channel",
-    "orderer0.example.com orders for it no longer",
-    "timeoutMs: 2000 → 500",
-    "capabilities of Fabric 2.4 → 2.5",
-  ]);
+const revisions = nextRevisions({}, settingsOf(channelRoot(raftChannel)));
+const history = { wanted: raftChannel, applied: { revisions }, revisions };
+const admins = ["OrdererMSP", "Org1MSP", "Org5MSP", "Org7MSP"];
+const { ordering, organizations } = raftChannel;
+const faster = { ordering: { ...ordering, batch: { ...ordering.batch, timeoutMs: 500 } } };
+const org7 = { mspId: "Org7MSP", caCertificate: unknownCertificate, tlsCaCertificate: unknownCertificate };
+
+test.each<{ edit: Partial<Genesis>; lines: string[] }>([
+  { edit: {}, lines: [] },
+  {
+    edit: faster,
+    lines: ["Orderer/BatchTimeout/timeout: 2s → 500ms", "administrators who sign: OrdererMSP, Org1MSP"],
+  },
+  {
+    edit: { organizations: [...organizations, org7] },
+    lines: ["Application/Org7MSP: none → member", "administrators who sign: Org1MSP, Org5MSP"],
+  },
+  {
+    edit: { version: "3.1" },
+    lines: ["Capabilities: V2_0 → V3_0", "administrators who sign: OrdererMSP, Org1MSP, Org5MSP"],
+  },
+  {
+    edit: { agreement: { policies: { Endorsement: "ANY Endorsement" } } },
+    lines: [
+      "Application/Policies/Endorsement: MAJORITY Endorsement → ANY Endorsement",
+      "administrators who sign: Org1MSP, Org5MSP",
+    ],
+  },
+])("a preview says $lines", ({ edit, lines }) => {
+  expect(previewUpdate(history, { ...raftChannel, ...edit }, "application", admins)).toEqual(lines);
 });
 
-test("a preview says which rules of a channel change", () => {
-  const agreement = { policies: { Endorsement: "ANY Endorsement" }, acls: { "event/Block": "Admins" } };
-  expect(channelChanges(before, { ...before, agreement })).toEqual([
-    "policy Endorsement: as by default → ANY Endorsement",
-    "access to event/Block: as by default → Admins",
+test("a preview shows the revert of a failed change", () => {
+  const failed = nextRevisions(revisions, settingsOf(channelRoot({ ...raftChannel, ...faster })));
+  expect(previewUpdate({ ...history, revisions: failed }, raftChannel, "application", admins)).toEqual([
+    "Orderer/BatchTimeout/timeout: back to 2s, if an unfinished update changed it",
   ]);
 });
 
@@ -79,15 +91,4 @@ test.each([
 ])("brokers k1 and k2 become $brokers on $consensus: refused $refused", ({ refused, ...now }) => {
   const onKafka = { ...before, consensus: "kafka", brokers: ["k1:9092", "k2:9092"] };
   expect(cannotChangeBrokers(onKafka, { ...onKafka, ...now }) !== undefined).toBe(refused);
-});
-
-test.each([
-  { change: {}, who: [] },
-  { change: { organizations: ["Org1MSP"] }, who: ["2 of Org1MSP, Org5MSP"] },
-  { change: { orderers: ["orderer0.example.com"] }, who: ["1 of OrdererMSP"] },
-  { change: { version: "2.5" }, who: ["2 of Org1MSP, Org5MSP", "1 of OrdererMSP"] },
-])("a preview says who signs for $change", ({ change, who }) => {
-  expect(signaturesNeeded(before, { ...before, ...change })).toEqual(
-    who.map((one) => `administrators who must sign: ${one}`),
-  );
 });

@@ -1,67 +1,96 @@
 import { compareVersions } from "../engine-range.js";
-import type { Agreement, Batch } from "./blocks/index.js";
+import {
+  type Agreement,
+  changedSettings,
+  channelRoot,
+  configUpdate,
+  type Genesis,
+  minimalSigners,
+  planChanges,
+  settingsOf,
+  signerInRole,
+  signersOf,
+  unknownCertificate,
+  unknownKey,
+  withoutImplied,
+} from "./blocks/index.js";
+import { type Applied, nextRevisions, pendingSettings, type Revisions } from "./managed.js";
 import { isFabric3 } from "./versions.js";
 
-/** What people want to know of a channel's configuration before it changes. */
+/** What decides whether a channel's configuration can change. */
 export interface ChannelFacts {
   /** MSP ids of its organisations. */
   readonly organizations: readonly string[];
   /** MSP ids of the organisations that run its orderers. */
   readonly ordering: readonly string[];
-  /** Names of its orderers. */
-  readonly orderers: readonly string[];
   /** `name:port` of its brokers in order of id. None unless it is on Kafka. */
   readonly brokers: readonly string[];
-  readonly batch: Batch;
   readonly version: string;
   /** How its orderers agree. */
   readonly consensus: string;
   readonly agreement?: Agreement;
 }
 
-/** What a change of the stack does to a channel, a line each. */
-export function channelChanges(before: ChannelFacts, now: ChannelFacts): string[] {
-  const lists = [
-    ["organizations", "joins the channel", "leaves the channel"],
-    ["orderers", "orders for the channel", "orders for it no longer"],
-    ["brokers", "is a broker of the channel", "is its broker no longer"],
-  ] as const;
-  const members = lists.flatMap(([list, comes, goes]) => [
-    ...now[list].filter((name) => !before[list].includes(name)).map((name) => `${name} ${comes}`),
-    ...before[list].filter((name) => !now[list].includes(name)).map((name) => `${name} ${goes}`),
-  ]);
-  const batch = (Object.keys(now.batch) as (keyof Batch)[])
-    .filter((key) => before.batch[key] !== now.batch[key])
-    .map((key) => `${key}: ${before.batch[key]} → ${now.batch[key]}`);
-  const version =
-    before.version === now.version ? [] : [`capabilities of Fabric ${before.version} → ${now.version}`];
-  return [...members, ...batch, ...version, ...agreementChanges(before.agreement, now.agreement)];
+/** The facts of a channel as the stack describes it. */
+export function channelFacts({ organizations, ordering, version, agreement }: Genesis): ChannelFacts {
+  return {
+    organizations: organizations.map(({ mspId }) => mspId),
+    ordering: ordering.organizations.map(({ mspId }) => mspId),
+    brokers: ordering.consensus.type === "kafka" ? ordering.consensus.brokers : [],
+    version,
+    consensus: ordering.consensus.type,
+    ...(agreement ? { agreement } : {}),
+  };
 }
 
-/** Whose administrators must sign for these changes, a line for each part of the channel that changes. */
-export function signaturesNeeded(before: ChannelFacts, now: ChannelFacts): string[] {
-  const differs = (...facts: (keyof ChannelFacts)[]) =>
-    facts.some((fact) => JSON.stringify(before[fact]) !== JSON.stringify(now[fact]));
-  const majority = (mspIds: readonly string[]) =>
-    `${Math.floor(mspIds.length / 2) + 1} of ${mspIds.join(", ")}`;
+/** What the state holds about a channel's earlier updates. */
+export interface ChannelHistory {
+  /** The input of the last successful update. */
+  readonly wanted: Genesis;
+  /** Its result. */
+  readonly applied: Applied;
+  /** As of the last attempted update. */
+  readonly revisions: Revisions;
+}
+
+/**
+ * A line for each setting that the next update of a channel may change, and one for who signs.
+ * @param now may hold `unknownCertificate`
+ * @param admins MSP ids of the organisations whose keys the stack holds
+ */
+export function previewUpdate(
+  history: ChannelHistory,
+  now: Genesis,
+  kind: "system" | "application",
+  admins: readonly string[],
+): string[] {
+  const [before, wanted] = [channelRoot(history.wanted, kind), channelRoot(now, kind)];
+  const [was, written] = [settingsOf(before), settingsOf(wanted)];
+  const pending = pendingSettings(nextRevisions(history.revisions, written), history.applied);
+  const changes = planChanges(before, wanted, (name) => pending.includes(name));
+  const will = settingsOf(changes.at(-1)?.to ?? before);
+  const changed = withoutImplied(changedSettings(was, will), { ...was, ...will }).map((name) => {
+    const renewal = name in was && will[name]?.includes(unknownKey) ? " (a renewal keeps the key)" : "";
+    return `${name}: ${was[name] ?? "none"} → ${will[name] ?? "none"}${renewal}`;
+  });
+  const reverted = pending
+    .filter((name) => was[name] === written[name] && !name.includes("/CRL/"))
+    .map((name) => `${name}: back to ${written[name] ?? "none"}, if an unfinished update changed it`);
+  const unknownCrls = [...now.organizations, ...now.ordering.organizations]
+    .filter(({ crls }) => crls?.includes(unknownCertificate))
+    .map(({ mspId }) => `MSP/${mspId}/CRL: ${unknownKey}`);
+  const candidates = admins.map((mspId) => signerInRole(mspId, "admin"));
+  const signers = changes.flatMap(({ from, to }) => {
+    const update = configUpdate(now.channel, from, to);
+    const chosen = minimalSigners(Object.values(update ? signersOf(update, from) : {}), candidates);
+    return chosen?.map(({ mspId }) => mspId) ?? ["one whose key this stack does not hold"];
+  });
   return [
-    ...(differs("organizations", "agreement", "version")
-      ? [before.agreement?.policies.Admins ?? majority(before.organizations)]
-      : []),
-    ...(differs("ordering", "orderers", "brokers", "batch", "version") ? [majority(before.ordering)] : []),
-  ].map((who) => `administrators who must sign: ${who}`);
-}
-
-function agreementChanges(before: Agreement | undefined, now: Agreement | undefined): string[] {
-  const lists = [
-    ["policy", before?.policies, now?.policies],
-    ["access to", before?.acls, now?.acls],
-  ] as const;
-  return lists.flatMap(([what, was = {}, shall = {}]) =>
-    [...new Set([...Object.keys(was), ...Object.keys(shall)])]
-      .filter((name) => was[name] !== shall[name])
-      .map((name) => `${what} ${name}: ${was[name] ?? "as by default"} → ${shall[name] ?? "as by default"}`),
-  );
+    ...changed,
+    ...reverted,
+    ...new Set(unknownCrls),
+    ...(signers.length > 0 ? [`administrators who sign: ${[...new Set(signers)].join(", ")}`] : []),
+  ];
 }
 
 /** Why a channel cannot go from one version of Fabric to another. Undefined when it can. */

@@ -5,13 +5,12 @@ import { OrdererClient } from "../../../steps/fabric/orderer-client.js";
 import type { ChannelOrderer } from "../../../steps/fabric/specs.js";
 import { Deadline, until } from "../../../steps/fabric/wait.js";
 import {
+  authorizeUpdate,
   type ChannelChange,
   configOf,
-  configUpdate,
   lastConfigIn,
   readBlock,
   readChannelConfig,
-  unsigned,
 } from "../../../topology/fabric/blocks/index.js";
 import {
   type ConsensusSeen,
@@ -37,11 +36,9 @@ export async function changeChannels(
 ): Promise<void> {
   const orderers = orderersOf(migration);
   for (const channel of channels) {
-    const secrets = { ...migration.administrators, clients: {} };
-    const asked = new ChannelOrderers({ channel, orderers, deadlineSeconds }, secrets, migration.site.reach);
-    const { config } = configOf(await asked.configBlock());
-    const present = config.getChannelGroup();
-    const change = present && edit(present);
+    const asked = channelOrderers(migration, channel, deadlineSeconds);
+    const { config, root } = configOf(await asked.configBlock());
+    const change = edit(root);
     if (change) {
       migration.say(`${channel}: ${change.what}`);
       await asked.change(config, change);
@@ -56,6 +53,20 @@ export async function changeChannels(
       }
     });
   }
+}
+
+function channelOrderers(migration: Migration, channel: string, seconds: number): ChannelOrderers {
+  const { administrators, genesisHashes, site } = migration;
+  return new ChannelOrderers(
+    {
+      channel,
+      genesisHash: genesisHashes?.get(channel),
+      orderers: orderersOf(migration),
+      deadlineSeconds: seconds,
+    },
+    { ...administrators, clients: {} },
+    site.reach,
+  );
 }
 
 /** A channel as one orderer has it. @throws Error when it does not give the blocks */
@@ -73,8 +84,7 @@ async function channelAt(
   const newest = await block("newest");
   const config = lastConfigIn(newest);
   const { number, hash } = readBlock(newest);
-  const root = configOf(config === number ? newest : await block(config)).config.getChannelGroup();
-  if (!root) throw new Error(`${orderer.name}: the configuration of ${channel} is empty`);
+  const { root } = configOf(config === number ? newest : await block(config));
   return { orderer: orderer.name, ...consensusSeen(root), newest: { number, hash }, config };
 }
 
@@ -84,16 +94,10 @@ export async function channelObstacles(
   channel: string,
   change: Edit,
 ): Promise<string[]> {
-  const { administrators, site } = migration;
-  const orderers = new ChannelOrderers(
-    { channel, orderers: orderersOf(migration), deadlineSeconds: 30 },
-    { ...administrators, clients: {} },
-    site.reach,
-  );
-  const block = await orderers.configBlock();
-  const present = configOf(block).config.getChannelGroup();
-  const closed = present && stateChange(present, "maintenance")?.to;
-  if (!present || !closed) return [];
+  const block = await channelOrderers(migration, channel, 30).configBlock();
+  const present = configOf(block).root;
+  const closed = stateChange(present, "maintenance")?.to;
+  if (!closed) return [];
   const unfit =
     migration.way === "to bft"
       ? unfitForBft(
@@ -102,14 +106,30 @@ export async function channelObstacles(
         )
       : [];
   if (unfit.length > 0) return unfit.map((why) => `${channel}: ${why}`);
-  const changed = change(closed)?.to ?? closed;
-  const signers = administrators.admins.map(({ mspId }) => mspId);
-  const lacks = [
+  const refusals = [
     [present, closed],
-    [closed, changed],
+    [closed, change(closed)?.to],
   ].flatMap(([from, to]) => {
-    const update = from && to && configUpdate(channel, from, to);
-    return (update && unsigned(update, from, signers)) ?? [];
+    const decision = from && to && authorizeUpdate(channel, from, to, migration.administrators);
+    return decision && "refused" in decision ? [`${channel}: ${decision.refused}`] : [];
   });
-  return lacks.length === 0 ? [] : [`${channel}: this stack cannot sign: ${lacks.join("; ")}`];
+  return [...new Set(refusals)];
+}
+
+/**
+ * Why the copies must not be restored, whatever the servers' records say: a channel that takes transactions may have blocks
+ * that they lack. Orderers that do not answer are no obstacle, since a failed migration leaves them stopped.
+ */
+export async function restoreObstacles(migration: Migration): Promise<string[]> {
+  const asked = migration.target.networks.fabric.channels.flatMap(({ name }) =>
+    orderersOf(migration).map(async (orderer) => {
+      const seen = await channelAt(migration, orderer, name).catch(() => undefined);
+      return seen?.state === "normal"
+        ? [
+            `${name} takes transactions at ${orderer.name} (${seen.type}, block ${seen.newest.number}): restoring the copies would drop blocks`,
+          ]
+        : [];
+    }),
+  );
+  return (await Promise.all(asked)).flat();
 }

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import type { Reach } from "../../../hosts/reach.js";
+import { issue } from "../../../lab/stand-ins/testing/certificates.js";
 import { channelRoot, type Genesis } from "../../../topology/fabric/blocks/index.js";
 import { organization, raftChannel } from "../../../topology/fabric/blocks/testing/network.js";
 import { consensusSeen, stateChange } from "../../../topology/fabric/migration/changes.js";
@@ -17,7 +18,7 @@ const planOn = (type: "etcdraft" | "BFT") =>
     "prod",
   );
 const [plan, target] = [planOn("etcdraft"), planOn("BFT")];
-const { caCertificate, tlsCaCertificate } = organization("OrdererMSP");
+const { tlsCaCertificate } = organization("OrdererMSP");
 
 /** The channel of that plan, on Raft and in maintenance. */
 function closedChannel() {
@@ -41,10 +42,14 @@ function closedChannel() {
   return closed;
 }
 
-test("a channel that an interrupted call has taken to BFT is left alone", async () => {
-  const shown = { run: () => Promise.resolve({ code: 0, stdout: caCertificate, stderr: "" }) };
-  const reach = { to: () => Promise.resolve(shown) } as unknown as Reach;
-  const change = await consensusChange({
+/** @param shownBy the name in the certificate that an orderer's server shows */
+function changeWith(shownBy: (orderer: string) => string) {
+  const run = async (name: string) => ({
+    code: 0,
+    stdout: issue({ commonName: shownBy(name), unit: "orderer", kind: "ec", ca: false }).pem,
+  });
+  const reach = { to: async ({ name }: { name: string }) => ({ run: () => run(name) }) } as unknown as Reach;
+  return consensusChange({
     way: "to bft",
     site: { plan, reach } as unknown as Site,
     target,
@@ -54,6 +59,16 @@ test("a channel that an interrupted call has taken to BFT is left alone", async 
     tlsCaCertificate,
     say: () => {},
   });
+}
+
+test("a server cannot have another identity signed into the channel as its orderer's", async () => {
+  await expect(changeWith(() => "orderer0.example.com")).rejects.toThrow(
+    "orderer1.example.com shows the identity of orderer0.example.com",
+  );
+});
+
+test("a channel that an interrupted call has taken to BFT is left alone", async () => {
+  const change = await changeWith((name) => name);
   const changed = change(closedChannel())?.to;
   expect(changed && consensusSeen(changed)).toEqual({ type: "BFT", state: "maintenance" });
   expect(changed && change(changed)).toBeUndefined();

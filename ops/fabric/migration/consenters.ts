@@ -1,7 +1,7 @@
 import type { common } from "@hyperledger/fabric-protos";
 import type { ChannelOrderer } from "../../../steps/fabric/specs.js";
 import { tlsOver } from "../../../steps/tls-over.js";
-import type { ChannelChange, Consenter } from "../../../topology/fabric/blocks/index.js";
+import { type ChannelChange, type Consenter, commonName } from "../../../topology/fabric/blocks/index.js";
 import { consensusSeen, raftCertificates, typeChange } from "../../../topology/fabric/migration/changes.js";
 import { type Migration, ordererQuorumOf, orderersOf } from "./migration.js";
 
@@ -84,5 +84,10 @@ async function identityOf(migration: Migration, orderer: ChannelOrderer): Promis
   const service = await migration.site.reach.to(orderer);
   const { code, stdout, stderr } = await service.run(["cat", file.path]);
   if (code !== 0) throw new Error(`${orderer.name} does not show its identity: ${stderr.trim()}`);
+  // That its organisation's CA issued it is checked before the update is signed.
+  if (commonName(stdout) !== orderer.name)
+    throw new Error(
+      `${orderer.name} shows the identity of ${commonName(stdout)} as its own; see ./consortium drift`,
+    );
   return stdout;
 }

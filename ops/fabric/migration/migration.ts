@@ -24,6 +24,8 @@ export interface Migration {
   readonly administrators: Pick<ConfigureChannelSecrets, "sender" | "admins">;
   /** Certificates of the authorities that vouch for the orderers, PEM. */
   readonly tlsCaCertificate: string;
+  /** Hashes of block 0 by channel, for the stack's own channels. */
+  readonly genesisHashes?: ReadonlyMap<string, string | undefined>;
   readonly say: Say;
 }
 

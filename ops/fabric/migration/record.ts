@@ -1,16 +1,21 @@
 import { migrationRecord as kept, type MigrationRecord } from "../../../steps/fabric/migration-record.js";
-import { furthest } from "../../../topology/fabric/migration/phases.js";
 import { claimed, onAll } from "../../server-records.js";
 import type { Site } from "../../site.js";
 
 /** Reads every server's record. @throws UsageError when the servers belong to no network, or to several */
-export async function readProgress(
-  site: Site,
-): Promise<{ readonly network: string; readonly record: MigrationRecord | undefined }> {
+export async function readProgress(site: Site): Promise<{
+  readonly network: string;
+  readonly records: Readonly<Record<string, MigrationRecord | undefined>>;
+}> {
   const { stack } = site.plan;
   const found = await onAll(site, "reading the record of a migration", kept.read(stack));
-  const { network, records } = claimed(stack, found.map(kept.parse));
-  return { network, record: furthest(records) };
+  const parsed = found.map(kept.parse);
+  const { network } = claimed(stack, parsed);
+  const records = site.plan.servers.map(({ name }, index) => {
+    const record = parsed[index]?.record;
+    return [name, record?.network === network ? record : undefined] as const;
+  });
+  return { network, records: Object.fromEntries(records) };
 }
 
 /** Writes the record on every server. */

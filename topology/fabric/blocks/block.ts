@@ -22,16 +22,37 @@ export function readBlock(bytes: Uint8Array): BlockIdentity {
   };
 }
 
+/** Whether a block's data is what its header commits to. */
+export function hasValidDataHash(bytes: Uint8Array): boolean {
+  const block = parse(bytes);
+  const hash = Buffer.from(block.getHeader()?.getDataHash_asU8() ?? []).toString("hex");
+  return sha256(Buffer.concat(block.getData()?.getDataList_asU8() ?? [])) === hash;
+}
+
+/** The content of a configuration block. */
+export interface ConfigBlock {
+  readonly channel: string;
+  readonly number: number;
+  readonly config: common.Config;
+  /** The channel group of `config`. */
+  readonly root: common.ConfigGroup;
+  /** The signed update that led to it. */
+  readonly lastUpdate: common.Envelope | undefined;
+}
+
 /** The configuration in a configuration block, with its channel. @throws Error for any other block */
-export function configOf(bytes: Uint8Array): { channel: string; number: number; config: common.Config } {
+export function configOf(bytes: Uint8Array): ConfigBlock {
   const block = parse(bytes);
   const payload = firstPayload(block);
   const header = channelHeader(payload);
-  if (header.getType() !== common.HeaderType.CONFIG)
+  if (header.getType() !== common.HeaderType.CONFIG || block.getData()?.getDataList().length !== 1)
     throw new Error(`block ${block.getHeader()?.getNumber() ?? "?"} is not a configuration block`);
-  const config = common.ConfigEnvelope.deserializeBinary(payload.getData_asU8()).getConfig();
-  if (!config) throw new Error("the configuration block holds no configuration");
-  return { channel: header.getChannelId(), number: block.getHeader()?.getNumber() ?? 0, config };
+  const envelope = common.ConfigEnvelope.deserializeBinary(payload.getData_asU8());
+  const config = envelope.getConfig();
+  const root = config?.getChannelGroup();
+  if (!config || !root) throw new Error("the configuration block holds no configuration");
+  const number = block.getHeader()?.getNumber() ?? 0;
+  return { channel: header.getChannelId(), number, config, root, lastUpdate: envelope.getLastUpdate() };
 }
 
 /** Number of the newest configuration block, as this block of the same channel tells it. @throws Error */

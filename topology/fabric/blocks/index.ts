@@ -1,7 +1,8 @@
 export { anchorUpdate } from "./anchors.js";
+export { authorizeUpdate } from "./authorize.js";
 export type { Batch } from "./batch.js";
 export type { BftConsenter, BftOptions } from "./bft.js";
-export { type BlockIdentity, configOf, lastConfigIn, readBlock } from "./block.js";
+export { type BlockIdentity, configOf, hasValidDataHash, lastConfigIn, readBlock } from "./block.js";
 export { type Agreement, consortiumName, type FabricVersion, type Ordering } from "./channel-groups.js";
 export { type ConsensusContent, consensusPart } from "./consensus.js";
 export type { Consenter } from "./consenter.js";
@@ -9,9 +10,12 @@ export { type ChannelCreation, channelCreation } from "./creation.js";
 export type { Origin } from "./envelope.js";
 export { channelRoot, type Genesis, type GenesisOrigin, genesisBlock } from "./genesis.js";
 export { group } from "./group.js";
-export { consensusTypeIn, consentersOf, setConsensusType } from "./membership.js";
+export { verifySuccessor } from "./history.js";
+export { commonName, type Identity, unknownCertificate, unknownKey } from "./identity.js";
+export { consensusTypeIn, consentersOf, membershipIn, setConsensusType } from "./membership.js";
+export type { Scope } from "./merge.js";
 export type { PublicOrganization } from "./msp.js";
-export { type ChannelChange, type Managed, nextChange } from "./next-change.js";
+export { type ChannelChange, nextChange, organizationGroups, planChanges } from "./next-change.js";
 export {
   parseSignaturePolicy,
   type Rule,
@@ -20,7 +24,15 @@ export {
   type SignatureTree,
 } from "./policy-text.js";
 export { type Anchor, type ChannelConfig, type ChannelOrganization, readChannelConfig } from "./read.js";
-export { isSatisfied, policyInWords } from "./satisfied.js";
+export {
+  implicitGate,
+  isSatisfied,
+  minimalSigners,
+  policyInWords,
+  type Signer,
+  signerInRole,
+} from "./satisfied.js";
+export { changedSettings, consenterSetting, type Settings, settingsOf, withoutImplied } from "./settings.js";
 export {
   configSignature,
   creatorOf,
@@ -30,8 +42,13 @@ export {
   signedUpdate,
   updateEnvelope,
 } from "./signature.js";
-export { signersOf } from "./signers.js";
-export { type ChaincodeCall, type Proposal, proposalOf, transactionOf } from "./transaction.js";
-export { unsigned } from "./unsigned.js";
+export { policyAt, signersOf } from "./signers.js";
+export {
+  type ChaincodeCall,
+  foreignEndorsement,
+  type Proposal,
+  proposalOf,
+  transactionOf,
+} from "./transaction.js";
 export { configUpdate } from "./update.js";
 export { withoutOrderer } from "./without-orderer.js";

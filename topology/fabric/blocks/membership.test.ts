@@ -24,15 +24,13 @@ const at = (...hosts: readonly number[]): Genesis => ({
 
 /** The channel after each change on the way from one set of consenters to another. */
 function way(from: readonly number[], to: readonly number[]) {
-  const consenters = from.map((host) => `10.0.0.${host}:7050`);
-  return changesTo(channelRoot(at(...to)), channelRoot(at(...from)), consenters);
+  return changesTo(channelRoot(at(...to)), channelRoot(at(...from)));
 }
 
-function changesTo(wanted: common.ConfigGroup, from: common.ConfigGroup, consenters: readonly string[] = []) {
+function changesTo(wanted: common.ConfigGroup, from: common.ConfigGroup) {
   const seen: { readonly what: string; readonly root: common.ConfigGroup }[] = [];
-  const managed = { organizations: [], consenters };
   for (let present = from; seen.length <= 20; ) {
-    const change = nextChange(present, wanted, managed);
+    const change = nextChange(present, wanted, () => true);
     if (!change) return seen;
     present = change.to;
     seen.push({ what: change.what, root: present });
@@ -92,18 +90,16 @@ test("a channel's configuration names its consenters on BFT too, by which a lost
 
 test("on BFT another rule for blocks is another timing too", () => {
   const faster = { ...ordering, batch: { ...ordering.batch, timeoutMs: 500 } };
-  const first = nextChange(channelRoot(bftChannel), channelRoot({ ...bftChannel, ordering: faster }), {
-    organizations: [],
-    consenters: [],
-  });
+  const first = nextChange(
+    channelRoot(bftChannel),
+    channelRoot({ ...bftChannel, ordering: faster }),
+    () => true,
+  );
   expect(first?.what).toBe("BatchTimeout of Orderer changes");
   const second = nextChange(
     first?.to ?? new common.ConfigGroup(),
     channelRoot({ ...bftChannel, ordering: faster }),
-    {
-      organizations: [],
-      consenters: [],
-    },
+    () => true,
   );
   expect(second?.what).toBe("the timing of the consensus changes");
 });

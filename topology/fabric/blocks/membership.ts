@@ -1,25 +1,32 @@
-import { X509Certificate } from "node:crypto";
 import { common, orderer } from "@hyperledger/fabric-protos";
 import { signedByQuorum } from "./bft.js";
 import { configOf } from "./block.js";
+import { type Identity, keyFingerprint } from "./identity.js";
+import { mergeFields, type Scope } from "./merge.js";
 
 /** Reads and changes what a channel's configuration says of its consenters, the orderers that have a vote. */
 export interface Membership {
   /** Their addresses, `host:port`. */
   of(root: common.ConfigGroup): string[];
-  /** Addresses at which `wanted` has a consenter with another key: another consenter for those that know the old one. */
-  rekeyed(root: common.ConfigGroup, wanted: common.ConfigGroup): string[];
+  /** Fingerprints of their keys, by address. Orderers know each other by key, so a renewal changes nothing. */
+  keys(root: common.ConfigGroup): (readonly [address: string, keys: string])[];
   /** Lets the channel have the consenters at these addresses: present ones as they are, new ones as in `wanted`. */
   set(root: common.ConfigGroup, wanted: common.ConfigGroup, addresses: readonly string[]): void;
-  /** The metadata of the channel's consensus, with its timing and sizes as in `wanted`. */
-  timed(root: common.ConfigGroup, wanted: common.ConfigGroup): Uint8Array;
+  /** Timing and sizes, by field. */
+  options(root: common.ConfigGroup): object;
+  /** The metadata of the channel's consensus, with the options that are in scope as in `wanted`. */
+  timed(root: common.ConfigGroup, wanted: common.ConfigGroup, inScope: Scope): Uint8Array;
 }
 
 /** By the type of the consensus, as Fabric names it. Orderers on Kafka do not know each other. */
 const memberships: Readonly<Record<string, Membership>> = {
   etcdraft: {
     of: (root) => raftIn(root).getConsentersList().map(addressOf),
-    rekeyed: (root, wanted) => rekeyed(raftIn(root).getConsentersList(), raftIn(wanted).getConsentersList()),
+    keys: (root) =>
+      raftIn(root)
+        .getConsentersList()
+        .map((one) => [addressOf(one), tlsKeys(one)]),
+    options: (root) => raftOptions(root).toObject(),
     set(root, wanted, addresses) {
       const raft = raftIn(root);
       raft.setConsentersList(
@@ -27,16 +34,22 @@ const memberships: Readonly<Record<string, Membership>> = {
       );
       setConsensusMetadata(root, raft.serializeBinary());
     },
-    timed(root, wanted) {
+    timed(root, wanted, inScope) {
       const raft = raftIn(root);
-      raft.setOptions(raftIn(wanted).getOptions());
+      raft.setOptions(mergeFields(raftOptions(root), raftOptions(wanted), inScope));
       return raft.serializeBinary();
     },
   },
   BFT: {
     of: (root) => mappingIn(root).getConsenterMappingList().map(addressOf),
-    rekeyed: (root, wanted) =>
-      rekeyed(mappingIn(root).getConsenterMappingList(), mappingIn(wanted).getConsenterMappingList()),
+    keys: (root) =>
+      mappingIn(root)
+        .getConsenterMappingList()
+        .map((one) => [
+          addressOf(one),
+          `${tlsKeys(one)}, signing key ${keyFingerprint(one.getIdentity_asU8())}`,
+        ]),
+    options: (root) => bftOptions(root).toObject(),
     set(root, wanted, addresses) {
       const mapping = mappingIn(root);
       const present = mapping.getConsenterMappingList();
@@ -54,7 +67,8 @@ const memberships: Readonly<Record<string, Membership>> = {
       // Orderers refuse one without the other.
       group?.getPoliciesMap().get("BlockValidation")?.setPolicy(signedByQuorum(consenters));
     },
-    timed: (_root, wanted) => consensusTypeIn(wanted).getMetadata_asU8(),
+    timed: (root, wanted, inScope) =>
+      mergeFields(bftOptions(root), bftOptions(wanted), inScope).serializeBinary(),
   },
 };
 
@@ -68,7 +82,7 @@ export function consentersOf(configBlock: Uint8Array, wanted: common.ConfigGroup
   const root = configOf(configBlock).config.getChannelGroup();
   const membership = root && membershipIn(root);
   if (!membership) return [];
-  const others = membership.rekeyed(root, wanted);
+  const others = rekeyed(root, wanted);
   return membership.of(root).filter((address) => !others.includes(address));
 }
 
@@ -94,27 +108,30 @@ interface Addressed {
   getHost(): string;
   getPort(): number;
   getServerTlsCert_asU8(): Uint8Array;
+  getClientTlsCert_asU8(): Uint8Array;
 }
 
 function addressOf(consenter: Addressed): string {
   return `${consenter.getHost()}:${consenter.getPort()}`;
 }
 
-function rekeyed(present: readonly Addressed[], wanted: readonly Addressed[]): string[] {
-  return present
-    .filter((one) => {
-      const now = wanted.find((other) => addressOf(other) === addressOf(one));
-      return now !== undefined && !sameKey(one.getServerTlsCert_asU8(), now.getServerTlsCert_asU8());
-    })
-    .map(addressOf);
+function tlsKeys(consenter: Addressed): string {
+  const keys = [consenter.getServerTlsCert_asU8(), consenter.getClientTlsCert_asU8()].map(keyFingerprint);
+  return `TLS key ${[...new Set(keys)].join(" and ")}`;
 }
 
-/** Whether two certificates have one key. Orderers know each other by it, so a renewed certificate changes nothing. */
-function sameKey(one: Uint8Array, other: Uint8Array): boolean {
-  return (
-    Buffer.from(one).equals(other) ||
-    new X509Certificate(one).publicKey.equals(new X509Certificate(other).publicKey)
-  );
+/** Addresses at which `wanted` has a consenter with another key: another consenter for those that know the old one. */
+export function rekeyed(root: common.ConfigGroup, wanted: common.ConfigGroup): string[] {
+  const membership = membershipIn(root);
+  const now = new Map(membership === membershipIn(wanted) ? membership?.keys(wanted) : []);
+  return (membership?.keys(root) ?? []).flatMap(([at, keys]) => ((now.get(at) ?? keys) === keys ? [] : [at]));
+}
+
+/** The identities that sign blocks on BFT. Other consensus types list none. */
+export function consenterIdentities(root: common.ConfigGroup): Identity[] {
+  return mappingIn(root)
+    .getConsenterMappingList()
+    .map((one) => ({ mspId: one.getMspId(), certificate: Buffer.from(one.getIdentity_asU8()).toString() }));
 }
 
 /** The first known consenter at each address. @throws Error when there is none */
@@ -128,6 +145,14 @@ function chosen<C extends Addressed>(addresses: readonly string[], known: readon
 
 function raftIn(root: common.ConfigGroup): orderer.etcdraft.ConfigMetadata {
   return orderer.etcdraft.ConfigMetadata.deserializeBinary(consensusTypeIn(root).getMetadata_asU8());
+}
+
+function raftOptions(root: common.ConfigGroup): orderer.etcdraft.Options {
+  return raftIn(root).getOptions() ?? new orderer.etcdraft.Options();
+}
+
+function bftOptions(root: common.ConfigGroup): orderer.smartbft.Options {
+  return orderer.smartbft.Options.deserializeBinary(consensusTypeIn(root).getMetadata_asU8());
 }
 
 function mappingIn(root: common.ConfigGroup): common.Orderers {

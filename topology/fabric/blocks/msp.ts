@@ -1,4 +1,6 @@
-import { msp } from "@hyperledger/fabric-protos";
+import { type common, msp } from "@hyperledger/fabric-protos";
+import { commonName, keyFingerprint, nodeUnits, revokedSerials } from "./identity.js";
+import { mergeList, type Scope } from "./merge.js";
 
 /** An organisation's public half: what a channel's configuration says about it. */
 export interface PublicOrganization {
@@ -45,23 +47,75 @@ export function mspConfig(organization: PublicOrganization): msp.MSPConfig {
 }
 
 /**
- * Adds the CAs and CRLs of `wanted` to a channel's serialised MSP. Nothing is removed, so a revocation is permanent.
- * @returns `present` itself when it lacks nothing
+ * Brings the root CAs that are in scope and all CRLs of `wanted` into a channel's serialised MSP. Everything else stays:
+ * other roots, intermediates, admins, NodeOUs and every CRL, so a revocation is permanent.
+ * @returns `present` itself when nothing changes
  */
-export function mergeMsp(present: Uint8Array, wanted: Uint8Array): Uint8Array {
+export function mergeMsp(present: Uint8Array, wanted: Uint8Array, inScope: Scope): Uint8Array {
   const [merged, ours] = [readMsp(present), readMsp(wanted)];
-  const roots = missingFrom(merged.getRootCertsList_asU8(), ours.getRootCertsList_asU8());
-  const tlsRoots = missingFrom(merged.getTlsRootCertsList_asU8(), ours.getTlsRootCertsList_asU8());
-  const crls = missingFrom(merged.getRevocationListList_asU8(), ours.getRevocationListList_asU8());
-  if (roots.length + tlsRoots.length + crls.length === 0) return present;
-  for (const root of roots) merged.addRootCerts(root);
-  for (const root of tlsRoots) merged.addTlsRootCerts(root);
-  for (const crl of crls) merged.addRevocationList(crl);
-  return wrap(merged).serializeBinary();
+  const before = Buffer.from(merged.serializeBinary());
+  const roots = (list: "RootCAs" | "TLSRootCAs") => {
+    const settingOf = (one: Uint8Array) => certificateSetting(ours, list, one);
+    return mergeList(certificateLists(merged)[list], certificateLists(ours)[list], settingOf, inScope);
+  };
+  merged.setRootCertsList(roots("RootCAs"));
+  merged.setTlsRootCertsList(roots("TLSRootCAs"));
+  const kept = merged.getRevocationListList_asB64();
+  merged.setRevocationListList([
+    ...kept,
+    ...ours.getRevocationListList_asB64().filter((crl) => !kept.includes(crl)),
+  ]);
+  return before.equals(merged.serializeBinary()) ? present : wrap(merged).serializeBinary();
 }
 
-function missingFrom(present: readonly Uint8Array[], wanted: readonly Uint8Array[]): Uint8Array[] {
-  return wanted.filter((one) => !present.some((other) => Buffer.from(one).equals(other)));
+/** The settings of a serialised MSP. They are named by MSP id: Fabric requires all its copies in a channel to be equal. */
+export function mspSettings(serialized: Uint8Array): (readonly [string, string])[] {
+  const config = readMsp(serialized);
+  const name = `MSP/${config.getName()}`;
+  const unitText = (unit: msp.FabricOUIdentifier | undefined) => {
+    const pinned = unit?.getCertificate_asU8();
+    return `OU=${unit?.getOrganizationalUnitIdentifier() ?? ""}${pinned?.length ? ` of CA ${keyFingerprint(pinned)}` : ""}`;
+  };
+  return [
+    ...Object.entries(certificateLists(config)).flatMap(([list, certificates]) =>
+      certificates.map((one) => [certificateSetting(config, list, one), commonName(one)] as const),
+    ),
+    ...revokedSerials(config).map((serial) => [`${name}/CRL/${serial}`, "revoked"] as const),
+    [
+      `${name}/NodeOUs`,
+      nodeUnits(config)
+        .map(([role, unit]) => `${role}: ${unitText(unit)}`)
+        .join(", ") || "disabled",
+    ],
+    [`${name}/RequiredOUs`, config.getOrganizationalUnitIdentifiersList().map(unitText).join(", ") || "none"],
+    [`${name}/CryptoConfig`, Object.values(config.getCryptoConfig()?.toObject() ?? {}).join(", ")],
+  ];
+}
+
+/** The serialised MSPs of a group and the groups below it, by MSP id. */
+export function mspValues(group: common.ConfigGroup): Map<string, Uint8Array> {
+  const own = group.getValuesMap().get("MSP")?.getValue_asU8();
+  const below = [...group.getGroupsMap().values()].flatMap((child) => [...mspValues(child)]);
+  return new Map(own ? [[mspIdOf(own), own], ...below] : below);
+}
+
+/** The MSPs of a configuration, by MSP id. */
+export function mspsOf(root: common.ConfigGroup): Map<string, msp.FabricMSPConfig> {
+  return new Map([...mspValues(root)].map(([mspId, value]) => [mspId, readMsp(value)]));
+}
+
+function certificateLists(config: msp.FabricMSPConfig) {
+  return {
+    RootCAs: config.getRootCertsList_asU8(),
+    IntermediateCAs: config.getIntermediateCertsList_asU8(),
+    TLSRootCAs: config.getTlsRootCertsList_asU8(),
+    TLSIntermediateCAs: config.getTlsIntermediateCertsList_asU8(),
+    Admins: config.getAdminsList_asU8(),
+  };
+}
+
+function certificateSetting(config: msp.FabricMSPConfig, list: string, certificate: Uint8Array): string {
+  return `MSP/${config.getName()}/${list}/${keyFingerprint(certificate)}`;
 }
 
 function wrap(config: msp.FabricMSPConfig): msp.MSPConfig {
@@ -76,8 +130,14 @@ export function mspIdOf(serialized: Uint8Array): string {
   return readMsp(serialized).getName();
 }
 
+/** Of an Idemix MSP only the name is read. */
 function readMsp(serialized: Uint8Array): msp.FabricMSPConfig {
-  return msp.FabricMSPConfig.deserializeBinary(msp.MSPConfig.deserializeBinary(serialized).getConfig_asU8());
+  const wrapped = msp.MSPConfig.deserializeBinary(serialized);
+  if (wrapped.getType() === fabricProvider)
+    return msp.FabricMSPConfig.deserializeBinary(wrapped.getConfig_asU8());
+  const named = new msp.FabricMSPConfig();
+  named.setName(msp.IdemixMSPConfig.deserializeBinary(wrapped.getConfig_asU8()).getName());
+  return named;
 }
 
 function unit(name: string): msp.FabricOUIdentifier {

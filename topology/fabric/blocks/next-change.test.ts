@@ -1,26 +1,17 @@
-import type { common } from "@hyperledger/fabric-protos";
 import { expect, test } from "vitest";
+import { type Managed, nextRevisions, updateScope } from "../managed.js";
 import { channelRoot, type Genesis } from "./genesis.js";
-import { type Managed, nextChange } from "./next-change.js";
+import { planChanges } from "./next-change.js";
+import { settingsOf } from "./settings.js";
 import { genesis, organization, raftChannel } from "./testing/network.js";
 
-const nothing: Managed = { organizations: [], consenters: [] };
+const nothing: Omit<Managed, "revisions"> = { organizations: [], consenters: [] };
 
 /** Applies change after change, as the step does, and tells what each did. */
 function changes(from: Genesis, to: Genesis, managed = nothing): string[] {
   const wanted = channelRoot(to);
-  const said: string[] = [];
-  let present: common.ConfigGroup = channelRoot(from);
-  for (
-    let change = nextChange(present, wanted, managed);
-    change;
-    change = nextChange(present, wanted, managed)
-  ) {
-    said.push(change.what);
-    present = change.to;
-    if (said.length > 20) throw new Error(`no end: ${said.join("; ")}`);
-  }
-  return said;
+  const scope = updateScope({ ...managed, revisions: nextRevisions({}, settingsOf(wanted)) }, undefined);
+  return planChanges(channelRoot(from), wanted, scope).map(({ what }) => what);
 }
 
 const { ordering } = raftChannel;

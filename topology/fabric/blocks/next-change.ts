@@ -1,16 +1,17 @@
 import { common } from "@hyperledger/fabric-protos";
 import { compareVersions } from "../../engine-range.js";
 import { consortiumName } from "./channel-groups.js";
-import { consensusTypeIn, type Membership, membershipIn, setConsensusMetadata } from "./membership.js";
-import { mergeMsp } from "./msp.js";
-
-/** What the stack has brought into a channel. Nothing else is ever taken out of it. */
-export interface Managed {
-  /** Names of organisations' groups, which are their MSP ids. */
-  readonly organizations: readonly string[];
-  /** `host:port` of consenters. */
-  readonly consenters: readonly string[];
-}
+import {
+  consensusTypeIn,
+  type Membership,
+  membershipIn,
+  rekeyed,
+  setConsensusMetadata,
+} from "./membership.js";
+import type { Scope } from "./merge.js";
+import { mspValues } from "./msp.js";
+import { policyText } from "./policies.js";
+import { consenterSetting, mergeValue, optionSetting, policySetting } from "./settings.js";
 
 /** One step from the present configuration to the wanted one. */
 export interface ChannelChange {
@@ -26,37 +27,53 @@ export interface ChannelChange {
 type Phase = (
   to: common.ConfigGroup,
   wanted: common.ConfigGroup,
-  managed: Managed,
+  inScope: Scope,
 ) => Omit<ChannelChange, "to"> | undefined;
 
 /**
  * The next change that a channel needs. Its order keeps the channel working at each step: organisations come before
- * their orderers, consenters come and go one at a time, and an organisation goes last. What the stack does not describe,
- * such as anchor peers or rules that somebody added, stays as it is.
+ * their orderers, consenters come and go one at a time, and an organisation goes last. Settings that are not in scope
+ * stay as they are, and so does every `mod_policy`.
  */
 export function nextChange(
   present: common.ConfigGroup,
   wanted: common.ConfigGroup,
-  managed: Managed,
+  inScope: Scope,
 ): ChannelChange | undefined {
   for (const phase of phases) {
     const to = present.cloneMessage();
-    const done = phase(to, wanted, managed);
+    const done = phase(to, wanted, inScope);
     if (done) return { ...done, to };
   }
   return undefined;
 }
 
-/** Groups whose members are organisations. */
-const organizationGroups = [["Application"], ["Orderer"], ["Consortiums", consortiumName]];
+/** All changes that a channel needs, in order, each with the configuration before it. */
+export function planChanges(
+  from: common.ConfigGroup,
+  wanted: common.ConfigGroup,
+  inScope: Scope,
+): (ChannelChange & { readonly from: common.ConfigGroup })[] {
+  const change = nextChange(from, wanted, inScope);
+  return change ? [{ ...change, from }, ...planChanges(change.to, wanted, inScope)] : [];
+}
 
-const organizationsIn: Phase = (to, wanted) => {
+/** Groups whose members are organisations. */
+export const organizationGroups = [["Application"], ["Orderer"], ["Consortiums", consortiumName]];
+
+const organizationsIn: Phase = (to, wanted, inScope) => {
   const joined = organizationGroups.flatMap((path) => {
     const [here, there] = [groupAt(to, path), groupAt(wanted, path)];
     if (!here || !there) return [];
-    const missing = [...there.getGroupsMap().entries()].filter(([name]) => !here.getGroupsMap().has(name));
+    const missing = [...there.getGroupsMap().entries()].filter(
+      ([name]) =>
+        !mspValues(here).has(name) && !here.getGroupsMap().has(name) && inScope([...path, name].join("/")),
+    );
     for (const [name, group] of missing) {
       const joins = group.cloneMessage();
+      // An organisation with peers and orderers has one MSP, with the CRLs that the channel already holds.
+      const known = mspValues(to).get(name);
+      if (known) joins.getValuesMap().get("MSP")?.setValue(known);
       // Peers send transactions to every address, and a new orderer refuses them until it is a consenter. Fabric 3 insists on one.
       if (compareVersions(versionOf(capabilityOf(to)), "3") < 0) joins.getValuesMap().del("Endpoints");
       here.getGroupsMap().set(name, joins);
@@ -70,28 +87,30 @@ const organizationsIn: Phase = (to, wanted) => {
  * An orderer with new keys is a new consenter, which may have none of the blocks that the old one had confirmed. The old
  * one goes first: it does not come back, and beside it the new one would raise the number that must agree.
  */
-const formerConsenterOut: Phase = (to, wanted) => {
+const formerConsenterOut: Phase = (to, wanted, inScope) => {
   const membership = sameConsensus(to, wanted);
-  const [former] = membership?.rekeyed(to, wanted) ?? [];
+  const former = rekeyed(to, wanted).find((address) => inScope(consenterSetting(address)));
   if (!membership || former === undefined) return undefined;
   takeOut(membership, to, wanted, former);
   return { what: `the orderer at ${former} has new keys and is no consenter until it has the blocks` };
 };
 
-const consenterIn: Phase = (to, wanted) => {
+const consenterIn: Phase = (to, wanted, inScope) => {
   const membership = sameConsensus(to, wanted);
   const present = membership?.of(to) ?? [];
-  const next = membership?.of(wanted).find((address) => !present.includes(address));
+  const next = membership
+    ?.of(wanted)
+    .find((address) => !present.includes(address) && inScope(consenterSetting(address)));
   if (!membership || next === undefined) return undefined;
   membership.set(to, wanted, [...present, next]);
   return { what: `the orderer at ${next} becomes a consenter`, consenter: next };
 };
 
-const consenterOut: Phase = (to, wanted, managed) => {
+const consenterOut: Phase = (to, wanted, inScope) => {
   const membership = sameConsensus(to, wanted);
   const present = membership?.of(to) ?? [];
   const kept = membership?.of(wanted) ?? [];
-  const next = present.find((address) => !kept.includes(address) && managed.consenters.includes(address));
+  const next = present.find((address) => !kept.includes(address) && inScope(consenterSetting(address)));
   if (!membership || next === undefined) return undefined;
   takeOut(membership, to, wanted, next);
   return { what: `the orderer at ${next} is no longer a consenter` };
@@ -107,8 +126,8 @@ function takeOut(
   membership.set(to, wanted, left);
 }
 
-const consensusOptions: Phase = (to, wanted) => {
-  const metadata = sameConsensus(to, wanted)?.timed(to, wanted);
+const consensusOptions: Phase = (to, wanted, inScope) => {
+  const metadata = sameConsensus(to, wanted)?.timed(to, wanted, (field) => inScope(optionSetting(field)));
   if (!metadata || sameBytes(metadata, consensusTypeIn(to).getMetadata_asU8())) return undefined;
   setConsensusMetadata(to, metadata);
   return { what: "the timing of the consensus changes" };
@@ -123,14 +142,15 @@ function sameConsensus(to: common.ConfigGroup, wanted: common.ConfigGroup): Memb
 /** Values that have a phase of their own. `Orderers` are the consenters on BFT. */
 const apart = ["ConsensusType", "Capabilities", "Orderers"];
 
-const values: Phase = (to, wanted) => {
+const values: Phase = (to, wanted, inScope) => {
   const changed = inEveryGroup(to, wanted, (here, there, path) =>
     [...there.getValuesMap().entries()].flatMap(([name, value]) => {
       const present = here.getValuesMap().get(name);
+      if (apart.includes(name)) return [];
+      const merged = mergeValue([...path, name], present?.getValue_asU8(), value.getValue_asU8(), inScope);
+      if (!merged || (present && sameBytes(present.getValue_asU8(), merged))) return [];
       const next = value.cloneMessage();
-      if (present && name === "MSP") next.setValue(mergeMsp(present.getValue_asU8(), value.getValue_asU8()));
-      if (apart.includes(name) || (present && sameBytes(present.getValue_asU8(), next.getValue_asU8())))
-        return [];
+      next.setValue(merged);
       if (present) next.setModPolicy(present.getModPolicy());
       here.getValuesMap().set(name, next);
       return [`${name}${of(path)}`];
@@ -139,26 +159,42 @@ const values: Phase = (to, wanted) => {
   return said(changed, "change");
 };
 
-const capabilities: Phase = (to, wanted) => {
+/** When `acls` leaves the stack file, the entries that the stack had set return to Fabric's defaults. */
+const formerAcls: Phase = (to, wanted, inScope) => {
+  const [acls, written] = [to, wanted].map((root) =>
+    groupAt(root, ["Application"])?.getValuesMap().get("ACLs"),
+  );
+  if (!acls || written) return undefined;
+  const entries: Scope = (name) => name !== "Application/ACLs" && inScope(name);
+  const merged = mergeValue(["Application", "ACLs"], acls.getValue_asU8(), new Uint8Array(), entries);
+  if (!merged || sameBytes(acls.getValue_asU8(), merged)) return undefined;
+  acls.setValue(merged);
+  return said(["ACLs of Application"], "change");
+};
+
+const capabilities: Phase = (to, wanted, inScope) => {
   const raised = inEveryGroup(to, wanted, (here, there, path) => {
     const [is, shall] = [capabilityOf(here), capabilityOf(there)];
     const value = there.getValuesMap().get("Capabilities");
     // Fabric never lowers one: nodes may already depend on it.
     if (!value || compareVersions(versionOf(shall), versionOf(is)) <= 0) return [];
-    here.getValuesMap().set("Capabilities", value.cloneMessage());
+    if (!inScope([...path, "Capabilities"].join("/"))) return [];
+    const next = value.cloneMessage();
+    next.setModPolicy((here.getValuesMap().get("Capabilities") ?? value).getModPolicy());
+    here.getValuesMap().set("Capabilities", next);
     return [`${shall}${of(path)}`];
   });
   return raised.length > 0 ? { what: `capabilities rise to ${raised.join(", ")}` } : undefined;
 };
 
-const policies: Phase = (to, wanted) => {
+const policies: Phase = (to, wanted, inScope) => {
   const changed = inEveryGroup(to, wanted, (here, there, path) =>
     [...there.getPoliciesMap().entries()].flatMap(([name, entry]) => {
       const present = here.getPoliciesMap().get(name);
       const [is, shall] = [present?.getPolicy(), entry.getPolicy()];
       // On BFT it changes with the consenters, elsewhere never.
       if (name === "BlockValidation") return [];
-      if (is && shall && sameBytes(is.serializeBinary(), shall.serializeBinary())) return [];
+      if (!inScope(policySetting(path, name)) || policyText(is) === policyText(shall)) return [];
       const next = entry.cloneMessage();
       if (present) next.setModPolicy(present.getModPolicy());
       here.getPoliciesMap().set(name, next);
@@ -168,12 +204,12 @@ const policies: Phase = (to, wanted) => {
   return said(changed, "change");
 };
 
-const organizationsOut: Phase = (to, wanted, managed) => {
+const organizationsOut: Phase = (to, wanted, inScope) => {
   const left = organizationGroups.flatMap((path) => {
     const [here, there] = [groupAt(to, path), groupAt(wanted, path)];
     if (!here || !there) return [];
     const gone = [...here.getGroupsMap().keys()].filter(
-      (name) => !there.getGroupsMap().has(name) && managed.organizations.includes(name),
+      (name) => !there.getGroupsMap().has(name) && inScope([...path, name].join("/")),
     );
     for (const name of gone) here.getGroupsMap().del(name);
     return gone;
@@ -189,6 +225,7 @@ const phases: readonly Phase[] = [
   policies,
   // Among them the orderers' addresses: clients learn the new ones, and leave an orderer before it goes.
   values,
+  formerAcls,
   consenterOut,
   consensusOptions,
   capabilities,

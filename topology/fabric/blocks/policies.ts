@@ -1,5 +1,7 @@
 import { common, msp } from "@hyperledger/fabric-protos";
+import { sha256 } from "../../sha256.js";
 import { admins, type GroupPolicy } from "./group.js";
+import { keyFingerprint } from "./identity.js";
 import {
   type PrincipalRole,
   parseSignaturePolicy,
@@ -8,6 +10,7 @@ import {
   roles,
   type SignatureTree,
 } from "./policy-text.js";
+import { policyInWords } from "./satisfied.js";
 
 /** A policy that counts the sub-policies of the groups below, e.g. `MAJORITY Admins`. */
 export function implicitMeta(rule: Rule, subPolicy: string): common.Policy {
@@ -86,14 +89,50 @@ function principal(text: string): msp.MSPPrincipal {
   return made;
 }
 
-/** The tree of a stored policy, however its principals are numbered. @throws Error on principals that are not roles. */
+/** `MSP.role`, or `MSP.key:FINGERPRINT` for a single identity. No signer matches a principal of another kind. */
+function principalName(principal: msp.MSPPrincipal): string {
+  const bytes = principal.getPrincipal_asU8();
+  switch (principal.getPrincipalClassification()) {
+    case msp.MSPPrincipal.Classification.ROLE: {
+      const role = msp.MSPRole.deserializeBinary(bytes);
+      return `${role.getMspIdentifier()}.${roles[role.getRole()]}`;
+    }
+    case msp.MSPPrincipal.Classification.IDENTITY: {
+      const identity = msp.SerializedIdentity.deserializeBinary(bytes);
+      return `${identity.getMspid()}.key:${keyFingerprint(identity.getIdBytes_asU8())}`;
+    }
+    default:
+      return `principal:${sha256(bytes).slice(0, 32)}`;
+  }
+}
+
+/** A stored policy: ImplicitMeta, or the tree of a signature policy. Undefined for any other type. */
+export function readStoredPolicy(
+  policy: common.Policy | undefined,
+): { readonly rule: Rule; readonly subPolicy: string } | { readonly tree: SignatureTree } | undefined {
+  if (policy?.getType() === common.Policy.PolicyType.SIGNATURE)
+    return {
+      tree: readSignatureEnvelope(common.SignaturePolicyEnvelope.deserializeBinary(policy.getValue_asU8())),
+    };
+  if (policy?.getType() !== common.Policy.PolicyType.IMPLICIT_META) return undefined;
+  const meta = common.ImplicitMetaPolicy.deserializeBinary(policy.getValue_asU8());
+  return { rule: (["ANY", "ALL", "MAJORITY"] as const)[meta.getRule()], subPolicy: meta.getSubPolicy() };
+}
+
+/** A stored policy as text, e.g. `MAJORITY Admins` or `1 of (Org1MSP.admin)`. */
+export function policyText(policy: common.Policy | undefined): string {
+  const stored = readStoredPolicy(policy);
+  if (!stored) return "invalid";
+  if ("rule" in stored) return `${stored.rule} ${stored.subPolicy}`;
+  const { tree } = stored;
+  // BFT lists its consenters in the order in which they joined.
+  const identities = typeof tree !== "string" && tree.of.every((one) => String(one).includes(".key:"));
+  return policyInWords(identities ? { ...tree, of: [...tree.of].sort() } : tree);
+}
+
+/** The tree of a stored policy, however its principals are numbered. */
 export function readSignatureEnvelope(envelope: common.SignaturePolicyEnvelope): SignatureTree {
-  const names = envelope.getIdentitiesList().map((identity) => {
-    if (identity.getPrincipalClassification() !== msp.MSPPrincipal.Classification.ROLE)
-      throw new Error("the policy names an identity that is not a role of an organisation");
-    const role = msp.MSPRole.deserializeBinary(identity.getPrincipal_asU8());
-    return `${role.getMspIdentifier()}.${roles[role.getRole()]}`;
-  });
+  const names = envelope.getIdentitiesList().map(principalName);
   const read = (rule: common.SignaturePolicy): SignatureTree => {
     const gate = rule.getNOutOf();
     if (gate) return { outOf: gate.getN(), of: gate.getRulesList().map(read) };

@@ -8,6 +8,8 @@ export type SignatureTree = string | SignatureGate;
 export interface SignatureGate {
   readonly outOf: number;
   readonly of: readonly SignatureTree[];
+  /** An ImplicitMeta policy: one signature may count for several of its parts. */
+  readonly implicit?: true;
 }
 
 /** Roles a principal may have, as Fabric names them. */

@@ -51,9 +51,7 @@ export interface ChannelConfig {
 
 /** Reads a configuration block (`peer channel fetch config`, or a genesis block). @throws Error */
 export function readChannelConfig(configBlock: Uint8Array): ChannelConfig {
-  const { channel, number, config } = configOf(configBlock);
-  const root = config.getChannelGroup();
-  if (!root) throw new Error(`the configuration of ${channel} is empty`);
+  const { channel, number, config, root } = configOf(configBlock);
   const application = root.getGroupsMap().get("Application");
   const ordering = root.getGroupsMap().get("Orderer");
   const size = orderer.BatchSize.deserializeBinary(bytesOf(ordering, "BatchSize"));

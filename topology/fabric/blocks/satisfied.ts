@@ -1,9 +1,67 @@
-import type { SignatureTree } from "./policy-text.js";
+import type { Rule, SignatureTree } from "./policy-text.js";
 
-/** Whether signatures of these roles, e.g. `Org1MSP.admin`, satisfy a policy. */
-export function isSatisfied(tree: SignatureTree, roles: readonly string[]): boolean {
-  if (typeof tree === "string") return roles.includes(tree);
-  return tree.of.filter((part) => isSatisfied(part, roles)).length >= tree.outOf;
+/** An identity, by the principals that it satisfies, e.g. `Org1MSP.admin` and `Org1MSP.member`. */
+export interface Signer {
+  readonly principals: readonly string[];
+}
+
+/** An identity of an organisation in one role. */
+export function signerInRole(mspId: string, role: string): Signer & { readonly mspId: string } {
+  return { mspId, principals: [`${mspId}.member`, `${mspId}.${role}`] };
+}
+
+/** An ImplicitMeta policy over these sub-policies. Without any, Fabric requires no signature. */
+export function implicitGate(rule: Rule, of: readonly SignatureTree[]): SignatureTree {
+  const outOf = { ANY: 1, ALL: of.length, MAJORITY: Math.floor(of.length / 2) + 1 }[rule];
+  return { outOf: Math.min(outOf, of.length), of, implicit: true };
+}
+
+/**
+ * Whether these signatures, in this order, satisfy a policy. As in Fabric (common/cauthdsl), each principal of a signature
+ * policy consumes the first unused signature that matches, so `AND('A.peer', 'A.peer')` needs two peers.
+ */
+export function isSatisfied(tree: SignatureTree, signers: readonly Signer[]): boolean {
+  return unusedAfter(tree, signers) !== undefined;
+}
+
+function unusedAfter(tree: SignatureTree, signers: readonly Signer[]): readonly Signer[] | undefined {
+  if (typeof tree === "string") {
+    const used = signers.findIndex(({ principals }) => principals.includes(tree));
+    return used < 0 ? undefined : signers.filter((_, index) => index !== used);
+  }
+  let [unused, met] = [signers, 0];
+  for (const part of tree.of) {
+    const left = unusedAfter(part, unused);
+    if (left) met += 1;
+    if (left && !tree.implicit) unused = left;
+  }
+  return met >= tree.outOf ? unused : undefined;
+}
+
+/** Up to this many candidates, every subset is tried. */
+const exhaustiveLimit = 12;
+
+/**
+ * Candidates that satisfy all these policies, and of which none can be left out. Earlier ones are preferred.
+ * @returns undefined when no choice of candidates does
+ */
+export function minimalSigners<S extends Signer>(
+  policies: readonly SignatureTree[],
+  candidates: readonly S[],
+): readonly S[] | undefined {
+  const suffice = (signers: readonly S[]) => policies.every((policy) => isSatisfied(policy, signers));
+  // A surplus signature can let an early rule consume one that a later rule needs.
+  const enough = suffice(candidates)
+    ? candidates
+    : subsets(candidates.slice(0, exhaustiveLimit)).find(suffice);
+  return enough?.reduceRight<readonly S[]>((kept, signer) => {
+    const without = kept.filter((other) => other !== signer);
+    return suffice(without) ? without : kept;
+  }, enough);
+}
+
+function subsets<T>(all: readonly T[]): T[][] {
+  return all.reduce<T[][]>((found, one) => found.concat(found.map((some) => [...some, one])), [[]]);
 }
 
 /** A policy in words, e.g. `2 of (Org1MSP.admin, Org5MSP.admin, Org7MSP.admin)`. */

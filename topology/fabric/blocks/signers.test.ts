@@ -36,12 +36,12 @@ test.each<{ change: string; before?: Edit; edit: Edit; signers: ReturnType<typeo
   {
     change: "an organisation comes in",
     edit: (root) => at(root, "Application").getGroupsMap().set("Org6MSP", group({})),
-    signers: { "/Channel/Application/Admins": { outOf: 2, of: organizations } },
+    signers: { "/Channel/Application/Admins": { outOf: 2, of: organizations, implicit: true } },
   },
   {
     change: "an organisation goes out",
     edit: (root) => at(root, "Application").getGroupsMap().del("Org5MSP"),
-    signers: { "/Channel/Application/Admins": { outOf: 2, of: organizations } },
+    signers: { "/Channel/Application/Admins": { outOf: 2, of: organizations, implicit: true } },
   },
   {
     change: "the batch, and an orderers' policy",
@@ -57,7 +57,13 @@ test.each<{ change: string; before?: Edit; edit: Edit; signers: ReturnType<typeo
   {
     change: "the channel's capabilities",
     edit: (root) => root.getValuesMap().set("Capabilities", value("Admins")),
-    signers: { "/Channel/Admins": { outOf: 2, of: [{ outOf: 2, of: organizations }, "OrdererMSP.admin"] } },
+    signers: {
+      "/Channel/Admins": {
+        outOf: 2,
+        of: [{ outOf: 2, of: organizations, implicit: true }, "OrdererMSP.admin"],
+        implicit: true,
+      },
+    },
   },
   {
     change: "who may change a value is decided by who may now",
@@ -69,7 +75,7 @@ test.each<{ change: string; before?: Edit; edit: Edit; signers: ReturnType<typeo
     change: "any organisation may",
     before: (root) => setAdmins(at(root, "Application"), "ANY"),
     edit: (root) => at(root, "Application").getValuesMap().set("ACLs", value("Admins")),
-    signers: { "/Channel/Application/Admins": { outOf: 1, of: organizations } },
+    signers: { "/Channel/Application/Admins": { outOf: 1, of: organizations, implicit: true } },
   },
   {
     change: "all parts of the channel must, of which one has no organisation",
@@ -78,7 +84,13 @@ test.each<{ change: string; before?: Edit; edit: Edit; signers: ReturnType<typeo
       at(root, "Application").getGroupsMap().clear();
     },
     edit: (root) => root.setModPolicy("Readers"),
-    signers: { "/Channel/Admins": { outOf: 2, of: [{ outOf: 0, of: [] }, "OrdererMSP.admin"] } },
+    signers: {
+      "/Channel/Admins": {
+        outOf: 2,
+        of: [{ outOf: 0, of: [], implicit: true }, "OrdererMSP.admin"],
+        implicit: true,
+      },
+    },
   },
   {
     change: "a policy that does not exist lets nobody",

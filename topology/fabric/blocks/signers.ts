@@ -1,24 +1,26 @@
 import { common } from "@hyperledger/fabric-protos";
 import type { Map as Members } from "google-protobuf";
-import { readSignatureEnvelope } from "./policies.js";
+import { readStoredPolicy } from "./policies.js";
 import type { SignatureTree } from "./policy-text.js";
+import { implicitGate } from "./satisfied.js";
 
 /**
  * Who must sign an update of this configuration: the policies that guard what it changes, by path, e.g.
  * `/Channel/Application/Admins`. All of them must be satisfied. A policy that counts those of the groups below is
  * resolved down to the roles of organisations. One that does not exist is a gate that nobody passes.
- * @throws Error when a policy names an identity that is not a role of an organisation.
  */
 export function signersOf(
   update: common.ConfigUpdate,
   config: common.ConfigGroup,
 ): Record<string, SignatureTree> {
-  const top = new common.ConfigGroup();
-  top.getGroupsMap().set("Channel", config);
   const paths = guardsOf(update.getWriteSet() ?? new common.ConfigGroup(), config, "/Channel");
-  return Object.fromEntries(
-    [...new Set(paths)].sort().map((path) => [path, signersAt(top, path.slice(1).split("/"))]),
-  );
+  return Object.fromEntries([...new Set(paths)].sort().map((path) => [path, policyAt(config, path)]));
+}
+
+/** The policy at a path such as `/Channel/Application/Admins`, resolved down to principals. */
+export function policyAt(config: common.ConfigGroup, path: string): SignatureTree {
+  const [, top, ...below] = path.split("/");
+  return top === "Channel" ? signersAt(config, below) : nobody;
 }
 
 /**
@@ -59,28 +61,12 @@ function signersAt(group: common.ConfigGroup, [name = "", ...below]: readonly st
     const next = group.getGroupsMap().get(name);
     return next ? signersAt(next, below) : nobody;
   }
-  const policy = group.getPoliciesMap().get(name)?.getPolicy();
-  switch (policy?.getType()) {
-    case common.Policy.PolicyType.SIGNATURE:
-      return plain(
-        readSignatureEnvelope(common.SignaturePolicyEnvelope.deserializeBinary(policy.getValue_asU8())),
-      );
-    case common.Policy.PolicyType.IMPLICIT_META: {
-      const meta = common.ImplicitMetaPolicy.deserializeBinary(policy.getValue_asU8());
-      const groups = [...group.getGroupsMap().entries()].sort(([a], [b]) => (a < b ? -1 : 1));
-      const of = groups.map(([, child]) => signersAt(child, meta.getSubPolicy().split("/")));
-      return plain({ outOf: needed(meta.getRule(), of.length), of });
-    }
-    default:
-      return nobody;
-  }
-}
-
-/** How many of the groups below must agree. Without any, Fabric asks nobody. */
-function needed(rule: number, groups: number): number {
-  const { ANY, ALL } = common.ImplicitMetaPolicy.Rule;
-  if (groups === 0) return 0;
-  return rule === ANY ? 1 : rule === ALL ? groups : Math.floor(groups / 2) + 1;
+  const policy = readStoredPolicy(group.getPoliciesMap().get(name)?.getPolicy());
+  if (!policy) return nobody;
+  if ("tree" in policy) return plain(policy.tree);
+  const groups = [...group.getGroupsMap().entries()].sort(([a], [b]) => (a < b ? -1 : 1));
+  const of = groups.map(([, child]) => signersAt(child, policy.subPolicy.split("/")));
+  return plain(implicitGate(policy.rule, of));
 }
 
 /** A gate with a single part is that part. */

@@ -1,8 +1,8 @@
 import { createHash, generateKeyPairSync, verify } from "node:crypto";
-import { common, msp, peer } from "@hyperledger/fabric-protos";
+import { common, ledger, msp, peer } from "@hyperledger/fabric-protos";
 import { expect, test } from "vitest";
 import { issue } from "../../../lab/stand-ins/testing/certificates.js";
-import { proposalOf, transactionOf } from "./transaction.js";
+import { foreignEndorsement, proposalOf, transactionOf } from "./transaction.js";
 
 const key = generateKeyPairSync("ec", { namedCurve: "P-256" });
 const identity = {
@@ -52,4 +52,25 @@ test("a transaction holds the endorsers' one result and all endorsements", () =>
 test("results that differ make no transaction", () => {
   const proposal = proposalOf(call, identity, origin);
   expect(transactionOf(proposal, [endorsement("one"), endorsement("other")], identity)).toBeUndefined();
+});
+
+test.each([
+  ["CommitChaincodeDefinition", "_lifecycle", undefined],
+  ["CommitChaincodeDefinition", "mycc", "its result of CommitChaincodeDefinition also writes to mycc"],
+  ["ApproveChaincodeDefinitionForMyOrg", "_lifecycle", expect.stringContaining("also writes to _lifecycle")],
+])("an endorsement of %s that writes to %s", (name, namespace, refusal) => {
+  const writes = new ledger.rwset.kvrwset.KVRWSet();
+  writes.addWrites().setKey("a");
+  const results = new ledger.rwset.TxReadWriteSet();
+  const set = results.addNsRwset();
+  set.setNamespace(namespace);
+  set.setRwset(writes.serializeBinary());
+  const action = new peer.ChaincodeAction();
+  action.setResults(results.serializeBinary());
+  const payload = new peer.ProposalResponsePayload();
+  payload.setExtension$(action.serializeBinary());
+  const response = new peer.ProposalResponse();
+  response.setPayload(payload.serializeBinary());
+  const lifecycle = { channel: "c", chaincode: "_lifecycle", function: name, args: [] };
+  expect(foreignEndorsement(lifecycle, "Org1MSP", response)).toEqual(refusal);
 });

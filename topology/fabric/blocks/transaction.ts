@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { common, peer } from "@hyperledger/fabric-protos";
+import { common, ledger, peer } from "@hyperledger/fabric-protos";
 import wellKnown from "google-protobuf/google/protobuf/timestamp_pb.js";
 import type { Origin } from "./envelope.js";
 import { headerOf, type SigningIdentity, signed } from "./signature.js";
@@ -71,6 +71,40 @@ function payloadOf(call: ChaincodeCall, id: peer.ChaincodeID): peer.ChaincodePro
   const payload = new peer.ChaincodeProposalPayload();
   payload.setInput(invocation.serializeBinary());
   return payload;
+}
+
+/**
+ * Why an admin must not sign what a peer endorsed for a chaincode lifecycle call: it writes beyond that call. An approval
+ * writes only to the organisation's implicit collection, a commit only the definition. Undefined for other chaincodes,
+ * whose writes cannot be foreseen.
+ */
+export function foreignEndorsement(
+  call: ChaincodeCall,
+  mspId: string,
+  endorsement: peer.ProposalResponse,
+): string | undefined {
+  if (call.chaincode !== "_lifecycle") return undefined;
+  const payload = peer.ProposalResponsePayload.deserializeBinary(endorsement.getPayload_asU8());
+  const results = peer.ChaincodeAction.deserializeBinary(payload.getExtension_asU8()).getResults_asU8();
+  const { TxReadWriteSet, kvrwset } = ledger.rwset;
+  const writes = (set: ledger.rwset.kvrwset.KVRWSet | ledger.rwset.kvrwset.HashedRWSet) =>
+    ("getWritesList" in set ? set.getWritesList() : set.getHashedWritesList()).length +
+      set.getMetadataWritesList().length >
+    0;
+  const written = TxReadWriteSet.deserializeBinary(results)
+    .getNsRwsetList()
+    .flatMap((set) => [
+      ...(writes(kvrwset.KVRWSet.deserializeBinary(set.getRwset_asU8())) ? [set.getNamespace()] : []),
+      ...set
+        .getCollectionHashedRwsetList()
+        .filter((one) => writes(kvrwset.HashedRWSet.deserializeBinary(one.getHashedRwset_asU8())))
+        .map((one) => `${set.getNamespace()}/${one.getCollectionName()}`),
+    ]);
+  const allowed = call.function.startsWith("Approve") ? `_lifecycle/_implicit_org_${mspId}` : "_lifecycle";
+  const others = written.filter((one) => one !== allowed);
+  return others.length === 0
+    ? undefined
+    : `its result of ${call.function} also writes to ${others.join(", ")}`;
 }
 
 /**

@@ -24,9 +24,9 @@ test("an orderer that leaves has no vote and gets no transactions, and the plan 
   expect(endpointsOf(change.to)).toEqual(endpointsOf(wanted).filter((address) => address !== gone));
   expect(withoutOrderer(change.to, gone)).toBeUndefined();
 
-  const back = nextChange(change.to, wanted, { organizations: [], consenters: [] });
+  const back = nextChange(change.to, wanted, () => true);
   expect(back?.consenter).toBe(gone);
-  const listed = back && nextChange(back.to, wanted, { organizations: [], consenters: [] });
+  const listed = back && nextChange(back.to, wanted, () => true);
   expect(listed && endpointsOf(listed.to)).toEqual(endpointsOf(wanted));
 });
 

@@ -5,7 +5,6 @@ const channel: DesiredChannel = {
   name: "mychannel",
   madeBy: "mychannel-channel",
   server: "p1",
-  mspIds: ["Org1MSP", "Org5MSP"],
   anchors: { Org1: { mspId: "Org1MSP", anchors: ["10.0.0.21:7051"] } },
   members: {
     Org1: { server: "p1", peers: ["peer0.org1.example.com"] },
@@ -40,15 +39,6 @@ test.each<{ title: string; seen: Record<string, SeenChannel>; drift: unknown[] }
     title: "a channel that the orderers do not know",
     seen: { Org1: { peers: {} } },
     drift: [["p1", "channel", "mychannel", "on the orderers", "not known to them"]],
-  },
-  {
-    title: "an organisation that someone else added",
-    seen: configured([
-      { mspId: "Org1MSP", anchors: ["10.0.0.21:7051"] },
-      { mspId: "Org5MSP", anchors: [] },
-      { mspId: "Org9MSP", anchors: [] },
-    ]),
-    drift: [["p1", "channel", "mychannel", "Org1MSP, Org5MSP", "Org1MSP, Org5MSP, Org9MSP"]],
   },
   {
     title: "another anchor peer",

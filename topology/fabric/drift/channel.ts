@@ -10,7 +10,6 @@ export interface DesiredChannel {
   readonly madeBy?: string;
   /** The server that asks; findings name it. */
   readonly server: string;
-  readonly mspIds: readonly string[];
   /** Anchors by organisation. */
   readonly anchors: Readonly<Record<string, DesiredAnchors>>;
   /** Peers that have joined, by organisation. */
@@ -80,16 +79,6 @@ export function channelDrift(channel: DesiredChannel, seen: Readonly<Record<stri
       },
     ];
 
-  const has = config.organizations.map(({ mspId }) => mspId);
-  const organizations = sameSet(has, channel.mspIds)
-    ? []
-    : [
-        {
-          ...drift("channel", channel.name, list(channel.mspIds), list(has), ""),
-          remedy:
-            "its configuration was updated by someone else: write the organisations into the stack file, or undo that update with the majority's signatures",
-        },
-      ];
   const anchors = Object.entries(channel.anchors).flatMap(([organization, wanted]) => {
     const found = config.organizations.find(({ mspId }) => mspId === wanted.mspId)?.anchors ?? [];
     return sameSet(found, wanted.anchors)
@@ -110,7 +99,7 @@ export function channelDrift(channel: DesiredChannel, seen: Readonly<Record<stri
       return found ? peerDrift(channel, organization, members.server, peer, found) : [];
     }),
   );
-  return [...organizations, ...anchors, ...peers];
+  return [...anchors, ...peers];
 }
 
 function peerDrift(

@@ -1,6 +1,6 @@
 import type { common } from "@hyperledger/fabric-protos";
 import { expect, test } from "vitest";
-import { type ChannelChange, channelRoot, configUpdate, nextChange, unsigned } from "../blocks/index.js";
+import { type ChannelChange, channelRoot, configUpdate, nextChange, signersOf } from "../blocks/index.js";
 import { bftChannel, genesis, raftChannel } from "../blocks/testing/network.js";
 import { consensusSeen, raftCertificates, stateChange, typeChange } from "./changes.js";
 
@@ -55,8 +55,7 @@ test("the ordering organisation's administrator signs all of it alone", () => {
   ] as const) {
     const update = configUpdate("mychannel", from, to);
     if (!update) throw new Error("nothing differs");
-    expect(unsigned(update, from, ["OrdererMSP"])).toBeUndefined();
-    expect(unsigned(update, from, ["Org1MSP"])).toMatch(/^\/Channel\/Orderer\/Admins needs /);
+    expect([...new Set(Object.values(signersOf(update, from)))]).toEqual(["OrdererMSP.admin"]);
   }
 });
 
@@ -101,7 +100,7 @@ test("on BFT the consenters, the policy for blocks and the type change together,
   const founded = channelRoot(bftChannel);
   expect(blockValidation(bft)).toEqual(blockValidation(founded));
   const open = made(stateChange(bft, "normal"));
-  expect(nextChange(open, founded, { organizations: [], consenters: [] })).toBeUndefined();
+  expect(nextChange(open, founded, () => true)).toBeUndefined();
 });
 
 test("the certificates of consenters on Raft are read as they were written", () => {

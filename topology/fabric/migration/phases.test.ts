@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { furthest, type Phase, type Progress, phasesLeft, recordOf } from "./phases.js";
+import { agreedRecord, type Phase, type Progress, phasesLeft, recordOf } from "./phases.js";
 
 const at = (way: Progress["way"], phase: Progress["phase"]): Progress => ({ way, phase });
 
@@ -31,7 +31,6 @@ test("a migration that is done is over when the network goes on to another conse
   expect(recordOf("to bft", at("to raft", "done"))).toBeUndefined();
   for (const kept of [at("to raft", "open"), at("back", "start"), at("to bft", "done")])
     expect(recordOf("to bft", kept)).toBe(kept);
-  expect(furthest([at("to bft", "maintenance"), at("to raft", "done")])?.way).toBe("to bft");
 });
 
 describe("back", () => {
@@ -64,16 +63,46 @@ describe("back", () => {
   });
 });
 
-test("of different records the furthest counts, and a way back is further than what it takes back", () => {
-  const order = [
-    ...(["maintenance", "copy", "start", "type", "switch", "try"] as const).map((one) => at("to raft", one)),
-    ...(["restore", "start", "reopen"] as const).map((one) => at("back", one)),
-  ];
-  for (const [index, one] of order.entries())
-    for (const earlier of order.slice(0, index)) {
-      expect(furthest([earlier, one])).toBe(one);
-      expect(furthest([one, earlier])).toBe(one);
-    }
-  expect(furthest([at("to raft", "done"), at("to raft", "deliver")])?.phase).toBe("done");
-  expect(furthest([])).toBeUndefined();
+describe("the records of several servers", () => {
+  /** `copy`, `back restore`, or `-` for none. */
+  const read = (text: string) =>
+    text === "-"
+      ? undefined
+      : at(text.startsWith("back ") ? "back" : "to raft", text.split(" ").at(-1) as Phase);
+  const agreed = (way: Progress["way"], texts: readonly string[]) =>
+    agreedRecord("to raft", way, Object.fromEntries(texts.map((text, index) => [`s${index}`, read(text)])));
+
+  test.each([
+    { records: ["-", "-"], forward: "-", back: "-" },
+    { records: ["maintenance", "-", "-"], forward: "-", back: "maintenance" },
+    { records: ["start", "copy", "copy"], forward: "copy", back: "start" },
+    { records: ["try", "open", "open"], forward: "try", back: "open" },
+    { records: ["done", "deliver"], forward: "deliver", back: "done" },
+    { records: ["switch", "back restore"], forward: "back restore", back: "back restore" },
+    { records: ["back start", "back restore"], forward: "back restore", back: "back restore" },
+    { records: ["-", "-", "back reopen"], forward: "back reopen", back: "back reopen" },
+    { records: ["done", "done", "-"], forward: "done", back: "done" },
+  ])("$records: forward from $forward, back from $back", ({ records, forward, back }) => {
+    expect(agreed("to raft", records)).toEqual({ record: read(forward) });
+    expect(agreed("back", records)).toEqual({ record: read(back) });
+  });
+
+  test.each([
+    ["done", "done", "back restore"],
+    ["done", "done", "type"],
+    ["open", "open", "back restore"],
+    ["copy", "copy", "back restore"],
+    ["-", "-", "back restore"],
+    ["-", "-", "done"],
+    ["type", "type", "done"],
+    ["bogus", "bogus", "bogus"],
+  ])("%s, %s, %s are refused", (...records) => {
+    for (const way of ["to raft", "back"] as const)
+      expect(agreed(way, records)).toEqual({ refused: expect.stringContaining("records disagree") });
+  });
+
+  test("a finished migration does not contradict the next one", () => {
+    const records = { s1: at("to bft", "maintenance"), s2: at("to raft", "done") };
+    expect(agreedRecord("to bft", "to bft", records)).toEqual({ record: undefined });
+  });
 });

@@ -64,22 +64,66 @@ export function phasesLeft(way: Way, found: Progress | undefined): Left {
   }
 }
 
-/** The record that counts when an interruption has left different ones: a phase begins when the one before is done. */
-export function furthest<Record extends Progress>(records: readonly Record[]): Record | undefined {
-  return records.reduce<Record | undefined>(
-    (found, one) => (found && rank(found) >= rank(one) ? found : one),
-    undefined,
-  );
+/**
+ * The record to act on, from those of all servers. A phase is recorded everywhere before it begins, so an interruption leaves
+ * at most two consecutive states. Anything else is refused: one server's record must never restore old volumes or skip a phase.
+ * @param there the migration that is meant
+ * @param way where the caller wants to go
+ * @param records by server; undefined for one that has none
+ */
+export function agreedRecord<Kept extends Progress>(
+  there: WayThere,
+  way: Way,
+  records: Readonly<Record<string, Kept | undefined>>,
+): { readonly record: Kept | undefined } | { readonly refused: string } {
+  const all = Object.values(records).map((record) => recordOf(there, record));
+  const present = all.filter((record) => record !== undefined);
+  // A replaced server has no record.
+  const counted = present.length > all.length / 2 ? present : all;
+  const states = [...new Map(counted.map((record) => [stateOf(record), record])).values()];
+  const [one, other] = states;
+  if (present.every(isValid)) {
+    if (states.length <= 1) return { record: one };
+    for (const [earlier, later] of states.length === 2
+      ? [
+          [one, other],
+          [other, one],
+        ]
+      : []) {
+      if (!successors(there, earlier).includes(stateOf(later))) continue;
+      // Repeating a phase is safe. Whether there still is a way back is decided by the later one.
+      const turnsBack = earlier?.way !== "back" && (way === "back" || later?.way === "back");
+      return { record: turnsBack ? later : earlier };
+    }
+  }
+  const said = Object.entries(records).map(([server, record]) => `${server}: ${stateOf(record)}`);
+  return {
+    refused:
+      `the servers' migration records disagree or are invalid (${said.join("; ")}). ` +
+      "Find out why, then copy /var/lib/consortium/STACK/migration.json from a server whose record is right",
+  };
 }
 
-/** Every state of a record, in the order in which a network can have them. */
-const order: readonly string[] = [
-  ...Object.entries(ways).flatMap(([way, phases]) => [...phases, "done"].map((phase) => `${way}, ${phase}`)),
-  ...back.map((phase) => `back, ${phase}`),
-];
+const stateOf = (record: Progress | undefined) => (record ? `${record.way}, ${record.phase}` : "no record");
 
-function rank({ way, phase }: Progress): number {
-  return order.indexOf(`${way}, ${phase}`);
+function isValid({ way, phase }: Progress): boolean {
+  const phases: readonly string[] =
+    way === "back" ? back : Object.hasOwn(ways, way) ? [...ways[way], "done"] : [];
+  return phases.includes(phase);
+}
+
+/** The states that can be recorded right after this one. */
+function successors(there: WayThere, record: Progress | undefined): string[] {
+  if (!record) return [stateOf({ way: there, phase: ways[there][0] })];
+  const { way, phase } = record;
+  const [, next] = from(way === "back" ? back : ways[way], phase);
+  if (way === "back") return [stateOf(next && { way, phase: next })];
+  const left = phasesLeft("back", record);
+  const turn = "phases" in left ? left.phases.slice(0, 1) : [];
+  return [
+    stateOf({ way, phase: next ?? "done" }),
+    ...turn.map((first) => stateOf({ way: "back", phase: first })),
+  ];
 }
 
 function from(way: readonly Phase[], phase: Progress["phase"]): readonly Phase[] {

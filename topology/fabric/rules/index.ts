@@ -32,6 +32,7 @@ import { notBuilt } from "./not-built.js";
 import { ordererCount } from "./orderer-count.js";
 import { ordererNames } from "./orderer-names.js";
 import { organizationPeers } from "./organization-peers.js";
+import { policySatisfiable } from "./policy-satisfiable.js";
 import { portUnwritten } from "./port-unwritten.js";
 import { sharedServer } from "./shared-server.js";
 import type { FabricStack } from "./stack.js";
@@ -72,6 +73,7 @@ const networkRules: readonly Rule<FabricSettings>[] = [
   chaincodeEnv,
   chaincodeIndex,
   collectionShape,
+  policySatisfiable,
 ];
 
 const planRules: readonly Rule<Plan>[] = [certificateName, ordererNames];

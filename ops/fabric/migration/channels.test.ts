@@ -1,0 +1,27 @@
+import { afterEach, expect, test, vi } from "vitest";
+import { OrdererClient } from "../../../steps/fabric/orderer-client.js";
+import { channelRoot, genesisBlock } from "../../../topology/fabric/blocks/index.js";
+import { forged } from "../../../topology/fabric/blocks/testing/edits.js";
+import { origin, raftChannel } from "../../../topology/fabric/blocks/testing/network.js";
+import { stateChange } from "../../../topology/fabric/migration/changes.js";
+import { fabricPlanOf, manualStack } from "../../../topology/testing/stack.js";
+import { restoreObstacles } from "./channels.js";
+import type { Migration } from "./migration.js";
+
+afterEach(() => vi.restoreAllMocks());
+
+test("copies are not restored over a channel that takes transactions, whatever the records say", async () => {
+  const plan = fabricPlanOf(manualStack(), "prod");
+  const migration = { site: { plan }, target: plan, administrators: {} } as unknown as Migration;
+  const open = genesisBlock(raftChannel, origin);
+  const closed = forged(open, (content) =>
+    content.getConfig()?.setChannelGroup(stateChange(channelRoot(raftChannel), "maintenance")?.to),
+  );
+  const block = vi.spyOn(OrdererClient.prototype, "block").mockRejectedValue(new Error("connection refused"));
+  block.mockResolvedValueOnce(closed);
+  expect(await restoreObstacles(migration)).toEqual([]);
+  block.mockResolvedValueOnce(closed).mockResolvedValueOnce(open);
+  expect(await restoreObstacles(migration)).toEqual([
+    expect.stringContaining("mychannel takes transactions at orderer1.example.com"),
+  ]);
+});

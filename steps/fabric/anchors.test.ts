@@ -1,0 +1,21 @@
+import { afterEach, expect, test, vi } from "vitest";
+import { anchors } from "./anchors.js";
+import { OrganizationClient } from "./organization-client.js";
+import type { AnchorsSpec, Secrets } from "./specs.js";
+
+afterEach(() => {
+  vi.restoreAllMocks();
+  vi.unstubAllEnvs();
+});
+
+test.each([
+  { when: "the step is created or replaced", last: "", revision: 1, sets: true },
+  { when: "they were edited", last: '{"revision":1}', revision: 2, sets: true },
+  { when: "only another input changed", last: '{"revision":1}', revision: 1, sets: false },
+  { when: "an earlier release set them", last: '{"changed":true}', revision: 0, sets: false },
+])("anchor peers are set when $when: $sets", async ({ last, revision, sets }) => {
+  vi.stubEnv("PULUMI_COMMAND_STDOUT", last);
+  const use = vi.spyOn(OrganizationClient, "use").mockResolvedValue({});
+  await anchors.run({ revision } as AnchorsSpec, {} as Secrets);
+  expect(use).toHaveBeenCalledTimes(sets ? 1 : 0);
+});

@@ -1,0 +1,198 @@
+import { shortReason } from "../../hosts/exchange.js";
+import {
+  configOf,
+  hasValidDataHash,
+  lastConfigIn,
+  readBlock,
+  readChannelConfig,
+  verifySuccessor,
+} from "../../topology/fabric/blocks/index.js";
+import type { OrdererClient, OrdererRefusal } from "./orderer-client.js";
+import { type Attempt, type Deadline, until } from "./wait.js";
+
+/** An orderer's configuration block, whose data matches its hash. */
+interface Delivered {
+  readonly client: OrdererClient;
+  readonly block: Uint8Array;
+  readonly number: number;
+  readonly hash: string;
+}
+
+/** What the orderers answered to one request. */
+interface Answers {
+  /** Highest block first. */
+  readonly delivered: readonly Delivered[];
+  /** The highest block that enough orderers delivered. */
+  readonly agreed: Delivered | undefined;
+  readonly notFound: number;
+  readonly summary: string;
+}
+
+/** How long the remaining orderers may take once enough agree. */
+const graceMs = 1000;
+
+/**
+ * Reads a channel's configuration without trusting any one orderer. A block's signature proves nothing here: on Raft and
+ * Kafka each orderer signs alone. So f+1 orderers, and at least two, must deliver the same block. Where the channel has too
+ * few for that, its configuration history is verified from the genesis block.
+ */
+export class ChannelReader {
+  readonly #channel: string;
+  readonly #clients: readonly OrdererClient[];
+  readonly #deadline: Deadline;
+  readonly #genesisHash: string | undefined;
+  readonly #witnesses: number;
+  /** The newest verified configuration. No older one is returned after it. */
+  #newest: Delivered | undefined;
+
+  /** @param genesisHash of block 0, from the state. Without it, block 0 of a sole orderer is trusted on first use */
+  constructor(
+    { channel, genesisHash }: { readonly channel: string; readonly genesisHash?: string | undefined },
+    clients: readonly OrdererClient[],
+    deadline: Deadline,
+  ) {
+    this.#channel = channel;
+    this.#genesisHash = genesisHash;
+    this.#clients = clients;
+    this.#deadline = deadline;
+    this.#witnesses = Math.max(2, Math.floor((clients.length - 1) / 3) + 1);
+  }
+
+  /**
+   * Block 0; undefined when the orderers do not have the channel.
+   * @param expected hash of a block that one orderer is enough for. Default: the one in the state
+   * @throws WaitedInVain
+   */
+  genesisBlock(expected = this.#genesisHash): Promise<Uint8Array | undefined> {
+    return this.#until("genesis block", async () => {
+      const answers = await this.#askAll((client) => client.block(this.#channel, 0));
+      const { delivered, agreed, notFound } = answers;
+      const sole = this.#clients.length <= 2 && delivered.length === 1 && notFound === 0;
+      const found =
+        agreed ??
+        delivered.find(({ hash }) => hash === expected) ??
+        (sole && this.#genesisHash === undefined ? delivered[0] : undefined);
+      if (found?.number === 0) return { done: found.block };
+      if (sole && this.#clients.length === 1) throw new Error(`${answers.summary}: ${this.#otherGenesis()}`);
+      const absent = delivered.length === 0 && notFound >= (this.#clients.length <= 2 ? 1 : this.#witnesses);
+      return absent ? { done: undefined } : { instead: answers.summary };
+    });
+  }
+
+  /**
+   * The newest configuration block; undefined when the orderers do not have the channel.
+   * @throws WaitedInVain, or Error when a sole orderer delivers a forged one
+   */
+  configBlock(): Promise<Uint8Array | undefined> {
+    return this.#until("configuration", async () => {
+      const answers = await this.#askAll((client) => client.configBlock(this.#channel));
+      const found = answers.agreed ?? this.#withoutWitnesses(answers.delivered);
+      if (answers.notFound === this.#clients.length) return { done: undefined };
+      if (!found || found.number < (this.#newest?.number ?? 0)) return { instead: answers.summary };
+      const unverified = answers.agreed ? undefined : await this.#verifyHistory(found);
+      if (unverified !== undefined) return { instead: unverified };
+      for (const { client, number, hash } of answers.delivered)
+        if (number === found.number && hash !== found.hash)
+          process.stderr.write(
+            `warning: ${client.orderer.name} delivers a block ${number} of ${this.#channel} that differs from the other orderers'. It is forked or compromised\n`,
+          );
+      this.#newest = found;
+      return { done: found.block };
+    });
+  }
+
+  #until(what: string, attempt: () => Promise<Attempt<Uint8Array | undefined>>) {
+    return until(this.#deadline, `the orderers to agree on the ${what} of ${this.#channel}`, attempt);
+  }
+
+  /** The block that all but at most one of its own consenters delivered. New orderers serve no blocks yet. */
+  #withoutWitnesses(delivered: readonly Delivered[]): Delivered | undefined {
+    const [first] = delivered;
+    if (!first || delivered.some(({ hash }) => hash !== first.hash)) return undefined;
+    if (this.#genesisHash === undefined && this.#clients.length > 2) return undefined;
+    const { type, consenters } = readChannelConfig(first.block).ordering;
+    const serving = this.#clients.filter(
+      ({ orderer: { host, port } }) => type === "kafka" || consenters.includes(`${host}:${port}`),
+    );
+    return delivered.length >= serving.length - 1 ? first : undefined;
+  }
+
+  /** Follows the updates back to a trusted block. @returns why it could not, if another attempt may succeed */
+  async #verifyHistory(newest: Delivered): Promise<string | undefined> {
+    const { client } = newest;
+    const forged = (why: string) => {
+      const message = `${client.orderer.name} delivers a configuration of ${this.#channel} that cannot be verified, so nothing is signed: ${why}`;
+      if (this.#clients.length === 1) throw new Error(message);
+      return message;
+    };
+    const fetch = async (number: number) => {
+      const answer = await client.block(this.#channel, number);
+      if (answer instanceof Uint8Array) return answer;
+      throw new Error(`block ${number}: ${answer.status}`);
+    };
+    let at = newest;
+    while (at.hash !== this.#newest?.hash) {
+      if (at.number === 0)
+        return (this.#genesisHash ?? at.hash) === at.hash ? undefined : forged(this.#otherGenesis());
+      if (this.#deadline.left === 0) return `${client.orderer.name}: verified back to block ${at.number}`;
+      let before: Delivered;
+      try {
+        before = this.#delivered(client, await fetch(lastConfigIn(await fetch(at.number - 1))));
+      } catch (error) {
+        return `${client.orderer.name}: ${shortReason(error)}`;
+      }
+      try {
+        verifySuccessor(before.block, at.block);
+      } catch (error) {
+        return forged(shortReason(error));
+      }
+      at = before;
+    }
+    return undefined;
+  }
+
+  #otherGenesis(): string {
+    return (
+      `its genesis block is not the one in the stack's state. Only if you recreated the channel, run: ` +
+      `pulumi up --replace '**::${this.#channel}-genesis-hash'`
+    );
+  }
+
+  /** @throws Error when it is no configuration block of this channel */
+  #delivered(client: OrdererClient, block: Uint8Array): Delivered {
+    if (configOf(block).channel !== this.#channel) throw new Error("a block of another channel");
+    if (!hasValidDataHash(block)) throw new Error("a block whose data does not match its hash");
+    return { client, block, ...readBlock(block) };
+  }
+
+  async #askAll(ask: (client: OrdererClient) => Promise<Uint8Array | OrdererRefusal>): Promise<Answers> {
+    const delivered: Delivered[] = [];
+    const said = new Map(this.#clients.map((client) => [client, "no answer"]));
+    const agreed = () =>
+      delivered.find(({ hash }) => delivered.filter((one) => one.hash === hash).length >= this.#witnesses);
+    let timer: NodeJS.Timeout | undefined;
+    await new Promise((done) => {
+      const asked = this.#clients.map(async (client) => {
+        try {
+          const answer = await ask(client);
+          if (!(answer instanceof Uint8Array)) return void said.set(client, answer.status);
+          const one = this.#delivered(client, answer);
+          delivered.push(one);
+          said.set(client, `block ${one.number} with hash ${one.hash.slice(0, 12)}`);
+          if (agreed()) timer ??= setTimeout(done, graceMs);
+        } catch (error) {
+          said.set(client, shortReason(error));
+        }
+      });
+      void Promise.all(asked).then(done);
+    });
+    clearTimeout(timer);
+    delivered.sort((one, other) => other.number - one.number);
+    return {
+      delivered: [...delivered],
+      agreed: agreed(),
+      notFound: [...said.values()].filter((status) => status === "NOT_FOUND").length,
+      summary: [...said].map(([{ orderer }, text]) => `${orderer.name}: ${text}`).join("; "),
+    };
+  }
+}

@@ -1,0 +1,116 @@
+import { randomBytes } from "node:crypto";
+import { common, msp } from "@hyperledger/fabric-protos";
+import {
+  configOf,
+  configSignature,
+  configUpdate,
+  type Genesis,
+  genesisBlock,
+  readBlock,
+  type SigningIdentity,
+  updateEnvelope,
+} from "../../../topology/fabric/blocks/index.js";
+import type { Edit } from "../../../topology/fabric/blocks/testing/edits.js";
+import { origin } from "../../../topology/fabric/blocks/testing/network.js";
+import type { Applied } from "../../../topology/fabric/managed.js";
+import { updateChannel } from "../configure-channel.js";
+import { alsoManaged } from "../managed.js";
+import { OrdererClient } from "../orderer-client.js";
+import { Deadline, until } from "../wait.js";
+import { direct, type LoopbackOrderers } from "./loopback-orderers.js";
+
+/** A channel on real orderers, with the results that Pulumi's state would keep of its steps. */
+export class TestChannel {
+  readonly name = `c${randomBytes(4).toString("hex")}`;
+  readonly genesis: Genesis;
+  applied: Applied | undefined;
+  readonly #network: LoopbackOrderers;
+  readonly #firstBlock: Buffer;
+  #managed = "";
+
+  constructor(network: LoopbackOrderers, orderers: number) {
+    this.#network = network;
+    this.genesis = network.genesis(this.name, orderers);
+    this.#firstBlock = Buffer.from(genesisBlock(this.genesis, origin));
+  }
+
+  /** Runs the steps `managed` and `configure-channel` for a stack file with these edits. */
+  async up(edits: Partial<Genesis> = {}): Promise<this> {
+    const file = { kind: "application", wanted: { ...this.genesis, ...edits } } as const;
+    const managed = alsoManaged(this.#managed, file);
+    this.#managed = JSON.stringify(managed);
+    const orderers = this.#network.orderers.slice(0, file.wanted.ordering.organizations[0]?.endpoints.length);
+    this.applied = await updateChannel(
+      {
+        ...file,
+        managed,
+        orderers,
+        channel: this.name,
+        genesisHash: readBlock(this.#firstBlock).hash,
+        deadlineSeconds: 50,
+      },
+      { ...this.#network.secrets, firstBlock: this.#firstBlock.toString("base64") },
+      this.applied,
+      direct,
+    );
+    return this;
+  }
+
+  /** The edit of `ordering.batch`. */
+  batch(changes: Partial<Genesis["ordering"]["batch"]>): Partial<Genesis> {
+    const { ordering } = this.genesis;
+    return { ordering: { ...ordering, batch: { ...ordering.batch, ...changes } } };
+  }
+
+  /** A client of the first orderer. */
+  client(identity = this.#network.secrets.sender): OrdererClient {
+    const [first] = this.#network.orderers;
+    if (!first) throw new Error("the orderers are not started");
+    return new OrdererClient(first, identity, direct);
+  }
+
+  /** The first orderer's configuration, once it is in block `atLeast` or a later one. */
+  config(atLeast = 0) {
+    return until(new Deadline(30), `configuration block ${atLeast}`, async () => {
+      const block = await this.client().configBlock(this.name);
+      const found = block instanceof Uint8Array ? configOf(block) : undefined;
+      return found && found.number >= atLeast ? { done: found } : { instead: "not yet" };
+    });
+  }
+
+  /** MSP ids of those who signed the last update. */
+  async lastSigners(): Promise<string[]> {
+    const payload = (await this.config()).lastUpdate?.getPayload_asU8() ?? new Uint8Array();
+    return common.ConfigUpdateEnvelope.deserializeBinary(
+      common.Payload.deserializeBinary(payload).getData_asU8(),
+    )
+      .getSignaturesList()
+      .map((one) => common.SignatureHeader.deserializeBinary(one.getSignatureHeader_asU8()).getCreator_asU8())
+      .map((creator) => msp.SerializedIdentity.deserializeBinary(creator).getMspid());
+  }
+
+  async canRead(identity: SigningIdentity): Promise<boolean> {
+    const answer = await this.client(identity).block(this.name, 0);
+    if (answer instanceof Uint8Array || answer.status === "FORBIDDEN") return answer instanceof Uint8Array;
+    throw new Error(answer.status);
+  }
+
+  /** Updates the channel without any of the product's checks. @throws Error when the orderer refuses */
+  async byHand(edit: Edit, signers = this.#network.secrets.admins): Promise<void> {
+    const { root, number } = await this.config();
+    const refused = await this.client().update(this.name, this.signed(root, edit, signers));
+    if (refused) throw new Error(refused.info);
+    await this.config(number + 1);
+  }
+
+  signed(root: common.ConfigGroup, edit: Edit, signers: readonly SigningIdentity[]) {
+    const to = root.cloneMessage();
+    edit(to);
+    const update = configUpdate(this.name, root, to);
+    if (!update) throw new Error("the edit changes nothing");
+    return updateEnvelope(
+      update,
+      signers.map((signer) => configSignature(update, signer, randomBytes(24))),
+    );
+  }
+}

@@ -1,0 +1,114 @@
+import type { common } from "@hyperledger/fabric-protos";
+import { commonName, type Identity, validateIdentity } from "./identity.js";
+import { consenterIdentities } from "./membership.js";
+import { mspsOf } from "./msp.js";
+import { roles } from "./policy-text.js";
+import { minimalSigners, policyInWords, type Signer, signerInRole } from "./satisfied.js";
+import { policyAt, signersOf } from "./signers.js";
+import { configUpdate } from "./update.js";
+
+/** The identities of the stack's own organisations. */
+export interface OwnIdentities<Admin extends Identity> {
+  readonly admins: readonly Admin[];
+  /** Peers and orderers. Default: none are checked. */
+  readonly nodes?: readonly Identity[];
+}
+
+/** An update with the fewest admins who must sign it, or why it must not be signed. */
+export type Authorization<Admin> =
+  | { readonly update: common.ConfigUpdate; readonly signers: readonly Admin[] }
+  | { readonly refused: string };
+
+/**
+ * Decides whether the stack signs the update from one configuration to another. Fabric accepts updates that lock an
+ * organisation out, and then refuses the update that would undo them.
+ */
+export function authorizeUpdate<Admin extends Identity>(
+  channel: string,
+  from: common.ConfigGroup,
+  to: common.ConfigGroup,
+  own: OwnIdentities<Admin>,
+): Authorization<Admin> {
+  const update = configUpdate(channel, from, to);
+  if (!update) return { refused: "It changes nothing" };
+  const identities = [...own.admins, ...(own.nodes ?? [])];
+  const lockout = invalidatedIdentity(from, to, identities) ?? unsatisfiablePolicy(from, to, identities);
+  if (lockout !== undefined) return { refused: `Refused, because ${lockout}. Correct or revert the change` };
+
+  const admins = validateAll(from, own.admins);
+  const policies = signersOf(update, from);
+  const signers = minimalSigners(Object.values(policies), admins);
+  if (signers) return { update, signers: signers.map(({ identity }) => identity) };
+  const reasons = [
+    ...Object.entries(policies)
+      .filter(([, tree]) => !minimalSigners([tree], admins))
+      .map(([path, tree]) => `${path} needs ${policyInWords(tree)}`),
+    ...admins.flatMap(({ identity, problem }) =>
+      problem ? [`the stack's admin of ${identity.mspId} is invalid: ${problem}`] : [],
+    ),
+  ];
+  return { refused: `This stack cannot sign for it: ${reasons.join("; ")}` };
+}
+
+/** Validates those identities whose organisation is in the channel. */
+export function validateAll<I extends Identity>(root: common.ConfigGroup, identities: readonly I[]) {
+  const msps = mspsOf(root);
+  return identities
+    .filter(({ mspId }) => msps.has(mspId))
+    .map((identity) => ({ identity, ...validateIdentity(identity, msps.get(identity.mspId)) }));
+}
+
+function invalidatedIdentity(
+  from: common.ConfigGroup,
+  to: common.ConfigGroup,
+  own: readonly Identity[],
+): string | undefined {
+  const msps = mspsOf(from);
+  const known = [...own, ...consenterIdentities(from)].map(({ certificate }) => certificate);
+  for (const { identity, principals, problem } of validateAll(to, [...own, ...consenterIdentities(to)])) {
+    const { mspId, certificate } = identity;
+    const before = validateIdentity(identity, msps.get(mspId));
+    // An identity that is invalid already must not block the update that replaces it.
+    if (before.problem && msps.has(mspId) && known.includes(certificate)) continue;
+    const name = `${commonName(certificate)} of ${mspId}`;
+    if (problem) return `${name} would be invalid: ${problem}`;
+    const lost = before.principals.find((principal) => !principals.includes(principal));
+    if (lost) return `${name} would no longer be ${lost}`;
+  }
+  return undefined;
+}
+
+/** The policies that a channel needs, each with the role of those who sign for it. */
+const vitalPolicies = {
+  "/Channel/Admins": "admin",
+  "/Channel/Orderer/Admins": "admin",
+  "/Channel/Orderer/Readers": "admin",
+  "/Channel/Orderer/Writers": "orderer",
+  "/Channel/Application/Admins": "admin",
+  "/Channel/Application/Readers": "peer",
+  "/Channel/Application/Writers": "admin",
+  "/Channel/Application/Endorsement": "peer",
+  "/Channel/Application/LifecycleEndorsement": "peer",
+};
+
+function unsatisfiablePolicy(
+  from: common.ConfigGroup,
+  to: common.ConfigGroup,
+  own: readonly Identity[],
+): string | undefined {
+  const [before, after] = [existingSigners(from, own), existingSigners(to, own)];
+  for (const [path, role] of Object.entries(vitalPolicies)) {
+    const inRole = ({ principals }: Signer) => principals.some((one) => one.endsWith(`.${role}`));
+    const policy = policyAt(to, path);
+    if (minimalSigners([policy], after.filter(inRole))) continue;
+    if (minimalSigners([policyAt(from, path)], before.filter(inRole)))
+      return `the channel's ${role}s could not satisfy ${path}: ${policyInWords(policy)}`;
+  }
+  return undefined;
+}
+
+/** An organisation of another owner is assumed to have one identity in each role. */
+function existingSigners(root: common.ConfigGroup, own: readonly Identity[]): Signer[] {
+  const foreign = [...mspsOf(root).keys()].filter((mspId) => !own.some((one) => one.mspId === mspId));
+  return [...validateAll(root, own), ...foreign.flatMap((id) => roles.map((role) => signerInRole(id, role)))];
+}

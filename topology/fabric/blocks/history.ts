@@ -1,0 +1,84 @@
+import { common, msp } from "@hyperledger/fabric-protos";
+import type { Map as Members } from "google-protobuf";
+import { validateAll } from "./authorize.js";
+import { configOf } from "./block.js";
+import { keyFingerprint, verifySignature } from "./identity.js";
+import { isSatisfied } from "./satisfied.js";
+import { signersOf } from "./signers.js";
+
+/**
+ * Verifies a configuration block against the trusted one before it, as a peer does (common/configtx/update.go): it must
+ * be the result of the update that it carries, signed as the earlier configuration demands. An orderer can sign any block,
+ * but cannot forge this.
+ * @throws Error that names the block and the fault
+ */
+export function verifySuccessor(trusted: Uint8Array, block: Uint8Array): void {
+  const [before, after] = [configOf(trusted), configOf(block)];
+  const invalid = (why: string) => new Error(`configuration block ${after.number} is invalid: ${why}`);
+  const payload = common.Payload.deserializeBinary(after.lastUpdate?.getPayload_asU8() ?? new Uint8Array());
+  const envelope = common.ConfigUpdateEnvelope.deserializeBinary(payload.getData_asU8());
+  const update = common.ConfigUpdate.deserializeBinary(envelope.getConfigUpdate_asU8());
+  if (
+    update.getChannelId() !== before.channel ||
+    after.config.getSequence() !== before.config.getSequence() + 1
+  )
+    throw invalid(`it does not follow block ${before.number}`);
+  const empty = new common.ConfigGroup();
+  const result = applyGroup(before.root, update.getReadSet(), update.getWriteSet() ?? empty);
+  if (!Buffer.from(result.serializeBinary()).equals(after.root.serializeBinary()))
+    throw invalid("it is not the result of its update");
+
+  const signed = envelope.getSignaturesList().flatMap((signature) => {
+    const header = signature.getSignatureHeader_asU8();
+    const creator = msp.SerializedIdentity.deserializeBinary(
+      common.SignatureHeader.deserializeBinary(header).getCreator_asU8(),
+    );
+    const identity = {
+      mspId: creator.getMspid(),
+      certificate: Buffer.from(creator.getIdBytes_asU8()).toString(),
+    };
+    const content = Buffer.concat([header, envelope.getConfigUpdate_asU8()]);
+    return verifySignature(content, signature.getSignature_asU8(), identity.certificate)
+      ? [[`${identity.mspId} ${keyFingerprint(identity.certificate)}`, identity] as const]
+      : [];
+  });
+  const signers = validateAll(before.root, [...new Map(signed).values()]);
+  for (const [path, policy] of Object.entries(signersOf(update, before.root)))
+    if (!isSatisfied(policy, signers)) throw invalid(`its signatures do not satisfy ${path}`);
+}
+
+interface Versioned {
+  getVersion(): number;
+}
+
+/** The element in force after an update. One that is written at the version at which it was read is only a reference. */
+function applyElement<T extends Versioned>(present: T | undefined, read: T | undefined, write: T): T {
+  if (!read || read.getVersion() === present?.getVersion()) {
+    if (present && read?.getVersion() === write.getVersion()) return present;
+    if (write.getVersion() === (present ? present.getVersion() + 1 : 0)) return write;
+  }
+  throw new Error("an update in the channel's history was signed for another configuration");
+}
+
+function applyGroup(
+  present: common.ConfigGroup | undefined,
+  read: common.ConfigGroup | undefined,
+  write: common.ConfigGroup,
+): common.ConfigGroup {
+  const result = applyElement(present, read, write).cloneMessage();
+  const applyMembers = <T>(
+    members: (group: common.ConfigGroup) => Members<string, T>,
+    apply: (present: T | undefined, read: T | undefined, write: T) => T,
+  ) => {
+    for (const [name, written] of members(write).entries())
+      if (members(result).has(name))
+        members(result).set(
+          name,
+          apply(present && members(present).get(name), read && members(read).get(name), written),
+        );
+  };
+  applyMembers((group) => group.getValuesMap(), applyElement);
+  applyMembers((group) => group.getPoliciesMap(), applyElement);
+  applyMembers((group) => group.getGroupsMap(), applyGroup);
+  return result;
+}

@@ -1,0 +1,155 @@
+import { verify, X509Certificate } from "node:crypto";
+import type { msp } from "@hyperledger/fabric-protos";
+import { AsnConvert } from "@peculiar/asn1-schema";
+import { CertificateList, id_ce_authorityKeyIdentifier } from "@peculiar/asn1-x509";
+import { sha256 } from "../../sha256.js";
+import type { Signer } from "./satisfied.js";
+
+/** A certificate that claims to belong to an organisation. */
+export interface Identity {
+  readonly mspId: string;
+  /** PEM. */
+  readonly certificate: string;
+}
+
+/** The principals that an identity satisfies; none if it is invalid, and then `problem` says why. */
+export interface Validation extends Signer {
+  readonly problem?: string;
+}
+
+/** Placeholder for a certificate that a preview does not know yet. */
+export const unknownCertificate = "-----BEGIN CERTIFICATE-----\n-----END CERTIFICATE-----\n";
+
+/** The fingerprint of a certificate that cannot be parsed. */
+export const unknownKey = "[unknown]";
+
+/** The first 128 bits of the SHA-256 of a certificate's public key, in hex. A renewal keeps it. */
+export const keyFingerprint: (certificate: Uint8Array | string) => string = memoized((certificate) => {
+  const key = parse(certificate)?.publicKey.export({ type: "spki", format: "der" });
+  return key ? sha256(key).slice(0, 32) : unknownKey;
+});
+
+/** The common name of a certificate's subject. */
+export function commonName(certificate: Uint8Array | string): string {
+  return parse(certificate)?.subject.match(/^CN=(.*)$/m)?.[1] ?? unknownKey;
+}
+
+/**
+ * Validates an identity as Fabric's MSP does (msp/mspimplvalidate.go). Like Fabric, it checks the chain at the start of the
+ * certificate's validity, so expiry makes no difference.
+ * @param config the MSP of the identity's organisation; undefined if the channel has none
+ */
+export function validateIdentity(identity: Identity, config: msp.FabricMSPConfig | undefined): Validation {
+  const invalid = (problem: string) => ({ principals: [], problem });
+  const leaf = parse(identity.certificate);
+  if (!config) return invalid(`${identity.mspId} is not in the channel`);
+  if (!leaf || leaf.ca) return invalid("it has no end-entity certificate");
+  const cas = certificateAuthorities(config);
+  const start = Date.parse(leaf.validFrom) + 1000;
+  const [issuer, second] = cas.filter((ca) => issued(ca, leaf) && Date.parse(ca.validFrom) <= start);
+  if (!issuer) return invalid("its CA is not in the MSP, or is newer than the certificate");
+  if (second) return invalid("it has more than one certificate chain");
+  if (cas.some((ca) => !issued(ca, ca) && issued(issuer, ca)))
+    return invalid("its CA has an intermediate CA below it");
+  const crls = config.getRevocationListList_asU8().map(parseCrl);
+  if (!crls.every(hasAuthorityKey)) return invalid("a CRL is malformed or has no Authority Key Identifier");
+  if (serialsRevokedBy(issuer, crls).includes(serialText(leaf.serialNumber))) return invalid("it is revoked");
+
+  const units = [leaf.toLegacyObject().subject?.OU ?? []].flat();
+  const hasUnit = (unit: msp.FabricOUIdentifier | undefined) => {
+    const pinned = unit && parse(unit.getCertificate_asU8());
+    const named = unit !== undefined && units.includes(unit.getOrganizationalUnitIdentifier());
+    return named && (!pinned || pinned.raw.equals(issuer.raw));
+  };
+  const required = config.getOrganizationalUnitIdentifiersList();
+  if (required.length > 0 && !required.some(hasUnit)) return invalid("it lacks the OU that the MSP requires");
+  const roles = nodeUnits(config).flatMap(([role, unit]) => (hasUnit(unit) ? [role] : []));
+  if (config.getFabricNodeOus()?.getEnable() && roles.length !== 1)
+    return invalid(`it matches ${roles.length} NodeOUs, and must match one`);
+  if (config.getAdminsList_asU8().some((admin) => parse(admin)?.raw.equals(leaf.raw))) roles.push("admin");
+  const all = ["member", ...roles, `key:${keyFingerprint(identity.certificate)}`];
+  return { principals: all.map((role) => `${identity.mspId}.${role}`) };
+}
+
+/** An MSP's NodeOUs by role; none when they are disabled. */
+export function nodeUnits(config: msp.FabricMSPConfig): [string, msp.FabricOUIdentifier | undefined][] {
+  const units = config.getFabricNodeOus();
+  if (!units?.getEnable()) return [];
+  return [
+    ["admin", units.getAdminOuIdentifier()],
+    ["client", units.getClientOuIdentifier()],
+    ["orderer", units.getOrdererOuIdentifier()],
+    ["peer", units.getPeerOuIdentifier()],
+  ];
+}
+
+/** Serial numbers, in hex, that an MSP's CRLs revoke. A CRL counts only if one of the MSP's CAs signed it. */
+export function revokedSerials(config: msp.FabricMSPConfig): string[] {
+  const crls = config.getRevocationListList_asU8().map(parseCrl).filter(hasAuthorityKey);
+  return certificateAuthorities(config).flatMap((ca) => serialsRevokedBy(ca, crls));
+}
+
+/** Whether a certificate's key made this signature. */
+export function verifySignature(content: Uint8Array, signature: Uint8Array, certificate: string): boolean {
+  const signer = parse(certificate);
+  return signer !== undefined && signedBy(signer, "sha256", content, signature);
+}
+
+function signedBy({ publicKey }: X509Certificate, hash: string, content: Uint8Array, signature: Uint8Array) {
+  return verify(publicKey.asymmetricKeyType === "ed25519" ? null : hash, content, publicKey, signature);
+}
+
+function serialsRevokedBy(ca: X509Certificate, crls: readonly CertificateList[]): string[] {
+  return crls
+    .filter(({ tbsCertListRaw = new ArrayBuffer(0), signature }) =>
+      ["sha256", "sha384", "sha512"].some((hash) =>
+        signedBy(ca, hash, new Uint8Array(tbsCertListRaw), new Uint8Array(signature)),
+      ),
+    )
+    .flatMap(({ tbsCertList }) => tbsCertList.revokedCertificates ?? [])
+    .map(({ userCertificate }) => serialText(Buffer.from(userCertificate).toString("hex")));
+}
+
+const serialText = (hex: string) => hex.toLowerCase().replace(/^(00)+(?=.)/, "");
+
+const issued = (ca: X509Certificate, certificate: X509Certificate) =>
+  certificate.issuer === ca.subject && certificate.verify(ca.publicKey);
+
+function certificateAuthorities(config: msp.FabricMSPConfig): X509Certificate[] {
+  const all = [...config.getRootCertsList_asU8(), ...config.getIntermediateCertsList_asU8()];
+  return [...new Map(all.flatMap((one) => parse(one) ?? []).map((ca) => [ca.fingerprint256, ca])).values()];
+}
+
+function hasAuthorityKey(crl: CertificateList | undefined): crl is CertificateList {
+  return (
+    crl?.tbsCertList.crlExtensions?.some(({ extnID }) => extnID === id_ce_authorityKeyIdentifier) ?? false
+  );
+}
+
+function parseCrl(bytes: Uint8Array): CertificateList | undefined {
+  const body = /^-----BEGIN X509 CRL-----([^-]+)/.exec(Buffer.from(bytes).toString())?.[1];
+  try {
+    return AsnConvert.parse(body ? Buffer.from(body, "base64") : bytes, CertificateList);
+  } catch {
+    return undefined;
+  }
+}
+
+const parse = memoized((certificate) => {
+  try {
+    return new X509Certificate(certificate);
+  } catch {
+    return undefined;
+  }
+});
+
+/** OpenSSL takes a millisecond to decode a key, and planning reads the same few certificates thousands of times. */
+function memoized<T>(compute: (certificate: Buffer) => T): (certificate: Uint8Array | string) => T {
+  const known = new Map<string, T>();
+  return (certificate) => {
+    const bytes = Buffer.from(certificate);
+    const key = bytes.toString("latin1");
+    if (!known.has(key)) known.set(key, compute(bytes));
+    return known.get(key) as T;
+  };
+}

@@ -1,0 +1,28 @@
+/** Whether an update may change the setting of this name. See `settingsOf`. */
+export type Scope = (setting: string) => boolean;
+
+/** Adds the wanted items that are in scope, and removes the unwanted ones that are. All others stay, in their order. */
+export function mergeList<T>(
+  present: readonly T[],
+  wanted: readonly T[],
+  settingOf: (item: T) => string,
+  inScope: Scope,
+): T[] {
+  const changing = (these: readonly T[], others: readonly T[]) => {
+    const shared = others.map(settingOf);
+    return these.filter((item) => !shared.includes(settingOf(item)) && inScope(settingOf(item)));
+  };
+  const removed = changing(present, wanted);
+  const merged = present.filter((item) => !removed.includes(item));
+  for (const item of changing(wanted, present)) merged.splice(wanted.indexOf(item), 0, item);
+  return merged;
+}
+
+/** Copies the fields that are in scope between two protobuf messages of scalars. @returns `present`, modified */
+export function mergeFields<M extends { toObject(): object }>(present: M, wanted: M, inScope: Scope): M {
+  for (const [field, value] of Object.entries(wanted.toObject())) {
+    const setter = Reflect.get(present, `set${field.charAt(0).toUpperCase()}${field.slice(1)}`);
+    if (inScope(field)) (setter as (value: unknown) => void).call(present, value);
+  }
+  return present;
+}

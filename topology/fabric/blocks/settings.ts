@@ -1,0 +1,181 @@
+import { common, orderer, peer } from "@hyperledger/fabric-protos";
+import { sha256 } from "../../sha256.js";
+import { admins } from "./group.js";
+import { consensusTypeIn, membershipIn } from "./membership.js";
+import { mergeFields, mergeList, type Scope } from "./merge.js";
+import { mergeMsp, mspSettings } from "./msp.js";
+import { policyText } from "./policies.js";
+
+/**
+ * A channel's configuration as readable values by name, e.g. `Orderer/BatchTimeout/timeout`: `2s`. Previews, the scope of
+ * an update and `drift` all compare these, so they cannot disagree.
+ */
+export type Settings = Readonly<Record<string, string>>;
+
+type Entries = (readonly [string, string])[];
+
+/** Name of the setting for the consenter at `host:port`. */
+export const consenterSetting = (address: string) => `Orderer/Consenters/${address}`;
+
+/** Name of the setting for a field of the consensus options. */
+export const optionSetting = (field: string) => `Orderer/Options/${field}`;
+
+/** Name of the setting for a policy of the group at a path. */
+export const policySetting = (path: readonly string[], name: string) => [...path, "Policies", name].join("/");
+
+/** The settings of a configuration. A `mod_policy` is listed only where it is not `Admins`. */
+export function settingsOf(root: common.ConfigGroup): Settings {
+  const membership = membershipIn(root);
+  const consensus = consensusTypeIn(root);
+  return Object.fromEntries([
+    ...groupSettings(root, []),
+    [
+      "Orderer/ConsensusType",
+      `${consensus.getType()}${consensus.getState() === 0 ? "" : ", in maintenance"}`,
+    ],
+    ...(membership?.keys(root) ?? []).map(([address, keys]) => [consenterSetting(address), keys]),
+    ...Object.entries(membership?.options(root) ?? {}).map(([field, is]) => [
+      optionSetting(field),
+      String(is),
+    ]),
+  ]);
+}
+
+/** Names of the settings that differ, sorted. */
+export function changedSettings(one: Settings, other: Settings): string[] {
+  return Object.keys({ ...one, ...other })
+    .filter((name) => one[name] !== other[name])
+    .sort();
+}
+
+/** Leaves out the settings of organisations that are themselves in the list: they join and leave with all of them. */
+export function withoutImplied(names: readonly string[], settings: Settings): string[] {
+  const prefixes = names
+    .filter((name) => settings[name] === "member")
+    .flatMap((name) => {
+      const id = name.split("/").at(-1);
+      const stays = (other: string) =>
+        settings[other] === "member" && other.endsWith(`/${id}`) && !names.includes(other);
+      return Object.keys(settings).some(stays) ? [`${name}/`] : [`${name}/`, `MSP/${id}/`];
+    });
+  return names.filter((name) => !prefixes.some((prefix) => name.startsWith(prefix)));
+}
+
+/** A serialised value in which the settings in scope are as wanted. Returns `present` itself when none changes. */
+export function mergeValue(
+  path: readonly string[],
+  present: Uint8Array | undefined,
+  wanted: Uint8Array,
+  inScope: Scope,
+): Uint8Array | undefined {
+  const name = path.join("/");
+  const { settings, merge } = valueType(path.at(-1) ?? "");
+  if (!present) return settings(wanted, name).some(([one]) => inScope(one)) ? wanted : undefined;
+  return merge(present, wanted, name, inScope);
+}
+
+function groupSettings(group: common.ConfigGroup, path: readonly string[]): Entries {
+  const modPolicy = (name: string, element: { getModPolicy(): string }): Entries =>
+    element.getModPolicy() === admins ? [] : [[`${name}/mod_policy`, element.getModPolicy()]];
+  return [
+    ...(group.getValuesMap().has("MSP") ? [[path.join("/"), "member"] as const] : []),
+    ...modPolicy(path.join("/") || "Channel", group),
+    ...[...group.getValuesMap().entries()].flatMap(([key, value]) => {
+      const name = [...path, key].join("/");
+      return [...valueType(key).settings(value.getValue_asU8(), name), ...modPolicy(name, value)];
+    }),
+    ...[...group.getPoliciesMap().entries()].flatMap(([key, entry]): Entries => {
+      const name = policySetting(path, key);
+      return [[name, policyText(entry.getPolicy())], ...modPolicy(name, entry)];
+    }),
+    ...[...group.getGroupsMap().entries()].flatMap(([key, child]) => groupSettings(child, [...path, key])),
+  ];
+}
+
+/** How a serialised configuration value divides into settings. */
+interface ValueType {
+  settings(bytes: Uint8Array, name: string): Entries;
+  merge(present: Uint8Array, wanted: Uint8Array, name: string, inScope: Scope): Uint8Array;
+}
+
+function whole(text: (bytes: Uint8Array) => string): ValueType {
+  return {
+    settings: (bytes, name) => [[name, text(bytes)]],
+    merge: (present, wanted, name, inScope) => (inScope(name) ? wanted : present),
+  };
+}
+
+function byField(
+  read: (bytes: Uint8Array) => { toObject(): object; serializeBinary(): Uint8Array },
+): ValueType {
+  return {
+    settings: (bytes, name) =>
+      Object.entries(read(bytes).toObject()).map(([field, value]) => [`${name}/${field}`, String(value)]),
+    merge: (present, wanted, name, inScope) =>
+      mergeFields(read(present), read(wanted), (field) => inScope(`${name}/${field}`)).serializeBinary(),
+  };
+}
+
+const addressesIn = (bytes: Uint8Array) =>
+  common.OrdererAddresses.deserializeBinary(bytes).getAddressesList();
+
+/** Orderer endpoints and Kafka brokers, which have the same encoding. */
+const addresses: ValueType = {
+  settings: (bytes, name) => addressesIn(bytes).map((address) => [`${name}/${address}`, "listed"]),
+  merge(present, wanted, name, inScope) {
+    // A rebuilt orderer left the endpoints with its vote, and returns with it.
+    const may = (address: string) => inScope(`${name}/${address}`) || inScope(consenterSetting(address));
+    const merged = new common.OrdererAddresses();
+    merged.setAddressesList(mergeList(addressesIn(present), addressesIn(wanted), String, may));
+    return merged.serializeBinary();
+  },
+};
+
+const aclsIn = (bytes: Uint8Array) => [...peer.ACLs.deserializeBinary(bytes).getAclsMap().entries()];
+
+const acls: ValueType = {
+  settings: (bytes, name) => [
+    [name, "only those listed"],
+    ...aclsIn(bytes).map(([resource, acl]) => [`${name}/${resource}`, acl.getPolicyRef()] as const),
+  ],
+  merge(present, wanted, name, inScope) {
+    const may = ([resource]: readonly [string, unknown]) => inScope(name) || inScope(`${name}/${resource}`);
+    const merged = new peer.ACLs();
+    for (const [resource, acl] of [
+      ...aclsIn(present).filter((one) => !may(one)),
+      ...aclsIn(wanted).filter(may),
+    ])
+      merged.getAclsMap().set(resource, acl);
+    // Other tools write maps in any order.
+    const normalized = peer.ACLs.deserializeBinary(present).serializeBinary();
+    return Buffer.from(normalized).equals(merged.serializeBinary()) ? present : merged.serializeBinary();
+  },
+};
+
+/** Read and changed through `Membership`. */
+const consensus: ValueType = { settings: () => [], merge: (present) => present };
+
+const valueTypes = new Map<string, ValueType>(
+  Object.entries({
+    MSP: {
+      settings: mspSettings,
+      merge: (present, wanted, _name, inScope) => mergeMsp(present, wanted, inScope),
+    },
+    ACLs: acls,
+    Endpoints: addresses,
+    OrdererAddresses: addresses,
+    KafkaBrokers: addresses,
+    BatchSize: byField(orderer.BatchSize.deserializeBinary),
+    BatchTimeout: byField(orderer.BatchTimeout.deserializeBinary),
+    ChannelRestrictions: byField(orderer.ChannelRestrictions.deserializeBinary),
+    ChannelCreationPolicy: whole((bytes) => policyText(common.Policy.deserializeBinary(bytes))),
+    Capabilities: whole((bytes) =>
+      [...common.Capabilities.deserializeBinary(bytes).getCapabilitiesMap().keys()].sort().join(", "),
+    ),
+    ConsensusType: consensus,
+    Orderers: consensus,
+  } satisfies Record<string, ValueType>),
+);
+
+const valueType = (key: string) =>
+  valueTypes.get(key) ?? whole((bytes) => `sha256:${sha256(bytes).slice(0, 32)}`);

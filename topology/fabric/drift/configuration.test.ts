@@ -1,0 +1,80 @@
+import { expect, test } from "vitest";
+import { channelRoot, type Genesis, withoutOrderer } from "../blocks/index.js";
+import { type Edit, editMsp, groupAt } from "../blocks/testing/edits.js";
+import { bftChannel, genesis, organization, raftChannel } from "../blocks/testing/network.js";
+import { configDrift } from "./configuration.js";
+
+const managed = { organizations: [], consenters: [] };
+const foreign = Buffer.from(organization("Org5MSP").caCertificate);
+const { ordering } = raftChannel;
+const [reset, manual] = ["pulumi up --replace '**::c-config'", "undo it with a channel update"];
+
+test.each([raftChannel, bftChannel, genesis])(
+  "an untouched channel on $ordering.consensus.type has no drift",
+  (channel) => {
+    expect(configDrift("c", channelRoot(channel), channelRoot(channel), managed)).toEqual([]);
+  },
+);
+
+test.each<[string, string, string, Edit | Partial<Genesis>]>([
+  ["MSP/Org1MSP/RootCAs/", "foreign CA", manual, editMsp((msp) => msp.addRootCerts(foreign))],
+  ["MSP/Org1MSP/IntermediateCAs/", "foreign CA", manual, editMsp((msp) => msp.addIntermediateCerts(foreign))],
+  ["MSP/Org1MSP/TLSRootCAs/", "foreign CA", manual, editMsp((msp) => msp.addTlsRootCerts(foreign))],
+  ["MSP/Org1MSP/TLSRootCAs/", "none", reset, editMsp((msp) => msp.clearTlsRootCertsList())],
+  ["MSP/Org1MSP/Admins/", "ca", manual, editMsp((msp) => msp.addAdmins(foreign))],
+  ["MSP/Org1MSP/NodeOUs", "disabled", manual, editMsp((msp) => msp.clearFabricNodeOus())],
+  [
+    "Application/mod_policy",
+    "Writers",
+    manual,
+    (root) => groupAt(root, "Application").setModPolicy("Writers"),
+  ],
+  ["Application/Org5MSP", "none", reset, { organizations: [organization("Org1MSP")] }],
+  [
+    "Application/X",
+    "member",
+    manual,
+    { organizations: [...raftChannel.organizations, { ...organization("Org1MSP"), mspId: "X" }] },
+  ],
+  [
+    "Application/Policies/Admins",
+    "ANY Admins",
+    reset,
+    { agreement: { policies: { Admins: "ANY Admins" }, acls: {} } },
+  ],
+  [
+    "Application/ACLs/event/Block",
+    "Admins",
+    reset,
+    { agreement: { policies: {}, acls: { "event/Block": "Admins" } } },
+  ],
+  [
+    "Orderer/BatchTimeout/timeout",
+    "9s",
+    reset,
+    { ordering: { ...ordering, batch: { ...ordering.batch, timeoutMs: 9000 } } },
+  ],
+  ["Capabilities", "V3_0", manual, { version: "3.1" }],
+])("%s is reported as %s", (name, found, remedy, change) => {
+  const wanted = { ...raftChannel, agreement: { policies: {}, acls: {} } };
+  const present = channelRoot({ ...wanted, ...change });
+  if (typeof change === "function") change(present);
+  expect(configDrift("c", present, channelRoot(wanted), managed)).toMatchObject([
+    {
+      name: expect.stringContaining(`c ${name}`),
+      found: expect.stringContaining(found),
+      remedy: expect.stringContaining(remedy),
+    },
+  ]);
+});
+
+test.each([raftChannel, bftChannel])(
+  "a missing and a foreign consenter are reported on $ordering.consensus.type",
+  (channel) => {
+    const all = channelRoot(channel);
+    const fewer = withoutOrderer(all, "10.0.1.31:7050")?.to ?? all;
+    const name = "c Orderer/Consenters/10.0.1.31:7050";
+    expect(configDrift("c", fewer, all, managed)[0]).toMatchObject({ name, found: "none", remedy: reset });
+    expect(configDrift("c", all, fewer, managed)[0]).toMatchObject({ name, expected: "none" });
+  },
+);

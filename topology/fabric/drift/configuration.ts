@@ -1,0 +1,41 @@
+import type { common } from "@hyperledger/fabric-protos";
+import type { Drift } from "../../drift/types.js";
+import { changedSettings, planChanges, settingsOf, withoutImplied } from "../blocks/index.js";
+import { type Managed, nextRevisions, updateScope } from "../managed.js";
+
+/**
+ * Compares a channel's configuration with the stack's: every setting that the stack manages, and additions that grant
+ * trust, such as CAs, admins, organisations and orderers. CRLs, policies and values that others added are no drift.
+ */
+export function configDrift(
+  channel: string,
+  present: common.ConfigGroup,
+  wanted: common.ConfigGroup,
+  managed: Omit<Managed, "revisions"> & Partial<Managed>,
+): Omit<Drift, "server">[] {
+  const [found, expected] = [settingsOf(present), settingsOf(wanted)];
+  const reported = (name: string) =>
+    name in expected ||
+    found[name] === "member" ||
+    /^MSP\/[^/]+\/(?!CRL\/)|(^|\/)(Consenters|Endpoints|OrdererAddresses)\/|\/mod_policy$/.test(name) ||
+    (name.startsWith("Application/ACLs/") && "Application/ACLs" in expected) ||
+    (name.startsWith("Orderer/KafkaBrokers/") && expected["Orderer/ConsensusType"] === "kafka");
+  const names = withoutImplied(changedSettings(found, expected).filter(reported), { ...found, ...expected });
+  if (names.length === 0) return [];
+  const everything = updateScope({ revisions: nextRevisions({}, expected), ...managed }, undefined);
+  const reset = settingsOf(planChanges(present, wanted, everything).at(-1)?.to ?? present);
+  return names.map((name) => {
+    const absent = name.endsWith("/mod_policy") ? "Admins" : "none";
+    const foreignCa = /^MSP\/[^/]+\/\w+CAs\//.test(name) && !(name in expected);
+    return {
+      kind: "channel",
+      name: `${channel} ${name}`,
+      expected: expected[name] ?? absent,
+      found: foreignCa ? `foreign CA ${found[name]}` : (found[name] ?? absent),
+      remedy:
+        reset[name] === expected[name]
+          ? `pulumi up --replace '**::${channel}-config'`
+          : "pulumi up does not change this. If it is not intended, undo it with a channel update (docs/channel-updates.md)",
+    };
+  });
+}
