@@ -1,4 +1,5 @@
 import type * as pulumi from "@pulumi/pulumi";
+import type { PodTemplate } from "../hosts/kubernetes/volume.js";
 import type { HostOrPod } from "../hosts/pod.js";
 import type { TlsClient } from "../steps/tls-over.js";
 import type { PlannedQuorum } from "../topology/model/quorum.js";
@@ -7,6 +8,7 @@ import type { NetworkIdentity } from "./network-identity.js";
 import type { Running } from "./quorum/member.js";
 import type { Material } from "./service/material.js";
 import type { CheckedStack } from "./stack.js";
+import type { StepArgs } from "./step.js";
 
 /** What a ground is made from. */
 export interface GroundArgs {
@@ -58,6 +60,8 @@ export interface QuorumSurroundings extends Omit<ServiceSurroundings, "after" | 
   readonly after: readonly pulumi.Resource[];
   /** Certificate and key that the gates present to members that require a client certificate. Secret. */
   readonly client?: pulumi.Input<TlsClient>;
+  /** A step that must pass before a run starts any member. It is no resource, so it leaves no state. */
+  readonly startCheck?: StepArgs | undefined;
   /** Services that change together with the member they belong to. The quorum creates them. Default: none. */
   readonly companions?: readonly PlannedCompanion[];
 }
@@ -89,6 +93,8 @@ export interface Ground {
   server(name: string): PreparedServer;
   /** Id of a service's image on its server. @throws Error when the image is not delivered there */
   imageOf(service: PlannedService): pulumi.Output<string>;
+  /** The pod template of a service. Absent on servers. */
+  templateOf?(service: PlannedService): PodTemplate;
   /** Creates a service that belongs to no quorum, with its data volumes. */
   service(service: PlannedService, place: ServiceSurroundings): Running;
   /** `host:port` at which applications dial services, by name, where that is not their own address. */

@@ -6,7 +6,7 @@ import { cached } from "../ops/checkout.js";
 import { hasMicromamba } from "../tools/conda.js";
 import type { BedName } from "./beds.js";
 import { importEverywhere } from "./cluster.js";
-import { type Edit, organizationOf, useArchives } from "./edits.js";
+import { type Edit, mychannelOf, organizationOf, redefine, useArchives } from "./edits.js";
 
 /** What a bed is made of. */
 export interface Shape {
@@ -60,6 +60,20 @@ export const shapes: Readonly<Record<BedName, Shape>> = {
   kafka: { ...onKafka, stack: "faults", ownDisk: ["b4"] },
   raft: { ...onRaft, stack: "faults-raft" },
   small: { ...onRaft, stack: "faults-small", hosts: ["s1", "s2"], prepare: async () => minimal },
+  onePeer: {
+    ...onRaft,
+    stack: "faults-one",
+    hosts: ["s1", "s2"],
+    prepare: async () => (config) => {
+      minimal(config);
+      const { organizations, ordering } = config["consortium:fabric"];
+      delete organizations.Org5;
+      ordering.orderers.orderer1 = "s2";
+      Object.assign(ordering, { options: { snapshotIntervalSize: "64KiB" } });
+      mychannelOf(config).organizations = ["Org1"];
+      redefine(config, { sequence: 1, policy: "OR('Org1MSP.peer')" });
+    },
+  },
   couchdb: {
     ...onRaft,
     stack: "faults-couchdb",

@@ -23,9 +23,11 @@ import { killFirstUp } from "./trials/kill-first-up.js";
 import { alarmsRaised } from "./trials/kubernetes/alarms.js";
 import { clusterChanged, imagesChanged, kafkaInPods, podsRolled } from "./trials/kubernetes/changed.js";
 import { nodeLost, podsDeleted, volumesLost } from "./trials/kubernetes/lost.js";
+import { podQuorumLost, podsProtected } from "./trials/kubernetes/protected.js";
 import { kafkaMigrated } from "./trials/migrated.js";
 import { persistence } from "./trials/persistence.js";
 import { quorumCheck } from "./trials/quorum-check.js";
+import { raftQuorumLost, raftRestored } from "./trials/quorum-lost.js";
 import { clockOff, wrongHostKey } from "./trials/refused.js";
 import { revertScenarios } from "./trials/reverted.js";
 import { revoked } from "./trials/revoked.js";
@@ -56,6 +58,8 @@ export const trials: readonly Trial[] = [
   raftChangesCut,
   ...randomisedScenarios,
   channelChangedByHand,
+  raftQuorumLost,
+  raftRestored,
   couchdbChanged,
   persistence,
   expiredInHibernation,
@@ -73,6 +77,8 @@ export const trials: readonly Trial[] = [
   podsDeleted,
   nodeLost,
   volumesLost,
+  podsProtected,
+  podQuorumLost,
   podsRolled,
   clusterChanged,
   imagesChanged,

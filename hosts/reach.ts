@@ -1,5 +1,5 @@
 import type { Duplex } from "node:stream";
-import type { ContainerState } from "./docker/container-state.js";
+import type { ContainerState, Guest } from "./docker/container-state.js";
 import type { HostOrPod } from "./pod.js";
 import type { ExecOptions, ExecResult } from "./ssh/index.js";
 
@@ -25,6 +25,8 @@ export interface ReachedService {
   dialInside(host: string, port: number): Promise<ExecResult>;
   /** Runs a program in its container. A status other than 0 is a result, not an error. */
   run(words: readonly string[], options?: Pick<ExecOptions, "stdin" | "timeoutSeconds">): Promise<ExecResult>;
+  /** The containers of this role that exist for it, running or not. */
+  guests(role: string): Promise<Guest[]>;
   /** The last lines it has logged. */
   lastLines(): Promise<string>;
   /** Lines that contain `words`, from its log since the last start of its container. */

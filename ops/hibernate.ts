@@ -7,6 +7,7 @@ import { wavesOf } from "../topology/waves.js";
 import { atSite } from "./at-site.js";
 import { confirm } from "./confirm.js";
 import { heightsNow, ledgersOf, readSleep, writeSleep } from "./hibernation.js";
+import { requireClaims } from "./kubernetes/claims.js";
 import { placeOf } from "./place.js";
 import { type Done, runningOf, stopWaves } from "./power.js";
 import { recordEvent } from "./record-event.js";
@@ -77,6 +78,7 @@ export const hibernate: Verb = {
           const shown = options.json ? process.stderr : process.stdout;
           const { network, record } = await readSleep(site);
           const running = await runningOf(site.plan.services, site);
+          await requireClaims(site.plan, running);
           const sleeps = record !== undefined && running.length === 0;
           // After an interrupted run: the heights of services that were stopped then are in the first record.
           const heights = higherOf(record?.heights ?? {}, sleeps ? {} : await heightsNow(site));

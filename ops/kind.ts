@@ -1,4 +1,5 @@
 import type { Reach } from "../hosts/reach.js";
+import type { OpenVolume } from "../hosts/volume.js";
 import type { TlsClient } from "../steps/tls-over.js";
 import type { Drift } from "../topology/drift/types.js";
 import type { Plan } from "../topology/model/plan.js";
@@ -78,7 +79,12 @@ export interface KindVerbs {
     running: Promise<readonly PlannedService[]>,
   ): Promise<Called> | undefined;
   /** Looks into services for trouble that their gates do not see. */
-  examine?(plan: Plan, services: readonly PlannedService[], reach: Reach): Promise<StatusFinding[]>;
+  examine?(
+    plan: Plan,
+    services: readonly PlannedService[],
+    reach: Reach,
+    open: OpenVolume,
+  ): Promise<StatusFinding[]>;
   /** What is compared besides the servers, e.g. `channels`; undefined when the stack has no such network. */
   comparedBesides?(plan: Plan): string | undefined;
   /**

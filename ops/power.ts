@@ -2,9 +2,11 @@ import { messageOf } from "../hosts/ssh/errors.js";
 import { waitUntilUp } from "../steps/gates/in-sync.js";
 import { serverOf } from "../steps/gates/member.js";
 import { waitUntilServing } from "../steps/gates/single.js";
+import { checkStart } from "../steps/networks.js";
 import type { PlannedService } from "../topology/model/service.js";
 import type { Heights } from "../topology/quorum/rules.js";
 import type { Wave } from "../topology/waves.js";
+import { requireClaims } from "./kubernetes/claims.js";
 import { act, containersNow, runs, type Site, secondsSince, watched } from "./site.js";
 
 /** Reports progress to people who wait. */
@@ -33,6 +35,10 @@ export async function stopWaves(
   say: Say,
   told: (done: Done) => void,
 ): Promise<void> {
+  await requireClaims(
+    site.plan,
+    waves.flatMap(({ services }) => services),
+  );
   for (const wave of [...waves].reverse()) {
     const running = await runningOf(wave.services, site);
     await settled(
@@ -58,7 +64,7 @@ async function stopOne(service: PlannedService, site: Site): Promise<Done> {
 
 /** How services are started. */
 export interface StartOptions {
-  /** Heights that each ledger must reach before the next wave. Default none. */
+  /** Heights at hibernation, with which stored data is compared before it is used. Default none. */
   readonly heights?: Readonly<Record<string, Heights>>;
   /** What to do after the cause of a failure is fixed. */
   readonly again: string;
@@ -78,13 +84,13 @@ export async function startWaves(
 ): Promise<void> {
   for (const wave of waves) {
     const running = new Set(await runningOf(wave.services, site));
+    const stopped = wave.services.filter((service) => !running.has(service));
+    await checkStart(site.plan, stopped, heights);
     const begun = Date.now();
     await settled(
-      wave.services
-        .filter((service) => !running.has(service))
-        .map(async (service) => {
-          await act("start", service, site);
-        }),
+      stopped.map(async (service) => {
+        await act("start", service, site);
+      }),
     );
     const ready = async (services: readonly PlannedService[], wait: Promise<void>) => {
       await wait;
@@ -98,7 +104,7 @@ export async function startWaves(
       ...wave.quorums.map(({ quorum, members }) =>
         ready(
           wave.services.filter(({ name }) => members.includes(name)),
-          waitUntilUp({ quorum: watched(quorum, site), members, heights, again }, site.reach),
+          waitUntilUp({ quorum: watched(quorum, site), members, again }, site.reach),
         ),
       ),
       ...wave.singles.map((service) =>

@@ -49,3 +49,22 @@ function pulumiEnvironment(): Record<string, string> {
   const chosen = Object.keys(rest).filter((name) => process.env[name] === undefined);
   return { PATH, ...Object.fromEntries(chosen.map((name) => [name, rest[name] ?? ""])) };
 }
+
+/** Lines of the CLI that tell nothing new: what it reads back, and resources that stay as they are. */
+const idle = /^@| (refresh|refreshing|unchanged) \(|^ *\S+:\S+:\S+ \S+ *$|^ *$/;
+
+/** Like {@link runPulumi}, with its progress on stderr. */
+export async function streamPulumi(
+  { stack, folder }: { readonly stack: string; readonly folder: string },
+  args: readonly string[],
+  env: Readonly<Record<string, string>> = {},
+): Promise<void> {
+  await runPulumi([...args, "--non-interactive", "--suppress-outputs"], {
+    stack,
+    folder,
+    env,
+    onLine(line) {
+      if (!idle.test(line)) process.stderr.write(`  ${line.trim()}\n`);
+    },
+  });
+}

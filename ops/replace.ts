@@ -11,9 +11,10 @@ import { wavesOf } from "../topology/waves.js";
 import { atSite } from "./at-site.js";
 import { beginAnew, untilBack } from "./begin-anew.js";
 import { confirm } from "./confirm.js";
+import { requireClaims } from "./kubernetes/claims.js";
 import { kindVerbs } from "./networks.js";
 import { exportState, placeOf, type StackPlace } from "./place.js";
-import { runPulumi } from "./pulumi.js";
+import { streamPulumi } from "./pulumi.js";
 import { recordEvent } from "./record-event.js";
 import { type Replacement, replacementOf } from "./replacement.js";
 import { selectService } from "./selection.js";
@@ -85,6 +86,7 @@ export const replace: Verb = {
         await atSite(place, async (site) => {
           const service = selectService(site.plan, pattern);
           const quorum = quorumOf(service, site);
+          await requireClaims(site.plan, [service]);
           const found = await look(service, quorum, site, place, options);
           const print = (done: boolean) => {
             const report: ReplaceReport = { stack: place.stack, ...found, done };
@@ -96,7 +98,7 @@ export const replace: Verb = {
             return finish(1);
           }
           if (options.dryRun) {
-            await pulumi(place, ["preview", "--refresh"]);
+            await streamPulumi(place, ["preview", "--refresh"]);
             return print(false);
           }
           if (!options.yes && !(await confirm("Go on? Type yes:", "yes"))) return finish(1);
@@ -112,9 +114,11 @@ export const replace: Verb = {
               });
             if (found.alsoLost.length > 0) return 0;
             const held = await votersBeside(service, quorum, site);
-            await pulumi(place, ["up", "--yes", "--skip-preview", "--refresh"], held);
+            await streamPulumi(place, ["up", "--yes", "--skip-preview", "--refresh"], {
+              [heldVariable]: held.join(","),
+            });
             await untilBack(service, quorum, site);
-            if (held.length > 0) await pulumi(place, ["up", "--yes", "--skip-preview"]);
+            if (held.length > 0) await streamPulumi(place, ["up", "--yes", "--skip-preview"]);
             return 0;
           });
           print(found.alsoLost.length === 0);
@@ -244,22 +248,4 @@ function endOf(stack: string, { service, alsoLost: [next] }: Found): string {
 /** Progress goes to stderr, so that --json prints one document. */
 function say(text: string): void {
   process.stderr.write(text);
-}
-
-/** Lines of the CLI that tell nothing new: what it reads back, and resources that stay as they are. */
-const idle = /^@| (refresh|refreshing|unchanged) \(|^ *\S+:\S+:\S+ \S+ *$|^ *$/;
-
-async function pulumi(
-  { stack, folder }: StackPlace,
-  args: readonly string[],
-  held: readonly string[] = [],
-): Promise<void> {
-  await runPulumi([...args, "--non-interactive", "--suppress-outputs"], {
-    stack,
-    folder,
-    env: { [heldVariable]: held.join(",") },
-    onLine(line) {
-      if (!idle.test(line)) say(`  ${line.trim()}\n`);
-    },
-  });
 }

@@ -1,8 +1,10 @@
+import { messageOf } from "../hosts/ssh/errors.js";
 import { waitUntilBack } from "../steps/gates/in-sync.js";
 import { serverOf } from "../steps/gates/member.js";
 import { observe } from "../steps/gates/observe.js";
 import { servesWhen, waitUntilServing } from "../steps/gates/single.js";
 import { waitForQuorum } from "../steps/gates/wait-for-quorum.js";
+import { checkStart } from "../steps/networks.js";
 import type { WatchedQuorum } from "../steps/specs.js";
 import { companionsOf } from "../topology/companions.js";
 import type { PlannedService } from "../topology/model/service.js";
@@ -11,6 +13,7 @@ import { mayRestart } from "../topology/quorum/may-restart.js";
 import { restartOrder } from "../topology/quorum/restart-order.js";
 import type { Health } from "../topology/quorum/rules.js";
 import type { ChosenMembers, Wave } from "../topology/waves.js";
+import { requireClaims } from "./kubernetes/claims.js";
 import type { Done, Say } from "./power.js";
 import { act, type Site, secondsSince, watched } from "./site.js";
 
@@ -82,7 +85,9 @@ export async function planRestart(waves: readonly Wave[], site: Site): Promise<R
       return merged([{ order: alone, warnings: [], refused: [] }, ...rolls]);
     }),
   );
-  return merged(plans);
+  const checks = await Promise.allSettled([requireClaims(site.plan, chosen), checkStart(site.plan, chosen)]);
+  const refused = checks.flatMap((check) => (check.status === "rejected" ? messageOf(check.reason) : []));
+  return merged([...plans, { order: [], warnings: [], refused }]);
 }
 
 /** The chosen companions of a member. */

@@ -1,11 +1,13 @@
 import type { Command } from "commander";
 import { reachOver } from "../hosts/reach-over.js";
 import { Round } from "../hosts/round.js";
+import { withVolumes } from "../hosts/volume.js";
 import type { Plan } from "../topology/model/plan.js";
 import type { PlannedService } from "../topology/model/service.js";
 import { statusOf } from "../topology/status/judge.js";
 import type { StatusReport } from "../topology/status/report.js";
 import type { Seen } from "../topology/status/seen.js";
+import { claimFindings } from "./kubernetes/claims.js";
 import { outsideFindings } from "./kubernetes/outside.js";
 import { namespaceFindings } from "./kubernetes/own-namespace.js";
 import { lookAtOthers, lookAtQuorums, lookAtServers } from "./look.js";
@@ -19,7 +21,7 @@ import type { Finish, Verb } from "./verb.js";
 
 const details = `
 Asks every server once, all at the same time: containers, their health, ZooKeeper's leader, Kafka's copies, block heights
-of every channel, disks and certificates. Chaincodes are called at every peer as a client does it, by their check. Health is
+and hashes of every channel, disks and certificates. Chaincodes are called at every peer as a client does it, by their check. Health is
 judged by the same rules that let pulumi up go on. A server that does not answer shows as such.
 
 Needs no Pulumi; where the stack's outputs can be read, it adds the certificates of people. Some services answer only to a
@@ -105,7 +107,10 @@ export function reportOf(
       published,
       Promise.all(kindVerbs.flatMap((kind) => kind.call?.(plan, place, running) ?? [])),
       Promise.all([
-        ...kindVerbs.map((kind) => kind.examine?.(plan, services, reach) ?? []),
+        ...kindVerbs.map((kind) =>
+          withVolumes(round, "inspect", async (open) => kind.examine?.(plan, services, reach, open) ?? []),
+        ),
+        claimFindings(plan, services),
         namespaceFindings(plan),
         published.then(async (known) => outsideFindings(await running, known?.outside)),
       ]),

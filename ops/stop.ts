@@ -6,6 +6,7 @@ import { lossOfStopping } from "../topology/quorum/may-restart.js";
 import { type Wave, wavesOf } from "../topology/waves.js";
 import { atSite } from "./at-site.js";
 import { confirm } from "./confirm.js";
+import { requireClaims } from "./kubernetes/claims.js";
 import { placeOf } from "./place.js";
 import { type Done, stopWaves } from "./power.js";
 import { recordEvent } from "./record-event.js";
@@ -72,6 +73,7 @@ export const stop: Verb = {
             const state = states.get(name);
             return state !== undefined && runs(state);
           });
+          await requireClaims(site.plan, running);
           const waves = wavesOf(site.plan, running);
           const losses = await lossesOf(waves, site);
           const names = running.map(({ name }) => name);

@@ -1,6 +1,7 @@
 import type { Command } from "commander";
 import { messageOf } from "../hosts/ssh/errors.js";
 import type { Hibernation } from "../steps/gates/hibernation.js";
+import { Waited, waitUntil } from "../steps/gates/wait.js";
 import { type HeightKept, heightsKept } from "../topology/heights.js";
 import type { PlannedService } from "../topology/model/service.js";
 import { wavesOf } from "../topology/waves.js";
@@ -19,6 +20,7 @@ with one leader, Kafka with all copies in sync, orderers that take messages, pee
 whose consensus moves, the console; of WeFe the data, the services, those that follow them, the websites. Then it
 compares every ledger with the height that ./consortium hibernate recorded. When all have it or more, the record is
 removed and the network is awake; else what is lower is named, and the record stays unless --force is given.
+Orderers that lack blocks of a peer are not started, even with --force: docs/recover-quorum.md.
 
 --json prints {stack, since, started, heights, awake, failed}. When it refuses there is no since, nothing is started,
 and failed says why.
@@ -27,7 +29,10 @@ Examples:
   ./consortium wake --stack prod
   ./consortium wake --stack prod --json
 
-Exit status: 0 awake with every height, 1 not everything is up or a height is lower, 2 a server could not be asked.`;
+Exit status: 0 awake, 1 not everything is up or (without --force) a height is lower, 2 a server could not be asked.`;
+
+/** A ledger whose height does not rise for this long is not catching up. */
+const catchUpSeconds = 30;
 
 /** Options of the verb as commander gives them. */
 interface WakeOptions {
@@ -56,7 +61,7 @@ export const wake: Verb = {
       .description("Start a hibernated network in order, and prove that every ledger has its old height.")
       .option("--stack <name>", "the stack (default: the selected one)")
       .option("--file <file>", "its stack file (default: Pulumi.<stack>.yaml)")
-      .option("--force", "remove the record also when not every height is proved")
+      .option("--force", "accept lower heights, e.g. after restoring a backup, and remove the record")
       .option("--json", "what was started and every height as JSON; progress goes to stderr")
       .addHelpText("after", details)
       .action(async (options: WakeOptions) => {
@@ -81,7 +86,7 @@ export const wake: Verb = {
           if (absent.length > 0) process.stderr.write(absentText(absent));
           const act = { verb: "wake", arguments: { since: record.since, force: options.force === true } };
           const status = await recordEvent(place, act, async (): Promise<ExitStatus> => {
-            const report = await wakeUp(site, there, record);
+            const report = await wakeUp(site, there, record, options);
             if (report.awake || options.force) await forgetSleep(site);
             print(report);
             return report.awake ? 0 : 1;
@@ -104,6 +109,7 @@ async function wakeUp(
   site: Site,
   services: readonly PlannedService[],
   { since, heights }: Hibernation,
+  { force }: WakeOptions,
 ): Promise<WakeReport> {
   const about = { stack: site.plan.stack, since };
   const waves = wavesOf(site.plan, services);
@@ -112,10 +118,29 @@ async function wakeUp(
   try {
     const say = (line: string) => process.stderr.write(`${line}\n`);
     await alone("wake", waves, site, () =>
-      startWaves(waves, site, say, (done) => started.push(done), { heights, again }),
+      startWaves(waves, site, say, (done) => started.push(done), { heights: force ? {} : heights, again }),
     );
-    const proved = heightsKept(heights, await heightsNow(site));
-    return { ...about, started, heights: proved, awake: proved.every(({ kept }) => kept) };
+    let proved: HeightKept[] = [];
+    await waitUntil({
+      deadlineSeconds: catchUpSeconds,
+      say: (line) => say(`waiting ${line}`),
+      async look() {
+        proved = heightsKept(heights, await heightsNow(site));
+        const unmet = proved
+          .filter(({ kept }) => !kept && !force)
+          .map(({ service, channel, now = 0, before }) => ({
+            member: service,
+            condition: `${channel}: height ${now} of ${before}`,
+          }));
+        return { unmet, restarts: {} };
+      },
+    }).catch((error: unknown) => {
+      if (!(error instanceof Waited)) throw error;
+      throw new Error(
+        `Heights are lower than at hibernation and do not rise. If you restored a backup and accept losing the later blocks: ./consortium wake --force --stack ${about.stack}`,
+      );
+    });
+    return { ...about, started, heights: proved, awake: true };
   } catch (error) {
     const proved = heightsKept(heights, await heightsNow(site).catch(() => ({})));
     return { ...about, started, heights: proved, awake: false, failed: messageOf(error) };
@@ -140,7 +165,7 @@ export function wakeText(report: WakeReport, paint: Paint = plain): string {
     ...(report.failed === undefined ? [] : [report.failed]),
     ...(rows.length === 0 ? [] : table([["LEDGER", "CHANNEL", "BEFORE", "NOW", ""], ...rows], { paint })),
     report.awake
-      ? `stack ${report.stack} is awake: ${keptText(report.heights.length)}`
+      ? `stack ${report.stack} is awake: ${lower.length > 0 ? `${lower.length} lower heights were accepted` : keptText(report.heights.length)}`
       : `stack ${report.stack} is not proved awake: ${lower.length} of ${report.heights.length} heights are not there`,
     "",
   ].join("\n");

@@ -1,3 +1,5 @@
+import type { HeightsByService } from "../topology/heights.js";
+import type { Plan } from "../topology/model/plan.js";
 import type { PlannedService, ReadyCheck } from "../topology/model/service.js";
 import type { QuorumAsker } from "./gates/asker.js";
 import type { Facts } from "./preflight/facts.js";
@@ -16,6 +18,12 @@ export interface KindSteps {
   readonly quorums?: Readonly<Record<string, () => Promise<QuorumAsker>>>;
   /** The preflight checks of this kind, besides those for every network. */
   preflight?(spec: PreflightSpec, facts: Facts): readonly PreflightRow[];
+  /**
+   * Runs before a command starts services.
+   * @param recorded heights at hibernation
+   * @throws Error when they would harm the network with the data that they have
+   */
+  checkStart?(plan: Plan, services: readonly PlannedService[], recorded: HeightsByService): Promise<void>;
   /** Ready checks of services outside a quorum, by role, for services whose plan has none. */
   readonly checks?: Readonly<Record<string, (service: PlannedService) => readonly ReadyCheck[]>>;
 }

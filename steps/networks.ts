@@ -1,3 +1,5 @@
+import type { HeightsByService } from "../topology/heights.js";
+import type { Plan } from "../topology/model/plan.js";
 import type { PlannedService, ReadyCheck } from "../topology/model/service.js";
 import { fabricSteps } from "./fabric/index.js";
 import { fiscoSteps } from "./fisco/index.js";
@@ -32,4 +34,13 @@ export function askerOf(kind: string): Promise<QuorumAsker> {
 /** Ready checks of a service outside a quorum, besides Docker's state; undefined when it has none. */
 export function askedOf(service: PlannedService): readonly ReadyCheck[] | undefined {
   return checks[service.role]?.(service) ?? service.ready;
+}
+
+/** Runs {@link KindSteps.checkStart} of every network type. */
+export async function checkStart(
+  plan: Plan,
+  services: readonly PlannedService[],
+  recorded: HeightsByService = {},
+): Promise<void> {
+  for (const kind of kinds) await kind.checkStart?.(plan, services, recorded);
 }

@@ -148,6 +148,7 @@ export class DockerGround implements Ground {
         previous: this.#previous,
         after,
         ...(client ? { client } : {}),
+        startCheck: place.startCheck,
         describe: containerMembers({
           network: this.network,
           serverOf: (service) => this.server(service.server),

@@ -1,4 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
+import { ledgerVolumes } from "../../steps/fabric/ledger-volumes.js";
 import { fabricFounding } from "../../topology/fabric/founding.js";
 import type { FabricFounding } from "../../topology/fabric/founding-record.js";
 import { material } from "../../topology/fabric/material.js";
@@ -113,16 +114,21 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
     const clusters = [
       { type: "consortium:fabric:ZooKeeper", name: zookeeperQuorum, client: messaging?.clients.zookeeper },
       { type: "consortium:fabric:Kafka", name: kafkaQuorum, client: messaging?.clients.kafka },
-      { type: "consortium:fabric:Orderers", name: ordererQuorum },
+      {
+        type: "consortium:fabric:Orderers",
+        name: ordererQuorum,
+        startCheck: { step: "start-check", spec: ledgerVolumes(plan, (one) => ground.templateOf?.(one)) },
+      },
     ];
     let newOrderers = Promise.resolve(false);
-    for (const { type, name, client } of clusters) {
+    for (const { type, name, client, startCheck } of clusters) {
       const quorum = plan.quorums.find((one) => one.name === name);
       if (!quorum) continue;
       const { formed, isNew } = ground.quorum(type, quorum, {
         material: files,
         parent: this,
         after: gates.before(...quorum.members),
+        startCheck,
         ...(client ? { client } : {}),
       });
       const limited =

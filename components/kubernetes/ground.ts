@@ -1,11 +1,12 @@
 import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
+import type { PodTemplate } from "../../hosts/kubernetes/volume.js";
 import { serverOf } from "../../steps/gates/member.js";
 import { clusterCheckSpec } from "../../steps/kubernetes/preflight/spec.js";
 import { resolvedImages } from "../../topology/kubernetes/images.js";
 import { podOf, podsOf } from "../../topology/kubernetes/pods.js";
-import { budgetSpec, deploymentSpec, loginSecret } from "../../topology/kubernetes/workloads.js";
+import { budgetSpec, deploymentSpec, guestBudget, loginSecret } from "../../topology/kubernetes/workloads.js";
 import type { ClusterPlan } from "../../topology/model/plan.js";
 import type { PlannedQuorum } from "../../topology/model/quorum.js";
 import type { PlannedService } from "../../topology/model/service.js";
@@ -81,6 +82,11 @@ export class KubernetesGround implements Ground {
     return pulumi.output(this.#around.images.of(service).image);
   }
 
+  templateOf(service: PlannedService): PodTemplate {
+    const { plan, images } = this.#around;
+    return deploymentSpec(plan, podOf(plan, service.server), images, "").template;
+  }
+
   service(service: PlannedService, { material, parent, after }: ServiceSurroundings): Running {
     const { plan, namespace, images } = this.#around;
     const pod = podOf(plan, service.server);
@@ -95,6 +101,13 @@ export class KubernetesGround implements Ground {
         dependsOn: equip(Promise.resolve(after).then((gates) => [...gates, ...served])),
       }),
     );
+    const budget = guestBudget(plan, service);
+    if (budget)
+      new k8s.policy.v1.PodDisruptionBudget(
+        budget.name,
+        { metadata: namespace.metadata(`consortium-${budget.name}`), spec: budget.spec },
+        namespace.options({ parent }),
+      );
     return { resource, id: pulumi.interpolate`${resource.metadata.uid}/${hash}` };
   }
 
@@ -111,6 +124,7 @@ export class KubernetesGround implements Ground {
         previous: this.#previous,
         describe,
         after,
+        startCheck: place.startCheck,
         ...(client ? { client } : {}),
       },
       { parent },

@@ -8,7 +8,7 @@ import { quorumRulesOf } from "../../topology/networks.js";
 import { unavoidableOutage } from "../../topology/quorum/may-restart.js";
 import type { Refilled } from "../ground.js";
 import type { NetworkIdentity } from "../network-identity.js";
-import { step } from "../step.js";
+import { type StepArgs, step } from "../step.js";
 import { Births } from "./births.js";
 import { CreationGuard } from "./creation-guard.js";
 import { DeletionGuard } from "./deletion-guard.js";
@@ -30,6 +30,8 @@ export interface QuorumArgs {
   readonly after: readonly pulumi.Resource[];
   /** Certificate and key that the gates present to members that require a client certificate. Secret. */
   readonly client?: pulumi.Input<TlsClient>;
+  /** A step that must pass before a run starts any member. It is no resource, so it leaves no state. */
+  readonly startCheck?: StepArgs | undefined;
 }
 
 /**
@@ -70,7 +72,7 @@ export class Quorum extends pulumi.ComponentResource {
   ) {
     const before = { type: "consortium:quorum:Quorum", ...(movedFrom ? { parent: movedFrom } : {}) };
     super(type, name, {}, { ...opts, aliases: [before] });
-    const { quorum, network } = args;
+    const { quorum, network, startCheck } = args;
 
     const births = new Births(name);
     const members = quorum.members.map((service) => ({
@@ -94,11 +96,15 @@ export class Quorum extends pulumi.ComponentResource {
     });
     const secrets = args.client === undefined ? {} : { secrets: { client: args.client } };
     const gate = { step: "ready", spec: { step: "ready", quorum: quorumWith("specs") }, ...secrets };
-    const guard = new CreationGuard(name, async () => {
-      const result = await stepOutput({ ...gate, spec: { ...gate.spec, scope: "creations" } });
-      const { stopped = [] } = JSON.parse(result) as { readonly stopped?: readonly string[] };
-      for (const member of stopped) turns.advance(member);
-    });
+    const guard = new CreationGuard(
+      name,
+      async () => {
+        const result = await stepOutput({ ...gate, spec: { ...gate.spec, scope: "creations" } });
+        const { stopped = [] } = JSON.parse(result) as { readonly stopped?: readonly string[] };
+        for (const member of stopped) turns.advance(member);
+      },
+      startCheck && (() => runStep(startCheck)),
+    );
     const ready = step(`${name}-ready`, gate, {
       parent: this,
       hooks: guard.gateHooks,

@@ -24,3 +24,11 @@ export interface Obstacle {
   /** In the cluster's own words. */
   readonly says: string;
 }
+
+/** A container of its own that works for one service, such as a peer's chaincode. */
+export interface Guest {
+  /** Whether it runs and passes its readiness probe, if it has one. */
+  readonly ready: boolean;
+  /** `NAME=value`. May hold secrets. */
+  readonly env: readonly string[];
+}

@@ -1,7 +1,7 @@
 import { httpGet, httpPost } from "../exchange.js";
 import { limits } from "../limits.js";
 import { commandLine, type Link } from "../ssh/index.js";
-import type { ContainerState } from "./container-state.js";
+import type { ContainerState, Guest } from "./container-state.js";
 
 /** Docker's socket on every server. */
 export const dockerSocket = "/var/run/docker.sock";
@@ -30,6 +30,7 @@ interface Inspected {
   readonly Config: {
     readonly Labels: Readonly<Record<string, string>> | null;
     readonly Healthcheck?: { readonly Test?: readonly string[] | null } | null;
+    readonly Env?: readonly string[] | null;
     readonly Shell?: readonly string[] | null;
   };
 }
@@ -53,6 +54,26 @@ async function inspect(link: Link, name: string): Promise<Inspected | undefined>
   if (status === 404) return undefined;
   if (status !== 200) throw new Error(`Docker answered ${status}: ${body.trim()}`);
   return JSON.parse(body) as Inspected;
+}
+
+/** The containers of a role whose service is named after this container's. @throws Error when Docker does not answer */
+export async function guestsOf(link: Link, name: string, role: string): Promise<Guest[]> {
+  const own = (await inspect(link, name))?.Config.Labels ?? {};
+  const filters = JSON.stringify({
+    label: [`consortium.network=${own["consortium.network"]}`, `consortium.role=${role}`],
+  });
+  const path = `/containers/json?${new URLSearchParams({ all: "1", filters })}`;
+  const { status, body } = await httpGet(await link.connectUnix(dockerSocket), "docker", path);
+  if (status !== 200) throw new Error(`Docker answered ${status}: ${body.trim()}`);
+  const listed = JSON.parse(body) as { readonly Id: string; readonly Labels: typeof own }[];
+  const guests = await Promise.all(
+    listed
+      .filter(({ Labels }) => Labels["consortium.service"]?.endsWith(`-${own["consortium.service"]}`))
+      .map(({ Id }) => inspect(link, Id)),
+  );
+  return guests.flatMap((one) =>
+    one ? { ready: one.State.Status === "running", env: one.Config.Env ?? [] } : [],
+  );
 }
 
 /** The part of Docker's answer that gates use. */

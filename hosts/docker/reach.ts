@@ -6,8 +6,8 @@ import type { Reach, ReachedService } from "../reach.js";
 import { rootShell } from "../shell.js";
 import { commandLine, type ExecOptions, type ExecResult, type Link } from "../ssh/index.js";
 import { quote } from "../ssh/quote.js";
-import { containerState, failedHealthCheck, lastLogLines, ownCheckPasses } from "./container.js";
-import type { ContainerState } from "./container-state.js";
+import { containerState, failedHealthCheck, guestsOf, lastLogLines, ownCheckPasses } from "./container.js";
+import type { ContainerState, Guest } from "./container-state.js";
 
 /** Reaches services on servers by SSH and Docker. */
 export function dockerReach(links: Pick<Links, "to">): Reach {
@@ -70,6 +70,10 @@ class DockerService implements ReachedService {
       timeoutSeconds,
       ...(stdin === undefined ? {} : { stdin }),
     });
+  }
+
+  guests(role: string): Promise<Guest[]> {
+    return guestsOf(this.#link, this.#container, role);
   }
 
   lastLines(): Promise<string> {

@@ -3,6 +3,7 @@ import type { KubernetesObject, V1Pod } from "@kubernetes/client-node";
 import { limits } from "../limits.js";
 import type { Pod } from "../pod.js";
 import { type Api, apiOf } from "./api.js";
+import { refuseTerminatingClaims } from "./claims.js";
 import { ClusterError, ignoring } from "./errors.js";
 import { label } from "./names.js";
 import { pathOf } from "./paths.js";
@@ -36,11 +37,13 @@ export async function findPod(of: Pod): Promise<FoundPod> {
 
 /** Lets a workload have its pod, or none. Its volumes stay. */
 export async function scale(of: Pod, replicas: 0 | 1): Promise<void> {
+  if (replicas === 0) await refuseTerminatingClaims(of.cluster, [of.name]);
   await (await apiOf(of.cluster)).send("PATCH", `${workloadPath(of)}/scale`, { spec: { replicas } });
 }
 
 /** Ends this very pod within its grace period, and waits until it is gone. */
-export async function endPod({ cluster }: Pod, { metadata = {}, spec }: V1Pod): Promise<void> {
+export async function endPod({ name, cluster }: Pod, { metadata = {}, spec }: V1Pod): Promise<void> {
+  await refuseTerminatingClaims(cluster, [name]);
   const api = await apiOf(cluster);
   const path = pathOf(cluster.namespace, "Pod", metadata.name);
   await api.send("DELETE", path, { preconditions: { uid: metadata.uid } }).catch(ignoring(404, 409));

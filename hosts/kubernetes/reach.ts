@@ -1,8 +1,12 @@
+import type { V1Deployment } from "@kubernetes/client-node";
 import { readLines, withoutStacks } from "../docker/container.js";
 import type { Pod } from "../pod.js";
 import type { ReachedService } from "../reach.js";
+import { apiOf } from "./api.js";
 import { lastComplaint } from "./events.js";
 import { podLogText } from "./logs.js";
+import { label } from "./names.js";
+import { pathOf } from "./paths.js";
 import { stateIn, statusIn } from "./pod-state.js";
 import { findPod, livePod } from "./pods.js";
 import { forwardPort, runInPod } from "./streams.js";
@@ -21,6 +25,15 @@ export function inPod(pod: Pod, container: string): ReachedService {
     listens: isReady,
     dialInside: () => Promise.reject(new Error("only containers on servers can be dialled from")),
     run: (words, options) => runInPod(pod, container, words, options),
+    async guests(role) {
+      const api = await apiOf(pod.cluster);
+      const labels = { [label.serves]: pod.name, [label.role]: role };
+      const found = await api.list<V1Deployment>(pathOf(pod.cluster.namespace, "Deployment"), labels);
+      return found.map(({ spec, status }) => ({
+        ready: Boolean(spec?.replicas && status?.readyReplicas),
+        env: (spec?.template.spec?.containers[0]?.env ?? []).map(({ name, value }) => `${name}=${value}`),
+      }));
+    },
     async lastLines() {
       const found = await findPod(pod);
       if (stateIn(found, container).status === "waiting")

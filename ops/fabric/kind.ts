@@ -1,3 +1,4 @@
+import { ledgerVolumes } from "../../steps/fabric/ledger-volumes.js";
 import { unreplicatedData } from "../../topology/fabric/quorums/unreplicated.js";
 import { hasFabric } from "../../topology/fabric/with-fabric.js";
 import type { KindVerbs } from "../kind.js";
@@ -34,7 +35,16 @@ export const fabricVerbs: KindVerbs = {
     const chaincodes = calledChaincodes(plan);
     return chaincodes.length === 0 ? undefined : callThrough(plan, place, chaincodes, running);
   },
-  examine: async (plan, services, reach) => (hasFabric(plan) ? examinePeers(plan, services, reach) : []),
+  async examine(plan, services, reach, open) {
+    if (!hasFabric(plan)) return [];
+    const { examineLedgers } = await import("./examine-ledgers.js");
+    const selected = services.map(({ name }) => name);
+    const found = [
+      examinePeers(plan, services, reach),
+      examineLedgers(ledgerVolumes(plan), selected, { reach, open }),
+    ];
+    return (await Promise.all(found)).flat();
+  },
   comparedBesides: ({ networks: { fabric } }) => (fabric ? "channels" : undefined),
   async drift({ networks: { fabric } }, state: StateExport, outputs, running) {
     if (fabric && running.length === 0)

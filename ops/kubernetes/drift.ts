@@ -1,5 +1,6 @@
 import type { V1StatefulSet } from "@kubernetes/client-node";
 import { apiOf } from "../../hosts/kubernetes/api.js";
+import { terminatingClaims } from "../../hosts/kubernetes/claims.js";
 import { recordsName } from "../../hosts/kubernetes/names.js";
 import { type ObjectHead, pathOfObject } from "../../hosts/kubernetes/paths.js";
 import { stateIn } from "../../hosts/kubernetes/pod-state.js";
@@ -28,6 +29,11 @@ export async function clusterDrift(plan: ClusterPlan, { deployment }: StateExpor
   const records = await readRecords(target);
   if (!records)
     differs(`ConfigMap ${recordsName}`, "there", "missing", 'see "Lost records" in docs/kubernetes.md');
+  for (const { name, remedy } of await terminatingClaims(
+    target,
+    plan.cluster.pods.map((pod) => pod.name),
+  ))
+    differs(`PersistentVolumeClaim ${name}`, "bound", "being deleted", remedy);
   const hibernated = records?.hibernation !== undefined;
   await Promise.all([
     ...applied.map(async (object) => {

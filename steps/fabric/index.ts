@@ -1,5 +1,7 @@
+import { hasFabric } from "../../topology/fabric/with-fabric.js";
 import type { KindSteps } from "../kind.js";
 import { couchdbChecks } from "./couchdb-checks.js";
+import { ledgerVolumes } from "./ledger-volumes.js";
 
 /** The steps of Fabric. */
 export const fabricSteps: KindSteps = {
@@ -22,6 +24,7 @@ export const fabricSteps: KindSteps = {
     "install-chaincode": async () => (await import("./install.js")).installChaincode,
     "approve-chaincode": async () => (await import("./approve.js")).approveChaincode,
     "commit-chaincode": async () => (await import("./commit.js")).commitChaincode,
+    "start-check": async () => (await import("./start-check.js")).startCheck,
     smoke: async () => (await import("./smoke.js")).smoke,
   },
   quorums: {
@@ -31,6 +34,12 @@ export const fabricSteps: KindSteps = {
     etcdraft: async () => (await import("./raft.js")).raftAsker,
     BFT: async () => (await import("./bft.js")).bftAsker,
     peer: async () => (await import("./ledger.js")).peerAsker,
+  },
+  async checkStart(plan, services, recorded) {
+    const starting = services.filter(({ role }) => role === "orderer").map(({ name }) => name);
+    if (starting.length === 0 || !hasFabric(plan)) return;
+    const { checkStart } = await import("./start-check.js");
+    await checkStart({ ...ledgerVolumes(plan), starting, recorded });
   },
   checks: { couchdb: couchdbChecks },
 };

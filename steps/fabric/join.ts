@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import { readBlock } from "../../topology/fabric/blocks/index.js";
 import type { Step } from "../step.js";
 import { joinAction } from "./actions.js";
@@ -5,7 +6,7 @@ import { OrganizationClient } from "./organization-client.js";
 import { heightOf, joinedChannels, payloadOf, systemCall } from "./peers.js";
 import type { JoinSpec, Secrets } from "./specs.js";
 import { type Target, targetsIn } from "./targets.js";
-import { until } from "./wait.js";
+import { Deadline, until } from "./wait.js";
 
 /** Joins the organisation's peers that have not joined; a peer with another network's ledger is refused. */
 export const join: Step<JoinSpec, Secrets> = {
@@ -13,22 +14,37 @@ export const join: Step<JoinSpec, Secrets> = {
     return OrganizationClient.use(place, secrets, async (client) => {
       const block = await client.reader({ channel, genesisHash }).genesisBlock();
       if (!block) throw client.error(`channel ${channel} is not on the orderers`);
+      const goal = await client.orderedHeight(channel);
       const joined = targetsIn({ ...place.organization, peers }).map(async (target) => {
         const { name } = target.node;
         const ledger = await ledgerOf(client, target, channel);
         const action = joinAction({ ledger, orderers: readBlock(block).hash });
         if (action.action === "refuse") throw client.error(`peer ${name}, channel ${channel}`, action.reason);
         if (action.action === "join") await joinPeer(client, target, block);
-        const height = await until(client.deadline, `${name} to have blocks of ${channel}`, async () => {
-          const height = await heightOf(client, target, channel);
-          return height ? { done: height } : { instead: `height ${height ?? "unknown"}` };
-        });
-        return [name, height] as const;
+        return [name, await catchUp(client, target, channel, goal)] as const;
       });
       return { heights: Object.fromEntries(await Promise.all(joined)) };
     });
   },
 };
+
+/** Later steps read chaincode definitions from the peer. A long ledger takes hours, so each new block renews the deadline. */
+async function catchUp(
+  client: OrganizationClient,
+  target: Target,
+  channel: string,
+  goal: number,
+): Promise<number> {
+  const what = `${target.node.name} to reach height ${goal} of ${channel}`;
+  for (let reached = 0; ; await sleep(1000)) {
+    reached = await until(new Deadline(client.deadline.seconds), what, async () => {
+      const height = (await heightOf(client, target, channel)) ?? 0;
+      return height > reached ? { done: height } : { instead: `height ${height}` };
+    });
+    if (reached >= goal) return reached;
+    process.stderr.write(`waiting for ${what}: height ${reached}\n`);
+  }
+}
 
 /** Hash of the peer's own block 0, or undefined when it has not joined. */
 async function ledgerOf(

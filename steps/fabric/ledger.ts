@@ -120,6 +120,15 @@ export const ordererAsker: QuorumAsker<OrdererAnswer> = {
 export const peerAsker: QuorumAsker<PeerAnswer> = {
   rules: peerRules,
   silent,
-  ask: askPeer,
   expiry: tlsExpiry,
+  // If the chaincodes cannot be listed, the peer's state is unknown. It must not count as down, which would let it be stopped.
+  async ask(service, member) {
+    const answer = await askPeer(service, member);
+    if (!answer.serves) return answer;
+    const chaincodes = (await service.guests("chaincode")).map(({ ready, env }) => ({
+      packageId: env.find((entry) => entry.startsWith("CHAINCODE_ID="))?.split("=")[1] ?? "",
+      ready,
+    }));
+    return { ...answer, chaincodes };
+  },
 };

@@ -5,6 +5,7 @@ import { GrpcError } from "../../hosts/grpc.js";
 import { Links } from "../../hosts/links.js";
 import type { Reach } from "../../hosts/reach.js";
 import { reachOver } from "../../hosts/reach-over.js";
+import { readBlock } from "../../topology/fabric/blocks/block.js";
 import {
   type ChaincodeCall,
   configSignature,
@@ -143,6 +144,22 @@ export class OrganizationClient {
   /** Reads a channel's verified genesis block and configuration from the orderers. */
   reader(channel: PinnedChannel): ChannelReader {
     return new ChannelReader(channel, this.#orderers(), this.deadline);
+  }
+
+  /** A channel's height at the orderers: the median of those that respond, so that one of three cannot raise it. */
+  orderedHeight(channel: string): Promise<number> {
+    return until(this.deadline, `an orderer to report the height of ${channel}`, async () => {
+      const answers = await Promise.allSettled(this.#orderers().map((one) => one.block(channel, "newest")));
+      const heights = answers
+        .flatMap((one) =>
+          one.status === "fulfilled" && one.value instanceof Uint8Array
+            ? readBlock(one.value).number + 1
+            : [],
+        )
+        .sort((a, b) => a - b);
+      const median = heights[(heights.length - 1) >> 1];
+      return median === undefined ? { instead: "none delivers its newest block" } : { done: median };
+    });
   }
 
   #propose(call: ChaincodeCall) {

@@ -2,7 +2,14 @@ import { X509Certificate } from "node:crypto";
 import { httpPost, shortReason } from "../../hosts/exchange.js";
 import type { ReachedService } from "../../hosts/reach.js";
 import type { NodeAnswers } from "../../topology/fisco/health/readings.js";
-import { answersOf, type Method, methods, requestBody } from "../../topology/fisco/health/rpc.js";
+import {
+  type AnyMethod,
+  answersOf,
+  type Method,
+  methods,
+  requestBody,
+  resultOf,
+} from "../../topology/fisco/health/rpc.js";
 import { nodeFolder } from "../../topology/fisco/node.js";
 import type { SealerAnswer } from "../../topology/fisco/quorum/consensus.js";
 import { sealerRules } from "../../topology/fisco/quorum/sealer.js";
@@ -55,17 +62,34 @@ function keyOf({ server, container }: GateMember): string {
 
 /** A node's own answers. @throws Error when it does not answer, AnswerError when its answer has another form */
 export async function askNode(service: ReachedService, member: GateMember): Promise<NodeAnswers> {
-  if (!member.operations) throw new Error(`${member.name}: its gate needs the RPC port`);
-  const { host, port } = member.operations;
   const answers = await Promise.all(
-    methods.map(async (method): Promise<[Method, string]> => {
-      const socket = await service.dial(host, port);
-      const { status, body } = await httpPost(socket, host, "/", requestBody(method, groupOf(member)));
-      if (status !== 200) throw new Error(`${method} answers with status ${status}`);
-      return [method, body];
-    }),
+    methods.map(async (method) => [method, await call(service, member, method)]),
   );
   return answersOf(Object.fromEntries(answers) as Record<Method, string>);
+}
+
+/** The hash of a node's block, in hex. @throws like {@link askNode} */
+export async function askBlockHash(
+  service: ReachedService,
+  member: GateMember,
+  number: number,
+): Promise<string> {
+  const method = "getBlockHashByNumber";
+  return resultOf(method, await call(service, member, method, `0x${number.toString(16)}`));
+}
+
+async function call(
+  service: ReachedService,
+  member: GateMember,
+  method: AnyMethod,
+  ...more: string[]
+): Promise<string> {
+  if (!member.operations) throw new Error(`${member.name}: its gate needs the RPC port`);
+  const { host, port } = member.operations;
+  const request = requestBody(method, groupOf(member), ...more);
+  const { status, body } = await httpPost(await service.dial(host, port), host, "/", request);
+  if (status !== 200) throw new Error(`${method} answers with status ${status}`);
+  return body;
 }
 
 /** The chain's only group; its number is the member's id. */

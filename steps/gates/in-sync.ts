@@ -1,7 +1,7 @@
 import { Links } from "../../hosts/links.js";
 import type { Reach } from "../../hosts/reach.js";
 import { reachOver } from "../../hosts/reach-over.js";
-import { heightsOf, heightsOfOthers, highest, tooLow } from "../../topology/quorum/heights.js";
+import { heightsOfOthers, highest } from "../../topology/quorum/heights.js";
 import { cannotGoOn, notInSync, plannedAfter } from "../../topology/quorum/in-sync.js";
 import { changingMembers } from "../../topology/quorum/rollout.js";
 import type { Heights } from "../../topology/quorum/rules.js";
@@ -88,27 +88,19 @@ export async function waitUntilBack(
 export interface Start {
   readonly quorum: WatchedQuorum;
   readonly members: readonly string[];
-  /** Heights that each of them must reach, independent of the others. Default none. */
-  readonly heights?: Readonly<Record<string, Heights>>;
   /** What to do after the cause of a failure is fixed. */
   readonly again: string;
 }
 
-/** Waits until all these members are in sync and have their heights. @throws Error with what is missing */
-export async function waitUntilUp(
-  { quorum, members, heights = {}, again }: Start,
-  reach: Reach,
-): Promise<void> {
+/** Waits until all these members are in sync. @throws Error with what is missing */
+export async function waitUntilUp({ quorum, members, again }: Start, reach: Reach): Promise<void> {
   await waitForQuorum(
     {
       title: `${quorum.name} is not up`,
       goal: `${quorum.name} is up`,
       quorum,
       judge: (health) => {
-        const unmet = members.flatMap((member) => [
-          ...notInSync(quorum, member, health, {}),
-          ...tooLow(health, member, heightsOf(health, member), heights[member] ?? {}),
-        ]);
+        const unmet = members.flatMap((member) => notInSync(quorum, member, health, {}));
         // A fault of the quorum is reported for each of its members; keep it once.
         return [...new Map(unmet.map((one) => [`${one.member} ${one.condition}`, one])).values()];
       },

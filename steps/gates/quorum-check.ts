@@ -1,4 +1,6 @@
+import { refuseTerminatingClaims } from "../../hosts/kubernetes/claims.js";
 import { Links } from "../../hosts/links.js";
+import { isPod } from "../../hosts/pod.js";
 import type { Reach } from "../../hosts/reach.js";
 import { reachOver } from "../../hosts/reach-over.js";
 import { isUp } from "../../topology/quorum/health.js";
@@ -31,6 +33,7 @@ export const quorumCheck: Step<QuorumCheckSpec, GateSecrets> = {
         const container = await (await reach.to(member)).state();
         if (container.status === "absent" || container.spec === unlessSpec) return;
       }
+      if (isPod(member.server)) await refuseTerminatingClaims(member.server.cluster, [member.server.name]);
       const replaced = planned.members.some(({ name }) => name === member.name);
       const quorum = replaced ? await atOldEndpoint(planned, { ...member, ...secrets }, reach) : planned;
       await withLease(leaseOfUp(planned), links, replaced ? "pass on" : "give back", () =>

@@ -220,13 +220,18 @@ export function emptied(quorum: GateQuorum, found: KeptByServer): string[] {
 export function refuseEmptied(
   quorum: GateQuorum,
   found: KeptByServer,
-  { refill, afterLoss }: Pick<QuorumRules, "refill" | "afterLoss">,
+  { refill, afterLoss, recovery }: Pick<QuorumRules, "refill" | "afterLoss" | "recovery">,
 ): void {
   const lost = losses(quorum, found);
   const left = quorum.members.length - lost.length;
   const tooMany = afterLoss === "let in by the others" && left <= quorum.members.length / 2;
   const refused = lost.filter(({ accepted }) => !accepted || tooMany || afterLoss === "never starts empty");
   if (refused.length === 0) return;
+  const survivor = quorum.members.find((one) => lost.every(({ member }) => member !== one));
+  const next =
+    survivor && recovery
+      ? `${recovery(survivor.name)} --stack ${quorum.stack}`
+      : "see docs/recover-quorum.md";
   const backup = "If there is a backup, put it back into the volume and run pulumi up again.";
   const advice = (name: string): string[] => {
     if (tooMany)
@@ -246,7 +251,10 @@ export function refuseEmptied(
         `  ${member.name} on ${member.server.name}: no data in ${gone.join(", ")}`,
         ...advice(member.name).map((line) => `    ${line}`),
       ]),
-      ...(refused.length > 1 ? ["Accept one member at a time, while all the others are in sync."] : []),
+      ...(tooMany ? [`Next: ${next}`] : []),
+      ...(refused.length > 1 && !tooMany
+        ? ["Accept one member at a time, while all the others are in sync."]
+        : []),
     ].join("\n"),
   );
 }

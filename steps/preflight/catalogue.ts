@@ -82,6 +82,7 @@ export const clusterChecks = {
     warns: "its driver is not registered, or it may not be looked at",
   },
   "volume size": { passes: "no volume would shrink, or grow where its class does not allow it" },
+  "volume claim": { passes: "no PersistentVolumeClaim is being deleted" },
   quota: { passes: "it has room for the pods and claims" },
   gateway: {
     passes: "for `TLSRoute`: it passes TLS through for our namespace",

@@ -109,3 +109,29 @@ export function budgetSpec({ name, members }: PlannedQuorum) {
     selector: { matchLabels: { [label.quorum]: labelValue(name) } },
   };
 }
+
+/**
+ * The budget of a pod that works for a quorum member, such as a chaincode, and of its counterparts at the other members.
+ * Without it a drain keeps the last member and evicts what that member needs. Each version has its own port, hence its own budget.
+ * @returns it for the first of these services only, and not for a single one, which would block every drain
+ */
+export function guestBudget({ quorums, services }: ClusterPlan, service: PlannedService) {
+  const quorumOf = ({ belongsTo }: PlannedService) =>
+    quorums.find(({ members }) => members.some(({ name }) => name === belongsTo));
+  const [quorum, port] = [quorumOf(service), service.ports[0]?.port];
+  const group = services.filter(
+    (one) => one.role === service.role && one.ports[0]?.port === port && quorumOf(one) === quorum,
+  );
+  if (!quorum || group.length < 2 || group[0]?.name !== service.name) return undefined;
+  return {
+    name: objectName(`${quorum.name}-${port}`),
+    spec: {
+      minAvailable: group.length - 1,
+      // A broken build must not block a drain.
+      unhealthyPodEvictionPolicy: "AlwaysAllow",
+      selector: {
+        matchExpressions: [{ key: label.pod, operator: "In", values: group.map(({ server }) => server) }],
+      },
+    },
+  };
+}

@@ -35,7 +35,7 @@ export function mayRestart(quorum: Quorum, health: Health, order: readonly strin
           remedy:
             missing.length > 0
               ? `bring back first: ${missing.join(", ")}`
-              : "wait until the copies have caught up",
+              : (loss.remedy ?? "wait until the copies have caught up"),
         };
       }
       for (const warning of loss.warnings) warnings.add(warning);

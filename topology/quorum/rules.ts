@@ -50,6 +50,8 @@ export interface Unmet {
 export interface Loss {
   /** Why the members cannot be spared. */
   readonly refused?: string;
+  /** What to do about that. Default: bring back the members that are down. */
+  readonly remedy?: string;
   /** Interruptions that cannot be avoided, because the quorum is too small to spare a member. */
   readonly warnings: readonly string[];
 }
@@ -89,6 +91,8 @@ export interface QuorumRules<A extends Answer = Answer> {
   readonly refillsExternally?: true;
   /** Data of a member, besides ledgers, that no other member that is up has, e.g. `partition mychannel-0`. */
   unreplicated?(quorum: Quorum, member: Member, health: Health<A>): readonly string[];
+  /** The command that rebuilds a lost majority from one member. Absent when there is none. */
+  recovery?(survivor: string): string;
   /** No member may leave, and a further one has a higher id than all others. Default: members come and go. */
   readonly onlyGrows?: true;
   /** `pulumi up` replaces the leader last, because each election stops the service. Default: the planned order. */

@@ -48,6 +48,15 @@ export const commonAlarms = {
     cause: "its data is gone, and an empty member under an old name can harm the others",
     action: "./consortium replace SERVICE",
   },
+  "claim-terminating": {
+    cause: "its PersistentVolumeClaim was deleted; Kubernetes releases the volume as soon as the pod ends",
+    action:
+      "do not delete the pod or drain its node; run the commands in the finding, which retain the volume and bind it again",
+  },
+  "ledger-fork": {
+    cause: "nodes were started from old data, so they disagree on blocks; this does not heal by itself",
+    action: "stop the applications, delete no data, and follow docs/recover-quorum.md",
+  },
   "start-failed": {
     cause: "the program ends again and again: wrong settings or version, damaged data, or too little memory",
     action: "./consortium logs SERVICE; after a change, take that back and run pulumi up",

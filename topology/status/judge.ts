@@ -43,6 +43,8 @@ export function statusOf(
   // In a hibernated network no quorum is up, and that is as it should be.
   const quorums = hibernated ? [] : seen.quorums;
   const awake = { ...seen, quorums };
+  // After a fork, a lower height is no lag that waiting or a restart would fix.
+  const forked = examined.some(({ alarm }) => alarm === "ledger-fork");
   const findings = [
     ...Object.entries(seen.away).map(
       ([server, reason]): StatusFinding => ({
@@ -55,7 +57,9 @@ export function statusOf(
     ...enginesDown(seen),
     ...servicesNotGood(statuses, seen),
     ...quorumsNotWhole(quorums, statuses),
-    ...kindStatuses.flatMap((kind) => kind.findings(plan, awake, badServices(statuses))),
+    ...kindStatuses
+      .flatMap((kind) => kind.findings(plan, awake, badServices(statuses)))
+      .filter(({ alarm }) => !forked || alarm !== "ledger-behind"),
     ...examined,
     ...machinesAtRisk(seen),
     ...disksFull(disks),

@@ -1,6 +1,7 @@
 import { kubectl, tryKubectl } from "../../../lab/kubernetes/kubectl.js";
 import { onMachine } from "../../../lab/kubernetes/on-machine.js";
 import { cutPower } from "../../../lab/kubernetes/power.js";
+import type { StatusReport } from "../../../topology/status/report.js";
 import { healCluster, inNamespace, nodeOf, podNamed, volumeOf } from "../../cluster.js";
 import { type Episode, inEpisodes } from "../../episodes.js";
 import { leadingOrderer } from "../../orderers.js";
@@ -40,7 +41,8 @@ export const podsDeleted: Trial = inEpisodes(
   [leaderDeleted, podDeleted("peer"), podDeleted("chaincode")],
 );
 
-const drained: Episode = {
+/** The second node holds the last peer of Org5 and its chaincode. */
+export const drained: Episode = {
   title: "a node is drained, and the drain of a second one is stopped",
   interrupts: true,
   async run({ bed, findings }, load) {
@@ -49,11 +51,17 @@ const drained: Episode = {
     await kubectl(["drain", first, "--delete-emptydir-data", "--timeout=180s"]);
     await load.commits(8, 120);
     const { stderr } = await tryKubectl(["drain", second, "--delete-emptydir-data", "--timeout=15s"]);
-    for (const member of ["orderer", "foo27"])
+    for (const member of ["orderer", "foo27-org5-example-com-0", "foo27-org5-example-com-\\d{4}"])
       findings.expect(
         new RegExp(`pods/"${member}.*disruption budget`).test(stderr),
         `no budget has held ${member}: ${stderr}`,
       );
+    // The load would fall back to the other organisation's peer. `status` calls the chaincode at this one.
+    const { services } = JSON.parse((await bed.stack.ask("status", "*foo27*")).stdout) as StatusReport;
+    findings.expect(
+      services.some(({ role, says }) => role === "chaincode" && says === "answers"),
+      `Org5 cannot endorse during the second drain: ${JSON.stringify(services)}`,
+    );
     await healCluster();
     await untilGood(bed);
   },

@@ -1,4 +1,5 @@
 import type { V1PersistentVolume } from "@kubernetes/client-node";
+import { terminatingAmong } from "../../../hosts/kubernetes/claims.js";
 import { label } from "../../../hosts/kubernetes/names.js";
 import { kubectlOf } from "../../../hosts/pod.js";
 import { commandLine } from "../../../hosts/ssh/quote.js";
@@ -111,4 +112,12 @@ export function checkSizes(spec: ClusterCheckSpec, { classes, claims }: ClusterF
     return [[role, about(role, row)] as const];
   });
   return [...new Map(rows).values()];
+}
+
+/** One row for each claim that is being deleted, also of a member that this run would remove. */
+export function checkTerminating({ target }: ClusterCheckSpec, { claims }: ClusterFacts): PreflightRow[] {
+  const pods = new Set(claims.flatMap(({ metadata }) => metadata?.labels?.[label.pod] ?? []));
+  return terminatingAmong(claims, target, [...pods]).map(({ name, remedy }) =>
+    fail("volume claim", `${name} is being deleted`, "bound", `to keep the data: ${remedy}`),
+  );
 }

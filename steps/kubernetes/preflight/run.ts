@@ -10,7 +10,7 @@ import {
 import type { Step } from "../../step.js";
 import { checkGateway, checkNamespace, checkRights, checkVersion } from "./check-access.js";
 import { checkNodes, checkQuotas } from "./check-room.js";
-import { checkClass, checkSizes } from "./check-storage.js";
+import { checkClass, checkSizes, checkTerminating } from "./check-storage.js";
 import { type ClusterFacts, clusterFacts } from "./facts.js";
 import type { ClusterCheckSpec } from "./spec.js";
 
@@ -23,6 +23,7 @@ export function judgeCluster(spec: ClusterCheckSpec, facts: ClusterFacts): Prefl
     checkNodes(spec, facts),
     checkClass(spec, facts),
     ...checkSizes(spec, facts),
+    ...checkTerminating(spec, facts),
     ...checkQuotas(spec, facts),
     ...checkGateway(spec, facts),
   ];

@@ -17,7 +17,7 @@ export function readBlock(bytes: Uint8Array): BlockIdentity {
   if (!header) throw new Error("the block has no header");
   return {
     number: header.getNumber(),
-    hash: headerHash(header),
+    hash: sha256(headerBytes(header)),
     channel: channelHeader(firstPayload(block)).getChannelId(),
   };
 }
@@ -87,14 +87,14 @@ function channelHeader(payload: common.Payload): common.ChannelHeader {
   );
 }
 
-/** SHA-256 of the header's DER form: SEQUENCE { number INTEGER, previous OCTET STRING, data OCTET STRING }. */
-function headerHash(header: common.BlockHeader): string {
+/** The header's DER form, which is hashed and signed: SEQUENCE { number INTEGER, previous OCTET STRING, data OCTET STRING }. */
+export function headerBytes(header: common.BlockHeader): Buffer {
   const content = Buffer.concat([
     der(0x02, integer(header.getNumber())),
     der(0x04, header.getPreviousHash_asU8()),
     der(0x04, header.getDataHash_asU8()),
   ]);
-  return sha256(der(0x30, content));
+  return der(0x30, content);
 }
 
 /** Tag, length, content. One length byte is enough: nothing in a header is longer than 127 bytes. */

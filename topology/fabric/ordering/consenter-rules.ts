@@ -24,7 +24,7 @@ export interface ConsenterAnswer<View extends ChannelView> extends LedgerAnswer 
 export function consenterRules<View extends ChannelView>(
   own: Pick<
     QuorumRules<ConsenterAnswer<View>>,
-    "kind" | "backWhen" | "refill" | "afterLoss" | "lossWithout" | "idle"
+    "kind" | "backWhen" | "refill" | "afterLoss" | "lossWithout" | "idle" | "recovery"
   >,
   apart: (channel: string, views: ReadonlyMap<string, View>, down: number) => readonly Unmet[],
 ): QuorumRules<ConsenterAnswer<View>> {

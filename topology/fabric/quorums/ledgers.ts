@@ -5,12 +5,14 @@ import {
   type Health,
   type Heights,
   interruption,
+  type Loss,
   left,
   noLoss,
   type Quorum,
   type QuorumRules,
   refusal,
   type Unmet,
+  type Walk,
 } from "../../quorum/rules.js";
 
 /**
@@ -31,6 +33,8 @@ export interface OrdererAnswer extends LedgerAnswer {
 export interface PeerAnswer extends LedgerAnswer {
   /** How many other peers of each channel its gossip knows. */
   readonly peersKnown?: Readonly<Record<string, number>>;
+  /** Its chaincode containers as they exist, not as planned: new ones are created after the peers have changed. */
+  readonly chaincodes?: readonly { readonly packageId: string; readonly ready: boolean }[];
 }
 
 /** Rules of nodes that serve independently: one is enough, and each can replace the others. */
@@ -79,6 +83,8 @@ export const peerRules: QuorumRules<PeerAnswer> = {
   ledger: "channel ",
   serves: ({ name }, { members }) => members[name]?.serves ?? false,
   ...anyServes("peer"),
+  lossWithout: (away, walk) =>
+    left(walk, away).length > 0 ? chaincodeLoss(away, walk) : anyServes("peer").lossWithout(away, walk),
   notBack(quorum, { name }, health, target) {
     const heights = heightsOf(health, name);
     const joined = Object.entries(target).filter(([channel]) => channel in heights);
@@ -107,4 +113,42 @@ function alone({ members }: Quorum, name: string, health: Health<PeerAnswer>): U
       ? []
       : [{ member: name, condition: `channel ${channel}: gossip knows ${known} of ${wanted} other peers` }];
   });
+}
+
+/** A package id is `name_version:hash`. */
+const chaincodeName = (packageId: string) => packageId.replace(/_[^_]*$/, "");
+
+/** Chaincodes that these peers serve and none of the remaining peers does. */
+function chaincodeLoss(away: readonly string[], walk: Walk<PeerAnswer>): Loss {
+  const { quorum, health } = walk;
+  const warnings: string[] = [];
+  for (const peer of away.filter((one) => Object.keys(heightsOf(health, one)).length > 0))
+    for (const { packageId } of health.members[peer]?.chaincodes?.filter(({ ready }) => ready) ?? []) {
+      const name = chaincodeName(packageId);
+      const channels = Object.keys(heightsOf(health, peer));
+      const containersAt = (other: string) => {
+        const all = health.members[other]?.chaincodes;
+        // A new or emptied peer has its containers before it has joined a channel.
+        if (all && !channels.some((one) => one in heightsOf(health, other))) return [];
+        // During an upgrade it may not have a container of this version yet.
+        const same = all?.filter((one) => one.packageId === packageId);
+        return same?.length ? same : all?.filter((one) => chaincodeName(one.packageId) === name);
+      };
+      // A peer that is down now and comes back earlier in the rollout is checked again then.
+      if (left(walk, away).some((other) => containersAt(other)?.some(({ ready }) => ready) ?? true)) continue;
+      const expected = quorum.members
+        .map((member) => member.name)
+        .filter((other) => other !== peer)
+        .filter(
+          (other) =>
+            containersAt(other)?.length !== 0 || channels.every((one) => one in heightsOf(health, other)),
+        );
+      if (expected.length > 0)
+        return {
+          ...refusal(`no other peer serves chaincode ${name}`),
+          remedy: `start it at ${expected.join(" or ")} first: ./consortium start 'role:chaincode'`,
+        };
+      warnings.push(`only ${peer} has chaincode ${name}, which is interrupted while that peer is down`);
+    }
+  return { warnings };
 }

@@ -12,17 +12,20 @@ export const methods = [
 ] as const;
 export type Method = (typeof methods)[number];
 
+/** Those, and the one that also takes a block number. */
+export type AnyMethod = Method | "getBlockHashByNumber";
+
 /** The body of a request to a node's JSON-RPC port. */
-export function requestBody(method: Method, groupId: number): string {
-  const params = method === "getClientVersion" ? [] : [groupId];
+export function requestBody(method: AnyMethod, groupId: number, ...more: string[]): string {
+  const params = method === "getClientVersion" ? [] : [groupId, ...more];
   return JSON.stringify({ jsonrpc: "2.0", method, params, id: 1 });
 }
 
 /** A node's answer has an unexpected form. */
 export class AnswerError extends Error {
-  readonly method: Method;
+  readonly method: AnyMethod;
 
-  constructor(method: Method, problem: string) {
+  constructor(method: AnyMethod, problem: string) {
     super(`${method}: ${problem}`);
     this.name = "AnswerError";
     this.method = method;
@@ -48,11 +51,12 @@ const whole = z.int().min(0);
 const results = {
   getClientVersion: z.object({ "FISCO-BCOS Version": z.string(), "Supported Version": z.string() }),
   getBlockNumber: quantity,
+  getBlockHashByNumber: hash,
   getPbftView: quantity,
   getSealerList: z.array(nodeId),
   getPeers: z.array(z.object({ NodeID: nodeId })),
   getSyncStatus: z.object({ nodeId, genesisHash: hash, blockNumber: whole }),
-} as const satisfies Record<Method, z.ZodType>;
+} as const satisfies Record<AnyMethod, z.ZodType>;
 
 const envelope = z.union([
   z.strictObject({ id: z.unknown(), jsonrpc: z.literal("2.0"), result: z.unknown() }),
@@ -60,7 +64,7 @@ const envelope = z.union([
 ]);
 
 /** The result in a response. @throws AnswerError if it does not have the method's form */
-export function resultOf<M extends Method>(method: M, response: string): z.output<(typeof results)[M]> {
+export function resultOf<M extends AnyMethod>(method: M, response: string): z.output<(typeof results)[M]> {
   const answer = envelope.safeParse(jsonOf(method, response));
   if (!answer.success) throw new AnswerError(method, `not a JSON-RPC response: ${response.slice(0, 80)}`);
   if ("error" in answer.data)
@@ -92,7 +96,7 @@ export function answersOf(responses: Readonly<Record<Method, string>>): NodeAnsw
   };
 }
 
-function jsonOf(method: Method, text: string): unknown {
+function jsonOf(method: AnyMethod, text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {

@@ -83,6 +83,7 @@ export const raftRules = consenterRules<ConsenterView>(
     afterLoss: "let in by the others",
     idle: (quorum, health) =>
       idleConsenters(connections(quorum, health), "has no connection to a Raft leader"),
+    recovery: (survivor) => `./consortium recover-quorum --from ${survivor}`,
     lossWithout(away, walk) {
       const loss = majorityLoss(away, walk, "orderers");
       return loss.refused === undefined ? (withoutMajority(away, walk) ?? loss) : loss;

@@ -1,0 +1,189 @@
+import { once } from "node:events";
+import { withVolumes } from "../../hosts/volume.js";
+import { ledgerVolumes } from "../../steps/fabric/ledger-volumes.js";
+import { onHost } from "../../test/e2e/support/hosts.js";
+import { hasFabric } from "../../topology/fabric/with-fabric.js";
+import type { Bed } from "../bed.js";
+import { type Episode, inEpisodes } from "../episodes.js";
+import { blockHashes, leadingOrderer } from "../orderers.js";
+import type { Stage, Trial } from "../trial.js";
+import { underLoad } from "../under-load.js";
+
+const orderers = ["orderer0.example.com", "orderer1.example.com", "orderer2.example.com"] as const;
+const peer = "peer0.org1.example.com";
+const backUp = "rm -rf .backup; mkdir .backup; cp -a * .backup";
+const restore = "rm -rf *; cp -a .backup/* .";
+const wouldFork = "would fork the chain";
+
+function inVolumes(bed: Bed, nodes: readonly string[], script: string): Promise<void> {
+  return bed.atSite(({ plan, links }) =>
+    withVolumes(links, "write", async (open) => {
+      if (!hasFabric(plan)) throw new Error("no Fabric network");
+      const all = ledgerVolumes(plan);
+      const chosen = [...all.orderers, ...all.peers].filter(({ name }) => nodes.includes(name));
+      await Promise.all(chosen.map(async (volume) => (await open(volume))?.(script)));
+    }),
+  );
+}
+
+/** Runs a command that must fail with these words. @returns its output */
+export async function expectFailure(
+  { bed, findings }: Stage,
+  command: string,
+  words: string,
+): Promise<string> {
+  const [program, ...args] = command.split(" ");
+  const { code, stdout, stderr } = await (program === "pulumi"
+    ? bed.stack.pulumi(...args, "--yes", "--skip-preview", "--suppress-outputs", "--stack", bed.stack.name)
+    : bed.stack.ask(...command.split(" ")));
+  const output = stdout + stderr;
+  if (code === 0 || !output.includes(words))
+    throw new Error(`${command}: exit status ${code}, expected "${words}"\n${output.slice(-2500)}`);
+  findings.say(`${command}: ${words}`);
+  return output;
+}
+
+/** The arguments of the command that an error recommends. */
+function recommended(output: string, command: string): string[] {
+  const [, line] = new RegExp(`\\./consortium (${command}[\\w .-]*)`).exec(output) ?? [];
+  if (!line) throw new Error(`${command} is not recommended in: ${output.slice(-2500)}`);
+  return line.trim().split(" ");
+}
+
+async function expectOneChain({ bed, findings }: Stage): Promise<void> {
+  const chains = [...(await blockHashes(bed, "mychannel")).values()];
+  const shared = Math.min(...chains.map(({ length }) => length));
+  findings.expect(
+    new Set(chains.map((chain) => chain[shared - 1])).size === 1,
+    "the orderers' blocks differ",
+  );
+  await bed.stack.consortium("status");
+}
+
+const membershipChanged: Episode = {
+  title: "an orderer is replaced, which changes the Raft membership, and Raft takes snapshots",
+  interrupts: true,
+  async run(stage, load) {
+    await expectFailure(stage, `recover-quorum --from ${orderers[0]} --yes`, "have a quorum");
+    await stage.bed.stack.consortium("replace", orderers[1], "--with-data", "--yes");
+    await load.commits(24, 120);
+    await inVolumes(stage.bed, orderers, "ls etcdraft/snapshot/mychannel/*.snap");
+  },
+};
+
+const laggingSurvivor: Episode = {
+  title: "recovery from a lagging orderer is refused; that orderer starts with the others and catches up",
+  interrupts: true,
+  async run(stage, load) {
+    const { stack } = stage.bed;
+    await stack.consortium("stop", orderers[2], "--yes");
+    await load.commits(8, 120);
+    await stack.consortium("stop", "role:orderer", "--force", "--yes");
+    await expectFailure(stage, `recover-quorum --from ${orderers[2]} --yes`, `${peer} has blocks`);
+    await stack.consortium("start");
+  },
+};
+
+/** @param lose destroys an orderer and its volume */
+export const disksLost = (lose: (bed: Bed, orderer: string) => Promise<unknown>): Episode => ({
+  title: "two of three orderers lose their disks; recover-quorum is killed while it copies, and run again",
+  interrupts: true,
+  async run(stage) {
+    const { bed, findings } = stage;
+    // Only the leader is sure to have every committed block.
+    const survivor = await leadingOrderer(bed);
+    await Promise.all(orderers.filter((name) => name !== survivor).map((name) => lose(bed, name)));
+    const command = ["recover-quorum", "--from", survivor, "--yes"];
+    const child = bed.stack.startVerb(...command);
+    let output = "";
+    child.stderr.on("data", (chunk) => {
+      output += chunk;
+      if (output.match(/^copying/gm)?.length === 2 && child.pid) process.kill(-child.pid, "SIGKILL");
+    });
+    const [, signal] = await once(child, "exit");
+    if (signal !== "SIGKILL") throw new Error(`recover-quorum ended before the second copy:\n${output}`);
+    await expectFailure(stage, `start ${survivor}`, "is incomplete");
+    const begun = Date.now();
+    await bed.stack.consortium(...command);
+    findings.note(`recover-quorum took ${Math.round((Date.now() - begun) / 1000)} s`);
+  },
+});
+
+/** Two orderers get back older copies of their volumes. */
+export const majorityRestored: Episode = {
+  title: "two orderers are restored from backups: no command starts them, and recover-quorum rebuilds them",
+  interrupts: true,
+  async run(stage, load) {
+    const { bed } = stage;
+    const stop = (...names: string[]) => bed.stack.consortium("stop", ...names, "--force", "--yes");
+    await stop("role:orderer");
+    await inVolumes(bed, orderers, backUp);
+    await bed.stack.consortium("start");
+    await load.commits(8, 180);
+    const survivor = await leadingOrderer(bed);
+    const restored = orderers.filter((name) => name !== survivor);
+    await stop(...restored);
+    await inVolumes(bed, restored, restore);
+    await expectFailure(stage, `restart ${restored[0]} --yes`, wouldFork);
+    // On a cluster `up` leaves a stopped StatefulSet alone.
+    if (bed.hosts.length > 0) await expectFailure(stage, "pulumi up --refresh", wouldFork);
+    const refusal = await expectFailure(stage, "start", wouldFork);
+    await bed.stack.consortium(...recommended(refusal, "recover-quorum"), "--yes");
+    await load.commits(8, 180);
+    await expectOneChain(stage);
+  },
+};
+
+/** The loss of a Raft majority on servers. */
+export const raftQuorumLost: Trial = inEpisodes(
+  {
+    name: "raft-quorum-lost",
+    title: "a majority of the Raft orderers loses its disks, or is restored from backups, under load",
+    holds:
+      "no command forks the chain; recover-quorum refuses a lagging survivor, resumes after a kill, and loses nothing",
+    bed: "onePeer",
+  },
+  [membershipChanged, laggingSurvivor, disksLost((bed, name) => bed.loseDisk(name)), majorityRestored],
+);
+
+/** Backups that lose blocks on purpose, so the load runs only between them. */
+export const raftRestored: Trial = {
+  name: "raft-restored",
+  title: "all volumes are restored from a backup; then only the orderers', which are started by hand",
+  holds:
+    "wake refuses at once and wake --force goes on; status reports the fork; the only peer can be replaced",
+  starts: "network",
+  bed: "onePeer",
+  async run(stage) {
+    const { bed } = stage;
+    const { stack } = bed;
+    await stack.consortium("hibernate", "--yes");
+    await inVolumes(bed, [...orderers, peer], backUp);
+    await stack.consortium("wake");
+    await stack.consortium("verify", "--write", "--amount", "1");
+    await stack.consortium("hibernate", "--yes");
+    await inVolumes(bed, orderers, restore);
+    await expectFailure(stage, "wake", wouldFork);
+    await inVolumes(bed, [peer], restore);
+    await stack.consortium(...recommended(await expectFailure(stage, "wake", "older than"), "wake --force"));
+    await stack.consortium("verify", "--write", "--amount", "1");
+
+    await stack.consortium("stop", "role:orderer", "--force", "--yes");
+    await inVolumes(bed, orderers, restore);
+    for (const name of orderers) {
+      const { server, container } = await bed.service(name);
+      await onHost(server, `docker start ${container}`);
+    }
+    await expectFailure(stage, "status", '"alarm": "ledger-fork"');
+    await stack.consortium("replace", peer, "--with-data", "--yes");
+    await underLoad("raft-restored", stage, () => expectOneChain(stage));
+
+    await stack.consortium("stop", "role:orderer", "role:peer", "--force", "--yes");
+    await inVolumes(bed, orderers, restore);
+    await expectFailure(stage, "start", "A peer is ahead");
+    await bed.loseDisk(peer);
+    await stack.consortium("start", "role:orderer");
+    await stack.consortium("replace", peer, "--yes");
+    await expectOneChain(stage);
+  },
+};

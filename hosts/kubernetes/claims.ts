@@ -1,0 +1,65 @@
+import type { V1PersistentVolumeClaim } from "@kubernetes/client-node";
+import { type ClusterTarget, kubectlOf } from "../pod.js";
+import { commandLine } from "../ssh/quote.js";
+import { apiOf } from "./api.js";
+import { ClusterError } from "./errors.js";
+import { label } from "./names.js";
+import { pathOf } from "./paths.js";
+
+/** A deleted PersistentVolumeClaim that only its pod keeps in existence. */
+export interface TerminatingClaim {
+  readonly name: string;
+  /** Name of the workload. */
+  readonly pod: string;
+  /** A command line that saves the data. */
+  readonly remedy: string;
+}
+
+/** The claims of these workloads that are being deleted. */
+export function terminatingAmong(
+  claims: readonly V1PersistentVolumeClaim[],
+  cluster: ClusterTarget,
+  pods: readonly string[],
+): TerminatingClaim[] {
+  const kubectl = (...words: string[]) => commandLine([...kubectlOf(cluster), ...words]);
+  const patch = (volume: string, spec: object) =>
+    kubectl("patch", "pv", volume, "-p", JSON.stringify({ spec }));
+  return pods.flatMap((pod) => {
+    const own = claims.flatMap(({ metadata, spec }) =>
+      metadata?.deletionTimestamp && metadata.labels?.[label.pod] === pod && spec?.volumeName
+        ? { name: metadata.name ?? "", volume: spec.volumeName }
+        : [],
+    );
+    // A claimRef without a UID reserves the volume for the next claim of the same name.
+    const remedy = [
+      ...own.map(({ volume }) => patch(volume, { persistentVolumeReclaimPolicy: "Retain" })),
+      kubectl("delete", `pod/${pod}-0`, ...own.map(({ name }) => `pvc/${name}`), "--ignore-not-found"),
+      ...own.map(({ volume }) => patch(volume, { claimRef: { uid: null, resourceVersion: null } })),
+      "pulumi up --refresh",
+    ].join(" && ");
+    return own.map(({ name }) => ({ name, pod, remedy }));
+  });
+}
+
+/** Queries the cluster for {@link terminatingAmong}. @throws ClusterError */
+export async function terminatingClaims(
+  cluster: ClusterTarget,
+  pods: readonly string[],
+): Promise<TerminatingClaim[]> {
+  const api = await apiOf(cluster);
+  return terminatingAmong(await api.list(pathOf(cluster.namespace, "PersistentVolumeClaim")), cluster, pods);
+}
+
+/** The problem and its remedy, on one line. */
+export function describeTerminating({ name, pod, remedy }: TerminatingClaim): string {
+  return `PersistentVolumeClaim ${name} is being deleted, and its data goes when pod ${pod}-0 ends. To keep the data: ${remedy}`;
+}
+
+/** @throws ClusterError with the remedy when ending one of these workloads' pods would complete the deletion of a claim */
+export async function refuseTerminatingClaims(
+  cluster: ClusterTarget,
+  pods: readonly string[],
+): Promise<void> {
+  const found = await terminatingClaims(cluster, pods);
+  if (found.length > 0) throw new ClusterError(found.map(describeTerminating).join("\n"));
+}

@@ -1,0 +1,116 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import type {
+  V1PersistentVolumeClaim,
+  V1Pod,
+  V1PodTemplateSpec,
+  V1StatefulSet,
+} from "@kubernetes/client-node";
+import type { Pod } from "../pod.js";
+import type { ExecOptions, ExecResult } from "../ssh/link.js";
+import { apiOf } from "./api.js";
+import { ClusterError } from "./errors.js";
+import { label } from "./names.js";
+import { pathOf } from "./paths.js";
+import { obstacleOf, statusIn } from "./pod-state.js";
+import { findPod, removeWholly } from "./pods.js";
+import { runInPod } from "./streams.js";
+
+/** The pod template of a workload. */
+export type PodTemplate = V1PodTemplateSpec;
+
+interface MountedClaim {
+  readonly server: Pod;
+  readonly container: string;
+  readonly volume: string;
+  readonly path: string;
+  readonly template?: PodTemplate | undefined;
+}
+
+/** Attaching a cloud disk can take minutes. */
+const startSeconds = 180;
+const obstacleSeconds = 30;
+/** A helper pod that a killed command leaves behind releases its volume after this time. */
+const lifetimeSeconds = { read: 900, write: 86_400 };
+const resources = { requests: { cpu: "100m", memory: "128Mi" }, limits: { cpu: "1", memory: "128Mi" } };
+
+/**
+ * Returns a function that runs scripts where a claim is mounted: in its running container, or else in a helper pod.
+ * Undefined when the claim has no volume.
+ * @param defer registers the deletion of the helper pod
+ * @throws ClusterError
+ */
+export async function openClaim(
+  target: MountedClaim,
+  access: "inspect" | "read" | "write",
+  defer: (cleanup: () => Promise<void>) => void,
+): Promise<((script: string, options: ExecOptions) => Promise<ExecResult>) | undefined> {
+  const { server, container, volume } = target;
+  const { namespace } = server.cluster;
+  const api = await apiOf(server.cluster);
+  const execIn = (pod: Pod) => (script: string, options: ExecOptions) =>
+    runInPod(pod, container, ["sh", "-c", script], options);
+  const claim = await api.get<V1PersistentVolumeClaim>(pathOf(namespace, "PersistentVolumeClaim", volume));
+  if (!claim || claim.status?.phase === "Lost") return undefined;
+  if (access !== "write" && !claim.spec?.volumeName && !claim.spec?.dataSourceRef) return undefined;
+  const { workload, pod } = await findPod(server);
+  const status = statusIn(pod, container);
+  if (status?.state?.running && (access === "inspect" || status.ready || status.restartCount === 0))
+    return execIn(server);
+  if (access === "inspect") throw new ClusterError(`${server.name} is not running`);
+
+  const { metadata, spec } = target.template ?? workload?.spec?.template ?? (await siblingTemplate(target));
+  const { image, imagePullPolicy, securityContext } = spec?.containers[0] ?? {};
+  const name = `${server.name}-data`;
+  const path = pathOf(namespace, "Pod", name);
+  await removeWholly(api, path);
+  defer(() => removeWholly(api, path));
+  // A new volume is provisioned where its first pod runs, so the helper must spread as the member does.
+  const spreads = access === "write" || !claim.spec?.volumeName;
+  const quorum = spreads ? metadata?.labels?.[label.quorum] : undefined;
+  await api.send("POST", pathOf(namespace, "Pod"), {
+    metadata: {
+      name,
+      labels: { [label.pod]: name, [label.quorum]: quorum },
+      ownerReferences: [
+        { apiVersion: "v1", kind: "PersistentVolumeClaim", name: volume, uid: claim.metadata?.uid },
+      ],
+    },
+    spec: {
+      ...spec,
+      nodeName: pod?.spec?.nodeName,
+      affinity: spreads ? spec?.affinity : undefined,
+      restartPolicy: "Never",
+      terminationGracePeriodSeconds: 1,
+      initContainers: [],
+      containers: [
+        {
+          ...{ name: container, image, imagePullPolicy, securityContext, resources },
+          command: ["sleep", String(lifetimeSeconds[access])],
+          volumeMounts: [
+            { name: "data", mountPath: target.path, subPath: "data", readOnly: access === "read" },
+          ],
+        },
+      ],
+      volumes: [{ name: "data", persistentVolumeClaim: { claimName: volume } }],
+    },
+  });
+  for (const begun = Date.now(); ; await sleep(500)) {
+    const helper = await api.get<V1Pod>(path);
+    if (statusIn(helper, container)?.state?.running) return execIn({ ...server, name });
+    const obstacle = helper && obstacleOf(helper);
+    if (Date.now() - begun > (obstacle ? obstacleSeconds : startSeconds) * 1000)
+      throw new ClusterError(`helper pod ${name} does not start: ${obstacle?.says ?? helper?.status?.phase}`);
+  }
+}
+
+/** For a claim whose StatefulSet is gone: the template of another one, preferably of the same role. */
+async function siblingTemplate({ server, container }: MountedClaim): Promise<PodTemplate> {
+  const api = await apiOf(server.cluster);
+  const ours = (await api.list<V1StatefulSet>(pathOf(server.cluster.namespace, "StatefulSet"))).flatMap(
+    ({ spec }) => (spec?.template.metadata?.labels?.[label.stack] ? spec.template : []),
+  );
+  const sibling = ours.find(({ spec }) => spec?.containers[0]?.name === container);
+  if (sibling) return sibling;
+  if (ours[0]?.spec) return { spec: { ...ours[0].spec, affinity: {} } };
+  throw new ClusterError(`StatefulSet ${server.name} is gone. Run pulumi up --refresh`);
+}

@@ -1,0 +1,101 @@
+import { apiOf } from "./kubernetes/api.js";
+import { pathOf } from "./kubernetes/paths.js";
+import { openClaim, type PodTemplate } from "./kubernetes/volume.js";
+import { limits } from "./limits.js";
+import type { Links } from "./links.js";
+import { type HostOrPod, isPod } from "./pod.js";
+import { asRoot, outputOf } from "./shell.js";
+import type { ExecOptions, ExecResult } from "./ssh/index.js";
+import { quote } from "./ssh/quote.js";
+
+/** The data volume of a service. */
+export interface ServiceVolume {
+  /** Name of the service. */
+  readonly name: string;
+  readonly container: string;
+  readonly server: HostOrPod;
+  /** Name of the Docker volume or PersistentVolumeClaim. */
+  readonly volume: string;
+  /** Mount path in the container. */
+  readonly path: string;
+  /** Source of a helper pod's image and security context. Default: the live workload. */
+  readonly template?: PodTemplate | undefined;
+}
+
+/** Runs a shell script in a volume's root directory and returns its output. @throws Error when it fails */
+export type VolumeShell = (
+  script: string,
+  options?: Pick<ExecOptions, "stdin" | "timeoutSeconds">,
+) => Promise<Buffer>;
+
+/** Opens a volume. Undefined when it does not exist. @throws Error when it is unreachable */
+export type OpenVolume = (volume: ServiceVolume) => Promise<VolumeShell | undefined>;
+
+/** Twice the size of a block file, the largest thing that is read at once. */
+const outputBytes = 128 * 1024 ** 2;
+
+/**
+ * Gives `work` access to volumes whether or not their services run: as root on a server, through a helper pod on Kubernetes.
+ * @param access `inspect` creates no helper pod; `write` also provisions claims that are not bound yet
+ */
+export async function withVolumes<T>(
+  links: Pick<Links, "to">,
+  access: "inspect" | "read" | "write",
+  work: (open: OpenVolume) => Promise<T>,
+): Promise<T> {
+  const cleanups: (() => Promise<void>)[] = [];
+  const open: OpenVolume = async (target) => {
+    const { server, volume } = target;
+    if (isPod(server)) {
+      const exec = await openClaim({ ...target, server }, access, (cleanup) => cleanups.push(cleanup));
+      return exec && shellOver(target, target.path, exec);
+    }
+    const link = await links.to(server);
+    const exec: Exec = (script, options) => link.exec(asRoot(server.ssh.user, script), options);
+    const found = await exec(mountpointScript(volume), { timeoutSeconds: limits.logSeconds });
+    const mountpoint = outputOf(server.name, `inspecting volume ${volume}`, found).trim();
+    return mountpoint === "" ? undefined : shellOver(target, mountpoint, exec);
+  };
+  try {
+    return await work(open);
+  } finally {
+    await Promise.allSettled(cleanups.map((cleanup) => cleanup()));
+  }
+}
+
+/** Whether a volume or claim exists, with or without data. */
+export async function volumeExists(target: ServiceVolume, links: Pick<Links, "to">): Promise<boolean> {
+  const { server, volume } = target;
+  if (!isPod(server))
+    return withVolumes(links, "inspect", async (open) => (await open(target)) !== undefined);
+  const api = await apiOf(server.cluster);
+  return (await api.get(pathOf(server.cluster.namespace, "PersistentVolumeClaim", volume))) !== undefined;
+}
+
+type Exec = (script: string, options: ExecOptions) => Promise<ExecResult>;
+
+/** Prints nothing for a missing volume, and fails when the Docker daemon is down. */
+function mountpointScript(volume: string): string {
+  return `command -v docker >/dev/null || exit 0
+docker volume inspect --format '{{.Mountpoint}}' ${quote(volume)} || docker volume ls -q >/dev/null`;
+}
+
+function shellOver({ server, volume }: ServiceVolume, directory: string, exec: Exec): VolumeShell {
+  return async (script, options) => {
+    const chunks: Buffer[] = [];
+    const overflow = new AbortController();
+    let bytes = 0;
+    const result = await exec(`set -eu; export LC_ALL=C; cd ${quote(directory)}\n${script}`, {
+      ...options,
+      signal: overflow.signal,
+      onStdout(chunk) {
+        bytes += chunk.length;
+        if (bytes > outputBytes) overflow.abort();
+        else chunks.push(chunk);
+      },
+    });
+    overflow.signal.throwIfAborted();
+    outputOf(server.name, `a command in volume ${volume}`, result);
+    return Buffer.concat(chunks);
+  };
+}

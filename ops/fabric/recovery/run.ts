@@ -1,0 +1,124 @@
+import { apiOf } from "../../../hosts/kubernetes/api.js";
+import { removeWholly, workloadPath } from "../../../hosts/kubernetes/pods.js";
+import { isPod } from "../../../hosts/pod.js";
+import { dockerOf, outputOf } from "../../../hosts/shell.js";
+import { messageOf } from "../../../hosts/ssh/errors.js";
+import { quote } from "../../../hosts/ssh/quote.js";
+import { type ServiceVolume, type VolumeShell, volumeExists, withVolumes } from "../../../hosts/volume.js";
+import { stagingDirectory } from "../../../steps/fabric/stored-nodes.js";
+import { waitUntilFormed } from "../../../steps/gates/formed.js";
+import { readKept } from "../../../steps/gates/kept.js";
+import { requireLease } from "../../../steps/gates/lease.js";
+import { observe } from "../../../steps/gates/observe.js";
+import { refuseHibernated, refuseMigrating } from "../../../steps/gates/ready.js";
+import { raftQuorum } from "../../../topology/fabric/ordering/quorum-size.js";
+import type { RaftAnswer } from "../../../topology/fabric/ordering/raft/quorum-rules.js";
+import type { PlannedQuorum } from "../../../topology/model/quorum.js";
+import { wavesOf } from "../../../topology/waves.js";
+import { exportState, type StackPlace } from "../../place.js";
+import { stopWaves } from "../../power.js";
+import { runPulumi, streamPulumi } from "../../pulumi.js";
+import { alone, type Site, watched } from "../../site.js";
+import { networkOf } from "../../state.js";
+import { UsageError } from "../../verb.js";
+import { type Assessment, assess, type Recovery, recoveryMarker } from "./assess.js";
+import { cloneVolume } from "./clone.js";
+
+/** A recovery on a deployed stack. */
+export interface RecoveryRun {
+  readonly recovery: Recovery;
+  readonly quorum: PlannedQuorum;
+  readonly site: Site;
+  readonly place: StackPlace;
+}
+
+const up = ["up", "--yes", "--skip-preview", "--refresh"];
+const say = (line: string) => process.stderr.write(`${line}\n`);
+
+/** Decides what to do. A working quorum is never stopped: then only an interrupted recovery is finished. */
+export async function planRecovery({ recovery, quorum, site, place }: RecoveryRun): Promise<Assessment> {
+  const network = networkOf(await exportState(place));
+  if (network === undefined) throw new UsageError(`stack ${place.stack} has no network yet; run pulumi up`);
+  const gate = { ...watched(quorum, site), stack: recovery.stack, network };
+  const kept = await readKept(gate, site.links);
+  try {
+    refuseHibernated(gate, kept);
+    refuseMigrating(gate, kept);
+  } catch (error) {
+    throw new UsageError(messageOf(error));
+  }
+  const found = await withVolumes(site.links, "read", (open) => assess(recovery, open));
+  const answers = Object.values((await observe(gate, site.reach)).members) as RaftAnswer[];
+  const works = Object.keys(found.heights)
+    .filter((channel) => recovery.channels.includes(channel))
+    .map((channel) => answers.flatMap(({ consents }) => consents?.[channel] ?? []))
+    .every((views) => views.some(({ leads, size }) => leads && views.length >= raftQuorum(size)));
+  if (!works || found.stale || Object.keys(found.heights).length === 0) return found;
+  const refusal = "the orderers have a quorum. For one that lost its data: ./consortium replace ORDERER";
+  return { ...found, rebuilt: [], refused: found.interrupted ? [] : [refusal] };
+}
+
+/** Carries out an assessed recovery. Every part may be repeated. @throws Error */
+export async function recover(run: RecoveryRun, { rebuilt }: Assessment): Promise<void> {
+  const { recovery, quorum, site, place } = run;
+  const waves = wavesOf(site.plan, quorum.members);
+  if (rebuilt.length > 0) {
+    await createVolumes(run);
+    await alone("recover-quorum", waves, site, async () => {
+      await stopWaves(waves, site, say, () => {});
+      await copySurvivor(run);
+      // `pulumi up` creates absent members without waiting for a leader after each.
+      await Promise.all(recovery.orderers.map((orderer) => removeContainer(orderer, site)));
+    });
+  }
+  say("starting the orderers");
+  await streamPulumi(place, up);
+  await waitUntilFormed(watched(quorum, site), site.reach);
+  await withVolumes(site.links, "inspect", async (open) => {
+    for (const orderer of recovery.orderers) await (await open(orderer))?.(`rm -f ${recoveryMarker}`);
+  });
+}
+
+/** `pulumi up` prepares new servers and creates missing volumes. It then fails, because it starts no orderer empty. */
+async function createVolumes({ recovery, site, place }: RecoveryRun): Promise<void> {
+  const allExist = async () =>
+    (await Promise.all(recovery.orderers.map((one) => volumeExists(one, site.links)))).every(Boolean);
+  if (await allExist()) return;
+  say("creating the missing volumes");
+  const failure = await runPulumi([...up, "--non-interactive", "--suppress-outputs"], place).then(
+    () => "",
+    messageOf,
+  );
+  if (!(await allExist())) throw new Error(`the missing volumes were not created\n${failure}`);
+}
+
+async function copySurvivor({ recovery, site }: RecoveryRun): Promise<void> {
+  // Only now that all orderers are stopped is the comparison final.
+  const { refused, rebuilt } = await withVolumes(site.links, "read", (open) => assess(recovery, open));
+  if (refused.length > 0) throw new Error(refused.join("\n"));
+  await withVolumes(site.links, "write", async (open) => {
+    const shellOf = async (name: string): Promise<VolumeShell> => {
+      const volume = recovery.orderers.find((one) => one.name === name);
+      const shell = volume && (await open(volume));
+      if (!shell) throw new Error(`the volume of ${name} is gone`);
+      return (...args) => {
+        requireLease();
+        return shell(...args);
+      };
+    };
+    const source = await shellOf(recovery.from);
+    const targets = new Map(
+      await Promise.all(rebuilt.map(async (name) => [name, await shellOf(name)] as const)),
+    );
+    await source(`touch ${recoveryMarker}`);
+    for (const target of targets.values()) await target(`mkdir -p ${stagingDirectory}`);
+    await cloneVolume(source, targets, say);
+  });
+}
+
+async function removeContainer({ name, server, container }: ServiceVolume, { links }: Site): Promise<void> {
+  if (isPod(server)) return removeWholly(await apiOf(server.cluster), workloadPath(server));
+  const link = await links.to(server);
+  const result = await link.exec(`${dockerOf(server.ssh.user)} rm -f -v ${quote(container)}`);
+  if (!result.stderr.includes("No such container")) outputOf(server.name, `removing ${name}`, result);
+}

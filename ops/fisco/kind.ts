@@ -1,0 +1,27 @@
+import { askBlockHash, askNode } from "../../steps/fisco/sealer.js";
+import { watchedQuorum } from "../../steps/gates/member.js";
+import { sealerRules } from "../../topology/fisco/quorum/sealer.js";
+import { findForks, type Replica } from "../forks.js";
+import type { KindVerbs } from "../kind.js";
+
+/** What FISCO BCOS adds to the commands. */
+export const fiscoVerbs: KindVerbs = {
+  async examine(plan, services, reach) {
+    const members = plan.quorums
+      .filter(({ kind }) => kind === sealerRules.kind)
+      .flatMap((quorum) => watchedQuorum(plan, quorum).members)
+      .filter((member) => services.some(({ name }) => name === member.name));
+    const replicas = await Promise.allSettled(
+      members.map(async (member): Promise<Replica> => {
+        const service = await reach.to(member);
+        const { height } = await askNode(service, member);
+        return { name: member.name, last: height, hashAt: (number) => askBlockHash(service, member, number) };
+      }),
+    );
+    // A node that does not respond has a finding already.
+    return findForks(
+      `group ${members[0]?.id}`,
+      replicas.flatMap((one) => (one.status === "fulfilled" ? one.value : [])),
+    );
+  },
+};

@@ -1,0 +1,76 @@
+import { expect, test } from "vitest";
+import { startRefusal } from "./start-check.js";
+import { StoredLedger } from "./stored-ledger.js";
+import { blockFile, extended, newChain, type Stored, storedNetwork } from "./testing/stored-network.js";
+
+const old = extended(newChain("etcdraft"), 2);
+const current = extended(old, 3);
+const fork = extended(old, 5);
+const forged = extended(old, 9, { signer: "peer" });
+const bftOld = newChain("BFT");
+const bft = extended(bftOld, 2);
+
+test.each<[string, Stored[], Stored[], string]>([
+  ["a new network", ["lost", "lost", "lost"], ["lost"], "allowed"],
+  ["a lagging peer", [current, current, current], [old], "allowed"],
+  ["one lagging orderer", [current, old, current], [current], "allowed"],
+  ["one lagging and one unreachable", [current, old, "unreachable"], [current], "allowed"],
+  ["everything restored", [old, old, old], [old, "unreachable"], "allowed"],
+  ["blocks that a peer signed itself", [old, old, old], [forged], "allowed"],
+  ["all orderers restored", [old, old, old], [old, forged, current], "p2 has blocks 3 to 5, which o0 lacks"],
+  [
+    "a majority restored",
+    [old, current, old],
+    [current],
+    "./consortium recover-quorum --from o1 --stack prod",
+  ],
+  ["a longer fork", [fork, fork, fork], [current], "block 5 of p0 differs from that of o0"],
+  ["an unreadable majority", [old, "unreachable", "unreachable"], [current], "cannot be compared"],
+  ["two of four restored on BFT", [bftOld, bftOld, bft, bft], [bft], "allowed"],
+  ["three of four restored on BFT", [bftOld, bftOld, bftOld, bft], [bft], "restore newer data"],
+])("a start with %s", async (_, orderers, peers, outcome) => {
+  const { spec, open } = storedNetwork(orderers, peers);
+  expect((await startRefusal(spec, open)) ?? "allowed").toContain(outcome);
+});
+
+test("after a crash, blocks in a follower's write-ahead log count", async () => {
+  const { spec, open, write } = storedNetwork([current, old, old], [current]);
+  write("o1/etcdraft/wal/mychannel/1.wal", blockFile(current));
+  expect(await startRefusal(spec, open)).toBeUndefined();
+});
+
+test("a stale majority cannot be started one at a time, and the survivor can", async () => {
+  const { spec, open } = storedNetwork([current, old, old], [current]);
+  expect(await startRefusal({ ...spec, starting: ["o1"] }, open)).toContain("would fork");
+  expect(await startRefusal({ ...spec, starting: ["o0"] }, open)).toBeUndefined();
+});
+
+test("an old orderer on Kafka starts only while the topic has the peers' transactions", async () => {
+  const before = extended(newChain("kafka"), 1);
+  const after = extended(before, 1);
+  const { spec, open, write } = storedNetwork([before], [after]);
+  write("k0/mychannel-0/0.log", blockFile(before));
+  expect(await startRefusal(spec, open)).toContain("would fork");
+  write("k0/mychannel-0/0.log", blockFile(after));
+  expect(await startRefusal(spec, open)).toBeUndefined();
+});
+
+test("data older than the hibernation needs wake --force", async () => {
+  const { spec, open } = storedNetwork([old, old, old], [old]);
+  expect(await startRefusal({ ...spec, recorded: { o0: { mychannel: 6 } } }, open)).toMatch(
+    /height 3, and 6 .*wake --force/s,
+  );
+});
+
+test("every block is found across files, with large blocks and a partly written last one", async () => {
+  const chain = extended(extended(current, 2, { bytes: 100_000 }), 8, { bytes: 20_000 });
+  const { write, shellOf } = storedNetwork([old], []);
+  write("o0/chains/mychannel/blockfile_000001", blockFile(chain.slice(3, 8)));
+  write("o0/chains/mychannel/blockfile_000002", blockFile(chain.slice(8)).subarray(0, -9));
+  const ledger = (await StoredLedger.openAll(shellOf("o0"), "chains")).get("mychannel");
+  expect(ledger?.height).toBe(15);
+  for (const [number, block] of chain.slice(0, 15).entries())
+    expect(Buffer.from((await ledger?.block(number))?.bytes() ?? []).equals(block.serializeBinary())).toBe(
+      true,
+    );
+});

@@ -1,0 +1,165 @@
+import { Links } from "../../hosts/links.js";
+import { reachOver } from "../../hosts/reach-over.js";
+import { impatient } from "../../hosts/round.js";
+import { messageOf } from "../../hosts/ssh/errors.js";
+import { type OpenVolume, withVolumes } from "../../hosts/volume.js";
+import { readChannelConfig } from "../../topology/fabric/blocks/read.js";
+import { bftQuorum, raftQuorum } from "../../topology/fabric/ordering/quorum-size.js";
+import type { HeightsByService } from "../../topology/heights.js";
+import { highest } from "../../topology/quorum/heights.js";
+import type { Step } from "../step.js";
+import type { LedgerVolumes } from "./ledger-volumes.js";
+import { isLogged } from "./stored-ledger.js";
+import { findGap, type Gap, hasEntry, readNodes, type StoredNode, stagingDirectory } from "./stored-nodes.js";
+
+/** Orderers that are about to start. */
+export interface StartCheckSpec extends LedgerVolumes {
+  /** Their names. Default: all. */
+  readonly starting?: readonly string[];
+  /** Heights that `hibernate` recorded. Default: none. */
+  readonly recorded?: HeightsByService;
+}
+
+/** Refuses to start orderers that could cut new blocks under numbers that a peer has already committed. */
+export const startCheck: Step<StartCheckSpec> = { run: checkStart };
+
+/** See {@link startCheck}. @throws Error that names the blocks and the remedy */
+export function checkStart(spec: StartCheckSpec): Promise<void> {
+  return Links.during(async (links) => {
+    const reach = reachOver(links);
+    const states = await Promise.allSettled(spec.orderers.map(async (one) => (await reach.to(one)).state()));
+    const running = states.filter(
+      (state) => state.status === "fulfilled" && state.value.status === "running",
+    );
+    // An orderer that rejoins a live quorum does not wait for helper pods.
+    const access = running.length >= raftQuorum(states.length) ? "inspect" : "read";
+    const refusal = await withVolumes(links, access, (open) => startRefusal(spec, open));
+    if (refusal !== undefined) throw new Error(refusal);
+  }, impatient);
+}
+
+/** Why the orderers must not start, with the remedy. Undefined when they may. */
+export async function startRefusal(spec: StartCheckSpec, open: OpenVolume): Promise<string | undefined> {
+  const peers = await readNodes("peer", spec.peers, open);
+  const orderers = await readNodes("orderer", spec.orderers, open);
+  const starts = ({ name }: StoredNode) => spec.starting?.includes(name) ?? true;
+  const refusal = (reason: string, details: readonly string[], next: string) =>
+    [
+      `The orderers were not started: ${reason}.`,
+      ...details.map((line) => `  ${line}`),
+      `Next: ${next}`,
+    ].join("\n");
+
+  for (const orderer of orderers)
+    if (!orderer.problem && (await hasEntry(orderer, stagingDirectory)))
+      return refusal(
+        `the copy into ${orderer.name} is incomplete`,
+        [],
+        "run the same ./consortium recover-quorum again.",
+      );
+  const unreadable = orderers.filter(({ problem }) => problem);
+  if (unreadable.length >= raftQuorum(orderers.length) && unreadable.some(starts))
+    return refusal(
+      "their ledgers cannot be compared with the peers'",
+      unreadable.map(({ name, problem }) => `${name}: ${problem}`),
+      "fix that and run the command again.",
+    );
+  for (const { name, problem } of peers)
+    if (problem) process.stderr.write(`warning: the orderers were not compared with ${name}: ${problem}\n`);
+
+  const stale = await staleQuorums(spec, { orderers, peers }, open);
+  if (stale.some(({ orderer }) => starts(orderer))) {
+    const survivor = orderers.find(
+      (one) => one.ledgers.size > 0 && stale.every(({ orderer }) => orderer !== one),
+    );
+    return refusal(
+      "they lack blocks that a peer has committed, and would fork the chain",
+      stale.map(({ gap }) => gap.text),
+      survivor && stale.every(({ type }) => type === "etcdraft")
+        ? `./consortium recover-quorum --from ${survivor.name} --stack ${spec.stack}`
+        : 'restore newer data of the ordering service, or see "A peer is ahead" in docs/recover-quorum.md.',
+    );
+  }
+
+  const recorded = Object.entries(
+    orderers.map(({ name }) => spec.recorded?.[name] ?? {}).reduce(highest, {}),
+  );
+  const lower = recorded.flatMap(([channel, before]) => {
+    const now = Math.max(...orderers.map(({ ledgers }) => ledgers.get(channel)?.height ?? 0));
+    return now < before ? `channel ${channel}: height ${now}, and ${before} at hibernation` : [];
+  });
+  if (lower.length === 0) return undefined;
+  return refusal(
+    "their data is older than the hibernation",
+    lower,
+    `if you restored a backup and accept losing the later blocks: ./consortium wake --force --stack ${spec.stack}`,
+  );
+}
+
+/** An orderer that lacks a peer's blocks. */
+export interface StaleOrderer {
+  readonly orderer: StoredNode;
+  readonly gap: Gap;
+  /** Consensus type and consenters in its own configuration, by which it acts, however old that is. */
+  readonly type: string;
+  readonly consenters: readonly string[];
+}
+
+/** Orderers that lack a peer's blocks and are enough to cut blocks by themselves. A lagging minority is not listed. */
+export async function staleQuorums(
+  { endpoints, brokers }: LedgerVolumes,
+  { orderers, peers }: Readonly<Record<"orderers" | "peers", readonly StoredNode[]>>,
+  open: OpenVolume,
+): Promise<StaleOrderer[]> {
+  const found: StaleOrderer[] = [];
+  for (const channel of new Set(peers.flatMap(({ ledgers }) => [...ledgers.keys()]))) {
+    const stale = (await Promise.all(orderers.map((one) => staleIn(channel, one, peers)))).flat();
+    const canOrder = async ({ orderer, gap, type, consenters }: StaleOrderer) => {
+      if (type === "kafka") return gap.forked || !(await inKafka(brokers, channel, gap, open));
+      const votes = ({ name }: StoredNode) => consenters.includes(endpoints[name] ?? "");
+      const quorum = (type === "BFT" ? bftQuorum : raftQuorum)(consenters.length);
+      return votes(orderer) && stale.filter((one) => votes(one.orderer)).length >= quorum;
+    };
+    for (const one of stale)
+      if (await canOrder(one)) {
+        found.push(...stale);
+        break;
+      }
+  }
+  return found;
+}
+
+async function staleIn(
+  channel: string,
+  orderer: StoredNode,
+  peers: readonly StoredNode[],
+): Promise<StaleOrderer[]> {
+  const own = orderer.ledgers.get(channel);
+  if (!own) return [];
+  const heightOf = ({ ledgers }: StoredNode) => ledgers.get(channel)?.height ?? 0;
+  for (const peer of [...peers].sort((a, b) => heightOf(b) - heightOf(a))) {
+    const gap = await findGap(orderer, peer, channel).catch((error: unknown) => {
+      throw new Error(
+        `channel ${channel}: ${orderer.name} cannot be compared with ${peer.name}: ${messageOf(error)}`,
+      );
+    });
+    if (!gap) continue;
+    const { type, consenters } = readChannelConfig(await own.configAt(own.height - 1)).ordering;
+    return [{ orderer, gap, type, consenters }];
+  }
+  return [];
+}
+
+/** An orderer on Kafka cuts the same blocks again as long as the topic still has their transactions. */
+async function inKafka(
+  brokers: LedgerVolumes["brokers"],
+  channel: string,
+  { last }: Gap,
+  open: OpenVolume,
+): Promise<boolean> {
+  for (const broker of brokers) {
+    const shell = await open(broker).catch(() => undefined);
+    if (shell && (await isLogged(shell, `${channel}-0/*.log`, last))) return true;
+  }
+  return false;
+}

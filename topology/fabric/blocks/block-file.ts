@@ -1,0 +1,104 @@
+import { common } from "@hyperledger/fabric-protos";
+import { sha256 } from "../../sha256.js";
+
+/** A block as a node stores it. */
+export interface StoredBlock {
+  readonly number: number;
+  /** The block in its protobuf form. */
+  bytes(): Uint8Array;
+  readonly transactions: readonly Buffer[];
+}
+
+/** Reads varints and length-prefixed fields. Past the end it yields NaN and empty fields. */
+class Cursor {
+  readonly #bytes: Buffer;
+  offset: number;
+
+  constructor(bytes: Buffer, offset: number) {
+    this.#bytes = bytes;
+    this.offset = offset;
+  }
+
+  varint(): number {
+    for (let value = 0, weight = 1; weight < 2 ** 49; weight *= 128) {
+      const byte = this.#bytes[this.offset++];
+      if (byte === undefined) break;
+      value += (byte & 127) * weight;
+      if (byte < 128) return value;
+    }
+    return Number.NaN;
+  }
+
+  field(): Buffer {
+    const length = this.varint();
+    this.offset += length;
+    return this.#bytes.subarray(this.offset - length, this.offset);
+  }
+
+  fields(): Buffer[] {
+    const fields: Buffer[] = [];
+    for (let left = this.varint(); left > 0 && this.offset < this.#bytes.length; left -= 1)
+      fields.push(this.field());
+    return fields;
+  }
+}
+
+/**
+ * Consecutive blocks from an offset on, and where they end. A record is: length, number, data hash, previous hash,
+ * transactions, metadata (Fabric, common/ledger/blkstorage/block_serialization.go).
+ */
+function readRecords(file: Buffer, start: number): { blocks: StoredBlock[]; end: number } {
+  const blocks: StoredBlock[] = [];
+  for (const cursor = new Cursor(file, start); ; ) {
+    const end = cursor.offset;
+    const next = cursor.varint() + cursor.offset;
+    const number = cursor.varint();
+    if (!(next <= file.length) || file[cursor.offset] !== 32) return { blocks, end };
+    const [dataHash, previousHash] = [cursor.field(), cursor.field()];
+    if (number !== 0 && previousHash.length !== 32) return { blocks, end };
+    const [transactions, entries] = [cursor.fields(), cursor.fields()];
+    if (cursor.offset !== next || sha256(Buffer.concat(transactions)) !== dataHash.toString("hex"))
+      return { blocks, end };
+    const bytes = () => {
+      const [block, header] = [new common.Block(), new common.BlockHeader()];
+      const [data, metadata] = [new common.BlockData(), new common.BlockMetadata()];
+      header.setNumber(number);
+      header.setDataHash(dataHash);
+      header.setPreviousHash(previousHash);
+      data.setDataList(transactions);
+      metadata.setMetadataList(entries);
+      block.setHeader(header);
+      block.setData(data);
+      block.setMetadata(metadata);
+      return block.serializeBinary();
+    };
+    blocks.push({ number, transactions, bytes });
+  }
+}
+
+/** The blocks of a whole block file. A partly written last one is left out, as Fabric does. @throws Error when it is corrupt */
+export function blocksInFile(file: Buffer): StoredBlock[] {
+  const { blocks, end } = readRecords(file, 0);
+  const rest = new Cursor(file, end);
+  const length = rest.varint();
+  if (length > 0 && length + rest.offset < file.length)
+    throw new Error(`a block file is corrupt at byte ${end}`);
+  return blocks;
+}
+
+/** The complete blocks in the last bytes of a block file. Empty unless the last of them ends with the file. */
+export function blocksInTail(tail: Buffer): StoredBlock[] {
+  for (let start = 0; start < tail.length; start += 1) {
+    const { blocks, end } = readRecords(tail, start);
+    if (end === tail.length) return blocks;
+    start = Math.max(start, end - 1);
+  }
+  return [];
+}
+
+/** Number of the first block, from the first 20 bytes of a block file. */
+export function firstNumberIn(head: Buffer): number {
+  const cursor = new Cursor(head, 0);
+  cursor.varint();
+  return cursor.varint();
+}

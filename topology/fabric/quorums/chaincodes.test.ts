@@ -1,0 +1,31 @@
+import { expect, test } from "vitest";
+import { mayRestart } from "../../quorum/may-restart.js";
+import { quorumOf, running } from "../../quorum/testing.js";
+import { type PeerAnswer, peerRules } from "./ledgers.js";
+
+/** @param packages ids; a leading `-` marks a container that is down */
+const peer = (packages: string[], channel = "mychannel"): PeerAnswer => ({
+  container: running,
+  serves: true,
+  heights: { [channel]: 5 },
+  chaincodes: packages.map((id) => ({ packageId: id.replace("-", ""), ready: !id.startsWith("-") })),
+});
+
+test.each([
+  ["both serve it", peer(["cc_1:a"]), peer(["cc_1:a"]), true],
+  ["the other's is stopped", peer(["cc_1:a"]), peer(["-cc_1:a"]), false],
+  ["the other's is removed", peer(["cc_1:a"]), peer(["other_1:c"]), false],
+  ["only its own is stopped", peer(["-cc_1:a"]), peer(["cc_1:a"]), true],
+  ["a new version exists only here", peer(["cc_1:a", "cc_2:b"]), peer(["cc_1:a"]), true],
+  ["a new version crashes everywhere", peer(["cc_1:a", "-cc_2:b"]), peer(["cc_1:a", "-cc_2:b"]), true],
+  ["the other runs only the new version", peer(["cc_1:a", "cc_2:b"]), peer(["-cc_1:a", "cc_2:b"]), false],
+  ["the other is not in the channel", peer(["cc_1:a"]), peer([], "second"), true],
+])("stopping a peer with a chaincode when %s", (_, own, other, ok) => {
+  expect(mayRestart(quorumOf(2), { rules: peerRules, members: { 1: own, 2: other } }, ["1"]).ok).toBe(ok);
+});
+
+test("a peer that has joined no channel is no spare, and may itself be stopped", () => {
+  const members = { 1: peer(["cc_1:a"]), 2: peer(["-cc_1:a"]), 3: { ...peer(["cc_1:a"]), heights: {} } };
+  const allowed = (name: string) => mayRestart(quorumOf(3), { rules: peerRules, members }, [name]).ok;
+  expect([allowed("1"), allowed("3")]).toEqual([false, true]);
+});
