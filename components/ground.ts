@@ -18,6 +18,8 @@ export interface GroundArgs {
    * server is changed before that.
    */
   readonly founded: (id: pulumi.Output<string>) => pulumi.Output<string>;
+  /** Records the update once the preflight has printed `checked`. Every change waits for the returned resource. */
+  readonly revision: (id: pulumi.Output<string>, checked: pulumi.Output<string>) => pulumi.Resource;
 }
 
 /** The parent of the ground's resources in the Pulumi state. */

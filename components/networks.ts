@@ -8,6 +8,7 @@ import { refuseContradictions } from "./founding.js";
 import type { Ground, GroundArgs } from "./ground.js";
 import type { KindComponents, MadeNetwork, OwnOutputs } from "./kind.js";
 import { KubernetesGround } from "./kubernetes/ground.js";
+import { revision } from "./revision.js";
 import type { CheckedStack } from "./stack.js";
 import { wefeComponents } from "./wefe/kind.js";
 
@@ -45,9 +46,15 @@ export function makeNetworks(stack: CheckedStack, parent?: pulumi.Resource): Sta
     return network ? [{ ...kind, network }] : [];
   });
   const holder = networks.find(({ holdsGround }) => holdsGround);
+  const [issued, resolveIssued] = pulumi.deferredOutput<unknown>();
   const args: GroundArgs = {
     stack: { ...stack, plan },
     founded: (id) => networks.reduce((known, { network }) => network.founded?.(known) ?? known, id),
+    revision: (network, checked) =>
+      revision(
+        { plan, record: stack.record, network, checked, certificates: issued },
+        parent ? { parent } : {},
+      ),
   };
   const place = holder
     ? { name: holder.key, parent: holder.network, before: { parent } }
@@ -58,13 +65,15 @@ export function makeNetworks(stack: CheckedStack, parent?: pulumi.Resource): Sta
   const made = new Map<string, MadeNetwork>();
   for (const { key, network } of networks) made.set(key, network.makeOn(ground, { secrets, made }));
   const all = [...made.values()];
+  const certificates = pulumi
+    .all(all.map((one) => one.certificates))
+    .apply((known) => Object.assign({}, ...known));
+  resolveIssued(certificates);
   return {
     ...Object.assign({}, ...all.map(({ own }) => own)),
     endpoints: Object.assign({}, ...all.map(({ endpoints }) => endpoints)),
     ...(plan.cluster?.outside ? { outside: ground.outside } : {}),
-    certificates: pulumi
-      .all(all.map(({ certificates }) => certificates))
-      .apply((known) => Object.assign({}, ...known)),
+    certificates,
     operations:
       all.map(({ operations }) => operations).find((told) => told !== undefined) ??
       pulumi.secret({ stack: plan.stack }),

@@ -7,11 +7,14 @@ import {
   loadStack,
   throwOnErrors,
 } from "../config/load.js";
+import { locate } from "../config/servers.js";
 import { checkWithPackages } from "../packages/check.js";
 import { readImageById } from "../packages/images/archive.js";
 import { findArchives } from "../packages/images/find.js";
 import { readImageIds } from "../packages/images/ids.js";
 import type { Packages } from "../topology/context.js";
+import { type DeploymentRecord, deployedIdentities, plannedIdentities } from "../topology/deployed.js";
+import { identityChanges } from "../topology/identities.js";
 import {
   type ArchitectureLookup,
   archivesToRead,
@@ -27,6 +30,7 @@ import { kinds } from "../topology/networks.js";
 import type { PackageSecrets } from "../topology/package-secrets.js";
 import { checkArchivedImages } from "../topology/rules/archived-images.js";
 import { previousState } from "./previous-state.js";
+import { planDigest, refuseStaleState } from "./revision.js";
 import type { RegistryLogin } from "./server/server.js";
 import { refuseHarmfulSettings } from "./server/ssh-settings.js";
 
@@ -38,6 +42,8 @@ export interface CheckedStack {
   readonly images: readonly ResolvedImage[];
   /** The state before this run. */
   readonly previous: readonly StoredResource[];
+  /** What this run records in the state. */
+  readonly record: DeploymentRecord;
   /** Login for the user's registry. */
   readonly login?: RegistryLogin;
 }
@@ -97,12 +103,30 @@ export async function checkedStack(loaded: LoadedStack): Promise<CheckedStack> {
     throwOnErrors(stack, imageFindings);
     warn([...findings, ...imageFindings]);
     await refuseHarmfulSettings(plan.servers);
+    const previous = await previousState();
+    const identities = plannedIdentities(settings, plan);
+    const unsafe = [
+      ...identityChanges(deployedIdentities(previous), identities),
+      ...kinds.flatMap((kind) => kind.unsafeChanges?.(plan, previous) ?? []),
+    ];
+    const digest = planDigest(plan, images);
+    // First, because findings against a stale state would mislead.
+    await refuseStaleState(plan, digest, previous);
+    throwOnErrors(
+      stack,
+      unsafe.map((one) => ({ ...one, path: locate(one.path, settings.inventory) })),
+    );
     const { credentials } = settings.images;
     return {
       plan,
       secrets,
       images,
-      previous: await previousState(),
+      previous,
+      record: {
+        digest,
+        imageIds: ids,
+        identities: identities.map(({ id, fixed, traits }) => ({ id, fixed, traits })),
+      },
       ...(credentials ? { login: credentials } : {}),
     };
   } catch (error) {

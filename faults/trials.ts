@@ -32,6 +32,7 @@ import { clockOff, wrongHostKey } from "./trials/refused.js";
 import { revertScenarios } from "./trials/reverted.js";
 import { revoked } from "./trials/revoked.js";
 import { brokersRolled, orderersRolled, raftOrderersRolled, restartedByVerb } from "./trials/rolled.js";
+import { stateScenarios } from "./trials/state-safety.js";
 import { stockSshd } from "./trials/stock-sshd.js";
 
 /** Every trial, in the order in which they run: the first ones leave the network that the others need. */
@@ -85,4 +86,5 @@ export const trials: readonly Trial[] = [
   alarmsRaised,
   kafkaInPods,
   ...revertScenarios,
+  ...stateScenarios,
 ];

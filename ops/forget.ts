@@ -5,9 +5,10 @@ import type { Command } from "commander";
 import { limits } from "../hosts/limits.js";
 import { dial, SshError, type SshTarget } from "../hosts/ssh/index.js";
 import { confirm } from "./confirm.js";
+import { currentState } from "./current-state.js";
 import { type Answering, forgetRefusals } from "./forget-refusal.js";
 import { type Forgotten, forgetServer, serversIn } from "./forget-state.js";
-import { exportState, importState, needingServers, placeOf, planOf, type StackPlace } from "./place.js";
+import { importState, needingServers, placeOf, planOf, type StackPlace } from "./place.js";
 import { recordEvent } from "./record-event.js";
 import { nameIn, type StateExport } from "./state.js";
 import type { ExitStatus, Finish, Verb } from "./verb.js";
@@ -71,10 +72,13 @@ export const forget: Verb = {
       .addHelpText("after", details)
       .action(async (server: string, options: ForgetOptions) => {
         const place = await placeOf(options);
-        const named = needingServers(await planOf(place), lostNode).servers.find(
-          ({ name }) => name === server,
-        )?.ssh;
-        const status = await forgetIn(await exportState(place), { place, server, named }, options);
+        const plan = needingServers(await planOf(place), lostNode);
+        const named = plan.servers.find(({ name }) => name === server)?.ssh;
+        const state = await currentState(place, {
+          ...plan,
+          servers: plan.servers.filter(({ name }) => name !== server),
+        });
+        const status = await forgetIn(state, { place, server, named }, options);
         if (status !== 0) finish(status);
       });
   },

@@ -5,6 +5,7 @@ import { ClusterError } from "../hosts/kubernetes/errors.js";
 import { showText } from "../hosts/shown-output.js";
 import { messageOf } from "../hosts/ssh/errors.js";
 import { LeaseError } from "../steps/gates/lease.js";
+import { StaleStateError } from "../steps/revision.js";
 import { outliveOutput, quotedText } from "./output.js";
 import { makeProgram } from "./program.js";
 import { UsageError } from "./verb.js";
@@ -36,6 +37,10 @@ function report(error: unknown): number {
   if (error instanceof UsageError || error instanceof ClusterError || error instanceof LeaseError) {
     process.stderr.write(`consortium: ${quotedText(error.message)}\n`);
     return 2;
+  }
+  if (error instanceof StaleStateError) {
+    process.stderr.write(`consortium: ${quotedText(error.message)}\n`);
+    return 1;
   }
   if (error instanceof ConfigurationError) {
     process.stderr.write(`consortium: ${error.message}\n`);

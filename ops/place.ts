@@ -7,7 +7,9 @@ import type { FleetServer } from "../hosts/fleet.js";
 import { lastLines } from "../hosts/process.js";
 import { checkWithPackages } from "../packages/check.js";
 import { readImageIds } from "../packages/images/ids.js";
+import type { DeploymentRecord } from "../topology/deployed.js";
 import type { Plan } from "../topology/model/plan.js";
+import { storedSteps } from "../topology/model/state.js";
 import { sshTarget } from "../topology/plan.js";
 import { root } from "./checkout.js";
 import { attemptPulumi, runPulumi } from "./pulumi.js";
@@ -96,24 +98,37 @@ export function needingServers(plan: Plan, instead: string): Plan {
   return plan;
 }
 
-async function checkedAfter(
-  edit: (written: WrittenStack) => WrittenStack,
-  { label, file, folder }: StackPlace,
-) {
+async function checkedAfter(edit: (written: WrittenStack) => WrittenStack, place: StackPlace) {
+  const { label, file, folder } = place;
   const { raw, findings } = readStackFile(file);
   if (Object.keys(raw).length === 0) throwOnErrors(label, findings);
   const directory = programFolder(folder);
   const loaded = loadStack(edit(raw), { stack: label, directory });
-  const { ids } = await readImageIds(loaded, directory);
+  const { ids, unreadable } = await readImageIds(loaded, directory);
   const { good, findings: all } = await checkWithPackages(
     { ...loaded, findings: [...findings, ...loaded.findings] },
     directory,
     "package",
-    ids,
+    unreadable.length > 0 ? { ...(await deployedImageIds(place, unreadable)), ...ids } : ids,
   );
   throwOnErrors(label, all);
   if (!good) throw new UsageError(`${file}: no plan can be made of it; see ./consortium validate ${file}`);
   return good;
+}
+
+/** The image IDs of the last update, for a machine that lacks these archives. */
+async function deployedImageIds(
+  place: StackPlace,
+  names: readonly string[],
+): Promise<DeploymentRecord["imageIds"]> {
+  const state = await exportState(place).catch(() => undefined);
+  if (!state)
+    process.stderr.write(
+      `warning: cannot read the archive of ${names.join(", ")} or the state, so its containers appear absent\n`,
+    );
+  return (
+    storedSteps<DeploymentRecord>(state?.deployment?.resources ?? [], "revision")[0]?.spec.imageIds ?? {}
+  );
 }
 
 /** The stack's state, with its secrets encrypted. @throws UsageError when it cannot be read */

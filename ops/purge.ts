@@ -3,11 +3,12 @@ import type { FleetServer } from "../hosts/fleet.js";
 import { leaveNamespace } from "../steps/kubernetes/namespace.js";
 import { type ClusterPlan, hasCluster } from "../topology/model/plan.js";
 import { confirm } from "./confirm.js";
+import { currentState } from "./current-state.js";
 import { objectsOf } from "./kubernetes/labelled.js";
 import { bridgesOf, containersOf, removeLabelled, volumesOf } from "./labelled.js";
 import { type Leftovers, leftovers } from "./leftovers.js";
 import { orphans } from "./orphans.js";
-import { exportState, placeOf, planOf, type StackPlace, serversOf } from "./place.js";
+import { placeOf, planOf, type StackPlace, serversOf } from "./place.js";
 import { runPulumi } from "./pulumi.js";
 import { recordEvent } from "./record-event.js";
 import { nameIn, networkOf, type StateExport } from "./state.js";
@@ -49,7 +50,8 @@ export const purge: Verb = {
       .addHelpText("after", details)
       .action(async (options: PurgeOptions) => {
         const place = await placeOf(options);
-        const [plan, state] = await Promise.all([planOf(place), exportState(place)]);
+        const plan = await planOf(place);
+        const state = await currentState(place, plan);
         const { decision, remove } = await (hasCluster(plan)
           ? keptInCluster(plan, state)
           : keptOnServers(place, state));

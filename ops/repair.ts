@@ -1,5 +1,6 @@
 import type { Command } from "commander";
 import { confirm } from "./confirm.js";
+import { acceptStaleState, currentState } from "./current-state.js";
 import { bridgesOf, containersOf, removeLabelled } from "./labelled.js";
 import { type Orphans, orphans, stuckImageDeletes } from "./orphans.js";
 import { exportState, importState, placeOf, planOf, type StackPlace } from "./place.js";
@@ -23,6 +24,8 @@ so that the next pulumi up fails on its name. This verb
 
 On a cluster only 3 and 6 are needed: the next run takes over the objects that a killed one has left.
 
+It refuses a state that is older than the network; see "Stale state" in docs/troubleshooting.md.
+
 Then run pulumi up. Make sure that no other pulumi is at work on the stack: its lock is taken away.
 
 Examples:
@@ -35,6 +38,8 @@ Exit status: 0 done, 1 refused, 2 a server or the state could not be asked.`;
 interface RepairOptions {
   readonly stack?: string;
   readonly file?: string;
+  readonly acceptStaleState?: true;
+  readonly dryRun?: true;
   readonly yes?: true;
   readonly json?: true;
 }
@@ -47,13 +52,19 @@ export const repair: Verb = {
       .description("Heal a stack after a killed run, so that the next pulumi up goes on.")
       .option("--stack <name>", "the stack to heal (default: the selected one)")
       .option("--file <file>", "its stack file (default: Pulumi.<stack>.yaml)")
+      .option(
+        "--accept-stale-state",
+        "continue from a stale state; removes the containers that it does not know",
+      )
+      .option("--dry-run", "show what it would do, and change nothing")
       .option("--yes", "do not ask")
       .option("--json", "what was done as JSON {stack, network, removed, left}; progress goes to stderr")
       .addHelpText("after", details)
       .action(async (options: RepairOptions) => {
         const place = await placeOf(options);
-        const { servers } = await planOf(place);
-        const state = await exportState(place);
+        const plan = await planOf(place);
+        const { servers } = plan;
+        const state = await (options.acceptStaleState ? exportState(place) : currentState(place, plan));
         const [containers, bridges] = await Promise.all([
           containersOf(place.label, servers),
           bridgesOf(place.label, servers),
@@ -63,20 +74,34 @@ export const repair: Verb = {
           network: orphans(state, "network", bridges),
         };
         process.stderr.write(intentOf(place, found));
+        const { acceptStaleState: accepted = false } = options;
+        if (accepted)
+          process.stderr.write(
+            "  accept this state as current; keys that only a newer state holds stay lost\n",
+          );
+        if (options.dryRun) {
+          if (options.json) process.stdout.write(jsonOf(place, state, found));
+          return;
+        }
         if (!options.yes && !(await confirm("Go on? Type yes:", "yes"))) return finish(1);
 
         const removed = [...found.container.remove, ...found.network.remove].map(
           ({ server, name }) => `${server}/${name}`,
         );
-        await recordEvent(place, { verb: "repair", arguments: { removed } }, async () => {
-          await releaseLock(place);
-          await removeLabelled("container", found.container.remove, servers);
-          await removeLabelled("network", found.network.remove, servers);
-          await prepareAgain(state, servers);
-          await refresh(place);
-          if (stuckImageDeletes(state).length > 0) await retainImagesInUse(place);
-          return 0;
-        });
+        await recordEvent(
+          place,
+          { verb: "repair", arguments: { removed, ...(accepted ? { staleState: "accepted" } : {}) } },
+          async () => {
+            await releaseLock(place);
+            await removeLabelled("container", found.container.remove, servers);
+            await removeLabelled("network", found.network.remove, servers);
+            await prepareAgain(state, servers);
+            await refresh(place);
+            if (stuckImageDeletes(state).length > 0) await retainImagesInUse(place);
+            if (accepted) await acceptStaleState(plan, state);
+            return 0;
+          },
+        );
         process.stdout.write(
           options.json ? jsonOf(place, state, found) : `${place.stack} is healed; run: pulumi up\n`,
         );

@@ -11,9 +11,10 @@ import { wavesOf } from "../topology/waves.js";
 import { atSite } from "./at-site.js";
 import { beginAnew, untilBack } from "./begin-anew.js";
 import { confirm } from "./confirm.js";
+import { currentState } from "./current-state.js";
 import { requireClaims } from "./kubernetes/claims.js";
 import { kindVerbs } from "./networks.js";
-import { exportState, placeOf, type StackPlace } from "./place.js";
+import { placeOf, type StackPlace } from "./place.js";
 import { streamPulumi } from "./pulumi.js";
 import { recordEvent } from "./record-event.js";
 import { type Replacement, replacementOf } from "./replacement.js";
@@ -138,7 +139,7 @@ async function look(
   place: StackPlace,
   { withData = false }: { readonly withData?: boolean },
 ): Promise<Found> {
-  const network = networkOf(await exportState(place));
+  const network = networkOf(await currentState(place, site.plan));
   if (network === undefined) throw new UsageError(`stack ${place.stack} has no network yet; run pulumi up`);
   const quorum = { ...watched(planned, site), stack: site.plan.stack, network };
   const [health, kept] = await Promise.all([observe(quorum, site.reach), readKept(quorum, site.links)]);

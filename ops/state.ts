@@ -1,3 +1,4 @@
+import { networkIdIn } from "../topology/model/state.js";
 import { revealed } from "./revealed.js";
 
 /** The parts of `pulumi stack export` that are read here. Nothing of it is ever printed. */
@@ -36,16 +37,9 @@ export interface StateResource {
   readonly outputs?: Readonly<Record<string, unknown>>;
 }
 
-/** Resource names of the random id: in a stack with a Fabric network, and in one without. */
-const idNames = ["fabric-id", "network-id"];
-
 /** The random id of the state's network; undefined when none was created. */
 export function networkOf({ deployment }: StateExport): string | undefined {
-  const id = deployment?.resources?.find(
-    ({ type, urn }) => type === "random:index/randomId:RandomId" && idNames.includes(nameIn(urn)),
-  );
-  const hex = id?.outputs?.hex;
-  return typeof hex === "string" ? hex : undefined;
+  return networkIdIn(deployment?.resources ?? []);
 }
 
 /**

@@ -5,6 +5,7 @@ import type { StackSettings } from "../config/schema.js";
 import type { Packages, Shared, SourceText, StackContext } from "./context.js";
 import type { EngineRange } from "./engine-range.js";
 import type { KindFounding } from "./founding.js";
+import type { Identity, PlannedIdentity } from "./identities.js";
 import type { VendorArchive } from "./images/vendor-archive.js";
 import type { KnownReason } from "./model/known-reason.js";
 import type { Lifetime } from "./model/lifetime.js";
@@ -13,6 +14,7 @@ import type { PlannedQuorum } from "./model/quorum.js";
 import type { RoleTraits } from "./model/role-traits.js";
 import type { PlannedBridge } from "./model/server.js";
 import type { Limits, PlannedService } from "./model/service.js";
+import type { StoredResource } from "./model/stored-resource.js";
 import type { OwnNeeds } from "./need.js";
 import type { PackageSecrets } from "./package-secrets.js";
 import type { NetworkText } from "./plan-text/text.js";
@@ -95,6 +97,12 @@ export interface NetworkKind {
   readonly quorums: readonly QuorumRules[];
   /** For a kind whose data depends on the values that the network was founded with. */
   readonly founding?: KindFounding<unknown>;
+  /** What cannot be renamed or moved once it is deployed. */
+  identities?(settings: LoadedSettings, plan: Plan): readonly PlannedIdentity[];
+  /** The identities whose keys a state holds. */
+  storedIdentities?(state: readonly StoredResource[]): readonly Identity[];
+  /** Errors for other changes that the deployed network cannot follow safely. */
+  unsafeChanges?(plan: Plan, state: readonly StoredResource[]): readonly Finding[];
   /** The needs that it states for one server as a whole, when its services have no rows of their own. */
   needs?(plan: Pick<Plan, "networks" | "services">, server: string): OwnNeeds | undefined;
   /** What preflight gets to know about a server, besides what is the same for all networks. */

@@ -44,7 +44,7 @@ export class DockerGround implements Ground {
   readonly #bridges: ReadonlyMap<string, docker.Network>;
   readonly #previous: GroundArgs["stack"]["previous"];
 
-  constructor({ stack, founded }: GroundArgs, place: StateParent) {
+  constructor({ stack, founded, revision }: GroundArgs, place: StateParent) {
     this.#previous = stack.previous;
     const { plan, login } = stack;
     this.#keep = plan.data === "keep";
@@ -80,6 +80,11 @@ export class DockerGround implements Ground {
         : []),
       ...(login ? [{ ...login, password: pulumi.secret(login.password) }] : []),
     ];
+    this.end = teardown(
+      place.name,
+      { plan, network, registry: ownRegistry?.address },
+      { ...standing(place, `${plainName}-teardown`), dependsOn: [revision(network.id, checked.stdout)] },
+    );
     this.#servers = new Map(
       plan.servers.map((server) => [
         server.name,
@@ -93,14 +98,9 @@ export class DockerGround implements Ground {
               ? { ownRegistry: { address: ownRegistry.address, caPem: ownRegistry.access.caPem } }
               : {}),
           },
-          { ...standing(place, server.name), dependsOn: [checked] },
+          { ...standing(place, server.name), dependsOn: [checked, this.end] },
         ),
       ]),
-    );
-    this.end = teardown(
-      place.name,
-      { plan, network, servers: [...this.#servers.values()] },
-      standing(place, `${plainName}-teardown`),
     );
     this.#bridges = new Map(
       (plan.bridges ?? []).map((planned) => [

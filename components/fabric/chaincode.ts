@@ -60,6 +60,8 @@ export function commitChaincode(
         chaincode: definition,
         packageId: chaincode.packageId,
         peer: peers[0],
+        port: chaincode.port,
+        build: chaincode.build,
         // An interrupted approval may have reached the ledger but not the state. After a rollback, only this input differs.
         installedAt: installed.stdout.apply((result) => (JSON.parse(result || "{}") as { at?: string }).at),
       },

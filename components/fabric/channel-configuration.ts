@@ -79,7 +79,12 @@ export function channelConfiguration(
               // Not protected: `destroy --exclude-protected` would leave the orderers, which give the block again anyway.
               { parent, dependsOn: [ordering.formed], ignoreChanges: [...frozen.ignoreChanges, "stdin"] },
             )
-          : step(`${channel}-genesis`, { step: "genesis", spec: { genesis: wanted } }, frozen),
+          : step(
+              `${channel}-genesis`,
+              { step: "genesis", spec: { genesis: wanted } },
+              // The block fixes the orderers' addresses, so the preflight must have checked them.
+              { ...frozen, dependsOn: [ground.end] },
+            ),
       );
   const created = first?.stdout ?? args.created;
   const pinned = step(

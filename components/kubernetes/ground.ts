@@ -40,7 +40,7 @@ export class KubernetesGround implements Ground {
   readonly outside: Ground["outside"];
   readonly #previous: GroundArgs["stack"]["previous"];
 
-  constructor(plan: ClusterPlan, { stack, founded }: GroundArgs, { name, parent }: StateParent) {
+  constructor(plan: ClusterPlan, { stack, founded, revision }: GroundArgs, { name, parent }: StateParent) {
     this.#previous = stack.previous;
     const options = parent ? { parent } : {};
     const id = new random.RandomId(
@@ -59,7 +59,12 @@ export class KubernetesGround implements Ground {
       options,
     );
     this.network = { stack: plan.stack, id };
-    const namespace = new Namespace(plan, this.network, checked, options);
+    const namespace = new Namespace(
+      plan,
+      this.network,
+      { checked, recorded: revision(id, checked.stdout) },
+      options,
+    );
     this.end = namespace.claim;
     this.#around = {
       plan,

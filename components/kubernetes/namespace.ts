@@ -6,6 +6,7 @@ import type { NamespaceSpec } from "../../steps/kubernetes/namespace.js";
 import { labelValue } from "../../topology/kubernetes/pods.js";
 import type { ClusterPlan } from "../../topology/model/plan.js";
 import type { NetworkIdentity } from "../network-identity.js";
+import { onlyAfter } from "../revision.js";
 import { stepCommand } from "../step.js";
 
 /** The stack file wins over changes by hand. The manager's name is fixed: only it can remove the fields that it set. */
@@ -19,14 +20,15 @@ export class Namespace extends pulumi.ComponentResource {
   /** The claim. Every object depends on it, so it is deleted last; with `data: delete` that removes the data. */
   readonly claim: command.local.Command;
   readonly #provider: k8s.Provider;
+  readonly #before: pulumi.Resource[];
   readonly #name: string;
   readonly #labels: Readonly<Record<string, pulumi.Input<string>>>;
 
-  /** @param checked the preflight; nothing is created before it has passed */
+  /** Nothing is created before the preflight (`checked`) and the revision (`recorded`). */
   constructor(
     plan: ClusterPlan,
     network: NetworkIdentity,
-    checked: pulumi.Resource,
+    { checked, recorded }: Readonly<Record<"checked" | "recorded", pulumi.Resource>>,
     opts: pulumi.ComponentResourceOptions,
   ) {
     super("consortium:kubernetes:Namespace", "namespace", {}, opts);
@@ -45,7 +47,7 @@ export class Namespace extends pulumi.ComponentResource {
         // Takes over kept claims, and what a killed run has left. Preflight refuses objects of others.
         upsertExistingObjects: true,
       },
-      { parent: this, dependsOn: [checked] },
+      { parent: this, dependsOn: [checked, recorded] },
     );
     const labels = { ...this.#labels, "pod-security.kubernetes.io/enforce": "restricted" };
     // Retained: no change of the stack file may delete it, with the ledgers in it.
@@ -78,8 +80,15 @@ export class Namespace extends pulumi.ComponentResource {
         addPreviousOutputInEnv: false,
         logging: command.local.Logging.Stderr,
       },
-      { parent: this, dependsOn: [checked, ...created] },
+      // Deleting the claim deletes all data, so it must not depend on the provider or, through the preflight, on a key.
+      {
+        parent: this,
+        dependsOn: Promise.all(created.map(({ id }) => onlyAfter(id))).then<pulumi.Resource[], never>(() => [
+          recorded,
+        ]),
+      },
     );
+    this.#before = [this.claim, ...created];
     this.registerOutputs({});
   }
 
@@ -99,6 +108,6 @@ export class Namespace extends pulumi.ComponentResource {
 
   /** Options of an object. */
   options(opts: pulumi.CustomResourceOptions): pulumi.CustomResourceOptions {
-    return pulumi.mergeOptions({ provider: this.#provider, dependsOn: [this.claim] }, opts);
+    return pulumi.mergeOptions({ provider: this.#provider, dependsOn: this.#before }, opts);
   }
 }

@@ -13,8 +13,9 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import { removeScript } from "../../steps/teardown/remove-script.js";
 import { stampOf } from "../../topology/drift/stamp.js";
-import { prepareScript, removeScript } from "./prepare-script.js";
+import { prepareScript } from "./prepare-script.js";
 
 const target = { host: "10.0.1.11", port: 22, user: "root", hostKey: "ssh-ed25519 AAAA" };
 const args = { stack: "prod", networkId: "3f9a" };

@@ -1,15 +1,7 @@
-import { commandLine, quote } from "../../hosts/ssh/quote.js";
-import type { SshTarget } from "../../hosts/ssh/target.js";
+import { quote } from "../../hosts/ssh/quote.js";
+import type { RemoveArgs } from "../../steps/teardown/remove-script.js";
 import { stampFolder, writeStamp } from "../../topology/drift/stamp.js";
 import { sha256 } from "../../topology/sha256.js";
-
-export interface RemoveArgs {
-  readonly stack: string;
-  /** Docker's data-root, used if we install the engine. An existing engine keeps its own. */
-  readonly dataRoot?: string;
-  /** Our own registry as written in image references, `host:port`. */
-  readonly registry?: string;
-}
 
 export interface PrepareArgs extends RemoveArgs {
   /** Random id of the network that claims the server for this stack. */
@@ -67,46 +59,6 @@ export function prepareScript(args: PrepareArgs, root = ""): string {
 function engineFiles({ dataRoot }: PrepareArgs, root: string): Record<string, string> {
   if (dataRoot === undefined) return {};
   return { [`${root}/etc/docker/daemon.json`]: `${JSON.stringify({ "data-root": dataRoot })}\n` };
-}
-
-/**
- * Command that removes what {@link prepareScript} made for the stack and prints what stays. It does not read standard
- * input, because that still holds the preparing script when the engine deletes the resource. It removes nothing while
- * containers or volumes of the stack are on the server. The reason: a replaced resource is deleted after its successor
- * has prepared the server and while everything runs, and the script has no other way to notice that. When a stack or a
- * server is removed, its containers are gone before.
- * @param root as for {@link prepareScript}.
- */
-export function removeScript(args: RemoveArgs, target: SshTarget, root = ""): string {
-  const consortium = `${root}/var/lib/consortium`;
-  const certificates = `${root}/etc/docker/certs.d`;
-  const label = quote(`label=consortium.stack=${args.stack}`);
-  const script = [
-    "set -eu",
-    // Each in its own assignment, so that an engine that does not answer ends the script before anything is removed.
-    "left=",
-    "if command -v docker >/dev/null 2>&1; then",
-    `  containers=$(docker ps --all --quiet --filter ${label})`,
-    `  volumes=$(docker volume ls --quiet --filter ${label})`,
-    '  left="$containers$volumes"',
-    "fi",
-    'if [ -n "$left" ]; then',
-    `  echo "Containers or volumes of stack "${quote(args.stack)}" are on this server, so what they need stays, too."`,
-    "  exit 0",
-    "fi",
-    `rm -rf ${quote(`${consortium}/${args.stack}`)}`,
-    `rmdir ${quote(consortium)} 2>/dev/null || true`,
-    ...(args.registry === undefined
-      ? []
-      : [
-          `rm -f ${quote(`${certificates}/${args.registry}/ca.crt`)}`,
-          `rmdir ${quote(`${certificates}/${args.registry}`)} 2>/dev/null || true`,
-          `rmdir ${quote(certificates)} 2>/dev/null || true`,
-        ]),
-    `echo "Docker's engine stays on this server, with its packages as they are."`,
-  ].join("\n");
-  const shell = target.user === "root" ? ["sh", "-s"] : ["sudo", "-n", "sh", "-s"];
-  return `printf %s ${quote(script)} | ${commandLine(shell)}`;
 }
 
 function installEngine(args: PrepareArgs, root: string): string {

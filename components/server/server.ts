@@ -4,10 +4,11 @@ import * as pulumi from "@pulumi/pulumi";
 import type { Host } from "../../hosts/host.js";
 import { rootShell } from "../../hosts/shell.js";
 import { stepServer } from "../../steps/gates/member.js";
+import { removeScript } from "../../steps/teardown/remove-script.js";
 import type { PlannedServer } from "../../topology/model/server.js";
 import type { NetworkIdentity } from "../network-identity.js";
 import { connection, dockerHost, dockerSshOptions } from "./connection.js";
-import { prepareScript, removeScript } from "./prepare-script.js";
+import { prepareScript } from "./prepare-script.js";
 
 /** Login for a registry, as Docker's client wants it. */
 export interface RegistryLogin {

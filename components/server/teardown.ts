@@ -1,26 +1,25 @@
 import * as command from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
+import { stepServer } from "../../steps/gates/member.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { NetworkIdentity } from "../network-identity.js";
 import { stepCommand } from "../step.js";
-import type { Server } from "./server.js";
 
 export interface TeardownArgs {
   readonly plan: Plan;
   readonly network: NetworkIdentity;
-  /** Every server that may hold data. */
-  readonly servers: readonly Server[];
+  /** The stack's own registry, `host:port`. */
+  readonly registry: string | undefined;
 }
 
 /**
- * A resource that does nothing until it is deleted. Volumes and containers depend on it, and it depends on the prepared
- * servers. So `pulumi destroy` removes the containers, then with `data: delete` the volumes (which outlive their own
- * resources), then our files on the servers. The resource exists with `data: keep` too: switching between both changes
- * an input of this resource only.
+ * A resource that does nothing until it is deleted. Then, with `data: delete`, it removes the volumes (which outlive their
+ * own resources) and our files from all servers. It must not depend on a server or a key: `destroy --target-dependents` of
+ * that one would delete all data. It exists with `data: keep` too, so switching only changes an input.
  */
 export function teardown(
   name: string,
-  { plan, network, servers }: TeardownArgs,
+  { plan, network, registry }: TeardownArgs,
   opts: pulumi.CustomResourceOptions,
 ): command.local.Command {
   return new command.local.Command(
@@ -33,12 +32,13 @@ export function teardown(
           stack: network.stack,
           network: network.id,
           data: plan.data,
-          servers: servers.map((server) => server.forSteps),
+          servers: plan.servers.map(stepServer),
+          registry,
         }),
       },
       addPreviousOutputInEnv: false,
       logging: command.local.Logging.Stderr,
     },
-    { ...opts, dependsOn: servers.map((server) => server.prepared) },
+    opts,
   );
 }

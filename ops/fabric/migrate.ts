@@ -15,6 +15,7 @@ import { type Target, targets } from "../../topology/fabric/migration/targets.js
 import { hasFabric } from "../../topology/fabric/with-fabric.js";
 import { wavesOf } from "../../topology/waves.js";
 import { confirm } from "../confirm.js";
+import { currentState } from "../current-state.js";
 import {
   exportState,
   importState,
@@ -91,6 +92,7 @@ export const migrate: SiteVerb = {
             site.plan,
             "Its way back needs copies of the orderers' volumes, which are not built for claims",
           );
+          await currentState(place, site.plan);
           finish(await migrateSite(`to ${consensus}`, place, site, options));
         });
       });

@@ -1,7 +1,9 @@
 import type { Host } from "../../hosts/host.js";
+import { outputOf } from "../../hosts/shell.js";
 import { dial } from "../../hosts/ssh/index.js";
 import { quote } from "../../hosts/ssh/quote.js";
 import type { Step } from "../step.js";
+import { removeScript } from "./remove-script.js";
 
 /** What happens to the data when the stack is destroyed. */
 export interface TeardownSpec {
@@ -9,6 +11,8 @@ export interface TeardownSpec {
   readonly network: string;
   readonly data: "keep" | "delete";
   readonly servers: readonly Host[];
+  /** The stack's own registry, `host:port`. */
+  readonly registry?: string;
 }
 
 /**
@@ -24,6 +28,8 @@ export function removeVolumesCommand(stack: string, network: string, user: strin
   // In assignments: there an engine that does not answer ends the script; in the list of a loop it would not.
   return [
     "set -eu",
+    // The first update may have failed before it installed Docker.
+    "command -v docker >/dev/null || [ -S /var/run/docker.sock ] || exit 0",
     `left=$(${docker} ps -aq ${filters})`,
     `for c in $left; do ${docker} rm -f -v "$c" >/dev/null; done`,
     `nets=$(${docker} network ls -q ${filters})`,
@@ -40,6 +46,10 @@ async function removeVolumes(spec: TeardownSpec, server: Host): Promise<string[]
     const { code, stdout, stderr } = await link.exec(command);
     if (code !== 0)
       throw new Error(`${server.name}: removing volumes failed (exit ${code}): ${stderr.trim()}`);
+    const files = await link.exec(removeScript(spec, server.ssh));
+    process.stderr.write(
+      `${server.name}: ${outputOf(server.name, "removing the stack's files", files).trim()}\n`,
+    );
     return stdout.split("\n").filter((name) => name !== "");
   } finally {
     await link.close();

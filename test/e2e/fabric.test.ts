@@ -127,7 +127,7 @@ describe("nothing to do", () => {
 });
 
 describe("a change", () => {
-  test("of a peer's log level replaces that container only, keeps its ledger and logs in nowhere else", async () => {
+  test("of a peer's log level replaces that container only, keeps its ledger and logs in only there and where the revision is stored", async () => {
     const before = await containers(stack.name);
     const loggedIn = await logins();
     await stack.configure((config) => {
@@ -137,7 +137,7 @@ describe("a change", () => {
     const { summary } = await stack.up();
     expect(summary.replaced).toBe(1);
     expect(changed(before, await containers(stack.name))).toEqual(["peer0.org1.example.com"]);
-    expect(newLogins(loggedIn, await logins())).toEqual({ p1: 1 });
+    expect(newLogins(loggedIn, await logins())).toEqual({ p1: 1, zk1: 2, zk2: 2, zk3: 2 });
     expect(values(await verify())).toEqual(three(9, 21));
   });
 

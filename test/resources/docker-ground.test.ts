@@ -24,8 +24,15 @@ beforeAll(async () => {
     const parent = new pulumi.ComponentResource("test:Package", "package");
     const ground = new DockerGround(
       {
-        stack: { plan, secrets: new Map(), previous: [], images: Object.values(imageOf).map(image) },
+        stack: {
+          plan,
+          secrets: new Map(),
+          images: Object.values(imageOf).map(image),
+          previous: [],
+          record: { digest: "", identities: [], imageIds: {} },
+        },
         founded: (id) => id,
+        revision: () => new pulumi.ComponentResource("test:Revision", "revision", {}, { parent }),
       },
       { name: "network" },
     );

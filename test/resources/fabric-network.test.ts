@@ -123,11 +123,15 @@ describe("data", () => {
       expect([name, retainOnDelete, protect]).toEqual([name, true, false]);
   });
 
-  test("goes when the stack is destroyed: the teardown lies below all that runs and above the servers", () => {
+  test("goes when the stack is destroyed: the teardown is deleted last, and depends on no server or key", () => {
     const { inputs, dependsOn } = named("fabric-teardown");
     expect(inputs).toMatchObject({ delete: "node steps/run.mjs teardown" });
     expect(inputs).not.toHaveProperty("create");
-    expect(dependsOn.filter((name) => name.endsWith("-prepare"))).toHaveLength(13);
+    expect(dependsOn).toEqual(["fabric-id", "revision-publish"]);
+    expect(named("revision-publish").dependsOn).toEqual(["fabric-id", "revision"]);
+    expect(named("revision").dependsOn).toEqual(["fabric-id"]);
+    const servers = all.filter(({ type }) => type === "consortium:server:Server");
+    expect(servers.filter((one) => one.dependsOn.includes("fabric-teardown"))).toHaveLength(13);
     const environment = inputs.environment as { readonly CONSORTIUM_STEP: string };
     expect(JSON.parse(environment.CONSORTIUM_STEP)).toMatchObject({
       stack: "test",
@@ -135,7 +139,9 @@ describe("data", () => {
       data: "delete",
     });
     const below = new Set(
-      all.filter((one) => one.dependsOn.includes("fabric-teardown")).map(({ name }) => name),
+      all
+        .filter((one) => one.dependsOn.includes("fabric-teardown") && !servers.includes(one))
+        .map(({ name }) => name),
     );
     expect([...below].sort()).toEqual([
       "test-bar.org5.example.com-ledger",

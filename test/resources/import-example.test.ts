@@ -45,6 +45,8 @@ test("a network without Fabric stands in the component with what belongs to the 
     "network-id",
     "network-teardown",
     "preflight",
+    "revision",
+    "revision-publish",
   ]);
   expect(below.flatMap(({ aliases }) => aliases)).toEqual([]);
 });

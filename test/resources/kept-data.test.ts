@@ -45,6 +45,8 @@ test("with data: keep nothing that is protected holds a container", () => {
   };
   for (const one of all) if (one.protect) follow(one);
   const held = [...seen].map(({ name }) => name);
-  expect(held).toEqual(expect.arrayContaining(["fabric-teardown", "kafka", "k1-docker", "k1-prepare"]));
+  expect(held).toEqual(
+    expect.arrayContaining(["fabric-teardown", "revision", "kafka", "k1-docker", "k1-prepare"]),
+  );
   expect([...seen].filter(({ type }) => type.endsWith(":Container")).map(({ name }) => name)).toEqual([]);
 });

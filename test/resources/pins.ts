@@ -39,10 +39,11 @@ export function pinsOf(registered: readonly Registration[], temporary: readonly 
   return stringify(Object.fromEntries(pins), { lineWidth: 0 });
 }
 
-function pinOf({ inputs }: Registration, temporary: readonly string[]): string {
+function pinOf({ name, inputs }: Registration, temporary: readonly string[]): string {
   const text = temporary.reduce(
     (known, path) => known.replaceAll(path, "TEMPORARY"),
-    canonical(revealed(inputs)),
+    // The revision's digest covers the whole plan, temporary paths included. The other pins say what changed.
+    canonical(revealed(inputs)).replace(name === "revision" ? /digest\W+\w+/ : "", ""),
   );
   const spec = /\{"label":"consortium.spec","value":"([0-9a-f]+)"\}/.exec(text)?.[1];
   return [sha256(text).slice(0, 16), ...(spec === undefined ? [] : [`spec ${spec}`])].join(" ");

@@ -64,7 +64,13 @@ beforeAll(async () => {
     servers: [...new Set(plan.services.filter(({ image }) => image === name).map(({ server }) => server))],
   }));
   all = await underMocks("prod", async () => {
-    const made = makeNetworks({ plan, images, previous: [], secrets: planned.secrets });
+    const made = makeNetworks({
+      previous: [],
+      record: { digest: "", identities: [], imageIds: {} },
+      plan,
+      images,
+      secrets: planned.secrets,
+    });
     outputs = { endpoints: made.endpoints, byHand: made.byHand, versions: made.versions };
   });
 }, 60_000);

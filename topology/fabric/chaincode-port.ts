@@ -1,5 +1,9 @@
 import type { ChaincodeSettings } from "../../config/fabric/schema.js";
+import type { Finding } from "../../config/findings.js";
+import { storedSteps } from "../model/state.js";
+import type { StoredResource } from "../model/stored-resource.js";
 import { sha256 } from "../sha256.js";
+import type { PlannedChaincode } from "./types.js";
 
 /** 21000 to 29999: hardly a service listens there, and Linux gives ports from 32768 on to outgoing connections. */
 const range = { first: 21_000, count: 9_000 };
@@ -16,4 +20,36 @@ const range = { first: 21_000, count: 9_000 };
 export function chaincodePort({ port, sequence }: ChaincodeSettings, runs: object): number {
   if (port !== undefined) return sequence % 2 === 1 ? port : port + 1;
   return range.first + (Number.parseInt(sha256(JSON.stringify(runs)).slice(0, 8), 16) % range.count);
+}
+
+type Approval = Pick<PlannedChaincode, "channel" | "port" | "build"> & {
+  readonly chaincode: { readonly name: string };
+};
+
+/** Errors for new builds that would take the port, and so the containers, of an approved build. */
+export function replacedInPlace(
+  chaincodes: readonly PlannedChaincode[],
+  state: readonly StoredResource[],
+): Finding[] {
+  const approvals = storedSteps<Approval>(state, "approve-chaincode");
+  return chaincodes
+    .filter(({ channel, name, port, build }) =>
+      approvals.some(
+        ({ spec }) =>
+          spec.channel === channel &&
+          spec.chaincode.name === name &&
+          spec.port === port &&
+          spec.build !== build,
+      ),
+    )
+    .map(({ channel, name, port }) => ({
+      path: `fabric.channels.${channel}.chaincodes.${name}.port`,
+      rule: "chaincode-in-place",
+      severity: "error",
+      message:
+        "the new image, version or env would replace the serving containers before it has started once",
+      found: String(port),
+      allowed: "a port that the serving version does not use",
+      remedy: "if `port` is set, remove it or raise `sequence` by one; otherwise set it to a free port",
+    }));
 }

@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest";
 import { needsOf } from "../needs.js";
 import { planNetwork } from "../plan.js";
 import { settingsWith } from "../rules/testing/stack.js";
+import { replacedInPlace } from "./chaincode-port.js";
 import { hasFabric } from "./with-fabric.js";
 
 const reference = (digit: string) => `registry.example.com/mycc@sha256:${digit.repeat(64)}`;
@@ -101,4 +102,18 @@ test("a chaincode gets what Go, Node and Java read as a server, and its own envi
     CORE_PEER_LOCALMSPID: "Org1MSP",
     LEVEL: "debug",
   });
+});
+
+test.each([
+  { changes: { image: "other" }, errors: 1 },
+  { changes: { env: { LEVEL: "debug" } }, errors: 1 },
+  { changes: { image: "other", sequence: 2 }, errors: 0 },
+  { changes: { image: "other", port: undefined }, errors: 0 },
+  { changes: { memory: "1GiB" }, errors: 0 },
+])("a new build may not take the approved build's written port: $changes", ({ changes, errors }) => {
+  const { chaincode } = planned({ port: 9999 });
+  const environment = { CONSORTIUM_STEP: JSON.stringify({ ...chaincode, chaincode }) };
+  const outputs = { create: "node steps/run.mjs approve-chaincode", environment };
+  const next = planned({ port: 9999, ...changes }).chaincode;
+  expect(replacedInPlace([next], [{ urn: "", type: "", name: "", outputs }])).toHaveLength(errors);
 });

@@ -3,6 +3,7 @@ import { containerOf, limitsOf } from "../context.js";
 import type { PlannedBridge } from "../model/server.js";
 import type { Limits, PlannedService } from "../model/service.js";
 import { byName, defaultMspId, sortedEntries } from "../names.js";
+import { sha256 } from "../sha256.js";
 import { serverEnvironment } from "./chaincode-env.js";
 import { chaincodePort } from "./chaincode-port.js";
 import type { FabricContext } from "./context.js";
@@ -24,11 +25,14 @@ function planChaincode(
 ): PlannedChaincode {
   const { image, version, indexes } = settings;
   const label = `${name}_${version}`;
-  const port = chaincodePort(settings, {
+  const build = {
     ...{ channel, name, version },
     image: context.settings.images.references[image] ?? image,
     imageId: context.packages.imageIds?.[image],
     env: sortedEntries(settings.env),
+  };
+  const port = chaincodePort(settings, {
+    ...build,
     limits: limitsOfChaincode(context, settings),
     ...(Object.keys(indexes).length > 0 ? { indexes: sortedEntries(indexes) } : {}),
   });
@@ -49,6 +53,7 @@ function planChaincode(
     ...(settings.check ? { check: settings.check } : {}),
     collections: settings.collections,
     port,
+    build: sha256(JSON.stringify(build)).slice(0, 16),
     packageId: packaged.id,
     packageBase64: Buffer.from(packaged.bytes).toString("base64"),
     services: peers.map((peer) => serviceName({ channel, name, port }, settings, peer)),

@@ -1,7 +1,9 @@
 import type { NetworkKind } from "../kind.js";
 import { placedOn } from "../placed-on.js";
+import { replacedInPlace } from "./chaincode-port.js";
 import { engineRange } from "./engine-range.js";
 import { fabricFounding } from "./founding.js";
+import { fabricIdentities, storedOrganizations } from "./identities.js";
 import { imagesOf } from "./images.js";
 import { nameSpaces } from "./names.js";
 import { bftRules } from "./ordering/bft/quorum-rules.js";
@@ -36,6 +38,10 @@ export const fabricKind: NetworkKind = {
   phases: ["zookeeper", "kafka", "orderer", "couchdb", "peer", "chaincode"],
   quorums: [zookeeperRules, brokerRules, ordererRules, raftRules, bftRules, peerRules],
   founding: fabricFounding,
+  identities: ({ fabric }, plan) => (fabric ? fabricIdentities(fabric, plan) : []),
+  storedIdentities: storedOrganizations,
+  unsafeChanges: ({ networks: { fabric } }, state) =>
+    replacedInPlace(fabric?.channels.flatMap(({ chaincodes }) => chaincodes) ?? [], state),
   engines: ({ networks: { fabric } }) => fabric && engineRange(fabric.version, "service"),
   lifetime: ({ networks: { fabric } }) => fabric?.certificates,
   status: fabricStatus,

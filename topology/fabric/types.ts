@@ -32,6 +32,8 @@ export interface PlannedChaincode {
   readonly collections: readonly Readonly<Record<string, unknown>>[];
   /** Port of its servers, each on a loopback address of its peer. */
   readonly port: number;
+  /** Digest of its image, version and environment. */
+  readonly build: string;
   /** `label:sha256(package)`, known before anything runs. */
   readonly packageId: string;
   /** The package itself (tgz, reproducible), base64. */

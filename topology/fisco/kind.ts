@@ -2,6 +2,7 @@ import type { NetworkKind } from "../kind.js";
 import { placedOn } from "../placed-on.js";
 import { referenced, runRules } from "../rules/rule.js";
 import { fiscoFounding, fiscoFoundingRule } from "./founding.js";
+import { fiscoIdentities } from "./identities.js";
 import { certificateIdIn, certificateName } from "./material.js";
 import { placementsOf } from "./placements.js";
 import { fiscoPlanner } from "./plan.js";
@@ -62,6 +63,7 @@ export const fiscoKind: NetworkKind = {
   phases: ["fisco-node", "fisco-console"],
   quorums: [sealerRules],
   founding: fiscoFounding,
+  identities: (_settings, plan) => fiscoIdentities(plan),
   status: fiscoStatus,
   certificate(material) {
     const id = certificateIdIn(material);

@@ -3,6 +3,7 @@ import { formatPath } from "../../config/findings.js";
 import type { LoadedSettings } from "../../config/load.js";
 import { schemaRules } from "../../config/schema-rules.js";
 import { locate } from "../../config/servers.js";
+import { identityRule } from "../identities.js";
 import { imageRules } from "../images/catalogue.js";
 import type { Plan } from "../model/plan.js";
 import { kinds } from "../networks.js";
@@ -74,6 +75,7 @@ export const ruleGroups: readonly RuleGroup[] = [
   ...ofKinds,
   { title: "The plan that follows", rules: [...planRules, ...plannerRules] },
   { title: "Image archives, read by pulumi preview and up", rules: imageRules },
+  { title: "Changes to a deployed stack, checked by pulumi preview and up", rules: [identityRule] },
   { title: "The file and the schema", rules: schemaRules },
 ];
 

@@ -52,6 +52,18 @@ export const wefeKind: NetworkKind = {
   roles: wefeRoles,
   phases: ["wefe-data", "wefe-service", "wefe-follower", "wefe-website"],
   quorums: [],
+  identities: (_settings, { networks: { wefe } }) =>
+    [...(wefe?.union.kind === "placed" ? [wefe.union] : []), ...(wefe?.members ?? [])].map(
+      ({ side, name, server }) => ({
+        id: side === "union" ? "the union" : `member ${name}`,
+        path: side === "union" ? "wefe.union" : `wefe.members.${name}`,
+        fixed: { server },
+        traits: [`${side} on ${server}`],
+        within: [`server ${server}`],
+        reason: "it would start with empty databases",
+        instead: "if its server is lost, see docs/teardown.md",
+      }),
+    ),
   needs: ({ networks: { wefe }, services }, server) => wefe && wefeNeedsOf(wefe, services, server),
   preflight({ services, networks: { wefe } }, server) {
     const ours = services.some(

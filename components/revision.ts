@@ -1,0 +1,107 @@
+import * as pulumi from "@pulumi/pulumi";
+import { messageOf } from "../hosts/ssh/errors.js";
+import { stepServer } from "../steps/gates/member.js";
+import { containerSpecV1 } from "../topology/container-spec.js";
+import type { DeploymentRecord } from "../topology/deployed.js";
+import type { ResolvedImage } from "../topology/images/catalogue.js";
+import type { Plan } from "../topology/model/plan.js";
+import { networkIdIn, storedSteps } from "../topology/model/state.js";
+import type { StoredResource } from "../topology/model/stored-resource.js";
+import { sha256 } from "../topology/sha256.js";
+import { runStep } from "./quorum/run-step.js";
+import { step } from "./step.js";
+
+/** Only three servers store the revision, so that a small change does not connect to all of them. */
+function storesOf({ stack, quorums, servers, cluster }: Plan) {
+  const members = quorums.flatMap((quorum) => quorum.members);
+  const preferred = members.flatMap(({ server }) => servers.filter(({ name }) => name === server));
+  return {
+    stack,
+    servers: [...new Set([...preferred, ...servers])].slice(0, 3).map(stepServer),
+    cluster: cluster?.target,
+  };
+}
+
+/** Changes with everything that the stack file and the images decide. */
+export function planDigest(plan: Plan, images: readonly ResolvedImage[]): string {
+  const { data, cluster, networks, servers, services } = plan;
+  const parts = [
+    data,
+    cluster,
+    networks,
+    servers.map(stepServer),
+    services.map(containerSpecV1),
+    images.map(({ reference }) => reference),
+  ];
+  return sha256(JSON.stringify(parts)).slice(0, 16);
+}
+
+/**
+ * Refuses a stale state before the first resource is registered. Previews and updates of an unchanged plan open no connection.
+ * @throws pulumi.RunError
+ */
+export async function refuseStaleState(
+  plan: Plan,
+  digest: string,
+  state: readonly StoredResource[],
+): Promise<void> {
+  const [last] = storedSteps<DeploymentRecord>(state, "revision");
+  const network = networkIdIn(state);
+  if (pulumi.runtime.isDryRun() || network === undefined || last?.spec.digest === digest) return;
+  const spec = { ...storesOf(plan), network, revision: last?.stdout };
+  await runStep({ step: "check-revision", spec }).catch((error: unknown) => {
+    throw new pulumi.RunError(messageOf(error));
+  });
+}
+
+export interface RevisionArgs {
+  readonly plan: Plan;
+  readonly record: DeploymentRecord;
+  readonly network: pulumi.Output<string>;
+  /** Output of the preflight. */
+  readonly checked: pulumi.Output<string>;
+  /** Expiry dates. Renewals and new keys change the state without changing the plan. */
+  readonly certificates: pulumi.Output<unknown>;
+}
+
+/** Records an update in the state and on the network. @returns the resource that every change must wait for */
+export function revision(
+  { plan, record, network, checked, certificates }: RevisionArgs,
+  opts: pulumi.CustomResourceOptions,
+): pulumi.Resource {
+  const stores = { ...storesOf(plan), network };
+  const digest = certificates.apply((dates) => sha256(JSON.stringify(dates)).slice(0, 16));
+  const issued = pulumi.output(withoutDependency(digest)).apply((known) => pulumi.output(known ?? digest));
+  const next = step(
+    "revision",
+    { step: "revision", spec: { ...stores, ...record, issued }, previousResult: "in PULUMI_COMMAND_STDOUT" },
+    { ...opts, dependsOn: onlyAfter(checked) },
+  );
+  return step(
+    "revision-publish",
+    { step: "publish-revision", spec: { ...stores, revision: next.stdout } },
+    opts,
+  );
+}
+
+/**
+ * A `dependsOn` that waits for an output but records no dependency, so that `destroy --target-dependents` does not follow it.
+ * Rejects if the output's resource failed under `--continue-on-error`.
+ */
+export async function onlyAfter(output: pulumi.Output<string>): Promise<pulumi.Resource[]> {
+  if ((await withoutDependency(output)) === undefined && !pulumi.runtime.isDryRun())
+    throw new pulumi.RunError("the update stops because an earlier step failed or was not targeted");
+  return [];
+}
+
+/** The value of an output; undefined while it is unknown. */
+async function withoutDependency(output: pulumi.Output<string>): Promise<string | undefined> {
+  let value: string | undefined;
+  // Unlike `apply`, `isSecret` also settles for an unknown output.
+  await pulumi.isSecret(
+    output.apply((known) => {
+      value = known;
+    }),
+  );
+  return value;
+}

@@ -1,0 +1,42 @@
+import { messageOf } from "../hosts/ssh/errors.js";
+import { type RevisionSpec, requireCurrent, StaleStateError, withRevisionStores } from "../steps/revision.js";
+import type { Plan } from "../topology/model/plan.js";
+import { storedSteps } from "../topology/model/state.js";
+import { exportState, type StackPlace } from "./place.js";
+import { networkOf, type StateExport } from "./state.js";
+import { UsageError } from "./verb.js";
+
+/**
+ * The stack's state, for commands that change something based on it.
+ * @throws StaleStateError if the network was updated from a newer one; UsageError if that cannot be checked
+ */
+export async function currentState(place: StackPlace, plan: Plan): Promise<StateExport> {
+  const state = await exportState(place);
+  const spec = revisionSpec(plan, state);
+  if (spec)
+    await withRevisionStores(spec, (stores) => requireCurrent(spec, stores)).catch((error: unknown) => {
+      throw error instanceof StaleStateError ? error : new UsageError(messageOf(error));
+    });
+  return state;
+}
+
+/** Deletes the network's revision, so that this state counts as current. @throws Error unless every server answers */
+export async function acceptStaleState(plan: Plan, state: StateExport): Promise<void> {
+  const spec = revisionSpec(plan, state);
+  if (!spec) return;
+  await withRevisionStores(spec, (stores) =>
+    Promise.all(
+      stores.map(async (store) => {
+        if ((await store.read()).network === spec.network) await store.write(undefined);
+      }),
+    ),
+  );
+}
+
+function revisionSpec({ stack, servers, cluster }: Plan, state: StateExport): RevisionSpec | undefined {
+  const network = networkOf(state);
+  const [last] = storedSteps(state.deployment?.resources ?? [], "revision");
+  return network === undefined
+    ? undefined
+    : { stack, network, servers, cluster: cluster?.target, revision: last?.stdout };
+}

@@ -1,0 +1,120 @@
+import { describe, expect, test } from "vitest";
+import { loadStack } from "../config/load.js";
+import { checkStack } from "./check.js";
+import { deployedIdentities, plannedIdentities } from "./deployed.js";
+import { identityChanges } from "./identities.js";
+import type { StoredResource } from "./model/stored-resource.js";
+import { bigServer, stackWith } from "./rules/testing/stack.js";
+import { fixturePackage, wefeStack } from "./wefe/testing/stack.js";
+
+const packages = { wefe: await fixturePackage() };
+
+/** The identities of a stack after a text replacement in its JSON. */
+function identitiesOf(stack: object, from = "", to = "") {
+  expect(JSON.stringify(stack)).toContain(from);
+  const raw = JSON.parse(JSON.stringify(stack).replaceAll(from, to));
+  const { good, findings } = checkStack(loadStack(raw, { stack: "test", directory: "/" }), packages);
+  if (!good) throw new Error(JSON.stringify(findings));
+  return plannedIdentities(good.settings, good.plan);
+}
+
+const stored = (step: string, spec: object): StoredResource => ({
+  urn: step,
+  name: step,
+  type: "command:local:Command",
+  outputs: { create: `node steps/run.mjs ${step}`, environment: { CONSORTIUM_STEP: JSON.stringify(spec) } },
+});
+const server = (name: string) => ({ urn: name, name, type: "consortium:server:Server", outputs: {} });
+const stateOf = (stack: { readonly servers?: unknown }) => [
+  stored("revision", { identities: identitiesOf(stack) }),
+  ...Object.keys(stack.servers ?? {}).map(server),
+];
+const refused = (
+  stack: object,
+  from: string,
+  to: string,
+  state: readonly StoredResource[] = stateOf(stack),
+) =>
+  identityChanges(deployedIdentities(state), identitiesOf(stack, from, to))
+    .map(({ path }) => path)
+    .join(", ");
+
+const fabric = (changes: Record<string, unknown> = {}) =>
+  stackWith({
+    tier: "trial",
+    "servers.spare": bigServer("198.51.100.90"),
+    "servers.o1": bigServer("198.51.100.91"),
+    "servers.o4": bigServer("198.51.100.94"),
+    "fabric.ordering.orderers.orderer3": "o4",
+    "fabric.ordering.organization": { name: "Ord", mspId: "OrdMSP", domain: "ord.example.com" },
+    ...changes,
+  });
+const raft = fabric({ "fabric.ordering.type": "etcdraft" });
+const onServers = {
+  kafka: fabric(),
+  raft,
+  bft: fabric({ "fabric.ordering.type": "BFT", "fabric.version": "3.1" }),
+};
+const cluster = { ...raft, servers: undefined, cluster: { context: "test", namespace: "ledger" } };
+
+describe.each(Object.entries({ ...onServers, cluster }))("%s", (_name, stack) => {
+  test.each([
+    ['"Ord"', '"Ords"', "fabric.ordering.organization"],
+    ["OrdMSP", "OtherMSP", "fabric.ordering.organization.mspId"],
+    ["ord.example", "other.example", "fabric.ordering.organization.domain"],
+    ["Org5", "Org6", "fabric.organizations.Org6"],
+    ["org5.example", "org6.example", "fabric.organizations.Org5.domain"],
+    ["foo27", "foo28", "fabric.organizations.Org5.peers.foo28"],
+    ["orderer0", "orderer9", "fabric.ordering.orderers.orderer9"],
+    [':"o1"', ':{"server":"o1","port":8050}', "fabric.ordering.orderers.orderer0.port"],
+    ['"foo27":"p2",', "", ""],
+    ['"foo27":"p2"', '"foo27":"p2","new":"spare"', ""],
+  ])("%s → %s is refused at: %j", (from, to, path) => expect(refused(stack, from, to)).toBe(path));
+});
+
+describe.each(Object.entries(onServers))("%s on servers", (_name, stack) => {
+  test.each([
+    ["100.91", "100.99", "servers.o1.address"],
+    ["100.21", "100.99", "servers.p1.address"],
+    ['"o1"', '"o9"', "servers.o9"],
+    ['"foo27":"p2"', '"foo27":"spare"', "fabric.organizations.Org5.peers.foo27.server"],
+    ['"foo27":"p2"', '"new":"spare"', ""],
+  ])("%s → %s is refused at: %j", (from, to, path) => expect(refused(stack, from, to)).toBe(path));
+});
+
+const agencies = { a: { nodes: { n0: "o1", n1: "o2" } }, bank: { nodes: { n2: "o3", n3: "o4" } } };
+const fisco = { ...raft, fabric: undefined, fisco: { version: "2.9.1", agencies } };
+const wefe = wefeStack({}, { images: { archives: "images" } });
+
+test.each([
+  ['"ledger"', '"other"', "cluster.namespace", cluster],
+  ["100.11", "100.99", "servers.zk1.address", fabric()],
+  ["kafka4", "kafka9", "fabric.ordering.kafka.kafka9", fabric()],
+  ['"bank"', '"banks"', "fisco.agencies.banks", fisco],
+  ['"n3"', '"n4"', "fisco.agencies.bank.nodes.n4", fisco],
+  ["100.91", "100.99", "servers.o1.address", fisco],
+  ["alpha", "alfa", "wefe.members.alfa", wefe],
+  [':"m1"', ':"m2"', "wefe.members.alpha.server", wefe],
+])("%s → %s is refused at: %j", (from, to, path, stack) => expect(refused(stack, from, to)).toBe(path));
+
+test("a peer may leave a forgotten server, but an orderer keeps its address", () => {
+  const state = stateOf(raft).filter(({ name }) => name !== "p2" && name !== "o1");
+  expect(refused(raft, '"foo27":"p2"', '"foo27":"spare"', state)).toBe("");
+  expect(refused(raft, "100.91", "100.99", state)).toBe("servers.o1.address");
+});
+
+test("a state without a record is checked by its gates and CAs", () => {
+  const members = [
+    { name: "orderer0.ord.example.com", port: 7050, server: { name: "o1", address: "198.51.100.91" } },
+  ];
+  const type = "tls:index/selfSignedCert:SelfSignedCert";
+  const urn = `consortium:fabric:Organization$consortium:pki:Authority$${type}::Ord-tlsca-cert`;
+  const state = [
+    server("o1"),
+    stored("formed", { quorum: { kind: "raft", members } }),
+    { urn, type, name: "Ord-tlsca-cert", outputs: { subject: { organization: "ord.example.com" } } },
+  ];
+  expect(refused(raft, "", "", state)).toBe("");
+  expect(refused(raft, '"Ord"', '"Ords"', state)).toBe("fabric.ordering.organization");
+  expect(refused(raft, "100.91", "100.99", state)).toBe("servers.o1.address");
+});

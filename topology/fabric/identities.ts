@@ -1,0 +1,63 @@
+import type { FabricSettings } from "../../config/fabric/schema.js";
+import { formatPath } from "../../config/findings.js";
+import { type Identity, memberIdentity, type PlannedIdentity } from "../identities.js";
+import type { Plan } from "../model/plan.js";
+import type { StoredResource } from "../model/stored-resource.js";
+import { nodeName } from "../names.js";
+import { clustersOf } from "./ordering/clusters.js";
+import { everyOrganization } from "./organizations.js";
+
+const inTwoUpdates = (what: string) =>
+  `to replace it, add another ${what} and remove this one in two separate updates`;
+
+/** The organisations and nodes of a Fabric network. */
+export function fabricIdentities(fabric: FabricSettings, plan: Plan): PlannedIdentity[] {
+  const organizations = everyOrganization(fabric).flatMap(({ name, mspId, domain, path, nodes }) => [
+    {
+      id: `organisation ${name}`,
+      path: formatPath(["fabric", ...path]),
+      fixed: { mspId, domain },
+      traits: [`MSP ${mspId}`, `domain ${domain}`, formatPath(path)],
+      within: [],
+      reason: "the channels trust its CAs under its current name, MSP ID and domain",
+      instead: inTwoUpdates("organisation"),
+    },
+    ...nodes.map((node) =>
+      memberIdentity(plan, nodeName(node.name, domain), {
+        path: formatPath(["fabric", ...node.path]),
+        within: [`organisation ${name}`],
+        instead: inTwoUpdates(node.role),
+        ...(node.role === "orderer"
+          ? {
+              ports: { port: "grpc" },
+              reason: "the channels hold its endpoint, and its server holds its ledger",
+            }
+          : {
+              ports: {},
+              reason: "its certificates, ledger and private data are bound to its name and server",
+            }),
+      }),
+    ),
+  ]);
+  const messaging = clustersOf(fabric.ordering).flatMap(([role, members]) =>
+    Object.keys(members).map((name) =>
+      memberIdentity(plan, name, {
+        path: formatPath(["fabric", "ordering", role, name]),
+        within: [],
+        ports: { port: "client" },
+        reason: "the running members dial its current endpoint, and its server holds its data",
+        instead: "a new machine can take over the old address (docs/teardown.md)",
+      }),
+    ),
+  );
+  return [...organizations, ...messaging];
+}
+
+/** The organisations that have a CA in the state. */
+export function storedOrganizations(state: readonly StoredResource[]): Identity[] {
+  return state.flatMap(({ urn, outputs }) => {
+    const name = /:Organization\$.*:SelfSignedCert::(.+)-tlsca-cert$/.exec(urn)?.[1];
+    const traits = [`domain ${Object(outputs.subject).organization}`];
+    return name === undefined ? [] : [{ id: `organisation ${name}`, fixed: {}, traits }];
+  });
+}

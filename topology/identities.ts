@@ -1,0 +1,135 @@
+import type { Finding, RuleDescription } from "../config/findings.js";
+import type { Plan } from "./model/plan.js";
+import { groundOf } from "./placement/addresses.js";
+
+/** Something deployed whose keys, data or channel entries are bound to its name. Stored in the state. */
+export interface Identity {
+  /** Type and name, e.g. `node peer0.org1.example.com`. */
+  readonly id: string;
+  /** Values that cannot change while it exists, by setting. */
+  readonly fixed: Readonly<Record<string, string>>;
+  /** What a rename leaves as it is. A removed and an added identity that share one of these are a rename. */
+  readonly traits: readonly string[];
+}
+
+/** An identity in the stack file. */
+export interface PlannedIdentity extends Identity {
+  readonly path: string;
+  /** IDs of the identities that it is part of. Their errors hide its own. */
+  readonly within: readonly string[];
+  /** Why it cannot change. */
+  readonly reason: string;
+  /** The supported way to the same goal. */
+  readonly instead: string;
+}
+
+export const identityRule = {
+  id: "identity-changed",
+  severity: "error",
+  holds: "deployed organisations, nodes and servers keep their names, and nodes keep their addresses",
+  source: "own: keys and volumes are stored by name, and the other members dial the old address",
+} as const satisfies RuleDescription;
+
+const target = "deployment target";
+
+/** The deployment target and the servers. */
+export function targetIdentities(plan: Plan): PlannedIdentity[] {
+  return [
+    {
+      id: target,
+      path: "cluster",
+      fixed: { namespace: groundOf(plan) ?? "servers" },
+      traits: [],
+      within: [],
+      reason: "a running network cannot move",
+      instead: "deploy the other network in a stack of its own",
+    },
+    ...plan.servers.map(({ name, address }) => ({
+      id: `server ${name}`,
+      path: `servers.${name}`,
+      fixed: {},
+      traits: [`address ${address}`],
+      within: [],
+      reason: "the state holds its containers and volumes under its name",
+      instead: "the name need not match the machine's host name",
+    })),
+  ];
+}
+
+/** The trait of a quorum member. @param server undefined on a cluster */
+export function memberTrait(quorumKind: string, server: string | undefined): string {
+  return `${quorumKind} on ${server ?? "the cluster"}`;
+}
+
+/**
+ * The identity of a quorum member.
+ * @param ports the ports that cannot change, as setting → planned port name
+ */
+export function memberIdentity(
+  plan: Plan,
+  name: string,
+  {
+    ports,
+    address = "fixed",
+    within,
+    ...rest
+  }: Omit<PlannedIdentity, keyof Identity> & {
+    readonly ports: Readonly<Record<string, string>>;
+    readonly address?: "fixed" | "free";
+  },
+): PlannedIdentity {
+  const service = plan.services.find((one) => one.name === name);
+  const quorum = plan.quorums.find(({ members }) => members.some((one) => one.name === name));
+  if (!service || !quorum) throw new Error(`${name} is not a member of a quorum`);
+  const server = plan.servers.find((one) => one.name === service.server);
+  const fixed: Record<string, string> = server ? { server: server.name } : {};
+  if (server && address === "fixed") fixed.address = server.address;
+  for (const [setting, port] of Object.entries(ports)) {
+    fixed[setting] = String(service.ports.find((one) => one.name === port)?.port);
+  }
+  return {
+    ...rest,
+    id: `node ${name}`,
+    fixed,
+    traits: [memberTrait(quorum.kind, server?.name)],
+    within: [...within, target, `server ${service.server}`],
+  };
+}
+
+/** Returns one error for each rename and for each change of a fixed value. Additions and removals pass. */
+export function identityChanges(
+  deployed: readonly Identity[],
+  planned: readonly PlannedIdentity[],
+): Finding[] {
+  const removed = new Set(deployed.filter(({ id }) => !planned.some((one) => one.id === id)));
+  const errors = new Map<string, Finding>();
+  for (const { id, path, fixed, traits, reason, instead } of planned) {
+    const refuse = (at: string, change: string, found: string, allowed: string) =>
+      errors.set(id, {
+        path: at,
+        rule: identityRule.id,
+        severity: identityRule.severity,
+        message: `${change}: ${reason}`,
+        found,
+        allowed,
+        remedy: `restore ${allowed}; ${instead}`,
+      });
+    const before = deployed.find((one) => one.id === id);
+    if (before) {
+      const changed = Object.entries(before.fixed).find(([key, value]) => (fixed[key] ?? value) !== value);
+      if (!changed) continue;
+      const [key, value] = changed;
+      const owner = key === "address" ? `servers.${fixed.server}` : path;
+      refuse(`${owner}.${key}`, `the ${key} of ${id} cannot change`, fixed[key] ?? "", value);
+    } else {
+      const old = [...removed].find((one) => one.traits.some((trait) => traits.includes(trait)));
+      if (!old) continue;
+      removed.delete(old);
+      refuse(path, `${old.id} cannot be renamed`, id, old.id);
+    }
+  }
+  const causes = planned.flatMap(({ id, within }) =>
+    within.some((outer) => errors.has(outer)) ? [] : (errors.get(id) ?? []),
+  );
+  return causes.filter((one) => causes.find(({ path }) => path === one.path) === one);
+}
