@@ -1,13 +1,19 @@
+import { randomBytes } from "node:crypto";
 import { dialledOrderers } from "../ops/fabric/dialled-orderers.js";
 import { watched } from "../ops/site.js";
 import { OrdererClient } from "../steps/fabric/orderer-client.js";
 import { observe } from "../steps/gates/observe.js";
 import {
   type ChannelConfig,
+  configOf,
+  configSignature,
+  configUpdate,
   readBlock,
   readChannelConfig,
   type SigningIdentity,
+  updateEnvelope,
 } from "../topology/fabric/blocks/index.js";
+import type { Edit } from "../topology/fabric/blocks/testing/edits.js";
 import { ordererQuorum } from "../topology/fabric/ordering/orderer.js";
 import type { Plan } from "../topology/model/plan.js";
 import type { PlannedQuorum } from "../topology/model/quorum.js";
@@ -66,5 +72,20 @@ export function leadingOrderer(bed: Bed): Promise<string> {
     const leader = leaderOf(quorum, await observe(quorum, site.reach));
     if (leader === undefined) throw new Error("no orderer leads");
     return leader;
+  });
+}
+
+/** Updates `mychannel` without the stack, signed by all admins. */
+export async function updateByHand(bed: Bed, edit: Edit): Promise<void> {
+  await atEachOrderer(bed, async (client, admins) => {
+    if (!client.orderer.name.startsWith("orderer0")) return;
+    const { root } = configOf(given(await client.configBlock("mychannel")));
+    const to = root.cloneMessage();
+    edit(to);
+    const update = configUpdate("mychannel", root, to);
+    if (!update) return;
+    const signatures = admins.map((admin) => configSignature(update, admin, randomBytes(24)));
+    const refused = await client.update("mychannel", updateEnvelope(update, signatures));
+    if (refused) throw new Error(refused.info);
   });
 }

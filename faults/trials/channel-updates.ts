@@ -1,33 +1,18 @@
-import { randomBytes } from "node:crypto";
 import { orderer } from "@hyperledger/fabric-protos";
-import {
-  configOf,
-  configSignature,
-  configUpdate,
-  updateEnvelope,
-} from "../../topology/fabric/blocks/index.js";
 import { editMsp, groupAt } from "../../topology/fabric/blocks/testing/edits.js";
 import { organization } from "../../topology/fabric/blocks/testing/network.js";
 import type { Bed } from "../bed.js";
 import { batchChanged } from "../changes.js";
-import { atEachOrderer, configurations, given } from "../orderers.js";
+import { configurations, updateByHand } from "../orderers.js";
 import type { Trial } from "../trial.js";
 
 /** Sets the batch timeout to 1s and adds a foreign root CA to Org1, past the stack. */
 function changeByHand(bed: Bed): Promise<unknown> {
-  return atEachOrderer(bed, async (client, admins) => {
-    if (!client.orderer.name.startsWith("orderer0")) return;
-    const { root } = configOf(given(await client.configBlock("mychannel")));
-    const to = root.cloneMessage();
+  return updateByHand(bed, (to) => {
     const timeout = new orderer.BatchTimeout();
     timeout.setTimeout("1s");
     groupAt(to, "Orderer").getValuesMap().get("BatchTimeout")?.setValue(timeout.serializeBinary());
     editMsp((msp) => msp.addRootCerts(Buffer.from(organization("Org5MSP").caCertificate)))(to);
-    const update = configUpdate("mychannel", root, to);
-    if (!update) return;
-    const signatures = admins.map((admin) => configSignature(update, admin, randomBytes(24)));
-    const refused = await client.update("mychannel", updateEnvelope(update, signatures));
-    if (refused) throw new Error(refused.info);
   });
 }
 
