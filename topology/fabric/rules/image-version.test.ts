@@ -12,14 +12,20 @@ test.each([
   { image: "fabric-orderer", reference: "registry.example.com/fabric-orderer", ok: true },
   { image: "fabric-orderer", reference: "registry.example.com/fabric-orderer:approved", ok: true },
   { image: "fabric-peer", reference: "registry.example.com:5000/our-peer:1.0", ok: true },
-  { image: "fabric-kafka", reference: "registry.example.com/fabric-kafka:0.4.22", ok: true },
+  { image: "fabric-kafka", reference: "registry.example.com/fabric-kafka:0.4.22", tls: false, ok: true },
+  { image: "fabric-kafka", reference: "registry.example.com/fabric-kafka:0.4.22", ok: false },
+  { image: "fabric-zookeeper", reference: "registry.example.com/fabric-zookeeper:0.4.22", ok: false },
+  { image: "fabric-zookeeper", reference: "registry.example.com/fabric-zookeeper:3.8.4", ok: true },
   { image: "fabric-kafka", reference: "registry.example.com/kafka:3.9.1", ok: true },
   { image: "fabric-kafka", reference: "registry.example.com/kafka:4.0.0", ok: false },
   { image: "fabric-kafka", reference: "registry.example.com/cp-kafka:5.3.1", ok: true },
   { image: "fabric-kafka", reference: "registry.example.com/cp-kafka:8.0.0", ok: false },
   { image: "couchdb", reference: "registry.example.com/couchdb:3.4.2", ok: true },
   { image: "couchdb", reference: "registry.example.com/couchdb:2.3.1", ok: false },
-])("$reference as $image for Fabric 2.5 fits: $ok", ({ image, reference, ok }) => {
-  const stack = settingsWith({ "images.references": { [image]: `${reference}${digest}` } }) as FabricStack;
+])("$reference as $image for Fabric 2.5 fits: $ok", ({ image, reference, tls = true, ok }) => {
+  const stack = settingsWith({
+    "fabric.ordering.tls": tls,
+    "images.references": { [image]: `${reference}${digest}` },
+  }) as FabricStack;
   expect(pathsOf(imageVersion, stack)).toEqual(ok ? [] : [`images.references.${image}`]);
 });

@@ -1,5 +1,6 @@
 import type { FabricSettings } from "../../../config/fabric/schema.js";
 import type { Rule } from "../../rules/rule.js";
+import { speaksTls } from "../ordering/kafka/messaging.js";
 import type { FabricStack } from "./stack.js";
 
 /** Which versions a reference's tag may name. Applies only where the repository's tags number the product itself. */
@@ -19,6 +20,16 @@ const ofFabric = (image: string): Expectation => ({
   allowed: (fabric) => `a tag of Fabric ${fabric}, as fabric.version says`,
 });
 
+/** Hyperledger's last Kafka and ZooKeeper images are tagged 0.4.x. */
+const isNotHyperledgerBaseImage = ([major, minor]: readonly number[]) => major !== 0 || minor !== 4;
+
+const kafkaWithTls: Expectation = {
+  image: "fabric-kafka",
+  repository: "fabric-kafka",
+  fits: isNotHyperledgerBaseImage,
+  allowed: () => "apache/kafka:3.9.1; Hyperledger's image is Kafka 1.0, and TLS needs 2.7 or later",
+};
+
 const expectations: readonly Expectation[] = [
   ofFabric("fabric-orderer"),
   ofFabric("fabric-peer"),
@@ -37,6 +48,12 @@ const expectations: readonly Expectation[] = [
       "Confluent Platform before 8.0, whose Kafka 4.0 dropped ZooKeeper and the orderers' protocol",
   },
   {
+    image: "fabric-zookeeper",
+    repository: "fabric-zookeeper",
+    fits: isNotHyperledgerBaseImage,
+    allowed: () => "zookeeper:3.8; Hyperledger's image is ZooKeeper 3.4, which cannot read our configuration",
+  },
+  {
     image: "couchdb",
     repository: "couchdb",
     fits: ([major = 0]) => major === 3,
@@ -50,23 +67,26 @@ export const imageVersion: Rule<FabricStack> = {
   severity: "error",
   holds: "where an image's tag names a version, it is one that the network runs on",
   source: "Fabric release notes (its tested CouchDB versions); Kafka 4.0 compatibility notes",
-  check({ images, fabric }, at) {
-    return expectations.flatMap(({ image, repository, fits, allowed }) => {
-      const reference = images.references[image];
-      const [, name, tag] = /(?:^|\/)([^/:@]+):([^@]+)@/.exec(reference ?? "") ?? [];
-      const version = /^v?(\d+)\.(\d+)/
-        .exec(tag ?? "")
-        ?.slice(1)
-        .map(Number);
-      if (name !== repository || version === undefined || fits(version, fabric.version)) return [];
-      return [
-        at(["images", "references", image], {
-          message: "an image of a version that does not fit",
-          found: `${name}:${tag}`,
-          allowed: allowed(fabric.version),
-          remedy: "name the fitting image; what runs is its digest, so change both",
-        }),
-      ];
-    });
+  check({ images, fabric, tier }, at) {
+    const tls = fabric.ordering.type === "kafka" && speaksTls(tier, fabric.ordering);
+    return [...expectations, ...(tls ? [kafkaWithTls] : [])].flatMap(
+      ({ image, repository, fits, allowed }) => {
+        const reference = images.references[image];
+        const [, name, tag] = /(?:^|\/)([^/:@]+):([^@]+)@/.exec(reference ?? "") ?? [];
+        const version = /^v?(\d+)\.(\d+)/
+          .exec(tag ?? "")
+          ?.slice(1)
+          .map(Number);
+        if (name !== repository || version === undefined || fits(version, fabric.version)) return [];
+        return [
+          at(["images", "references", image], {
+            message: "an image of a version that does not fit",
+            found: `${name}:${tag}`,
+            allowed: allowed(fabric.version),
+            remedy: "name the fitting image; what runs is its digest, so change both",
+          }),
+        ];
+      },
+    );
   },
 };
