@@ -119,8 +119,8 @@ config:
   #   consortium:images: { archives: images, registry: { server: o1 } }
   consortium:images:
     references:
-      fabric-zookeeper: docker.io/library/zookeeper:3.8@sha256:6db33b18a34c1fe943a191ffc0bae1510921c4afdcb5d784366f35a878d4949d
-      fabric-kafka: docker.io/apache/kafka:3.9.1@sha256:e62fe32b9339e3591551bf66f274edd38251b2485c07ac2cdce88c9e0c010238
+      fabric-zookeeper: library/zookeeper:3.8@sha256:6db33b18a34c1fe943a191ffc0bae1510921c4afdcb5d784366f35a878d4949d
+      fabric-kafka: apache/kafka:3.9.1@sha256:e62fe32b9339e3591551bf66f274edd38251b2485c07ac2cdce88c9e0c010238
       fabric-orderer: registry.example.com/consortium/fabric-orderer@sha256:08c102a2e47473de0b5da32a7ab2166186b21775ac8583a823dfb8e925ae05c9
       fabric-peer: registry.example.com/consortium/fabric-peer@sha256:c75063072e25beed5b45a2c0dae9aa6c3f5f7055cd5a0412052a30560edeb706
       mycc: registry.example.com/consortium/mycc@sha256:aa63125eaa43205ee86b9c50b7d38e4934f5e4520193eb0ed0db9efee33808c0

@@ -20,7 +20,14 @@ services:
     container: kafka-zookeeper3
     role: zookeeper
     image: .cache/images/fabric-zookeeper.tar
-    user: as the image says
+    command:
+      - java
+      - -Xms128m
+      - -Xmx256m
+      - -XX:+ExitOnOutOfMemoryError
+      - org.apache.zookeeper.server.quorum.QuorumPeerMain
+      - /etc/consortium/zoo.cfg
+    user: 0:0
     network: host
     restart: unless-stopped
     stopAfter: 30s
@@ -37,14 +44,19 @@ services:
       zookeeper1: 10.231.0.11
       zookeeper2: 10.231.0.12
       zookeeper3: 10.231.0.13
-    env:
-      JVMFLAGS: -Xms128m -Xmx256m
-      ZOO_4LW_COMMANDS_WHITELIST: srvr,mntr
-      ZOO_ADMINSERVER_ENABLED: "false"
-      ZOO_AUTOPURGE_PURGEINTERVAL: "1"
-      ZOO_AUTOPURGE_SNAPRETAINCOUNT: "3"
-      ZOO_MY_ID: "3"
-      ZOO_SERVERS: server.1=zookeeper1:2888:3888;10.231.0.11:2181 server.2=zookeeper2:2888:3888;10.231.0.12:2181 server.3=zookeeper3:2888:3888;10.231.0.13:2181
+    properties:
+      4lw.commands.whitelist: srvr,mntr
+      admin.enableServer: "false"
+      autopurge.purgeInterval: "1"
+      autopurge.snapRetainCount: "3"
+      dataDir: /data
+      dataLogDir: /datalog
+      initLimit: "5"
+      server.1: zookeeper1:2888:3888;10.231.0.11:2181
+      server.2: zookeeper2:2888:3888;10.231.0.12:2181
+      server.3: zookeeper3:2888:3888;10.231.0.13:2181
+      syncLimit: "2"
+      tickTime: "2000"
     volumes:
       kafka-zookeeper3-data: /data
       kafka-zookeeper3-datalog: /datalog
@@ -52,7 +64,11 @@ services:
       myid: "3"
     options:
       capabilities: '{"add":["CHOWN","DAC_OVERRIDE","FOWNER","SETGID","SETUID"],"drop":["ALL"]}'
+      entrypoint: '["sh","/etc/consortium/entrypoint.sh"]'
       securityOptions: '["no-new-privileges"]'
+    files:
+      /etc/consortium/entrypoint.sh: 0644 sha256:e5393f67fa7a883d25bc5dd2d4b8e610703f76e0147a140435432755c7a7d734
+      /etc/consortium/zoo.cfg: 0644 sha256:270b893c341567f1b5c790f8220b8a2b6d4374bba9629a77874958644ecccf90
     gate:
       phase: zookeeper
       quorum: zookeeper
@@ -62,7 +78,19 @@ services:
     container: kafka-kafka3
     role: kafka
     image: .cache/images/fabric-kafka.tar
-    user: as the image says
+    command:
+      - java
+      - -Xms128m
+      - -Xmx512m
+      - -XX:+UseG1GC
+      - -XX:MaxGCPauseMillis=20
+      - -XX:InitiatingHeapOccupancyPercent=35
+      - -XX:+ExplicitGCInvokesConcurrent
+      - -Dlog4j.configuration=file:/etc/consortium/log4j.properties
+      - -XX:+ExitOnOutOfMemoryError
+      - kafka.Kafka
+      - /etc/consortium/server.properties
+    user: 0:0
     network: host
     restart: unless-stopped
     stopAfter: 60s
@@ -81,29 +109,33 @@ services:
       zookeeper1: 10.231.0.11
       zookeeper2: 10.231.0.12
       zookeeper3: 10.231.0.13
-    env:
-      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka3:9092
-      KAFKA_BROKER_ID: "3"
-      KAFKA_BROKER_RACK: c
-      KAFKA_DEFAULT_REPLICATION_FACTOR: "3"
-      KAFKA_DELETE_TOPIC_ENABLE: "false"
-      KAFKA_HEAP_OPTS: -Xms128m -Xmx512m
-      KAFKA_LISTENERS: PLAINTEXT://10.231.0.13:9092
-      KAFKA_LOG_DIRS: /var/lib/kafka/data
-      KAFKA_LOG_RETENTION_MS: "-1"
-      KAFKA_MESSAGE_MAX_BYTES: "11534336"
-      KAFKA_MIN_INSYNC_REPLICAS: "2"
-      KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: "3"
-      KAFKA_REPLICA_FETCH_MAX_BYTES: "11534336"
-      KAFKA_UNCLEAN_LEADER_ELECTION_ENABLE: "false"
-      KAFKA_ZOOKEEPER_CONNECT: zookeeper1:2181,zookeeper2:2181,zookeeper3:2181
+    properties:
+      advertised.listeners: PLAINTEXT://kafka3:9092
+      broker.id: "3"
+      broker.rack: c
+      default.replication.factor: "3"
+      delete.topic.enable: "false"
+      listeners: PLAINTEXT://10.231.0.13:9092
+      log.dirs: /var/lib/kafka/data
+      log.retention.ms: "-1"
+      message.max.bytes: "11534336"
+      min.insync.replicas: "2"
+      offsets.topic.replication.factor: "3"
+      replica.fetch.max.bytes: "11534336"
+      unclean.leader.election.enable: "false"
+      zookeeper.connect: zookeeper1:2181,zookeeper2:2181,zookeeper3:2181
     volumes:
       kafka-kafka3-data: /var/lib/kafka/data
     frozen:
       broker.id: "3"
     options:
-      capabilities: '{"add":[],"drop":["ALL"]}'
+      capabilities: '{"add":["CHOWN","DAC_OVERRIDE","FOWNER","SETGID","SETUID"],"drop":["ALL"]}'
+      entrypoint: '["sh","/etc/consortium/entrypoint.sh"]'
       securityOptions: '["no-new-privileges"]'
+    files:
+      /etc/consortium/entrypoint.sh: 0644 sha256:03d9b3bd11fe8ea29ed968491e4f03fbdb238683ece48cfa51ce7ecbb32b455d
+      /etc/consortium/log4j.properties: 0644 sha256:ac5e5e14df926831df957fac646c6e6e1c49faa790a6942423875a538e86403a
+      /etc/consortium/server.properties: 0644 sha256:afce9ce83a0e2b0c8a1c045d13e0d95e38125825db08981847b3740606a44d86
     gate:
       phase: kafka
       quorum: kafka

@@ -20,7 +20,19 @@ services:
     container: kafka-kafka4
     role: kafka
     image: .cache/images/fabric-kafka.tar
-    user: as the image says
+    command:
+      - java
+      - -Xms128m
+      - -Xmx512m
+      - -XX:+UseG1GC
+      - -XX:MaxGCPauseMillis=20
+      - -XX:InitiatingHeapOccupancyPercent=35
+      - -XX:+ExplicitGCInvokesConcurrent
+      - -Dlog4j.configuration=file:/etc/consortium/log4j.properties
+      - -XX:+ExitOnOutOfMemoryError
+      - kafka.Kafka
+      - /etc/consortium/server.properties
+    user: 0:0
     network: host
     restart: unless-stopped
     stopAfter: 60s
@@ -39,29 +51,33 @@ services:
       zookeeper1: 10.231.0.11
       zookeeper2: 10.231.0.12
       zookeeper3: 10.231.0.13
-    env:
-      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka4:9092
-      KAFKA_BROKER_ID: "4"
-      KAFKA_BROKER_RACK: d
-      KAFKA_DEFAULT_REPLICATION_FACTOR: "3"
-      KAFKA_DELETE_TOPIC_ENABLE: "false"
-      KAFKA_HEAP_OPTS: -Xms128m -Xmx512m
-      KAFKA_LISTENERS: PLAINTEXT://10.231.0.14:9092
-      KAFKA_LOG_DIRS: /var/lib/kafka/data
-      KAFKA_LOG_RETENTION_MS: "-1"
-      KAFKA_MESSAGE_MAX_BYTES: "11534336"
-      KAFKA_MIN_INSYNC_REPLICAS: "2"
-      KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: "3"
-      KAFKA_REPLICA_FETCH_MAX_BYTES: "11534336"
-      KAFKA_UNCLEAN_LEADER_ELECTION_ENABLE: "false"
-      KAFKA_ZOOKEEPER_CONNECT: zookeeper1:2181,zookeeper2:2181,zookeeper3:2181
+    properties:
+      advertised.listeners: PLAINTEXT://kafka4:9092
+      broker.id: "4"
+      broker.rack: d
+      default.replication.factor: "3"
+      delete.topic.enable: "false"
+      listeners: PLAINTEXT://10.231.0.14:9092
+      log.dirs: /var/lib/kafka/data
+      log.retention.ms: "-1"
+      message.max.bytes: "11534336"
+      min.insync.replicas: "2"
+      offsets.topic.replication.factor: "3"
+      replica.fetch.max.bytes: "11534336"
+      unclean.leader.election.enable: "false"
+      zookeeper.connect: zookeeper1:2181,zookeeper2:2181,zookeeper3:2181
     volumes:
       kafka-kafka4-data: /var/lib/kafka/data
     frozen:
       broker.id: "4"
     options:
-      capabilities: '{"add":[],"drop":["ALL"]}'
+      capabilities: '{"add":["CHOWN","DAC_OVERRIDE","FOWNER","SETGID","SETUID"],"drop":["ALL"]}'
+      entrypoint: '["sh","/etc/consortium/entrypoint.sh"]'
       securityOptions: '["no-new-privileges"]'
+    files:
+      /etc/consortium/entrypoint.sh: 0644 sha256:03d9b3bd11fe8ea29ed968491e4f03fbdb238683ece48cfa51ce7ecbb32b455d
+      /etc/consortium/log4j.properties: 0644 sha256:ac5e5e14df926831df957fac646c6e6e1c49faa790a6942423875a538e86403a
+      /etc/consortium/server.properties: 0644 sha256:315d019429f3b383cc70506c096683e903a99de65d0ae0ef3d7c2b3a8efd3f4c
     gate:
       phase: kafka
       quorum: kafka

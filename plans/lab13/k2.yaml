@@ -18,7 +18,19 @@ services:
     container: lab13-kafka2
     role: kafka
     image: .cache/images/fabric-kafka.tar
-    user: as the image says
+    command:
+      - java
+      - -Xms128m
+      - -Xmx512m
+      - -XX:+UseG1GC
+      - -XX:MaxGCPauseMillis=20
+      - -XX:InitiatingHeapOccupancyPercent=35
+      - -XX:+ExplicitGCInvokesConcurrent
+      - -Dlog4j.configuration=file:/etc/consortium/log4j.properties
+      - -XX:+ExitOnOutOfMemoryError
+      - kafka.Kafka
+      - /etc/consortium/server.properties
+    user: 0:0
     network: host
     restart: unless-stopped
     stopAfter: 60s
@@ -37,45 +49,48 @@ services:
       zookeeper1: 10.231.0.11
       zookeeper2: 10.231.0.12
       zookeeper3: 10.231.0.13
-    env:
-      KAFKA_ADVERTISED_LISTENERS: SSL://kafka2:9092
-      KAFKA_ALLOW_EVERYONE_IF_NO_ACL_FOUND: "true"
-      KAFKA_AUTHORIZER_CLASS_NAME: kafka.security.authorizer.AclAuthorizer
-      KAFKA_BROKER_ID: "2"
-      KAFKA_BROKER_RACK: b
-      KAFKA_DEFAULT_REPLICATION_FACTOR: "3"
-      KAFKA_DELETE_TOPIC_ENABLE: "false"
-      KAFKA_HEAP_OPTS: -Xms128m -Xmx512m
-      KAFKA_LISTENERS: SSL://10.231.0.15:9092
-      KAFKA_LOG_DIRS: /var/lib/kafka/data
-      KAFKA_LOG_RETENTION_MS: "-1"
-      KAFKA_MESSAGE_MAX_BYTES: "11534336"
-      KAFKA_MIN_INSYNC_REPLICAS: "2"
-      KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: "3"
-      KAFKA_OPTS: -Dzookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty
-      KAFKA_REPLICA_FETCH_MAX_BYTES: "11534336"
-      KAFKA_SECURITY_INTER_BROKER_PROTOCOL: SSL
-      KAFKA_SSL_CLIENT_AUTH: required
-      KAFKA_SSL_KEYSTORE_LOCATION: /etc/kafka/tls/broker.pem
-      KAFKA_SSL_KEYSTORE_TYPE: PEM
-      KAFKA_SSL_TRUSTSTORE_LOCATION: /etc/kafka/tls/kafka-ca.pem
-      KAFKA_SSL_TRUSTSTORE_TYPE: PEM
-      KAFKA_SUPER_USERS: User:CN=kafka1,O=example.com;User:CN=kafka2,O=example.com;User:CN=kafka3,O=example.com;User:CN=kafka4,O=example.com;User:CN=operator,O=example.com
-      KAFKA_UNCLEAN_LEADER_ELECTION_ENABLE: "false"
-      KAFKA_ZOOKEEPER_CONNECT: zookeeper1:2181,zookeeper2:2181,zookeeper3:2181
-      KAFKA_ZOOKEEPER_SSL_CLIENT_ENABLE: "true"
-      KAFKA_ZOOKEEPER_SSL_KEYSTORE_LOCATION: /etc/kafka/tls/zookeeper-client.pem
-      KAFKA_ZOOKEEPER_SSL_KEYSTORE_TYPE: PEM
-      KAFKA_ZOOKEEPER_SSL_TRUSTSTORE_LOCATION: /etc/kafka/tls/zookeeper-ca.pem
-      KAFKA_ZOOKEEPER_SSL_TRUSTSTORE_TYPE: PEM
+    properties:
+      advertised.listeners: SSL://kafka2:9092
+      allow.everyone.if.no.acl.found: "true"
+      authorizer.class.name: kafka.security.authorizer.AclAuthorizer
+      broker.id: "2"
+      broker.rack: b
+      default.replication.factor: "3"
+      delete.topic.enable: "false"
+      listeners: SSL://10.231.0.15:9092
+      log.dirs: /var/lib/kafka/data
+      log.retention.ms: "-1"
+      message.max.bytes: "11534336"
+      min.insync.replicas: "2"
+      offsets.topic.replication.factor: "3"
+      replica.fetch.max.bytes: "11534336"
+      security.inter.broker.protocol: SSL
+      ssl.client.auth: required
+      ssl.keystore.location: /etc/kafka/tls/broker.pem
+      ssl.keystore.type: PEM
+      ssl.truststore.location: /etc/kafka/tls/kafka-ca.pem
+      ssl.truststore.type: PEM
+      super.users: User:CN=kafka1,O=example.com;User:CN=kafka2,O=example.com;User:CN=kafka3,O=example.com;User:CN=kafka4,O=example.com;User:CN=operator,O=example.com
+      unclean.leader.election.enable: "false"
+      zookeeper.clientCnxnSocket: org.apache.zookeeper.ClientCnxnSocketNetty
+      zookeeper.connect: zookeeper1:2181,zookeeper2:2181,zookeeper3:2181
+      zookeeper.ssl.client.enable: "true"
+      zookeeper.ssl.keystore.location: /etc/kafka/tls/zookeeper-client.pem
+      zookeeper.ssl.keystore.type: PEM
+      zookeeper.ssl.truststore.location: /etc/kafka/tls/zookeeper-ca.pem
+      zookeeper.ssl.truststore.type: PEM
     volumes:
       lab13-kafka2-data: /var/lib/kafka/data
     frozen:
       broker.id: "2"
     options:
-      capabilities: '{"add":[],"drop":["ALL"]}'
+      capabilities: '{"add":["CHOWN","DAC_OVERRIDE","FOWNER","SETGID","SETUID"],"drop":["ALL"]}'
+      entrypoint: '["sh","/etc/consortium/entrypoint.sh"]'
       securityOptions: '["no-new-privileges"]'
     files:
+      /etc/consortium/entrypoint.sh: 0644 sha256:7e9bad2cee5ff4d75d5bc8603b265c77e85cc231bdc5bd1c79139091a90c3bba
+      /etc/consortium/log4j.properties: 0644 sha256:ac5e5e14df926831df957fac646c6e6e1c49faa790a6942423875a538e86403a
+      /etc/consortium/server.properties: 0644 sha256:e67a28fd3a51e87aee15bec49851d50d6ea464f2399ec0ed480154939bd37d61
       /etc/kafka/tls/broker.pem: 0600 secret:messaging/kafka/kafka2/pair
       /etc/kafka/tls/kafka-ca.pem: 0644 certificate:messaging/kafka/ca
       /etc/kafka/tls/zookeeper-ca.pem: 0644 certificate:messaging/zookeeper/ca

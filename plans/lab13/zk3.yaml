@@ -18,7 +18,14 @@ services:
     container: lab13-zookeeper3
     role: zookeeper
     image: .cache/images/fabric-zookeeper.tar
-    user: as the image says
+    command:
+      - java
+      - -Xms128m
+      - -Xmx256m
+      - -XX:+ExitOnOutOfMemoryError
+      - org.apache.zookeeper.server.quorum.QuorumPeerMain
+      - /etc/consortium/zoo.cfg
+    user: 0:0
     network: host
     restart: unless-stopped
     stopAfter: 30s
@@ -35,15 +42,33 @@ services:
       zookeeper1: 10.231.0.11
       zookeeper2: 10.231.0.12
       zookeeper3: 10.231.0.13
-    env:
-      JVMFLAGS: -Xms128m -Xmx256m
-      ZOO_4LW_COMMANDS_WHITELIST: srvr,mntr
-      ZOO_ADMINSERVER_ENABLED: "false"
-      ZOO_AUTOPURGE_PURGEINTERVAL: "1"
-      ZOO_AUTOPURGE_SNAPRETAINCOUNT: "3"
-      ZOO_CFG_EXTRA: serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory secureClientPort=2181 secureClientPortAddress=10.231.0.13 ssl.keyStore.location=/conf/tls/server.pem ssl.keyStore.type=PEM ssl.trustStore.location=/conf/tls/ca.pem ssl.trustStore.type=PEM ssl.clientAuth=need sslQuorum=true ssl.quorum.keyStore.location=/conf/tls/server.pem ssl.quorum.keyStore.type=PEM ssl.quorum.trustStore.location=/conf/tls/ca.pem ssl.quorum.trustStore.type=PEM ssl.quorum.clientAuth=need
-      ZOO_MY_ID: "3"
-      ZOO_SERVERS: server.1=zookeeper1:2888:3888 server.2=zookeeper2:2888:3888 server.3=zookeeper3:2888:3888
+    properties:
+      4lw.commands.whitelist: srvr,mntr
+      admin.enableServer: "false"
+      autopurge.purgeInterval: "1"
+      autopurge.snapRetainCount: "3"
+      dataDir: /data
+      dataLogDir: /datalog
+      initLimit: "5"
+      secureClientPort: "2181"
+      secureClientPortAddress: 10.231.0.13
+      server.1: zookeeper1:2888:3888
+      server.2: zookeeper2:2888:3888
+      server.3: zookeeper3:2888:3888
+      serverCnxnFactory: org.apache.zookeeper.server.NettyServerCnxnFactory
+      ssl.clientAuth: need
+      ssl.keyStore.location: /conf/tls/server.pem
+      ssl.keyStore.type: PEM
+      ssl.quorum.clientAuth: need
+      ssl.quorum.keyStore.location: /conf/tls/server.pem
+      ssl.quorum.keyStore.type: PEM
+      ssl.quorum.trustStore.location: /conf/tls/ca.pem
+      ssl.quorum.trustStore.type: PEM
+      ssl.trustStore.location: /conf/tls/ca.pem
+      ssl.trustStore.type: PEM
+      sslQuorum: "true"
+      syncLimit: "2"
+      tickTime: "2000"
     volumes:
       lab13-zookeeper3-data: /data
       lab13-zookeeper3-datalog: /datalog
@@ -51,10 +76,13 @@ services:
       myid: "3"
     options:
       capabilities: '{"add":["CHOWN","DAC_OVERRIDE","FOWNER","SETGID","SETUID"],"drop":["ALL"]}'
+      entrypoint: '["sh","/etc/consortium/entrypoint.sh"]'
       securityOptions: '["no-new-privileges"]'
     files:
       /conf/tls/ca.pem: 0644 certificate:messaging/zookeeper/ca
       /conf/tls/server.pem: 0600 secret:messaging/zookeeper/zookeeper3/pair
+      /etc/consortium/entrypoint.sh: 0644 sha256:3b51e91e20792ac64a8a2c24cd4b8f85589d9abf1d29e128881627cb08ffbbe8
+      /etc/consortium/zoo.cfg: 0644 sha256:46f079665dc23c6735ad13f7b9a239242f848cab7972de5802a7ffe1ac1eec45
     gate:
       phase: zookeeper
       quorum: zookeeper

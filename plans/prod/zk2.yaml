@@ -17,8 +17,15 @@ services:
   zookeeper2:
     container: prod-zookeeper2
     role: zookeeper
-    image: registry.example.com/consortium/fabric-zookeeper@sha256:6db33b18a34c1fe943a191ffc0bae1510921c4afdcb5d784366f35a878d4949d
-    user: as the image says
+    image: library/zookeeper:3.8@sha256:6db33b18a34c1fe943a191ffc0bae1510921c4afdcb5d784366f35a878d4949d
+    command:
+      - java
+      - -Xms512m
+      - -Xmx1024m
+      - -XX:+ExitOnOutOfMemoryError
+      - org.apache.zookeeper.server.quorum.QuorumPeerMain
+      - /etc/consortium/zoo.cfg
+    user: 0:0
     network: host
     restart: unless-stopped
     stopAfter: 30s
@@ -35,15 +42,33 @@ services:
       zookeeper1: 198.51.100.11
       zookeeper2: 198.51.100.12
       zookeeper3: 198.51.100.13
-    env:
-      JVMFLAGS: -Xms512m -Xmx1024m
-      ZOO_4LW_COMMANDS_WHITELIST: srvr,mntr
-      ZOO_ADMINSERVER_ENABLED: "false"
-      ZOO_AUTOPURGE_PURGEINTERVAL: "1"
-      ZOO_AUTOPURGE_SNAPRETAINCOUNT: "3"
-      ZOO_CFG_EXTRA: serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory secureClientPort=2181 secureClientPortAddress=198.51.100.12 ssl.keyStore.location=/conf/tls/server.pem ssl.keyStore.type=PEM ssl.trustStore.location=/conf/tls/ca.pem ssl.trustStore.type=PEM ssl.clientAuth=need sslQuorum=true ssl.quorum.keyStore.location=/conf/tls/server.pem ssl.quorum.keyStore.type=PEM ssl.quorum.trustStore.location=/conf/tls/ca.pem ssl.quorum.trustStore.type=PEM ssl.quorum.clientAuth=need
-      ZOO_MY_ID: "2"
-      ZOO_SERVERS: server.1=zookeeper1:2888:3888 server.2=zookeeper2:2888:3888 server.3=zookeeper3:2888:3888
+    properties:
+      4lw.commands.whitelist: srvr,mntr
+      admin.enableServer: "false"
+      autopurge.purgeInterval: "1"
+      autopurge.snapRetainCount: "3"
+      dataDir: /data
+      dataLogDir: /datalog
+      initLimit: "5"
+      secureClientPort: "2181"
+      secureClientPortAddress: 198.51.100.12
+      server.1: zookeeper1:2888:3888
+      server.2: zookeeper2:2888:3888
+      server.3: zookeeper3:2888:3888
+      serverCnxnFactory: org.apache.zookeeper.server.NettyServerCnxnFactory
+      ssl.clientAuth: need
+      ssl.keyStore.location: /conf/tls/server.pem
+      ssl.keyStore.type: PEM
+      ssl.quorum.clientAuth: need
+      ssl.quorum.keyStore.location: /conf/tls/server.pem
+      ssl.quorum.keyStore.type: PEM
+      ssl.quorum.trustStore.location: /conf/tls/ca.pem
+      ssl.quorum.trustStore.type: PEM
+      ssl.trustStore.location: /conf/tls/ca.pem
+      ssl.trustStore.type: PEM
+      sslQuorum: "true"
+      syncLimit: "2"
+      tickTime: "2000"
     volumes:
       prod-zookeeper2-data: /data
       prod-zookeeper2-datalog: /datalog
@@ -51,10 +76,13 @@ services:
       myid: "2"
     options:
       capabilities: '{"add":["CHOWN","DAC_OVERRIDE","FOWNER","SETGID","SETUID"],"drop":["ALL"]}'
+      entrypoint: '["sh","/etc/consortium/entrypoint.sh"]'
       securityOptions: '["no-new-privileges"]'
     files:
       /conf/tls/ca.pem: 0644 certificate:messaging/zookeeper/ca
       /conf/tls/server.pem: 0600 secret:messaging/zookeeper/zookeeper2/pair
+      /etc/consortium/entrypoint.sh: 0644 sha256:a7f98b24697e9546e6c50271f737a4fa0a832c371d461c154d336fd5debed540
+      /etc/consortium/zoo.cfg: 0644 sha256:39a365a60fff0f8bd6130ab3b78015518fba7eb1450e1e9bb9a5d244ac6746a6
     gate:
       phase: zookeeper
       quorum: zookeeper

@@ -17,8 +17,15 @@ services:
   zookeeper3:
     container: prod-zookeeper3
     role: zookeeper
-    image: registry.example.com/consortium/fabric-zookeeper@sha256:6db33b18a34c1fe943a191ffc0bae1510921c4afdcb5d784366f35a878d4949d
-    user: as the image says
+    image: library/zookeeper:3.8@sha256:6db33b18a34c1fe943a191ffc0bae1510921c4afdcb5d784366f35a878d4949d
+    command:
+      - java
+      - -Xms512m
+      - -Xmx1024m
+      - -XX:+ExitOnOutOfMemoryError
+      - org.apache.zookeeper.server.quorum.QuorumPeerMain
+      - /etc/consortium/zoo.cfg
+    user: 0:0
     network: host
     restart: unless-stopped
     stopAfter: 30s
@@ -35,15 +42,33 @@ services:
       zookeeper1: 198.51.100.11
       zookeeper2: 198.51.100.12
       zookeeper3: 198.51.100.13
-    env:
-      JVMFLAGS: -Xms512m -Xmx1024m
-      ZOO_4LW_COMMANDS_WHITELIST: srvr,mntr
-      ZOO_ADMINSERVER_ENABLED: "false"
-      ZOO_AUTOPURGE_PURGEINTERVAL: "1"
-      ZOO_AUTOPURGE_SNAPRETAINCOUNT: "3"
-      ZOO_CFG_EXTRA: serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory secureClientPort=2181 secureClientPortAddress=198.51.100.13 ssl.keyStore.location=/conf/tls/server.pem ssl.keyStore.type=PEM ssl.trustStore.location=/conf/tls/ca.pem ssl.trustStore.type=PEM ssl.clientAuth=need sslQuorum=true ssl.quorum.keyStore.location=/conf/tls/server.pem ssl.quorum.keyStore.type=PEM ssl.quorum.trustStore.location=/conf/tls/ca.pem ssl.quorum.trustStore.type=PEM ssl.quorum.clientAuth=need
-      ZOO_MY_ID: "3"
-      ZOO_SERVERS: server.1=zookeeper1:2888:3888 server.2=zookeeper2:2888:3888 server.3=zookeeper3:2888:3888
+    properties:
+      4lw.commands.whitelist: srvr,mntr
+      admin.enableServer: "false"
+      autopurge.purgeInterval: "1"
+      autopurge.snapRetainCount: "3"
+      dataDir: /data
+      dataLogDir: /datalog
+      initLimit: "5"
+      secureClientPort: "2181"
+      secureClientPortAddress: 198.51.100.13
+      server.1: zookeeper1:2888:3888
+      server.2: zookeeper2:2888:3888
+      server.3: zookeeper3:2888:3888
+      serverCnxnFactory: org.apache.zookeeper.server.NettyServerCnxnFactory
+      ssl.clientAuth: need
+      ssl.keyStore.location: /conf/tls/server.pem
+      ssl.keyStore.type: PEM
+      ssl.quorum.clientAuth: need
+      ssl.quorum.keyStore.location: /conf/tls/server.pem
+      ssl.quorum.keyStore.type: PEM
+      ssl.quorum.trustStore.location: /conf/tls/ca.pem
+      ssl.quorum.trustStore.type: PEM
+      ssl.trustStore.location: /conf/tls/ca.pem
+      ssl.trustStore.type: PEM
+      sslQuorum: "true"
+      syncLimit: "2"
+      tickTime: "2000"
     volumes:
       prod-zookeeper3-data: /data
       prod-zookeeper3-datalog: /datalog
@@ -51,10 +76,13 @@ services:
       myid: "3"
     options:
       capabilities: '{"add":["CHOWN","DAC_OVERRIDE","FOWNER","SETGID","SETUID"],"drop":["ALL"]}'
+      entrypoint: '["sh","/etc/consortium/entrypoint.sh"]'
       securityOptions: '["no-new-privileges"]'
     files:
       /conf/tls/ca.pem: 0644 certificate:messaging/zookeeper/ca
       /conf/tls/server.pem: 0600 secret:messaging/zookeeper/zookeeper3/pair
+      /etc/consortium/entrypoint.sh: 0644 sha256:3b51e91e20792ac64a8a2c24cd4b8f85589d9abf1d29e128881627cb08ffbbe8
+      /etc/consortium/zoo.cfg: 0644 sha256:f5dfea22eea202e1d2abe2869c74ee83d992e0720e73ea93e4715533aff01cd5
     gate:
       phase: zookeeper
       quorum: zookeeper
