@@ -63,6 +63,7 @@ const calls: Readonly<Record<string, (folder: string) => readonly string[]>> = {
   ps: () => [],
   purge: () => [],
   repair: () => [],
+  "recover-quorum": () => ["--dry-run", "--from", "orderer0.example.com"],
   replace: () => ["--dry-run", "kafka1"],
   restart: () => ["--dry-run", "kafka1"],
   sdk: (folder) => ["Org1", "--out", join(folder, "sdk")],

@@ -4,6 +4,7 @@ import { ledgerVolumes } from "../../steps/fabric/ledger-volumes.js";
 import { onHost } from "../../test/e2e/support/hosts.js";
 import { hasFabric } from "../../topology/fabric/with-fabric.js";
 import type { Bed } from "../bed.js";
+import { redefine } from "../edits.js";
 import { type Episode, inEpisodes } from "../episodes.js";
 import { blockHashes, leadingOrderer } from "../orderers.js";
 import type { Stage, Trial } from "../trial.js";
@@ -184,6 +185,9 @@ export const raftRestored: Trial = {
     await bed.loseDisk(peer);
     await stack.consortium("start", "role:orderer");
     await stack.consortium("replace", peer, "--yes");
+    // The organisation's approval was private data of that peer. A new sequence needs none of it.
+    await bed.change((config) => redefine(config, {}));
+    await bed.up();
     await expectOneChain(stage);
   },
 };

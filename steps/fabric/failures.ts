@@ -8,6 +8,8 @@ export type Failure =
   | "outdated"
   /** The chaincode has no such definition. */
   | "no-definition"
+  /** The peer has only the hash of some private data. */
+  | "no-private-data"
   /** The peer cannot reach or start the chaincode's server. */
   | "chaincode-away"
   /** `init` was not called yet. */
@@ -36,6 +38,7 @@ const texts: readonly (readonly [Failure, RegExp])[] = [
   ["outdated", /requested sequence is \d+, but new definition must be sequence \d+/],
   ["outdated", /be at version \d+, but it is currently at version \d+/],
   ["outdated", /attempt to set key .* to version \d+, but key is at version \d+/],
+  ["no-private-data", /private data matching public hash version is not available/],
   ["no-definition", /namespace \S+ is not defined/],
   ["no-definition", /chaincode \S+ not found/],
   ["no-definition", /could not fetch approved chaincode definition/],

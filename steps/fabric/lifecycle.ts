@@ -1,7 +1,7 @@
 import { peer } from "@hyperledger/fabric-protos";
 import type { Definition } from "../../topology/fabric/definition.js";
 import { readDefinition, writeDefinition } from "./definition.js";
-import type { OrganizationClient, Refused } from "./organization-client.js";
+import type { Answer, OrganizationClient, Refused } from "./organization-client.js";
 import { payloadOf, systemCall } from "./peers.js";
 import type { ChaincodeDefinition } from "./specs.js";
 import type { Target } from "./targets.js";
@@ -16,6 +16,8 @@ const {
   QueryApprovedChaincodeDefinitionResult,
   QueryChaincodeDefinitionArgs,
   QueryChaincodeDefinitionResult,
+  QueryInstalledChaincodesArgs,
+  QueryInstalledChaincodesResult,
 } = peer.lifecycle;
 
 /** The channel's committed definition, from a peer. */
@@ -27,21 +29,29 @@ export async function committedOn(
 ): Promise<Definition | undefined> {
   const args = new QueryChaincodeDefinitionArgs();
   args.setName(name);
-  const payload = await query(client, target, channel, "QueryChaincodeDefinition", args);
+  const what = "QueryChaincodeDefinition";
+  const answer = await client.askPatiently(target, lifecycleCall(channel, what, args));
+  const payload = definitionIn(client, target, what, answer);
   return payload && readDefinition(QueryChaincodeDefinitionResult.deserializeBinary(payload));
 }
 
-/** What the peer's own organisation approved at a sequence, with its package; empty when it approved without one. */
+/**
+ * What the peer's own organisation approved at a sequence, with its package; empty when it approved without one.
+ * `lost`: an approval is private data, which a rebuilt peer gets back only from another peer of its organisation.
+ */
 export async function approvedOn(
   client: OrganizationClient,
   target: Target,
   channel: string,
   { name, sequence }: Pick<ChaincodeDefinition, "name" | "sequence">,
-): Promise<(Definition & { readonly packageId: string }) | undefined> {
+): Promise<(Definition & { readonly packageId: string }) | "lost" | undefined> {
   const args = new QueryApprovedChaincodeDefinitionArgs();
   args.setName(name);
   args.setSequence(sequence);
-  const payload = await query(client, target, channel, "QueryApprovedChaincodeDefinition", args);
+  const what = "QueryApprovedChaincodeDefinition";
+  const answer = await client.askPatiently(target, lifecycleCall(channel, what, args));
+  if ("failure" in answer && answer.failure === "no-private-data") return "lost";
+  const payload = definitionIn(client, target, what, answer);
   const found = payload && QueryApprovedChaincodeDefinitionResult.deserializeBinary(payload);
   const packageId = found?.getSource()?.getLocalPackage()?.getPackageId() ?? "";
   return found && { ...readDefinition(found), packageId };
@@ -92,14 +102,31 @@ export function commit(
   return client.order(endorsers, lifecycleCall(channel, "CommitChaincodeDefinition", args));
 }
 
-async function query(
+/** Whether a peer runs a committed chaincode from this package. The peer knows that from the approval's public hashes. */
+export async function usesPackage(
   client: OrganizationClient,
   target: Target,
   channel: string,
-  what: "QueryChaincodeDefinition" | "QueryApprovedChaincodeDefinition",
-  args: Arguments,
-): Promise<Uint8Array | undefined> {
-  const answer = await client.askPatiently(target, lifecycleCall(channel, what, args));
+  { name, packageId }: { readonly name: string; readonly packageId: string },
+): Promise<boolean> {
+  const what = "QueryInstalledChaincodes";
+  const answer = await client.askPatiently(
+    target,
+    lifecycleCall("", what, new QueryInstalledChaincodesArgs()),
+  );
+  return QueryInstalledChaincodesResult.deserializeBinary(payloadOf(client, target, what, answer))
+    .getInstalledChaincodesList()
+    .filter((installed) => installed.getPackageId() === packageId)
+    .flatMap((installed) => installed.getReferencesMap().get(channel)?.getChaincodesList() ?? [])
+    .some((chaincode) => chaincode.getName() === name);
+}
+
+function definitionIn(
+  client: OrganizationClient,
+  target: Target,
+  what: string,
+  answer: Answer,
+): Uint8Array | undefined {
   if ("failure" in answer && answer.failure === "no-definition") return undefined;
   return payloadOf(client, target, what, answer);
 }

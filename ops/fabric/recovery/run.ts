@@ -15,7 +15,8 @@ import { raftQuorum } from "../../../topology/fabric/ordering/quorum-size.js";
 import type { RaftAnswer } from "../../../topology/fabric/ordering/raft/quorum-rules.js";
 import type { PlannedQuorum } from "../../../topology/model/quorum.js";
 import { wavesOf } from "../../../topology/waves.js";
-import { exportState, type StackPlace } from "../../place.js";
+import { currentState } from "../../current-state.js";
+import type { StackPlace } from "../../place.js";
 import { stopWaves } from "../../power.js";
 import { runPulumi, streamPulumi } from "../../pulumi.js";
 import { alone, type Site, watched } from "../../site.js";
@@ -37,7 +38,7 @@ const say = (line: string) => process.stderr.write(`${line}\n`);
 
 /** Decides what to do. A working quorum is never stopped: then only an interrupted recovery is finished. */
 export async function planRecovery({ recovery, quorum, site, place }: RecoveryRun): Promise<Assessment> {
-  const network = networkOf(await exportState(place));
+  const network = networkOf(await currentState(place, site.plan));
   if (network === undefined) throw new UsageError(`stack ${place.stack} has no network yet; run pulumi up`);
   const gate = { ...watched(quorum, site), stack: recovery.stack, network };
   const kept = await readKept(gate, site.links);
