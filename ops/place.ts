@@ -122,7 +122,8 @@ async function deployedImageIds(
   names: readonly string[],
 ): Promise<DeploymentRecord["imageIds"]> {
   const state = await exportState(place).catch(() => undefined);
-  if (!state)
+  // Not into a pipe: `exec` passes its program's stderr through unchanged.
+  if (!state && process.stderr.isTTY)
     process.stderr.write(
       `warning: cannot read the archive of ${names.join(", ")} or the state, so its containers appear absent\n`,
     );

@@ -34,10 +34,11 @@ export function deployedIdentities(state: readonly StoredResource[]): Identity[]
   return [...new Map(all.map((one) => [one.id, one])).values()]
     .filter(({ id }) => !id.startsWith("server ") || servers.includes(id))
     .map((one) => {
-      const { server, ...fixed } = one.fixed;
-      return server === undefined || servers.includes(`server ${server}`)
-        ? one
-        : { ...one, fixed, traits: [] };
+      const { server, address, ...ports } = one.fixed;
+      if (server === undefined || servers.includes(`server ${server}`)) return one;
+      // The other members still dial a fixed endpoint.
+      const fixed = address !== undefined && Object.keys(ports).length > 0 ? { address, ...ports } : {};
+      return { ...one, fixed, traits: [] };
     });
 }
 

@@ -64,6 +64,7 @@ async function refusesStaleState({ bed, findings }: Stage): Promise<void> {
       ? [
           ["forget", "s2"],
           ["migrate", "bft"],
+          ["recover-quorum", "--from", "orderer0.example.com"],
         ]
       : [];
   for (const command of [
@@ -93,7 +94,10 @@ const staleState: Episode = {
   async run(stage) {
     const { bed } = stage;
     const restoreOlder = await backup(bed, "older");
-    await bed.change(organizationAdded.edit);
+    await bed.change((config) => {
+      organizationAdded.edit(config);
+      organizationOf(config, "Org7").peers = { peer0: "s2" };
+    });
     await bed.up();
     const restoreNewest = await backup(bed, "newest");
     await withoutChanges(stage, () => refusesTypos(stage));
