@@ -1,0 +1,67 @@
+import { expect, test } from "vitest";
+import { genesisBlock, readBlock } from "../../topology/fabric/blocks/index.js";
+import { forged } from "../../topology/fabric/blocks/testing/edits.js";
+import { bftChannel, origin } from "../../topology/fabric/blocks/testing/network.js";
+import { ChannelReader } from "./channel-reader.js";
+import type { OrdererClient } from "./orderer-client.js";
+import { Deadline } from "./wait.js";
+
+const real = genesisBlock(bftChannel, origin);
+const other = forged(real, (content) => content.getConfig()?.getChannelGroup()?.setModPolicy("Writers"));
+const tampered = Buffer.from(real);
+tampered.write("Bdmins", tampered.indexOf("Admins"));
+const answers: Record<string, () => Promise<unknown>> = {
+  real: async () => real,
+  other: async () => other,
+  tampered: async () => tampered,
+  absent: async () => ({ status: "NOT_FOUND", info: "" }),
+  down: () => Promise.reject(new Error("connection refused")),
+  stuck: () => new Promise(() => {}),
+};
+
+function readerOf(orderers: string, genesisHash?: string): ChannelReader {
+  const clients = orderers.split(" ").map((answer, index) => ({
+    orderer: { name: `orderer${index}`, host: `10.0.1.${31 + index}`, port: 7050 },
+    block: answers[answer],
+    configBlock: answers[answer],
+  }));
+  return new ChannelReader(
+    { channel: "mychannel", genesisHash },
+    clients as unknown as OrdererClient[],
+    new Deadline(0),
+  );
+}
+
+const outcome = (read: Promise<Uint8Array | undefined>) =>
+  read.then(
+    (block) => (block === real ? "real" : block ? "forged" : "absent"),
+    () => "refused",
+  );
+
+test.each([
+  ["other real real down", "real", "real"],
+  ["tampered real real", "real", "real"],
+  ["stuck real real", "real", "real"],
+  ["other other real real real down down", "real", "real"],
+  ["other other down down down down down", "refused", "refused"],
+  ["other real down", "real", "refused"],
+  ["real down down", "real", "refused"],
+  ["real down", "real", "real"],
+  ["other down", "refused", "refused"],
+  ["other", "refused", "refused"],
+  ["absent down down", "refused", "refused"],
+  ["absent absent absent", "absent", "absent"],
+])("orderers answer %s: the genesis block is %s, the configuration %s", async (orderers, genesis, config) => {
+  const reader = readerOf(orderers, readBlock(real).hash);
+  expect(await Promise.all([outcome(reader.genesisBlock()), outcome(reader.configBlock())])).toEqual([
+    genesis,
+    config,
+  ]);
+});
+
+test.each(["real", "real real real"])(
+  "a channel that returns to the stack file keeps its genesis block: %s",
+  async (orderers) => {
+    expect(await outcome(readerOf(orderers).genesisBlock(readBlock(other).hash))).toBe("real");
+  },
+);
