@@ -2,7 +2,12 @@ import * as pulumi from "@pulumi/pulumi";
 import type { ChannelOrderer, ConfigureChannelSpec, ManagedSpec } from "../../steps/fabric/specs.js";
 import { gateMember } from "../../steps/gates/member.js";
 import { channelRoot, settingsOf } from "../../topology/fabric/blocks/index.js";
-import { type Applied, baselineRevisions, type Managed } from "../../topology/fabric/managed.js";
+import {
+  type AnchorRevisions,
+  type Applied,
+  baselineRevisions,
+  type Managed,
+} from "../../topology/fabric/managed.js";
 import { material } from "../../topology/fabric/material.js";
 import type { PlanWithFabric } from "../../topology/fabric/with-fabric.js";
 import type { PlannedService } from "../../topology/model/service.js";
@@ -44,6 +49,8 @@ export interface ChannelConfigurationArgs {
   readonly ground: Ground;
   /** On Kafka: the result of the step that created the channel, with the hash of its block 0. */
   readonly created?: pulumi.Output<string> | undefined;
+  /** Recorded before the anchor peers change. */
+  readonly anchors?: AnchorRevisions;
   /** What must be done before. */
   readonly after: Promise<readonly pulumi.Resource[]>;
 }
@@ -110,7 +117,11 @@ export function channelConfiguration(
   });
   const managed = step(
     `${channel}-managed`,
-    { step: "managed", spec: { kind, wanted, baseline }, previousResult: "in PULUMI_COMMAND_STDOUT" },
+    {
+      step: "managed",
+      spec: { kind, wanted, baseline, anchors: args.anchors },
+      previousResult: "in PULUMI_COMMAND_STDOUT",
+    },
     { parent },
   );
   const dependsOn: Promise<pulumi.Resource[]> = after.then((done) => [ordering.formed, ...done]);

@@ -1,7 +1,7 @@
-import { isDeepStrictEqual } from "node:util";
 import type * as command from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
-import type { AnchorsSpec } from "../../steps/fabric/specs.js";
+import type { AnchorsSpec, ManagedSpec } from "../../steps/fabric/specs.js";
+import { type AnchorRevisions, nextAnchorRevisions } from "../../topology/fabric/managed.js";
 import type { PlannedChannel } from "../../topology/fabric/types.js";
 import type { PlanWithFabric } from "../../topology/fabric/with-fabric.js";
 import type { Ground } from "../ground.js";
@@ -54,11 +54,13 @@ export class Channel extends pulumi.ComponentResource {
             ),
           ]
         : [];
+    const revisions = anchorRevisions(name, args);
     const { configured: made, genesisHash } = channelConfiguration(
       {
         ...args,
         channel: name,
         kind: "application",
+        anchors: revisions,
         created: created[0]?.stdout,
         members: organizations.map(({ pki }) => pki),
         // Capabilities rise after the peers that must know them. New orderers have none to raise.
@@ -84,14 +86,15 @@ export class Channel extends pulumi.ComponentResource {
     // Every anchor step updates the same channel configuration, so they run one after the other.
     let last: pulumi.Resource = made;
     for (const member of members) {
-      const nodes = member.peers.map(fabricNode);
-      const anchors = member.organization.anchors.filter(({ host, port }) =>
-        nodes.some((node) => node.address === host && node.port === port),
-      );
+      const anchors = anchorsOf(member);
       if (anchors.length === 0) continue;
       const named = `${name}-anchors-${member.organization.name}`;
       const before = lastRun<AnchorsSpec, unknown>(args.ordering.previous, named)?.spec;
-      const revision = (before?.revision ?? 0) + (isDeepStrictEqual(before?.anchors, anchors) ? 0 : 1);
+      const revision = revisions[member.organization.name]?.revision;
+      if (before && (before.revision ?? 0) !== revision)
+        void pulumi.log.info(
+          `channel ${name}: Application/${member.pki.mspId}/AnchorPeers: set to ${addressList(anchors)} by its admin`,
+        );
       last = step(
         named,
         {
@@ -141,4 +144,31 @@ export class Channel extends pulumi.ComponentResource {
     );
     this.registerOutputs({});
   }
+}
+
+/** Those of an organisation's anchor peers that join the channel. */
+function anchorsOf({ organization, peers }: ChannelOrganization) {
+  const nodes = peers.map(fabricNode);
+  return organization.anchors.filter(({ host, port }) =>
+    nodes.some((node) => node.address === host && node.port === port),
+  );
+}
+
+const addressList = (anchors: AnchorsSpec["anchors"]) =>
+  anchors.map(({ host, port }) => `${host}:${port}`).join(", ");
+
+function anchorRevisions(
+  channel: string,
+  { organizations, ordering: { previous } }: ChannelArgs,
+): AnchorRevisions {
+  // Earlier releases have only the anchors' own steps.
+  const applied = organizations.flatMap(({ organization: { name } }) => {
+    const spec = lastRun<AnchorsSpec, unknown>(previous, `${channel}-anchors-${name}`)?.spec;
+    return spec ? [[name, { peers: addressList(spec.anchors), revision: spec.revision ?? 0 }] as const] : [];
+  });
+  return nextAnchorRevisions(
+    lastRun<ManagedSpec, unknown>(previous, `${channel}-managed`)?.spec.anchors ??
+      Object.fromEntries(applied),
+    Object.fromEntries(organizations.map((one) => [one.organization.name, addressList(anchorsOf(one))])),
+  );
 }

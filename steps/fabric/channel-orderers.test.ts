@@ -98,7 +98,7 @@ function orderersOf(): ChannelOrderers {
   const [sender, ...others] = ["OrdererMSP", "Org1MSP", "Org5MSP"].map((mspId) => ({ mspId, ...identity }));
   if (!sender) throw new Error("nobody signs");
   const orderers = ["orderer0", "orderer1", "orderer2"].map(
-    (name) => ({ name, organization: "OrdererOrg", admin: {} }) as ChannelOrderer,
+    (name) => ({ name, host: name, organization: "OrdererOrg", admin: {} }) as ChannelOrderer,
   );
   return new ChannelOrderers(
     { channel: "mychannel", orderers, deadlineSeconds: 5 },

@@ -9,7 +9,10 @@ import {
   configSignature,
   consensusTypeIn,
   consentersOf,
+  type Genesis,
   membershipIn,
+  mspsOf,
+  type PublicOrganization,
   updateEnvelope,
 } from "../../topology/fabric/blocks/index.js";
 import { ChannelReader } from "./channel-reader.js";
@@ -113,6 +116,28 @@ export class ChannelOrderers {
     const block = await this.#reader.configBlock();
     if (!block) throw new Error(`channel ${this.#channel} is not on the orderers`);
     return block;
+  }
+
+  /** Gives organisations that return to the channel the CRLs that they had in it, those added by hand included. */
+  async withFormerCrls(wanted: Genesis): Promise<Genesis> {
+    const { root, number } = configOf(await this.configBlock());
+    const members = mspsOf(root);
+    const completed = <O extends PublicOrganization>(all: readonly O[]) =>
+      Promise.all(
+        all.map(async (one) => {
+          if (members.has(one.mspId)) return one;
+          return {
+            ...one,
+            crls: [...new Set([...(await this.#reader.formerCrls(one, number)), ...(one.crls ?? [])])],
+          };
+        }),
+      );
+    const { ordering, organizations } = wanted;
+    return {
+      ...wanted,
+      organizations: await completed(organizations),
+      ordering: { ...ordering, organizations: await completed(ordering.organizations) },
+    };
   }
 
   /** The update for a change, and who signs it. @throws Error when it would lock somebody out, or signatures are missing */

@@ -19,12 +19,15 @@ const answers: Record<string, () => Promise<unknown>> = {
   stuck: () => new Promise(() => {}),
 };
 
+/** @param orderers their answers; `+` joins those on one server */
 function readerOf(orderers: string, genesisHash?: string): ChannelReader {
-  const clients = orderers.split(" ").map((answer, index) => ({
-    orderer: { name: `orderer${index}`, host: `10.0.1.${31 + index}`, port: 7050 },
-    block: answers[answer],
-    configBlock: answers[answer],
-  }));
+  const clients = orderers.split(" ").flatMap((server, index) =>
+    server.split("+").map((answer) => ({
+      orderer: { name: `orderer${index}`, host: `10.0.1.${31 + index}`, port: 7050 },
+      block: answers[answer],
+      configBlock: answers[answer],
+    })),
+  );
   return new ChannelReader(
     { channel: "mychannel", genesisHash },
     clients as unknown as OrdererClient[],
@@ -46,6 +49,10 @@ test.each([
   ["other other down down down down down", "refused", "refused"],
   ["other real down", "real", "refused"],
   ["real down down", "real", "refused"],
+  ["other+other real real", "real", "real"],
+  ["other+other down", "refused", "refused"],
+  ["other+other+other", "refused", "refused"],
+  ["real+real down", "real", "real"],
   ["real down", "real", "real"],
   ["other down", "refused", "refused"],
   ["other", "refused", "refused"],

@@ -1,8 +1,11 @@
 import { shortReason } from "../../hosts/exchange.js";
 import {
   configOf,
+  crlsSignedBy,
   hasValidDataHash,
   lastConfigIn,
+  mspsOf,
+  type PublicOrganization,
   readBlock,
   readChannelConfig,
   verifySuccessor,
@@ -28,13 +31,16 @@ interface Answers {
   readonly summary: string;
 }
 
+const serverCount = (clients: readonly OrdererClient[]) =>
+  new Set(clients.map(({ orderer }) => orderer.host)).size;
+
 /** How long the remaining orderers may take once enough agree. */
 const graceMs = 1000;
 
 /**
  * Reads a channel's configuration without trusting any one orderer. A block's signature proves nothing here: on Raft and
- * Kafka each orderer signs alone. So f+1 orderers, and at least two, must deliver the same block. Where the channel has too
- * few for that, its configuration history is verified from the genesis block.
+ * Kafka each orderer signs alone. So f+1 orderers, and at least two, on different servers must deliver the same block.
+ * Where the channel has too few for that, its configuration history is verified from the genesis block.
  */
 export class ChannelReader {
   readonly #channel: string;
@@ -68,12 +74,12 @@ export class ChannelReader {
       const answers = await this.#askAll((client) => client.block(this.#channel, 0));
       const { delivered, agreed, notFound } = answers;
       const sole = this.#clients.length <= 2 && delivered.length === 1 && notFound === 0;
+      const known = delivered.find(({ hash }) => hash === expected);
       const found =
-        agreed ??
-        delivered.find(({ hash }) => hash === expected) ??
-        (sole && this.#genesisHash === undefined ? delivered[0] : undefined);
+        this.#genesisHash === undefined ? (agreed ?? known ?? (sole ? delivered[0] : undefined)) : known;
       if (found?.number === 0) return { done: found.block };
-      if (sole && this.#clients.length === 1) throw new Error(`${answers.summary}: ${this.#otherGenesis()}`);
+      if (delivered.length === this.#clients.length && this.#genesisHash !== undefined)
+        throw new Error(`${answers.summary}: ${this.#otherGenesis()}`);
       const absent = delivered.length === 0 && notFound >= (this.#clients.length <= 2 ? 1 : this.#witnesses);
       return absent ? { done: undefined } : { instead: answers.summary };
     });
@@ -89,7 +95,8 @@ export class ChannelReader {
       const found = answers.agreed ?? this.#withoutWitnesses(answers.delivered);
       if (answers.notFound === this.#clients.length) return { done: undefined };
       if (!found || found.number < (this.#newest?.number ?? 0)) return { instead: answers.summary };
-      const unverified = answers.agreed ? undefined : await this.#verifyHistory(found);
+      const independent = answers.agreed && serverCount(this.#clients) >= this.#witnesses;
+      const unverified = independent ? undefined : await this.#verifyHistory(found);
       if (unverified !== undefined) return { instead: unverified };
       for (const { client, number, hash } of answers.delivered)
         if (number === found.number && hash !== found.hash)
@@ -101,11 +108,30 @@ export class ChannelReader {
     });
   }
 
+  /**
+   * The CRLs that an organisation had when it was last in the channel, before block `number`. Its CA's signature proves
+   * them, so the answers of all orderers are combined. @throws WaitedInVain
+   */
+  formerCrls({ mspId, caCertificate }: PublicOrganization, number: number): Promise<string[]> {
+    const search = async (client: OrdererClient, below: number): Promise<string[]> => {
+      if (below === 0) return [];
+      const before = await this.#configBefore(client, below);
+      const msp = mspsOf(configOf(before.block).root).get(mspId);
+      return msp ? crlsSignedBy(msp, caCertificate) : search(client, before.number);
+    };
+    return until(this.#deadline, `the earlier configurations of ${this.#channel}`, async () => {
+      const answers = await Promise.allSettled(this.#clients.map((client) => search(client, number)));
+      const found = answers.flatMap((one) => (one.status === "fulfilled" ? [one.value] : []));
+      const failed = answers.flatMap((one) => (one.status === "rejected" ? [shortReason(one.reason)] : []));
+      return found.length > 0 ? { done: [...new Set(found.flat())] } : { instead: failed.join("; ") };
+    });
+  }
+
   #until(what: string, attempt: () => Promise<Attempt<Uint8Array | undefined>>) {
     return until(this.#deadline, `the orderers to agree on the ${what} of ${this.#channel}`, attempt);
   }
 
-  /** The block that all but at most one of its own consenters delivered. New orderers serve no blocks yet. */
+  /** An undisputed block from enough orderers, or all but one of its consenters. New orderers serve no blocks yet. */
   #withoutWitnesses(delivered: readonly Delivered[]): Delivered | undefined {
     const [first] = delivered;
     if (!first || delivered.some(({ hash }) => hash !== first.hash)) return undefined;
@@ -114,7 +140,7 @@ export class ChannelReader {
     const serving = this.#clients.filter(
       ({ orderer: { host, port } }) => type === "kafka" || consenters.includes(`${host}:${port}`),
     );
-    return delivered.length >= serving.length - 1 ? first : undefined;
+    return delivered.length >= Math.min(this.#witnesses, serving.length - 1) ? first : undefined;
   }
 
   /** Follows the updates back to a trusted block. @returns why it could not, if another attempt may succeed */
@@ -125,11 +151,6 @@ export class ChannelReader {
       if (this.#clients.length === 1) throw new Error(message);
       return message;
     };
-    const fetch = async (number: number) => {
-      const answer = await client.block(this.#channel, number);
-      if (answer instanceof Uint8Array) return answer;
-      throw new Error(`block ${number}: ${answer.status}`);
-    };
     let at = newest;
     while (at.hash !== this.#newest?.hash) {
       if (at.number === 0)
@@ -137,7 +158,7 @@ export class ChannelReader {
       if (this.#deadline.left === 0) return `${client.orderer.name}: verified back to block ${at.number}`;
       let before: Delivered;
       try {
-        before = this.#delivered(client, await fetch(lastConfigIn(await fetch(at.number - 1))));
+        before = await this.#configBefore(client, at.number);
       } catch (error) {
         return `${client.orderer.name}: ${shortReason(error)}`;
       }
@@ -149,6 +170,17 @@ export class ChannelReader {
       at = before;
     }
     return undefined;
+  }
+
+  async #configBefore(client: OrdererClient, number: number): Promise<Delivered> {
+    const fetch = async (wanted: number) => {
+      const answer = await client.block(this.#channel, wanted);
+      if (answer instanceof Uint8Array) return answer;
+      throw new Error(`block ${wanted}: ${answer.status}`);
+    };
+    const before = this.#delivered(client, await fetch(lastConfigIn(await fetch(number - 1))));
+    if (before.number >= number) throw new Error(`block ${before.number} does not precede block ${number}`);
+    return before;
   }
 
   #otherGenesis(): string {
@@ -169,7 +201,13 @@ export class ChannelReader {
     const delivered: Delivered[] = [];
     const said = new Map(this.#clients.map((client) => [client, "no answer"]));
     const agreed = () =>
-      delivered.find(({ hash }) => delivered.filter((one) => one.hash === hash).length >= this.#witnesses);
+      delivered.find(({ hash }) => {
+        const from = delivered.filter((one) => one.hash === hash).map(({ client }) => client);
+        return (
+          from.length >= this.#witnesses &&
+          serverCount(from) >= Math.min(this.#witnesses, serverCount(this.#clients))
+        );
+      });
     let timer: NodeJS.Timeout | undefined;
     await new Promise((done) => {
       const asked = this.#clients.map(async (client) => {

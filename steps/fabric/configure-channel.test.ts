@@ -51,7 +51,7 @@ describe.runIf(wantFabricTools)("against real orderers", () => {
   const mspValue = (root: common.ConfigGroup) =>
     groupAt(root, "Application/Org1MSP").getValuesMap().get("MSP");
 
-  test("revocations outlast unrelated updates, further CRLs, a revert and a reset", async () => {
+  test("revocations outlast unrelated updates, further CRLs, a revert, a reset, and leaving the channel", async () => {
     const channel = await created();
     const readers = () => Promise.all(["User1", "User2"].map((name) => channel.canRead(org1(name))));
     await channel.byHand(addCrl(network.crl("User1")));
@@ -62,6 +62,9 @@ describe.runIf(wantFabricTools)("against real orderers", () => {
     channel.applied = undefined;
     await channel.up();
     expect(await readers()).toEqual([false, false]);
+    await channel.up({ organizations: [network.organization("Org2")] });
+    await channel.up();
+    expect([...(await readers()), await channel.canRead(org1("Admin"))]).toEqual([false, false, true]);
   });
 
   test("an update carries only the signatures that it needs", async () => {

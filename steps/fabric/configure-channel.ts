@@ -29,9 +29,9 @@ export async function updateChannel(
 ): Promise<Applied & { readonly channel: string }> {
   const { channel, kind, managed } = spec;
   const orderers = new ChannelOrderers(spec, secrets, reach);
-  const wanted = channelRoot(spec.wanted, kind);
   const inScope = updateScope(managed, applied);
-  await orderers.join(secrets.firstBlock, wanted, applied ? "founded" : "new");
+  await orderers.join(secrets.firstBlock, channelRoot(spec.wanted, kind), applied ? "founded" : "new");
+  const wanted = channelRoot(await orderers.withFormerCrls(spec.wanted), kind);
   for (;;) {
     const { config, root } = configOf(await orderers.configBlock());
     const changes = planChanges(root, wanted, inScope);

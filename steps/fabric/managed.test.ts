@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { channelRoot, settingsOf } from "../../topology/fabric/blocks/index.js";
 import { raftChannel } from "../../topology/fabric/blocks/testing/network.js";
-import { baselineRevisions, pendingSettings } from "../../topology/fabric/managed.js";
+import { baselineRevisions, nextAnchorRevisions, pendingSettings } from "../../topology/fabric/managed.js";
 import { alsoManaged } from "./managed.js";
 
 const spec = { kind: "application", wanted: raftChannel } as const;
@@ -21,4 +21,11 @@ test("the upgrade from a release without revisions changes only what was edited 
   const wanted = { ...raftChannel, agreement: { policies: { Admins: "ANY Admins" } } };
   const { revisions } = alsoManaged(earlier, { ...spec, wanted, baseline });
   expect(pendingSettings(revisions, {})).toEqual(["Application/Policies/Admins"]);
+});
+
+test.each([{ Org1: "b:7051" }, {}])("reverting the anchor peers %j is a change, and only once", (failed) => {
+  const file = { Org1: "a:7051" };
+  expect([file, failed, file, file].reduce(nextAnchorRevisions, {})).toEqual({
+    Org1: { peers: "a:7051", revision: 3 },
+  });
 });

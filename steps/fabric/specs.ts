@@ -14,7 +14,7 @@ import type {
   SigningIdentity,
 } from "../../topology/fabric/blocks/index.js";
 import type { FabricFounding } from "../../topology/fabric/founding-record.js";
-import type { Managed, Revisions } from "../../topology/fabric/managed.js";
+import type { AnchorRevisions, Managed, Revisions } from "../../topology/fabric/managed.js";
 import type { WayThere } from "../../topology/fabric/migration/phases.js";
 import type { PlacedBroker } from "../../topology/fabric/ordering/kafka/reassignment.js";
 import type { MessagingCluster } from "../../topology/fabric/types.js";
@@ -133,10 +133,12 @@ export interface ManagedSpec {
   readonly wanted: Genesis;
   /** What a release that recorded no revisions had applied. */
   readonly baseline?: Revisions | undefined;
+  /** Not read by the step: the next run finds it in the state, also when the anchors' own step did not finish. */
+  readonly anchors?: AnchorRevisions;
 }
 
 /** `configure-channel`: applies the stack file's edits to a channel. Result `{ channel, revisions }`. */
-export interface ConfigureChannelSpec extends PinnedChannel, Omit<ManagedSpec, "baseline"> {
+export interface ConfigureChannelSpec extends PinnedChannel, Omit<ManagedSpec, "baseline" | "anchors"> {
   /** From the step `managed`, which has noted it before. */
   readonly managed: Managed;
   readonly orderers: readonly ChannelOrderer[];

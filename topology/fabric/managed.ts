@@ -61,3 +61,21 @@ export function updateScope(
   if (!applied) for (const name of members) pending.add(name);
   return (name) => pending.has(name);
 }
+
+/** Anchor peers by organisation, as `host:port` list, with how often the stack file has changed them. */
+export type AnchorRevisions = Readonly<Record<string, { readonly peers: string; readonly revision: number }>>;
+
+/** Counts as `nextRevisions` does. Leaving the channel is a change too: the anchor peers go with the organisation. */
+export function nextAnchorRevisions(
+  before: AnchorRevisions,
+  now: Readonly<Record<string, string>>,
+): AnchorRevisions {
+  return Object.fromEntries(
+    Object.keys({ ...before, ...now })
+      .sort()
+      .map((name) => {
+        const [was, peers] = [before[name], now[name] ?? ""];
+        return [name, was?.peers === peers ? was : { peers, revision: (was?.revision ?? 0) + 1 }];
+      }),
+  );
+}

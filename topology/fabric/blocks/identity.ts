@@ -89,6 +89,18 @@ export function revokedSerials(config: msp.FabricMSPConfig): string[] {
   return certificateAuthorities(config).flatMap((ca) => serialsRevokedBy(ca, crls));
 }
 
+/** Those of an MSP's CRLs by which this CA revokes something, as PEM. */
+export function crlsSignedBy(config: msp.FabricMSPConfig, caCertificate: string): string[] {
+  const ca = parse(caCertificate);
+  return config.getRevocationListList_asU8().flatMap((bytes) => {
+    const [crl, stored] = [parseCrl(bytes), Buffer.from(bytes)];
+    if (!ca || !hasAuthorityKey(crl) || serialsRevokedBy(ca, [crl]).length === 0) return [];
+    return stored.includes("-----BEGIN")
+      ? [stored.toString()]
+      : [`-----BEGIN X509 CRL-----\n${stored.toString("base64")}\n-----END X509 CRL-----\n`];
+  });
+}
+
 /** Whether a certificate's key made this signature. */
 export function verifySignature(content: Uint8Array, signature: Uint8Array, certificate: string): boolean {
   const signer = parse(certificate);

@@ -11,10 +11,10 @@ export type { Origin } from "./envelope.js";
 export { channelRoot, type Genesis, type GenesisOrigin, genesisBlock } from "./genesis.js";
 export { group } from "./group.js";
 export { verifySuccessor } from "./history.js";
-export { commonName, type Identity, unknownCertificate, unknownKey } from "./identity.js";
+export { commonName, crlsSignedBy, type Identity, unknownCertificate, unknownKey } from "./identity.js";
 export { consensusTypeIn, consentersOf, membershipIn, setConsensusType } from "./membership.js";
 export type { Scope } from "./merge.js";
-export type { PublicOrganization } from "./msp.js";
+export { mspsOf, type PublicOrganization } from "./msp.js";
 export { type ChannelChange, nextChange, organizationGroups, planChanges } from "./next-change.js";
 export {
   parseSignaturePolicy,

@@ -124,3 +124,11 @@ test("policies and access rules follow, a policy before the rule that names it, 
     "ACLs of Application changes",
   ]);
 });
+
+test("a consenter leaves before a CRL of the same run arrives", () => {
+  const organizations = [organization("Org1MSP"), { ...organization("Org5MSP"), crls: ["a CRL"] }];
+  const to = { ...withConsenters("10.0.0.1"), organizations };
+  expect(
+    changes(withConsenters("10.0.0.1", "10.0.0.2"), to, { ...nothing, consenters: ["10.0.0.2:7050"] }),
+  ).toEqual(["the orderer at 10.0.0.2:7050 is no longer a consenter", "MSP of Org5MSP changes"]);
+});

@@ -140,24 +140,26 @@ function sameConsensus(to: common.ConfigGroup, wanted: common.ConfigGroup): Memb
 }
 
 /** Values that have a phase of their own. `Orderers` are the consenters on BFT. */
-const apart = ["ConsensusType", "Capabilities", "Orderers"];
+const apart = ["ConsensusType", "Capabilities", "Orderers", "MSP"];
 
-const values: Phase = (to, wanted, inScope) => {
-  const changed = inEveryGroup(to, wanted, (here, there, path) =>
-    [...there.getValuesMap().entries()].flatMap(([name, value]) => {
-      const present = here.getValuesMap().get(name);
-      if (apart.includes(name)) return [];
-      const merged = mergeValue([...path, name], present?.getValue_asU8(), value.getValue_asU8(), inScope);
-      if (!merged || (present && sameBytes(present.getValue_asU8(), merged))) return [];
-      const next = value.cloneMessage();
-      next.setValue(merged);
-      if (present) next.setModPolicy(present.getModPolicy());
-      here.getValuesMap().set(name, next);
-      return [`${name}${of(path)}`];
-    }),
-  );
-  return said(changed, "change");
-};
+const valuesNamed =
+  (chosen: (name: string) => boolean): Phase =>
+  (to, wanted, inScope) => {
+    const changed = inEveryGroup(to, wanted, (here, there, path) =>
+      [...there.getValuesMap().entries()].flatMap(([name, value]) => {
+        const present = here.getValuesMap().get(name);
+        if (!chosen(name)) return [];
+        const merged = mergeValue([...path, name], present?.getValue_asU8(), value.getValue_asU8(), inScope);
+        if (!merged || (present && sameBytes(present.getValue_asU8(), merged))) return [];
+        const next = value.cloneMessage();
+        next.setValue(merged);
+        if (present) next.setModPolicy(present.getModPolicy());
+        here.getValuesMap().set(name, next);
+        return [`${name}${of(path)}`];
+      }),
+    );
+    return said(changed, "change");
+  };
 
 /** When `acls` leaves the stack file, the entries that the stack had set return to Fabric's defaults. */
 const formerAcls: Phase = (to, wanted, inScope) => {
@@ -224,9 +226,11 @@ const phases: readonly Phase[] = [
   // Before the values: peers refuse a call whose access rule names a policy that is not there yet.
   policies,
   // Among them the orderers' addresses: clients learn the new ones, and leave an orderer before it goes.
-  values,
+  valuesNamed((name) => !apart.includes(name)),
   formerAcls,
   consenterOut,
+  // A BFT consenter loses its vote before its identity is revoked.
+  valuesNamed((name) => name === "MSP"),
   consensusOptions,
   capabilities,
   organizationsOut,

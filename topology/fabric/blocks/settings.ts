@@ -27,13 +27,17 @@ export const policySetting = (path: readonly string[], name: string) => [...path
 export function settingsOf(root: common.ConfigGroup): Settings {
   const membership = membershipIn(root);
   const consensus = consensusTypeIn(root);
+  // Fabric tells consenters apart by certificate, so two can share an address.
+  const consenters = membership?.keys(root) ?? [];
+  const keysAt = (address: string) =>
+    consenters.flatMap(([at, keys]) => (at === address ? [keys] : [])).join("; ");
   return Object.fromEntries([
     ...groupSettings(root, []),
     [
       "Orderer/ConsensusType",
       `${consensus.getType()}${consensus.getState() === 0 ? "" : ", in maintenance"}`,
     ],
-    ...(membership?.keys(root) ?? []).map(([address, keys]) => [consenterSetting(address), keys]),
+    ...consenters.map(([address]) => [consenterSetting(address), keysAt(address)]),
     ...Object.entries(membership?.options(root) ?? {}).map(([field, is]) => [
       optionSetting(field),
       String(is),

@@ -96,7 +96,7 @@ test("on Raft a channel that no orderer has comes from a backup, never from its 
   const { madeBy: _, ...onRaft } = channel;
   const remedies = [channel, onRaft].map((one) => channelDrift(one, { Org1: { peers: {} } })[0]?.remedy);
   expect(remedies).toEqual([
-    "pulumi up --replace '**::mychannel-channel'",
+    "pulumi up --replace '**::mychannel-channel' --replace '**::mychannel-genesis-hash' --replace '**::mychannel-config'",
     "no orderer has its blocks any more: put a backup of all their volumes back",
   ]);
 });

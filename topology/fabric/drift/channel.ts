@@ -75,7 +75,7 @@ export function channelDrift(channel: DesiredChannel, seen: Readonly<Record<stri
         remedy:
           channel.madeBy === undefined
             ? "no orderer has its blocks any more: put a backup of all their volumes back"
-            : `pulumi up --replace '**::${channel.madeBy}'`,
+            : `pulumi up --replace '**::${channel.madeBy}' --replace '**::${channel.name}-genesis-hash' --replace '**::${channel.name}-config'`,
       },
     ];
 

@@ -78,3 +78,19 @@ test.each([raftChannel, bftChannel])(
     expect(configDrift("c", all, fewer, managed)[0]).toMatchObject({ name, expected: "none" });
   },
 );
+
+test("a foreign consenter cannot hide behind the address of one of ours", () => {
+  const { consensus } = ordering;
+  if (consensus.type !== "etcdraft") throw new Error("the channel is on Raft");
+  const consenters = [
+    { host: "10.0.1.31", port: 7050, certificate: String(foreign) },
+    ...consensus.consenters,
+  ];
+  const present = channelRoot({
+    ...raftChannel,
+    ordering: { ...ordering, consensus: { ...consensus, consenters } },
+  });
+  expect(configDrift("c", present, channelRoot(raftChannel), managed)).toMatchObject([
+    { name: "c Orderer/Consenters/10.0.1.31:7050" },
+  ]);
+});

@@ -79,7 +79,12 @@ describe("the records of several servers", () => {
     { records: ["try", "open", "open"], forward: "try", back: "open" },
     { records: ["done", "deliver"], forward: "deliver", back: "done" },
     { records: ["switch", "back restore"], forward: "back restore", back: "back restore" },
-    { records: ["back start", "back restore"], forward: "back restore", back: "back restore" },
+    { records: ["back start", "back restore"], forward: "back start", back: "back start" },
+    {
+      records: ["back start", "back restore", "back restore"],
+      forward: "back restore",
+      back: "back restore",
+    },
     { records: ["-", "-", "back reopen"], forward: "back reopen", back: "back reopen" },
     { records: ["done", "done", "-"], forward: "done", back: "done" },
   ])("$records: forward from $forward, back from $back", ({ records, forward, back }) => {

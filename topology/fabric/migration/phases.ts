@@ -91,7 +91,12 @@ export function agreedRecord<Kept extends Progress>(
         ]
       : []) {
       if (!successors(there, earlier).includes(stateOf(later))) continue;
-      // Repeating a phase is safe. Whether there still is a way back is decided by the later one.
+      // A way back may have skipped this phase, because the copies were incomplete.
+      if (earlier?.phase === "restore") {
+        const votes = present.filter(({ phase }) => phase === "restore").length;
+        return { record: votes > all.length / 2 ? earlier : later };
+      }
+      // Repeating any other phase is safe. Whether there still is a way back is decided by the later one.
       const turnsBack = earlier?.way !== "back" && (way === "back" || later?.way === "back");
       return { record: turnsBack ? later : earlier };
     }
