@@ -68,7 +68,7 @@ export interface GateQuorum<Member extends GateMember = GateMember> extends Watc
 export interface ReadySpec {
   readonly step: "ready";
   /**
-   * `creations`: from a hook. Leaves working members to their own quorum check, and lists those that do not run as `stopped`.
+   * `creations`: from a hook. Leaves working members to their own quorum check, and stops the broken ones and lists them as `stopped`.
    * Default: the whole rolling update.
    */
   readonly scope?: "creations";

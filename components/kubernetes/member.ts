@@ -45,7 +45,7 @@ export function podMembers(
             ...asking("replace-pod", { member: service.name, pod: server, spec: hash, container: id }),
             previousResult: "in PULUMI_COMMAND_STDOUT",
           },
-          { parent, dependsOn: [workload], hooks: guard.startHooks },
+          { parent, dependsOn: [workload], hooks: guard.replacementHooks },
         );
         for (const { prove } of companions.filter((one) => one.service.belongsTo === service.name))
           resource = prove({ resource, id });

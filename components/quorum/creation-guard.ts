@@ -41,6 +41,11 @@ export class CreationGuard {
     return { ...this.startHooks, beforeCreate: [this.#member] };
   }
 
+  /** Hooks of a resource whose update replaces a member. */
+  get replacementHooks(): pulumi.ResourceHookBinding {
+    return { ...this.startHooks, beforeUpdate: [this.#member] };
+  }
+
   /** The gate has found the quorum good in this run. */
   gateRan(): void {
     this.#asked = Promise.resolve();

@@ -125,7 +125,7 @@ export class Quorum extends pulumi.ComponentResource {
       await runStep(asking("quorum-check", { member }));
     });
     const announcement = announceOutage(quorum);
-    for (const { service, server, spec, create } of members) {
+    for (const { service, server, create } of members) {
       const before = turns.before(service.name);
       const member = gateMember(service, server);
       const held = heldMembers().includes(service.name);
@@ -138,7 +138,7 @@ export class Quorum extends pulumi.ComponentResource {
           parent: this,
           after: isNew.then((born) => (born ? [ready] : [ready, before])),
           firstCheck: unguarded
-            ? () => runStep(asking("quorum-check", { member, unlessSpec: spec }))
+            ? () => runStep(asking("quorum-check", { member, precaution: true }))
             : undefined,
         },
         (after) => create({ isNew, after, held, guard, updates, asking }),

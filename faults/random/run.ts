@@ -2,6 +2,7 @@ import { X509Certificate } from "node:crypto";
 import { setTimeout as pause } from "node:timers/promises";
 import type { Revocation } from "../../config/fabric/certificates.js";
 import { messageOf } from "../../hosts/ssh/errors.js";
+import { fabricImagesWith } from "../../lab/images/build.js";
 import { revealed } from "../../ops/revealed.js";
 import { nameIn, type StateExport } from "../../ops/state.js";
 import { changed, onHost } from "../../test/e2e/support/hosts.js";
@@ -12,9 +13,10 @@ import { issueCrl } from "../../topology/fabric/pki/crl.js";
 import type { Bed } from "../bed.js";
 import type { BedName } from "../beds.js";
 import { changing, cutUp } from "../cut-run.js";
-import { type Edit, organizationOf } from "../edits.js";
+import { type Edit, organizationOf, useArchives } from "../edits.js";
 import { updateByHand } from "../orderers.js";
 import type { Trial } from "../trial.js";
+import { crashingImage } from "../trials/reverted.js";
 import { underLoad } from "../under-load.js";
 import { mistakes, type ReversibleEdit, validEdits } from "./edits.js";
 import {
@@ -29,6 +31,9 @@ import type { RequiredMembers } from "./quorum-history.js";
 import { drawSteps, type Interruption, type Step, stepText } from "./schedule.js";
 
 type Fault = Extract<Step, { op: "fault" }>["fault"];
+
+/** How long a gate has waited, from its progress line. NaN for other lines. */
+const waitedSeconds = (line: string) => Number(/waiting.*since (\d+) s/.exec(line)?.[1]);
 
 /** Carries out steps on a network and checks the invariants after each. */
 class Run {
@@ -87,6 +92,8 @@ class Run {
         return this.#up();
       case "mistake":
         return this.#mistype(step.edit);
+      case "bad build":
+        return this.#rollBack(step.edit);
       case "revoke":
         return this.#revoke();
       case "command":
@@ -114,7 +121,7 @@ class Run {
       (at === "first member"
         ? /in-sync updated/.test(line)
         : operations.add(changing(line)).size - 1 === at) ||
-      (this.#faults.size > 0 && Number(/waiting.*since (\d+) s/.exec(line)?.[1]) >= 15);
+      (this.#faults.size > 0 && waitedSeconds(line) >= 15);
     const run = await cutUp(this.#bed.stack, { how, delayMs, when }, ...args);
     this.#converged = run.code === 0;
     if (run.code === 0) {
@@ -138,6 +145,16 @@ class Run {
         `the mistake was not refused before any change (${replaced.join(", ")}):\n${refusal.slice(-2000)}`,
       );
     return "refused";
+  }
+
+  async #rollBack(image: string): Promise<string> {
+    const archives = await fabricImagesWith(`crashing-${image}`, [crashingImage(image)], () => {});
+    await this.#write((config) => useArchives(config, archives));
+    const when = (line: string) => waitedSeconds(line) >= 15;
+    const { code } = await cutUp(this.#bed.stack, { how: "ctrl-c", delayMs: 0, when });
+    if (code === 0) throw new Error(`a build of ${image} that exits at start was applied`);
+    await this.#load.commits(5, 60);
+    return `failed; rollback ${await this.#up()}`;
   }
 
   async #revoke(): Promise<string> {

@@ -14,7 +14,7 @@ const commands = ["restart", "stop", "up --replace"] as const;
 /** One step of a randomised run. Every step that edits the stack file also runs `pulumi up`. */
 export type Step =
   | { readonly op: "apply" | "revert"; readonly edit: string; readonly interruption?: Interruption }
-  | { readonly op: "mistake"; readonly edit: string }
+  | { readonly op: "mistake" | "bad build"; readonly edit: string }
   | { readonly op: "fault"; readonly fault: (typeof faults)[number]; readonly member: string }
   | { readonly op: "command"; readonly command: (typeof commands)[number]; readonly member: string }
   | { readonly op: "revoke" | "resume" | "heal" };
@@ -81,6 +81,10 @@ export function drawSteps(chance: Chance, count: number, { quorums, edits, mista
       [faulty.size > 0 ? 2 : 6, edit],
       [2, () => ({ op: "mistake", edit: oneOf(chance, mistakes) })],
       [1, () => ({ op: "revoke" })],
+      [
+        faulty.size > 0 || interrupted ? 0 : 1,
+        () => ({ op: "bad build", edit: oneOf(chance, ["mycc", "fabric-orderer"]) }),
+      ],
       [faulty.has(focus) ? 0 : interrupted ? 12 : 3, fault],
       [faulty.has(focus) ? 6 : 1, command],
       [interrupted ? 2 + 14 * faulty.size : 0, settle("resume")],

@@ -85,11 +85,18 @@ export const quorumCheck: Trial = {
             `restart ${member} --dry-run: exit status ${code}`,
           );
         }
-        await bed.stack.consortium("stop", isolated, "--yes");
+        await bed.change(otherLogLevel);
+        const before = await bed.containers();
+        await cutUp(bed.stack, {
+          how: "ctrl-c",
+          delayMs: 0,
+          when: (line) => /Container .* created replacement/.test(line),
+        });
+        const replaced = changed(before, await bed.containers()).join();
+        findings.expect(replaced === isolated, `replaced while ${isolated} had no connection: ${replaced}`);
       } finally {
         await onHost(server, `iptables -D ${rule}`);
       }
-      await bed.change(otherLogLevel);
       await bed.up();
       findings.note("only the orderer without a connection may stop, and the update replaces it first");
     });

@@ -22,17 +22,20 @@ async function revert({ bed, findings }: Stage): Promise<void> {
   findings.expect(code === 0, `status after the rollback: ${stdout}`);
 }
 
+/** An image of this name that exits at start. */
+export const crashingImage = (name: string): LabImage => ({
+  ...fabricOrderer,
+  name,
+  async content(onLine) {
+    const { config, layers } = await fabricOrderer.content(onLine);
+    return { layers, config: { ...config, command: ["sh", "-c", "echo bad build; exit 1"] } };
+  },
+});
+
 const crashingBuild = (name: string): Episode => ({
   title: `a build of ${name} exits at start and is reverted`,
   async run(stage) {
-    await useBuild(stage, {
-      ...fabricOrderer,
-      name,
-      async content(onLine) {
-        const { config, layers } = await fabricOrderer.content(onLine);
-        return { layers, config: { ...config, command: ["sh", "-c", "echo bad build; exit 1"] } };
-      },
-    });
+    await useBuild(stage, crashingImage(name));
     stage.findings.expectSaid(await stage.bed.refusal("up", "--skip-preview"), "bad build");
     await revert(stage);
   },

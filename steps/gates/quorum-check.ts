@@ -18,25 +18,21 @@ export interface QuorumCheckSpec {
   readonly quorum: GateQuorum;
   /** As it was last applied. */
   readonly member: GateMember;
-  /** Skips the check if the container already has this `consortium.spec`. */
-  readonly unlessSpec?: string;
+  /** Set if the member may turn out to be unchanged. No later gate releases the lease then. */
+  readonly precaution?: true;
 }
 
 /** Passes if the quorum keeps working without a member. Runs immediately before the member is deleted. */
 export const quorumCheck: Step<QuorumCheckSpec, GateSecrets> = {
-  run: ({ member, unlessSpec, ...spec }, secrets) =>
+  run: ({ member, precaution, ...spec }, secrets) =>
     Links.during(async (links) => {
       const reach = reachOver(links);
       const planned = withClient(spec.quorum, secrets);
       if (isBeingBorn(await readKept(planned, links))) return;
-      if (unlessSpec !== undefined) {
-        const container = await (await reach.to(member)).state();
-        if (container.status === "absent" || container.spec === unlessSpec) return;
-      }
       if (isPod(member.server)) await refuseTerminatingClaims(member.server.cluster, [member.server.name]);
       const replaced = planned.members.some(({ name }) => name === member.name);
       const quorum = replaced ? await atOldEndpoint(planned, { ...member, ...secrets }, reach) : planned;
-      await withLease(leaseOfUp(planned), links, replaced ? "pass on" : "give back", () =>
+      await withLease(leaseOfUp(planned), links, replaced && !precaution ? "pass on" : "give back", () =>
         waitUntilStoppable(quorum, member.name, reach),
       );
     }),

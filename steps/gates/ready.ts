@@ -9,6 +9,7 @@ import { askerOf } from "../networks.js";
 import type { GateQuorum, ReadySpec, SpecifiedMember } from "../specs.js";
 import type { Step } from "../step.js";
 import { type GateSecrets, withClient } from "./client-port.js";
+import { actOn } from "./container-action.js";
 import { failureText } from "./failure.js";
 import { hibernationFile } from "./hibernation.js";
 import { isBeingBorn, type KeptByServer, readKept, stampsIn } from "./kept.js";
@@ -39,15 +40,11 @@ export const ready: Step<ReadySpec, GateSecrets> = {
       const joining = names.filter((name) => !stamped(found).has(name));
       const alone = rules.afterLoss === "let in by the others" ? emptied(quorum, found) : [];
       if (spec.scope === "creations")
-        return withLease(leaseOfUp(quorum), links, "pass on", async () => {
-          const health = await observe(quorum, reach);
-          const stopped = changingMembers(quorum, health).filter((name) =>
-            ["absent", "exited", "created"].includes(health.members[name]?.container.status ?? ""),
-          );
-          const permission = mayRollOut(quorum, health, { changing: stopped, joining });
-          if (!permission.ok) throw new Error(`${quorum.name}: ${permission.refused}; ${permission.remedy}`);
-          return { stopped };
-        });
+        return {
+          stopped: await withLease(leaseOfUp(quorum), links, "pass on", () =>
+            stopBroken(quorum, joining, links),
+          ),
+        };
       // The gates after the members keep it and give it back.
       const order = await withLease(leaseOfUp(quorum), links, "pass on", async () => {
         const turns = await waitUntilReplaceable(quorum, reach, { alone, joining });
@@ -58,6 +55,31 @@ export const ready: Step<ReadySpec, GateSecrets> = {
       return { quorum: quorum.name, state: "formed", ...(order ? { order } : {}) };
     }),
 };
+
+/**
+ * Prepares the broken members of a resumed update to be replaced before their turn. Those that run are stopped: one that
+ * recovered meanwhile could count as another's spare just before its own deletion.
+ * @returns their names
+ */
+async function stopBroken(
+  quorum: GateQuorum<SpecifiedMember>,
+  joining: readonly string[],
+  links: Links,
+): Promise<string[]> {
+  const health = await observe(quorum, reachOver(links));
+  const statusOf = (name: string) => health.members[name]?.container.status ?? "unknown";
+  const changing = changingMembers(quorum, health);
+  const stopped = changing.filter((name) => ["absent", "exited", "created"].includes(statusOf(name)));
+  const permission = mayRollOut(quorum, health, { changing: stopped, joining });
+  if (!permission.ok) throw new Error(`${quorum.name}: ${permission.refused}; ${permission.remedy}`);
+  if (changing.every((name) => isBroken(quorum, name, health))) return stopped;
+  const idle = health.rules.idle?.(quorum, health);
+  const running = quorum.members.filter(
+    ({ name }) => changing.includes(name) && (statusOf(name) === "restarting" || idle?.has(name)),
+  );
+  for (const member of running) await actOn("stop", { ...member, stopSeconds: 60 }, member.server, links);
+  return [...stopped, ...running.map(({ name }) => name)];
+}
 
 /**
  * Waits until the members that will change may be replaced.

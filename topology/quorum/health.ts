@@ -12,6 +12,13 @@ export function isBroken(quorum: Quorum, name: string, health: Health): boolean 
   return !up || (health.rules.idle?.(quorum, health).has(name) ?? false);
 }
 
+/** Members that are not broken, but take part in only some of their channels or partitions. */
+export function degradedMembers(quorum: Quorum, health: Health): string[] {
+  return [...new Set(health.rules.degraded?.(quorum, health))].filter(
+    (name) => !isBroken(quorum, name, health),
+  );
+}
+
 /** The member that leads, if one does. */
 export function leaderOf(quorum: Quorum, health: Health): string | undefined {
   return health.rules.leader?.(quorum, health);

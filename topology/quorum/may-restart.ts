@@ -1,4 +1,4 @@
-import { downMembers, isUp, whyDown } from "./health.js";
+import { degradedMembers, downMembers, isUp, whyDown } from "./health.js";
 import { type Health, interruption, type Loss, type Quorum, type QuorumRules, type Unmet } from "./rules.js";
 
 /** Whether members may be taken down and brought back one after the other. */
@@ -19,6 +19,7 @@ export type Permission =
 export function mayRestart(quorum: Quorum, health: Health, order: readonly string[]): Permission {
   const up = upMembers(quorum, health);
   const idle = new Map(idleMembers(quorum, health));
+  const degraded = degradedMembers(quorum, health);
   const warnings = new Set<string>();
   for (const name of order) {
     if (up.has(name) && !idle.has(name)) {
@@ -27,6 +28,7 @@ export function mayRestart(quorum: Quorum, health: Health, order: readonly strin
         const missing = quorum.members.flatMap((one) => {
           const why = idle.get(one.name);
           if (why !== undefined) return [`${one.name} (${why})`];
+          if (degraded.includes(one.name)) return [`${one.name} (partly out of sync)`];
           return up.has(one.name) ? [] : [one.name];
         });
         return {
@@ -40,6 +42,8 @@ export function mayRestart(quorum: Quorum, health: Health, order: readonly strin
       }
       for (const warning of loss.warnings) warnings.add(warning);
     }
+    // What its restart repairs shows only afterwards, in the check before the next member.
+    if (degraded.includes(name)) break;
     // Nobody brings back a member whose server does not answer.
     if (health.members[name]?.container.status === "unknown") continue;
     up.add(name);

@@ -1,4 +1,4 @@
-import { isBroken, leaderOf, whyDown } from "./health.js";
+import { degradedMembers, isBroken, leaderOf, whyDown } from "./health.js";
 import type { Health, Quorum } from "./rules.js";
 
 /** A member's place in the order of a restart, with the reason for it. */
@@ -16,12 +16,14 @@ export function restartOrder(quorum: Quorum, health: Health, chosen: readonly st
   const members = quorum.members.filter(({ name }) => chosen.includes(name));
   const leader = leaderOf(quorum, health);
   const unready = members.filter((member) => isBroken(quorum, member.name, health));
-  const ready = members.filter((member) => !unready.includes(member));
+  const degraded = degradedMembers(quorum, health).filter((name) => chosen.includes(name));
+  const ready = members.filter((member) => !unready.includes(member) && !degraded.includes(member.name));
   return [
     ...unready.map((member) => ({
       member: member.name,
       reason: `not ready, so first: ${health.rules.idle?.(quorum, health).get(member.name) ?? whyDown(member, health)}`,
     })),
+    ...degraded.map((member) => ({ member, reason: "partly out of sync, so before the healthy ones" })),
     ...ready
       .filter(({ name }) => name !== leader)
       .map(({ name }) => ({ member: name, reason: "serves, in planned order" })),

@@ -1,4 +1,4 @@
-import { isBroken } from "./health.js";
+import { degradedMembers, isBroken } from "./health.js";
 import { mayRestart, type Permission } from "./may-restart.js";
 import { restartOrder } from "./restart-order.js";
 import type { Health, Member, Quorum } from "./rules.js";
@@ -14,7 +14,9 @@ export interface Rollout {
 /** Names of all members in the order in which they take their turns. Undefined: the planned one. */
 export function rolloutOrder(quorum: Quorum, health: Health): string[] | undefined {
   const all = quorum.members.map(({ name }) => name);
-  if (!health.rules.leaderLast && !all.some((name) => isBroken(quorum, name, health))) return undefined;
+  const healthy =
+    !all.some((name) => isBroken(quorum, name, health)) && degradedMembers(quorum, health).length === 0;
+  if (healthy && !health.rules.leaderLast) return undefined;
   return restartOrder(quorum, health, all).map(({ member }) => member);
 }
 
@@ -48,6 +50,9 @@ export function mayRollOut(quorum: Quorum, health: Health, rollout: Rollout): Pe
     health,
     turns.filter((name) => changing.includes(name) && !useless.includes(name)),
   );
+  // A container that an interrupted update deleted must come back. The quorum check still protects the others.
+  const missing = changing.some((name) => statusOf(name) === "absent" && !rollout.joining.includes(name));
+  if (!permission.ok && missing && joining.length === 0) return { ok: true, warnings: [permission.refused] };
   if (permission.ok || joining.length === 0 || stayDown.length > 0) return permission;
   return {
     ...permission,

@@ -111,6 +111,8 @@ export interface QuorumRules<A extends Answer = Answer> {
   leader?(quorum: Quorum, health: Health<A>): string | undefined;
   /** Members that answer but do not take part in consensus, with the reason: nobody would miss them. */
   idle?(quorum: Quorum, health: Health<A>): ReadonlyMap<string, string>;
+  /** Members that are up and missing from at least one of their channels or partitions. */
+  degraded?(quorum: Quorum, health: Health<A>): readonly string[];
   /** What the quorum loses while these members, which are up now, are away. */
   lossWithout(away: readonly string[], walk: Walk<A>): Loss;
   /** What keeps a member that is up from counting as back. @param target heights that it must reach, by ledger */

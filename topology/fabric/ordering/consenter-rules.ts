@@ -24,7 +24,7 @@ export interface ConsenterAnswer<View extends ChannelView> extends LedgerAnswer 
 export function consenterRules<View extends ChannelView>(
   own: Pick<
     QuorumRules<ConsenterAnswer<View>>,
-    "kind" | "backWhen" | "refill" | "afterLoss" | "lossWithout" | "idle" | "recovery"
+    "kind" | "backWhen" | "refill" | "afterLoss" | "lossWithout" | "idle" | "degraded" | "recovery"
   >,
   apart: (channel: string, views: ReadonlyMap<string, View>, down: number) => readonly Unmet[],
 ): QuorumRules<ConsenterAnswer<View>> {
@@ -81,17 +81,32 @@ export function channelViews<View extends ChannelView>(
   }));
 }
 
-/** Consenters that are up and take part in none of their channels, each with this reason. */
-export function idleConsenters(
-  channels: readonly { readonly views: ReadonlyMap<string, unknown>; readonly active: readonly string[] }[],
+/**
+ * The rules for consenters that are up and missing from all or some of their channels.
+ * @param channelsOf every channel with the names of the consenters that take part
+ */
+export function participationRules<Answer extends LedgerAnswer>(
+  channelsOf: (
+    quorum: Quorum,
+    health: Health<Answer>,
+  ) => readonly { readonly views: ReadonlyMap<string, unknown>; readonly active: readonly string[] }[],
   reason: string,
-): ReadonlyMap<string, string> {
-  return new Map(
-    channels
-      .flatMap(({ views }) => [...views.keys()])
-      .filter((name) => !channels.some(({ active }) => active.includes(name)))
-      .map((name) => [name, reason]),
-  );
+): Pick<QuorumRules<Answer>, "idle" | "degraded"> {
+  const degraded = (quorum: Quorum, health: Health<Answer>) =>
+    channelsOf(quorum, health).flatMap(({ views, active }) =>
+      [...views.keys()].filter((name) => !active.includes(name)),
+    );
+  return {
+    degraded,
+    idle(quorum, health) {
+      const active = channelsOf(quorum, health).flatMap((channel) => channel.active);
+      return new Map(
+        degraded(quorum, health)
+          .filter((name) => !active.includes(name))
+          .map((name) => [name, reason]),
+      );
+    },
+  };
 }
 
 /** The orderer that leads the most channels; of several the first. */

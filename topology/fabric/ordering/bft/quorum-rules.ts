@@ -6,7 +6,7 @@ import {
   type ConsenterAnswer,
   channelViews,
   consenterRules,
-  idleConsenters,
+  participationRules,
 } from "../consenter-rules.js";
 import { bftQuorum } from "../quorum-size.js";
 
@@ -46,7 +46,7 @@ export const bftRules = consenterRules<BftView>(
     refill:
       "a consenter that forgot what it has signed may sign another block in its place. Take it out of the stack, run pulumi up, and add an orderer with another name.",
     afterLoss: "never starts empty",
-    idle: (quorum, health) => idleConsenters(progress(quorum, health), "is behind the other consenters"),
+    ...participationRules(progress, "is behind the other consenters"),
     lossWithout(away, walk) {
       const { quorum, health } = walk;
       const needed = bftQuorum(quorum.members.length);

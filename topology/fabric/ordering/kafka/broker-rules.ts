@@ -71,6 +71,7 @@ export const brokerRules: QuorumRules<KafkaAnswer> = {
     });
     return new Map(lagging.map(({ name }) => [name, "has no in-sync replica"]));
   },
+  degraded: (quorum, health) => behind(quorum, health).map(({ member }) => member),
   unreplicated(quorum, { id = -1 }, health) {
     const others = quorum.members.filter((one) => one.id !== id && isUp(one, health));
     return agreedPartitions(quorum, health)

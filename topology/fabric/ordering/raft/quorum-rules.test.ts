@@ -204,3 +204,23 @@ test("neither of two consenters may stop while the third is being rebuilt", () =
     true,
   ]);
 });
+
+test("an orderer without a leader in one of two channels goes first, and is named", () => {
+  const inBoth = (answer: RaftAnswer, other: RaftAnswer): RaftAnswer => ({
+    ...answer,
+    consents: { ...answer.consents, second: other.consents?.mychannel as ConsenterView },
+  });
+  const follower = orderer(9, { active: 3 });
+  const observed = health(
+    inBoth(leader(), leader(2)),
+    inBoth(follower, orderer(9, { active: 2 })),
+    inBoth(follower, orderer(9)),
+  );
+  expect(rolloutOrder(quorum, observed)).toEqual(["orderer2", "orderer1", "orderer0"]);
+  expect(
+    mayRollOut(quorum, observed, { changing: ["orderer0", "orderer1", "orderer2"], joining: [] }).ok,
+  ).toBe(true);
+  expect(mayRestart(quorum, observed, ["orderer1"])).toMatchObject({
+    remedy: "bring back first: orderer2 (partly out of sync)",
+  });
+});

@@ -6,7 +6,7 @@ import {
   type ConsenterAnswer,
   channelViews,
   consenterRules,
-  idleConsenters,
+  participationRules,
 } from "../consenter-rules.js";
 
 /** A channel as one of its consenters sees it. */
@@ -81,9 +81,7 @@ export const raftRules = consenterRules<ConsenterView>(
     refill:
       "it gets new keys, leaves the consenters of every channel, copies the blocks from the other orderers and comes back as a new consenter.",
     afterLoss: "let in by the others",
-    idle: (quorum, health) =>
-      idleConsenters(connections(quorum, health), "has no connection to a Raft leader"),
-    recovery: (survivor) => `./consortium recover-quorum --from ${survivor}`,
+    ...participationRules(connections, "has no connection to a Raft leader"),
     lossWithout(away, walk) {
       const loss = majorityLoss(away, walk, "orderers");
       return loss.refused === undefined ? (withoutMajority(away, walk) ?? loss) : loss;
