@@ -18,6 +18,10 @@ function onBoth(file: string) {
   };
 }
 
+/** Lines of server.properties and zoo.cfg that say where a member listens. */
+const placementProperties =
+  /^(listeners|broker\.rack|secureClientPort\w*|quorumListenOnAllIPs|server\.\d+)=.*\n/gm;
+
 /** All that makes the network. An address is replaced by the node that it leads to; a chaincode's package is one. */
 function networkOf({ services, quorums, networks }: Plan): unknown {
   const nodeAt = (host: string, port: number) =>
@@ -47,6 +51,7 @@ function networkOf({ services, quorums, networks }: Plan): unknown {
   };
   return JSON.parse(JSON.stringify(network), (key, value) => {
     if (["packageId", "packageBase64", "dnsNames", "ipAddresses"].includes(key)) return undefined;
+    if (key === "text") return value.replaceAll(placementProperties, "");
     return value?.host ? nodeAt(value.host, value.port) : value;
   });
 }
