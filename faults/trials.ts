@@ -30,7 +30,7 @@ import { quorumCheck } from "./trials/quorum-check.js";
 import { raftQuorumLost, raftRestored } from "./trials/quorum-lost.js";
 import { clockOff, wrongHostKey } from "./trials/refused.js";
 import { revertScenarios } from "./trials/reverted.js";
-import { revoked } from "./trials/revoked.js";
+import { kafkaRevoked, revoked } from "./trials/revoked.js";
 import { brokersRolled, orderersRolled, raftOrderersRolled, restartedByVerb } from "./trials/rolled.js";
 import { stateScenarios } from "./trials/state-safety.js";
 import { stockSshd } from "./trials/stock-sshd.js";
@@ -69,6 +69,7 @@ export const trials: readonly Trial[] = [
   bftExpired,
   bftChanged,
   kafkaExpired,
+  kafkaRevoked,
   kafkaMigrated,
   stockSshd,
   brokersRolled,

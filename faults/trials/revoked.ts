@@ -19,6 +19,11 @@ const withoutEve: Edit = (config) => {
   organizationOf(config, "Org5").users = ["User1"];
 };
 
+const withLaterChannel: Edit = (config) => {
+  const fabric = config["consortium:fabric"];
+  fabric.channels = { ...fabric.channels, later: { organizations: ["Org1", "Org5"] } };
+};
+
 export const revoked: Trial = {
   name: "revoked",
   title:
@@ -58,10 +63,7 @@ export const revoked: Trial = {
     findings.rerun(summaryText((await bed.up("--expect-no-changes")).text));
 
     const before = await bed.containers();
-    await bed.change((config) => {
-      const fabric = config["consortium:fabric"];
-      fabric.channels = { ...fabric.channels, later: { organizations: ["Org1", "Org5"] } };
-    });
+    await bed.change(withLaterChannel);
     await bed.up();
     const restarted = changed(before, await bed.containers());
     findings.expect(restarted.length === 0, `reverting the file replaced ${restarted.join(", ")}`);
@@ -79,6 +81,25 @@ export const revoked: Trial = {
       .map(({ status }) => status)
       .join();
     findings.expect(statuses.endsWith("revoked,revoked,valid"), `certs list shows ${eve} as ${statuses}`);
+  },
+};
+
+export const kafkaRevoked: Trial = {
+  name: "kafka-revoked",
+  title: "two admins and a peer are revoked, and a channel is created from the system channel",
+  holds: "the stolen certificates are rejected by both channels and the local MSPs",
+  starts: "network",
+  bed: "kafkaTls",
+  async run(stage) {
+    const { bed } = stage;
+    const stolen = await steal(bed, [admin, `${peer}-identity`]);
+    await expectAccess(stage, stolen, ["mychannel"], "granted");
+    await bed.change(withLaterChannel);
+    for (const identity of [admin, peer, "Admin@example.com"])
+      await bed.stack.consortium("certs", "revoke", identity, "--yes");
+    await bed.up();
+    await expectAccess(stage, stolen, ["mychannel", "later"], "denied");
+    await expectAccess(stage, await steal(bed, [admin]), ["mychannel", "later"], "granted");
   },
 };
 
