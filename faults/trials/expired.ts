@@ -48,10 +48,10 @@ async function restartOneOfEach(bed: Bed): Promise<void> {
   }
 }
 
-async function renew({ bed, findings }: Stage): Promise<void> {
+async function renew({ bed, findings }: Stage, ...flags: string[]): Promise<void> {
   await bed.configure();
   const begun = Date.now();
-  await bed.up("--skip-preview=false");
+  await bed.up("--skip-preview=false", ...flags);
   findings.note(`one pulumi up, with its preview: ${Math.round((Date.now() - begun) / 1000)} s`);
   await bed.stack.consortium("status");
   const rerun = summaryText((await bed.up("--expect-no-changes")).text);
@@ -91,7 +91,7 @@ export const podsExpired = expired("pods-expired", "kubernetes", "5m");
 export const expiredInHibernation: Trial = {
   name: "expired-in-hibernation",
   title: "all leaf certificates expire while the network is hibernated",
-  holds: "wake --force and one pulumi up bring it back; nothing is lost",
+  holds: "wake --force and pulumi up --refresh bring it back; nothing is lost",
   starts: "nothing",
   bed: "raftKept",
   async run(stage) {
@@ -102,7 +102,7 @@ export const expiredInHibernation: Trial = {
         await bed.stack.consortium("hibernate", "--yes");
         await until(last + 2000);
         await bed.stack.ask("wake", "--force");
-        await renew(stage);
+        await renew(stage, "--refresh");
         return bed.operations();
       }),
     );
