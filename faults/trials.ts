@@ -12,6 +12,7 @@ import { raftDisksLost, raftMachineLost } from "./trials/disk-lost.js";
 import {
   bftExpired,
   expiredInHibernation,
+  expiredWithLostDisk,
   kafkaExpired,
   podsExpired,
   raftExpired,
@@ -64,6 +65,7 @@ export const trials: readonly Trial[] = [
   couchdbChanged,
   persistence,
   expiredInHibernation,
+  expiredWithLostDisk,
   raftExpired,
   revoked,
   bftExpired,

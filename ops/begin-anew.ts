@@ -14,7 +14,7 @@ import { emptyMember } from "./kubernetes/empty-member.js";
 import { kindVerbs } from "./networks.js";
 import { withNewKeys } from "./new-keys.js";
 import { exportState, importState, type StackPlace } from "./place.js";
-import { lackingOf, type Replacement } from "./replacement.js";
+import { awaitsRenewal, lackingOf, type Replacement } from "./replacement.js";
 import { type Site, watched } from "./site.js";
 
 /** Prepares the run in which the member begins anew. Each part may be repeated after an interruption. Needs the lease. */
@@ -34,7 +34,10 @@ export async function beginAnew(
   ].join("\n");
   const accepting = acceptScript({ stack: site.plan.stack, name: quorum.name }, service.name);
   if (health.rules.afterLoss === "let in by the others") {
-    const ledgers = Object.keys(heightsOfOthers(health, service.name));
+    // Expired members accept no channel update. `pulumi up` then removes the old member after renewing them.
+    const ledgers = awaitsRenewal(health, service.name)
+      ? []
+      : Object.keys(heightsOfOthers(health, service.name));
     for (const kind of kindVerbs)
       await kind.letGo?.({ service, quorum: planned, ledgers, plan: site.plan, reach: site.reach, place });
     say(`${service.name} gets new keys in the next run\n`);

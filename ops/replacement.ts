@@ -35,8 +35,13 @@ export function replacementOf(found: FoundMember): Replacement {
   const { refused, warnings } = lossWithout(quorum, health, name);
   // Where members refill each other, an empty one must not become part of a majority that lacks the data.
   const harmless = health.rules.refillsExternally && isBroken(quorum, name, health);
+  // The same update renews the others first, and until they let it in this one has no vote.
+  const renewed =
+    data === "gone" && health.rules.afterLoss === "let in by the others" && awaitsRenewal(health, name);
   const refusals =
-    refused === undefined || harmless ? [] : [`the others cannot go on without ${name}: ${refused}`];
+    refused === undefined || harmless || renewed
+      ? []
+      : [`the others cannot go on without ${name}: ${refused}`];
   if (accepted || (!withData && data === "there" && lackingOf(quorum, health, name).length > 0))
     return { way: "go on", refused: refusals, warnings };
   if (data === "gone") return { way: "begin", refused: refusals, warnings };
@@ -53,6 +58,13 @@ export function replacementOf(found: FoundMember): Replacement {
     ],
     warnings: [],
   };
+}
+
+/** Whether all other members have expired, or are in a crash loop, as they are when they restart after expiry. */
+export function awaitsRenewal({ members }: Health, name: string): boolean {
+  return Object.entries(members).every(
+    ([other, { expired, container }]) => other === name || expired || container.status === "restarting",
+  );
 }
 
 /** What would be lost with a member's volumes. */

@@ -3,9 +3,11 @@ import { type AddressInfo, connect } from "node:net";
 import { createServer } from "node:tls";
 import { describe, expect, onTestFinished, test } from "vitest";
 import type { ReachedService } from "../hosts/reach.js";
+import { replacementOf } from "../ops/replacement.js";
 import { observeMembers } from "../steps/gates/observe-members.js";
 import { quorum } from "../steps/gates/testing.js";
 import { askerOf } from "../steps/networks.js";
+import { raftRules } from "../topology/fabric/ordering/raft/quorum-rules.js";
 import { sealerRules } from "../topology/fisco/quorum/sealer.js";
 import { isUp } from "../topology/quorum/health.js";
 import { cannotGoOn, notInSync } from "../topology/quorum/in-sync.js";
@@ -107,5 +109,25 @@ test.each([
     const members = [{ name: "1" }, { name: "2", rekeyed: true as const, spec: "new" }];
     const health = withMember(gossiping(1, 2), "2", { container: { ...running, spec } });
     expect(notInSync({ members }, "1", health, {}).length === 0).toBe(inSync);
+  },
+);
+
+test.each([
+  { rules: raftRules, data: "gone", allowed: true },
+  { rules: raftRules, data: "there", allowed: false },
+  { rules: ensemble("").rules, data: "gone", allowed: false },
+] as const)(
+  "replacing a $rules.kind member whose data is $data while the others are expired: $allowed",
+  ({ rules, data, allowed }) => {
+    const health = withMember(withMember({ ...ensemble("sxs"), rules }, "1", expired), "3", crashLoop);
+    const { refused } = replacementOf({
+      name: "2",
+      quorum: quorumOf(3),
+      health,
+      data,
+      accepted: false,
+      withData: true,
+    });
+    expect(refused.length === 0).toBe(allowed);
   },
 );

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import type { Revocation } from "../config/fabric/certificates.js";
+import { listed } from "../ops/fabric/certs.js";
 import { planRevocation, withRevoked } from "../ops/fabric/certs-revoke.js";
 import { issueCrl } from "../topology/fabric/pki/crl.js";
 import { issuedIn, summarize } from "../topology/fabric/pki/issued.js";
@@ -22,6 +23,12 @@ const admin = await ca.issue("Admin@org1.example.com");
 const entry = { identity, key: summarize(eve.certificate).key, date, serials: [eve.serial] };
 const database = (certificates: string[], revoked: Revocation[]) =>
   stored("fabric-ca-database", { input: { certificates, revoked } });
+
+const succeeded = (step: string, spec: object) =>
+  stored(step, {
+    create: `node steps/run.mjs ${step}`,
+    environment: { CONSORTIUM_STEP: JSON.stringify(spec) },
+  });
 
 function planWith(users: string[], revoked: Revocation[]) {
   const stack = manualStack();
@@ -84,10 +91,13 @@ describe("the stack file against the state", () => {
   });
 
   test.each([
-    { type: "etcdraft", rules: [] },
-    { type: "BFT", rules: ["revoked-consenter"] },
-  ] as const)("revoking a consenter on $type: $rules", async ({ type, rules }) => {
-    const orderer = await ca.issue("orderer0.example.com");
+    { type: "etcdraft", node: "orderer0", rules: [] },
+    { type: "BFT", node: "orderer0", rules: ["revoked-consenter"] },
+    { type: "BFT", node: "leaving", rules: ["revoked-consenter"] },
+    { type: "BFT", node: "removed", rules: [] },
+  ] as const)("revoking $node on $type: $rules", async ({ type, node, rules }) => {
+    const orderer = await ca.issue(`${node}.example.com`);
+    const applied = succeeded("configure-channel", { orderers: [{ name: "leaving.example.com" }] });
     const { name, key, serial } = summarize(orderer.certificate);
     const stack = manualStack();
     const { organization, orderers } = stack.fabric.ordering;
@@ -99,9 +109,9 @@ describe("the stack file against the state", () => {
       },
       "prod",
     );
-    expect(reconcileRevocations(plan, issuedIn(orderer.state)).findings.map(({ rule }) => rule)).toEqual(
-      rules,
-    );
+    expect(
+      reconcileRevocations(plan, issuedIn([...orderer.state, applied])).findings.map(({ rule }) => rule),
+    ).toEqual(rules);
   });
 });
 
@@ -138,6 +148,17 @@ describe("certs revoke", () => {
       refused: expect.stringContaining(says),
       revoked: [],
     });
+  });
+
+  test.each([
+    { steps: [], status: "pending" },
+    { steps: [succeeded("publish-crls", { serials: [eve.serial] })], status: "revoked" },
+  ])("certs list shows revoked only after the last step has succeeded: $status", ({ steps, status }) => {
+    const rows = listed(
+      { ...inventory, issued: issuedIn([database([eve.certificate], [entry]), ...steps]) },
+      new Date(),
+    );
+    expect(rows.find(({ serial }) => serial === eve.serial)?.status).toBe(status);
   });
 
   test("warns when a key is older than its known certificates", () => {

@@ -27,6 +27,7 @@ import { fabricOutputs } from "./outputs.js";
 import { caDatabase } from "./pki/ca-database.js";
 import type { MessagingPki } from "./pki/messaging-pki.js";
 import { adminPlace, peerServices } from "./places.js";
+import { publishCrls } from "./revocations.js";
 
 /**
  * A Fabric network. The constructor creates its keys and its founding record. `makeOn` creates the rest on a prepared
@@ -186,8 +187,9 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
           ).configured
         : ordered.formed;
     const genesisHashes = new Map<string, pulumi.Output<string>>();
+    const updated = [before, ...members.map(({ running }) => running.formed)];
     for (const channel of channels) {
-      const { genesisHash } = new Channel(
+      const { genesisHash, smoke } = new Channel(
         channel.name,
         {
           plan,
@@ -204,7 +206,9 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
         { parent: this },
       );
       genesisHashes.set(channel.name, genesisHash);
+      updated.push(smoke);
     }
+    publishCrls(plan, signers, ground, { parent: this, dependsOn: updated });
     this.registerOutputs({});
     return fabricOutputs(
       plan,

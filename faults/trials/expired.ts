@@ -108,3 +108,24 @@ export const expiredInHibernation: Trial = {
     );
   },
 };
+
+export const expiredWithLostDisk: Trial = {
+  name: "expired-with-lost-disk",
+  title: "all leaf certificates expire, and an orderer loses its disk",
+  holds: "replace brings the network back; nothing is lost",
+  starts: "nothing",
+  bed: "raftKept",
+  async run(stage) {
+    const { bed } = stage;
+    const { last } = await shortLived(bed, "4m");
+    await underLoad("expired-with-lost-disk", stage, (load) =>
+      load.interrupt(async () => {
+        await until(last + 2000);
+        await bed.loseDisk("orderer1.example.com");
+        await bed.configure();
+        await bed.stack.consortium("replace", "orderer1.example.com", "--yes");
+        return bed.operations();
+      }),
+    );
+  },
+};

@@ -86,7 +86,8 @@ export const revoked: Trial = {
 
 export const kafkaRevoked: Trial = {
   name: "kafka-revoked",
-  title: "two admins and a peer are revoked, and a channel is created from the system channel",
+  title:
+    "two admins and a peer are revoked, and a channel is added; then a user is revoked while that channel leaves the stack file",
   holds: "the stolen certificates are rejected by both channels and the local MSPs",
   starts: "network",
   bed: "kafkaTls",
@@ -99,7 +100,15 @@ export const kafkaRevoked: Trial = {
       await bed.stack.consortium("certs", "revoke", identity, "--yes");
     await bed.up();
     await expectAccess(stage, stolen, ["mychannel", "later"], "denied");
-    await expectAccess(stage, await steal(bed, [admin]), ["mychannel", "later"], "granted");
+    const user = await steal(bed, ["User1@org5.example.com"]);
+    await expectAccess(stage, user, ["mychannel", "later"], "granted");
+
+    await bed.configure((config) => {
+      delete config["consortium:fabric"].channels?.later;
+    });
+    await bed.stack.consortium("certs", "revoke", "User1@org5.example.com", "--yes");
+    await bed.up();
+    await expectAccess(stage, user, ["mychannel", "later"], "denied");
   },
 };
 

@@ -14,8 +14,8 @@ Reads the state and contacts no server. Status:
   valid        in use
   superseded   renewed or removed from the stack, but still accepted by the network
   expired      past its end date
-  pending      revoked in the stack file; run pulumi up
-  revoked      revoked in the state; if that pulumi up failed, run it again
+  pending      recorded as revoked, but may still be accepted; run pulumi up
+  revoked      in the CRL of every channel and local MSP
 
 Examples:
   ./consortium certs list --stack prod
@@ -89,13 +89,14 @@ export const certs: Verb = {
   },
 };
 
-function listed({ fabric, issued, current, identities }: CertificateInventory, now: Date) {
+/** Every certificate with its status, by issuer and name. */
+export function listed({ fabric, issued, current, identities }: CertificateInventory, now: Date) {
   const pending = mergeRevocations(
     [...issued.revoked, ...fabric.revoked],
     issued.certificates.map(summarize),
   );
   const statusOf = ({ serial, notAfter }: CertificateSummary) => {
-    if (issued.revoked.some(({ serials }) => serials.includes(serial))) return "revoked";
+    if (issued.enforced.includes(serial)) return "revoked";
     if (pending.some(({ serials }) => serials.includes(serial))) return "pending";
     if (new Date(notAfter) < now) return "expired";
     return current.some((one) => one.serial === serial) ? "valid" : "superseded";

@@ -14,8 +14,10 @@ import {
 import { policyOf } from "../../topology/fabric/blocks/policies.js";
 import { type Edit, editMsp, forged, groupAt } from "../../topology/fabric/blocks/testing/edits.js";
 import { wantFabricTools } from "../../topology/fabric/blocks/testing/fabric-tools.js";
+import { ChannelOrderers } from "./channel-orderers.js";
 import { OrdererClient } from "./orderer-client.js";
-import { LoopbackOrderers } from "./testing/loopback-orderers.js";
+import { addCrls } from "./publish-crls.js";
+import { direct, LoopbackOrderers } from "./testing/loopback-orderers.js";
 import { TestChannel } from "./testing/test-channel.js";
 
 describe.runIf(wantFabricTools)("against real orderers", () => {
@@ -65,6 +67,16 @@ describe.runIf(wantFabricTools)("against real orderers", () => {
     await channel.up({ organizations: [network.organization("Org2")] });
     await channel.up();
     expect([...(await readers()), await channel.canRead(org1("Admin"))]).toEqual([false, false, true]);
+  });
+
+  test("a channel that left the stack file gets CRLs", async () => {
+    const channel = await created();
+    const spec = { channel: channel.name, orderers: network.orderers.slice(0, 1), deadlineSeconds: 50 };
+    await addCrls(new ChannelOrderers(spec, network.secrets, direct), revoking("User1").organizations);
+    expect([await channel.canRead(org1("User1")), await channel.canRead(org1("User2"))]).toEqual([
+      false,
+      true,
+    ]);
   });
 
   test("an update carries only the signatures that it needs", async () => {

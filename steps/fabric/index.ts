@@ -17,6 +17,7 @@ export const fabricSteps: KindSteps = {
     "genesis-hash": async () => (await import("./first-block.js")).genesisHash,
     channel: async () => (await import("./channel.js")).channel,
     "configure-channel": async () => (await import("./configure-channel.js")).configureChannel,
+    "publish-crls": async () => (await import("./publish-crls.js")).publishCrls,
     managed: async () => (await import("./managed.js")).managed,
     versions: async () => (await import("./versions.js")).versions,
     join: async () => (await import("./join.js")).join,

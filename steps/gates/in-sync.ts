@@ -5,7 +5,6 @@ import { heightsOfOthers, highest } from "../../topology/quorum/heights.js";
 import { cannotGoOn, notInSync, plannedAfter } from "../../topology/quorum/in-sync.js";
 import { changingMembers } from "../../topology/quorum/rollout.js";
 import type { Heights } from "../../topology/quorum/rules.js";
-import { askerOf } from "../networks.js";
 import type { InSyncSpec, WatchedQuorum } from "../specs.js";
 import type { Step } from "../step.js";
 import { type GateSecrets, withClient } from "./client-port.js";
@@ -22,11 +21,7 @@ export const inSync: Step<InSyncSpec, GateSecrets> = {
       const quorum = withClient(spec.quorum, secrets);
       const found = await readKept(quorum, links);
       if (isBeingBorn(found)) return { member, state: "being born", container };
-      const accepted = [...found.kept.values()].some((kept) => kept.accepted.includes(member));
-      const { rules } = await askerOf(quorum.kind);
-      // A member without a vote is no help to the others yet, and none of them changes in the same run.
-      const alone = accepted && rules.afterLoss === "let in by the others";
-      const back = { quorum, member, after: alone ? [] : plannedAfter(quorum, member, spec.order) };
+      const back = { quorum, member, after: plannedAfter(quorum, member, spec.order) };
       await withLease(leaseOfUp(quorum), links, "pass on", () => waitUntilBack(back, reachOver(links)));
       return { member, state: "in sync", container };
     }),

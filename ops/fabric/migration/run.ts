@@ -1,4 +1,6 @@
 import { Deadline, until } from "../../../steps/fabric/wait.js";
+import { tlsExpiry } from "../../../steps/gates/client-port.js";
+import { gateMember, serverOf } from "../../../steps/gates/member.js";
 import { stateChange } from "../../../topology/fabric/migration/changes.js";
 import type { Phase } from "../../../topology/fabric/migration/phases.js";
 import { highest } from "../../../topology/quorum/heights.js";
@@ -124,6 +126,14 @@ export async function obstacles(migration: Migration): Promise<string[]> {
     return !state || !runs(state);
   });
   if (down.length > 0) return [`these do not run: ${down.map(({ name }) => name).join(", ")}`];
+  // No `pulumi up` can renew a certificate until the migration has ended.
+  const renewBeforeMs = target.networks.fabric.certificates.renewBeforeHours * 3_600_000;
+  for (const orderer of site.plan.services.filter(({ role }) => role === "orderer")) {
+    const member = gateMember(orderer, serverOf(site.plan, orderer));
+    const expires = await tlsExpiry(await site.reach.to(member), member);
+    if (expires.getTime() < Date.now() + renewBeforeMs)
+      return [`the certificate of ${orderer.name} is due for renewal: run pulumi up first`];
+  }
   const before = site.plan.networks.fabric?.ordering.endpoints ?? {};
   const moved = Object.entries(target.networks.fabric.ordering.endpoints)
     .filter(([name, { port }]) => before[name]?.port !== port)

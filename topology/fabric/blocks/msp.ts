@@ -99,6 +99,30 @@ export function mspValues(group: common.ConfigGroup): Map<string, Uint8Array> {
   return new Map(own ? [[mspIdOf(own), own], ...below] : below);
 }
 
+/** A copy of a configuration with the CRLs of those organisations whose CA it trusts. Undefined when it lacks none. */
+export function withCrls(
+  root: common.ConfigGroup,
+  organizations: readonly PublicOrganization[],
+): common.ConfigGroup | undefined {
+  let changed = false;
+  const visit = (group: common.ConfigGroup) => {
+    for (const child of group.getGroupsMap().values()) visit(child);
+    const value = group.getValuesMap().get("MSP");
+    if (!value) return;
+    const present = value.getValue_asU8();
+    const roots = readMsp(present)
+      .getRootCertsList_asU8()
+      .map((one) => Buffer.from(one).toString().trim());
+    const own = organizations.find(({ caCertificate }) => roots.includes(caCertificate.trim()));
+    const merged = own ? mergeMsp(present, mspConfig(own).serializeBinary(), () => false) : present;
+    changed ||= merged !== present;
+    value.setValue(merged);
+  };
+  const to = root.cloneMessage();
+  visit(to);
+  return changed ? to : undefined;
+}
+
 /** The MSPs of a configuration, by MSP id. */
 export function mspsOf(root: common.ConfigGroup): Map<string, msp.FabricMSPConfig> {
   return new Map([...mspValues(root)].map(([mspId, value]) => [mspId, readMsp(value)]));

@@ -1,5 +1,6 @@
 import { createPublicKey, type KeyObject, X509Certificate } from "node:crypto";
 import type { Revocation } from "../../../config/fabric/certificates.js";
+import { storedSteps } from "../../model/state.js";
 import type { StoredResource } from "../../model/stored-resource.js";
 import { sha256 } from "../../sha256.js";
 
@@ -30,6 +31,10 @@ export interface IdentityKey {
 /** The identities in a state. */
 export interface Issued extends CaDatabase {
   readonly keys: readonly IdentityKey[];
+  /** Revoked serial numbers that have reached every node and channel. */
+  readonly enforced: readonly string[];
+  /** Names of the orderers in the last successful update of any channel. */
+  readonly orderers: readonly string[];
 }
 
 /** The fields of a certificate that identify it. */
@@ -63,7 +68,15 @@ export function issuedIn(state: readonly StoredResource[]): Issued {
       keys.push({ identity, resource: name, generation: Number(generation), fingerprint });
     }
   }
-  return { certificates: [...certificates].sort(), revoked: recorded?.revoked ?? [], keys };
+  return {
+    certificates: [...certificates].sort(),
+    revoked: recorded?.revoked ?? [],
+    keys,
+    enforced: storedSteps<{ serials: string[] }>(state, "publish-crls").flatMap(({ spec }) => spec.serials),
+    orderers: storedSteps<{ orderers: { name: string }[] }>(state, "configure-channel").flatMap(({ spec }) =>
+      spec.orderers.map(({ name }) => name),
+    ),
+  };
 }
 
 /** Whether a resource is a key, request or certificate of one of the stack's CAs. */

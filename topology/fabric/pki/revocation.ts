@@ -78,7 +78,7 @@ export function reconcileRevocations(
 export function isConsenterKey(fabric: FabricPlan, issued: Issued, { identity, key }: Revocation): boolean {
   return (
     fabric.ordering.consensus.type === "BFT" &&
-    fabric.ordering.organizations.some(({ orderers }) => orderers.includes(identity)) &&
+    [issued, ...fabric.ordering.organizations].some(({ orderers }) => orderers.includes(identity)) &&
     latestKey(issued, identity)?.fingerprint === key
   );
 }

@@ -1,0 +1,37 @@
+import type * as pulumi from "@pulumi/pulumi";
+import { watchedQuorum } from "../../steps/gates/member.js";
+import { ordererQuorum } from "../../topology/fabric/ordering/orderer.js";
+import type { PlanWithFabric } from "../../topology/fabric/with-fabric.js";
+import type { Ground } from "../ground.js";
+import { step } from "../step.js";
+import { administrators, dialledOrderers } from "./channel-configuration.js";
+import type { Organization } from "./organization.js";
+import { describedBundle } from "./pki/public-bundle.js";
+import { adminDeadlineSeconds } from "./places.js";
+
+/** Registers the last step of a revocation, if there is any. It must depend on all nodes and channels. */
+export function publishCrls(
+  plan: PlanWithFabric,
+  organizations: readonly Organization[],
+  ground: Ground,
+  opts: pulumi.CustomResourceOptions,
+): void {
+  const { revoked, channels, ordering } = plan.networks.fabric;
+  const quorum = plan.quorums.find(({ name }) => name === ordererQuorum);
+  const owner = organizations.find(({ planned }) => planned.orderers.length > 0);
+  if (revoked.length === 0 || !quorum || !owner) return;
+  const system = ordering.consensus.type === "kafka" ? [ordering.consensus.systemChannel] : [];
+  const spec = {
+    quorum: watchedQuorum(plan, quorum),
+    orderers: dialledOrderers(plan, organizations, ground),
+    managed: [...system, ...channels.map(({ name }) => name)],
+    organizations: organizations.filter(({ pki }) => pki.crls).map(({ pki }) => describedBundle(pki)),
+    serials: revoked.flatMap(({ serials }) => serials),
+    deadlineSeconds: adminDeadlineSeconds,
+  };
+  step(
+    "fabric-revocations",
+    { step: "publish-crls", spec, secrets: { ...administrators(owner, organizations), clients: {} } },
+    opts,
+  );
+}
