@@ -125,9 +125,13 @@ export const peerAsker: QuorumAsker<PeerAnswer> = {
   async ask(service, member) {
     const answer = await askPeer(service, member);
     if (!answer.serves) return answer;
-    const chaincodes = (await service.guests("chaincode")).map(({ ready, env }) => ({
+    const [containers, databases] = await Promise.all([
+      service.guests("chaincode"),
+      service.guests("couchdb"),
+    ]);
+    const chaincodes = containers.map(({ ready, env }) => ({
       packageId: env.find((entry) => entry.startsWith("CHAINCODE_ID="))?.split("=")[1] ?? "",
-      ready,
+      ready: ready && databases.every((database) => database.ready),
     }));
     return { ...answer, chaincodes };
   },

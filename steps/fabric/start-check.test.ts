@@ -45,15 +45,18 @@ test("a stale majority cannot be started one at a time, and the survivor can", a
   expect(await startRefusal({ ...spec, starting: ["o0"] }, open)).toBeUndefined();
 });
 
-test("an old orderer on Kafka starts only while the topic has the peers' transactions", async () => {
-  const before = extended(newChain("kafka"), 1);
-  const after = extended(before, 1);
-  const { spec, open, write } = storedNetwork([before], [after]);
-  write("k0/mychannel-0/0.log", blockFile(before));
-  expect(await startRefusal(spec, open)).toContain("would fork");
-  write("k0/mychannel-0/0.log", blockFile(after));
-  expect(await startRefusal(spec, open)).toBeUndefined();
-});
+test.each(["old", "empty"])(
+  "an %s orderer on Kafka starts only while the topic has the peers' transactions",
+  async (data) => {
+    const before = extended(newChain("kafka"), 1);
+    const after = extended(before, 1);
+    const { spec, open, write } = storedNetwork([data === "old" ? before : "lost"], [before, after], [[]]);
+    write("k0/mychannel-0/0.log", Buffer.concat([Buffer.alloc(23), blockFile(before)]));
+    expect(await startRefusal(spec, open)).toContain("would fork");
+    write("k0/mychannel-0/0.log", blockFile(after));
+    expect(await startRefusal(spec, open)).toBeUndefined();
+  },
+);
 
 test("data older than the hibernation needs wake --force", async () => {
   const { spec, open } = storedNetwork([old, old, old], [old]);

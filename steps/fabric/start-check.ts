@@ -3,6 +3,7 @@ import { reachOver } from "../../hosts/reach-over.js";
 import { impatient } from "../../hosts/round.js";
 import { messageOf } from "../../hosts/ssh/errors.js";
 import { type OpenVolume, withVolumes } from "../../hosts/volume.js";
+import { isSignedByOrderer } from "../../topology/fabric/blocks/block-signature.js";
 import { readChannelConfig } from "../../topology/fabric/blocks/read.js";
 import { bftQuorum, raftQuorum } from "../../topology/fabric/ordering/quorum-size.js";
 import type { HeightsByService } from "../../topology/heights.js";
@@ -74,7 +75,7 @@ export async function startRefusal(spec: StartCheckSpec, open: OpenVolume): Prom
     );
     return refusal(
       "they lack blocks that a peer has committed, and would fork the chain",
-      stale.map(({ gap }) => gap.text),
+      [...new Set(stale.map(({ gap }) => gap.text))],
       survivor && stale.every(({ type }) => type === "etcdraft")
         ? `./consortium recover-quorum --from ${survivor.name} --stack ${spec.stack}`
         : 'restore newer data of the ordering service, or see "A peer is ahead" in docs/recover-quorum.md.',
@@ -114,6 +115,7 @@ export async function staleQuorums(
   const found: StaleOrderer[] = [];
   for (const channel of new Set(peers.flatMap(({ ledgers }) => [...ledgers.keys()]))) {
     const stale = (await Promise.all(orderers.map((one) => staleIn(channel, one, peers)))).flat();
+    if (brokers.length > 0) stale.push(...(await emptyOnKafka(channel, orderers, peers)));
     const canOrder = async ({ orderer, gap, type, consenters }: StaleOrderer) => {
       if (type === "kafka") return gap.forked || !(await inKafka(brokers, channel, gap, open));
       const votes = ({ name }: StoredNode) => consenters.includes(endpoints[name] ?? "");
@@ -150,6 +152,31 @@ async function staleIn(
   return [];
 }
 
+/** On Kafka an orderer without a ledger is not harmless: it replays the topic and orders from its end, however old that is. */
+async function emptyOnKafka(
+  channel: string,
+  orderers: readonly StoredNode[],
+  peers: readonly StoredNode[],
+): Promise<StaleOrderer[]> {
+  const empty = orderers.filter(({ ledgers, problem }) => !problem && !ledgers.has(channel));
+  if (empty.length === 0) return [];
+  const [known] = orderers.flatMap(({ ledgers }) => ledgers.get(channel) ?? []);
+  let gap: Gap | undefined;
+  for (const { name, ledgers } of peers) {
+    const theirs = ledgers.get(channel);
+    // Block 0 comes from the system channel's topic.
+    if (!theirs || theirs.height - 1 <= (gap?.last.number ?? 0)) continue;
+    const last = await theirs.block(theirs.height - 1);
+    if (known && !isSignedByOrderer(last.bytes(), await known.configAt(known.height - 1))) continue;
+    gap = {
+      forked: false,
+      last,
+      text: `channel ${channel}: ${name} has block ${last.number}, which Kafka lacks`,
+    };
+  }
+  return empty.flatMap((orderer) => (gap ? { orderer, gap, type: "kafka", consenters: [] } : []));
+}
+
 /** An orderer on Kafka cuts the same blocks again as long as the topic still has their transactions. */
 async function inKafka(
   brokers: LedgerVolumes["brokers"],
@@ -159,7 +186,16 @@ async function inKafka(
 ): Promise<boolean> {
   for (const broker of brokers) {
     const shell = await open(broker).catch(() => undefined);
-    if (shell && (await isLogged(shell, `${channel}-0/*.log`, last))) return true;
+    if (!shell) continue;
+    if (await isLogged(shell, `${channel}-0/*.log`, last)) return true;
+    // In a record batch of version 2 (byte 16), the low bits of byte 22 name the compression codec.
+    const batch = await shell(
+      `for file in $(ls -r ${channel}-0/*.log 2>/dev/null | head -n 1); do head -c 23 "$file"; done`,
+    );
+    if (batch[16] === 2 && (batch[22] ?? 0) & 7) {
+      process.stderr.write(`warning: topic ${channel} is compressed and was not compared with the peers\n`);
+      return true;
+    }
   }
   return false;
 }

@@ -67,7 +67,7 @@ test.each<[string, Stored[], Stored, string[]]>([
   ["a peer ahead of all orderers", [old, old], current, ["p0 ledger-fork"]],
 ])("status with %s", async (_, orderers, peer, alarms) => {
   const { spec, open } = storedNetwork(orderers, [peer]);
-  const found = await examineLedgers({ ...spec, brokers: [] }, ["o0", "o1", "p0"], {
+  const found = await examineLedgers(spec, ["o0", "o1", "p0"], {
     reach: {} as Reach,
     open,
   });

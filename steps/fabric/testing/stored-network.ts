@@ -86,8 +86,12 @@ export function blockFile(blocks: readonly common.Block[]): Buffer {
 /** A node's blocks. `lost`: it has no volume. */
 export type Stored = readonly common.Block[] | "lost" | "unreachable";
 
-/** Volumes as local directories: orderers `o0`…, peers `p0`…, and the broker `k0`. */
-export function storedNetwork(orderers: readonly Stored[], peers: readonly Stored[]) {
+/** Volumes as local directories: orderers `o0`…, peers `p0`…, and brokers `k0`…. */
+export function storedNetwork(
+  orderers: readonly Stored[],
+  peers: readonly Stored[],
+  brokers: readonly Stored[] = [],
+) {
   const root = mkdtempSync(join(tmpdir(), "volumes-"));
   const write = (path: string, content: Uint8Array | string) => {
     mkdirSync(dirname(join(root, path)), { recursive: true });
@@ -119,7 +123,7 @@ export function storedNetwork(orderers: readonly Stored[], peers: readonly Store
     stack: "prod",
     orderers: volumes("o", orderers, "chains"),
     peers: volumes("p", peers, "ledgersData/chains/chains"),
-    brokers: volumes("k", ["lost"], ""),
+    brokers: volumes("k", brokers, ""),
     endpoints: { o0: "10.0.1.31:7050", o1: "10.0.1.32:7050", o2: "10.0.1.41:7050", o3: "10.0.1.33:7050" },
   };
   return { spec, open, write, shellOf };

@@ -15,6 +15,7 @@ test.each([
   ["both serve it", peer(["cc_1:a"]), peer(["cc_1:a"]), true],
   ["the other's is stopped", peer(["cc_1:a"]), peer(["-cc_1:a"]), false],
   ["the other's is removed", peer(["cc_1:a"]), peer(["other_1:c"]), false],
+  ["the other is far behind", { ...peer(["cc_1:a"]), heights: { mychannel: 9000 } }, peer(["cc_1:a"]), false],
   ["only its own is stopped", peer(["-cc_1:a"]), peer(["cc_1:a"]), true],
   ["a new version exists only here", peer(["cc_1:a", "cc_2:b"]), peer(["cc_1:a"]), true],
   ["a new version crashes everywhere", peer(["cc_1:a", "-cc_2:b"]), peer(["cc_1:a", "-cc_2:b"]), true],

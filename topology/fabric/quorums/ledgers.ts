@@ -115,6 +115,9 @@ function alone({ members }: Quorum, name: string, health: Health<PeerAnswer>): U
   });
 }
 
+/** Blocks by which a peer may lag and still stand in for another. Under load, heights are never read at the same moment. */
+const toleratedLag = 50;
+
 /** A package id is `name_version:hash`. */
 const chaincodeName = (packageId: string) => packageId.replace(/_[^_]*$/, "");
 
@@ -134,8 +137,17 @@ function chaincodeLoss(away: readonly string[], walk: Walk<PeerAnswer>): Loss {
         const same = all?.filter((one) => one.packageId === packageId);
         return same?.length ? same : all?.filter((one) => chaincodeName(one.packageId) === name);
       };
+      const current = (other: string) =>
+        Object.entries(heightsOf(health, other)).every(
+          ([channel, height]) => height + toleratedLag >= (heightsOf(health, peer)[channel] ?? 0),
+        );
       // A peer that is down now and comes back earlier in the rollout is checked again then.
-      if (left(walk, away).some((other) => containersAt(other)?.some(({ ready }) => ready) ?? true)) continue;
+      if (
+        left(walk, away)
+          .filter(current)
+          .some((other) => containersAt(other)?.some(({ ready }) => ready) ?? true)
+      )
+        continue;
       const expected = quorum.members
         .map((member) => member.name)
         .filter((other) => other !== peer)
@@ -146,7 +158,7 @@ function chaincodeLoss(away: readonly string[], walk: Walk<PeerAnswer>): Loss {
       if (expected.length > 0)
         return {
           ...refusal(`no other peer serves chaincode ${name}`),
-          remedy: `start it at ${expected.join(" or ")} first: ./consortium start 'role:chaincode'`,
+          remedy: `${expected.join(" or ")} must have caught up, with its state database and this chaincode running (./consortium start 'role:chaincode'). To accept the outage instead: ./consortium stop ${peer} --force`,
         };
       warnings.push(`only ${peer} has chaincode ${name}, which is interrupted while that peer is down`);
     }
