@@ -6,6 +6,7 @@ import type { PlannedQuorum } from "../topology/model/quorum.js";
 import type { PlannedService } from "../topology/model/service.js";
 import type { NetworkIdentity } from "./network-identity.js";
 import type { Running } from "./quorum/member.js";
+import type { RecordedUpdate } from "./revision.js";
 import type { Material } from "./service/material.js";
 import type { CheckedStack } from "./stack.js";
 import type { StepArgs } from "./step.js";
@@ -18,8 +19,8 @@ export interface GroundArgs {
    * server is changed before that.
    */
   readonly founded: (id: pulumi.Output<string>) => pulumi.Output<string>;
-  /** Records the update once the preflight has printed `checked`. Every change waits for the returned resource. */
-  readonly revision: (id: pulumi.Output<string>, checked: pulumi.Output<string>) => pulumi.Resource;
+  /** Records the update once the preflight has printed `checked`. */
+  readonly revision: (id: pulumi.Output<string>, checked: pulumi.Output<string>) => RecordedUpdate;
 }
 
 /** The parent of the ground's resources in the Pulumi state. */

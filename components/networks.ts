@@ -52,7 +52,7 @@ export function makeNetworks(stack: CheckedStack, parent?: pulumi.Resource): Sta
     founded: (id) => networks.reduce((known, { network }) => network.founded?.(known) ?? known, id),
     revision: (network, checked) =>
       revision(
-        { plan, record: stack.record, network, checked, certificates: issued },
+        { plan, record: stack.record, previous, network, checked, certificates: issued },
         parent ? { parent } : {},
       ),
   };

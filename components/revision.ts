@@ -37,7 +37,8 @@ export function planDigest(plan: Plan, images: readonly ResolvedImage[]): string
 }
 
 /**
- * Refuses a stale state before the first resource is registered. Previews and updates of an unchanged plan open no connection.
+ * Refuses a stale state before the first resource is registered. Previews open no connection, and updates of an
+ * unchanged plan none to a server.
  * @throws pulumi.RunError
  */
 export async function refuseStaleState(
@@ -47,7 +48,8 @@ export async function refuseStaleState(
 ): Promise<void> {
   const [last] = storedSteps<DeploymentRecord>(state, "revision");
   const network = networkIdIn(state);
-  if (pulumi.runtime.isDryRun() || network === undefined || last?.spec.digest === digest) return;
+  if (pulumi.runtime.isDryRun() || network === undefined || (!plan.cluster && last?.spec.digest === digest))
+    return;
   const spec = { ...storesOf(plan), network, revision: last?.stdout };
   await runStep({ step: "check-revision", spec }).catch((error: unknown) => {
     throw new pulumi.RunError(messageOf(error));
@@ -57,6 +59,7 @@ export async function refuseStaleState(
 export interface RevisionArgs {
   readonly plan: Plan;
   readonly record: DeploymentRecord;
+  readonly previous: readonly StoredResource[];
   readonly network: pulumi.Output<string>;
   /** Output of the preflight. */
   readonly checked: pulumi.Output<string>;
@@ -64,11 +67,18 @@ export interface RevisionArgs {
   readonly certificates: pulumi.Output<unknown>;
 }
 
-/** Records an update in the state and on the network. @returns the resource that every change must wait for */
+export interface RecordedUpdate {
+  /** Every change must wait for it. */
+  readonly resource: pulumi.Resource;
+  /** Hooks for containers. After a refresh, a stale state creates containers although its plan is unchanged. */
+  readonly beforeCreate: readonly pulumi.ResourceHook[];
+}
+
+/** Records an update in the state and on the network. */
 export function revision(
-  { plan, record, network, checked, certificates }: RevisionArgs,
+  { plan, record, previous, network, checked, certificates }: RevisionArgs,
   opts: pulumi.CustomResourceOptions,
-): pulumi.Resource {
+): RecordedUpdate {
   const stores = { ...storesOf(plan), network };
   const digest = certificates.apply((dates) => sha256(JSON.stringify(dates)).slice(0, 16));
   const issued = pulumi.output(withoutDependency(digest)).apply((known) => pulumi.output(known ?? digest));
@@ -77,11 +87,17 @@ export function revision(
     { step: "revision", spec: { ...stores, ...record, issued }, previousResult: "in PULUMI_COMMAND_STDOUT" },
     { ...opts, dependsOn: onlyAfter(checked) },
   );
-  return step(
-    "revision-publish",
-    { step: "publish-revision", spec: { ...stores, revision: next.stdout } },
-    opts,
-  );
+  const spec = { ...stores, revision: next.stdout };
+  const unchanged = storedSteps<DeploymentRecord>(previous, "revision")[0]?.spec.digest === record.digest;
+  let checking: Promise<unknown> | undefined;
+  const check = async () => {
+    checking ??= runStep({ step: "check-revision", spec });
+    await checking;
+  };
+  return {
+    resource: step("revision-publish", { step: "publish-revision", spec }, opts),
+    beforeCreate: unchanged ? [new pulumi.ResourceHook("current-state", check)] : [],
+  };
 }
 
 /**

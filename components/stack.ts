@@ -13,7 +13,12 @@ import { readImageById } from "../packages/images/archive.js";
 import { findArchives } from "../packages/images/find.js";
 import { readImageIds } from "../packages/images/ids.js";
 import type { Packages } from "../topology/context.js";
-import { type DeploymentRecord, deployedIdentities, plannedIdentities } from "../topology/deployed.js";
+import {
+  type DeploymentRecord,
+  deployedIdentities,
+  plannedBuilds,
+  plannedIdentities,
+} from "../topology/deployed.js";
 import { identityChanges } from "../topology/identities.js";
 import {
   type ArchitectureLookup,
@@ -94,7 +99,9 @@ export async function checkedStack(loaded: LoadedStack): Promise<CheckedStack> {
   const { stack } = loaded;
   try {
     const { ids } = await readImageIds(loaded, process.cwd());
-    const checked = await checkWithPackages(loaded, process.cwd(), "package and images", ids);
+    const previous = await previousState();
+    const builds = plannedBuilds(ids, previous);
+    const checked = await checkWithPackages(loaded, process.cwd(), "package and images", builds.imageIds);
     const { good, findings, packages } = checked;
     throwOnErrors(stack, findings);
     if (!good) throw new Error("no plan and no finding that says why");
@@ -103,7 +110,6 @@ export async function checkedStack(loaded: LoadedStack): Promise<CheckedStack> {
     throwOnErrors(stack, imageFindings);
     warn([...findings, ...imageFindings]);
     await refuseHarmfulSettings(plan.servers);
-    const previous = await previousState();
     const identities = plannedIdentities(settings, plan);
     const unsafe = [
       ...identityChanges(deployedIdentities(previous), identities),
@@ -124,7 +130,7 @@ export async function checkedStack(loaded: LoadedStack): Promise<CheckedStack> {
       previous,
       record: {
         digest,
-        imageIds: ids,
+        ...builds,
         identities: identities.map(({ id, fixed, traits }) => ({ id, fixed, traits })),
       },
       ...(credentials ? { login: credentials } : {}),

@@ -1,15 +1,14 @@
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { parse } from "yaml";
-import { loadStack, readStackFile, throwOnErrors } from "../config/load.js";
+import { type LoadedStack, loadStack, readStackFile, throwOnErrors } from "../config/load.js";
 import { stackOfFile } from "../config/stack-name.js";
 import type { FleetServer } from "../hosts/fleet.js";
 import { lastLines } from "../hosts/process.js";
 import { checkWithPackages } from "../packages/check.js";
 import { readImageIds } from "../packages/images/ids.js";
-import type { DeploymentRecord } from "../topology/deployed.js";
+import { servingBuilds } from "../topology/deployed.js";
 import type { Plan } from "../topology/model/plan.js";
-import { storedSteps } from "../topology/model/state.js";
 import { sshTarget } from "../topology/plan.js";
 import { root } from "./checkout.js";
 import { attemptPulumi, runPulumi } from "./pulumi.js";
@@ -104,40 +103,31 @@ async function checkedAfter(edit: (written: WrittenStack) => WrittenStack, place
   if (Object.keys(raw).length === 0) throwOnErrors(label, findings);
   const directory = programFolder(folder);
   const loaded = loadStack(edit(raw), { stack: label, directory });
-  const { ids, unreadable } = await readImageIds(loaded, directory);
   const { good, findings: all } = await checkWithPackages(
     { ...loaded, findings: [...findings, ...loaded.findings] },
     directory,
     "package",
-    unreadable.length > 0 ? { ...(await deployedImageIds(place, unreadable)), ...ids } : ids,
+    await servingImageIds(place, loaded, directory),
   );
   throwOnErrors(label, all);
   if (!good) throw new UsageError(`${file}: no plan can be made of it; see ./consortium validate ${file}`);
   return good;
 }
 
-/** The image IDs of the last update, for a machine that lacks these archives. */
-async function deployedImageIds(
-  place: StackPlace,
-  names: readonly string[],
-): Promise<DeploymentRecord["imageIds"]> {
-  const state = await exportState(place).catch(() => undefined);
-  // Not into a pipe: `exec` passes its program's stderr through unchanged.
-  if (!state && process.stderr.isTTY)
-    process.stderr.write(
-      `warning: cannot read the archive of ${names.join(", ")} or the state, so its containers appear absent\n`,
-    );
-  return (
-    storedSteps<DeploymentRecord>(state?.deployment?.resources ?? [], "revision")[0]?.spec.imageIds ?? {}
-  );
+/** The IDs of the deployed builds. Falls back to the archives, so that commands also work without the backend. */
+async function servingImageIds(place: StackPlace, loaded: LoadedStack, directory: string) {
+  const { ids, unreadable } = await readImageIds(loaded, directory);
+  if (Object.keys(ids).length + unreadable.length === 0) return {};
+  const state = await exportState(place, 20).catch(() => undefined);
+  return servingBuilds(ids, state?.deployment?.resources ?? []);
 }
 
 /** The stack's state, with its secrets encrypted. @throws UsageError when it cannot be read */
-export async function exportState({ stack, folder }: StackPlace): Promise<StateExport> {
+export async function exportState({ stack, folder }: StackPlace, timeoutSeconds = 120): Promise<StateExport> {
   const text = await runPulumi(["stack", "export", "--non-interactive"], {
     stack,
     folder,
-    timeoutSeconds: 120,
+    timeoutSeconds,
   });
   return JSON.parse(text) as StateExport;
 }

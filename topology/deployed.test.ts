@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { loadStack } from "../config/load.js";
 import { checkStack } from "./check.js";
-import { deployedIdentities, plannedIdentities } from "./deployed.js";
+import { deployedIdentities, plannedBuilds, plannedIdentities, servingBuilds } from "./deployed.js";
 import { identityChanges } from "./identities.js";
 import type { StoredResource } from "./model/stored-resource.js";
 import { bigServer, stackWith } from "./rules/testing/stack.js";
@@ -53,7 +53,11 @@ const raft = fabric({ "fabric.ordering.type": "etcdraft" });
 const onServers = {
   kafka: fabric(),
   raft,
-  bft: fabric({ "fabric.ordering.type": "BFT", "fabric.version": "3.1" }),
+  bft: fabric({
+    "fabric.ordering.type": "BFT",
+    "fabric.version": "3.1",
+    "fabric.ordering.orderers.orderer4": "k1",
+  }),
 };
 const cluster = { ...raft, servers: undefined, cluster: { context: "test", namespace: "ledger" } };
 
@@ -117,4 +121,44 @@ test("a state without a record is checked by its gates and CAs", () => {
   expect(refused(raft, "", "", state)).toBe("");
   expect(refused(raft, '"Ord"', '"Ords"', state)).toBe("fabric.ordering.organization");
   expect(refused(raft, "100.91", "100.99", state)).toBe("servers.o1.address");
+});
+
+test("one of four BFT orderers may be swapped in a single update", () => {
+  const four = fabric({ "fabric.ordering.type": "BFT", "fabric.version": "3.1" });
+  expect(refused(four, "orderer3", "orderer4")).toBe("");
+});
+
+test("a state without a record knows the p2p ports from its preflight", () => {
+  const members = [{ name: "n0", port: 20200, server: { name: "o1", address: "198.51.100.91" } }];
+  const state = [
+    server("o1"),
+    stored("formed", { quorum: { kind: "sealer", members } }),
+    stored("preflight", { servers: [{ services: [{ name: "n0", ports: [{ name: "p2p", port: 30300 }] }] }] }),
+  ];
+  expect(refused(fisco, "", "", state)).toBe("");
+  expect(refused(fisco, ':"o1"', ':{"server":"o1","p2pPort":31300}', state)).toBe(
+    "fisco.agencies.a.nodes.n0.p2pPort",
+  );
+});
+
+test("a build from an older release keeps its containers, also after a failed update", () => {
+  const container = {
+    ...server("cc"),
+    type: "docker:index/container:Container",
+    outputs: { image: "sha256:aaa0" },
+  };
+  const upgraded = plannedBuilds({ cc: "aaa" }, [container]);
+  const failed = plannedBuilds({ cc: "bbb" }, [stored("revision", upgraded)]);
+  const reverted = plannedBuilds({ cc: "aaa" }, [stored("revision", failed)]);
+  expect([upgraded, failed, reverted].map(({ imageIds }) => imageIds.cc)).toEqual(["", "bbb", ""]);
+});
+
+test("commands address the approved build, whatever the archive holds", () => {
+  const state = [
+    stored("revision", { imageIds: { cc: "bad" } }),
+    stored("approve-chaincode", { imageIds: { cc: "good" } }),
+  ];
+  expect(servingBuilds({ cc: "next" }, state)).toEqual({ cc: "good" });
+  expect(servingBuilds({ cc: "next" }, [stored("formed", {})])).toEqual({});
+  expect(servingBuilds({ cc: "next" }, [])).toEqual({ cc: "next" });
 });

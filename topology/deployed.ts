@@ -10,8 +10,39 @@ export interface DeploymentRecord {
   /** Digest of the plan and its images. */
   readonly digest: string;
   readonly identities: readonly Identity[];
-  /** For commands that run without the image archives. */
-  readonly imageIds: Readonly<Record<string, string>>;
+  /** The IDs that the plan was made with. Empty for one of the `legacyBuilds`. */
+  readonly imageIds: ImageIds;
+  /** Builds that were deployed before image IDs identified services. They keep their containers. */
+  readonly legacyBuilds?: readonly string[];
+}
+
+/** Short image IDs by image name. */
+type ImageIds = Readonly<Record<string, string>>;
+
+/** The image IDs to plan an update with. @param archived the IDs in the archives */
+export function plannedBuilds(
+  archived: ImageIds,
+  state: readonly StoredResource[],
+): Pick<DeploymentRecord, "imageIds" | "legacyBuilds"> {
+  const [last] = storedSteps<DeploymentRecord>(state, "revision");
+  const runs = (id: string) =>
+    state.some(
+      ({ type, outputs }) =>
+        /:(Container|Deployment)$/.test(type) && JSON.stringify(outputs).includes(`sha256:${id}`),
+    );
+  const legacyBuilds = last ? (last.spec.legacyBuilds ?? []) : Object.values(archived).filter(runs);
+  const ids = Object.entries(archived).map(([name, id]) => [name, legacyBuilds.includes(id) ? "" : id]);
+  return { imageIds: Object.fromEntries(ids), ...(legacyBuilds.length > 0 ? { legacyBuilds } : {}) };
+}
+
+/** The image IDs of the services that serve now. The archives may already hold other builds, or be missing. */
+export function servingBuilds(archived: ImageIds, state: readonly Partial<StoredResource>[]): ImageIds {
+  const [last] = storedSteps<DeploymentRecord>(state, "revision");
+  if (!last) return storedSteps(state, "formed").length > 0 ? {} : archived;
+  return Object.assign(
+    { ...archived, ...last.spec.imageIds },
+    ...kinds.map((kind) => kind.servingBuilds?.(state)),
+  );
 }
 
 /** All identities of a stack file. */
@@ -42,7 +73,10 @@ export function deployedIdentities(state: readonly StoredResource[]): Identity[]
     });
 }
 
+type StoredPreflight = { readonly servers: readonly { readonly services: Plan["services"] }[] };
+
 interface FormedQuorum {
+  readonly name: string;
   readonly kind: string;
   readonly members: readonly {
     readonly name: string;
@@ -52,14 +86,19 @@ interface FormedQuorum {
 }
 
 function formedMembers(state: readonly StoredResource[]): Identity[] {
+  const services = storedSteps<StoredPreflight>(state, "preflight").flatMap(({ spec }) =>
+    spec.servers.flatMap((one) => one.services),
+  );
+  const portsOf = (member: string) => services.find(({ name }) => name === member)?.ports ?? [];
   return storedSteps<{ readonly quorum: FormedQuorum }>(state, "formed").flatMap(({ spec: { quorum } }) =>
     quorum.members.map(({ name, port, server }) => ({
       id: `node ${name}`,
       fixed: {
         ...(server.cluster ? {} : { server: server.name, address: server.address }),
         port: String(port),
+        ...Object.fromEntries(portsOf(name).map((one) => [`${one.name}Port`, String(one.port)])),
       },
-      traits: [memberTrait(quorum.kind, server.cluster ? undefined : server.name)],
+      traits: [memberTrait(quorum, server.cluster ? undefined : server.name)],
     })),
   );
 }

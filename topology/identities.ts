@@ -57,8 +57,11 @@ export function targetIdentities(plan: Plan): PlannedIdentity[] {
 }
 
 /** The trait of a quorum member. @param server undefined on a cluster */
-export function memberTrait(quorumKind: string, server: string | undefined): string {
-  return `${quorumKind} on ${server ?? "the cluster"}`;
+export function memberTrait(
+  quorum: { readonly name: string; readonly kind: string },
+  server: string | undefined,
+): string {
+  return server === undefined ? `member of ${quorum.name}` : `${quorum.kind} on ${server}`;
 }
 
 /**
@@ -91,7 +94,7 @@ export function memberIdentity(
     ...rest,
     id: `node ${name}`,
     fixed,
-    traits: [memberTrait(quorum.kind, server?.name)],
+    traits: [memberTrait(quorum, server?.name)],
     within: [...within, target, `server ${service.server}`],
   };
 }

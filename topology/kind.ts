@@ -101,6 +101,8 @@ export interface NetworkKind {
   identities?(settings: LoadedSettings, plan: Plan): readonly PlannedIdentity[];
   /** The identities whose keys a state holds. */
   storedIdentities?(state: readonly StoredResource[]): readonly Identity[];
+  /** Short image IDs of the builds that were put into service, by image name. */
+  servingBuilds?(state: readonly Partial<StoredResource>[]): Readonly<Record<string, string>>;
   /** Errors for other changes that the deployed network cannot follow safely. */
   unsafeChanges?(plan: Plan, state: readonly StoredResource[]): readonly Finding[];
   /** The needs that it states for one server as a whole, when its services have no rows of their own. */

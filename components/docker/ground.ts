@@ -80,10 +80,11 @@ export class DockerGround implements Ground {
         : []),
       ...(login ? [{ ...login, password: pulumi.secret(login.password) }] : []),
     ];
+    const { resource: recorded, beforeCreate } = revision(network.id, checked.stdout);
     this.end = teardown(
       place.name,
       { plan, network, registry: ownRegistry?.address },
-      { ...standing(place, `${plainName}-teardown`), dependsOn: [revision(network.id, checked.stdout)] },
+      { ...standing(place, `${plainName}-teardown`), dependsOn: [recorded] },
     );
     this.#servers = new Map(
       plan.servers.map((server) => [
@@ -94,6 +95,7 @@ export class DockerGround implements Ground {
             server,
             network,
             registries: logins,
+            beforeCreate,
             ...(ownRegistry
               ? { ownRegistry: { address: ownRegistry.address, caPem: ownRegistry.access.caPem } }
               : {}),

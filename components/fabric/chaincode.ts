@@ -62,6 +62,7 @@ export function commitChaincode(
         peer: peers[0],
         port: chaincode.port,
         build: chaincode.build,
+        imageIds: chaincode.imageIds,
         // An interrupted approval may have reached the ledger but not the state. After a rollback, only this input differs.
         installedAt: installed.stdout.apply((result) => (JSON.parse(result || "{}") as { at?: string }).at),
       },

@@ -62,7 +62,7 @@ export class KubernetesGround implements Ground {
     const namespace = new Namespace(
       plan,
       this.network,
-      { checked, recorded: revision(id, checked.stdout) },
+      { checked, recorded: revision(id, checked.stdout).resource },
       options,
     );
     this.end = namespace.claim;

@@ -186,6 +186,7 @@ export function createContainer(
   return new docker.Container(service.container, described.args, {
     ...opts,
     provider: server.provider,
+    hooks: { ...opts.hooks, beforeCreate: [...server.beforeCreate, ...(opts.hooks?.beforeCreate ?? [])] },
     // Docker returns these fields in plain text, and the provider stores its answer in the state too.
     ...(service.secrets ? { additionalSecretOutputs: [...secretFields] } : {}),
     deleteBeforeReplace: true,

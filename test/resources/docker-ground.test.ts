@@ -32,7 +32,10 @@ beforeAll(async () => {
           record: { digest: "", identities: [], imageIds: {} },
         },
         founded: (id) => id,
-        revision: () => new pulumi.ComponentResource("test:Revision", "revision", {}, { parent }),
+        revision: () => ({
+          resource: new pulumi.ComponentResource("test:Revision", "revision", {}, { parent }),
+          beforeCreate: [],
+        }),
       },
       { name: "network" },
     );

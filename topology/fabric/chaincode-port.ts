@@ -22,9 +22,17 @@ export function chaincodePort({ port, sequence }: ChaincodeSettings, runs: objec
   return range.first + (Number.parseInt(sha256(JSON.stringify(runs)).slice(0, 8), 16) % range.count);
 }
 
-type Approval = Pick<PlannedChaincode, "channel" | "port" | "build"> & {
+type Approval = Pick<PlannedChaincode, "channel" | "port" | "build" | "imageIds"> & {
   readonly chaincode: { readonly name: string };
 };
+
+/** The image IDs of the approved builds, by image name. */
+export function approvedBuilds(state: readonly Partial<StoredResource>[]): Record<string, string> {
+  return Object.assign(
+    {},
+    ...storedSteps<Approval>(state, "approve-chaincode").map(({ spec }) => spec.imageIds),
+  );
+}
 
 /** Errors for new builds that would take the port, and so the containers, of an approved build. */
 export function replacedInPlace(

@@ -28,7 +28,7 @@ function planChaincode(
   const build = {
     ...{ channel, name, version },
     image: context.settings.images.references[image] ?? image,
-    imageId: context.packages.imageIds?.[image],
+    imageId: context.packages.imageIds?.[image] || undefined,
     env: sortedEntries(settings.env),
   };
   const port = chaincodePort(settings, {
@@ -54,6 +54,7 @@ function planChaincode(
     collections: settings.collections,
     port,
     build: sha256(JSON.stringify(build)).slice(0, 16),
+    imageIds: { [image]: build.imageId ?? "" },
     packageId: packaged.id,
     packageBase64: Buffer.from(packaged.bytes).toString("base64"),
     services: peers.map((peer) => serviceName({ channel, name, port }, settings, peer)),

@@ -50,7 +50,12 @@ export function fabricIdentities(fabric: FabricSettings, plan: Plan): PlannedIde
       }),
     ),
   );
-  return [...organizations, ...messaging];
+  // BFT cannot shrink below four orderers, so one that lost its disk can only be swapped within a single update.
+  const orderers = plan.services.filter(({ role }) => role === "orderer").map(({ name }) => `node ${name}`);
+  const swappable = fabric.ordering.type === "BFT" && orderers.length === 4 ? orderers : [];
+  return [...organizations, ...messaging].map((one) =>
+    swappable.includes(one.id) ? { ...one, traits: [] } : one,
+  );
 }
 
 /** The organisations that have a CA in the state. */

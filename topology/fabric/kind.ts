@@ -1,6 +1,6 @@
 import type { NetworkKind } from "../kind.js";
 import { placedOn } from "../placed-on.js";
-import { replacedInPlace } from "./chaincode-port.js";
+import { approvedBuilds, replacedInPlace } from "./chaincode-port.js";
 import { engineRange } from "./engine-range.js";
 import { fabricFounding } from "./founding.js";
 import { fabricIdentities, storedOrganizations } from "./identities.js";
@@ -39,6 +39,7 @@ export const fabricKind: NetworkKind = {
   quorums: [zookeeperRules, brokerRules, ordererRules, raftRules, bftRules, peerRules],
   founding: fabricFounding,
   identities: ({ fabric }, plan) => (fabric ? fabricIdentities(fabric, plan) : []),
+  servingBuilds: approvedBuilds,
   storedIdentities: storedOrganizations,
   unsafeChanges: ({ networks: { fabric } }, state) =>
     replacedInPlace(fabric?.channels.flatMap(({ chaincodes }) => chaincodes) ?? [], state),

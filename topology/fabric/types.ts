@@ -34,6 +34,8 @@ export interface PlannedChaincode {
   readonly port: number;
   /** Digest of its image, version and environment. */
   readonly build: string;
+  /** The short ID of its image under the image's name; empty if the ID does not identify it. */
+  readonly imageIds: Readonly<Record<string, string>>;
   /** `label:sha256(package)`, known before anything runs. */
   readonly packageId: string;
   /** The package itself (tgz, reproducible), base64. */
