@@ -37,6 +37,8 @@ async function recordOtherLimits(bed: Bed, container: string): Promise<void> {
     logOpts: { "max-file": "2" },
     ulimits: [{ name: "nofile", soft: 999, hard: 999 }],
     labels: [{ label: "consortium.spec", value: "older" }],
+    // The official provider rejects an edited state that still has this.
+    __pulumi_raw_state_delta: undefined,
   };
   const { stdout } = await bed.stack.silently("stack", "export", "--stack", bed.stack.name);
   const state: unknown = JSON.parse(stdout, (_, value) =>
