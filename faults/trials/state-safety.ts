@@ -49,11 +49,11 @@ const typos: Readonly<Record<string, Edit>> = {
 };
 
 async function refusesTypos({ bed, findings }: Stage): Promise<void> {
-  await bed.configure((config) => {
-    for (const edit of Object.values(typos)) edit(config);
-  });
-  for (const output of [await bed.refusal("preview"), await bed.refusal("up", "--skip-preview")])
-    for (const message of Object.keys(typos)) findings.expectSaid(output, message);
+  for (const [message, edit] of Object.entries(typos)) {
+    await bed.configure(edit);
+    findings.expectSaid(await bed.refusal("preview"), message);
+    findings.expectSaid(await bed.refusal("up", "--skip-preview"), message);
+  }
   await bed.configure();
 }
 
