@@ -48,6 +48,7 @@ const stack = "hostile";
 
 /** How each verb is called. `exec` is not here: it passes on what a program prints, byte by byte. */
 const calls: Readonly<Record<string, (folder: string) => readonly string[]>> = {
+  certs: (folder) => ["list", "--stack", stack, "--file", join(folder, hostile)],
   check: () => [],
   drift: () => [],
   env: () => [],
