@@ -194,3 +194,18 @@ test("a file behind a symbolic link differs even when its content is right", asy
   await symlink(outside, inside);
   expect(await differing([config])).toEqual([config.path]);
 });
+
+test("nothing is placed behind a link that appears after the first check", async () => {
+  await place({ [config.path]: "a=1\n" }, [config]);
+  const [inside, outside] = [join(placement().root, "board/config"), join(base, "outside")];
+  await mkdir(outside);
+  // The script calls cp between that check and the first move.
+  const race = `cp() { rm -r "${inside}"; ln -s ${outside} "${inside}"; command cp "$@"; }`;
+  const done = await attempt([
+    "sh",
+    "-c",
+    `exec <${base}/in.tar; ${race}; ${unpackCommand(placement(), base)}`,
+  ]);
+  expect(await readdir(outside)).toEqual([]);
+  expect(done).toMatchObject({ code: 1, stderr: expect.stringContaining("is behind a link") });
+});

@@ -112,16 +112,18 @@ export function unpackCommand(placement: PlacedRoot, base = ""): string {
     `keep() { cp "$1" ${stamp}.$$; mv -f ${stamp}.$$ ${stamp}; }`,
     `if [ -f ${stamp} ]; then cat ${stamp} "$new"; else cat "$new"; fi | sed -n '/^file /p' >"$incoming/.both"`,
     'keep "$incoming/.both"',
-    `(cd "$incoming/files" && find . -type d) | while read -r d; do mkdir -p ${root}/"$d"; done`,
-    "find \"$incoming/files\" ! -type d -printf '%P\\n' | while read -r f; do",
-    `  to=${root}/"$f"`,
+    ...linkSafeFunctions(placement),
+    // Parents come before their entries.
+    "find \"$incoming/files\" -mindepth 1 -printf '%P\\n' | while read -r f; do",
+    '  enter_parent "$root/$f" || { echo "$root/$f is behind a link; the stack places nothing there" >&2; exit 1; }',
+    "  to=./${f##*/}",
+    '  if [ -d "$incoming/files/$f" ]; then mkdir -p "$to"; continue; fi',
     // Docker creates a folder when the source of a bind is missing.
-    '  [ ! -d "$to" ] || rmdir "$to"',
+    '  [ ! -d "$to" ] || rmdir "$to" || { echo "cannot replace the directory $root/$f" >&2; exit 1; }',
     '  mv -fT "$incoming/files/$f" "$to"',
     "done",
     `sed -n 's/^file [0-9a-f]* //p' "$new" | sort -u >"$incoming/.now"`,
     `sed -n 's/^file [0-9a-f]* //p' ${stamp} | sort -u >"$incoming/.before"`,
-    ...removeFunction(placement),
     'comm -13 "$incoming/.now" "$incoming/.before" | while read -r gone; do remove "$gone"; done',
     'keep "$new"',
   ].join("\n");
@@ -141,7 +143,7 @@ export function removeCommand(placement: PlacedRoot, run: string | undefined, ba
     `[ -f ${stamp} ] || exit 0`,
     `by=$(sed -n 's/^run //p' ${stamp})`,
     `if [ -n "$by" ] && [ "$by" != ${quote(run ?? "")} ]; then echo kept; exit 0; fi`,
-    ...removeFunction(placement),
+    ...linkSafeFunctions(placement),
     `sed -n 's/^file [0-9a-f]* //p' ${stamp} | while read -r path; do remove "$path"; done`,
     `[ ! -d ${root} ] || find ${root} -depth -type d -empty -exec rmdir {} \\;`,
     `rm -f ${stamp}`,
@@ -149,17 +151,18 @@ export function removeCommand(placement: PlacedRoot, run: string | undefined, ba
 }
 
 /**
- * Shell function that removes a placed file. A container may write in some of these folders and could put a link in a
- * folder's place: the file behind it is not ours.
+ * Shell functions `enter_parent PATH` and `remove PATH`. A running container may replace a directory with a symbolic link
+ * at any moment, so we enter the directory first, check where we are, and then use only relative names.
  */
-function removeFunction({ root }: PlacedRoot): string[] {
+function linkSafeFunctions({ root }: PlacedRoot): string[] {
   return [
     `root=${quote(root)}`,
     `real=$(readlink -f -- "$root" || true)`,
-    `remove() {`,
+    "enter_parent() {",
     "  folder=${1%/*}",
-    `  [ "$(readlink -f -- "$folder")" != "$real\${folder#"$root"}" ] || rm -f -- "$1"`,
+    `  cd -P -- "$folder" 2>/dev/null && [ "$(pwd -P)" = "$real\${folder#"$root"}" ]`,
     "}",
+    'remove() { ! enter_parent "$1" || rm -f -- "./${1##*/}"; }',
   ];
 }
 
