@@ -8,6 +8,8 @@ test.each([
   { property: "num.io.threads", refused: false },
   { property: "num.network.threads", refused: false },
   { property: "broker.id", refused: true },
+  { property: "jmx.opts", refused: true },
+  { property: "heap.opts", refused: true },
   { property: "log.dirs", refused: true },
   { property: "log.retention.bytes", refused: true },
   { property: "unclean.leader.election.enable", refused: true },

@@ -26,9 +26,6 @@ const managed: Readonly<Record<string, string>> = {
   "message.max.bytes": "ordering.batch.absoluteMaxBytes and 1 MiB",
   "replica.fetch.max.bytes": "ordering.batch.absoluteMaxBytes and 1 MiB",
   "socket.request.max.bytes": "Kafka's 100 MiB, the end of the chain of message sizes",
-  "heap.opts": "the tier's heap",
-  "jvm.opts": "the tier's heap",
-  opts: "ordering.tls",
   "zookeeper.clientcnxnsocket": "ordering.tls",
   "security.inter.broker.protocol": "ordering.tls",
   "authorizer.class.name": "ordering.tls",
@@ -52,6 +49,8 @@ function isSecret(property: string, value: string): boolean {
 }
 
 function originOf(property: string): string | undefined {
+  // Not broker properties: Kafka's start script, which is not used, reads them as KAFKA_…_OPTS.
+  if (/(^|\.)opts$/.test(property)) return "the tier: JVM options cannot be set";
   return managed[property] ?? (managedTls.test(property) ? "ordering.tls" : undefined);
 }
 
