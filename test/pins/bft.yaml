@@ -1,38 +1,48 @@
 command:local:Command:
   bar.org5.example.com-in-sync: 59fee44d916503aa
+  bar.org5.example.com-quorum-check: 0d25e3c1e9ceed34
   fabric-genesis: 29c2986584db44b3
-  fabric-teardown: 6d8227f0307f0d26
+  fabric-teardown: 40ef6115cc4a7eb2
   foo27.org5.example.com-in-sync: aebfe15feba746c2
+  foo27.org5.example.com-quorum-check: ad23eb2a33c98b89
   images-push: fe6aec4377f8b5aa
   images-registry-ready: d728986d847c035f
   mycc-23664-mychannel-bar.org5.example.com-ready: 63b1c945a7dea74d
   mycc-23664-mychannel-foo27.org5.example.com-ready: efc85ade2930015f
   mycc-23664-mychannel-peer0.org1.example.com-ready: e67ae80719b72528
-  mychannel-anchors-Org1: 7fc6eb1e037cb978
-  mychannel-anchors-Org5: f475f6dfaded4786
-  mychannel-config: aad1a0f63542a6a8
+  mychannel-anchors-Org1: 6fa171e809d6bf2b
+  mychannel-anchors-Org5: cdd36a5b7847f9e1
+  mychannel-config: 7683f5d5914ae484
   mychannel-genesis: b9e3813e79d7e6b4
+  mychannel-genesis-hash: 51c6d50be90c560d
   mychannel-join-Org1: 212a780e70c1f9f7
   mychannel-join-Org5: af2f36521a0cc7a8
-  mychannel-managed: c17956611ab6311b
-  mychannel-mycc-approve-Org1: dfdacb48ea0c5c0a
-  mychannel-mycc-approve-Org5: 15c9dc83070ad93c
+  mychannel-managed: 77a3ec6183e755e1
+  mychannel-mycc-approve-Org1: 696065e7033f3a80
+  mychannel-mycc-approve-Org5: 46b9724f55cd0624
   mychannel-mycc-commit: 5e609ff6c6664140
   mychannel-mycc-install-Org1: ab73dbf86eb6ebcc
   mychannel-mycc-install-Org5: b584cf24964c7bff
   mychannel-smoke: 5d4c45bd85cc8352
   orderer0.example.com-in-sync: 2c6909697f94a571
+  orderer0.example.com-quorum-check: 61d7c4957f615e4a
   orderer1.example.com-in-sync: f2acdc2f1846b614
+  orderer1.example.com-quorum-check: fec616c79b2a6f4e
   orderer2.example.com-in-sync: 0aae2e13b50c6fcc
+  orderer2.example.com-quorum-check: 13a4c9f03fe74a0d
   orderer3.example.com-in-sync: f9f4772075775b75
+  orderer3.example.com-quorum-check: d99c02606d874b89
   orderers-formed: 77a5c396cd81047f
   orderers-ready: de70f5d388c9bdac
   peer0.org1.example.com-in-sync: 1f1fb53b5f59caf9
+  peer0.org1.example.com-quorum-check: 8a13605f03430152
   peers-Org1-formed: f1fab85bd98a7a1d
   peers-Org1-ready: 1986ea3088c7a0c9
   peers-Org5-formed: fac4561ba6daf3ca
   peers-Org5-ready: e6e14b52a66f9807
   preflight: ad7b60f3604ea3ba
+  revision: bd9909f9dfe2a2a1
+  revision-publish: c0fbf31c1149ace1
   s4-load-images: 2c041a28e1e2e301
 command:remote:Command:
   s1-prepare: 6fd9b6bb58c3b46b
@@ -76,6 +86,8 @@ docker:index/volume:Volume:
   bft-orderer3.example.com-ledger: 8df93538445e4204
   bft-peer0.org1.example.com-ledger: 2399f1818c564055
   bft-registry-data: b2a90c7590a8626a
+pulumi:index:Stash:
+  fabric-ca-database: c969c32fe4bfcc7e
 pulumi:providers:docker:
   s1-docker: e9cc4406e479e852
   s2-docker: 5ca1d897a889666e

@@ -1,37 +1,46 @@
 command:local:Command:
   bar.org5.example.com-in-sync: 7327fabba32c315d
+  bar.org5.example.com-quorum-check: a59252b28bf2a01e
   fabric-genesis: bdc4dd37c0951cbf
-  fabric-teardown: 9f3422cbca87ff1e
+  fabric-teardown: ad1023e94faa1afb
   foo27.org5.example.com-in-sync: e5c20734fd32c104
+  foo27.org5.example.com-quorum-check: 647921bc1e26de83
   images-push: 230905532f734a29
   images-registry-ready: 7d6817bda0f386b8
   mycc-23664-mychannel-bar.org5.example.com-ready: 8097a33bf067d5ce
   mycc-23664-mychannel-foo27.org5.example.com-ready: 2463ad502120c2ea
   mycc-23664-mychannel-peer0.org1.example.com-ready: b2514a9b772695a5
-  mychannel-anchors-Org1: 107b2ec53cae780f
-  mychannel-anchors-Org5: fd80bb0b39f7ddc3
-  mychannel-config: 86a031c21d75566b
+  mychannel-anchors-Org1: a4ead5ab4f98ab3f
+  mychannel-anchors-Org5: 132a8054e964d36d
+  mychannel-config: bf5b9519c5c6c20b
   mychannel-genesis: 7296501d8f11e0e3
+  mychannel-genesis-hash: 7a30768dee4d0228
   mychannel-join-Org1: 33de7031a477f7e7
   mychannel-join-Org5: 93117fa98d50e576
-  mychannel-managed: ea3660748ed091b4
-  mychannel-mycc-approve-Org1: 1d1b43e68824ee7e
-  mychannel-mycc-approve-Org5: c3f6ecb131921628
+  mychannel-managed: 8c74debaaa1fa4e7
+  mychannel-mycc-approve-Org1: 0254cf3b513a7154
+  mychannel-mycc-approve-Org5: 8ae63561a13aadf6
   mychannel-mycc-commit: 4bf6fc3fb74332b6
   mychannel-mycc-install-Org1: c482e2dd6ebe1df1
   mychannel-mycc-install-Org5: 26717d677c0f13b9
   mychannel-smoke: a684baeb71db02fa
   orderer0.example.com-in-sync: e5be62b503920348
+  orderer0.example.com-quorum-check: b5e6724bbed67e2c
   orderer1.example.com-in-sync: 0daa2f3d29a81228
+  orderer1.example.com-quorum-check: 3e75c9a77aa227f2
   orderer2.example.com-in-sync: d3a1a1e46c33aaea
+  orderer2.example.com-quorum-check: 61fb9a463b535b96
   orderers-formed: e5d9b455e446a1f8
   orderers-ready: 24d45a83f5aa99af
   peer0.org1.example.com-in-sync: 224c51e4b52f5ee5
+  peer0.org1.example.com-quorum-check: f40d4a10aa9c6357
   peers-Org1-formed: 37fa5af7bf212f60
   peers-Org1-ready: 61dda4c23eb91c01
   peers-Org5-formed: 7068e8fa927b3041
   peers-Org5-ready: 1a455d32c4142fe9
   preflight: 97861c3fc1cbcb05
+  revision: f608d8f3d93bed28
+  revision-publish: 90b8655aa9c18d36
   s1-load-images: 939563f143269bcc
 command:remote:Command:
   s1-prepare: 5e49bde9499c1ed9
@@ -72,6 +81,8 @@ docker:index/volume:Volume:
   dev-orderer2.example.com-ledger: d3003d75e12fd14f
   dev-peer0.org1.example.com-ledger: f94821f1b282726e
   dev-registry-data: b6c4dbcd58f1d014
+pulumi:index:Stash:
+  fabric-ca-database: aec9820e9b8e329e
 pulumi:providers:docker:
   s1-docker: 204318f5a4c04981
   s2-docker: c44c4c371eaecc49

@@ -6,12 +6,18 @@ command:local:Command:
   fisco-ready: 5ca4547b53238216
   images-push: cfefdebd3ab59317
   images-registry-ready: 6e43fbb95106d4ae
-  network-teardown: dc99a7e11fc80cc4
+  network-teardown: e3d224de770d28a7
   node0-in-sync: 9298b6693dc979f8
+  node0-quorum-check: 6bb71c2cc334121d
   node1-in-sync: f9a295f98fc1115f
+  node1-quorum-check: 0b4e30cb15a53010
   node2-in-sync: caeb44596054013b
+  node2-quorum-check: 9e6abb7e4e057706
   node3-in-sync: d5a9fb4c3d7b483d
+  node3-quorum-check: 99d3a09188ab2dbc
   preflight: a36b68271cb8f518
+  revision: 35530750dc6f4e7a
+  revision-publish: 7187528f0bf10cca
 command:remote:Command:
   f1-prepare: ca3d049436b85380
   f2-prepare: dd9bed098c1114f1

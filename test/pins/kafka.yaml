@@ -1,51 +1,68 @@
 command:local:Command:
   b1-load-images: 53a77e68023c0e96
   bar.org5.example.com-in-sync: 1183737b77774cc9
+  bar.org5.example.com-quorum-check: 8fd4023cda69534d
   fabric-genesis: e5719e81469c60fe
-  fabric-teardown: 25c6b7e16572effd
+  fabric-teardown: 5bbcf97d2d7865c3
   foo27.org5.example.com-in-sync: 8f3ada0fa6036bfb
+  foo27.org5.example.com-quorum-check: fc9e3f43f3064bb6
   images-push: 7841be80bdba71c9
   images-registry-ready: d92db5e55981456a
-  kafka-formed: 874b2989e792da77
-  kafka-ready: 9954ccf1f84f9987
+  kafka-formed: b94f324499cbefdf
+  kafka-ready: 4751961449ae465c
   kafka1-in-sync: 8b9f3817aaa81185
+  kafka1-quorum-check: d4a7020ec58145a6
   kafka2-in-sync: c68a0563fb27a934
+  kafka2-quorum-check: 8ef3deca7c69f865
   kafka3-in-sync: bd850d026eab6ec5
+  kafka3-quorum-check: 576d3e7ee50a1b45
   kafka4-in-sync: f9f75e0fa1a21d6c
+  kafka4-quorum-check: f68f5484171c4995
   mycc-23664-mychannel-bar.org5.example.com-ready: 0e044362fb65e397
   mycc-23664-mychannel-foo27.org5.example.com-ready: 60e0f0bf44a48eb3
   mycc-23664-mychannel-peer0.org1.example.com-ready: 274bd52d60c1604f
-  mychannel-anchors-Org1: 2a00c51d0e3c4e39
-  mychannel-anchors-Org5: be6be7096cb6b47f
+  mychannel-anchors-Org1: d12b3dfab6e2b914
+  mychannel-anchors-Org5: 39beb3e375ef574a
   mychannel-channel: 605e7ec5536c6cc7
-  mychannel-config: 883ad3cb3c011110
+  mychannel-config: 154bb6fb28638975
+  mychannel-genesis-hash: 83b0adbf91671e24
   mychannel-join-Org1: e334cb8b7dfc3060
   mychannel-join-Org5: 3fe2d2b6b1afd12a
-  mychannel-managed: a41ded5535caca20
-  mychannel-mycc-approve-Org1: 3877fdddcf5f8a96
-  mychannel-mycc-approve-Org5: b9a92c2f5909bed2
+  mychannel-managed: fb2fb128702570b1
+  mychannel-mycc-approve-Org1: 8e8b3ff716cdfb04
+  mychannel-mycc-approve-Org5: 8a7956cb3a8ea0ab
   mychannel-mycc-commit: ba44508fe3cf4c5e
   mychannel-mycc-install-Org1: 6105cc19609d4dd8
   mychannel-mycc-install-Org5: 9986088835fcf02b
   mychannel-smoke: 765ec6c1eec9a9dc
   orderer0.example.com-in-sync: 72cd75481933352f
+  orderer0.example.com-quorum-check: 35aa7da3b6a3d5b9
   orderer1.example.com-in-sync: 2b419b4e611d91ce
+  orderer1.example.com-quorum-check: 8d73f5df06c3374e
   orderer2.example.com-in-sync: aa77592a8cfa5317
+  orderer2.example.com-quorum-check: 2bb51b18185482b7
   orderers-formed: 503bdf458554ce61
   orderers-ready: 34f645615da37711
   peer0.org1.example.com-in-sync: 23f5ea63e5dd4dfa
+  peer0.org1.example.com-quorum-check: b2ea06635b2a4f9c
   peers-Org1-formed: 252e6f892881a65f
   peers-Org1-ready: 9e139c6fb156f364
   peers-Org5-formed: acb3c79317dae9ff
   peers-Org5-ready: 5286e89d9505cc95
-  preflight: 1e3d2c951d3789af
-  system-channel-config: 48d82f05737d4199
-  system-channel-managed: a41ded5535caca20
-  zookeeper-formed: 354fbe4abd19fb23
-  zookeeper-ready: 83dbe7b44b645e32
+  preflight: e84dc2b71e13d5b4
+  revision: 923d9adfa7de5e99
+  revision-publish: 1af97bda22ab0138
+  system-channel-config: d6f6c528751c118d
+  system-channel-genesis-hash: 9085ddccf648cd5f
+  system-channel-managed: 1cdb339cb0abd0ca
+  zookeeper-formed: 8c12885fcbf6f0c6
+  zookeeper-ready: 827f9a55a43b9225
   zookeeper1-in-sync: 16f488b079d9d4b0
+  zookeeper1-quorum-check: 3cbe37258fde9159
   zookeeper2-in-sync: 4f89e1ab7f717df9
+  zookeeper2-quorum-check: a32ff7bbe87f3f3d
   zookeeper3-in-sync: ac3ed0262ade83cd
+  zookeeper3-quorum-check: 0a95a670d7c30ef1
 command:remote:Command:
   b1-prepare: c88ef302c0a4d41b
   b2-prepare: ddb5597932597d4b
@@ -54,10 +71,10 @@ command:remote:Command:
 docker:index/container:Container:
   kafka-bar.org5.example.com: a724fbf4c3d38884 spec 03fa3477f0b17274
   kafka-foo27.org5.example.com: 4ec161caa2256610 spec 4b4f0db560a449b7
-  kafka-kafka1: 94c9441c90b4da4b spec 16a8f5fce31b5d8f
-  kafka-kafka2: 89c975fd0212f14d spec 839c89cb9507d107
-  kafka-kafka3: 313d10c801701877 spec 198e4231d1bca9d6
-  kafka-kafka4: 961d885b64a3ebad spec 12ea83767f99cfd9
+  kafka-kafka1: 45eee8511f738d5f spec c860ed203ccf0154
+  kafka-kafka2: 1c8504f74359b32c spec ac2e5673301a4779
+  kafka-kafka3: 74cc823eed41b754 spec 4b74bf54bd586d31
+  kafka-kafka4: f17d5e758337e917 spec f9d5a4cafa936775
   kafka-mycc-23664-mychannel-bar.org5.example.com: b956c4f2f7dcb6d4 spec dd2ea7f4046a56a5
   kafka-mycc-23664-mychannel-foo27.org5.example.com: 35e63d795b670278 spec 1c9c72e907c705e2
   kafka-mycc-23664-mychannel-peer0.org1.example.com: 3fa3f00472c7e433 spec e694edb3d70d0028
@@ -66,13 +83,13 @@ docker:index/container:Container:
   kafka-orderer2.example.com: 42aedaad60350b74 spec 1ba432a6f0818b2d
   kafka-peer0.org1.example.com: fc3ea66054fd24fc spec 5d210b769af76d07
   kafka-registry: df38b49d69b6db74 spec 834055ffe291b2b8
-  kafka-zookeeper1: 9803e040ae03849e spec 322dd9f4227ba401
-  kafka-zookeeper2: 0b548ba8d1b67c95 spec 625f191729d5ea8b
-  kafka-zookeeper3: b276d4e84fc936f8 spec fab0bcf1133729e6
+  kafka-zookeeper1: 1ba593e7bfbeb53e spec ac993eb03ce8b2bb
+  kafka-zookeeper2: c83f561953fce181 spec 4bbf9e0b8e6cdd62
+  kafka-zookeeper3: 26a4e584d33453b0 spec 43fdb2520a4b28d9
 docker:index/network:Network:
-  kafka-chaincode-on-b2: 72546cf87ba3c7aa
-  kafka-chaincode-on-b3: 72546cf87ba3c7aa
-  kafka-chaincode-on-b4: 72546cf87ba3c7aa
+  kafka-chaincode-on-b2: 95f9435b99f3d71c
+  kafka-chaincode-on-b3: 95f9435b99f3d71c
+  kafka-chaincode-on-b4: 95f9435b99f3d71c
 docker:index/remoteImage:RemoteImage:
   fabric-kafka-1248a2ef-on-b1: 1655e5d39633268e
   fabric-kafka-1248a2ef-on-b2: 1655e5d39633268e
@@ -109,6 +126,8 @@ docker:index/volume:Volume:
   kafka-zookeeper2-datalog: 6247591de7c296cf
   kafka-zookeeper3-data: c9cf98cdf5e0482c
   kafka-zookeeper3-datalog: 8d03e3be2a96d364
+pulumi:index:Stash:
+  fabric-ca-database: aec9820e9b8e329e
 pulumi:providers:docker:
   b1-docker: 9b51b0bd7cc0de5f
   b2-docker: f3b53fd544a6fee9

@@ -1,21 +1,24 @@
 command:local:Command:
   bar.org5.example.com-in-sync: 055c0466aa169761
   bar.org5.example.com-pod: 300a250d4deccbb7
+  bar.org5.example.com-quorum-check: e3711d5e049a7a1e
   fabric-genesis: d2a98e8b0b66c722
   foo27.org5.example.com-in-sync: c03bea5a7c6b455b
   foo27.org5.example.com-pod: 41ba33a91f3225b0
+  foo27.org5.example.com-quorum-check: 4a7bc6a5a9b37055
   mycc-23664-mychannel-bar.org5.example.com-ready: 7e76fcd20d686fc4
   mycc-23664-mychannel-foo27.org5.example.com-ready: ab154d604224785b
   mycc-23664-mychannel-peer0.org1.example.com-ready: fdb8c68888076ddf
-  mychannel-anchors-Org1: aea741c30d3692e8
-  mychannel-anchors-Org5: 2db4087148e20da4
-  mychannel-config: 6682bdc8dfb70a45
+  mychannel-anchors-Org1: 4d680eaca4b52c94
+  mychannel-anchors-Org5: ea62cd5e69fb69a9
+  mychannel-config: 4e4616da8c9c6d93
   mychannel-genesis: e387dadac67d3f9b
+  mychannel-genesis-hash: 95356337d4b33f05
   mychannel-join-Org1: 88f10e7fca975e81
   mychannel-join-Org5: efc7bf1be7105c68
-  mychannel-managed: f619266303475425
-  mychannel-mycc-approve-Org1: 752d151a40a40219
-  mychannel-mycc-approve-Org5: fa36a2397a96599f
+  mychannel-managed: 03d0aa19ed6be481
+  mychannel-mycc-approve-Org1: 267548a9280ef2e6
+  mychannel-mycc-approve-Org5: ed94f6b6eac06432
   mychannel-mycc-commit: 063d3fe57f436ae2
   mychannel-mycc-install-Org1: 3d825aecc249ed0d
   mychannel-mycc-install-Org5: 520d5c46d482f956
@@ -23,19 +26,25 @@ command:local:Command:
   namespace-claim: 7e12fdd68bf82c67
   orderer0.example.com-in-sync: cce4507ea0e6a3c1
   orderer0.example.com-pod: 100f0d32015c9395
+  orderer0.example.com-quorum-check: 099a57a2b353cea1
   orderer1.example.com-in-sync: 1ca368d6c667f266
   orderer1.example.com-pod: 1093f9d2f107adbf
+  orderer1.example.com-quorum-check: 8ee58f25cde43597
   orderer2.example.com-in-sync: 2f3785a5575c27d3
   orderer2.example.com-pod: 1439f633ac7d01fd
+  orderer2.example.com-quorum-check: 2af7c51b286bb7c9
   orderers-formed: d7784b70b9b66e21
   orderers-ready: bac62b47c288dc4f
   peer0.org1.example.com-in-sync: beeeaaa480089cf5
   peer0.org1.example.com-pod: b4e10a55648b93cd
+  peer0.org1.example.com-quorum-check: aa3c5a6432da92e3
   peers-Org1-formed: 95fb2ad05ef36285
   peers-Org1-ready: cebe935fd41fc65f
   peers-Org5-formed: 984d37c5ded4c017
   peers-Org5-ready: 96eb3e6319f7ae54
   preflight: f32981e895a989d2
+  revision: 6029bfa49d6d036d
+  revision-publish: 0f0827c296681bc0
 kubernetes:apps/v1:Deployment:
   bar-org5-example-com-23664: 720bf76f45f95388
   foo27-org5-example-com-23664: 7354f8e91c64284a
@@ -92,6 +101,9 @@ kubernetes:networking.k8s.io/v1:NetworkPolicy:
 kubernetes:policy/v1:PodDisruptionBudget:
   orderers: 394175e380363f04
   peers-Org5: 76ba2e0e14aa7247
+  peers-org5-23664: 58d06c482aa07b53
+pulumi:index:Stash:
+  fabric-ca-database: aec9820e9b8e329e
 pulumi:providers:kubernetes:
   cluster: e550a6fbf3181d95
 random:index/randomId:RandomId:

@@ -1,52 +1,69 @@
 command:local:Command:
   bar.org5.example.com-in-sync: 5ab681b26d93cab7
+  bar.org5.example.com-quorum-check: 5efe0f1f42ca1889
   fabric-genesis: d104f04122faeb99
-  fabric-teardown: 58219ff6c7a9201e
+  fabric-teardown: 29fee691ae7836ba
   foo27.org5.example.com-in-sync: 7f9817280d34ef4a
+  foo27.org5.example.com-quorum-check: 620d3beae216da69
   images-push: 6c0c2658a65fe2ba
   images-registry-ready: 4a05988a5a398610
-  kafka-formed: e719cb1426a9d907
-  kafka-ready: 33d1f1ef9406502b
+  kafka-formed: d536160d79e90e5c
+  kafka-ready: 3d0b5d5c095362b4
   kafka-rights: fcc77b192df9f7b9
   kafka1-in-sync: 19a1432f53abfbc7
+  kafka1-quorum-check: 8009fcb17c37d8b8
   kafka2-in-sync: 878f42fc3853cfa5
+  kafka2-quorum-check: f19b6ec5a44e5b4f
   kafka3-in-sync: 825e7fb97327d00c
+  kafka3-quorum-check: 9191cb0d46b5a393
   kafka4-in-sync: be9631f859ea4d69
+  kafka4-quorum-check: eb9a333dcca0c1b6
   mycc-23664-mychannel-bar.org5.example.com-ready: a078bdc86772a911
   mycc-23664-mychannel-foo27.org5.example.com-ready: 442ebeda3abe38ea
   mycc-23664-mychannel-peer0.org1.example.com-ready: 4bee129dd5dd1225
-  mychannel-anchors-Org1: 27f489dbe387591c
-  mychannel-anchors-Org5: cec8c60e9dca2fd8
+  mychannel-anchors-Org1: 4a4be1fd94379b1b
+  mychannel-anchors-Org5: 07c4582d630ff51d
   mychannel-channel: c2eedbc5c1c92a6f
-  mychannel-config: 5e67342396453cf4
+  mychannel-config: cac312c144372ae7
+  mychannel-genesis-hash: 46842db754596472
   mychannel-join-Org1: bb20e61df998c5c1
   mychannel-join-Org5: 424adb67a642aeb5
-  mychannel-managed: a41ded5535caca20
-  mychannel-mycc-approve-Org1: fd48ee1ed0ea8171
-  mychannel-mycc-approve-Org5: f50f715d67575a4a
+  mychannel-managed: b4d3dbc1c23c5810
+  mychannel-mycc-approve-Org1: 249593eb9be6fe3c
+  mychannel-mycc-approve-Org5: c1b9437523f8db72
   mychannel-mycc-commit: 8aad5bfbd6f89dc9
   mychannel-mycc-install-Org1: e0c8c68f42f931bb
   mychannel-mycc-install-Org5: b22b00b3cf405761
   mychannel-smoke: 327511e305a99b5e
   o1-load-images: 55cf9e43f3c0e9d4
   orderer0.example.com-in-sync: dd74b08fbf3fdd35
+  orderer0.example.com-quorum-check: 3b6234f1b078f997
   orderer1.example.com-in-sync: 3c6a000fe167fac0
+  orderer1.example.com-quorum-check: c3b61a36d30c685f
   orderer2.example.com-in-sync: 8ab7863775cddbc6
+  orderer2.example.com-quorum-check: fbe0b7b9352a2259
   orderers-formed: a62bcce3a7edc3cf
   orderers-ready: a141c0bc778e4bfd
   peer0.org1.example.com-in-sync: f923e140b59fbf89
+  peer0.org1.example.com-quorum-check: eefa7bec169a852f
   peers-Org1-formed: b706be41e271d06c
   peers-Org1-ready: cf8ec658fe398a7e
   peers-Org5-formed: 59e0500afe94fa25
   peers-Org5-ready: f16479d381d05797
-  preflight: 25d5fb768fec6887
-  system-channel-config: bb801bea243cc266
-  system-channel-managed: a41ded5535caca20
-  zookeeper-formed: ca20cc37fc97d9f0
-  zookeeper-ready: ac82f36e13a13ecd
+  preflight: 3f05fc41a26c32f5
+  revision: dbfb8c610a400646
+  revision-publish: ab058b4f1dddd5e2
+  system-channel-config: 943f74e2aed1fb23
+  system-channel-genesis-hash: e487b7ddcc7b7fb1
+  system-channel-managed: 1cdb339cb0abd0ca
+  zookeeper-formed: b18592e55a638da7
+  zookeeper-ready: 1cbd23ab4a881792
   zookeeper1-in-sync: cb25610f2158c739
+  zookeeper1-quorum-check: 067c9edc8171b4a3
   zookeeper2-in-sync: 8edc5a6eeb657041
+  zookeeper2-quorum-check: 17394abb24a9d23c
   zookeeper3-in-sync: 7a9ebd63b1bc3a4e
+  zookeeper3-quorum-check: 38173ad2e8453b5a
 command:remote:Command:
   k1-prepare: 2fd49274efb2c695
   k2-prepare: 83f5cc6cca52ba71
@@ -64,10 +81,10 @@ command:remote:Command:
 docker:index/container:Container:
   lab13-bar.org5.example.com: ae41317d18ab9ec1 spec 3ea6b6c313e80ba9
   lab13-foo27.org5.example.com: a0bce2ff9966dc48 spec d8779e525daf30f4
-  lab13-kafka1: 3badb25b2bd283c0 spec 4fc1390c93375ff5
-  lab13-kafka2: bd5397d18e400268 spec ce9061153341f72b
-  lab13-kafka3: 6b7c107eaea54259 spec b24b5ccd3cc6fefb
-  lab13-kafka4: 79c203cb448f01e2 spec 9db8f840b44d2f44
+  lab13-kafka1: e98a30f73b1d8b0e spec 44a2458c3ed312a7
+  lab13-kafka2: d520c5d7e92245a1 spec e8f5edb83a372f2b
+  lab13-kafka3: a07b4485d5e0fecb spec b7625602e32a04fb
+  lab13-kafka4: 811d647b22f3610b spec 49b7e12815d87eab
   lab13-mycc-23664-mychannel-bar.org5.example.com: 7c300ed3292b8030 spec 5c85f192f4de56ba
   lab13-mycc-23664-mychannel-foo27.org5.example.com: 1c4fac68b4bd8a54 spec 72611c145dfe3f1d
   lab13-mycc-23664-mychannel-peer0.org1.example.com: 50ff270b91efc8f8 spec 60261fe2e5260a3f
@@ -76,13 +93,13 @@ docker:index/container:Container:
   lab13-orderer2.example.com: d41d640a1707311c spec 1bc2b8a349393447
   lab13-peer0.org1.example.com: b6928ab87bfb2461 spec 2eb20a9bfac4acc1
   lab13-registry: 11eee5009cfdbaaa spec 1ca991296f1c86b1
-  lab13-zookeeper1: 810737b66ea0e4da spec dbc224f6a52f8b4b
-  lab13-zookeeper2: 74a9ca3f781cf8c1 spec cc0e34e0263de35b
-  lab13-zookeeper3: aa9b3812d9a19359 spec cea4a69d17dee0a1
+  lab13-zookeeper1: f15747b49a6cd9c9 spec fb4b57a991324011
+  lab13-zookeeper2: 905c468a4cdce148 spec 28a1678dc0a003e1
+  lab13-zookeeper3: 6108cb1d8fb61133 spec c6484beff9266bd1
 docker:index/network:Network:
-  lab13-chaincode-on-p1: 6ff39ea2cc19f25b
-  lab13-chaincode-on-p2: 6ff39ea2cc19f25b
-  lab13-chaincode-on-p3: 6ff39ea2cc19f25b
+  lab13-chaincode-on-p1: 52002e3701848d2c
+  lab13-chaincode-on-p2: 52002e3701848d2c
+  lab13-chaincode-on-p3: 52002e3701848d2c
 docker:index/remoteImage:RemoteImage:
   fabric-kafka-d0b98b1f-on-k1: 1c443844b290aa71
   fabric-kafka-d0b98b1f-on-k2: 1c443844b290aa71
@@ -119,6 +136,8 @@ docker:index/volume:Volume:
   lab13-zookeeper2-datalog: ddcc60232d392bd7
   lab13-zookeeper3-data: 55af443fae361378
   lab13-zookeeper3-datalog: c5792a44c2b5046d
+pulumi:index:Stash:
+  fabric-ca-database: aec9820e9b8e329e
 pulumi:providers:docker:
   k1-docker: c6cee2417e014b31
   k2-docker: da0bb39ac8a28e0e

@@ -1,49 +1,66 @@
 command:local:Command:
   bar.org5.example.com-in-sync: 28051f876db03b24
+  bar.org5.example.com-quorum-check: 1a5f5f737b59b205
   fabric-genesis: d104f04122faeb99
   fabric-teardown: 3e9168f73ec7c7c4
   foo27.org5.example.com-in-sync: daad3869787a5a76
-  kafka-formed: 429538738a646a5a
-  kafka-ready: d201710f9ef3f3ad
+  foo27.org5.example.com-quorum-check: d5525a32f199e0da
+  kafka-formed: 018d2089afbbb0f2
+  kafka-ready: e09ffe7b29134410
   kafka-rights: 37dd164ad727e791
   kafka1-in-sync: d0f47236e04baef5
+  kafka1-quorum-check: 1094a082f4410dc9
   kafka2-in-sync: 87e943babb96ba4f
+  kafka2-quorum-check: 1c0a3922bbd6184a
   kafka3-in-sync: 98eaad298cafedc8
+  kafka3-quorum-check: 3e7f51f7798e930c
   kafka4-in-sync: 49c209e895a2e6b3
+  kafka4-quorum-check: 1d0573ffc1adf687
   mycc-23125-mychannel-bar.org5.example.com-ready: 647df3660df9d951
   mycc-23125-mychannel-foo27.org5.example.com-ready: 28202b3f1cb739ea
   mycc-23125-mychannel-peer0.org1.example.com-ready: ffa66cc84e66997f
-  mychannel-anchors-Org1: 60a746a73cdbe72e
-  mychannel-anchors-Org5: c69b9a30013da2f9
+  mychannel-anchors-Org1: 2bf5ca6362fc0e51
+  mychannel-anchors-Org5: dbb259ee6d78c1fe
   mychannel-channel: bc20214234e829df
-  mychannel-config: 3300c3119ced3978
+  mychannel-config: ed103219135e8a60
+  mychannel-genesis-hash: 6747ecb2cebf6609
   mychannel-join-Org1: c0db85990757a569
   mychannel-join-Org5: 0aa1a658d958149c
-  mychannel-managed: a41ded5535caca20
-  mychannel-mycc-approve-Org1: 1623f37e243dc1c4
-  mychannel-mycc-approve-Org5: 7f93a12f866015b6
+  mychannel-managed: 280ae0142037acf5
+  mychannel-mycc-approve-Org1: 70e537850539fd93
+  mychannel-mycc-approve-Org5: 1269f95673c29e34
   mychannel-mycc-commit: 2da09be0463dc9b5
   mychannel-mycc-install-Org1: f209fb00ba2ffe3f
   mychannel-mycc-install-Org5: 81aeb7d36347f355
   mychannel-smoke: e218b5d5f735dc8b
   orderer0.example.com-in-sync: 54eaf1c68de52e60
+  orderer0.example.com-quorum-check: 202855393452202b
   orderer1.example.com-in-sync: b85e5c85cfba9a54
+  orderer1.example.com-quorum-check: 418675639df5bb88
   orderer2.example.com-in-sync: d8f75f9dd0c1f814
+  orderer2.example.com-quorum-check: 0d8923e3478d1b06
   orderers-formed: c98e5bd64c0f0390
   orderers-ready: f66474d7f478247d
   peer0.org1.example.com-in-sync: 74f5e7c8755c9fc9
+  peer0.org1.example.com-quorum-check: 6d674a2b8f86cb1b
   peers-Org1-formed: dd8cb2bb16d2ae7b
   peers-Org1-ready: 9512f79924456398
   peers-Org5-formed: c09a0c27709e6193
   peers-Org5-ready: 3925b055b36b99d4
-  preflight: a52e6fa8e6526422
-  system-channel-config: b2da29ae18d4aeb2
-  system-channel-managed: a41ded5535caca20
-  zookeeper-formed: eed300181df1b9ef
-  zookeeper-ready: 91181bb0076ce34a
+  preflight: 0b6a3a7709c99192
+  revision: a75e11770d1a224c
+  revision-publish: 552d18ad9a0d5797
+  system-channel-config: 7c09ffb3ea885e7d
+  system-channel-genesis-hash: 2360a33d2b99f582
+  system-channel-managed: 1cdb339cb0abd0ca
+  zookeeper-formed: aeff3f1196386952
+  zookeeper-ready: e530f4a6a67052b9
   zookeeper1-in-sync: 9e64c62162d541f5
+  zookeeper1-quorum-check: 88583aadc2d84966
   zookeeper2-in-sync: 97517cf8da196c74
+  zookeeper2-quorum-check: 4bbb5e9a8604f187
   zookeeper3-in-sync: 748ef34364bf76e0
+  zookeeper3-quorum-check: c9c98e94ddf0b3ce
 command:remote:Command:
   k1-prepare: eddb7ef6e81ce933
   k2-prepare: f723b3e07e7ed2d2
@@ -61,10 +78,10 @@ command:remote:Command:
 docker:index/container:Container:
   prod-bar.org5.example.com: 0e05996429aa611d spec 5845cea93872cd55
   prod-foo27.org5.example.com: db90ca706a39095d spec 650fda726c7cc87f
-  prod-kafka1: 5f1ea3a7a8034033 spec ce28a336bc434565
-  prod-kafka2: 7a04e196e15a9d25 spec b6578f92b8c4990a
-  prod-kafka3: a9b760bc5b2d1d21 spec 8067c05fa4c9f25f
-  prod-kafka4: 4ce5c656f89dc760 spec f0b14a3084e83784
+  prod-kafka1: f86d6260609c0243 spec 5bb68fa1e11a9fd8
+  prod-kafka2: 89cec698c13bd0c4 spec 79ee46c6aae3e891
+  prod-kafka3: 38150bd31c258893 spec bd08f84ffd5b96bc
+  prod-kafka4: 7329a52c25c19bf3 spec 066792aff6f17e1d
   prod-mycc-23125-mychannel-bar.org5.example.com: 5f0a45962d1bcc1a spec 9bb89ecf56672c92
   prod-mycc-23125-mychannel-foo27.org5.example.com: 30fb3740f8f1ca7e spec 398636d064a81195
   prod-mycc-23125-mychannel-peer0.org1.example.com: 7121bea52310427d spec bc2fa07963902269
@@ -72,30 +89,30 @@ docker:index/container:Container:
   prod-orderer1.example.com: c224839c9e93b2a5 spec 92ef70247646fbe3
   prod-orderer2.example.com: 25e3b69fe60a61f3 spec 9cfa7136d784a64f
   prod-peer0.org1.example.com: d9f20ccc60285c86 spec 68a88ebf7bf84ec3
-  prod-zookeeper1: 4a19f774c2643655 spec d60074197587b2b8
-  prod-zookeeper2: 98ef6f916eb9f996 spec 135522c06a6d1841
-  prod-zookeeper3: 9087f05a4419a299 spec a2032f26f5bad5d3
+  prod-zookeeper1: b09cece1e986faab spec 5b98095bd75f743f
+  prod-zookeeper2: 5da871b06a32cfc0 spec 453156db68fcc3b4
+  prod-zookeeper3: 2c791674929384a7 spec c6da8207d8439ab1
 docker:index/network:Network:
-  prod-chaincode-on-p1: 4421bcdc695578be
-  prod-chaincode-on-p2: 4421bcdc695578be
-  prod-chaincode-on-p3: 4421bcdc695578be
+  prod-chaincode-on-p1: a1868cb727015e4d
+  prod-chaincode-on-p2: a1868cb727015e4d
+  prod-chaincode-on-p3: a1868cb727015e4d
 docker:index/remoteImage:RemoteImage:
-  fabric-kafka-cf709a8f-on-k1: e74a02ab9776eb13
-  fabric-kafka-cf709a8f-on-k2: e74a02ab9776eb13
-  fabric-kafka-cf709a8f-on-k3: e74a02ab9776eb13
-  fabric-kafka-cf709a8f-on-k4: e74a02ab9776eb13
   fabric-orderer-e737de77-on-o1: a3a4679ac4421873
   fabric-orderer-e737de77-on-o2: a3a4679ac4421873
   fabric-orderer-e737de77-on-o3: a3a4679ac4421873
   fabric-peer-740c8bac-on-p1: 878e8cd1f8a85c25
   fabric-peer-740c8bac-on-p2: 878e8cd1f8a85c25
   fabric-peer-740c8bac-on-p3: 878e8cd1f8a85c25
-  fabric-zookeeper-504258ac-on-zk1: d969d0eaec3311e4
-  fabric-zookeeper-504258ac-on-zk2: d969d0eaec3311e4
-  fabric-zookeeper-504258ac-on-zk3: d969d0eaec3311e4
+  kafka-05ee9869-on-k1: 8b1a853b35d29558
+  kafka-05ee9869-on-k2: 8b1a853b35d29558
+  kafka-05ee9869-on-k3: 8b1a853b35d29558
+  kafka-05ee9869-on-k4: 8b1a853b35d29558
   mycc-af2795f1-on-p1: 1d901f99d342764b
   mycc-af2795f1-on-p2: 1d901f99d342764b
   mycc-af2795f1-on-p3: 1d901f99d342764b
+  zookeeper-67d7f9db-on-zk1: a9066c3dd7c7400a
+  zookeeper-67d7f9db-on-zk2: a9066c3dd7c7400a
+  zookeeper-67d7f9db-on-zk3: a9066c3dd7c7400a
 docker:index/volume:Volume:
   prod-bar.org5.example.com-ledger: e9636a600cc2c405
   prod-foo27.org5.example.com-ledger: 7151880f82c0f467
@@ -113,6 +130,8 @@ docker:index/volume:Volume:
   prod-zookeeper2-datalog: 72af4126c08d058f
   prod-zookeeper3-data: bb528778284c348d
   prod-zookeeper3-datalog: 7cab17d70f8ead40
+pulumi:index:Stash:
+  fabric-ca-database: aec9820e9b8e329e
 pulumi:providers:docker:
   k1-docker: ef75e573df72fb40
   k2-docker: a17741faa45424fa

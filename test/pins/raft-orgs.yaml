@@ -1,37 +1,46 @@
 command:local:Command:
   bar.org5.example.com-in-sync: e28c02940ccf224c
+  bar.org5.example.com-quorum-check: 440e3d09d0b83f2c
   fabric-genesis: 2fb20dcd8ae4819d
-  fabric-teardown: 1e56ab8c6083f026
+  fabric-teardown: 6c029daa36e4c9c5
   foo27.org5.example.com-in-sync: 1204d159b8605eff
+  foo27.org5.example.com-quorum-check: c273dc1fdede9cbd
   images-push: 6924cb465af323a2
   images-registry-ready: ab352877f3c93a8b
   mycc-23664-mychannel-bar.org5.example.com-ready: 59aea0180d7377f9
   mycc-23664-mychannel-foo27.org5.example.com-ready: 8ede2476b6e2b4ff
   mycc-23664-mychannel-peer0.org1.example.com-ready: 65cd236b9469c302
-  mychannel-anchors-Org1: fea0cde3e23ac607
-  mychannel-anchors-Org5: 9fad9d735c78d622
-  mychannel-config: 6f4ab720cab6c374
+  mychannel-anchors-Org1: c5c20fb7a0cd3e14
+  mychannel-anchors-Org5: 997540466806b3ec
+  mychannel-config: c473b3674215bf36
   mychannel-genesis: 2c030a6e86ea19ee
+  mychannel-genesis-hash: 599f245444ae41b0
   mychannel-join-Org1: 9a4f57d0b597e198
   mychannel-join-Org5: f509ec078b1bbf15
-  mychannel-managed: 6b5cf27abd681ff3
-  mychannel-mycc-approve-Org1: cd6015fb8201b924
-  mychannel-mycc-approve-Org5: b23eebf58b285396
+  mychannel-managed: fbef829ac14b24b5
+  mychannel-mycc-approve-Org1: 07eec840c4bb5b0f
+  mychannel-mycc-approve-Org5: 8e5a3921c45d2287
   mychannel-mycc-commit: 4f01093bc845b974
   mychannel-mycc-install-Org1: 2b7688919c5a357d
   mychannel-mycc-install-Org5: 280c226e487493b7
   mychannel-smoke: 18f096b610429b3f
   orderer0.example.com-in-sync: 825d4af17964331c
+  orderer0.example.com-quorum-check: d383ea2445d31522
   orderer0.org1.example.com-in-sync: 30e4e83d9781a6b8
+  orderer0.org1.example.com-quorum-check: 653f3ae83a4a1f53
   orderer1.example.com-in-sync: fbd4aae4a32f5529
+  orderer1.example.com-quorum-check: 6c5e94a49852456f
   orderers-formed: 97018324cf2e8a4a
   orderers-ready: ed81a0c39322fde0
   peer0.org1.example.com-in-sync: 7723a42b3fec3fa9
+  peer0.org1.example.com-quorum-check: a35c08744ad6376e
   peers-Org1-formed: 13be83b71afa0d9b
   peers-Org1-ready: d302ebcd6f63582e
   peers-Org5-formed: e6b95e0cd3285a09
   peers-Org5-ready: f85567d84f3d84eb
   preflight: c2d4386724a7a260
+  revision: 5a3beeda836dc41f
+  revision-publish: 4f8bc60408e3c3b6
   s4-load-images: 2c041a28e1e2e301
 command:remote:Command:
   s1-prepare: 5079bb13bd117472
@@ -72,6 +81,8 @@ docker:index/volume:Volume:
   raft-orgs-orderer1.example.com-ledger: f87cf57faac32b70
   raft-orgs-peer0.org1.example.com-ledger: 514c64839540ae92
   raft-orgs-registry-data: 76b7d1e1c9f2ecf4
+pulumi:index:Stash:
+  fabric-ca-database: f21c54928562aa30
 pulumi:providers:docker:
   s1-docker: e9cc4406e479e852
   s2-docker: 5ca1d897a889666e

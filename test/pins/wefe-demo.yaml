@@ -20,10 +20,14 @@ command:local:Command:
   images-push: f1fea3c4e2420bac
   images-registry-ready: 9258d539526e4b8c
   m1-wefe-files: 8b06b7a72ea5d90c
-  network-teardown: a33f6ee2db3300a9
+  network-teardown: 84b09458f868c866
   node0-in-sync: 859836e371d7ae26
+  node0-quorum-check: c69ab6b26149a5d5
   node1-in-sync: 205b5b9f2de90b22
+  node1-quorum-check: b7a134c9548a0d32
   preflight: 326e008193ec3fed
+  revision: cff274632fbe7cb4
+  revision-publish: bc8900bc114c65ae
   u1-load-images: 25ef5c5db8c0ab3c
   u1-wefe-files: cb35166ae16a8729
   union-mongo-ready: 6c4ca6d222ed4723

@@ -49,12 +49,18 @@ command:local:Command:
   m1-wefe-files: 9252cff8f9871a57
   m2-wefe-files: 65780a96499420fc
   m3-wefe-files: d71dccc136e87c15
-  network-teardown: dbfc2896e6ca561a
+  network-teardown: 406e4b40d2f6daae
   node0-in-sync: adf3bf6450660539
+  node0-quorum-check: 0e8028d69c0ebee9
   node1-in-sync: d0ae88fb10981146
+  node1-quorum-check: e3677fee6babdb56
   node2-in-sync: a9149245df82d180
+  node2-quorum-check: 899f281e103acb27
   node3-in-sync: 646cc7c072460251
+  node3-quorum-check: 10ea35d94d035a0f
   preflight: dc9ce0eb14d4b632
+  revision: 9ca722ce9d6ae6ba
+  revision-publish: c087dee844ecaef3
   u1-wefe-files: c37e26cc14117524
   union-mongo-ready: d65e0d372fe5da2d
   union-wefe-blockchain-data-sync-ready: b0673a236cfa2b39
