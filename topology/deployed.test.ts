@@ -71,6 +71,7 @@ describe.each(Object.entries({ ...onServers, cluster }))("%s", (_name, stack) =>
     ["foo27", "foo28", "fabric.organizations.Org5.peers.foo28"],
     ["orderer0", "orderer9", "fabric.ordering.orderers.orderer9"],
     [':"o1"', ':{"server":"o1","port":8050}', "fabric.ordering.orderers.orderer0.port"],
+    [':"p1"', ':{"server":"p1","port":8051}', "fabric.organizations.Org1.peers.peer0.port"],
     ['"foo27":"p2",', "", ""],
     ['"foo27":"p2"', '"foo27":"p2","new":"spare"', ""],
   ])("%s → %s is refused at: %j", (from, to, path) => expect(refused(stack, from, to)).toBe(path));
@@ -101,9 +102,16 @@ test.each([
   [':"m1"', ':"m2"', "wefe.members.alpha.server", wefe],
 ])("%s → %s is refused at: %j", (from, to, path, stack) => expect(refused(stack, from, to)).toBe(path));
 
-test("a peer may leave a forgotten server, but an orderer keeps its address", () => {
-  const state = stateOf(raft).filter(({ name }) => name !== "p2" && name !== "o1");
-  expect(refused(raft, '"foo27":"p2"', '"foo27":"spare"', state)).toBe("");
+test("a WeFe member may leave a forgotten server, but an orderer keeps its address", () => {
+  const state = stateOf(raft).filter(({ name }) => name !== "o1");
+  expect(
+    refused(
+      wefe,
+      ':"m1"',
+      ':"m2"',
+      stateOf(wefe).filter(({ name }) => name !== "m1"),
+    ),
+  ).toBe("");
   expect(refused(raft, "100.91", "100.99", state)).toBe("servers.o1.address");
 });
 

@@ -61,15 +61,14 @@ export function deployedIdentities(state: readonly StoredResource[]): Identity[]
   const servers = state
     .filter(({ type }) => type === "consortium:server:Server")
     .map(({ name }) => `server ${name}`);
-  // A server that `consortium forget` removed holds no data, so its services may move.
+  // A server that `consortium forget` removed holds no data, so only the endpoints on it stay fixed.
   return [...new Map(all.map((one) => [one.id, one])).values()]
     .filter(({ id }) => !id.startsWith("server ") || servers.includes(id))
     .map((one) => {
-      const { server, address, ...ports } = one.fixed;
-      if (server === undefined || servers.includes(`server ${server}`)) return one;
-      // The other members still dial a fixed endpoint.
-      const fixed = address !== undefined && Object.keys(ports).length > 0 ? { address, ...ports } : {};
-      return { ...one, fixed, traits: [] };
+      const { server, ...fixed } = one.fixed;
+      return server === undefined || servers.includes(`server ${server}`)
+        ? one
+        : { ...one, fixed, traits: [] };
     });
 }
 

@@ -27,15 +27,8 @@ export function fabricIdentities(fabric: FabricSettings, plan: Plan): PlannedIde
         path: formatPath(["fabric", ...node.path]),
         within: [`organisation ${name}`],
         instead: inTwoUpdates(node.role),
-        ...(node.role === "orderer"
-          ? {
-              ports: { port: "grpc" },
-              reason: "the channels hold its endpoint, and its server holds its ledger",
-            }
-          : {
-              ports: {},
-              reason: "its certificates, ledger and private data are bound to its name and server",
-            }),
+        ports: { port: "grpc" },
+        reason: "the other nodes know it by its certificate and endpoint, and its server holds its ledger",
       }),
     ),
   ]);
