@@ -50,3 +50,20 @@ function unwrapped(value: unknown): unknown {
   if (pulumi.runtime.isRpcSecret(value)) return unwrapped(pulumi.runtime.unwrapRpcSecret(value));
   return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, unwrapped(inner)]));
 }
+
+/**
+ * Hooks of a resource whose deletion deletes the network's data. They refuse to replace it, already in the preview.
+ * @param name unique in the program, because all hooks share one registry
+ */
+export function refuseReplacement(
+  name: string,
+  previous: readonly StoredResource[],
+): pulumi.ResourceHookBinding {
+  const refuse = (created: pulumi.ResourceHookArgs) => {
+    if (previous.some(({ urn }) => urn === created.urn))
+      throw new Error(
+        `replacing ${created.name} would tear the network down. Run pulumi up without --replace for this resource`,
+      );
+  };
+  return { beforeCreate: [new pulumi.ResourceHook(`${name}-not-replaced`, refuse, { onDryRun: true })] };
+}

@@ -10,6 +10,7 @@ import type { Ground, GroundArgs, QuorumSurroundings, ServiceSurroundings, State
 import { Images } from "../images/images.js";
 import { RegistryAccess } from "../images/registry.js";
 import type { NetworkIdentity } from "../network-identity.js";
+import { refuseReplacement } from "../previous-state.js";
 import type { Companion } from "../quorum/companion.js";
 import type { Running } from "../quorum/member.js";
 import { Quorum } from "../quorum/quorum.js";
@@ -84,7 +85,11 @@ export class DockerGround implements Ground {
     this.end = teardown(
       place.name,
       { plan, network, registry: ownRegistry?.address },
-      { ...standing(place, `${plainName}-teardown`), dependsOn: [recorded] },
+      {
+        ...standing(place, `${plainName}-teardown`),
+        dependsOn: [recorded],
+        hooks: refuseReplacement(place.name, stack.previous),
+      },
     );
     this.#servers = new Map(
       plan.servers.map((server) => [

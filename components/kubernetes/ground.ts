@@ -21,6 +21,7 @@ import type {
   StateParent,
 } from "../ground.js";
 import type { NetworkIdentity } from "../network-identity.js";
+import { refuseReplacement } from "../previous-state.js";
 import type { Running } from "../quorum/member.js";
 import { Quorum } from "../quorum/quorum.js";
 import type { RegistryLogin } from "../server/server.js";
@@ -62,7 +63,11 @@ export class KubernetesGround implements Ground {
     const namespace = new Namespace(
       plan,
       this.network,
-      { checked, recorded: revision(id, checked.stdout).resource },
+      {
+        checked,
+        recorded: revision(id, checked.stdout).resource,
+        claimHooks: refuseReplacement(name, stack.previous),
+      },
       options,
     );
     this.end = namespace.claim;

@@ -28,7 +28,15 @@ export class Namespace extends pulumi.ComponentResource {
   constructor(
     plan: ClusterPlan,
     network: NetworkIdentity,
-    { checked, recorded }: Readonly<Record<"checked" | "recorded", pulumi.Resource>>,
+    {
+      checked,
+      recorded,
+      claimHooks,
+    }: {
+      readonly checked: pulumi.Resource;
+      readonly recorded: pulumi.Resource;
+      readonly claimHooks: pulumi.ResourceHookBinding;
+    },
     opts: pulumi.ComponentResourceOptions,
   ) {
     super("consortium:kubernetes:Namespace", "namespace", {}, opts);
@@ -83,6 +91,7 @@ export class Namespace extends pulumi.ComponentResource {
       // Deleting the claim deletes all data, so it must not depend on the provider or, through the preflight, on a key.
       {
         parent: this,
+        hooks: claimHooks,
         dependsOn: Promise.all(created.map(({ id }) => onlyAfter(id))).then<pulumi.Resource[], never>(() => [
           recorded,
         ]),

@@ -126,6 +126,11 @@ const targetedDestroy = (target: string): Episode & Pick<Trial, "run"> => ({
         ? JSON.stringify(await onHosts("docker volume ls -q --filter label=consortium.stack", bed.hosts))
         : inNamespace("get pvc --output=jsonpath={.items[*].metadata.uid}");
     const [before, containers] = [await volumes(), await bed.containers()];
+    const teardown = bed.hosts.length > 0 ? "**::fabric-teardown" : "**::namespace-claim";
+    findings.expectSaid(
+      await bed.refusal("up", "--yes", "--skip-preview", "--replace", teardown),
+      "would tear the network down",
+    );
     await bed.down("--target", target, "--target-dependents");
     if (before !== (await volumes())) throw new Error("the targeted destroy deleted volumes");
     const removed = changed(containers, await bed.containers());
