@@ -13,7 +13,7 @@ test("the only peer is awaited until it has the orderers' height, past the deadl
   const heights = [1, 400, 400, 777];
   const client = {
     deadline: new Deadline(1),
-    block: async () => genesisBlock(raftChannel, origin),
+    reader: () => ({ genesisBlock: async () => genesisBlock(raftChannel, origin) }),
     orderedHeight: async () => 777,
     async askPatiently(_target: unknown, call: ChaincodeCall) {
       if (call.function !== "GetChainInfo")

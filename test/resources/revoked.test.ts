@@ -18,7 +18,10 @@ beforeAll(async () => {
     ...stolen.flatMap(({ state }) => state),
     stored("fabric-ca-database", { input: { certificates: [], revoked } }),
   ];
-  vi.doMock("../../components/previous-state.js", () => ({ previousState: async () => previous }));
+  vi.doMock("../../components/previous-state.js", async (original) => ({
+    ...(await original<object>()),
+    previousState: async () => previous,
+  }));
   const stack = referencedStack();
   all = await runProgram(
     "test",
