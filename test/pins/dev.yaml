@@ -39,7 +39,7 @@ command:local:Command:
   peers-Org5-formed: 7068e8fa927b3041
   peers-Org5-ready: 1a455d32c4142fe9
   preflight: 97861c3fc1cbcb05
-  revision: f608d8f3d93bed28
+  revision: 1ecac6e4c50f1209
   revision-publish: 90b8655aa9c18d36
   s1-load-images: 939563f143269bcc
 command:remote:Command:

@@ -50,7 +50,7 @@ command:local:Command:
   peers-Org5-formed: acb3c79317dae9ff
   peers-Org5-ready: 5286e89d9505cc95
   preflight: e84dc2b71e13d5b4
-  revision: 923d9adfa7de5e99
+  revision: d168818083af8b27
   revision-publish: 1af97bda22ab0138
   system-channel-config: d6f6c528751c118d
   system-channel-genesis-hash: 9085ddccf648cd5f

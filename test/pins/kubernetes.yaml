@@ -43,7 +43,7 @@ command:local:Command:
   peers-Org5-formed: 984d37c5ded4c017
   peers-Org5-ready: 96eb3e6319f7ae54
   preflight: f32981e895a989d2
-  revision: 6029bfa49d6d036d
+  revision: 28b9c74af1777fd9
   revision-publish: 0f0827c296681bc0
 kubernetes:apps/v1:Deployment:
   bar-org5-example-com-23664: 720bf76f45f95388

@@ -51,7 +51,7 @@ command:local:Command:
   peers-Org5-formed: 59e0500afe94fa25
   peers-Org5-ready: f16479d381d05797
   preflight: 3f05fc41a26c32f5
-  revision: dbfb8c610a400646
+  revision: bbe1eeb7a9c9b002
   revision-publish: ab058b4f1dddd5e2
   system-channel-config: 943f74e2aed1fb23
   system-channel-genesis-hash: e487b7ddcc7b7fb1

@@ -48,7 +48,7 @@ command:local:Command:
   peers-Org5-formed: c09a0c27709e6193
   peers-Org5-ready: 3925b055b36b99d4
   preflight: 0b6a3a7709c99192
-  revision: a75e11770d1a224c
+  revision: 2f72cd78ad0a132e
   revision-publish: 552d18ad9a0d5797
   system-channel-config: 7c09ffb3ea885e7d
   system-channel-genesis-hash: 2360a33d2b99f582

@@ -39,7 +39,7 @@ command:local:Command:
   peers-Org5-formed: e6b95e0cd3285a09
   peers-Org5-ready: f85567d84f3d84eb
   preflight: c2d4386724a7a260
-  revision: 5a3beeda836dc41f
+  revision: 6435fedfac9a7a85
   revision-publish: 4f8bc60408e3c3b6
   s4-load-images: 2c041a28e1e2e301
 command:remote:Command:
