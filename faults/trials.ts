@@ -8,7 +8,7 @@ import { containerRemoved, raftContainerRemoved } from "./trials/container-remov
 import { couchdbChanged } from "./trials/couchdb.js";
 import { daemonDefaults } from "./trials/daemon-defaults.js";
 import { diskFull } from "./trials/disk-full.js";
-import { raftDisksLost, raftMachineLost } from "./trials/disk-lost.js";
+import { brokerDisksLost, raftDisksLost, raftMachineLost } from "./trials/disk-lost.js";
 import {
   bftExpired,
   expiredInHibernation,
@@ -48,6 +48,7 @@ export const trials: readonly Trial[] = [
   hostsPowerCut,
   diskFull,
   containerRemoved,
+  brokerDisksLost,
   raftHostCut,
   raftHostsPowerCut,
   raftContainerRemoved,

@@ -2,6 +2,7 @@ import type { Reach } from "../hosts/reach.js";
 import type { OpenVolume } from "../hosts/volume.js";
 import type { TlsClient } from "../steps/tls-over.js";
 import type { Drift } from "../topology/drift/types.js";
+import type { HeightsByService } from "../topology/heights.js";
 import type { Plan } from "../topology/model/plan.js";
 import type { PlannedQuorum } from "../topology/model/quorum.js";
 import type { PlannedService } from "../topology/model/service.js";
@@ -64,7 +65,7 @@ export interface KindVerbs {
    */
   dropDerived?(stack: string, service: PlannedService): Dropping | undefined;
   /** Data of a service that none of the `running` services could give back, e.g. `collection prices of mycc`. */
-  unreplicated?(plan: Plan, service: PlannedService, running: readonly string[]): readonly string[];
+  unreplicated?(plan: Plan, service: PlannedService, running: HeightsByService): readonly string[];
   /** Takes a member that comes back with new keys out of the network, before it begins anew. */
   letGo?(leaving: LeavingMember): Promise<void>;
   /** Client certificates for the members, from the stack's outputs; undefined when no member requires one. */

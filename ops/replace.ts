@@ -2,11 +2,12 @@ import type { Command } from "commander";
 import { messageOf } from "../hosts/ssh/errors.js";
 import { readKept, stampsIn } from "../steps/gates/kept.js";
 import { heldVariable } from "../steps/gates/member.js";
-import { observe } from "../steps/gates/observe.js";
+import { observe, observeBeforeStop } from "../steps/gates/observe.js";
 import { emptied, refuseEmptied, refuseHibernated, refuseMigrating } from "../steps/gates/ready.js";
 import type { PlannedQuorum } from "../topology/model/quorum.js";
 import type { PlannedService } from "../topology/model/service.js";
 import { isBroken, isUp } from "../topology/quorum/health.js";
+import { heightsOf } from "../topology/quorum/heights.js";
 import { wavesOf } from "../topology/waves.js";
 import { atSite } from "./at-site.js";
 import { beginAnew, untilBack } from "./begin-anew.js";
@@ -142,7 +143,10 @@ async function look(
   const network = networkOf(await currentState(place, site.plan));
   if (network === undefined) throw new UsageError(`stack ${place.stack} has no network yet; run pulumi up`);
   const quorum = { ...watched(planned, site), stack: site.plan.stack, network };
-  const [health, kept] = await Promise.all([observe(quorum, site.reach), readKept(quorum, site.links)]);
+  const [health, kept] = await Promise.all([
+    observeBeforeStop(quorum, [service.name], () => observe(quorum, site.reach)),
+    readKept(quorum, site.links),
+  ]);
   const own = kept.kept.get(service.server);
   if (!own)
     throw new UsageError(
@@ -156,6 +160,7 @@ async function look(
     data: volumes.every((volume) => own.volumes[volume] === "data") ? "there" : "gone",
     accepted: own.accepted.includes(service.name),
     withData,
+    lost: emptied(quorum, kept),
     unreplicated: withData ? await unreplicated(service, site) : [],
   });
   // The gate's question, as it will be when every loss is accepted.
@@ -188,10 +193,14 @@ async function unreplicated(service: PlannedService, site: Site): Promise<string
     site.plan.quorums.map(async (planned) => {
       const quorum = watched(planned, site);
       const health = await observe(quorum, site.reach);
-      return quorum.members.filter((member) => isUp(member, health)).map(({ name }) => name);
+      return quorum.members
+        .filter((member) => isUp(member, health))
+        .map(({ name }) => [name, heightsOf(health, name)] as const);
     }),
   );
-  return kindVerbs.flatMap((kind) => kind.unreplicated?.(site.plan, service, up.flat()) ?? []);
+  return kindVerbs.flatMap(
+    (kind) => kind.unreplicated?.(site.plan, service, Object.fromEntries(up.flat())) ?? [],
+  );
 }
 
 /** Members whose pending changes must wait, because the quorum needs their votes until the rebuilt member has one. */

@@ -90,3 +90,26 @@ test.each([
   });
   expect(refused).toEqual(last ? [expect.stringContaining(`the last copy of ${last};`)] : []);
 });
+
+test.each([
+  { title: "two of four brokers", health: brokers(4, "34", "ch: 123/3"), lost: "12", allowed: true },
+  {
+    title: "every replica of a partition",
+    health: brokers(4, "4", "ch: 123/1"),
+    lost: "123",
+    allowed: false,
+  },
+  {
+    title: "two brokers while a third is down",
+    health: brokers(4, "3", "ch: 123/3"),
+    lost: "12",
+    allowed: false,
+  },
+  { title: "two of four sealers", health: sealers("xxii"), lost: "12", allowed: true },
+  { title: "three of four sealers", health: sealers("xxxi"), lost: "123", allowed: false },
+  { title: "two of three ZooKeeper servers", health: ensemble("xxs"), lost: "12", allowed: false },
+])("starting $title empty is allowed: $allowed", ({ health, lost, allowed }) => {
+  const quorum = quorumOf(Object.keys(health.members).length, 2);
+  const found = { name: "1", quorum, health, data: "gone", accepted: false, withData: false } as const;
+  expect(replacementOf({ ...found, lost: [...lost] }).refused.length === 0).toBe(allowed);
+});

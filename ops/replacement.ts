@@ -14,6 +14,8 @@ export interface FoundMember {
   readonly accepted: boolean;
   /** Whether the operator gives up data that is there. */
   readonly withData: boolean;
+  /** Members of its quorum whose data is gone. Default: none. */
+  readonly lost?: readonly string[];
   /** Data that its network type knows to be on no other running node. Default: none. */
   readonly unreplicated?: readonly string[];
 }
@@ -34,7 +36,8 @@ export function replacementOf(found: FoundMember): Replacement {
   const { name, quorum, health, data, accepted, withData } = found;
   const { refused, warnings } = lossWithout(quorum, health, name);
   // Where members refill each other, an empty one must not become part of a majority that lacks the data.
-  const harmless = health.rules.refillsExternally && isBroken(quorum, name, health);
+  const harmless =
+    (health.rules.refillsExternally || survivorsRefill(found)) && isBroken(quorum, name, health);
   // The same update renews the others first, and until they let it in this one has no vote.
   const renewed =
     data === "gone" && health.rules.afterLoss === "let in by the others" && awaitsRenewal(health, name);
@@ -58,6 +61,17 @@ export function replacementOf(found: FoundMember): Replacement {
     ],
     warnings: [],
   };
+}
+
+/** Whether the members that still have their data are all up, and have all that this one lost. */
+function survivorsRefill(found: FoundMember): boolean {
+  const { name, quorum, health, lost = [] } = found;
+  return (
+    lost.includes(name) &&
+    lost.length <= (health.rules.maxEmpty?.(quorum.members.length) ?? 0) &&
+    quorum.members.every((one) => lost.includes(one.name) || isUp(one, health)) &&
+    lastCopies(found).length === 0
+  );
 }
 
 /** Whether all other members have expired, or are in a crash loop, as they are when they restart after expiry. */

@@ -186,6 +186,7 @@ async function nextOrder(quorum: WatchedQuorum, left: readonly string[], { reach
       title: `${quorum.name}: the next member cannot be restarted`,
       goal: `${quorum.name}: the next member can be restarted`,
       quorum,
+      stopping: left,
       judge: (health) => {
         const order = restartOrder(quorum, health, left).map(({ member }) => member);
         seen = { order, health };

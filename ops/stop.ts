@@ -1,6 +1,6 @@
 import type { Command } from "commander";
 import { messageOf } from "../hosts/ssh/errors.js";
-import { observe } from "../steps/gates/observe.js";
+import { observe, observeBeforeStop } from "../steps/gates/observe.js";
 import { withMembers } from "../topology/companions.js";
 import { lossOfStopping } from "../topology/quorum/may-restart.js";
 import { type Wave, wavesOf } from "../topology/waves.js";
@@ -121,7 +121,7 @@ async function lossesOf(waves: readonly Wave[], site: Site): Promise<string[]> {
     waves.flatMap(({ quorums }) =>
       quorums.map(async ({ quorum, members }) => {
         const asked = watched(quorum, site);
-        const health = await observe(asked, site.reach);
+        const health = await observeBeforeStop(asked, members, () => observe(asked, site.reach));
         return lossOfStopping(asked, health, members).map((loss) => `${quorum.name}: ${loss}`);
       }),
     ),

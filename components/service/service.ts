@@ -191,6 +191,6 @@ export function createContainer(
     ...(service.secrets ? { additionalSecretOutputs: [...secretFields] } : {}),
     deleteBeforeReplace: true,
     replaceOnChanges: replacedByHand,
-    ignoreChanges: mergedWithDaemonDefaults,
+    ignoreChanges: [...mergedWithDaemonDefaults, ...(opts.ignoreChanges ?? [])],
   });
 }

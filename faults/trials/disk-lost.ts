@@ -38,6 +38,31 @@ export const raftDisksLost: Trial = {
   },
 };
 
+/** With these two brokers gone, no partition has enough in-sync replicas to take messages. */
+export const brokerDisksLost: Trial = inEpisodes(
+  {
+    name: "broker-disks-lost",
+    title: "two of four brokers lose their disks under load",
+    holds: "up names the commands that rebuild them; nothing is lost",
+    bed: "kafka",
+  },
+  [
+    {
+      title: "both are replaced",
+      interrupts: true,
+      async run({ bed, findings }) {
+        const brokers = ["kafka1", "kafka2"];
+        await Promise.all(brokers.map((name) => bed.loseDisk(name)));
+        const refusal = await bed.refusal("up", "--skip-preview", "--refresh");
+        for (const name of brokers) {
+          findings.expectSaid(refusal, `./consortium replace ${name}`);
+          await bed.stack.consortium("replace", name, "--yes");
+        }
+      },
+    },
+  ],
+);
+
 /** The last orderer in the planned order: the gates of the others must not wait for it. */
 export const raftMachineLost: Trial = inEpisodes(
   {

@@ -95,6 +95,8 @@ export const disksLost = (lose: (bed: Bed, orderer: string) => Promise<unknown>)
     const survivor = await leadingOrderer(bed);
     await Promise.all(orderers.filter((name) => name !== survivor).map((name) => lose(bed, name)));
     const command = ["recover-quorum", "--from", survivor, "--yes"];
+    if (bed.hosts.length > 0)
+      await expectFailure(stage, "pulumi up --refresh", command.slice(0, 3).join(" "));
     const child = bed.stack.startVerb(...command);
     let output = "";
     child.stderr.on("data", (chunk) => {

@@ -26,6 +26,8 @@ test.each<[string, Stored[], Stored[], string]>([
   ],
   ["a longer fork", [fork, fork, fork], [current], "block 5 of p0 differs from that of o0"],
   ["an unreadable majority", [old, "unreachable", "unreachable"], [current], "cannot be compared"],
+  ["a restored majority and an unreadable peer", [old, old, current], ["unreachable"], "--from o2"],
+  ["one restored, one unreadable and one lost", [old, "unreachable", "lost"], [current], "o1 cannot be read"],
   ["two of four restored on BFT", [bftOld, bftOld, bft, bft], [bft], "allowed"],
   ["three of four restored on BFT", [bftOld, bftOld, bftOld, bft], [bft], "restore newer data"],
 ])("a start with %s", async (_, orderers, peers, outcome) => {
@@ -57,6 +59,21 @@ test.each(["old", "empty"])(
     expect(await startRefusal(spec, open)).toBeUndefined();
   },
 );
+
+test.each([
+  { restored: 1, outcome: "allowed" },
+  { restored: 2, outcome: "would fork" },
+])("old orderers on Kafka with $restored of 3 replicas restored: $outcome", async ({ restored, outcome }) => {
+  const before = extended(newChain("kafka"), 1);
+  const after = extended(before, 1);
+  const { spec, open, write } = storedNetwork([before], [after], [[], [], []]);
+  for (const broker of [0, 1, 2])
+    write(
+      `k${broker}/mychannel-0/0.log`,
+      Buffer.concat([Buffer.alloc(23), blockFile(broker < restored ? before : after)]),
+    );
+  expect((await startRefusal(spec, open)) ?? "allowed").toContain(outcome);
+});
 
 test("data older than the hibernation needs wake --force", async () => {
   const { spec, open } = storedNetwork([old, old, old], [old]);

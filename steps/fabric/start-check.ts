@@ -75,7 +75,10 @@ export async function startRefusal(spec: StartCheckSpec, open: OpenVolume): Prom
     );
     return refusal(
       "they lack blocks that a peer has committed, and would fork the chain",
-      [...new Set(stale.map(({ gap }) => gap.text))],
+      [
+        ...new Set(stale.map(({ gap }) => gap.text)),
+        ...unreadable.map(({ name, problem }) => `${name} cannot be read: ${problem}`),
+      ],
       survivor && stale.every(({ type }) => type === "etcdraft")
         ? `./consortium recover-quorum --from ${survivor.name} --stack ${spec.stack}`
         : 'restore newer data of the ordering service, or see "A peer is ahead" in docs/recover-quorum.md.',
@@ -113,14 +116,22 @@ export async function staleQuorums(
   open: OpenVolume,
 ): Promise<StaleOrderer[]> {
   const found: StaleOrderer[] = [];
-  for (const channel of new Set(peers.flatMap(({ ledgers }) => [...ledgers.keys()]))) {
-    const stale = (await Promise.all(orderers.map((one) => staleIn(channel, one, peers)))).flat();
+  // A peer that cannot be read may have every block that an orderer has.
+  const witnesses = peers.some(({ problem }) => problem) ? [...peers, ...orderers] : peers;
+  for (const channel of new Set(witnesses.flatMap(({ ledgers }) => [...ledgers.keys()]))) {
+    const stale = (await Promise.all(orderers.map((one) => staleIn(channel, one, witnesses)))).flat();
     if (brokers.length > 0) stale.push(...(await emptyOnKafka(channel, orderers, peers)));
     const canOrder = async ({ orderer, gap, type, consenters }: StaleOrderer) => {
       if (type === "kafka") return gap.forked || !(await inKafka(brokers, channel, gap, open));
       const votes = ({ name }: StoredNode) => consenters.includes(endpoints[name] ?? "");
       const quorum = (type === "BFT" ? bftQuorum : raftQuorum)(consenters.length);
-      return votes(orderer) && stale.filter((one) => votes(one.orderer)).length >= quorum;
+      const voters = orderers.filter(votes);
+      const isStale = (voter: StoredNode) => stale.some((one) => one.orderer === voter);
+      // Unless one orderer is known to have the blocks, an unreadable one may have been restored, too.
+      const known = voters.some((one) => one.ledgers.has(channel) && !isStale(one));
+      return (
+        votes(orderer) && voters.filter((one) => isStale(one) || (!known && one.problem)).length >= quorum
+      );
     };
     for (const one of stale)
       if (await canOrder(one)) {
@@ -177,17 +188,24 @@ async function emptyOnKafka(
   return empty.flatMap((orderer) => (gap ? { orderer, gap, type: "kafka", consenters: [] } : []));
 }
 
-/** An orderer on Kafka cuts the same blocks again as long as the topic still has their transactions. */
+/**
+ * An orderer on Kafka cuts the same blocks again as long as the topic still has their transactions. One replica does not prove
+ * that: if the others were restored, it is truncated to their leader's log.
+ */
 async function inKafka(
   brokers: LedgerVolumes["brokers"],
   channel: string,
   { last }: Gap,
   open: OpenVolume,
 ): Promise<boolean> {
+  let [current, behind] = [0, 0];
   for (const broker of brokers) {
     const shell = await open(broker).catch(() => undefined);
     if (!shell) continue;
-    if (await isLogged(shell, `${channel}-0/*.log`, last)) return true;
+    if (await isLogged(shell, `${channel}-0/*.log`, last)) {
+      current++;
+      continue;
+    }
     // In a record batch of version 2 (byte 16), the low bits of byte 22 name the compression codec.
     const batch = await shell(
       `for file in $(ls -r ${channel}-0/*.log 2>/dev/null | head -n 1); do head -c 23 "$file"; done`,
@@ -196,6 +214,7 @@ async function inKafka(
       process.stderr.write(`warning: topic ${channel} is compressed and was not compared with the peers\n`);
       return true;
     }
+    if (batch.length > 0) behind++;
   }
-  return false;
+  return current > 0 && current >= behind;
 }

@@ -1,5 +1,7 @@
+import { setTimeout as pause } from "node:timers/promises";
 import type { Reach } from "../../hosts/reach.js";
-import type { Health } from "../../topology/quorum/rules.js";
+import { unconfirmedFailure } from "../../topology/quorum/may-restart.js";
+import type { Health, Quorum } from "../../topology/quorum/rules.js";
 import { askerOf } from "../networks.js";
 import type { WatchedQuorum } from "../specs.js";
 import { observeMembers } from "./observe-members.js";
@@ -10,4 +12,23 @@ export async function observe(
   reach: Reach,
 ): Promise<Health> {
   return observeMembers(await askerOf(kind), members, reach);
+}
+
+/** Four times the timeout of one probe. */
+const confirmationMs = 20_000;
+
+/**
+ * Observes a quorum to decide whether these members may stop. A member that is down may always stop, so one that the quorum
+ * needs counts as down only after it has failed every probe for {@link confirmationMs}.
+ */
+export async function observeBeforeStop(
+  quorum: Quorum,
+  stopping: readonly string[],
+  probe: () => Promise<Health>,
+): Promise<Health> {
+  for (const deadline = Date.now() + confirmationMs; ; await pause(1000)) {
+    const health = await probe();
+    if (Date.now() > deadline || !stopping.some((name) => unconfirmedFailure(quorum, health, name)))
+      return health;
+  }
 }

@@ -52,6 +52,7 @@ export function waitUntilStoppable(quorum: GateQuorum, member: string, reach: Re
       title: `${quorum.name}: the quorum check failed, so ${member} was not stopped`,
       goal: `${quorum.name} can spare ${member}`,
       quorum,
+      stopping: [member],
       judge: (health) => obstaclesToStopping(quorum, health, member),
       again: 'run pulumi up again; see "Quorum check" in docs/how-up-works.md',
     },

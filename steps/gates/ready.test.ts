@@ -1,5 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { brokerRules } from "../../topology/fabric/ordering/kafka/broker-rules.js";
+import { zookeeperRules } from "../../topology/fabric/ordering/kafka/zookeeper-rules.js";
+import { raftRules } from "../../topology/fabric/ordering/raft/quorum-rules.js";
 import { changingMembers } from "../../topology/quorum/rollout.js";
 import type { Health } from "../../topology/quorum/rules.js";
 import {
@@ -80,7 +82,7 @@ describe("a member that the others must let in again", () => {
     const refuse = (volumes: Record<string, "absent" | "data">) => () =>
       refuseEmptied(quorum, kept(all, volumes, everyone), letIn);
     expect(refuse({ 1: "data", 2: "absent", 3: "data" })).not.toThrow();
-    expect(refuse({ 1: "absent", 2: "absent", 3: "data" })).toThrow("only 1 of 3 members have their data");
+    expect(refuse({ 1: "absent", 2: "absent", 3: "data" })).toThrow("Only 1 of 3 members have their data");
   });
 
   test("is told without a backup, which would lack what it has confirmed since", () => {
@@ -96,6 +98,16 @@ describe("a member that the others must let in again", () => {
       "nothing else may change: kafka1 would.",
     );
   });
+});
+
+test.each([
+  { rules: brokerRules, next: "./consortium replace kafka2 --stack prod" },
+  { rules: raftRules, next: "./consortium recover-quorum --from kafka3 --stack prod" },
+  { rules: zookeeperRules, next: "see docs/recover-quorum.md" },
+])("a lost majority of $rules.members is not told to restore backups: $next", ({ rules, next }) => {
+  const refuse = () => refuseEmptied(quorum, kept(all, { 1: "absent", 2: "absent", 3: "data" }), rules);
+  expect(refuse).toThrow(next);
+  expect(refuse).not.toThrow("put it back");
 });
 
 test("where nobody may begin empty, the operator's word does not help", () => {

@@ -242,41 +242,46 @@ export function emptied(quorum: GateQuorum, found: KeptByServer): string[] {
 export function refuseEmptied(
   quorum: GateQuorum,
   found: KeptByServer,
-  { refill, afterLoss, recovery }: Pick<QuorumRules, "refill" | "afterLoss" | "recovery">,
+  {
+    refill,
+    afterLoss,
+    recovery,
+    maxEmpty,
+    refillsExternally,
+  }: Pick<QuorumRules, "refill" | "afterLoss" | "recovery" | "maxEmpty" | "refillsExternally">,
 ): void {
   const lost = losses(quorum, found);
-  const left = quorum.members.length - lost.length;
-  const tooMany = afterLoss === "let in by the others" && left <= quorum.members.length / 2;
-  const refused = lost.filter(({ accepted }) => !accepted || tooMany || afterLoss === "never starts empty");
+  const size = quorum.members.length;
+  const left = size - lost.length;
+  const noMajority = left <= size / 2;
+  const blocked = afterLoss === "never starts empty" || (afterLoss === "let in by the others" && noMajority);
+  const refused = lost.filter(({ accepted }) => !accepted || blocked);
   if (refused.length === 0) return;
-  const survivor = quorum.members.find((one) => lost.every(({ member }) => member !== one));
-  const next =
-    survivor && recovery
-      ? `${recovery(survivor.name)} --stack ${quorum.stack}`
-      : "see docs/recover-quorum.md";
-  const backup = "If there is a backup, put it back into the volume and run pulumi up again.";
-  const advice = (name: string): string[] => {
-    if (tooMany)
-      return [
-        `only ${left} of ${quorum.members.length} members have their data, and it takes a majority to let one in again.`,
-      ];
+  const advice = (): string[] => {
+    const survivor = quorum.members.find((one) => lost.every(({ member }) => member !== one));
+    const backup = "If there is a backup, put it back into the volume and run pulumi up again.";
     if (afterLoss === "never starts empty") return [`${backup} If the data is lost: ${refill}`];
+    const tooMany = !refillsExternally && noMajority && lost.length > (maxEmpty?.(size) ?? 0);
+    if (blocked || (tooMany && size > 1))
+      return [
+        `Only ${left} of ${size} members have their data, which is too few to rebuild the others. Do not restore backups of them: that can fork the chain.`,
+        `Next: ${survivor && recovery ? `${recovery(survivor.name)} --stack ${quorum.stack}` : "see docs/recover-quorum.md"}`,
+      ];
     return [
-      `${afterLoss === undefined ? `${backup} ` : ""}If the data is lost, let the member start empty: ${refill}`,
-      `To accept that: ./consortium replace ${name} --stack ${quorum.stack}`,
+      // Several restored members could outvote those with newer data.
+      `${afterLoss === undefined && lost.length === 1 ? `${backup} ` : ""}If the data is lost, let the member start empty: ${refill}`,
+      ...refused.map(
+        ({ member }) => `To accept that: ./consortium replace ${member.name} --stack ${quorum.stack}`,
+      ),
     ];
   };
   throw new Error(
     [
       `${quorum.name} is formed, and data of its members is gone; nothing was changed.`,
-      ...refused.flatMap(({ member, gone }) => [
-        `  ${member.name} on ${member.server.name}: no data in ${gone.join(", ")}`,
-        ...advice(member.name).map((line) => `    ${line}`),
-      ]),
-      ...(tooMany ? [`Next: ${next}`] : []),
-      ...(refused.length > 1 && !tooMany
-        ? ["Accept one member at a time, while all the others are in sync."]
-        : []),
+      ...refused.map(
+        ({ member, gone }) => `  ${member.name} on ${member.server.name}: no data in ${gone.join(", ")}`,
+      ),
+      ...advice().map((line) => `    ${line}`),
     ].join("\n"),
   );
 }

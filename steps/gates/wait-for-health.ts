@@ -14,6 +14,8 @@ export interface QuorumWait {
   /** What holds when the wait is over, e.g. `kafka is whole`. */
   readonly goal: string;
   readonly quorum: WatchedQuorum;
+  /** Members that stop when the wait is over. Default: none. */
+  readonly stopping?: readonly string[];
   /** Returns the conditions that do not hold yet. */
   readonly judge: (health: Health) => readonly Unmet[];
   /** What to do after the cause of a failure is fixed. Default: run pulumi up again. */

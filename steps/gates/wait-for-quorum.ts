@@ -1,8 +1,9 @@
 import type { Reach } from "../../hosts/reach.js";
-import { observe } from "./observe.js";
+import { observe, observeBeforeStop } from "./observe.js";
 import { type QuorumWait, waitForHealth } from "./wait-for-health.js";
 
 /** {@link waitForHealth} in which the members are asked as the kind of their quorum asks. */
 export function waitForQuorum(wait: QuorumWait, reach: Reach): Promise<void> {
-  return waitForHealth(wait, () => observe(wait.quorum, reach), reach);
+  const { quorum, stopping = [] } = wait;
+  return waitForHealth(wait, () => observeBeforeStop(quorum, stopping, () => observe(quorum, reach)), reach);
 }

@@ -108,6 +108,21 @@ describe("of four sealers", () => {
     await onHost("f4", "docker start fisco4-node3");
     await expect.poll(async () => (await status()).report.chain?.state, { timeout: 120_000 }).toBe("healthy");
   });
+
+  test("two that lost their disks are rebuilt by the commands that up names", async () => {
+    const lost = Object.entries({ node2: "f3", node3: "f4" });
+    for (const [node, host] of lost)
+      await onHost(
+        host,
+        `docker rm -fv fisco4-${node} && docker volume rm $(docker volume ls -q -f name=fisco4-${node})`,
+      );
+    const refusal = await stack.up("--refresh").then(() => "", String);
+    for (const [node] of lost) {
+      expect(refusal).toContain(`./consortium replace ${node}`);
+      await stack.consortium("replace", node, "--yes");
+    }
+    expect((await status()).report.chain?.state).toBe("healthy");
+  });
 });
 
 describe("a change", () => {

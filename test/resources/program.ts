@@ -15,6 +15,7 @@ export interface Registration {
   readonly retainOnDelete: boolean;
   readonly deleteBeforeReplace: boolean;
   readonly replaceOnChanges: readonly string[];
+  readonly ignoreChanges: readonly string[];
   /** Other names that it may have in a state: `parent::name`, without a parent at the top of the stack. */
   readonly aliases: readonly string[];
   /** URN of the component it stands in; components are named `type::name` at its end. */
@@ -33,6 +34,7 @@ interface RegisterRequest {
   getRetainondelete(): boolean | undefined;
   getDeletebeforereplace(): boolean | undefined;
   getReplaceonchangesList(): string[];
+  getIgnorechangesList(): string[];
   getAdditionalsecretoutputsList(): string[];
   getDependenciesList(): string[];
   getAliasesList(): AliasRequest[];
@@ -174,6 +176,7 @@ export async function underMocks(
           retainOnDelete: request?.getRetainondelete() ?? false,
           deleteBeforeReplace: request?.getDeletebeforereplace() ?? false,
           replaceOnChanges: request?.getReplaceonchangesList() ?? [],
+          ignoreChanges: request?.getIgnorechangesList() ?? [],
           beforeCreate: request?.getHooks()?.getBeforeCreateList() ?? [],
           dependsOn: (request?.getDependenciesList() ?? []).map(nameOf).sort(),
         });

@@ -78,6 +78,14 @@ export function lossWithout(quorum: Quorum, health: Health, name: string): Loss 
   return health.rules.lossWithout([name], { quorum, health, up, idle: idleMembers(quorum, health) });
 }
 
+/** Whether a member that the quorum cannot spare runs and failed this probe. It may only be slow. */
+export function unconfirmedFailure(quorum: Quorum, health: Health, name: string): boolean {
+  const member = quorum.members.find((one) => one.name === name);
+  const { container, expired } = health.members[name] ?? {};
+  if (!member || container?.status !== "running" || expired || isUp(member, health)) return false;
+  return lossWithout(quorum, health, name).refused !== undefined;
+}
+
 /** Why a member may not stop now. For one that was removed from the quorum, the remaining members must work without it. */
 export function obstaclesToStopping(quorum: Quorum, health: Health, name: string): readonly Unmet[] {
   // An unreachable member may be up.

@@ -89,6 +89,8 @@ export interface QuorumRules<A extends Answer = Answer> {
   readonly afterLoss?: "never starts empty" | "let in by the others";
   /** An empty member reads its data from another quorum. Default: from the other members. */
   readonly refillsExternally?: true;
+  /** How many of `size` members may start empty together and copy from the rest, also while the rest has no quorum. Default 0. */
+  maxEmpty?(size: number): number;
   /** Data of a member, besides ledgers, that no other member that is up has, e.g. `partition mychannel-0`. */
   unreplicated?(quorum: Quorum, member: Member, health: Health<A>): readonly string[];
   /** The command that rebuilds a lost majority from one member. Absent when there is none. */

@@ -1,16 +1,20 @@
+import type { HeightsByService } from "../../heights.js";
 import type { FabricPlan } from "../types.js";
+
+/** Under load, nodes are not read at the same block. */
+const toleratedLag = 2;
 
 /**
  * What a peer could not fetch again after losing its volume: blocks come from an orderer, private data only from another peer
  * of the collection.
- * @param running names of the nodes that are up
+ * @param running heights of the nodes that are up
  */
 export function unreplicatedData(
   { channels, organizations, ordering }: FabricPlan,
   peer: string,
-  running: readonly string[],
+  running: HeightsByService,
 ): string[] {
-  const ordered = Object.keys(ordering.endpoints).some((name) => running.includes(name));
+  const ordered = Object.keys(ordering.endpoints).some((name) => name in running);
   return channels
     .filter(({ peers }) => peers.includes(peer))
     .flatMap((channel) => {
@@ -18,7 +22,9 @@ export function unreplicatedData(
         organizations.some(
           ({ mspId, peers }) => peers.includes(node) && String(policy).includes(`'${mspId}.`),
         );
-      const others = channel.peers.filter((name) => name !== peer && running.includes(name));
+      const heightOf = (node: string) => running[node]?.[channel.name] ?? Number.NEGATIVE_INFINITY;
+      const newest = Math.max(0, ...Object.keys(running).map(heightOf));
+      const others = channel.peers.filter((name) => name !== peer && heightOf(name) + toleratedLag >= newest);
       const collections = channel.chaincodes.flatMap(({ name, collections }) =>
         collections
           .filter(({ policy }) => holds(peer, policy) && !others.some((other) => holds(other, policy)))

@@ -22,6 +22,8 @@ export const sealerRules: QuorumRules<SealerAnswer> = {
   members: "sealers",
   backWhen: "it has the others' height, is connected to them and consensus moves",
   refill: "it reads the whole chain from the other nodes.",
+  // Too few to seal a block without a node that has the chain.
+  maxEmpty: (size) => faultTolerance(size).needed - 1,
   // Empty: a ledger's name, `group 1`, already says what it is.
   ledger: "",
   serves: ({ name }, { members }) => members[name]?.connected !== undefined,

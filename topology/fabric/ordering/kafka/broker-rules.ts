@@ -49,6 +49,8 @@ export const brokerRules: QuorumRules<KafkaAnswer> = {
   members: "brokers",
   backWhen: "registered at every broker, all copies in sync",
   refill: "it copies its partitions from the other brokers.",
+  // Only an in-sync replica becomes the leader of a partition.
+  maxEmpty: (size) => size - 1,
   onlyGrows: true,
   leaderTitle: "controller",
   // A broker that has just started answers with an empty view until the controller has sent it the metadata.

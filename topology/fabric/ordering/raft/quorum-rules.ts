@@ -81,6 +81,7 @@ export const raftRules = consenterRules<ConsenterView>(
     refill:
       "it gets new keys, leaves the consenters of every channel, copies the blocks from the other orderers and comes back as a new consenter.",
     afterLoss: "let in by the others",
+    recovery: (survivor) => `./consortium recover-quorum --from ${survivor}`,
     ...participationRules(connections, "has no connection to a Raft leader"),
     lossWithout(away, walk) {
       const loss = majorityLoss(away, walk, "orderers");

@@ -1,0 +1,14 @@
+import { expect, test } from "vitest";
+import { heldVariable } from "../../steps/gates/member.js";
+import { runProgram } from "./program.js";
+import { referencedStack } from "./stack.js";
+
+test("a member that replace holds back keeps its container, and the others do not", async () => {
+  process.env[heldVariable] = "orderer1.example.com";
+  const all = await runProgram("test", referencedStack());
+  const ignored = (name: string) => all.find((one) => one.name === `test-${name}`)?.ignoreChanges;
+  expect(ignored("orderer1.example.com")).toEqual(
+    expect.arrayContaining(["envs", "image", "labels", "logOpts"]),
+  );
+  expect(ignored("orderer0.example.com")).toEqual(["logOpts", "ulimits"]);
+}, 120_000);
