@@ -6,7 +6,6 @@ import type { PlannedQuorum } from "../topology/model/quorum.js";
 import type { PlannedService } from "../topology/model/service.js";
 import type { NetworkIdentity } from "./network-identity.js";
 import type { Running } from "./quorum/member.js";
-import type { RecordedUpdate } from "./revision.js";
 import type { Material } from "./service/material.js";
 import type { CheckedStack } from "./stack.js";
 import type { StepArgs } from "./step.js";
@@ -20,7 +19,7 @@ export interface GroundArgs {
    */
   readonly founded: (id: pulumi.Output<string>) => pulumi.Output<string>;
   /** Records the update once the preflight has printed `checked`. */
-  readonly revision: (id: pulumi.Output<string>, checked: pulumi.Output<string>) => RecordedUpdate;
+  readonly revision: (id: pulumi.Output<string>, checked: pulumi.Output<string>) => pulumi.Resource;
 }
 
 /** The parent of the ground's resources in the Pulumi state. */

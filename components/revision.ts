@@ -9,7 +9,7 @@ import { networkIdIn, storedSteps } from "../topology/model/state.js";
 import type { StoredResource } from "../topology/model/stored-resource.js";
 import { sha256 } from "../topology/sha256.js";
 import { runStep } from "./quorum/run-step.js";
-import { step } from "./step.js";
+import { setStateCheck, step } from "./step.js";
 
 /** Only three servers store the revision, so that a small change does not connect to all of them. */
 function storesOf({ stack, quorums, servers, cluster }: Plan) {
@@ -36,9 +36,20 @@ export function planDigest(plan: Plan, images: readonly ResolvedImage[]): string
   return sha256(JSON.stringify(parts)).slice(0, 16);
 }
 
+/** An unchanged plan defers the check until something changes, so that an update without changes connects to no server. */
+function defersCheck(plan: Plan, digest: string, state: readonly StoredResource[]): boolean {
+  return !plan.cluster && storedSteps<DeploymentRecord>(state, "revision")[0]?.spec.digest === digest;
+}
+
+async function checkRevision(plan: Plan, state: readonly StoredResource[]): Promise<void> {
+  const network = networkIdIn(state);
+  if (network === undefined) return;
+  const revision = storedSteps(state, "revision")[0]?.stdout;
+  await runStep({ step: "check-revision", spec: { ...storesOf(plan), network, revision } });
+}
+
 /**
- * Refuses a stale state before the first resource is registered. Previews open no connection, and updates of an
- * unchanged plan none to a server.
+ * Refuses a stale state before the first resource is registered. Previews open no connection.
  * @throws pulumi.RunError
  */
 export async function refuseStaleState(
@@ -46,12 +57,8 @@ export async function refuseStaleState(
   digest: string,
   state: readonly StoredResource[],
 ): Promise<void> {
-  const [last] = storedSteps<DeploymentRecord>(state, "revision");
-  const network = networkIdIn(state);
-  if (pulumi.runtime.isDryRun() || network === undefined || (!plan.cluster && last?.spec.digest === digest))
-    return;
-  const spec = { ...storesOf(plan), network, revision: last?.stdout };
-  await runStep({ step: "check-revision", spec }).catch((error: unknown) => {
+  if (pulumi.runtime.isDryRun() || defersCheck(plan, digest, state)) return;
+  await checkRevision(plan, state).catch((error: unknown) => {
     throw new pulumi.RunError(messageOf(error));
   });
 }
@@ -67,18 +74,15 @@ export interface RevisionArgs {
   readonly certificates: pulumi.Output<unknown>;
 }
 
-export interface RecordedUpdate {
-  /** Every change must wait for it. */
-  readonly resource: pulumi.Resource;
-  /** Hooks for containers. After a refresh, a stale state creates containers although its plan is unchanged. */
-  readonly beforeCreate: readonly pulumi.ResourceHook[];
-}
-
-/** Records an update in the state and on the network. */
+/** Records an update in the state and on the network. Every change must wait for the returned resource. */
 export function revision(
   { plan, record, previous, network, checked, certificates }: RevisionArgs,
   opts: pulumi.CustomResourceOptions,
-): RecordedUpdate {
+): pulumi.Resource {
+  // The steps below have the hook too, so the check precedes this run's own revision.
+  setStateCheck(async () => {
+    if (defersCheck(plan, record.digest, previous)) await checkRevision(plan, previous);
+  });
   const stores = { ...storesOf(plan), network };
   const digest = certificates.apply((dates) => sha256(JSON.stringify(dates)).slice(0, 16));
   const issued = pulumi.output(withoutDependency(digest)).apply((known) => pulumi.output(known ?? digest));
@@ -88,16 +92,7 @@ export function revision(
     { ...opts, dependsOn: onlyAfter(checked) },
   );
   const spec = { ...stores, revision: next.stdout };
-  const unchanged = storedSteps<DeploymentRecord>(previous, "revision")[0]?.spec.digest === record.digest;
-  let checking: Promise<unknown> | undefined;
-  const check = async () => {
-    checking ??= runStep({ step: "check-revision", spec });
-    await checking;
-  };
-  return {
-    resource: step("revision-publish", { step: "publish-revision", spec }, opts),
-    beforeCreate: unchanged ? [new pulumi.ResourceHook("current-state", check)] : [],
-  };
+  return step("revision-publish", { step: "publish-revision", spec }, opts);
 }
 
 /**

@@ -23,6 +23,31 @@ export function stepCommand(step: string): string {
   return `node ${program} ${step}`;
 }
 
+/** A program has one consortium, so one check serves all its resources. */
+let stateCheck: { readonly run: () => Promise<void>; readonly hook: pulumi.ResourceHook } | undefined;
+
+/** Sets the check that refuses a stale state. It runs at most once, before the first change. */
+export function setStateCheck(check: () => Promise<void>): void {
+  let checked: Promise<void> | undefined;
+  const run = () => (checked ??= check());
+  stateCheck = { run, hook: new pulumi.ResourceHook("current-state", run) };
+}
+
+/** @throws Error if the state is stale */
+export async function requireCurrentState(): Promise<void> {
+  await stateCheck?.run();
+}
+
+/** Adds the stale state check to a resource's hooks. */
+export function withStateCheck(hooks: pulumi.ResourceHookBinding = {}): pulumi.ResourceHookBinding {
+  const first = stateCheck ? [stateCheck.hook] : [];
+  return {
+    ...hooks,
+    beforeCreate: [...first, ...(hooks.beforeCreate ?? [])],
+    beforeUpdate: [...first, ...(hooks.beforeUpdate ?? [])],
+  };
+}
+
 /**
  * A step as a resource. It runs when it is new or when its spec or secrets differ from the last successful run. A
  * failed step runs again on the next `up`.
@@ -41,6 +66,6 @@ export function step(
       addPreviousOutputInEnv: args.previousResult !== undefined,
       logging: command.local.Logging.Stderr,
     },
-    opts,
+    { ...opts, hooks: withStateCheck(opts.hooks) },
   );
 }

@@ -20,6 +20,18 @@ export async function currentState(place: StackPlace, plan: Plan): Promise<State
   return state;
 }
 
+/**
+ * For commands that report differences from the state. Unreachable servers are left to their own report.
+ * @throws UsageError if the state is stale, because every remedy would then undo a newer update
+ */
+export async function refuseStaleComparison(plan: Plan, state: StateExport): Promise<void> {
+  const spec = revisionSpec(plan, state);
+  if (spec)
+    await withRevisionStores(spec, (stores) => requireCurrent(spec, stores)).catch((error: unknown) => {
+      if (error instanceof StaleStateError) throw new UsageError(error.message);
+    });
+}
+
 /** Deletes the network's revision, so that this state counts as current. @throws Error unless every server answers */
 export async function acceptStaleState(plan: Plan, state: StateExport): Promise<void> {
   const spec = revisionSpec(plan, state);

@@ -8,6 +8,7 @@ import type { ActualServers, Desired, Drift } from "../topology/drift/types.js";
 import { hasCluster, type Plan } from "../topology/model/plan.js";
 import { byName } from "../topology/names.js";
 import { leafLifetime } from "../topology/networks.js";
+import { refuseStaleComparison } from "./current-state.js";
 import { desiredByState } from "./drift-desired.js";
 import { type NotAsked, seeServers } from "./drift-read.js";
 import type { GroundDrift, NetworkDrift } from "./kind.js";
@@ -41,7 +42,7 @@ Examples:
   ./consortium drift --stack prod
   ./consortium drift --stack prod --json | jq -r '.drift[] | [.server, .kind, .name] | @tsv'
 
-Exit status: 0 no drift, 1 drift, 2 something could not be asked (what could be asked is shown).`;
+Exit status: 0 no drift, 1 drift, 2 the state is stale, or something could not be asked (what could be asked is shown).`;
 
 /** Options of the verb as commander gives them. */
 interface DriftOptions {
@@ -84,6 +85,7 @@ async function compare(place: StackPlace): Promise<DriftReport> {
   const plan = await planOf(place);
   const { state, missing } = await clearState(place);
   if (plan.cluster && !state) throw new UsageError(`a cluster is compared with the state, and ${missing}`);
+  if (state) await refuseStaleComparison(plan, state);
   const ground = await (hasCluster(plan) && state ? clusterDrift(plan, state) : onServers(plan, state));
   const outputs = state ? outputsOf(state) : {};
   const networks = state

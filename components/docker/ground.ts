@@ -81,7 +81,7 @@ export class DockerGround implements Ground {
         : []),
       ...(login ? [{ ...login, password: pulumi.secret(login.password) }] : []),
     ];
-    const { resource: recorded, beforeCreate } = revision(network.id, checked.stdout);
+    const recorded = revision(network.id, checked.stdout);
     this.end = teardown(
       place.name,
       { plan, network, registry: ownRegistry?.address },
@@ -100,7 +100,6 @@ export class DockerGround implements Ground {
             server,
             network,
             registries: logins,
-            beforeCreate,
             ...(ownRegistry
               ? { ownRegistry: { address: ownRegistry.address, caPem: ownRegistry.access.caPem } }
               : {}),

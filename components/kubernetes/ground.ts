@@ -65,7 +65,7 @@ export class KubernetesGround implements Ground {
       this.network,
       {
         checked,
-        recorded: revision(id, checked.stdout).resource,
+        recorded: revision(id, checked.stdout),
         claimHooks: refuseReplacement(name, stack.previous),
       },
       options,

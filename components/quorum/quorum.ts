@@ -8,7 +8,7 @@ import { quorumRulesOf } from "../../topology/networks.js";
 import { unavoidableOutage } from "../../topology/quorum/may-restart.js";
 import type { Refilled } from "../ground.js";
 import type { NetworkIdentity } from "../network-identity.js";
-import { type StepArgs, step } from "../step.js";
+import { requireCurrentState, type StepArgs, step } from "../step.js";
 import { Births } from "./births.js";
 import { CreationGuard } from "./creation-guard.js";
 import { DeletionGuard } from "./deletion-guard.js";
@@ -121,6 +121,7 @@ export class Quorum extends pulumi.ComponentResource {
     });
     const deletions = new DeletionGuard(name, network, async (member) => {
       // Whatever would refuse the new container must refuse before the old one is deleted.
+      await requireCurrentState();
       if (quorum.members.some((one) => one.name === member.name)) await guard.mayBeMade();
       await runStep(asking("quorum-check", { member }));
     });

@@ -22,8 +22,6 @@ export interface ServerArgs {
   readonly server: PlannedServer;
   readonly network: NetworkIdentity;
   readonly registries: readonly RegistryLogin[];
-  /** Hooks of every container on it. Default: none. */
-  readonly beforeCreate?: readonly pulumi.ResourceHook[];
   /** Our own registry, whose certificate Docker on this server has to trust. */
   readonly ownRegistry?: { readonly address: string; readonly caPem: pulumi.Input<string> };
 }
@@ -32,7 +30,6 @@ export interface ServerArgs {
 export class Server extends pulumi.ComponentResource {
   readonly provider: docker.Provider;
   readonly plan: PlannedServer;
-  readonly beforeCreate: readonly pulumi.ResourceHook[];
   /** The server, with the addresses and login that steps use. */
   readonly forSteps: Host;
   readonly prepared: command.remote.Command;
@@ -41,7 +38,6 @@ export class Server extends pulumi.ComponentResource {
     super("consortium:server:Server", name, {}, opts);
     const { server, network, ownRegistry } = args;
     this.plan = server;
-    this.beforeCreate = args.beforeCreate ?? [];
     this.forSteps = stepServer(server);
 
     const scriptArgs = {

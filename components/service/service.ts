@@ -9,6 +9,7 @@ import { byName } from "../../topology/names.js";
 import { sha256 } from "../../topology/sha256.js";
 import type { NetworkIdentity } from "../network-identity.js";
 import type { Server } from "../server/server.js";
+import { withStateCheck } from "../step.js";
 import type { Material } from "./material.js";
 import { bindArgs, furtherUlimits, packageArgs } from "./package-args.js";
 import { plainEnv, secretArgs, secretFields } from "./secret-args.js";
@@ -186,7 +187,7 @@ export function createContainer(
   return new docker.Container(service.container, described.args, {
     ...opts,
     provider: server.provider,
-    hooks: { ...opts.hooks, beforeCreate: [...server.beforeCreate, ...(opts.hooks?.beforeCreate ?? [])] },
+    hooks: withStateCheck(opts.hooks),
     // Docker returns these fields in plain text, and the provider stores its answer in the state too.
     ...(service.secrets ? { additionalSecretOutputs: [...secretFields] } : {}),
     deleteBeforeReplace: true,

@@ -87,6 +87,15 @@ async function refusesStaleState({ bed, findings }: Stage): Promise<void> {
   }
 }
 
+/** With the stack file that belongs to the stale state, the plan is unchanged. */
+async function refusesReplacements({ bed, findings }: Stage): Promise<void> {
+  const member = bed.hosts.length > 0 ? [`**::${bed.stack.name}-orderer0.example.com`] : [];
+  for (const urn of ["**::mychannel-config", ...member])
+    findings.expectSaid(await bed.refusal("up", "--skip-preview", "--replace", urn), "is stale");
+  const { code, stderr } = await bed.stack.ask("drift");
+  findings.expect(code === 2 && stderr.includes("is stale"), `drift: exit status ${code}: ${stderr}`);
+}
+
 const staleState: Episode = {
   title: "an organisation is added; then typos, an older state, and both recoveries",
   // A gateway may still choose the added organisation's peer when that is removed.
@@ -104,6 +113,9 @@ const staleState: Episode = {
 
     await restoreOlder();
     await withoutChanges(stage, () => refusesStaleState(stage));
+    await bed.configure(organizationRemoved.edit);
+    await withoutChanges(stage, () => refusesReplacements(stage));
+    await bed.configure();
     await restoreNewest();
     await bed.up("--expect-no-changes");
 

@@ -32,10 +32,7 @@ beforeAll(async () => {
           record: { digest: "", identities: [], imageIds: {} },
         },
         founded: (id) => id,
-        revision: () => ({
-          resource: new pulumi.ComponentResource("test:Revision", "revision", {}, { parent }),
-          beforeCreate: [],
-        }),
+        revision: () => new pulumi.ComponentResource("test:Revision", "revision", {}, { parent }),
       },
       { name: "network" },
     );

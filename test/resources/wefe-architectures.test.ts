@@ -109,7 +109,11 @@ test("before a container with data is made its data is asked for, and its gate s
   for (const { name, server, volumes, beforeCreate, data } of guarded)
     expect([name, beforeCreate, data]).toEqual(
       volumes.length === 0
-        ? [name, [], undefined]
-        : [name, [`${server}-wefe-data-kept`], { stack: "test", network: "0011223344556677", volumes }],
+        ? [name, ["current-state"], undefined]
+        : [
+            name,
+            ["current-state", `${server}-wefe-data-kept`],
+            { stack: "test", network: "0011223344556677", volumes },
+          ],
     );
 });

@@ -1,0 +1,65 @@
+import { beforeAll, expect, test, vi } from "vitest";
+import type { GateMember } from "../../steps/specs.js";
+import { type Registration, runProgram } from "./program.js";
+import { referencedStack } from "./stack.js";
+
+const { ran, deletionChecks } = vi.hoisted(() => ({
+  ran: [] as string[],
+  deletionChecks: new Map<string, (member: GateMember) => Promise<void>>(),
+}));
+
+// The state matches the stack file, and the network has a newer revision.
+vi.mock("../../components/previous-state.js", async (original) => ({
+  ...(await original<object>()),
+  previousState: async () => [
+    { urn: "::fabric-id", type: "random:index/randomId:RandomId", outputs: { hex: "0011223344556677" } },
+    {
+      urn: "::revision",
+      outputs: {
+        create: "node steps/run.mjs revision",
+        environment: { CONSORTIUM_STEP: '{"digest":"0000000000000000","identities":[]}' },
+      },
+    },
+  ],
+}));
+vi.mock("../../components/revision.js", async (original) => ({
+  ...(await original<object>()),
+  planDigest: () => "0000000000000000",
+}));
+vi.mock("../../components/quorum/run-step.js", async (original) => {
+  const run = async ({ step }: { readonly step: string }) => {
+    ran.push(step);
+    if (step === "check-revision") throw new Error("the state is stale");
+    return "{}";
+  };
+  return { ...(await original<object>()), runStep: run, stepOutput: run };
+});
+vi.mock("../../components/quorum/deletion-guard.js", async (original) => {
+  const { DeletionGuard } = await original<typeof import("../../components/quorum/deletion-guard.js")>();
+  return {
+    DeletionGuard: class extends DeletionGuard {
+      constructor(...args: ConstructorParameters<typeof DeletionGuard>) {
+        super(...args);
+        deletionChecks.set(args[0], args[2]);
+      }
+    },
+  };
+});
+
+let all: Registration[] = [];
+beforeAll(async () => {
+  all = await runProgram("test", referencedStack());
+}, 120_000);
+
+test("an update without changes does not check the state", () => expect(ran).toEqual([]));
+
+test.each(["revision", "mychannel-config", "mychannel-mycc-approve-Org1", "test-orderer0.example.com"])(
+  "the state is checked first when %s is created or replaced",
+  (name) => expect(all.find((one) => one.name === name)?.beforeCreate[0]).toBe("current-state"),
+);
+
+test("a stale state refuses the deletion of a quorum member, with one check for all", async () => {
+  for (const quorum of ["orderers", "peers-Org5"])
+    await expect(deletionChecks.get(quorum)?.({ name: "any" } as GateMember)).rejects.toThrow("is stale");
+  expect(ran).toEqual(["check-revision"]);
+});
