@@ -131,9 +131,24 @@ test("a state without a record is checked by its gates and CAs", () => {
   expect(refused(raft, "100.91", "100.99", state)).toBe("servers.o1.address");
 });
 
-test("one of four BFT orderers may be swapped in a single update", () => {
+describe("of exactly four BFT orderers", () => {
   const four = fabric({ "fabric.ordering.type": "BFT", "fabric.version": "3.1" });
-  expect(refused(four, "orderer3", "orderer4")).toBe("");
+  const inPods = { ...four, servers: undefined, cluster: cluster.cluster };
+
+  test.each([
+    ['"orderer4":{"server":"o4","port":8050}', ""],
+    ['"orderer4":"spare"', ""],
+    ['"orderer4":"o4"', "fabric.ordering.orderers.orderer4"],
+  ])("one may be swapped for %s unless refused at: %j", (to, path) =>
+    expect(refused(four, '"orderer3":"o4"', to)).toBe(path),
+  );
+
+  test("one pod may be swapped", () => expect(refused(inPods, "orderer3", "orderer4")).toBe(""));
+
+  test.each([four, inPods])("not all may be renamed", (stack) => {
+    const renamed = JSON.parse(JSON.stringify(stack).replaceAll(/"orderer(\d)"/g, '"ordrer$1"'));
+    expect(refused(renamed, "", "", stateOf(stack)).split(", ")).toHaveLength(4);
+  });
 });
 
 test("a state without a record knows the p2p ports from its preflight", () => {

@@ -21,6 +21,8 @@ export interface PlannedIdentity extends Identity {
   readonly reason: string;
   /** The supported way to the same goal. */
   readonly instead: string;
+  /** If it is the only such identity that an update adds, it may take a removed one's place at another endpoint. */
+  readonly swappable?: true;
 }
 
 export const identityRule = {
@@ -106,6 +108,7 @@ export function identityChanges(
 ): Finding[] {
   const removed = new Set(deployed.filter(({ id }) => !planned.some((one) => one.id === id)));
   const errors = new Map<string, Finding>();
+  const swapped = planned.filter(({ id, swappable }) => swappable && !deployed.some((one) => one.id === id));
   for (const { id, path, fixed, traits, reason, instead } of planned) {
     const refuse = (at: string, change: string, found: string, allowed: string) =>
       errors.set(id, {
@@ -125,7 +128,12 @@ export function identityChanges(
       const owner = key === "address" ? `servers.${fixed.server}` : path;
       refuse(`${owner}.${key}`, `the ${key} of ${id} cannot change`, fixed[key] ?? "", value);
     } else {
-      const old = [...removed].find((one) => one.traits.some((trait) => traits.includes(trait)));
+      const isSwap = swapped.length === 1 && swapped[0]?.id === id;
+      // A pod has no `server`. Its address follows from its name.
+      const keepsEndpoint = (one: Identity) => "server" in fixed && one.fixed.port === fixed.port;
+      const old = [...removed].find(
+        (one) => one.traits.some((trait) => traits.includes(trait)) && (!isSwap || keepsEndpoint(one)),
+      );
       if (!old) continue;
       removed.delete(old);
       refuse(path, `${old.id} cannot be renamed`, id, old.id);

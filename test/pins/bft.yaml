@@ -41,7 +41,7 @@ command:local:Command:
   peers-Org5-formed: fac4561ba6daf3ca
   peers-Org5-ready: e6e14b52a66f9807
   preflight: ad7b60f3604ea3ba
-  revision: 28d7593894ea90aa
+  revision: e0382752bcf1c4fc
   revision-publish: c0fbf31c1149ace1
   s4-load-images: 2c041a28e1e2e301
 command:remote:Command:

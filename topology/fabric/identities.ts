@@ -47,7 +47,14 @@ export function fabricIdentities(fabric: FabricSettings, plan: Plan): PlannedIde
   const orderers = plan.services.filter(({ role }) => role === "orderer").map(({ name }) => `node ${name}`);
   const swappable = fabric.ordering.type === "BFT" && orderers.length === 4 ? orderers : [];
   return [...organizations, ...messaging].map((one) =>
-    swappable.includes(one.id) ? { ...one, traits: [] } : one,
+    swappable.includes(one.id)
+      ? {
+          ...one,
+          swappable: true,
+          instead:
+            "to replace it, swap one orderer per update for one with another name, and another server or port",
+        }
+      : one,
   );
 }
 
