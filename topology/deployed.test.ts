@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest";
 import { loadStack } from "../config/load.js";
 import { checkStack } from "./check.js";
 import { deployedIdentities, plannedBuilds, plannedIdentities, servingBuilds } from "./deployed.js";
+import { fabricKind } from "./fabric/kind.js";
 import { identityChanges } from "./identities.js";
 import type { StoredResource } from "./model/stored-resource.js";
 import { bigServer, stackWith } from "./rules/testing/stack.js";
@@ -9,13 +10,18 @@ import { fixturePackage, wefeStack } from "./wefe/testing/stack.js";
 
 const packages = { wefe: await fixturePackage() };
 
-/** The identities of a stack after a text replacement in its JSON. */
-function identitiesOf(stack: object, from = "", to = "") {
+/** A stack's settings and plan after a text replacement in its JSON. */
+function edited(stack: object, from: string, to: string) {
   expect(JSON.stringify(stack)).toContain(from);
   const raw = JSON.parse(JSON.stringify(stack).replaceAll(from, to));
   const { good, findings } = checkStack(loadStack(raw, { stack: "test", directory: "/" }), packages);
   if (!good) throw new Error(JSON.stringify(findings));
-  return plannedIdentities(good.settings, good.plan);
+  return good;
+}
+
+function identitiesOf(stack: object, from = "", to = "") {
+  const { settings, plan } = edited(stack, from, to);
+  return plannedIdentities(settings, plan);
 }
 
 const stored = (step: string, spec: object): StoredResource => ({
@@ -129,6 +135,21 @@ test("a state without a record is checked by its gates and CAs", () => {
   expect(refused(raft, "", "", state)).toBe("");
   expect(refused(raft, '"Ord"', '"Ords"', state)).toBe("fabric.ordering.organization");
   expect(refused(raft, "100.91", "100.99", state)).toBe("servers.o1.address");
+});
+
+test.each([
+  ['"mychannel":', '"mychanel":', ["fabric.channels.mychanel"]],
+  ['"mycc":', '"mycx":', ["fabric.channels.mychannel.chaincodes.mycx"]],
+  ['"mychannel":', '"second":{"organizations":["Org1"]},"mychannel":', []],
+  ['"mycc":', '"second":{"image":"mycc","version":"1","policy":"OR(\'Org1MSP.peer\')"},"mycc":', []],
+])("%s → %s in a deployed channel is refused at: %j", (from, to, paths) => {
+  const state = [
+    stored("join", { channel: "mychannel" }),
+    stored("commit-chaincode", { channel: "mychannel", chaincode: { name: "mycc" } }),
+  ];
+  const { plan } = edited(raft, from, to);
+  expect(fabricKind.unsafeChanges?.(plan, state).map(({ path }) => path)).toEqual(paths);
+  expect(fabricKind.unsafeChanges?.(plan, [])).toEqual([]);
 });
 
 describe("of exactly four BFT orderers", () => {

@@ -28,7 +28,8 @@ export interface PlannedIdentity extends Identity {
 export const identityRule = {
   id: "identity-changed",
   severity: "error",
-  holds: "deployed organisations, nodes and servers keep their names, and nodes keep their addresses",
+  holds:
+    "deployed organisations, nodes, servers, channels and chaincodes keep their names, and nodes keep their addresses",
   source: "own: keys and volumes are stored by name, and the other members dial the old address",
 } as const satisfies RuleDescription;
 

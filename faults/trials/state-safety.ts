@@ -4,7 +4,7 @@ import { changed, onHosts } from "../../test/e2e/support/hosts.js";
 import { type Bed, recordFolder } from "../bed.js";
 import { organizationAdded, organizationRemoved } from "../changes.js";
 import { inNamespace } from "../cluster.js";
-import { type Edit, organizationOf } from "../edits.js";
+import { type Edit, mychannelOf, organizationOf } from "../edits.js";
 import { type Episode, inEpisodes } from "../episodes.js";
 import type { Stage, Trial } from "../trial.js";
 
@@ -42,6 +42,9 @@ const typos: Readonly<Record<string, Edit>> = {
   },
   "the domain of organisation Org7 cannot change": (config) => {
     organizationOf(config, "Org7").domain = "org8.example.com";
+  },
+  "channel mychannel cannot be renamed": (config) => {
+    config["consortium:fabric"].channels = { mychanel: mychannelOf(config) };
   },
   "the port of node orderer0.example.com cannot change": (config) => {
     config["consortium:fabric"].ordering.orderers.orderer0 = { server: "s1", port: 6050 };

@@ -1,11 +1,13 @@
 import type { FabricSettings } from "../../config/fabric/schema.js";
-import { formatPath } from "../../config/findings.js";
-import { type Identity, memberIdentity, type PlannedIdentity } from "../identities.js";
+import { type Finding, formatPath } from "../../config/findings.js";
+import { type Identity, identityChanges, memberIdentity, type PlannedIdentity } from "../identities.js";
 import type { Plan } from "../model/plan.js";
+import { storedSteps } from "../model/state.js";
 import type { StoredResource } from "../model/stored-resource.js";
 import { nodeName } from "../names.js";
 import { clustersOf } from "./ordering/clusters.js";
 import { everyOrganization } from "./organizations.js";
+import type { PlannedChannel } from "./types.js";
 
 const inTwoUpdates = (what: string) =>
   `to replace it, add another ${what} and remove this one in two separate updates`;
@@ -65,4 +67,51 @@ export function storedOrganizations(state: readonly StoredResource[]): Identity[
     const traits = [`domain ${Object(outputs.subject).organization}`];
     return name === undefined ? [] : [{ id: `organisation ${name}`, fixed: {}, traits }];
   });
+}
+
+const channelIdentity = (name: string): Identity => ({
+  id: `channel ${name}`,
+  fixed: {},
+  traits: ["channel"],
+});
+
+const chaincodeIdentity = (channel: string, name: string): Identity => ({
+  id: `chaincode ${name} of channel ${channel}`,
+  fixed: {},
+  traits: [`chaincode of ${channel}`],
+});
+
+/**
+ * Errors for an update that removes one channel and adds another, or does so with a channel's chaincodes. Only joined
+ * channels and committed chaincodes count, so a name can still be corrected after an update that failed earlier.
+ */
+export function channelRenames(
+  channels: readonly PlannedChannel[],
+  state: readonly StoredResource[],
+): Finding[] {
+  type Spec = { readonly channel: string; readonly chaincode: { readonly name: string } };
+  const joined = new Set(storedSteps<Spec>(state, "join").map(({ spec }) => spec.channel));
+  const committed = storedSteps<Spec>(state, "commit-chaincode").map(({ spec }) =>
+    chaincodeIdentity(spec.channel, spec.chaincode.name),
+  );
+  return identityChanges(
+    [...[...joined].map(channelIdentity), ...committed],
+    channels.flatMap(({ name: channel, chaincodes }) => [
+      {
+        ...channelIdentity(channel),
+        path: formatPath(["fabric", "channels", channel]),
+        within: [],
+        reason: "another name creates a permanent, empty channel and deletes this one's chaincode containers",
+        instead: inTwoUpdates("channel"),
+      },
+      ...chaincodes.map(({ name }) => ({
+        ...chaincodeIdentity(channel, name),
+        path: formatPath(["fabric", "channels", channel, "chaincodes", name]),
+        within: [],
+        reason:
+          "another name commits a permanent definition with an empty state and deletes this one's containers",
+        instead: inTwoUpdates("chaincode"),
+      })),
+    ]),
+  );
 }

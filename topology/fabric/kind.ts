@@ -3,7 +3,7 @@ import { placedOn } from "../placed-on.js";
 import { approvedBuilds, replacedInPlace } from "./chaincode-port.js";
 import { engineRange } from "./engine-range.js";
 import { fabricFounding } from "./founding.js";
-import { fabricIdentities, storedOrganizations } from "./identities.js";
+import { channelRenames, fabricIdentities, storedOrganizations } from "./identities.js";
 import { imagesOf } from "./images.js";
 import { nameSpaces } from "./names.js";
 import { bftRules } from "./ordering/bft/quorum-rules.js";
@@ -41,8 +41,11 @@ export const fabricKind: NetworkKind = {
   identities: ({ fabric }, plan) => (fabric ? fabricIdentities(fabric, plan) : []),
   servingBuilds: approvedBuilds,
   storedIdentities: storedOrganizations,
-  unsafeChanges: ({ networks: { fabric } }, state) =>
-    replacedInPlace(fabric?.channels.flatMap(({ chaincodes }) => chaincodes) ?? [], state),
+  unsafeChanges({ networks: { fabric } }, state) {
+    const channels = fabric?.channels ?? [];
+    const chaincodes = channels.flatMap((channel) => channel.chaincodes);
+    return [...channelRenames(channels, state), ...replacedInPlace(chaincodes, state)];
+  },
   engines: ({ networks: { fabric } }) => fabric && engineRange(fabric.version, "service"),
   lifetime: ({ networks: { fabric } }) => fabric?.certificates,
   status: fabricStatus,
