@@ -122,6 +122,7 @@ export async function checkedStack(loaded: LoadedStack): Promise<CheckedStack> {
       stack,
       unsafe.map((one) => ({ ...one, path: locate(one.path, settings.inventory) })),
     );
+    warn(unsafe);
     const { credentials } = settings.images;
     return {
       plan,

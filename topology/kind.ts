@@ -103,7 +103,7 @@ export interface NetworkKind {
   storedIdentities?(state: readonly StoredResource[]): readonly Identity[];
   /** Short image IDs of the builds that were put into service, by image name. */
   servingBuilds?(state: readonly Partial<StoredResource>[]): Readonly<Record<string, string>>;
-  /** Errors for other changes that the deployed network cannot follow safely. */
+  /** Errors and warnings for other changes that the deployed network cannot follow safely. */
   unsafeChanges?(plan: Plan, state: readonly StoredResource[]): readonly Finding[];
   /** The needs that it states for one server as a whole, when its services have no rows of their own. */
   needs?(plan: Pick<Plan, "networks" | "services">, server: string): OwnNeeds | undefined;

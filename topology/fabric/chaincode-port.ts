@@ -22,7 +22,7 @@ export function chaincodePort({ port, sequence }: ChaincodeSettings, runs: objec
   return range.first + (Number.parseInt(sha256(JSON.stringify(runs)).slice(0, 8), 16) % range.count);
 }
 
-type Approval = Pick<PlannedChaincode, "channel" | "port" | "build" | "imageIds"> & {
+type Approval = Pick<PlannedChaincode, "channel" | "port" | "build" | "packageId" | "imageIds"> & {
   readonly chaincode: { readonly name: string };
 };
 
@@ -59,5 +59,36 @@ export function replacedInPlace(
       found: String(port),
       allowed: "a port that the serving version does not use",
       remedy: "if `port` is set, remove it or raise `sequence` by one; otherwise set it to a free port",
+    }));
+}
+
+/** Warnings for new builds of approved chaincodes that no `check` will call. */
+export function uncheckedBuilds(
+  chaincodes: readonly PlannedChaincode[],
+  state: readonly StoredResource[],
+): Finding[] {
+  const approvals = storedSteps<Approval>(state, "approve-chaincode");
+  return chaincodes
+    .filter(
+      ({ channel, name, build, packageId, check }) =>
+        !check &&
+        approvals.some(
+          ({ spec }) =>
+            spec.channel === channel &&
+            spec.chaincode.name === name &&
+            spec.build !== build &&
+            // Approvals of earlier releases have no `build`.
+            spec.packageId !== packageId,
+        ),
+    )
+    .map(({ channel, name }) => ({
+      path: `fabric.channels.${channel}.chaincodes.${name}.check`,
+      rule: "chaincode-unchecked",
+      severity: "warning",
+      message:
+        "the build changes and nothing calls it: if it listens but fails its calls, the update still succeeds and deletes the serving containers",
+      found: "nothing",
+      allowed: "a query that the chaincode must answer",
+      remedy: "set `check` to a query, e.g. { function: query, args: [A] }",
     }));
 }

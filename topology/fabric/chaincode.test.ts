@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { needsOf } from "../needs.js";
 import { planNetwork } from "../plan.js";
 import { settingsWith } from "../rules/testing/stack.js";
-import { replacedInPlace } from "./chaincode-port.js";
+import { replacedInPlace, uncheckedBuilds } from "./chaincode-port.js";
 import { hasFabric } from "./with-fabric.js";
 
 const reference = (digit: string) => `registry.example.com/mycc@sha256:${digit.repeat(64)}`;
@@ -116,4 +116,17 @@ test.each([
   const outputs = { create: "node steps/run.mjs approve-chaincode", environment };
   const next = planned({ port: 9999, ...changes }).chaincode;
   expect(replacedInPlace([next], [{ urn: "", type: "", name: "", outputs }])).toHaveLength(errors);
+});
+
+test.each([
+  { changes: { image: "other", check: undefined }, warnings: 1 },
+  { changes: { image: "other" }, warnings: 0 },
+  { changes: { memory: "1GiB", check: undefined }, warnings: 0 },
+  { changes: { check: undefined }, approval: { build: undefined }, warnings: 0 },
+])("a new build without a check is warned of: $changes", ({ changes, approval, warnings }) => {
+  const { chaincode } = planned();
+  const environment = { CONSORTIUM_STEP: JSON.stringify({ ...chaincode, chaincode, ...approval }) };
+  const outputs = { create: "node steps/run.mjs approve-chaincode", environment };
+  const state = [{ urn: "", type: "", name: "", outputs }];
+  expect(uncheckedBuilds([planned(changes).chaincode], state)).toHaveLength(warnings);
 });

@@ -1,6 +1,6 @@
 import type { NetworkKind } from "../kind.js";
 import { placedOn } from "../placed-on.js";
-import { approvedBuilds, replacedInPlace } from "./chaincode-port.js";
+import { approvedBuilds, replacedInPlace, uncheckedBuilds } from "./chaincode-port.js";
 import { engineRange } from "./engine-range.js";
 import { fabricFounding } from "./founding.js";
 import { channelRenames, fabricIdentities, storedOrganizations } from "./identities.js";
@@ -44,7 +44,11 @@ export const fabricKind: NetworkKind = {
   unsafeChanges({ networks: { fabric } }, state) {
     const channels = fabric?.channels ?? [];
     const chaincodes = channels.flatMap((channel) => channel.chaincodes);
-    return [...channelRenames(channels, state), ...replacedInPlace(chaincodes, state)];
+    return [
+      ...channelRenames(channels, state),
+      ...replacedInPlace(chaincodes, state),
+      ...uncheckedBuilds(chaincodes, state),
+    ];
   },
   engines: ({ networks: { fabric } }) => fabric && engineRange(fabric.version, "service"),
   lifetime: ({ networks: { fabric } }) => fabric?.certificates,
