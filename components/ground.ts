@@ -1,3 +1,4 @@
+import type * as command from "@pulumi/command";
 import type * as pulumi from "@pulumi/pulumi";
 import type { PodTemplate } from "../hosts/kubernetes/volume.js";
 import type { HostOrPod } from "../hosts/pod.js";
@@ -99,6 +100,8 @@ export interface Ground {
   templateOf?(service: PlannedService): PodTemplate;
   /** Creates a service that belongs to no quorum, with its data volumes. */
   service(service: PlannedService, place: ServiceSurroundings): Running;
+  /** Records a deployed service's ready gate, so that its Docker network is replaced one server at a time. Absent on a cluster. */
+  recordGate?(service: PlannedService, gate: command.local.Command): void;
   /** `host:port` at which applications dial services, by name, where that is not their own address. */
   readonly outside: pulumi.Output<Readonly<Record<string, string>>>;
   /**

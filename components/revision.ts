@@ -1,3 +1,4 @@
+import type * as command from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
 import { messageOf } from "../hosts/ssh/errors.js";
 import { stepServer } from "../steps/gates/member.js";
@@ -102,6 +103,12 @@ export function revision(
 export async function onlyAfter(output: pulumi.Output<string>): Promise<pulumi.Resource[]> {
   if ((await withoutDependency(output)) === undefined && !pulumi.runtime.isDryRun())
     throw new pulumi.RunError("the update stops because an earlier step failed or was not targeted");
+  return [];
+}
+
+/** {@link onlyAfter} for several steps. */
+export async function onlyAfterAll(steps: readonly command.local.Command[]): Promise<pulumi.Resource[]> {
+  await Promise.all(steps.map(({ stdout }) => onlyAfter(stdout)));
   return [];
 }
 

@@ -4,7 +4,9 @@ import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
 import { registryAddress } from "../../topology/images/registry.js";
 import type { PlannedQuorum } from "../../topology/model/quorum.js";
+import type { PlannedBridge } from "../../topology/model/server.js";
 import type { PlannedService } from "../../topology/model/service.js";
+import { byName } from "../../topology/names.js";
 import { leafLifetime } from "../../topology/networks.js";
 import type { Ground, GroundArgs, QuorumSurroundings, ServiceSurroundings, StateParent } from "../ground.js";
 import { Images } from "../images/images.js";
@@ -14,7 +16,8 @@ import { refuseReplacement } from "../previous-state.js";
 import type { Companion } from "../quorum/companion.js";
 import type { Running } from "../quorum/member.js";
 import { Quorum } from "../quorum/quorum.js";
-import { bridge } from "../server/bridge.js";
+import { onlyAfterAll } from "../revision.js";
+import { bridge, changesSubnet } from "../server/bridge.js";
 import { preflight } from "../server/preflight.js";
 import { type RegistryLogin, Server } from "../server/server.js";
 import { teardown } from "../server/teardown.js";
@@ -44,6 +47,7 @@ export class DockerGround implements Ground {
   readonly #servers: ReadonlyMap<string, Server>;
   readonly #bridges: ReadonlyMap<string, docker.Network>;
   readonly #previous: GroundArgs["stack"]["previous"];
+  readonly #gates = new Map<PlannedService, command.local.Command>();
 
   constructor({ stack, founded, revision }: GroundArgs, place: StateParent) {
     this.#previous = stack.previous;
@@ -111,7 +115,7 @@ export class DockerGround implements Ground {
     this.#bridges = new Map(
       (plan.bridges ?? []).map((planned) => [
         bridgeKey(planned.server, planned.name),
-        bridge(planned, network, this.server(planned.server), { dependsOn: [this.end] }),
+        bridge(planned, network, this.server(planned.server), { dependsOn: this.#beforeBridge(planned) }),
       ]),
     );
     this.#images = new Images(
@@ -141,6 +145,10 @@ export class DockerGround implements Ground {
   service(service: PlannedService, place: ServiceSurroundings): Running {
     const resource = this.#create(service, this.#describe(service, place.material), place);
     return { resource, id: resource.id };
+  }
+
+  recordGate(service: PlannedService, gate: command.local.Command): void {
+    this.#gates.set(service, gate);
   }
 
   quorum(type: string, quorum: PlannedQuorum, place: QuorumSurroundings): Quorum {
@@ -216,6 +224,19 @@ export class DockerGround implements Ground {
       dependsOn: waitsFor,
       ...(hooks ? { hooks } : {}),
     });
+  }
+
+  /** Replacing a Docker network deletes its containers first, so a new subnet waits for those on the earlier servers. */
+  async #beforeBridge(planned: PlannedBridge): Promise<pulumi.Resource[]> {
+    if (changesSubnet(planned, this.#previous)) {
+      // The gates are recorded after this constructor, in the same synchronous run.
+      await Promise.resolve();
+      const earlier = [...this.#gates].filter(
+        ([service]) => service.bridge?.network === planned.name && byName(service.server, planned.server) < 0,
+      );
+      await onlyAfterAll(earlier.map(([, gate]) => gate));
+    }
+    return [this.end];
   }
 
   #bridgeOf({ name, server, bridge: planned }: PlannedService): docker.Network | undefined {

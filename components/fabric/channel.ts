@@ -2,13 +2,15 @@ import type * as command from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
 import type { AnchorsSpec, ManagedSpec } from "../../steps/fabric/specs.js";
 import { type AnchorRevisions, nextAnchorRevisions } from "../../topology/fabric/managed.js";
-import type { PlannedChannel } from "../../topology/fabric/types.js";
+import type { PlannedChaincode, PlannedChannel } from "../../topology/fabric/types.js";
 import type { PlanWithFabric } from "../../topology/fabric/with-fabric.js";
+import { byName } from "../../topology/names.js";
 import type { Ground } from "../ground.js";
+import { onlyAfterAll } from "../revision.js";
 import { serviceReady } from "../service/ready.js";
 import { step } from "../step.js";
 import { actingOn, adminOf, type ChannelOrganization } from "./act.js";
-import { commitChaincode, peersOf } from "./chaincode.js";
+import { commitChaincode, peersOf, type ServedChaincode } from "./chaincode.js";
 import { channelConfiguration, lastRun, type OrderingService } from "./channel-configuration.js";
 import type { Organization } from "./organization.js";
 import { fabricNode } from "./places.js";
@@ -36,7 +38,7 @@ export class Channel extends pulumi.ComponentResource {
 
   constructor(name: string, args: ChannelArgs, opts: { readonly parent: pulumi.Resource }) {
     super("consortium:fabric:Channel", name, {}, opts);
-    const { plan, channel, organizations, ground } = args;
+    const { plan, channel, organizations } = args;
     const [founder] = organizations;
     if (!founder) throw new Error(`channel ${channel.name} has no organisation`);
     const act = actingOn(channel.name, this);
@@ -108,18 +110,7 @@ export class Channel extends pulumi.ComponentResource {
     }
 
     const committed = channel.chaincodes.map((chaincode) => {
-      const served = plan.services
-        .filter(({ name: service }) => chaincode.services.includes(service))
-        .map((service) => {
-          const container = ground.service(service, {
-            material: new Map(),
-            parent: this,
-            movedFrom: opts.parent,
-            after: [],
-          });
-          const ready = serviceReady(service, ground.server(service.server), container, { parent: this });
-          return { owner: service.owner, ready };
-        });
+      const served = chaincodeContainers(chaincode, args, { parent: this, movedFrom: opts.parent });
       return commitChaincode(chaincode, members, served, act);
     });
 
@@ -144,6 +135,34 @@ export class Channel extends pulumi.ComponentResource {
     );
     this.registerOutputs({});
   }
+}
+
+/**
+ * A chaincode's containers with their ready gates. New ones start in parallel. One that has been ready before changes only
+ * after its organisation's earlier ones are ready. The order is by server, like that of their Docker networks.
+ */
+function chaincodeContainers(
+  chaincode: PlannedChaincode,
+  { plan, ground, ordering: { previous } }: ChannelArgs,
+  { parent, movedFrom }: { readonly parent: pulumi.Resource; readonly movedFrom: pulumi.Resource },
+): ServedChaincode[] {
+  const deployed: { readonly owner: string | undefined; readonly ready: command.local.Command }[] = [];
+  return plan.services
+    .filter(({ name }) => chaincode.services.includes(name))
+    .sort((a, b) => byName(a.server, b.server))
+    .map((service) => {
+      const { name, owner, server } = service;
+      const isDeployed = previous.some((one) => one.name === `${name}-ready`);
+      const earlier = isDeployed ? deployed.filter((one) => one.owner === owner) : [];
+      const after = onlyAfterAll(earlier.map(({ ready }) => ready));
+      const container = ground.service(service, { material: new Map(), parent, movedFrom, after });
+      const ready = serviceReady(service, ground.server(server), container, { parent });
+      if (isDeployed) {
+        deployed.push({ owner, ready });
+        ground.recordGate?.(service, ready);
+      }
+      return { owner, ready };
+    });
 }
 
 /** Those of an organisation's anchor peers that join the channel. */

@@ -2,8 +2,17 @@ import * as docker from "@pulumi/docker";
 import type * as pulumi from "@pulumi/pulumi";
 import { gatewayOf } from "../../topology/ipv4.js";
 import type { PlannedBridge } from "../../topology/model/server.js";
+import type { StoredResource } from "../../topology/model/stored-resource.js";
 import type { NetworkIdentity } from "../network-identity.js";
 import type { Server } from "./server.js";
+
+const resourceName = ({ name, server }: PlannedBridge) => `${name}-on-${server}`;
+
+/** Whether the state has this Docker network with another subnet. */
+export function changesSubnet(planned: PlannedBridge, state: readonly StoredResource[]): boolean {
+  const stored = state.find(({ name }) => name === resourceName(planned));
+  return stored !== undefined && !JSON.stringify(stored.outputs).includes(`"${planned.subnet}"`);
+}
 
 /**
  * A Docker bridge network on one server. None of its settings can change in place, and Docker does not remove a network
@@ -17,7 +26,7 @@ export function bridge(
   opts: Pick<pulumi.CustomResourceOptions, "dependsOn">,
 ): docker.Network {
   return new docker.Network(
-    `${planned.name}-on-${planned.server}`,
+    resourceName(planned),
     {
       name: planned.name,
       driver: "bridge",

@@ -60,13 +60,33 @@ const interruptedApproval: Episode = {
   },
 };
 
+const subnetChanged: Episode = {
+  title: "the chaincodes' subnet changes, one server at a time",
+  // An organisation with one peer has no spare.
+  interrupts: true,
+  async run({ bed, findings }) {
+    await bed.change((config) => {
+      config["consortium:fabric"].chaincodeSubnet = "172.29.254.0/24";
+    });
+    const { text } = await bed.up();
+    const ready = text.search(/mycc-\S+-ready updated/);
+    findings.expect(
+      ready >= 0 && ready < text.search(/-chaincode-on-s2 delet/),
+      "the second server's network was deleted before the first one's chaincode was ready",
+    );
+  },
+};
+
 const badChaincode = {
   title: "a chaincode build exits at start and is reverted",
   holds: "no call fails, the rollback succeeds, and the next update has no changes",
 };
 
 export const revertScenarios: readonly Trial[] = [
-  inEpisodes({ ...badChaincode, name: "chaincode-reverted", bed: "small" }, [crashingBuild("mycc")]),
+  inEpisodes({ ...badChaincode, name: "chaincode-reverted", bed: "small" }, [
+    crashingBuild("mycc"),
+    subnetChanged,
+  ]),
   inEpisodes(
     {
       name: "images-reverted",

@@ -1,0 +1,34 @@
+import { beforeAll, expect, test, vi } from "vitest";
+import { type Registration, runProgram } from "./program.js";
+import { referencedStack } from "./stack.js";
+
+// Org1's peer is on p1, Org5's are on p2 and p3. Only the Docker network on p2 has another subnet.
+vi.mock("../../components/previous-state.js", async (original) => ({
+  ...(await original<object>()),
+  previousState: async () =>
+    [
+      { name: "mycc-mychannel-peer0.org1.example.com-ready" },
+      { name: "mycc-mychannel-foo27.org5.example.com-ready" },
+      { name: "mycc-mychannel-bar.org5.example.com-ready" },
+      { name: "test-chaincode-on-p2", outputs: { ipamConfigs: [{ subnet: "172.28.0.0/24" }] } },
+    ].map((one) => ({ urn: one.name, type: "", outputs: {}, ...one })),
+}));
+
+const order: string[] = [];
+let all: Registration[] = [];
+beforeAll(async () => {
+  const push = all.push.bind(all);
+  all.push = (one: Registration) => {
+    order.push(one.name);
+    return push(one);
+  };
+  all = await runProgram("test", referencedStack(), {}, all);
+}, 120_000);
+
+test.each([
+  ["mycc-mychannel-foo27.org5.example.com-ready", "test-mycc-mychannel-bar.org5.example.com"],
+  ["mycc-mychannel-peer0.org1.example.com-ready", "test-chaincode-on-p2"],
+])("%s passes before %s changes, without a dependency that a targeted destroy would follow", (gate, next) => {
+  expect(order.filter((name) => name === gate || name === next)).toEqual([gate, next]);
+  expect(all.find(({ name }) => name === next)?.dependsOn).not.toContain(gate);
+});
