@@ -19,9 +19,9 @@ Stops containers in the reverse of the order in which they start: of WeFe websit
 services, data; of FISCO BCOS console, nodes; of Fabric chaincode, peers, CouchDB, orderers, Kafka, ZooKeeper; at last the
 registry; each with its own stop time. The containers stay, stopped, with their data. They do not come back by
 themselves, also not when a server is started again: ./consortium start starts them. It refuses when a quorum would not
-go on without them (a ZooKeeper majority, Kafka's copies in sync, another orderer, another peer of the organisation, as
-many connected sealers of a chain as must agree on a block) unless --force is given. A peer stops with its CouchDB. For
-the whole network use ./consortium hibernate, which records what wake proves.
+go on without them (a ZooKeeper majority, Kafka's copies in sync, another orderer, another peer of the organisation with
+each chaincode, as many connected sealers of a chain as must agree on a block) unless --force is given. A peer stops with
+its CouchDB. For the whole network use ./consortium hibernate, which records what wake proves.
 ${selectionHelp}
 
 Examples:
@@ -117,14 +117,19 @@ export const stop: Verb = {
 
 /** What each quorum loses when these services stop. */
 async function lossesOf(waves: readonly Wave[], site: Site): Promise<string[]> {
+  const stopping = waves.flatMap(({ services }) => services);
   const losses = await Promise.all(
-    waves.flatMap(({ quorums }) =>
-      quorums.map(async ({ quorum, members }) => {
-        const asked = watched(quorum, site);
-        const health = await observeBeforeStop(asked, members, () => observe(asked, site.reach));
-        return lossOfStopping(asked, health, members).map((loss) => `${quorum.name}: ${loss}`);
-      }),
-    ),
+    site.plan.quorums.map(async (quorum) => {
+      const names = quorum.members.map(({ name }) => name);
+      const members = names.filter((name) => stopping.some((one) => one.name === name));
+      if (members.length === 0 && !stopping.some(({ belongsTo = "" }) => names.includes(belongsTo)))
+        return [];
+      const asked = watched(quorum, site);
+      const health = await observeBeforeStop(asked, members, () => observe(asked, site.reach));
+      const guests = health.rules.lossWithoutGuests?.(stopping, asked, health) ?? [];
+      const lost = new Set([...lossOfStopping(asked, health, members), ...guests]);
+      return [...lost].map((loss) => `${quorum.name}: ${loss}`);
+    }),
   );
   return losses.flat();
 }

@@ -1,4 +1,5 @@
 import type { ContainerState } from "../../hosts/docker/container-state.js";
+import type { PlannedService } from "../model/service.js";
 
 /** A member as the rules know it. */
 export interface Member {
@@ -117,6 +118,12 @@ export interface QuorumRules<A extends Answer = Answer> {
   degraded?(quorum: Quorum, health: Health<A>): readonly string[];
   /** What the quorum loses while these members, which are up now, are away. */
   lossWithout(away: readonly string[], walk: Walk<A>): Loss;
+  /** What it loses if these services stop, where some work for its members, such as chaincodes. */
+  lossWithoutGuests?(
+    stopping: readonly PlannedService[],
+    quorum: Quorum,
+    health: Health<A>,
+  ): readonly string[];
   /** What keeps a member that is up from counting as back. @param target heights that it must reach, by ledger */
   notBack(quorum: Quorum, member: Member, health: Health<A>, target: Heights): readonly Unmet[];
   /** What keeps a quorum whose members are all up from being whole, e.g. copies that are not in sync. */

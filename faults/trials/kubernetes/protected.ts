@@ -18,6 +18,7 @@ const chaincodeStopped: Episode = {
     const { stack } = stage.bed;
     await stack.consortium("stop", "mycc-*-bar.org5.example.com", "--yes");
     await expectFailure(stage, `restart ${peer} --yes`, "./consortium start 'role:chaincode'");
+    await expectFailure(stage, `stop mycc-*-${peer} --yes`, "no other peer serves chaincode mycc");
     await stack.consortium("start", "role:chaincode");
     await stack.consortium("restart", peer, "--dry-run");
   },

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import type { PlannedService } from "../../model/service.js";
 import { mayRestart } from "../../quorum/may-restart.js";
 import { quorumOf, running } from "../../quorum/testing.js";
 import { type PeerAnswer, peerRules } from "./ledgers.js";
@@ -29,4 +30,22 @@ test("a peer that has joined no channel is no spare, and may itself be stopped",
   const members = { 1: peer(["cc_1:a"]), 2: peer(["-cc_1:a"]), 3: { ...peer(["cc_1:a"]), heights: {} } };
   const allowed = (name: string) => mayRestart(quorumOf(3), { rules: peerRules, members }, [name]).ok;
   expect([allowed("1"), allowed("3")]).toEqual([false, true]);
+});
+
+test.each([
+  ["one of two", ["cc-1"], "cc_1:a", []],
+  ["both", ["cc-1", "cc-2"], "cc_1:a", ["no other peer serves chaincode cc"]],
+  ["one, and the other's peer", ["cc-1", "2"], "cc_1:a", ["no other peer serves chaincode cc"]],
+  ["the last that serves", ["cc-1"], "-cc_1:a", ["no other peer serves chaincode cc"]],
+  ["a broken one", ["cc-2"], "-cc_1:a", []],
+])("stopping chaincode containers: %s", (_, names, second, losses) => {
+  const stopping = names.map((name) => ({
+    name,
+    belongsTo: name.split("-")[1],
+    env: { CHAINCODE_ID: "cc_1:a" },
+  }));
+  const health = { rules: peerRules, members: { 1: peer(["cc_1:a"]), 2: peer([second]) } };
+  expect(peerRules.lossWithoutGuests?.(stopping as unknown as PlannedService[], quorumOf(2), health)).toEqual(
+    losses,
+  );
 });

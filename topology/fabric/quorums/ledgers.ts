@@ -85,6 +85,22 @@ export const peerRules: QuorumRules<PeerAnswer> = {
   ...anyServes("peer"),
   lossWithout: (away, walk) =>
     left(walk, away).length > 0 ? chaincodeLoss(away, walk) : anyServes("peer").lossWithout(away, walk),
+  lossWithoutGuests(stopping, { members }, health) {
+    const up = members.filter((member) => isUp(member, health)).map(({ name }) => name);
+    const chosenAt = (peer: string) =>
+      stopping.flatMap(({ belongsTo, env }) => (belongsTo === peer ? (env.CHAINCODE_ID ?? []) : []));
+    return [...new Set(up.flatMap(chosenAt))].flatMap((id) => {
+      const serving = up.filter((peer) =>
+        health.members[peer]?.chaincodes?.some(({ packageId, ready }) => ready && packageId === id),
+      );
+      const remaining = serving.filter(
+        (peer) => !chosenAt(peer).includes(id) && !stopping.some(({ name }) => name === peer),
+      );
+      return serving.length > 0 && remaining.length === 0
+        ? [`no other peer serves chaincode ${chaincodeName(id)}`]
+        : [];
+    });
+  },
   notBack(quorum, { name }, health, target) {
     const heights = heightsOf(health, name);
     const joined = Object.entries(target).filter(([channel]) => channel in heights);
