@@ -55,6 +55,31 @@ test("an orderer that has just lost its leader is no reason to give up", async (
   expect(got).toEqual(["orderer0", "orderer1", "orderer2"]);
 });
 
+test.each([
+  { first: "lacks the channel", answer: { status: "BAD_REQUEST", info: "channel does not exist" } },
+  { first: "accepts the update and drops it", answer: undefined },
+])(
+  "on Raft the next orderer gets an update when the first $first",
+  { timeout: 20_000 },
+  async ({ answer }) => {
+    vi.spyOn(OrdererClient.prototype, "update").mockImplementation(async function (this: OrdererClient) {
+      got.push(this.orderer.name);
+      if (this.orderer.name === "orderer0") return answer;
+      block = withSequence(block, 1);
+      return undefined;
+    });
+    await changeBatch(raftChannel);
+    expect(got).toEqual(["orderer0", "orderer1"]);
+  },
+);
+
+test("an update fails once every orderer has refused it", async () => {
+  vi.spyOn(OrdererClient.prototype, "update").mockResolvedValue({ status: "BAD_REQUEST", info: "no" });
+  await expect(changeBatch(raftChannel)).rejects.toThrow(
+    "refuse it: orderer0: no; orderer1: no; orderer2: no",
+  );
+});
+
 test("nobody waits for a new orderer, which gets no blocks before its organisation is in the channel", async () => {
   let asked = 0;
   vi.spyOn(Participation.prototype, "channel").mockImplementation(async () => {
@@ -101,7 +126,7 @@ function orderersOf(): ChannelOrderers {
     (name) => ({ name, host: name, organization: "OrdererOrg", admin: {} }) as ChannelOrderer,
   );
   return new ChannelOrderers(
-    { channel: "mychannel", orderers, deadlineSeconds: 5 },
+    { channel: "mychannel", orderers, deadlineSeconds: 15 },
     { sender, admins: [sender, ...others], clients: { OrdererOrg: {} as TlsClient } },
     {} as Reach,
   );

@@ -20,8 +20,11 @@ import { type MissingOrderer, ordererJoin } from "./join-action.js";
 import { OrdererClient } from "./orderer-client.js";
 import { adminPortOf, type ChannelAtOrderer, type Participation } from "./participation.js";
 import type { ChannelOrderer, ConfigureChannelSecrets, ConfigureChannelSpec } from "./specs.js";
-import { throughOrderers } from "./through-orderers.js";
+import { passes } from "./through-orderers.js";
 import { Deadline, until } from "./wait.js";
+
+/** How long an accepted update may take to reach a block before the next orderer gets it. */
+const resendMs = 5000;
 
 /** The orderers of one channel. Every update is built on a verified configuration and authorised before it is signed. */
 export class ChannelOrderers {
@@ -155,22 +158,50 @@ export class ChannelOrderers {
     const { update, signers } = this.authorize(present, change);
     if (consenter !== undefined) await this.#untilCaughtUp(consenter);
     const signatures = signers.map((admin) => configSignature(update, admin, randomBytes(24)));
-    const envelope = updateEnvelope(update, signatures);
-    const send = async (client: OrdererClient) => (await client.update(this.#channel, envelope)) ?? "taken";
-    const clients = this.#consenters.map((orderer) => this.#clientOf(orderer));
-    const how = { deadline: this.#deadline, what: `take a change (${this.#channel})` };
-    const answer = await throughOrderers<"taken">(clients, how, send);
-    // Somebody else changed the channel first: the next look shows what is left to do.
-    if (answer !== "taken" && !/currently at version/.test(answer.info))
-      throw new Error(`${this.#channel}: ${what}. The orderers refuse it: ${answer.info || answer.status}`);
-    // On BFT an orderer may keep it to itself; one that has just come back does. The others take it once, however often it comes.
-    if (consensusTypeIn(present).getType() === "BFT") await Promise.allSettled(clients.map(send));
-    await until(this.#deadline, `${this.#channel}: ${what}`, async () => {
-      const now = configOf(await this.configBlock()).config.getSequence();
-      return now > config.getSequence() ? { done: true } : { instead: "it is not in a block yet" };
-    });
+    await this.#submit(config, what, updateEnvelope(update, signatures));
     if (consenter !== undefined) this.#added.push(consenter);
     for (const added of this.#added) await this.#untilFollowing(added);
+  }
+
+  /**
+   * Sends an update to one orderer after the other until it is in a block: one may lack the channel, or accept the update and
+   * drop it. A duplicate is harmless, because its read and write sets no longer match the configuration.
+   */
+  async #submit(config: common.Config, what: string, envelope: common.ConfigUpdateEnvelope): Promise<void> {
+    const clients = this.#consenters.map((orderer) => this.#clientOf(orderer));
+    const send = (client: OrdererClient) => client.update(this.#channel, envelope);
+    const root = config.getChannelGroup();
+    const answers = new Map<OrdererClient, string>();
+    const refusing = new Set<OrdererClient>();
+    const summary = () => [...answers].map(([{ orderer }, text]) => `${orderer.name}: ${text}`).join("; ");
+    let turn = 0;
+    let acceptedAt: number | undefined;
+    await until(this.#deadline, `${this.#channel}: ${what}`, async () => {
+      if (acceptedAt !== undefined) {
+        if (configOf(await this.configBlock()).config.getSequence() > config.getSequence())
+          return { done: true };
+        if (Date.now() - acceptedAt < resendMs) return { instead: summary() };
+      }
+      const client = clients[turn++ % clients.length];
+      if (!client) throw new Error(`${this.#channel} has no orderer`);
+      const refusal = await send(client).catch((error: unknown) => ({
+        status: "SERVICE_UNAVAILABLE",
+        info: shortReason(error),
+      }));
+      // "Currently at version": somebody else changed the channel first, and the caller reads it again.
+      if (!refusal || /currently at version/.test(refusal.info)) {
+        answers.set(client, "accepted, but it is not in a block yet");
+        // On BFT even a correct orderer that has just restarted may not forward it.
+        if (root && consensusTypeIn(root).getType() === "BFT") await Promise.allSettled(clients.map(send));
+        acceptedAt = Date.now();
+      } else {
+        answers.set(client, refusal.info || refusal.status);
+        if (!passes(refusal)) refusing.add(client);
+        if (refusing.size === clients.length && acceptedAt === undefined)
+          throw new Error(`${this.#channel}: ${what}. The orderers refuse it: ${summary()}`);
+      }
+      return { instead: summary() };
+    });
   }
 
   /** Waits until a new consenter follows the others. */

@@ -36,6 +36,6 @@ export function throughOrderers<T extends Uint8Array | "taken">(
  * Whether an orderer may answer otherwise in a moment. One that has just lost its leader counts no consenter as alive, and
  * takes no change of them before a new leader has told it the number.
  */
-function passes({ status, info }: OrdererRefusal): boolean {
+export function passes({ status, info }: OrdererRefusal): boolean {
   return status === "SERVICE_UNAVAILABLE" || info.includes("configuration will result in quorum loss");
 }
