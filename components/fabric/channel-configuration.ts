@@ -2,6 +2,7 @@ import * as pulumi from "@pulumi/pulumi";
 import type { ChannelOrderer, ConfigureChannelSpec, ManagedSpec } from "../../steps/fabric/specs.js";
 import { gateMember } from "../../steps/gates/member.js";
 import { channelRoot, settingsOf } from "../../topology/fabric/blocks/index.js";
+import { hashPrintedBy, recordedGenesisHash } from "../../topology/fabric/known-channels.js";
 import {
   type AnchorRevisions,
   type Applied,
@@ -98,7 +99,13 @@ export function channelConfiguration(
     `${channel}-genesis-hash`,
     {
       step: "genesis-hash",
-      spec: { channel, created: created && hashIn(created), orderers, deadlineSeconds: adminDeadlineSeconds },
+      spec: {
+        channel,
+        created: created && hashIn(created),
+        recorded: hashToKeep(args),
+        orderers,
+        deadlineSeconds: adminDeadlineSeconds,
+      },
       secrets: { sender: adminOf(owner.pki) },
     },
     { parent, dependsOn: [ordering.formed], ignoreChanges: [...frozen.ignoreChanges, "stdin"] },
@@ -149,6 +156,14 @@ export function channelConfiguration(
     { parent, dependsOn, hooks },
   );
   return { configured, genesisHash };
+}
+
+/** Undefined once the step `genesis-hash` exists: it then runs only with `--replace`, which accepts another block. */
+function hashToKeep({ channel, kind, ordering: { previous } }: ChannelConfigurationArgs): string | undefined {
+  if (hashPrintedBy(previous, `${channel}-genesis-hash`) !== undefined) return undefined;
+  return kind === "system"
+    ? hashPrintedBy(previous, "fabric-genesis")
+    : recordedGenesisHash(previous, channel);
 }
 
 function hashIn(result: pulumi.Output<string>): pulumi.Output<string> {

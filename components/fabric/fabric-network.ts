@@ -2,6 +2,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { ledgerVolumes } from "../../steps/fabric/ledger-volumes.js";
 import { fabricFounding } from "../../topology/fabric/founding.js";
 import type { FabricFounding } from "../../topology/fabric/founding-record.js";
+import { formerChannels, formerChannelsName } from "../../topology/fabric/known-channels.js";
 import { material } from "../../topology/fabric/material.js";
 import { kafkaQuorum } from "../../topology/fabric/ordering/kafka/brokers.js";
 import { zookeeperQuorum } from "../../topology/fabric/ordering/kafka/zookeeper.js";
@@ -169,7 +170,8 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
     const signers = [...this.#organizations.values()];
     if (ordering.consensus.type !== "kafka") removeSystemChannel(plan, ordered, signers, ground, this);
     // New channels take the ordering service and their organisations from the system channel.
-    const before =
+    const genesisHashes = new Map<string, pulumi.Output<string>>();
+    const system =
       ordering.consensus.type === "kafka"
         ? channelConfiguration(
             {
@@ -184,9 +186,9 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
               after: Promise.resolve([]),
             },
             this,
-          ).configured
-        : ordered.formed;
-    const genesisHashes = new Map<string, pulumi.Output<string>>();
+          )
+        : undefined;
+    const before = system?.configured ?? ordered.formed;
     const updated = [before, ...members.map(({ running }) => running.formed)];
     for (const channel of channels) {
       const { genesisHash, smoke } = new Channel(
@@ -208,7 +210,21 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
       genesisHashes.set(channel.name, genesisHash);
       updated.push(smoke);
     }
-    publishCrls(plan, signers, ground, { parent: this, dependsOn: updated });
+    const former = formerChannels(plan, this.#previous);
+    if (Object.keys(former).length > 0)
+      new pulumi.Stash(
+        formerChannelsName,
+        { input: former },
+        { parent: this, protect: plan.data === "keep" },
+      );
+    const allHashes = {
+      ...Object.fromEntries(Object.entries(former).map(([name, { genesisHash }]) => [name, genesisHash])),
+      ...Object.fromEntries(genesisHashes),
+      ...(ordering.consensus.type === "kafka"
+        ? { [ordering.consensus.systemChannel]: system?.genesisHash }
+        : {}),
+    };
+    publishCrls(plan, signers, ground, allHashes, { parent: this, dependsOn: updated });
     this.registerOutputs({});
     return fabricOutputs(
       plan,

@@ -1,3 +1,4 @@
+import { checkFormerChannels } from "../../topology/fabric/known-channels.js";
 import { issuedIn } from "../../topology/fabric/pki/issued.js";
 import { reconcileRevocations } from "../../topology/fabric/pki/revocation.js";
 import { hasFabric } from "../../topology/fabric/with-fabric.js";
@@ -7,8 +8,11 @@ import { FabricNetwork } from "./fabric-network.js";
 /** Hyperledger Fabric. */
 export const fabricComponents: KindComponents = {
   key: "fabric",
-  reconcile: (plan, previous) =>
-    hasFabric(plan) ? reconcileRevocations(plan, issuedIn(previous)) : { plan, findings: [] },
+  reconcile(plan, previous) {
+    if (!hasFabric(plan)) return { plan, findings: [] };
+    const reconciled = reconcileRevocations(plan, issuedIn(previous));
+    return { ...reconciled, findings: [...reconciled.findings, ...checkFormerChannels(plan, previous)] };
+  },
   make: (plan, parent, previous) =>
     hasFabric(plan) ? new FabricNetwork("fabric", plan, previous, parent && { parent }) : undefined,
   holdsGround: true,

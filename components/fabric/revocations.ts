@@ -14,6 +14,7 @@ export function publishCrls(
   plan: PlanWithFabric,
   organizations: readonly Organization[],
   ground: Ground,
+  genesisHashes: Readonly<Record<string, pulumi.Input<string> | undefined>>,
   opts: pulumi.CustomResourceOptions,
 ): void {
   const { revoked, channels, ordering } = plan.networks.fabric;
@@ -25,6 +26,7 @@ export function publishCrls(
     quorum: watchedQuorum(plan, quorum),
     orderers: dialledOrderers(plan, organizations, ground),
     managed: [...system, ...channels.map(({ name }) => name)],
+    genesisHashes,
     organizations: organizations.filter(({ pki }) => pki.crls).map(({ pki }) => describedBundle(pki)),
     serials: revoked.flatMap(({ serials }) => serials),
     deadlineSeconds: adminDeadlineSeconds,

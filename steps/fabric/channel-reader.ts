@@ -85,6 +85,19 @@ export class ChannelReader {
     });
   }
 
+  /** The hash of block 0 that independent orderers agree on; undefined when they run on too few servers. @throws WaitedInVain */
+  async witnessedGenesisHash(): Promise<string | undefined> {
+    if (serverCount(this.#clients) < this.#witnesses) return undefined;
+    return until(
+      this.#deadline,
+      `the orderers to agree on the genesis block of ${this.#channel}`,
+      async () => {
+        const { agreed, summary } = await this.#askAll((client) => client.block(this.#channel, 0));
+        return agreed?.number === 0 ? { done: agreed.hash } : { instead: summary };
+      },
+    );
+  }
+
   /**
    * The newest configuration block; undefined when the orderers do not have the channel.
    * @throws WaitedInVain, or Error when a sole orderer delivers a forged one

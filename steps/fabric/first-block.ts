@@ -36,16 +36,21 @@ export interface GenesisHashSpec extends Omit<FirstBlockSpec, "genesis"> {
   readonly channel: string;
   /** Hash of the block that the stack created. A channel that returns to the stack file keeps its older one. */
   readonly created?: string;
+  /** The hash in the state before this run. Only independent orderers that agree on another one override it. */
+  readonly recorded?: string;
 }
 
 export const genesisHash: Step<GenesisHashSpec, Pick<ConfigureChannelSecrets, "sender">> = {
-  run: ({ channel, created, orderers, deadlineSeconds }, { sender }) =>
+  run: ({ channel, created, recorded, orderers, deadlineSeconds }, { sender }) =>
     Links.during(async (links) => {
       const clients = orderers.map((orderer) => new OrdererClient(orderer, sender, reachOver(links)));
-      const block = await new ChannelReader({ channel }, clients, new Deadline(deadlineSeconds)).genesisBlock(
-        created,
-      );
+      const reader = new ChannelReader({ channel }, clients, new Deadline(deadlineSeconds));
+      const block = await reader.genesisBlock(recorded ?? created);
       const hash = block ? readBlock(block).hash : created;
+      if (block && recorded !== undefined) {
+        // The channel's update then refuses the block. Its remedy replaces this step, which must exist for that.
+        if (hash === recorded || hash !== (await reader.witnessedGenesisHash())) return { hash: recorded };
+      }
       if (hash === undefined) throw new Error(`channel ${channel} is not on the orderers`);
       if (created !== undefined && hash !== created)
         process.stderr.write(

@@ -1,4 +1,5 @@
 import { Links } from "../../hosts/links.js";
+import type { Reach } from "../../hosts/reach.js";
 import { reachOver } from "../../hosts/reach-over.js";
 import { messageOf } from "../../hosts/ssh/errors.js";
 import { configOf } from "../../topology/fabric/blocks/index.js";
@@ -9,20 +10,25 @@ import { waitForHealth } from "../gates/wait-for-health.js";
 import type { WatchedQuorum } from "../specs.js";
 import type { Step } from "../step.js";
 import { ChannelOrderers } from "./channel-orderers.js";
+import { ChannelReader } from "./channel-reader.js";
 import { ordererAsker } from "./ledger.js";
+import { OrdererClient } from "./orderer-client.js";
 import type { ConfigureChannelSecrets, ConfigureChannelSpec } from "./specs.js";
+import { Deadline } from "./wait.js";
 
 export interface PublishCrlsSpec extends Pick<ConfigureChannelSpec, "orderers" | "deadlineSeconds"> {
   /** The same orderers, which report their channels. */
   readonly quorum: WatchedQuorum;
-  /** Channels of the stack file. They have the CRLs already. */
+  /** Channels of the stack file. Their own updates cover only the organisations that the file lists for them. */
   readonly managed: readonly string[];
+  /** Hashes of block 0 by channel, also of channels that left the stack file. */
+  readonly genesisHashes: Readonly<Record<string, string | undefined>>;
   readonly organizations: readonly PublicOrganization[];
   /** All revoked serial numbers. Once this step has succeeded, `certs list` shows them as revoked. */
   readonly serials: readonly string[];
 }
 
-/** The last step of a revocation: adds the CRLs to channels that were removed from the stack file or created by hand. */
+/** The last step of a revocation: adds the CRLs to every channel on the orderers that lacks them. */
 export const publishCrls: Step<PublishCrlsSpec, ConfigureChannelSecrets> = {
   run: (spec, secrets) =>
     Links.during(async (links) => {
@@ -42,23 +48,50 @@ export const publishCrls: Step<PublishCrlsSpec, ConfigureChannelSecrets> = {
         () => observeMembers(ordererAsker, quorum.members, reach),
         reach,
       );
-      for (const channel of new Set(reported.filter((name) => !spec.managed.includes(name)))) {
-        // One lying orderer must neither get an update signed nor fail every run.
-        if (reported.filter((name) => name === channel).length < Math.min(2, quorum.members.length)) {
-          process.stderr.write(`warning: only one orderer reports channel ${channel}, so it gets no CRL\n`);
-          continue;
-        }
-        await addCrls(new ChannelOrderers({ ...spec, channel }, secrets, reach), spec.organizations).catch(
-          (error: unknown) => {
-            throw new Error(
-              `${channel} is not in the stack file and still accepts revoked certificates: ${messageOf(error)}\nRepair the channel, or remove it from the orderers, then run pulumi up again.`,
-            );
-          },
-        );
-        process.stderr.write(`${channel}: not in the stack file; its CRLs are up to date\n`);
-      }
+      await publishTo(reported, spec, secrets, reach);
     }),
 };
+
+/** @throws Error that names each channel without the CRLs, after all others have them */
+export async function publishTo(
+  reported: readonly string[],
+  spec: Omit<PublishCrlsSpec, "quorum" | "serials">,
+  secrets: ConfigureChannelSecrets,
+  reach: Reach,
+): Promise<void> {
+  const clients = spec.orderers.map((orderer) => new OrdererClient(orderer, secrets.sender, reach));
+  const failures: string[] = [];
+  for (const channel of new Set([...spec.managed, ...reported])) {
+    try {
+      if (!spec.managed.includes(channel) && (await isRemoved(channel, clients))) continue;
+      const reader = new ChannelReader({ channel }, clients, new Deadline(spec.deadlineSeconds));
+      const genesisHash = Object.hasOwn(spec.genesisHashes, channel)
+        ? spec.genesisHashes[channel]
+        : await reader.witnessedGenesisHash();
+      if (genesisHash === undefined)
+        throw new Error(
+          "its genesis block is not in the state, and too few servers run an orderer to verify it",
+        );
+      await addCrls(
+        new ChannelOrderers({ ...spec, channel, genesisHash }, secrets, reach),
+        spec.organizations,
+      );
+      process.stderr.write(`${channel}: its CRLs are up to date\n`);
+    } catch (error) {
+      failures.push(`${channel} may still accept revoked certificates: ${messageOf(error)}`);
+    }
+  }
+  if (failures.length > 0)
+    throw new Error(
+      `${failures.join("\n")}\nRepair each channel, add it to the stack file, or remove it from the orderers. Then run pulumi up again.`,
+    );
+}
+
+/** An orderer's metrics list a removed channel until it restarts. */
+async function isRemoved(channel: string, clients: readonly OrdererClient[]): Promise<boolean> {
+  const answers = await Promise.all(clients.map((client) => client.block(channel, 0).catch(() => undefined)));
+  return answers.every((answer) => !(answer instanceof Uint8Array) && answer?.status === "NOT_FOUND");
+}
 
 /** Adds these organisations' CRLs to a channel, and changes nothing else. */
 export async function addCrls(

@@ -10,6 +10,7 @@ const stolen = [await ca.issue("Admin@org1.example.com"), await ca.issue("Eve@or
 const revoked = stolen
   .map(({ certificate }) => summarize(certificate))
   .map(({ name, key, serial }) => ({ identity: name, key, date: "2026-01-01T00:00:00Z", serials: [serial] }));
+const former = { mychannel: { genesisHash: "aa", members: {} }, old: { genesisHash: "bb", members: {} } };
 let all: Registration[];
 
 // The revocations are in the state only, as after reverting the stack file.
@@ -17,6 +18,7 @@ beforeAll(async () => {
   const previous = [
     ...stolen.flatMap(({ state }) => state),
     stored("fabric-ca-database", { input: { certificates: [], revoked } }),
+    stored("fabric-former-channels", { input: former }),
   ];
   vi.doMock("../../components/previous-state.js", async (original) => ({
     ...(await original<object>()),
@@ -30,7 +32,12 @@ beforeAll(async () => {
       data: "keep",
       fabric: { ...stack.fabric, certificates: { duration: "720h", renewBefore: "48h" } },
     },
-    { "Org1-ca-key": { privateKeyPem: ca.key }, "Org1-ca-cert": { certPem: ca.certificate } },
+    {
+      "Org1-ca-key": { privateKeyPem: ca.key },
+      "Org1-ca-cert": { certPem: ca.certificate },
+      "mychannel-genesis-hash": { stdout: '{"hash":"cc"}' },
+      "system-channel-genesis-hash": { stdout: '{"hash":"dd"}' },
+    },
   );
 }, 120_000);
 
@@ -63,6 +70,18 @@ test("the CA database keeps revocations and replaced certificates, and is protec
   expect(named("fabric-ca-database")).toMatchObject({
     protect: true,
     inputs: { input: { revoked, certificates } },
+  });
+});
+
+test("recorded genesis hashes stay in the state, and reach a returning channel and the revocation", () => {
+  const specOf = (name: string) =>
+    JSON.parse(Object(inClear(named(name)?.inputs.environment)).CONSORTIUM_STEP);
+  expect(named("fabric-former-channels")).toMatchObject({ protect: true, inputs: { input: former } });
+  expect(specOf("mychannel-genesis-hash").recorded).toBe("aa");
+  expect(specOf("fabric-revocations").genesisHashes).toEqual({
+    mychannel: "cc",
+    old: "bb",
+    "system-channel": "dd",
   });
 });
 

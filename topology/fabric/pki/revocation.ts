@@ -105,7 +105,7 @@ const userNotRevoked: Rule<Subject> = {
   check({ stack, written, issued, certificates, revoked }, at) {
     const users = new Set(issued.keys.map(({ identity }) => identity).filter((name) => name.includes("@")));
     return [...users].flatMap((user) => {
-      // An organisation that leaves the stack leaves the channels, with all its users.
+      // An organisation that leaves the stack must leave all channels (`organization-in-channel`), with its users.
       const organization = organizationOf(written, user);
       if (!organization || identitiesOf(organization).includes(user)) return [];
       if (certificates.every(({ name, key }) => name !== user || revoked.some((one) => one.key === key)))

@@ -6,6 +6,7 @@ import type { KindRules } from "../../kind.js";
 import type { Plan } from "../../model/plan.js";
 import { type Rule, runRules } from "../../rules/rule.js";
 import { foundingRule } from "../founding.js";
+import { organizationInChannel } from "../known-channels.js";
 import { bftFindings, bftRuleGroup } from "../ordering/bft/rules/index.js";
 import { kafkaFindings, kafkaRuleGroup } from "../ordering/kafka/rules/index.js";
 import { raftFindings, raftRuleGroup } from "../ordering/raft/rules/index.js";
@@ -78,7 +79,7 @@ const networkRules: readonly Rule<FabricSettings>[] = [
 
 const planRules: readonly Rule<Plan>[] = [certificateName, ordererNames];
 
-const founding: readonly RuleDescription[] = [foundingRule, ...revocationRules];
+const founding: readonly RuleDescription[] = [foundingRule, ...revocationRules, organizationInChannel];
 
 /** Rules about a Fabric network. */
 export const fabricRules: KindRules = {

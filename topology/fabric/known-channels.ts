@@ -1,0 +1,117 @@
+import type { Finding } from "../../config/findings.js";
+import { storedSteps } from "../model/state.js";
+import type { StoredResource } from "../model/stored-resource.js";
+import { type Rule, runRules } from "../rules/rule.js";
+import type { Genesis } from "./blocks/index.js";
+import type { Managed } from "./managed.js";
+import { domainOf, issuedIn, summarize } from "./pki/issued.js";
+import type { PlanWithFabric } from "./with-fabric.js";
+
+/** Name of the resource that holds {@link formerChannels}. */
+export const formerChannelsName = "fabric-former-channels";
+
+/** A channel as of its last successful update. */
+export interface KnownChannel {
+  /** Hash of block 0. */
+  readonly genesisHash?: string;
+  /** Domains of its organisations, by MSP id. */
+  readonly members: Readonly<Record<string, string>>;
+}
+
+type Channels = Readonly<Record<string, KnownChannel>>;
+type State = readonly StoredResource[];
+
+interface ChannelUpdate {
+  readonly channel: string;
+  readonly kind: "system" | "application";
+  readonly genesisHash?: string;
+  readonly wanted: Genesis;
+  readonly managed?: Partial<Managed>;
+}
+
+const updatesIn = (state: State) =>
+  storedSteps<ChannelUpdate>(state, "configure-channel").map(({ spec }) => spec);
+
+const recordIn = (state: State) =>
+  (state.find(({ name }) => name === formerChannelsName)?.outputs.input ?? {}) as Channels;
+
+/** MSP ids that the channel's next update removes unless the stack file lists them. */
+const managedIn = (state: State, channel: string) =>
+  updatesIn(state).find((one) => one.channel === channel)?.managed?.organizations ?? [];
+
+/**
+ * The channels that ever left the stack file, this run included. The record only grows. It does not follow a channel while
+ * that is in the file, because each update would then cause a change in the next one.
+ */
+export function formerChannels(plan: PlanWithFabric, state: State): Channels {
+  const channels = { ...recordIn(state) };
+  for (const { channel, kind, wanted } of updatesIn(state)) {
+    if (kind === "system" || isPlanned(plan, channel)) continue;
+    const genesisHash = recordedGenesisHash(state, channel);
+    const members = [...wanted.organizations, ...wanted.ordering.organizations].map(
+      ({ mspId, caCertificate }) => [mspId, domainOf(summarize(caCertificate).name)],
+    );
+    channels[channel] = {
+      ...(genesisHash === undefined ? {} : { genesisHash }),
+      members: Object.fromEntries([...unmanagedMembers(state, channel), ...members]),
+    };
+  }
+  return Object.fromEntries(Object.entries(channels).sort(([a], [b]) => (a < b ? -1 : 1)));
+}
+
+/** The hash of a channel's block 0 in the state. A channel that returned has an older block than the one created for it. */
+export function recordedGenesisHash(state: State, channel: string): string | undefined {
+  const update = updatesIn(state).find((one) => one.channel === channel);
+  return (
+    update?.genesisHash ??
+    recordIn(state)[channel]?.genesisHash ??
+    hashPrintedBy(state, `${channel}-genesis`) ??
+    hashPrintedBy(state, `${channel}-channel`)
+  );
+}
+
+/** The block hash in a step's last result. */
+export function hashPrintedBy(state: State, step: string): string | undefined {
+  const stored = state.find(({ type, name }) => type === "command:local:Command" && name === step);
+  return (JSON.parse(String(stored?.outputs.stdout || "{}")) as { readonly hash?: string }).hash;
+}
+
+const isPlanned = (plan: PlanWithFabric, channel: string) =>
+  plan.networks.fabric.channels.some(({ name }) => name === channel);
+
+/** Recorded members that the stack file has not listed since the channel returned. */
+function unmanagedMembers(state: State, channel: string): [mspId: string, domain: string][] {
+  const managed = managedIn(state, channel);
+  return Object.entries(recordIn(state)[channel]?.members ?? {}).filter(
+    ([mspId]) => !managed.includes(mspId),
+  );
+}
+
+export const organizationInChannel: Rule<{ readonly plan: PlanWithFabric; readonly state: State }> = {
+  id: "organization-in-channel",
+  severity: "error",
+  holds: "an organisation that leaves the stack stays in no channel",
+  source: "own: without its CA key, its certificates can never be revoked",
+  check({ plan, state }, at) {
+    const { organizations, ordering } = plan.networks.fabric;
+    const staying = [...organizations, ...ordering.organizations].map(({ domain }) => domain);
+    const deployed = issuedIn(state).keys.map(({ identity }) => domainOf(identity));
+    return Object.entries(formerChannels(plan, state)).flatMap(([channel, { members }]) =>
+      (isPlanned(plan, channel) ? unmanagedMembers(state, channel) : Object.entries(members))
+        .filter(([, domain]) => deployed.includes(domain) && !staying.includes(domain))
+        .flatMap(([mspId]) =>
+          at(["organizations"], {
+            message: `${mspId} was removed, but is still a member of channel ${channel}, where its users would stay valid`,
+            found: `no organisation with MSP id ${mspId}`,
+            allowed: "every organisation that is a member of a channel",
+            remedy: `put the organisation back, list ${channel} with it under channels, and run pulumi up. Then take it out of that channel and run pulumi up. After that, remove both`,
+          }),
+        ),
+    );
+  },
+};
+
+/** Compares the stack file's organisations with the members of channels that left it. */
+export function checkFormerChannels(plan: PlanWithFabric, state: State): readonly Finding[] {
+  return runRules([organizationInChannel], { plan, state }, ["fabric"]);
+}
