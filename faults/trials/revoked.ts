@@ -109,6 +109,7 @@ export const kafkaRevoked: Trial = {
     await bed.stack.consortium("certs", "revoke", "User1@org5.example.com", "--yes");
     await bed.up();
     await expectAccess(stage, user, ["mychannel", "later"], "denied");
+    await bed.up("--expect-no-changes");
   },
 };
 
