@@ -31,6 +31,10 @@ test.each([
   expect(names(choose(trials, { only: [], few }, chance))).toEqual(chosen);
 });
 
+test("any named trial can be drawn", () => {
+  expect(names(choose(trials, { only: ["big", "first"], few: 1 }, first))).toEqual(["first"]);
+});
+
 test("an unknown name is refused with the known ones", () => {
   expect(() => choose(trials, { only: ["one", "four"] }, first)).toThrow(
     "no fault four: choose from first, one, two, three, big",

@@ -5,7 +5,7 @@ import type { Trial } from "./trial.js";
 export interface Wanted {
   /** Names of trials; none: all. */
   readonly only: readonly string[];
-  /** So many of them, by chance, of those that need no more than a running network. */
+  /** How many to draw. Unless trials are named, only from those that start with a running Kafka network. */
   readonly few?: number;
 }
 
@@ -23,7 +23,7 @@ export function choose<T extends Choosable>(trials: readonly T[], wanted: Wanted
   if (wanted.few === undefined) return named;
   // Of one bed: to make another takes longer than a trial.
   const left = named.filter(
-    ({ starts, bed }) => starts === "network" && (bed === "kafka" || wanted.only.length > 0),
+    ({ starts, bed }) => wanted.only.length > 0 || (starts === "network" && bed === "kafka"),
   );
   const chosen = new Set<T>();
   while (chosen.size < wanted.few && left.length > 0)
