@@ -26,7 +26,7 @@ export class GrpcError extends Error {
  * takes one, and ours go through SSH. The connection is closed afterwards.
  * @param path of the method, e.g. `/orderer.AtomicBroadcast/Deliver`
  * @param isLast whether no answer after this one is wanted
- * @param seconds until the last answer must be there, plus the time to transfer what has arrived
+ * @param seconds until the last answer must be there, plus the time to transfer the message and what has arrived
  * @throws GrpcError, or Error when the connection breaks or no answer comes in time
  */
 export async function grpcCall(
@@ -61,7 +61,7 @@ export async function grpcCall(
         if (total === credited) return reject(new Error(`no answer within ${seconds} s`));
         timer = setTimeout(expire, ((total - credited) / limits.grpcBytesPerSecond) * 1000, total);
       };
-      timer = setTimeout(expire, seconds * 1000, 0);
+      timer = setTimeout(expire, (seconds + message.length / limits.grpcBytesPerSecond) * 1000, 0);
       collect(stream, isLast, resolve, reject);
       const prefix = Buffer.alloc(prefixBytes);
       prefix.writeUInt32BE(message.length, 1);

@@ -26,6 +26,15 @@ export function validEdits(consensus: string, hosts: readonly string[]): Record<
       };
     },
   };
+  const peer: ReversibleEdit = {
+    edit: (id) => (config) => {
+      const organization = organizationOf(config, "Org1");
+      organization.peers = {
+        ...organization.peers,
+        [`peer${100 + id}`]: { server: first, port: 7151 + 10 * id },
+      };
+    },
+  };
   return {
     "orderers' log level": { rolls: "orderers", edit: () => otherLogLevel },
     "peers' log level": {
@@ -39,16 +48,16 @@ export function validEdits(consensus: string, hosts: readonly string[]): Record<
       },
     },
     "batch size": { edit: () => batchChanged.edit },
-    "another peer": {
-      edit: (id) => (config) => {
-        const organization = organizationOf(config, "Org1");
-        organization.peers = {
-          ...organization.peers,
-          [`peer${100 + id}`]: { server: first, port: 7151 + 10 * id },
-        };
+    "certificates' duration": {
+      rolls: "orderers",
+      edit: () => (config) => {
+        config["consortium:fabric"].certificates = { duration: "4380h" };
       },
     },
-    ...(consensus === "kafka" ? { "brokers' properties": brokers } : { "another orderer": consenter }),
+    // With the brokers, no host has the CPUs for another peer.
+    ...(consensus === "kafka"
+      ? { "brokers' properties": brokers }
+      : { "another peer": peer, "another orderer": consenter }),
   };
 }
 

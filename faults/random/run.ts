@@ -14,7 +14,7 @@ import type { Bed } from "../bed.js";
 import type { BedName } from "../beds.js";
 import { changing, cutUp } from "../cut-run.js";
 import { type Edit, organizationOf, useArchives } from "../edits.js";
-import { updateByHand } from "../orderers.js";
+import { leadingOrderer, quorumOf, updateByHand } from "../orderers.js";
 import type { Trial } from "../trial.js";
 import { crashingImage } from "../trials/reverted.js";
 import { underLoad } from "../under-load.js";
@@ -65,9 +65,10 @@ class Run {
   async take(step: Step, id: number): Promise<string> {
     if (step.op === "fault") return this.#inject(step.fault, step.member);
     if (step.op === "heal") await this.#undoFaults();
+    const survivor = step.op === "lose quorum" ? await this.#loseQuorum() : undefined;
     let outcome = "";
     await keepingQuorums(this.#bed, this.#quorums, async () => {
-      outcome = await this.#act(step, id);
+      outcome = await (step.op === "lose quorum" ? this.#recover(survivor) : this.#act(step, id));
     });
     if (this.#healthy && step.op !== "mistake") {
       await this.#load.commits(5, 180);
@@ -80,7 +81,7 @@ class Run {
     return this.#converged && this.#faults.size === 0;
   }
 
-  async #act(step: Exclude<Step, { op: "fault" }>, id: number): Promise<string> {
+  async #act(step: Exclude<Step, { op: "fault" | "lose quorum" }>, id: number): Promise<string> {
     switch (step.op) {
       case "apply":
         this.#applied.set(step.edit, this.#edits[step.edit]?.edit(id) ?? (() => {}));
@@ -204,6 +205,22 @@ class Run {
     return "done";
   }
 
+  /** All orderers but the leader lose their disks. @returns the leader; undefined if the network is not healthy */
+  async #loseQuorum(): Promise<string | undefined> {
+    if (!this.#healthy) return undefined;
+    const bed = this.#bed;
+    const leader = await leadingOrderer(bed);
+    const followers = quorumOf(await bed.plan(), "orderers").members.filter(({ name }) => name !== leader);
+    await Promise.all(followers.map(({ name }) => bed.loseDisk(name)));
+    return leader;
+  }
+
+  async #recover(survivor: string | undefined): Promise<string> {
+    if (survivor === undefined) return "skipped: the network is not healthy";
+    await this.#bed.stack.consortium("recover-quorum", "--from", survivor, "--yes");
+    return `recovered from ${survivor}`;
+  }
+
   async #undoFaults(): Promise<void> {
     for (const [member, { host, id, status }] of Object.entries(await this.#bed.containers()))
       if (this.#faults.has(member) && status !== "running")
@@ -279,6 +296,7 @@ function randomised(on: BedName): Trial {
         quorums: Object.fromEntries(quorums.map((quorum) => [quorum.name, quorum.members])),
         edits,
         mistakes: Object.keys(mistakes),
+        recoverable: on === "raft",
       });
       const rows: string[][] = [];
       await underLoad(name, stage, async (load) => {

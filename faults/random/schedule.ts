@@ -17,7 +17,8 @@ export type Step =
   | { readonly op: "mistake" | "bad build"; readonly edit: string }
   | { readonly op: "fault"; readonly fault: (typeof faults)[number]; readonly member: string }
   | { readonly op: "command"; readonly command: (typeof commands)[number]; readonly member: string }
-  | { readonly op: "revoke" | "resume" | "heal" };
+  | { readonly op: "revoke" | "resume" | "heal" }
+  | { readonly op: "lose quorum" };
 
 /** What steps are drawn from. */
 export interface Choices {
@@ -26,13 +27,17 @@ export interface Choices {
   /** Valid edits by name, each with the quorum whose members it replaces. */
   readonly edits: Readonly<Record<string, { readonly rolls?: string }>>;
   readonly mistakes: readonly string[];
+  /** Set if `recover-quorum` supports the orderers. */
+  readonly recoverable?: boolean;
 }
 
 /**
  * Draws `count` steps, of which the last is `heal`. They depend on the seed alone, and a shorter run is a prefix of a longer one.
- * Until the next `heal`, each quorum gets at most one lasting fault and the network loses at most one disk.
+ * Until the next `heal`, each quorum gets at most one lasting fault and the network loses at most one disk. `lose quorum`
+ * includes its recovery.
  */
-export function drawSteps(chance: Chance, count: number, { quorums, edits, mistakes }: Choices): Step[] {
+export function drawSteps(chance: Chance, count: number, choices: Choices): Step[] {
+  const { quorums, edits, mistakes, recoverable } = choices;
   const applied = new Set<string>();
   const faulty = new Map<string, string>();
   let interrupted = false;
@@ -85,6 +90,7 @@ export function drawSteps(chance: Chance, count: number, { quorums, edits, mista
         faulty.size > 0 || interrupted ? 0 : 1,
         () => ({ op: "bad build", edit: oneOf(chance, ["mycc", "fabric-orderer"]) }),
       ],
+      [recoverable && faulty.size === 0 && !interrupted ? 1 : 0, () => ({ op: "lose quorum" })],
       [faulty.has(focus) ? 0 : interrupted ? 12 : 3, fault],
       [faulty.has(focus) ? 6 : 1, command],
       [interrupted ? 2 + 14 * faulty.size : 0, settle("resume")],
