@@ -62,7 +62,8 @@ async function cutOff(child: ReturnType<LabStack["start"]>, cut: Cut, log: strin
   };
   const read = (line: string) => {
     lines.push(line);
-    if (at === undefined && cut.when(line)) void strike(line);
+    // Diagnostics repeat the progress after the run has ended. A signal then would only leave the stack locked.
+    if (at === undefined && !lines.includes("Diagnostics:") && cut.when(line)) void strike(line);
   };
   createInterface({ input: child.stdout }).on("line", read);
   createInterface({ input: child.stderr }).on("line", read);

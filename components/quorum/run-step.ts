@@ -1,4 +1,5 @@
 import { spawn } from "node:child_process";
+import { createInterface } from "node:readline";
 import * as pulumi from "@pulumi/pulumi";
 import { type StepArgs, stepCommand } from "../step.js";
 
@@ -24,8 +25,10 @@ export async function stepOutput({ step, spec, secrets }: Omit<StepArgs, "previo
       printed += text;
     });
     let said = "";
-    child.stderr.setEncoding("utf8").on("data", (text: string) => {
-      said += text;
+    createInterface({ input: child.stderr }).on("line", (line) => {
+      // The engine shows a resource's progress by itself, but not a hook's.
+      if (line.startsWith("waiting ")) void pulumi.log.info(line, undefined, undefined, true);
+      else said += `${line}\n`;
     });
     child.stdin.on("error", () => undefined);
     child.stdin.end(hidden);

@@ -7,6 +7,9 @@ import { waitOrExplain } from "./wait-or-explain.js";
 /** Deadline while a member is stopped: no restart policy starts it again. */
 const stoppedSeconds = 20;
 
+/** Deadline before a stop while another member has no container. The same update may be creating it. */
+const absentSeconds = 60;
+
 /** A wait for a quorum. */
 export interface QuorumWait {
   /** What does not hold when the wait fails, e.g. `kafka is not whole`. It is the first line of the error. */
@@ -28,7 +31,7 @@ export interface QuorumWait {
  * @throws Error with the last observation, the last log lines and the next command.
  */
 export async function waitForHealth(
-  { title, goal, quorum, judge, again }: QuorumWait,
+  { title, goal, quorum, judge, again, stopping }: QuorumWait,
   look: () => Promise<Health>,
   reach: Reach,
 ): Promise<void> {
@@ -41,9 +44,11 @@ export async function waitForHealth(
         const health = await look();
         const unmet = judge(health);
         const obstacles = unmet.map(({ member }) => health.members[member]?.container.obstacle);
-        const stopped = unmet.some(({ member }) => health.members[member]?.container.status === "exited");
-        const deadline = stopped
-          ? { deadlineSeconds: Math.min(stoppedSeconds, quorum.deadlineSeconds) }
+        const any = (status: string) =>
+          unmet.some(({ member }) => health.members[member]?.container.status === status);
+        const seconds = any("exited") ? stoppedSeconds : stopping && any("absent") && absentSeconds;
+        const deadline = seconds
+          ? { deadlineSeconds: Math.min(seconds, quorum.deadlineSeconds) }
           : patienceWith(obstacles);
         return { unmet, restarts: restartsIn(health), ...deadline };
       },
