@@ -27,8 +27,11 @@ export const revocation = z.strictObject({
     .string()
     .regex(/^sha256:[0-9a-f]{64}$/, "sha256: and 64 hexadecimal digits")
     .meta({ description: "Fingerprint of the public key. Every certificate of this key is revoked." }),
-  date: z.iso
-    .datetime()
+  date: z
+    .string()
+    // Pulumi passes an unquoted timestamp on in Go's format, and YAML tools drop the quotes.
+    .overwrite((text) => text.replace(/^(\S+) (\S+) \+0000 UTC$/, "$1T$2Z"))
+    .check(z.iso.datetime())
     .meta({ description: "Revocation date in the CRL, UTC.", examples: ["2026-12-01T09:30:00Z"] }),
   serials: z
     .array(
