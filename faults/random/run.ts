@@ -230,12 +230,12 @@ class Run {
   async #heal(): Promise<string> {
     const bed = this.#bed;
     const [lost] = [...this.#faults].find(([, fault]) => fault === "lose disk") ?? [];
+    await this.#write();
     if (lost === undefined) await bed.up("--refresh");
     else await bed.stack.consortium("replace", lost, "--yes");
     this.#faults.clear();
     this.#converged = true;
     this.#revocation = undefined;
-    await this.#write();
     await bed.whole();
     const block = await commonBlock(bed);
     await bed.up("--expect-no-changes");

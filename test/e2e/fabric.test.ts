@@ -135,9 +135,11 @@ describe("a change", () => {
       if (org) org.peers = { peer0: { server: "p1", logLevel: "debug" } };
     });
     const { summary } = await stack.up();
-    expect(summary.replaced).toBe(1);
+    // The container and its quorum check.
+    expect(summary.replaced).toBe(2);
     expect(changed(before, await containers(stack.name))).toEqual(["peer0.org1.example.com"]);
-    expect(newLogins(loggedIn, await logins())).toEqual({ p1: 1, zk1: 2, zk2: 2, zk3: 2 });
+    // One connection of the providers, and one of the program for the quorum check or the stale state check.
+    expect(newLogins(loggedIn, await logins())).toEqual({ p1: 2, zk1: 2, zk2: 2, zk3: 2 });
     expect(values(await verify())).toEqual(three(9, 21));
   });
 
