@@ -116,7 +116,7 @@ describe("of four sealers", () => {
         host,
         `docker rm -fv fisco4-${node} && docker volume rm $(docker volume ls -q -f name=fisco4-${node})`,
       );
-    const refusal = await stack.up("--refresh").then(() => "", String);
+    const refusal = await stack.up("--refresh", "--suppress-outputs").then(() => "", String);
     for (const [node] of lost) {
       expect(refusal).toContain(`./consortium replace ${node}`);
       await stack.consortium("replace", node, "--yes");
