@@ -4,7 +4,7 @@ import type { LabImage } from "../../lab/images/image.js";
 import { mycc } from "../../lab/images/mycc/image.js";
 import { importEverywhere } from "../cluster.js";
 import { cutUp } from "../cut-run.js";
-import { useArchives } from "../edits.js";
+import { type Edit, useArchives } from "../edits.js";
 import { type Episode, inEpisodes } from "../episodes.js";
 import type { Stage, Trial } from "../trial.js";
 
@@ -77,6 +77,39 @@ const subnetChanged: Episode = {
   },
 };
 
+/** Runs `pulumi up`, and unprotects each resource that the preview refuses to delete (docs/changes.md). */
+async function upUnprotecting({ bed, findings }: Stage): Promise<void> {
+  const named = [...(await bed.refusal("preview")).matchAll(/pulumi state unprotect '([^']+)'/g)];
+  findings.expect(named.length > 0, "the preview named no protected resource");
+  for (const urn of new Set(named.map(([, urn]) => urn ?? "")))
+    await bed.stack.pulumi("state", "unprotect", urn, "--yes", "--stack", bed.stack.name);
+  await bed.up("--skip-preview=false");
+}
+
+const withOrg7 =
+  (second?: readonly string[]): Edit =>
+  ({ "consortium:fabric": fabric }) => {
+    fabric.organizations.Org7 = { domain: "org7.example.com", peers: { peer0: "s1" }, anchors: ["peer0"] };
+    if (second) fabric.channels = { ...fabric.channels, second: { organizations: [...second] } };
+  };
+
+const additionsReverted: Episode = {
+  title: "an organisation and a channel are added, and removed as the errors advise",
+  async run(stage) {
+    const { bed, findings } = stage;
+    const upWith = async (edit: Edit) => {
+      await bed.configure(edit);
+      await bed.up();
+    };
+    await upWith(withOrg7(["Org1", "Org7"]));
+    await bed.configure();
+    findings.expectSaid(await bed.refusal("preview"), "is still a member of channel second");
+    await upWith(withOrg7(["Org1"]));
+    await bed.configure();
+    await upUnprotecting(stage);
+  },
+};
+
 const badChaincode = {
   title: "a chaincode build exits at start and is reverted",
   holds: "no call fails, the rollback succeeds, and the next update has no changes",
@@ -95,6 +128,15 @@ export const revertScenarios: readonly Trial[] = [
       bed: "small",
     },
     [interruptedApproval, { ...crashingBuild("fabric-orderer"), interrupts: true }],
+  ),
+  inEpisodes(
+    {
+      name: "additions-reverted",
+      title: "a new organisation and a new channel are removed again, with data: keep",
+      holds: "the removal is refused while the organisation is a member; the remedies work; nothing is lost",
+      bed: "raftKept",
+    },
+    [additionsReverted],
   ),
   inEpisodes({ ...badChaincode, name: "kubernetes-chaincode-reverted", bed: "kubernetesSmall" }, [
     crashingBuild("mycc"),

@@ -3,7 +3,8 @@ import type { OrdererClient, OrdererRefusal } from "./orderer-client.js";
 import { type Attempt, type Deadline, until } from "./wait.js";
 
 /**
- * Asks orderers one after the other until one gives what is wanted, or refuses it for good.
+ * Sends a request to one orderer after the other until one accepts it. A refusal is returned only after all others were tried:
+ * one orderer may lack the channel, or be faulty.
  * @param what they shall do, e.g. `give its configuration`
  * @param first which of them is asked first. Default: 0
  */
@@ -17,18 +18,21 @@ export function throughOrderers<T extends Uint8Array | "taken">(
   ask: (client: OrdererClient) => Promise<T | OrdererRefusal>,
 ): Promise<T | OrdererRefusal> {
   let turn = first;
+  let refused: { readonly refusal: OrdererRefusal; readonly lastTurn: number } | undefined;
   return until(deadline, `an orderer to ${what}`, async (): Promise<Attempt<T | OrdererRefusal>> => {
     const client = orderers[turn % orderers.length];
     if (!client) throw new Error(`there is no orderer to ${what}`);
     turn += 1;
     const { name } = client.orderer;
-    try {
-      const answer = await ask(client);
-      if (answer === "taken" || answer instanceof Uint8Array || !passes(answer)) return { done: answer };
-      return { instead: `${name}: ${answer.info || answer.status}` };
-    } catch (error) {
-      return { instead: `${name}: ${shortReason(error)}` };
-    }
+    const answer = await ask(client).catch((error: unknown) => ({
+      status: "SERVICE_UNAVAILABLE",
+      info: shortReason(error),
+    }));
+    if (answer === "taken" || answer instanceof Uint8Array) return { done: answer };
+    if (!passes(answer)) refused ??= { refusal: answer, lastTurn: turn + orderers.length - 1 };
+    return turn === refused?.lastTurn
+      ? { done: refused.refusal }
+      : { instead: `${name}: ${answer.info || answer.status}` };
   });
 }
 

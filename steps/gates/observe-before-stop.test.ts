@@ -1,7 +1,14 @@
-import { expect, test } from "vitest";
+import { afterEach, expect, test, vi } from "vitest";
 import { obstaclesToStopping } from "../../topology/quorum/may-restart.js";
 import { ensemble, quorumOf } from "../../topology/quorum/testing.js";
 import { observeBeforeStop } from "./observe.js";
+import { quorum } from "./testing.js";
+import { waitForHealth } from "./wait-for-health.js";
+
+afterEach(() => {
+  vi.useRealTimers();
+  vi.restoreAllMocks();
+});
 
 test.each([
   { title: "the quorum needs is probed again", answers: ["xsL", "xFL"], probes: 2, stops: false },
@@ -11,3 +18,39 @@ test.each([
   const health = await observeBeforeStop(quorumOf(3), ["2"], async () => ensemble(answers[count++] ?? ""));
   expect([count, obstaclesToStopping(quorumOf(3), health, "2").length === 0]).toEqual([probes, stops]);
 });
+
+test("a member that fails every probe for 20 s counts as broken, and may be stopped", async () => {
+  vi.useFakeTimers({ toFake: ["Date"], now: 0 });
+  const health = await observeBeforeStop(quorumOf(3), ["2"], async () => {
+    vi.setSystemTime(Date.now() + 11_000);
+    return ensemble("xsL");
+  });
+  expect([Date.now(), obstaclesToStopping(quorumOf(3), health, "2")]).toEqual([22_000, []]);
+});
+
+test.each([
+  { status: "absent", stopping: ["2"], seconds: 60 },
+  { status: "exited", stopping: ["2"], seconds: 20 },
+  { status: "absent", stopping: undefined, seconds: 300 },
+] as const)(
+  "with another member $status and $stopping to stop, the wait ends after $seconds s",
+  async ({ status, stopping, seconds }) => {
+    vi.useFakeTimers();
+    vi.spyOn(process.stderr, "write").mockReturnValue(true);
+    const health = ensemble("xFL");
+    const members = { ...health.members, 1: { ...health.members[1], container: { status, restarts: 0 } } };
+    const failure = waitForHealth(
+      {
+        title: "the quorum check failed",
+        goal: "2 can stop",
+        quorum: { ...quorum, deadlineSeconds: 300 },
+        judge: () => [{ member: "1", condition: status }],
+        ...(stopping && { stopping }),
+      },
+      async () => ({ ...health, members }) as typeof health,
+      { to: () => Promise.reject(new Error("unreachable")) },
+    ).catch(String);
+    await vi.runAllTimersAsync();
+    expect(await failure).toContain(`for ${seconds} s`);
+  },
+);

@@ -1,0 +1,26 @@
+import { expect, test } from "vitest";
+import type { OrdererClient } from "./orderer-client.js";
+import { throughOrderers } from "./through-orderers.js";
+import { Deadline } from "./wait.js";
+
+const refusal = { status: "BAD_REQUEST", info: "channel does not exist" };
+
+test.each([
+  { answers: ["accepts", "refuses", "refuses"], result: "taken", sent: 1 },
+  { answers: ["refuses", "unreachable", "accepts"], result: "taken", sent: 3 },
+  { answers: ["refuses", "refuses", "unreachable"], result: refusal, sent: 3 },
+  { answers: ["refuses"], result: refusal, sent: 1 },
+])("a refusal is final only after every orderer was tried: $answers", async ({ answers, result, sent }) => {
+  const orderers = answers.map((name) => ({ orderer: { name } }) as OrdererClient);
+  let count = 0;
+  const answer = await throughOrderers(
+    orderers,
+    { deadline: new Deadline(30), what: "create the channel" },
+    async ({ orderer }) => {
+      count += 1;
+      if (orderer.name === "unreachable") throw new Error("connection refused");
+      return orderer.name === "accepts" ? "taken" : refusal;
+    },
+  );
+  expect([answer, count]).toEqual([result, sent]);
+});
