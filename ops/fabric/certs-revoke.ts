@@ -57,7 +57,9 @@ export async function revoke(identity: string, options: RevokeOptions): Promise<
   say(`stack ${place.stack}: revoke ${identity}`);
   for (const { serial, notAfter } of inventory.identities)
     if (serials.includes(serial)) say(`  certificate ${serial}, valid until ${notAfter.slice(0, 10)}`);
-  say(`  pulumi up restarts the nodes of ${planned.organization} one at a time and updates the channels`);
+  say(
+    `  pulumi up restarts the nodes of ${planned.organization} one at a time and updates the channels; its preview warns of any outage`,
+  );
   for (const warning of planned.warnings) say(`warning: ${warning}`);
   if (options.dryRun) return end(0);
 

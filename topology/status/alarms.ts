@@ -42,7 +42,8 @@ export const commonAlarms = {
   "create-failed": {
     cause:
       "the container was removed or cannot be made: a volume or file is missing, or a quota or policy forbids it",
-    action: "mend what the finding names; pulumi up --refresh makes what is missing",
+    action:
+      "fix the reported cause, then run pulumi up --refresh: it recreates the container, or prints the recovery command for a lost volume",
   },
   "volume-emptied": {
     cause: "its data is gone, and an empty member under an old name can harm the others",
