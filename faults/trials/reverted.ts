@@ -89,7 +89,7 @@ async function upUnprotecting({ bed, findings }: Stage): Promise<void> {
 const withOrg7 =
   (second?: readonly string[]): Edit =>
   ({ "consortium:fabric": fabric }) => {
-    fabric.organizations.Org7 = { domain: "org7.example.com", peers: { peer0: "s1" }, anchors: ["peer0"] };
+    fabric.organizations.Org7 = { domain: "org7.example.com", peers: { peer0: "s2" }, anchors: ["peer0"] };
     if (second) fabric.channels = { ...fabric.channels, second: { organizations: [...second] } };
   };
 
