@@ -79,10 +79,15 @@ const subnetChanged: Episode = {
 
 /** Runs `pulumi up`, and unprotects each resource that the preview refuses to delete (docs/changes.md). */
 async function upUnprotecting({ bed, findings }: Stage): Promise<void> {
-  const named = [...(await bed.refusal("preview")).matchAll(/pulumi state unprotect '([^']+)'/g)];
-  findings.expect(named.length > 0, "the preview named no protected resource");
-  for (const urn of new Set(named.map(([, urn]) => urn ?? "")))
-    await bed.stack.pulumi("state", "unprotect", urn, "--yes", "--stack", bed.stack.name);
+  let rounds = 0;
+  for (; rounds < 10; rounds += 1) {
+    const named = [...(await bed.refusal("preview")).matchAll(/pulumi state unprotect '([^']+)'/g)];
+    if (named.length === 0) break;
+    for (const urn of new Set(named.map(([, urn]) => urn ?? "")))
+      await bed.stack.pulumi("state", "unprotect", urn, "--yes", "--stack", bed.stack.name);
+  }
+  findings.expect(rounds > 0, "the preview named no protected resource");
+  findings.note(`${rounds} previews named protected resources`);
   await bed.up("--skip-preview=false");
 }
 
