@@ -2,7 +2,7 @@
 # A Fabric network on Kafka on 13 servers: 3 ZooKeeper, 4 Kafka, 3 orderers, 3 peers of two organisations.
 # Copy it to Pulumi.<your stack>.yaml, then change what is marked with (*). Check it with:
 #   ./consortium validate Pulumi.prod.yaml
-# Every key, its default and what is allowed: docs/configuration.md.
+# Every key, its default and what is allowed: docs/reference/configuration.md.
 config:
   # Minimum hardware of each role and the limits that follow: trial, economy or production.
   consortium:tier: production
@@ -135,7 +135,7 @@ config:
     ordering:
       type: kafka
       organization: { name: OrdererOrg, mspId: OrdererMSP, domain: example.com }
-      # Orderers, brokers and ZooKeeper know one another by certificate (docs/kafka-tls.md): the default outside of
+      # Orderers, brokers and ZooKeeper know one another by certificate (docs/networks/fabric-kafka.md): the default outside of
       # trial, frozen with the network. The images must be Kafka 2.7 to 3.9 and ZooKeeper 3.8.
       tls: true
       # Names and ids are frozen with the data: a member keeps both for life.

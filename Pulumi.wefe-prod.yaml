@@ -2,7 +2,7 @@
 # A WeFe federation for production: a union, three members, and a chain of 4 FISCO BCOS nodes in 4 zones.
 # Copy it to Pulumi.<your stack>.yaml, then change what is marked with (*). Check it with:
 #   ./consortium validate Pulumi.wefe-prod.yaml
-# Every key, its default and what is allowed: docs/configuration.md. What becomes of the package: docs/wefe.md.
+# Every key, its default and what is allowed: docs/reference/configuration.md. What becomes of the package: docs/networks/wefe.md.
 config:
   # The manual's table: union 16 processors, 32 GiB, 500 GiB; members 64, 128 GiB, 500 GiB; 100 Mbit/s each. A side may have
   # a tier of its own: union: { server: u1, tier: economy }.

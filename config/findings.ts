@@ -19,7 +19,7 @@ export interface Finding {
   readonly remedy: string;
 }
 
-/** The description of a rule, independent of findings. docs/rules.md is generated from these. */
+/** The description of a rule, independent of findings. docs/reference/rules.md is generated from these. */
 export interface RuleDescription {
   /** Never changes: users put a warning's id into `accept`. */
   readonly id: string;

@@ -24,7 +24,7 @@ const details = `
 Asks the servers of the services (by default all servers of the stack) what pulumi up asks them before it changes any:
 login, system, sizes, clock, Docker, and whether ports, names and data are free or this network's own. It changes
 nothing, and it can be asked before the first up as well as of a network that runs. What is wrong comes first for each
-server, with the remedy. docs/checks.md says what each check means. A cluster is asked
+server, with the remedy. docs/reference/checks.md says what each check means. A cluster is asked
 for its version, namespace, rights, nodes, storage and quota.
 ${selectionHelp}
 

@@ -25,7 +25,7 @@ puts services on the machine that is gone, and when no other server answers (thi
 volumes go only with --with-volumes. What is on the server's disks stays there. The state as it was is kept in a file.
 
 Then run pulumi up. A member of a formed quorum that comes back empty is refused once more, with the command that accepts
-it; see docs/teardown.md.
+it; see docs/guides/teardown.md.
 
 Examples:
   ./consortium forget k4 --stack prod

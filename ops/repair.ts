@@ -24,7 +24,7 @@ so that the next pulumi up fails on its name. This verb
 
 On a cluster only 3 and 6 are needed: the next run takes over the objects that a killed one has left.
 
-It refuses a state that is older than the network; see "Stale state" in docs/troubleshooting.md.
+It refuses a state that is older than the network; see "Stale state" in docs/guides/troubleshooting.md.
 
 Then run pulumi up. Make sure that no other pulumi is at work on the stack: its lock is taken away.
 

@@ -33,7 +33,7 @@ every server. It is not good, for it does not serve, and not bad: the exit statu
 
 Warnings (a disk from 85 % on, a certificate in its last 30 days, a restart in the last 10 minutes) do not fail; a disk
 from 95 % on, memory over 90 %, an ended certificate and everything that does not serve do. Findings
-raise alarms, each with its cause and what to do: docs/alarms.md.
+raise alarms, each with its cause and what to do: docs/reference/alarms.md.
 ${selectionHelp}
 
 Examples:

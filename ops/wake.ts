@@ -20,7 +20,7 @@ with one leader, Kafka with all copies in sync, orderers that take messages, pee
 whose consensus moves, the console; of WeFe the data, the services, those that follow them, the websites. Then it
 compares every ledger with the height that ./consortium hibernate recorded. When all have it or more, the record is
 removed and the network is awake; else what is lower is named, and the record stays unless --force is given.
-Orderers that lack blocks of a peer are not started, even with --force: docs/recover-quorum.md.
+Orderers that lack blocks of a peer are not started, even with --force: docs/guides/recover-quorum.md.
 
 --json prints {stack, since, started, heights, awake, failed}. When it refuses there is no since, nothing is started,
 and failed says why.

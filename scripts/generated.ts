@@ -15,13 +15,13 @@ import { composeKeysReference } from "../topology/wefe/package/compose/reference
 export function generatedFiles(): Readonly<Record<string, string>> {
   return {
     "consortium.schema.json": `${JSON.stringify(stackFileJsonSchema(), null, 2)}\n`,
-    "docs/configuration.md": configurationReference(stackSchema),
-    "docs/rules.md": rulesReference(ruleGroups),
-    "docs/wefe-compose-keys.md": composeKeysReference(),
-    "docs/wefe.md": withPart("docs/wefe.md", "shares of a row", wefeTierTable()),
-    "docs/kubernetes.md": withPart("docs/kubernetes.md", "cluster checks", checkTable(clusterChecks)),
-    "docs/alarms.md": withPart("docs/alarms.md", "alarms", alarmTable()),
-    "docs/checks.md": withPart("docs/checks.md", "preflight checks", checkTable()),
+    "docs/reference/configuration.md": configurationReference(stackSchema),
+    "docs/reference/rules.md": rulesReference(ruleGroups),
+    "docs/reference/wefe-compose-keys.md": composeKeysReference(),
+    "docs/networks/wefe.md": withPart("docs/networks/wefe.md", "shares of a row", wefeTierTable()),
+    "docs/networks/kubernetes.md": withPart("docs/networks/kubernetes.md", "cluster checks", checkTable(clusterChecks)),
+    "docs/reference/alarms.md": withPart("docs/reference/alarms.md", "alarms", alarmTable()),
+    "docs/reference/checks.md": withPart("docs/reference/checks.md", "preflight checks", checkTable()),
   };
 }
 

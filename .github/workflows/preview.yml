@@ -45,7 +45,7 @@ jobs:
           AWS_SECRET_ACCESS_KEY: ${{ secrets.AWS_SECRET_ACCESS_KEY }}
         run: |
           if [ -z "$PULUMI_BACKEND_URL" ]; then
-            echo "::error::the variable PULUMI_BACKEND_URL is not set in environment $STACK-preview; see docs/environments.md"
+            echo "::error::the variable PULUMI_BACKEND_URL is not set in environment $STACK-preview; see docs/guides/environments.md"
             exit 1
           fi
           status=0

@@ -68,7 +68,7 @@ const episodes: readonly Episode[] = [
   },
 ];
 
-/** The rows of docs/persistence.md that are not about CouchDB alone. */
+/** The rows of docs/guides/persistence.md that are not about CouchDB alone. */
 export const persistence: Trial = {
   name: "persistence",
   title:

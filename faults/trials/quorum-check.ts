@@ -7,7 +7,7 @@ import { underLoad } from "../under-load.js";
 
 const name = "quorum-check";
 
-/** Runs the remedies under "Quorum check" in docs/how-up-works.md. */
+/** Runs the remedies under "Quorum check" in docs/internals/how-up-works.md. */
 export const quorumCheck: Trial = {
   name,
   title: "orderers fail during an interrupted rolling update, before --replace, and without a connection",

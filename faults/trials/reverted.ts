@@ -77,7 +77,7 @@ const subnetChanged: Episode = {
   },
 };
 
-/** Runs `pulumi up`, and unprotects each resource that the preview refuses to delete (docs/changes.md). */
+/** Runs `pulumi up`, and unprotects each resource that the preview refuses to delete (docs/guides/changes.md). */
 async function upUnprotecting({ bed, findings }: Stage): Promise<void> {
   let rounds = 0;
   for (; rounds < 10; rounds += 1) {

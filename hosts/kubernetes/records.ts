@@ -10,7 +10,7 @@ export type Records = Readonly<Record<string, string | undefined>>;
 
 /** What it means that a namespace has no records of our network. */
 export function noRecords({ namespace, context }: ClusterTarget): string {
-  return `namespace ${namespace} of ${context} has no ConfigMap ${recordsName} of this network. The first pulumi up makes it; if it was deleted, see "Lost records" in docs/kubernetes.md`;
+  return `namespace ${namespace} of ${context} has no ConfigMap ${recordsName} of this network. The first pulumi up makes it; if it was deleted, see "Lost records" in docs/networks/kubernetes.md`;
 }
 
 /** The records; undefined in a namespace that no network has claimed. @throws ClusterError */

@@ -43,7 +43,7 @@ export async function readInventory(
   const { fabric } = (await planOf(place)).networks;
   if (!fabric)
     throw new UsageError(
-      `stack ${place.stack} has no Fabric network. For expiry dates run: pulumi stack output certificates. For a stolen key see docs/stolen-keys.md`,
+      `stack ${place.stack} has no Fabric network. For expiry dates run: pulumi stack output certificates. For a stolen key see docs/guides/revocation.md`,
     );
   const exported = await runPulumi(["stack", "export", "--show-secrets", "--non-interactive"], {
     ...place,

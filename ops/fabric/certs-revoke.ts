@@ -134,7 +134,7 @@ export function planRevocation(
         .map(({ notBefore }) => notBefore)
         .sort();
       return Date.parse(oldest) - Date.parse(since) > issuingMs
-        ? `the key dates from ${since.slice(0, 10)}, its oldest known certificate from ${oldest.slice(0, 10)}. Earlier certificates are NOT revoked. To include them, repeat this command with --key ${fingerprint.slice(0, 19)} --from PATH (docs/stolen-keys.md)`
+        ? `the key dates from ${since.slice(0, 10)}, its oldest known certificate from ${oldest.slice(0, 10)}. Earlier certificates are NOT revoked. To include them, repeat this command with --key ${fingerprint.slice(0, 19)} --from PATH (docs/guides/revocation.md)`
         : [];
     });
   const inUse = latestKey(issued, identity)?.fingerprint ?? "";

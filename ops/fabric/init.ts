@@ -156,7 +156,7 @@ export function reportOf(
     ...(missing.length > 0 && keys === "not asked"
       ? [`To be filled in: the host keys of ${missing.length} servers, and the addresses that are not yours`]
       : []),
-    `Next: ./consortium validate ${out}${hasErrors(findings) ? "" : ` (now: ${countFindings(findings)})`}; the way on is in docs/start.md`,
+    `Next: ./consortium validate ${out}${hasErrors(findings) ? "" : ` (now: ${countFindings(findings)})`}; the way on is in docs/guides/getting-started.md`,
     "",
   ];
   return { text: lines.join("\n"), complete: silent.length === 0 && !hasErrors(others) };

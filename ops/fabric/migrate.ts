@@ -36,7 +36,7 @@ const details = `
 From Kafka to Raft, or with Fabric 3.1 from Raft to BFT. Channels, blocks, certificates and addresses stay; the orderers stand
 still for some minutes. Interrupted anywhere, the same command goes on. Until the channels are open again, --back returns to
 the consensus before. At the end it says what to change in the stack file; after the change run pulumi up.
-docs/migrate-raft.md has the phases.
+docs/guides/migrate-raft.md has the phases.
 
 --json prints {stack, way, phases, obstacles, done, failed, next}: phases are those that are left to do, next what to change in
 the stack file.

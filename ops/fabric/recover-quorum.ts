@@ -15,7 +15,7 @@ stops all orderers, copies the survivor's volume to the others, and runs pulumi 
 has blocks that the survivor lacks. Machines that were replaced must never start again: they hold the same keys.
 
 After an interruption run the same command again; if Pulumi was killed, ./consortium repair first.
-Guide: docs/recover-quorum.md.
+Guide: docs/guides/recover-quorum.md.
 
 Examples:
   ./consortium recover-quorum --from orderer0.example.com --stack prod --dry-run
@@ -85,7 +85,7 @@ async function execute(options: Options, site: Site, place: StackPlace): Promise
   const quorum = plan.quorums.find(({ kind }) => kind === raftRules.kind);
   if (!quorum || !hasFabric(plan))
     return end(1, {
-      refused: ['only Fabric on Raft is supported. See "Kafka and BFT" in docs/recover-quorum.md'],
+      refused: ['only Fabric on Raft is supported. See "Kafka and BFT" in docs/guides/recover-quorum.md'],
     });
   const volumes = ledgerVolumes(plan);
   requireOneOf("--from", from, volumes.orderers);

@@ -22,7 +22,7 @@ const drift = z.object({
   notShown: z.array(z.string()),
 });
 
-/** What the workflows do that a line of shell cannot: see docs/environments.md. */
+/** What the workflows do that a line of shell cannot: see docs/guides/environments.md. */
 const program = new Command("github").description("Reports of the workflows; run inside GitHub Actions.");
 
 program

@@ -12,5 +12,5 @@ export function teardownRefusal(file: string): string | undefined {
   const data = stackSchema.shape.data.safeParse(raw.data);
   if (data.success && data.data === "delete") return undefined;
   const found = raw.data === undefined ? "nothing, which means keep" : JSON.stringify(raw.data);
-  return `${file}: consortium:data is ${found}, and only a stack with data: delete is torn down here. An operator takes others down by hand: docs/teardown.md`;
+  return `${file}: consortium:data is ${found}, and only a stack with data: delete is torn down here. An operator takes others down by hand: docs/guides/teardown.md`;
 }

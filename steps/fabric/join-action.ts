@@ -25,7 +25,7 @@ export function ordererJoin({
   if (channel === "founded" && highest === 0)
     return {
       action: "refuse",
-      reason: `no orderer has the channel's blocks any more, so ${name} has nobody to copy them from. A backup that is older than a peer's ledger would fork the chain: see docs/recover-quorum.md`,
+      reason: `no orderer has the channel's blocks any more, so ${name} has nobody to copy them from. A backup that is older than a peer's ledger would fork the chain: see docs/guides/recover-quorum.md`,
     };
   if (listed && (channel === "founded" || highest > 1))
     return {

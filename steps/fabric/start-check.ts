@@ -81,7 +81,7 @@ export async function startRefusal(spec: StartCheckSpec, open: OpenVolume): Prom
       ],
       survivor && stale.every(({ type }) => type === "etcdraft")
         ? `./consortium recover-quorum --from ${survivor.name} --stack ${spec.stack}`
-        : 'restore newer data of the ordering service, or see "A peer is ahead" in docs/recover-quorum.md.',
+        : 'restore newer data of the ordering service, or see "A peer is ahead" in docs/guides/recover-quorum.md.',
     );
   }
 

@@ -54,7 +54,7 @@ export function waitUntilStoppable(quorum: GateQuorum, member: string, reach: Re
       quorum,
       stopping: [member],
       judge: (health) => obstaclesToStopping(quorum, health, member),
-      again: 'run pulumi up again; see "Quorum check" in docs/how-up-works.md',
+      again: 'run pulumi up again; see "Quorum check" in docs/internals/how-up-works.md',
     },
     reach,
   );

@@ -103,7 +103,7 @@ describe("a member that the others must let in again", () => {
 test.each([
   { rules: brokerRules, next: "./consortium replace kafka2 --stack prod" },
   { rules: raftRules, next: "./consortium recover-quorum --from kafka3 --stack prod" },
-  { rules: zookeeperRules, next: "see docs/recover-quorum.md" },
+  { rules: zookeeperRules, next: "see docs/guides/recover-quorum.md" },
 ])("a lost majority of $rules.members is not told to restore backups: $next", ({ rules, next }) => {
   const refuse = () => refuseEmptied(quorum, kept(all, { 1: "absent", 2: "absent", 3: "data" }), rules);
   expect(refuse).toThrow(next);

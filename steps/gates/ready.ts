@@ -265,7 +265,7 @@ export function refuseEmptied(
     if (blocked || (tooMany && size > 1))
       return [
         `Only ${left} of ${size} members have their data, which is too few to rebuild the others. Do not restore backups of them: that can fork the chain.`,
-        `Next: ${survivor && recovery ? `${recovery(survivor.name)} --stack ${quorum.stack}` : "see docs/recover-quorum.md"}`,
+        `Next: ${survivor && recovery ? `${recovery(survivor.name)} --stack ${quorum.stack}` : "see docs/guides/recover-quorum.md"}`,
       ];
     return [
       // Several restored members could outvote those with newer data.

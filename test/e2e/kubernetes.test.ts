@@ -178,7 +178,7 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
     expect(await podIds()).toBe(pods);
   });
 
-  test("lost records show in status and drift, and come back as docs/kubernetes.md says", async () => {
+  test("lost records show in status and drift, and come back as docs/networks/kubernetes.md says", async () => {
     const network = await k("get configmap/consortium-records --output=jsonpath={.data.network}");
     await k("delete configmap/consortium-records");
     for (const verb of ["status", "drift"])

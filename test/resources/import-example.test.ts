@@ -28,7 +28,7 @@ test.each([
   ["index.ts", "ts"],
   ["Pulumi.yaml", "yaml"],
   ["package.json", "json"],
-])("docs/import.md shows docs/examples/import/%s as it is", (file, language) => {
+])("docs/guides/import.md shows docs/examples/import/%s as it is", (file, language) => {
   const text = readFileSync(join(docs, "examples/import", file), "utf8");
   expect(page).toContain(`\`\`\`${language}\n${text}\`\`\`\n`);
 });

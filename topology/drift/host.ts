@@ -43,7 +43,7 @@ function volumeDrift(
     return drift(
       "there",
       "missing",
-      "its data is gone: see docs/teardown.md, Lost data, before the next pulumi up",
+      "its data is gone: see docs/guides/teardown.md, Lost data, before the next pulumi up",
     );
   if (network === undefined || found === network) return [];
   return drift(

@@ -139,7 +139,7 @@ describe("plain or TLS between orderers, brokers and ZooKeeper", () => {
         "fabric.ordering.tls",
         "mutual TLS",
         "plain",
-        "put back: tls: false; changing it would stop ZooKeeper, the brokers and the orderers together, which is not built yet (a network founded anew may choose; docs/kafka-tls.md)",
+        "put back: tls: false; changing it would stop ZooKeeper, the brokers and the orderers together, which is not built yet (a network founded anew may choose; docs/networks/fabric-kafka.md)",
       ],
     ]);
   });

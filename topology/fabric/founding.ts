@@ -93,7 +93,7 @@ export function compareFounding(founded: FabricFounding, wanted: FabricFounding)
       "a running network cannot move: its ledgers stay where they are, and its channels hold its addresses",
       stands,
       stood,
-      `put back: ${stood}; found the other network in a stack of its own (docs/kubernetes.md)`,
+      `put back: ${stood}; found the other network in a stack of its own (docs/networks/kubernetes.md)`,
     );
     return findings;
   }
@@ -163,7 +163,7 @@ export function compareFounding(founded: FabricFounding, wanted: FabricFounding)
       "members with and without TLS do not understand each other, so they cannot change one at a time",
       is,
       was,
-      `put back: tls: ${was === "mutual TLS"}; changing it would stop ZooKeeper, the brokers and the orderers together, which is not built yet (a network founded anew may choose; docs/kafka-tls.md)`,
+      `put back: tls: ${was === "mutual TLS"}; changing it would stop ZooKeeper, the brokers and the orderers together, which is not built yet (a network founded anew may choose; docs/networks/fabric-kafka.md)`,
     );
   return findings;
 }

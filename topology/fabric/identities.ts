@@ -41,7 +41,7 @@ export function fabricIdentities(fabric: FabricSettings, plan: Plan): PlannedIde
         within: [],
         ports: { port: "client" },
         reason: "the running members dial its current endpoint, and its server holds its data",
-        instead: "a new machine can take over the old address (docs/teardown.md)",
+        instead: "a new machine can take over the old address (docs/guides/teardown.md)",
       }),
     ),
   );

@@ -27,7 +27,7 @@ export function fiscoIdentities(plan: Plan): PlannedIdentity[] {
         within: [`agency ${agency}`],
         ...endpoint,
         reason: "the genesis block holds its key, and the running sealers dial its current endpoint",
-        instead: "a new machine can take over the old address (docs/teardown.md)",
+        instead: "a new machine can take over the old address (docs/guides/teardown.md)",
       }),
     ),
   ]);

@@ -56,7 +56,7 @@ export const commonAlarms = {
   },
   "ledger-fork": {
     cause: "nodes were started from old data, so they disagree on blocks; this does not heal by itself",
-    action: "stop the applications, delete no data, and follow docs/recover-quorum.md",
+    action: "stop the applications, delete no data, and follow docs/guides/recover-quorum.md",
   },
   "start-failed": {
     cause: "the program ends again and again: wrong settings or version, damaged data, or too little memory",

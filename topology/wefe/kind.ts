@@ -61,7 +61,7 @@ export const wefeKind: NetworkKind = {
         traits: [`${side} on ${server}`],
         within: [`server ${server}`],
         reason: "it would start with empty databases",
-        instead: "if its server is lost, see docs/teardown.md",
+        instead: "if its server is lost, see docs/guides/teardown.md",
       }),
     ),
   needs: ({ networks: { wefe }, services }, server) => wefe && wefeNeedsOf(wefe, services, server),

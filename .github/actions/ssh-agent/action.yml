@@ -12,7 +12,7 @@ runs:
         KEY: ${{ inputs.key }}
       run: |
         if [ -z "$KEY" ]; then
-          echo "::error::the secret SSH_PRIVATE_KEY is not set in this environment; see docs/environments.md"
+          echo "::error::the secret SSH_PRIVATE_KEY is not set in this environment; see docs/guides/environments.md"
           exit 1
         fi
         # The agent forgets the key after the longest job, should nobody end it.

@@ -53,7 +53,7 @@ export async function assess(recovery: Recovery, open: OpenVolume): Promise<Asse
       .filter(({ problem, shell }) => problem && !shell)
       .map(
         ({ name, problem }) =>
-          `${name} cannot be fenced: ${problem}. See "Lost machines" in docs/recover-quorum.md`,
+          `${name} cannot be fenced: ${problem}. See "Lost machines" in docs/guides/recover-quorum.md`,
       ),
     ...peers
       .filter(({ problem }) => problem)
@@ -95,7 +95,7 @@ async function blocksAtRisk(
   const found: string[] = [];
   for (const node of [...peers, ...others]) {
     const isPeer = peers.includes(node);
-    const remedy = isPeer ? 'See "A peer is ahead" in docs/recover-quorum.md' : `Use --from ${node.name}`;
+    const remedy = isPeer ? 'See "A peer is ahead" in docs/guides/recover-quorum.md' : `Use --from ${node.name}`;
     for (const [channel, { height }] of node.ledgers) {
       if (!survivor.ledgers.has(channel) && channels.includes(channel))
         found.push(

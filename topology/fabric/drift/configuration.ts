@@ -35,7 +35,7 @@ export function configDrift(
       remedy:
         reset[name] === expected[name]
           ? `pulumi up --replace '**::${channel}-config'`
-          : "pulumi up does not change this. If it is not intended, undo it with a channel update (docs/channel-updates.md)",
+          : "pulumi up does not change this. If it is not intended, undo it with a channel update (docs/guides/channel-updates.md)",
     };
   });
 }

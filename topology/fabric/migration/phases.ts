@@ -12,7 +12,7 @@ const back = ["restore", "start", "reopen"] as const;
 /** Where a migration goes that is not taken back. */
 export type WayThere = keyof typeof ways;
 
-/** A part of the migration. docs/migrate-raft.md says what each does. */
+/** A part of the migration. docs/guides/migrate-raft.md says what each does. */
 export type Phase = (typeof ways)[WayThere][number] | (typeof back)[number];
 
 /** Where a migration goes. */

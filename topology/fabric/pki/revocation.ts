@@ -85,7 +85,7 @@ export function isConsenterKey(fabric: FabricPlan, issued: Issued, { identity, k
 
 /** How the key of a BFT consenter is revoked. */
 export const consenterRemedy =
-  "replace the orderer by one with another name (docs/bft.md), run pulumi up, then revoke it";
+  "replace the orderer by one with another name (docs/networks/fabric-bft.md), run pulumi up, then revoke it";
 
 interface Subject {
   readonly stack: string;

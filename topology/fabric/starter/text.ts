@@ -18,7 +18,7 @@ export function starterText(answers: Answers, placement: StarterPlacement, to: D
     `# ${titleOf(answers, placement)}`,
     "# Written by ./consortium init; change it as you like and judge it, offline, with:",
     `#   ./consortium validate ${to.file}`,
-    "# Every key, its default and what is allowed: docs/configuration.md.",
+    "# Every key, its default and what is allowed: docs/reference/configuration.md.",
     "config:",
     "  # Minimum hardware of each role and the limits that follow: trial, economy or production.",
     `  consortium:tier: ${tier}`,

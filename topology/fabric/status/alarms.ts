@@ -5,7 +5,7 @@ export const fabricAlarms = {
   "orderer-unreachable": {
     cause: "the orderers are down, or a firewall or policy is in the way; the peer gets no new blocks",
     action:
-      "start the orderers or restore connectivity; if their disks are lost, restore no backup, which can fork the chain, and follow docs/recover-quorum.md; after a long outage, ./consortium restart PEER reconnects at once",
+      "start the orderers or restore connectivity; if their disks are lost, restore no backup, which can fork the chain, and follow docs/guides/recover-quorum.md; after a long outage, ./consortium restart PEER reconnects at once",
   },
   "state-database": {
     cause: "its CouchDB is down, or the files of its state database are damaged",

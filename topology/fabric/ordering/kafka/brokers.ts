@@ -38,7 +38,7 @@ const logging = propertiesFile("log4j.properties", {
   "log4j.logger.kafka.request.logger": "WARN",
 });
 
-/** The brokers in order of id, with the manual's settings. docs/departures.md lists where we depart from it. */
+/** The brokers in order of id, with the manual's settings. docs/reference/source-documents.md lists where we depart from it. */
 export function planKafka(context: KafkaContext, zookeeper: readonly ZooKeeperMember[]): KafkaMember[] {
   const { kafka, replicas, minInSync, batch, kafkaProperties } = context.fabric.ordering;
   const { placement } = context;

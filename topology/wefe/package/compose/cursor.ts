@@ -76,7 +76,7 @@ export class Cursor {
         const near = suggestion(key, Object.keys(composeKeys[section]));
         cursor.complain("compose-key", {
           message: `unknown key ${key}`,
-          remedy: near ?? "take it out, or correct it; the known ones: docs/wefe-compose-keys.md",
+          remedy: near ?? "take it out, or correct it; the known ones: docs/reference/wefe-compose-keys.md",
         });
       } else if ("refused" in known)
         cursor.complain("compose-key", {

@@ -1,6 +1,6 @@
 /**
  * Every key that a compose file may have, and what becomes of it here: the one source of the reader and of
- * docs/wefe-compose-keys.md. Keys are those of the Compose specification (schema/compose-spec.json of June 2026).
+ * docs/reference/wefe-compose-keys.md. Keys are those of the Compose specification (schema/compose-spec.json of June 2026).
  */
 
 /** What becomes of a key. */
