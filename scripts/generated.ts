@@ -1,9 +1,11 @@
 import { readFileSync } from "node:fs";
+import type { Command } from "commander";
 import { stackFileJsonSchema } from "../config/json-schema.js";
 import { configurationReference } from "../config/reference.js";
 import { stackSchema } from "../config/schema.js";
 import { wefeTierTable } from "../config/wefe/tier-table.js";
 import { source } from "../ops/checkout.js";
+import { makeProgram } from "../ops/program.js";
 import { checkTable, clusterChecks } from "../steps/preflight/catalogue.js";
 import { code, markdownTable } from "../topology/plan-text/markdown.js";
 import { ruleGroups } from "../topology/rules/index.js";
@@ -16,13 +18,40 @@ export function generatedFiles(): Readonly<Record<string, string>> {
   return {
     "consortium.schema.json": `${JSON.stringify(stackFileJsonSchema(), null, 2)}\n`,
     "docs/reference/configuration.md": configurationReference(stackSchema),
+    "docs/reference/commands.md": commandReference(),
     "docs/reference/rules.md": rulesReference(ruleGroups),
     "docs/reference/wefe-compose-keys.md": composeKeysReference(),
     "docs/networks/wefe.md": withPart("docs/networks/wefe.md", "shares of a row", wefeTierTable()),
-    "docs/networks/kubernetes.md": withPart("docs/networks/kubernetes.md", "cluster checks", checkTable(clusterChecks)),
+    "docs/networks/kubernetes.md": withPart(
+      "docs/networks/kubernetes.md",
+      "cluster checks",
+      checkTable(clusterChecks),
+    ),
     "docs/reference/alarms.md": withPart("docs/reference/alarms.md", "alarms", alarmTable()),
     "docs/reference/checks.md": withPart("docs/reference/checks.md", "preflight checks", checkTable()),
   };
+}
+
+function commandReference(): string {
+  const sections = (command: Command, name: string): string[] => {
+    let help = "";
+    command
+      .configureOutput({
+        writeOut: (text) => {
+          help += text;
+        },
+        getOutHelpWidth: () => 120,
+        getOutHasColors: () => false,
+      })
+      .outputHelp();
+    return [
+      `## ${name}\n\n\`\`\`text\n${help.trimEnd()}\n\`\`\`\n`,
+      ...command.commands.flatMap((one) => sections(one, `${name} ${one.name()}`)),
+    ];
+  };
+  const title = "# Commands\n\nGenerated from `--help` by `npm run generate`.\n";
+  const program = makeProgram(() => {});
+  return [title, ...sections(program, "consortium")].join("\n");
 }
 
 function alarmTable(): string {

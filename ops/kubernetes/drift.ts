@@ -28,7 +28,12 @@ export async function clusterDrift(plan: ClusterPlan, { deployment }: StateExpor
     .map(({ inputs }) => revealed(inputs) as ObjectHead);
   const records = await readRecords(target);
   if (!records)
-    differs(`ConfigMap ${recordsName}`, "there", "missing", 'see "Lost records" in docs/networks/kubernetes.md');
+    differs(
+      `ConfigMap ${recordsName}`,
+      "there",
+      "missing",
+      'see "Lost records" in docs/networks/kubernetes.md',
+    );
   for (const { name, remedy } of await terminatingClaims(
     target,
     plan.cluster.pods.map((pod) => pod.name),

@@ -5,7 +5,7 @@ import { beforeAll, expect, test } from "vitest";
 import { isSecret, type Registration, revealed, underMocks } from "./program.js";
 
 const docs = join(import.meta.dirname, "../../docs");
-const page = readFileSync(join(docs, "import.md"), "utf8");
+const page = readFileSync(join(docs, "guides/import.md"), "utf8");
 const secret = "consortium:registryPassword";
 
 let all: Registration[] = [];

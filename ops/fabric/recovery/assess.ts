@@ -95,7 +95,9 @@ async function blocksAtRisk(
   const found: string[] = [];
   for (const node of [...peers, ...others]) {
     const isPeer = peers.includes(node);
-    const remedy = isPeer ? 'See "A peer is ahead" in docs/guides/recover-quorum.md' : `Use --from ${node.name}`;
+    const remedy = isPeer
+      ? 'See "A peer is ahead" in docs/guides/recover-quorum.md'
+      : `Use --from ${node.name}`;
     for (const [channel, { height }] of node.ledgers) {
       if (!survivor.ledgers.has(channel) && channels.includes(channel))
         found.push(

@@ -63,7 +63,12 @@ export function checkRights({ denied, refusals: [refusal] }: ClusterFacts): Pref
   if (denied.length > 0) {
     const found = `may not ${denied.slice(0, 3).join(", ")}${denied.length > 3 ? ` and ${denied.length - 3} more` : ""}`;
     return [
-      fail("rights", found, wanted, "ask the cluster's administrator for them; see docs/networks/kubernetes.md"),
+      fail(
+        "rights",
+        found,
+        wanted,
+        "ask the cluster's administrator for them; see docs/networks/kubernetes.md",
+      ),
     ];
   }
   return [

@@ -46,7 +46,8 @@ export const packageRules = [
     id: "compose-key",
     severity: "error",
     holds: "every key of a compose file is one that becomes something here",
-    source: "own: a key that is left out silently is another service; the table: docs/reference/wefe-compose-keys.md",
+    source:
+      "own: a key that is left out silently is another service; the table: docs/reference/wefe-compose-keys.md",
   },
   {
     id: "compose-value",
