@@ -92,7 +92,7 @@ jobs:
           exit "$status"
       - name: what to do after a failure
         if: failure() || cancelled()
-        run: echo "::notice::mend the cause and run this workflow again. After a run that was cut off, first ./consortium repair --stack $STACK on an operator's machine (docs/guides/troubleshooting.md)"
+        run: echo "::notice::Fix the cause and rerun this workflow. After an interrupted run, first run ./consortium repair --stack $STACK on an operator's machine (docs/guides/troubleshooting.md)"
       - name: end the agent
         if: always()
         run: test -z "$SSH_AGENT_PID" || ssh-agent -k
