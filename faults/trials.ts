@@ -27,7 +27,7 @@ import { nodeLost, podsDeleted, volumesLost } from "./trials/kubernetes/lost.js"
 import { podQuorumLost, podsProtected } from "./trials/kubernetes/protected.js";
 import { kafkaMigrated } from "./trials/migrated.js";
 import { persistence } from "./trials/persistence.js";
-import { quorumCheck } from "./trials/quorum-check.js";
+import { peerRemoved, quorumCheck } from "./trials/quorum-check.js";
 import { raftQuorumLost, raftRestored } from "./trials/quorum-lost.js";
 import { clockOff, wrongHostKey } from "./trials/refused.js";
 import { revertScenarios } from "./trials/reverted.js";
@@ -55,6 +55,7 @@ export const trials: readonly Trial[] = [
   daemonDefaults,
   raftOrderersRolled,
   quorumCheck,
+  peerRemoved,
   raftDisksLost,
   raftMachineLost,
   raftChanged,

@@ -2,7 +2,7 @@ import { messageOf } from "../hosts/ssh/errors.js";
 import { waitUntilUp } from "../steps/gates/in-sync.js";
 import { serverOf } from "../steps/gates/member.js";
 import { waitUntilServing } from "../steps/gates/single.js";
-import { checkStart } from "../steps/networks.js";
+import { checkStart, prepareStart } from "../steps/networks.js";
 import type { PlannedService } from "../topology/model/service.js";
 import type { Heights } from "../topology/quorum/rules.js";
 import type { Wave } from "../topology/waves.js";
@@ -86,6 +86,7 @@ export async function startWaves(
     const running = new Set(await runningOf(wave.services, site));
     const stopped = wave.services.filter((service) => !running.has(service));
     await checkStart(site.plan, stopped, heights);
+    await prepareStart(site.plan, stopped, heights);
     const begun = Date.now();
     await settled(
       stopped.map(async (service) => {

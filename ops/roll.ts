@@ -4,7 +4,7 @@ import { serverOf } from "../steps/gates/member.js";
 import { observe } from "../steps/gates/observe.js";
 import { servesWhen, waitUntilServing } from "../steps/gates/single.js";
 import { waitForQuorum } from "../steps/gates/wait-for-quorum.js";
-import { checkStart } from "../steps/networks.js";
+import { checkStart, prepareStart } from "../steps/networks.js";
 import type { WatchedQuorum } from "../steps/specs.js";
 import { companionsOf } from "../topology/companions.js";
 import type { PlannedService } from "../topology/model/service.js";
@@ -152,6 +152,7 @@ export async function roll(
   const restartSingle = (service: PlannedService) =>
     restart(service, () => waitUntilServing(service, serverOf(site.plan, service), again, site.reach));
   for (const { services, quorums, singles } of waves) {
+    await prepareStart(site.plan, services);
     const named = new Map(services.map((service) => [service.name, service]));
     for (const service of withoutCompanions(singles, chosen)) await restartSingle(service);
     for (const chosen of quorums)

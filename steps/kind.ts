@@ -24,6 +24,8 @@ export interface KindSteps {
    * @throws Error when they would harm the network with the data that they have
    */
   checkStart?(plan: Plan, services: readonly PlannedService[], recorded: HeightsByService): Promise<void>;
+  /** Like {@link checkStart}, but it may change servers, so it does not run in a dry run. */
+  prepareStart?(plan: Plan, services: readonly PlannedService[], recorded: HeightsByService): Promise<void>;
   /** Ready checks of services outside a quorum, by role, for services whose plan has none. */
   readonly checks?: Readonly<Record<string, (service: PlannedService) => readonly ReadyCheck[]>>;
 }

@@ -44,3 +44,12 @@ export async function checkStart(
 ): Promise<void> {
   for (const kind of kinds) await kind.checkStart?.(plan, services, recorded);
 }
+
+/** Runs {@link KindSteps.prepareStart} of every network type. */
+export async function prepareStart(
+  plan: Plan,
+  services: readonly PlannedService[],
+  recorded: HeightsByService = {},
+): Promise<void> {
+  for (const kind of kinds) await kind.prepareStart?.(plan, services, recorded);
+}

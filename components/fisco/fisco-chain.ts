@@ -1,16 +1,20 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { FiscoFounded } from "../../steps/fisco/founding.js";
+import { gateMember, watchedQuorum } from "../../steps/gates/member.js";
 import { fiscoFounding } from "../../topology/fisco/founding.js";
 import { type FiscoFounding, type WantedFounding, withIds } from "../../topology/fisco/founding-record.js";
 import { certificateName } from "../../topology/fisco/material.js";
 import type { FiscoPlan, FiscoSdk } from "../../topology/fisco/types.js";
 import type { Networks, Plan } from "../../topology/model/plan.js";
+import type { PlannedQuorum } from "../../topology/model/quorum.js";
 import { Founding } from "../founding.js";
 import { Gates } from "../gates.js";
 import type { Ground } from "../ground.js";
 import type { MadeNetwork, NetworkComponent } from "../kind.js";
 import type { Material } from "../service/material.js";
 import { serviceReady } from "../service/ready.js";
+import { contentOf } from "../service/service.js";
+import type { StepArgs } from "../step.js";
 import { ChainKeys } from "./chain-keys.js";
 
 /** The plan of a stack that has a chain. */
@@ -96,7 +100,10 @@ export class FiscoChain extends pulumi.ComponentResource implements NetworkCompo
     const quorum = plan.quorums.find(({ kind }) => kind === "sealer");
     if (!quorum) throw new Error("the plan has a chain and no sealers");
     const gates = new Gates();
-    const { formed } = ground.quorum("consortium:fisco:Sealers", quorum, around());
+    const { formed } = ground.quorum("consortium:fisco:Sealers", quorum, {
+      ...around(),
+      startCheck: this.#startCheck(ground, quorum),
+    });
     gates.set(quorum.name, formed);
     const consoles = plan.services
       .filter(({ role }) => role === "fisco-console")
@@ -130,6 +137,28 @@ export class FiscoChain extends pulumi.ComponentResource implements NetworkCompo
           Object.fromEntries(plan.networks.fisco.sdks.map((sdk) => [sdk.agency, this.#sdk(sdk)])),
         ),
       },
+    };
+  }
+
+  /** A node may have data and no container, so the check gets its image and files. */
+  #startCheck(ground: Ground, quorum: PlannedQuorum): StepArgs {
+    const { version, chainId, sdkCertificate, nodes } = this.#plan.networks.fisco;
+    const sources = quorum.members.map((service) => {
+      const files = service.files.map((file) => [file.path, contentOf(file, this.#material)]);
+      return [service.name, { image: ground.imageOf(service), files: Object.fromEntries(files) }];
+    });
+    return {
+      step: "fisco-start-check",
+      spec: {
+        chain: { version, chainId, sdkCertificate, nodes },
+        quorum: {
+          ...watchedQuorum(this.#plan, quorum),
+          members: quorum.members.map((one) => gateMember(one, ground.server(one.server).forSteps)),
+          stack: ground.network.stack,
+          network: ground.network.id,
+        },
+      },
+      secrets: Object.fromEntries(sources),
     };
   }
 

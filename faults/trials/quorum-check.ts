@@ -1,6 +1,7 @@
 import { changed, onHost } from "../../test/e2e/support/hosts.js";
 import { cutUp } from "../cut-run.js";
-import { otherLogLevel } from "../edits.js";
+import { type Edit, organizationOf, otherLogLevel } from "../edits.js";
+import { inEpisodes } from "../episodes.js";
 import { leadingOrderer, quorumOf } from "../orderers.js";
 import type { Trial } from "../trial.js";
 import { underLoad } from "../under-load.js";
@@ -103,3 +104,53 @@ export const quorumCheck: Trial = {
     await bed.up("--expect-no-changes");
   },
 };
+
+const secondPeer: Edit = (config) => {
+  organizationOf(config, "Org5").peers = { bar: "s2", spare: "s1" };
+};
+
+export const peerRemoved: Trial = inEpisodes(
+  {
+    name: "peer-removed",
+    title: "a peer is removed while the other one has no running chaincode, then while it lags",
+    holds: "the peer stays until the other one serves the chaincode and has its blocks",
+    bed: "small",
+  },
+  [
+    {
+      title: "a peer is added and removed",
+      interrupts: true,
+      async run({ bed, findings }, load) {
+        await bed.configure(secondPeer);
+        await bed.up();
+        const before = await bed.containers();
+        await onHost("s2", "docker stop -t 1 $(docker ps -q -f label=consortium.role=chaincode)");
+        await bed.configure();
+        findings.expectSaid(await bed.refusal("up", "--skip-preview"), "must serve chaincode");
+        const deleted = changed(before, await bed.containers());
+        findings.expect(deleted.length === 0, `deleted despite the refusal: ${deleted.join(", ")}`);
+        await bed.stack.consortium("start", "role:chaincode");
+
+        // The orderers and the other peers are on s1.
+        const rule = "INPUT ! -i lo -p tcp -m multiport --ports 7050:9999 -j REJECT --reject-with tcp-reset";
+        await onHost("s2", `iptables -I ${rule}`);
+        try {
+          await load.commits(4, 120);
+          await cutUp(bed.stack, {
+            how: "ctrl-c",
+            delayMs: 0,
+            when: (line) => line.includes("may hold the only copy"),
+          });
+          findings.expect(
+            "spare.org5.example.com" in (await bed.containers()),
+            "deleted while the other peer lagged",
+          );
+        } finally {
+          await onHost("s2", `iptables -D ${rule}`);
+        }
+        await bed.up();
+        findings.expect(!("spare.org5.example.com" in (await bed.containers())), "the peer was not deleted");
+      },
+    },
+  ],
+);

@@ -33,7 +33,7 @@ export const quorumCheck: Step<QuorumCheckSpec, GateSecrets> = {
       const replaced = planned.members.some(({ name }) => name === member.name);
       const quorum = replaced ? await atOldEndpoint(planned, { ...member, ...secrets }, reach) : planned;
       await withLease(leaseOfUp(planned), links, replaced && !precaution ? "pass on" : "give back", () =>
-        waitUntilStoppable(quorum, member.name, reach),
+        waitUntilStoppable(quorum, member.name, reach, replaced ? [] : [{ ...member, ...secrets }]),
       );
     }),
 };
@@ -45,13 +45,22 @@ async function atOldEndpoint(quorum: GateQuorum, old: GateMember, reach: Reach):
   return { ...quorum, members: quorum.members.map((one) => (one.name === old.name ? old : one)) };
 }
 
-/** Waits until the quorum keeps working without this member. @throws Error with the reason and the remedy */
-export function waitUntilStoppable(quorum: GateQuorum, member: string, reach: Reach): Promise<void> {
+/**
+ * Waits until the quorum keeps working without this member.
+ * @param removed members that are no longer in the quorum and are observed, too
+ * @throws Error with the reason and the remedy
+ */
+export function waitUntilStoppable(
+  quorum: GateQuorum,
+  member: string,
+  reach: Reach,
+  removed: readonly GateMember[] = [],
+): Promise<void> {
   return waitForQuorum(
     {
       title: `${quorum.name}: the quorum check failed, so ${member} was not stopped`,
       goal: `${quorum.name} can spare ${member}`,
-      quorum,
+      quorum: { ...quorum, members: [...quorum.members, ...removed] },
       stopping: [member],
       judge: (health) => obstaclesToStopping(quorum, health, member),
       again: 'run pulumi up again; see "Quorum check" in docs/internals/how-up-works.md',

@@ -38,6 +38,7 @@ export const ready: Step<ReadySpec, GateSecrets> = {
       refuseEmptied(quorum, found, rules);
       if (rules.onlyGrows) refuseUnlessGrown(quorum, found);
       const joining = names.filter((name) => !stamped(found).has(name));
+      const leaving = [...stamped(found)].filter((name) => !names.includes(name));
       const alone = rules.afterLoss === "let in by the others" ? emptied(quorum, found) : [];
       if (spec.scope === "creations")
         return {
@@ -47,7 +48,7 @@ export const ready: Step<ReadySpec, GateSecrets> = {
         };
       // The gates after the members keep it and give it back.
       const order = await withLease(leaseOfUp(quorum), links, "pass on", async () => {
-        const turns = await waitUntilReplaceable(quorum, reach, { alone, joining });
+        const turns = await waitUntilReplaceable(quorum, reach, { alone, joining, leaving });
         // A pod that was starting has looked into its volumes by now.
         if (clusterOf(quorum.members)) refuseEmptied(quorum, await readKept(quorum, links), rules);
         return turns;
@@ -85,13 +86,14 @@ async function stopBroken(
  * Waits until the members that will change may be replaced.
  * @param alone members beside which no other may change in this run
  * @param joining members that the quorum did not have before
+ * @param leaving members that were removed from the stack file
  * @returns the order of their turns, where the leader goes last
  * @throws Error with the reason why they may not
  */
 async function waitUntilReplaceable(
   quorum: GateQuorum<SpecifiedMember>,
   reach: Reach,
-  { alone, joining }: { readonly alone: readonly string[]; readonly joining: readonly string[] },
+  { alone, joining, leaving }: Readonly<Record<"alone" | "joining" | "leaving", readonly string[]>>,
 ): Promise<readonly string[] | undefined> {
   let order: readonly string[] | undefined;
   let health: Health | undefined;
@@ -111,7 +113,12 @@ async function waitUntilReplaceable(
       const permission = mayRollOut(quorum, health, { changing, joining });
       const starting = unsettled(quorum, health);
       warnings = permission.ok ? permission.warnings : [];
-      if (permission.ok) return { unmet: starting, restarts: {}, deadlineSeconds: settleSeconds };
+      // The services of a removed member, such as chaincodes, are deleted before its own quorum check.
+      const removal = leaving
+        .flatMap((name) => observed.rules.obstaclesToRemoval?.(quorum, name, observed) ?? [])
+        .map(({ member, condition }) => ({ member: quorum.name, condition: `${member} ${condition}` }));
+      if (permission.ok)
+        return { unmet: [...starting, ...removal], restarts: {}, deadlineSeconds: settleSeconds };
       return {
         unmet: [{ member: quorum.name, condition: `${permission.refused}; ${permission.remedy}` }],
         restarts: {},

@@ -125,6 +125,94 @@ describe("of four sealers", () => {
   });
 });
 
+/** Runs the remedies under "FISCO BCOS" in docs/guides/recover-quorum.md. */
+describe("three nodes restored from an old backup do not fork the chain", () => {
+  const restored = [0, 1, 2];
+  const inVolume = (node: number, script: string) =>
+    onHost(
+      `f${node + 1}`,
+      `cd "$(docker volume inspect -f '{{.Mountpoint}}' fisco4-node${node}-data)" && ${script}`,
+    );
+  const archive = (node: number, name: string) => inVolume(node, `tar cf /tmp/${name}.tar .`);
+  const restore = (nodes: readonly number[], name: string) =>
+    Promise.all(nodes.map((node) => inVolume(node, `rm -rf ./* && tar xf /tmp/${name}.tar`)));
+  const stop = () => stack.consortium("stop", "role:fisco-node", "--force", "--yes");
+  const refusal = (...args: string[]) => stack.consortium(...args).then(() => "", String);
+  const inConsole = (script: string) => onHost("f1", `docker exec fisco4-fisco-console sh -c '${script}'`);
+  let versions = 0;
+  const commit = async () =>
+    expect(
+      await inConsole(
+        `mkdir -p contracts/solidity; echo "contract A {}" >contracts/solidity/A.sol; ./console.sh deployByCNS A v${++versions}`,
+      ),
+    ).toContain("Success");
+  const expectNothingLost = async () => {
+    const registered = await inConsole("./console.sh queryCNS A");
+    expect(new Set(registered.match(/\bv\d+\b/g)).size).toBe(versions);
+    await expect.poll(async () => (await status()).report.findings, { timeout: 60_000 }).toEqual([]);
+    for (const host of hosts) expect(await onHost(host, "docker ps -aq -f name=start-check")).toBe("");
+  };
+
+  beforeAll(async () => {
+    await commit();
+    await Promise.all([...restored, 3].map((node) => archive(node, "old")));
+    await commit();
+  });
+
+  test("start, while the node with the newest blocks stays stopped", async () => {
+    await stop();
+    await Promise.all(restored.map((node) => inVolume(node, "rm -rf ./*")));
+    expect(await refusal("start")).toContain("too many have no data");
+    await restore(restored, "old");
+    await stack.consortium("start", "node0", "node1", "node2");
+    await commit();
+    await stack.consortium("start");
+    await expectNothingLost();
+  });
+
+  test("pulumi up, when no node has a container", async () => {
+    await Promise.all(hosts.map((host, node) => onHost(host, `docker rm -fv fisco4-node${node}`)));
+    await restore(restored, "old");
+    // Without its p2p port the newest node can be read, but not copied from.
+    const rule = "INPUT -p tcp -m multiport --ports 30300:30303 -j DROP";
+    await onHost("f4", `iptables -I ${rule}`);
+    const up = stack.up("--refresh", "--suppress-outputs");
+    try {
+      const probe = () => onHost("f4", "docker ps -q -f name=start-check");
+      await expect.poll(probe, { timeout: 180_000 }).not.toBe("");
+      for (const host of hosts) expect(await onHost(host, "docker ps -aq -f 'name=node.$'")).toBe("");
+    } finally {
+      await onHost("f4", `iptables -D ${rule}`);
+      await up;
+    }
+    await commit();
+    await expectNothingLost();
+  });
+
+  test("wake, which refuses while the newest blocks cannot be read or are missing", async () => {
+    await stack.consortium("hibernate", "--yes");
+    await Promise.all([...restored, 3].map((node) => archive(node, "new")));
+    await restore([...restored, 3], "old");
+    expect(await refusal("wake")).toContain("their data is older than the hibernation");
+    await inVolume(3, "echo damaged >group1/blocks");
+    expect(await refusal("wake")).toContain("node3: the node exits on start");
+    await restore([3], "new");
+    await stack.consortium("wake");
+    await expectNothingLost();
+  });
+
+  test("with a damaged node, the others start by the commands that the refusal names", async () => {
+    await stop();
+    await inVolume(3, "echo damaged >group1/blocks");
+    const commands = [...(await refusal("start")).matchAll(/on (f\d): (docker start [\w-]+)/g)];
+    expect(commands).toHaveLength(3);
+    for (const [, host = "", command = ""] of commands) await onHost(host, command);
+    await restore([3], "old");
+    await stack.consortium("start");
+    await expectNothingLost();
+  });
+});
+
 describe("a change", () => {
   test("of one node's log level replaces that node only", async () => {
     const before = await containers(stack.name, hosts);

@@ -15,7 +15,7 @@ export const sealerQuorum = "fisco";
 export const nodeFolder = "/data";
 
 /** The image's own entrypoint (FISCO-BCOS tools/ci/Dockerfile). */
-const program = ["/usr/local/bin/fisco-bcos", "-c", "config.ini"];
+export const nodeProgram = ["/usr/local/bin/fisco-bcos", "-c", "config.ini"];
 
 const mebibyte = 1024 ** 2;
 const minuteMs = 60_000;
@@ -53,7 +53,7 @@ export function planNode(context: FiscoContext, node: FiscoNode, all: readonly F
     files: [
       text("config.ini", nodeConfigFile(fisco, node, dialled, log)),
       {
-        ...text("run.sh", startScript({ folder: nodeFolder, program, keepMinutes })),
+        ...text("run.sh", startScript({ folder: nodeFolder, program: nodeProgram, keepMinutes })),
         mode: "0755",
       },
       material("conf/ca.crt", "0644", fiscoMaterial.certificate(certificateId.chain)),

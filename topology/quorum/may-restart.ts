@@ -88,15 +88,17 @@ export function unconfirmedFailure(quorum: Quorum, health: Health, name: string)
 
 /** Why a member may not stop now. For one that was removed from the quorum, the remaining members must work without it. */
 export function obstaclesToStopping(quorum: Quorum, health: Health, name: string): readonly Unmet[] {
+  const down = downMembers(quorum, health);
+  if (quorum.members.every((member) => member.name !== name)) {
+    const { [name]: _removed, ...members } = health.members;
+    const { refused, warnings } = lossWithout(quorum, { ...health, members }, name);
+    const condition = refused ?? warnings[0];
+    if (condition !== undefined) return [{ member: "refused", condition }, ...down];
+    return health.rules.obstaclesToRemoval?.(quorum, name, health) ?? [];
+  }
   // An unreachable member may be up.
   if (health.members[name]?.container.status === "unknown")
     return [{ member: name, condition: whyDown({ name }, health) }];
-  const down = downMembers(quorum, health);
-  if (quorum.members.every((member) => member.name !== name)) {
-    const { refused, warnings } = lossWithout(quorum, health, name);
-    const condition = refused ?? warnings[0];
-    return condition === undefined ? [] : [{ member: "refused", condition }, ...down];
-  }
   const permission = mayRestart(quorum, health, [name]);
   return permission.ok
     ? []

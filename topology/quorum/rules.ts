@@ -118,6 +118,8 @@ export interface QuorumRules<A extends Answer = Answer> {
   degraded?(quorum: Quorum, health: Health<A>): readonly string[];
   /** What the quorum loses while these members, which are up now, are away. */
   lossWithout(away: readonly string[], walk: Walk<A>): Loss;
+  /** What the remaining members must take over before `name` is removed. `health` includes `name` if it is up. */
+  obstaclesToRemoval?(quorum: Quorum, name: string, health: Health<A>): readonly Unmet[];
   /** What it loses if these services stop, where some work for its members, such as chaincodes. */
   lossWithoutGuests?(
     stopping: readonly PlannedService[],

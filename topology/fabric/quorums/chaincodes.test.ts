@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { PlannedService } from "../../model/service.js";
-import { mayRestart } from "../../quorum/may-restart.js";
+import { mayRestart, obstaclesToStopping } from "../../quorum/may-restart.js";
 import { quorumOf, running } from "../../quorum/testing.js";
 import { type PeerAnswer, peerRules } from "./ledgers.js";
 
@@ -48,4 +48,36 @@ test.each([
   expect(peerRules.lossWithoutGuests?.(stopping as unknown as PlannedService[], quorumOf(2), health)).toEqual(
     losses,
   );
+});
+
+const stopped: PeerAnswer = { container: { status: "exited", restarts: 0 }, serves: false, heights: {} };
+const unreachable: PeerAnswer = { ...stopped, container: { status: "unknown", restarts: 0 } };
+const lagging: PeerAnswer = { ...peer(["cc_1:a"]), heights: { mychannel: 4 } };
+
+test.each([
+  ["another peer has its blocks", peer([]), [lagging, peer(["cc_1:a"])], undefined],
+  [
+    "the others lag",
+    peer([]),
+    [lagging, lagging],
+    "lags at height 4, so old may hold the only copy of private data",
+  ],
+  [
+    "the other peer of its channel may be the stopped one",
+    peer([]),
+    [peer([], "second"), stopped],
+    "only copy",
+  ],
+  [
+    "the organisation has left its channel",
+    peer(["cc_1:a"]),
+    [peer([], "second"), peer([], "second")],
+    undefined,
+  ],
+  ["no other peer serves the chaincode", peer([]), [peer(["-cc_1:a"]), stopped], "must serve chaincode cc"],
+  ["it is unreachable", unreachable, [lagging, lagging], undefined],
+])("removing a peer when %s", (_, old, [first = stopped, second = stopped], refusal) => {
+  const health = { rules: peerRules, members: { old, 1: first, 2: second } };
+  const [obstacle] = obstaclesToStopping(quorumOf(2), health, "old");
+  expect(obstacle?.condition).toEqual(refusal && expect.stringContaining(refusal));
 });

@@ -1,4 +1,4 @@
-import { isUp } from "../../quorum/health.js";
+import { downMembers, isUp } from "../../quorum/health.js";
 import { heightsOf, tooLow } from "../../quorum/heights.js";
 import {
   type Answer,
@@ -85,6 +85,10 @@ export const peerRules: QuorumRules<PeerAnswer> = {
   ...anyServes("peer"),
   lossWithout: (away, walk) =>
     left(walk, away).length > 0 ? chaincodeLoss(away, walk) : anyServes("peer").lossWithout(away, walk),
+  obstaclesToRemoval: (quorum, name, health) => [
+    ...missingBlocks(quorum, name, health),
+    ...missingChaincodes(quorum, name, health),
+  ],
   lossWithoutGuests(stopping, { members }, health) {
     const up = members.filter((member) => isUp(member, health)).map(({ name }) => name);
     const chosenAt = (peer: string) =>
@@ -179,4 +183,41 @@ function chaincodeLoss(away: readonly string[], walk: Walk<PeerAnswer>): Loss {
       warnings.push(`only ${peer} has chaincode ${name}, which is interrupted while that peer is down`);
     }
   return { warnings };
+}
+
+/** A peer fetches a block's private data when it commits the block, and only from other peers. */
+function missingBlocks(quorum: Quorum, removed: string, health: Health<PeerAnswer>): Unmet[] {
+  const up = quorum.members.filter((member) => isUp(member, health)).map(({ name }) => name);
+  return Object.entries(heightsOf(health, removed)).flatMap(([channel, height]) => {
+    const joined = up.filter((name) => channel in heightsOf(health, name));
+    const heightOf = (name: string) => heightsOf(health, name)[channel] ?? 0;
+    if (joined.some((name) => heightOf(name) >= height)) return [];
+    // Without a peer that has joined or is down, the organisation no longer has a peer in this channel.
+    return [
+      ...joined.map((member) => ({ member, condition: `lags at height ${heightOf(member)}` })),
+      ...downMembers(quorum, health),
+    ].map(({ member, condition }) => ({
+      member,
+      condition: `${condition}, so ${removed} may hold the only copy of private data of channel ${channel}`,
+    }));
+  });
+}
+
+/** Chaincodes of which the remaining peers have containers, and none that is ready. */
+function missingChaincodes({ members }: Quorum, removed: string, health: Health<PeerAnswer>): Unmet[] {
+  const containers = members
+    .filter((member) => isUp(member, health))
+    .flatMap(({ name }) =>
+      (health.members[name]?.chaincodes ?? []).map(({ packageId, ready }) => ({
+        peer: name,
+        chaincode: chaincodeName(packageId),
+        ready,
+      })),
+    );
+  return containers
+    .filter(({ chaincode }) => !containers.some((one) => one.ready && one.chaincode === chaincode))
+    .map(({ peer, chaincode }) => ({
+      member: peer,
+      condition: `must serve chaincode ${chaincode} before ${removed} is removed (./consortium start 'role:chaincode')`,
+    }));
 }

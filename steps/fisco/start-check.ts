@@ -1,0 +1,255 @@
+import { dirname } from "node:path/posix";
+import type { Host } from "../../hosts/host.js";
+import { Links } from "../../hosts/links.js";
+import { reachOver } from "../../hosts/reach-over.js";
+import { impatient } from "../../hosts/round.js";
+import { outputOf, rootShell } from "../../hosts/shell.js";
+import { messageOf } from "../../hosts/ssh/errors.js";
+import { quote } from "../../hosts/ssh/quote.js";
+import { faultTolerance } from "../../topology/fisco/fault-tolerance.js";
+import { nodeFolder, nodeProgram } from "../../topology/fisco/node.js";
+import { nodeConfigFile } from "../../topology/fisco/node-config.js";
+import { planStart, type StoredHeight } from "../../topology/fisco/quorum/start.js";
+import type { FiscoPlan } from "../../topology/fisco/types.js";
+import type { HeightsByService } from "../../topology/heights.js";
+import { isBeingBorn, readKept } from "../gates/kept.js";
+import { leaseOfUp, withLease } from "../gates/lease.js";
+import { refuseHibernated } from "../gates/ready.js";
+import { volumeState } from "../gates/stamp.js";
+import { waitUntil } from "../gates/wait.js";
+import type { GateMember, GateQuorum } from "../specs.js";
+import type { Step } from "../step.js";
+import { askNode } from "./sealer.js";
+
+/** The nodes of a chain, some of which are about to start. */
+export interface ChainStart {
+  readonly chain: Pick<FiscoPlan, "version" | "chainId" | "sdkCertificate" | "nodes">;
+  readonly quorum: Pick<GateQuorum, "stack" | "members">;
+  /** Heights that `hibernate` recorded. Default: none. */
+  readonly recorded?: HeightsByService;
+}
+
+/** By node, the image id and the content of its files by path. Default: those of its container. */
+export type NodeSources = Readonly<
+  Record<string, { readonly image: string; readonly files: Readonly<Record<string, string>> }>
+>;
+
+/** {@link prepareStart} during `pulumi up`. */
+export const fiscoStartCheck: Step<ChainStart & { readonly quorum: GateQuorum }, NodeSources> = {
+  run: (spec, sources) =>
+    Links.during(async (links) => {
+      if (await cannotFork(spec, links)) return;
+      const found = await readKept(spec.quorum, links);
+      if (isBeingBorn(found)) return;
+      refuseHibernated(spec.quorum, found);
+      await withLease(leaseOfUp(spec.quorum), links, "give back", () => prepareStart(spec, sources));
+    }),
+};
+
+/**
+ * Ensures that no quorum can form from nodes that lack committed blocks, which would fork the chain. Only the node program can
+ * read its RocksDB, so each stopped node runs in a temporary container without peers or clients and reports its height.
+ * Does nothing while a quorum runs.
+ * @throws Error with the remedy when the nodes must not start
+ */
+export function prepareStart(spec: ChainStart, sources: NodeSources = {}): Promise<void> {
+  return Links.during(async (links) => {
+    if (await cannotFork(spec, links)) return;
+    const nodes = spec.quorum.members.map((one) => new ProbedNode(spec, one, sources[one.name], links));
+    try {
+      const heights = await Promise.all(nodes.map((node) => node.read()));
+      const { refused, warnings, sync } = planStart(heights, spec.quorum.stack, spec.recorded);
+      if (refused) throw new Error(refused);
+      for (const warning of warnings) process.stderr.write(`warning: ${warning}\n`);
+      if (sync) await synchronize(nodes, sync);
+    } finally {
+      await Promise.allSettled(nodes.map((node) => node.release()));
+    }
+  }, impatient);
+}
+
+async function cannotFork(
+  { quorum: { members }, recorded = {} }: ChainStart,
+  links: Links,
+): Promise<boolean> {
+  const { needed } = faultTolerance(members.length);
+  // A quorum of all nodes includes the one with the newest block.
+  if (needed === members.length && Object.keys(recorded).length === 0) return true;
+  const states = await Promise.allSettled(
+    members.map(async (member) => (await reachOver(links).to(member)).state()),
+  );
+  const running = states.filter((state) => state.status === "fulfilled" && state.value.status === "running");
+  return running.length >= needed;
+}
+
+async function synchronize(
+  all: readonly ProbedNode[],
+  { source, targets, height }: NonNullable<ReturnType<typeof planStart>["sync"]>,
+): Promise<void> {
+  const nodes = all.filter(({ name }) => name === source || targets.includes(name));
+  process.stderr.write(
+    `waiting for ${targets.join(", ")} to fetch blocks up to ${height} from ${source}, so that the chain cannot fork\n`,
+  );
+  await Promise.all(nodes.map((node) => node.connect()));
+  await waitUntil({
+    deadlineSeconds: responseSeconds,
+    say: (line) => process.stderr.write(`waiting ${line}\n`),
+    look: async () => {
+      const unmet = await Promise.all(
+        nodes.map(async (node) => {
+          const now = await node.query().catch(() => undefined);
+          if (now && now.height >= height) return [];
+          return { member: node.name, condition: now ? `height ${now.height} of ${height}` : "no response" };
+        }),
+      );
+      return { unmet: unmet.flat(), restarts: {} };
+    },
+  }).catch((error: unknown) => {
+    throw new Error(
+      `The nodes were not started: ${targets.join(", ")} did not fetch the blocks up to ${height} from ${source} (${messageOf(error)}).\n` +
+        'Next: run the command again. If the height does not rise, see "FISCO BCOS" in docs/guides/recover-quorum.md.',
+    );
+  });
+}
+
+/** Time for a node to open its database, or to fetch another block. */
+const responseSeconds = 120;
+/** A temporary container that an interrupted run left behind exits after this time. */
+const lifetimeSeconds = 1800;
+/** No node dials this loopback address, and no client reaches it. */
+const isolatedAddress = "127.0.0.2";
+
+/** A node that runs in its own container or, if that is stopped, in a temporary one on the same volume. */
+class ProbedNode {
+  readonly name: string;
+  readonly #spec: ChainStart;
+  readonly #member: GateMember;
+  readonly #source: NodeSources[string] | undefined;
+  readonly #links: Links;
+  readonly #probe: string;
+  #status = "unknown";
+  #probing = false;
+
+  constructor(spec: ChainStart, member: GateMember, source: NodeSources[string] | undefined, links: Links) {
+    this.name = member.name;
+    this.#spec = spec;
+    this.#member = member;
+    this.#source = source;
+    this.#links = links;
+    this.#probe = `${member.container}-start-check`;
+  }
+
+  async read(): Promise<StoredHeight> {
+    const { name, container, server, volumes } = this.#member;
+    const node = () => ({ name, container, server: server.name, running: this.#status === "running" });
+    try {
+      const service = await reachOver(this.#links).to(this.#member);
+      // A node that an interrupted run's container locks out is in a crash loop.
+      await this.#exec("removing a temporary container", this.#removal());
+      this.#status = (await service.state()).status;
+      if (this.#status !== "running") {
+        if ((await this.#exec("inspecting its volume", volumeState(volumes[0] ?? ""))).trim() !== "data")
+          return { ...node(), height: 0, empty: true };
+        if (this.#status === "absent" && !this.#source)
+          throw new Error("its container does not exist, and pulumi up --refresh creates it");
+        if (this.#status === "restarting") await this.#exec("stopping it", `docker stop ${quote(container)}`);
+        await this.#start("isolated");
+      }
+      return { ...node(), ...(await this.#firstResponse()) };
+    } catch (error) {
+      return { ...node(), problem: messageOf(error) };
+    }
+  }
+
+  async query(): Promise<{ readonly height: number; readonly sealers: number }> {
+    const { height, sealers } = await askNode(await reachOver(this.#links).to(this.#member), this.#member);
+    return { height, sealers: sealers.length };
+  }
+
+  /** Restarts its temporary container with the node's peers. */
+  async connect(): Promise<void> {
+    if (this.#probing) await this.#start("connected");
+  }
+
+  /** Leaves its containers as they were. */
+  async release(): Promise<void> {
+    if (this.#probing) await this.#exec("removing a temporary container", this.#removal());
+    if (this.#status === "restarting")
+      await this.#exec("starting it", `docker start ${quote(this.#member.container)}`);
+  }
+
+  async #firstResponse(): ReturnType<ProbedNode["query"]> {
+    const container = this.#probing ? this.#probe : this.#member.container;
+    const service = await reachOver(this.#links).to({ ...this.#member, container });
+    await waitUntil({
+      deadlineSeconds: responseSeconds,
+      say: (line) => process.stderr.write(`waiting ${line}\n`),
+      look: async () => {
+        if ((await service.state()).status !== "running") throw new Error("the node exits on start");
+        const silent = [{ member: this.name, condition: "has not reported its height" }];
+        const unmet = await this.query().then(
+          () => [],
+          () => silent,
+        );
+        return { unmet, restarts: {} };
+      },
+    });
+    return this.query();
+  }
+
+  async #start(mode: "isolated" | "connected"): Promise<void> {
+    const { chain } = this.#spec;
+    const node = chain.nodes.find(({ name }) => name === this.name);
+    if (!node) throw new Error(`no node ${this.name} in the plan`);
+    const log = { level: "warning", maxFileMiB: 200 };
+    const peers = chain.nodes.filter(({ name }) => node.dials.includes(name));
+    const files = {
+      ...this.#source?.files,
+      [`${nodeFolder}/config.ini`]:
+        mode === "isolated"
+          ? nodeConfigFile(chain, { ...node, address: isolatedAddress }, [], log)
+          : nodeConfigFile(chain, node, peers, log),
+    };
+    const [container, probe] = [quote(this.#member.container), quote(this.#probe)];
+    const image = this.#source
+      ? quote(this.#source.image)
+      : `"$(docker inspect -f '{{.Image}}' ${container})"`;
+    this.#probing = true;
+    await this.#exec(
+      "starting a temporary container",
+      [
+        this.#removal(),
+        `umask 077; root=$(mktemp -d); trap 'rm -rf "$root"' EXIT`,
+        // printf is a shell builtin, so no key appears in the process list.
+        ...Object.entries(files).map(
+          ([path, content]) =>
+            `mkdir -p "$root"${quote(dirname(path))}; printf %s ${quote(content)} >"$root"${quote(path)}`,
+        ),
+        ...(this.#source ? [] : [`docker cp ${container}:${nodeFolder}/conf "$root"${nodeFolder}`]),
+        `docker create --rm --name ${probe} --network host -w ${nodeFolder} --entrypoint timeout \\
+          -v ${quote(`${this.#member.volumes[0]}:${nodeFolder}/data`)} ${image} ${lifetimeSeconds} ${nodeProgram.join(" ")}`,
+        `docker cp "$root"${nodeFolder} ${probe}:/`,
+        `docker start ${probe}`,
+      ].join("\n"),
+    );
+  }
+
+  /** SIGKILL can damage RocksDB, so the node gets time to stop. Docker then removes the container in the background. */
+  #removal(): string {
+    const probe = quote(this.#probe);
+    return `docker stop -t 60 ${probe} >/dev/null 2>&1 || true
+while docker container inspect ${probe} >/dev/null 2>&1; do docker rm ${probe} >/dev/null 2>&1 || sleep 1; done`;
+  }
+
+  async #exec(action: string, script: string): Promise<string> {
+    // A chain runs on servers only.
+    const server = this.#member.server as Host;
+    const link = await this.#links.to(server);
+    const stdin = `set -eu\n${script}\n`;
+    return outputOf(
+      server.name,
+      action,
+      await link.exec(rootShell(server.ssh.user), { stdin, timeoutSeconds: 120 }),
+    );
+  }
+}

@@ -1,0 +1,90 @@
+import type { HeightsByService } from "../../heights.js";
+import { faultTolerance } from "../fault-tolerance.js";
+
+/** What a node reported before a start. Without `height`, `problem` says why. */
+export interface StoredHeight {
+  readonly name: string;
+  readonly container: string;
+  readonly server: string;
+  readonly running: boolean;
+  readonly height?: number;
+  /** Number of sealers in its own ledger, by which it counts a quorum. */
+  readonly sealers?: number;
+  /** Its volume is empty or does not exist. */
+  readonly empty?: true;
+  readonly problem?: string;
+}
+
+/** What has to happen before nodes start without a running quorum. */
+export interface StartPlan {
+  /** Why they must not start, with the remedy. */
+  readonly refused?: string;
+  readonly warnings: readonly string[];
+  /** Nodes that must first fetch the blocks up to `height`. They are too few to seal a block. */
+  readonly sync?: { readonly source: string; readonly targets: readonly string[]; readonly height: number };
+}
+
+/**
+ * A node does not sign a block number that it has committed. So the chain cannot fork while the nodes that lack the newest block
+ * are fewer than a quorum.
+ * @param recorded heights at hibernation
+ */
+export function planStart(
+  nodes: readonly StoredHeight[],
+  stack: string,
+  recorded: HeightsByService = {},
+): StartPlan {
+  const refusal = (reason: string, details: readonly string[], next: string): StartPlan => ({
+    refused: [
+      `The nodes were not started: ${reason}.`,
+      ...details.map((line) => `  ${line}`),
+      `Next: ${next}`,
+    ].join("\n"),
+    warnings: [],
+  });
+  const { needed, mayFail } = faultTolerance(
+    Math.min(nodes.length, ...nodes.flatMap(({ sealers }) => sealers || [])),
+  );
+  const unreadable = nodes.filter(({ height }) => height === undefined);
+  const problems = unreadable.map(({ name, problem }) => `${name}: ${problem}`);
+  const stopped = nodes.filter(({ running }) => !running);
+  const intact = stopped.filter(({ height, empty }) => height !== undefined && !empty);
+  // Every quorum includes one of mayFail + 1 nodes. While so many still run, no block was sealed without them.
+  const witnesses = nodes.filter(({ running, height }) => running && height !== undefined).length;
+  if (mayFail > 0 && unreadable.length > 0 && stopped.length > 0 && witnesses <= mayFail)
+    return refusal(
+      "a node that cannot be read may have newer blocks than the others",
+      problems,
+      [
+        "fix that and run the command again. Only if no other node was restored from a backup, start them manually:",
+        ...intact.map(({ server, container }) => `  on ${server}: docker start ${container}`),
+      ].join("\n"),
+    );
+
+  const newest = Math.max(0, ...nodes.map(({ height = 0 }) => height));
+  const before = Math.max(0, ...nodes.flatMap(({ name }) => Object.values(recorded[name] ?? {})));
+  if (newest < before && unreadable.length < nodes.length)
+    return refusal(
+      "their data is older than the hibernation",
+      [`height ${newest}, and ${before} at hibernation`, ...problems],
+      `if you restored a backup and accept losing the later blocks: ./consortium wake --force --stack ${stack}`,
+    );
+
+  const warnings = problems.map((problem) => `the nodes were not compared with ${problem}`);
+  const runningFirst = nodes.toSorted((a, b) => Number(b.running) - Number(a.running));
+  const source = runningFirst.find(({ height }) => height === newest);
+  const behind = runningFirst.filter(({ height }) => height !== undefined && height < newest);
+  const excess = behind.length + unreadable.length - (needed - 1);
+  if (!source || behind.length === 0 || excess <= 0) return { warnings };
+  const targets = behind.filter(({ empty }) => !empty).slice(0, excess);
+  if (targets.length < Math.min(excess, behind.length))
+    return refusal(
+      `too many have no data, and they would fork the chain of ${source.name}`,
+      [...behind.filter(({ empty }) => empty).map(({ name }) => `${name}: its volume is empty`), ...problems],
+      'restore a backup of any age into their volumes and run the command again; see "FISCO BCOS" in docs/guides/recover-quorum.md.',
+    );
+  return {
+    warnings,
+    sync: { source: source.name, targets: targets.map(({ name }) => name), height: newest },
+  };
+}
