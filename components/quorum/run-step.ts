@@ -28,6 +28,7 @@ export async function stepOutput({ step, spec, secrets }: Omit<StepArgs, "previo
     createInterface({ input: child.stderr }).on("line", (line) => {
       // The engine shows a resource's progress by itself, but not a hook's.
       if (line.startsWith("waiting ")) void pulumi.log.info(line, undefined, undefined, true);
+      else if (line.startsWith("warning: ")) void pulumi.log.warn(line.slice("warning: ".length));
       else said += `${line}\n`;
     });
     child.stdin.on("error", () => undefined);

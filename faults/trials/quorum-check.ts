@@ -150,6 +150,14 @@ export const peerRemoved: Trial = inEpisodes(
         }
         await bed.up();
         findings.expect(!("spare.org5.example.com" in (await bed.containers())), "the peer was not deleted");
+
+        const ledger = "docker volume inspect -f '{{.CreatedAt}}' $(docker volume ls -q -f name=spare.org5)";
+        const kept = await onHost("s1", ledger);
+        await bed.configure(secondPeer);
+        await bed.up();
+        findings.expect(kept === (await onHost("s1", ledger)), "the peer came back with another volume");
+        await bed.configure();
+        await bed.up();
       },
     },
   ],

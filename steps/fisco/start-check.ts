@@ -9,17 +9,19 @@ import { quote } from "../../hosts/ssh/quote.js";
 import { faultTolerance } from "../../topology/fisco/fault-tolerance.js";
 import { nodeFolder, nodeProgram } from "../../topology/fisco/node.js";
 import { nodeConfigFile } from "../../topology/fisco/node-config.js";
+import type { SealerAnswer } from "../../topology/fisco/quorum/consensus.js";
 import { planStart, type StoredHeight } from "../../topology/fisco/quorum/start.js";
 import type { FiscoPlan } from "../../topology/fisco/types.js";
 import type { HeightsByService } from "../../topology/heights.js";
-import { isBeingBorn, readKept } from "../gates/kept.js";
+import { readKept } from "../gates/kept.js";
 import { leaseOfUp, withLease } from "../gates/lease.js";
+import { observeMembers } from "../gates/observe-members.js";
 import { refuseHibernated } from "../gates/ready.js";
 import { volumeState } from "../gates/stamp.js";
 import { waitUntil } from "../gates/wait.js";
 import type { GateMember, GateQuorum } from "../specs.js";
 import type { Step } from "../step.js";
-import { askNode } from "./sealer.js";
+import { askNode, sealerAsker } from "./sealer.js";
 
 /** The nodes of a chain, some of which are about to start. */
 export interface ChainStart {
@@ -38,9 +40,10 @@ export type NodeSources = Readonly<
 export const fiscoStartCheck: Step<ChainStart & { readonly quorum: GateQuorum }, NodeSources> = {
   run: (spec, sources) =>
     Links.during(async (links) => {
-      if (await cannotFork(spec, links)) return;
       const found = await readKept(spec.quorum, links);
-      if (isBeingBorn(found)) return;
+      // Not by the bootstrap marker: servers that were rebuilt and restored have none.
+      const hasData = [...found.kept.values()].some(({ volumes }) => Object.values(volumes).includes("data"));
+      if ((!hasData && found.away.size === 0) || (await isRunning(spec, links))) return;
       refuseHibernated(spec.quorum, found);
       await withLease(leaseOfUp(spec.quorum), links, "give back", () => prepareStart(spec, sources));
     }),
@@ -54,37 +57,42 @@ export const fiscoStartCheck: Step<ChainStart & { readonly quorum: GateQuorum },
  */
 export function prepareStart(spec: ChainStart, sources: NodeSources = {}): Promise<void> {
   return Links.during(async (links) => {
-    if (await cannotFork(spec, links)) return;
-    const nodes = spec.quorum.members.map((one) => new ProbedNode(spec, one, sources[one.name], links));
+    if (await isRunning(spec, links)) return;
+    const { members, stack } = spec.quorum;
+    const nodes = members.map((one) => new ProbedNode(spec, one, sources[one.name], links));
     try {
-      const heights = await Promise.all(nodes.map((node) => node.read()));
-      const { refused, warnings, sync } = planStart(heights, spec.quorum.stack, spec.recorded);
-      if (refused) throw new Error(refused);
-      for (const warning of warnings) process.stderr.write(`warning: ${warning}\n`);
-      if (sync) await synchronize(nodes, sync);
+      // A quorum of all nodes includes the one with the newest block.
+      if (faultTolerance(members.length).mayFail === 0 && Object.keys(spec.recorded ?? {}).length === 0)
+        return;
+      // Read again after a synchronisation: a node reports a block before it has written it.
+      for (;;) {
+        const heights = await Promise.all(nodes.map((node) => node.read()));
+        const { refused, sync } = planStart(heights, stack, spec.recorded);
+        if (refused) throw new Error(refused);
+        if (!sync) return;
+        await synchronize(nodes, sync, stack);
+      }
     } finally {
       await Promise.allSettled(nodes.map((node) => node.release()));
     }
   }, impatient);
 }
 
-async function cannotFork(
-  { quorum: { members }, recorded = {} }: ChainStart,
-  links: Links,
-): Promise<boolean> {
-  const { needed } = faultTolerance(members.length);
-  // A quorum of all nodes includes the one with the newest block.
-  if (needed === members.length && Object.keys(recorded).length === 0) return true;
-  const states = await Promise.allSettled(
-    members.map(async (member) => (await reachOver(links).to(member)).state()),
+/** Whether no node is stopped, or a quorum of nodes is connected. */
+async function isRunning({ quorum }: ChainStart, links: Links): Promise<boolean> {
+  const health = await observeMembers(sealerAsker, quorum.members, reachOver(links));
+  const nodes = Object.values(health.members) as SealerAnswer[];
+  const { needed } = faultTolerance(nodes.length);
+  return (
+    nodes.every(({ container }) => container.status === "running") ||
+    nodes.filter(({ connected = -1 }) => connected >= needed - 1).length >= needed
   );
-  const running = states.filter((state) => state.status === "fulfilled" && state.value.status === "running");
-  return running.length >= needed;
 }
 
 async function synchronize(
   all: readonly ProbedNode[],
   { source, targets, height }: NonNullable<ReturnType<typeof planStart>["sync"]>,
+  stack: string,
 ): Promise<void> {
   const nodes = all.filter(({ name }) => name === source || targets.includes(name));
   process.stderr.write(
@@ -107,7 +115,8 @@ async function synchronize(
   }).catch((error: unknown) => {
     throw new Error(
       `The nodes were not started: ${targets.join(", ")} did not fetch the blocks up to ${height} from ${source} (${messageOf(error)}).\n` +
-        'Next: run the command again. If the height does not rise, see "FISCO BCOS" in docs/guides/recover-quorum.md.',
+        `Next: check the p2p ports. If one of these nodes still runs with old certificates, stop it: ./consortium stop NODE --force --stack ${stack}\n` +
+        'Then run the command again; see "FISCO BCOS" in docs/guides/recover-quorum.md.',
     );
   });
 }
@@ -129,6 +138,7 @@ class ProbedNode {
   readonly #probe: string;
   #status = "unknown";
   #probing = false;
+  #crashLooping = false;
 
   constructor(spec: ChainStart, member: GateMember, source: NodeSources[string] | undefined, links: Links) {
     this.name = member.name;
@@ -151,8 +161,13 @@ class ProbedNode {
         if ((await this.#exec("inspecting its volume", volumeState(volumes[0] ?? ""))).trim() !== "data")
           return { ...node(), height: 0, empty: true };
         if (this.#status === "absent" && !this.#source)
-          throw new Error("its container does not exist, and pulumi up --refresh creates it");
-        if (this.#status === "restarting") await this.#exec("stopping it", `docker stop ${quote(container)}`);
+          throw new Error(
+            "its container does not exist. Run pulumi up --refresh, after ./consortium wake --force if hibernated",
+          );
+        if (this.#status === "restarting") {
+          this.#crashLooping = true;
+          await this.#exec("stopping it", `docker stop ${quote(container)}`);
+        }
         await this.#start("isolated");
       }
       return { ...node(), ...(await this.#firstResponse()) };
@@ -171,11 +186,10 @@ class ProbedNode {
     if (this.#probing) await this.#start("connected");
   }
 
-  /** Leaves its containers as they were. */
+  /** Removes the temporary container, also one of an interrupted run, and leaves the node as it was. */
   async release(): Promise<void> {
-    if (this.#probing) await this.#exec("removing a temporary container", this.#removal());
-    if (this.#status === "restarting")
-      await this.#exec("starting it", `docker start ${quote(this.#member.container)}`);
+    await this.#exec("removing a temporary container", this.#removal());
+    if (this.#crashLooping) await this.#exec("starting it", `docker start ${quote(this.#member.container)}`);
   }
 
   async #firstResponse(): ReturnType<ProbedNode["query"]> {
@@ -198,7 +212,7 @@ class ProbedNode {
   }
 
   async #start(mode: "isolated" | "connected"): Promise<void> {
-    const { chain } = this.#spec;
+    const { chain, quorum } = this.#spec;
     const node = chain.nodes.find(({ name }) => name === this.name);
     if (!node) throw new Error(`no node ${this.name} in the plan`);
     const log = { level: "warning", maxFileMiB: 200 };
@@ -211,6 +225,7 @@ class ProbedNode {
           : nodeConfigFile(chain, node, peers, log),
     };
     const [container, probe] = [quote(this.#member.container), quote(this.#probe)];
+    const volume = quote(this.#member.volumes[0] ?? "");
     const image = this.#source
       ? quote(this.#source.image)
       : `"$(docker inspect -f '{{.Image}}' ${container})"`;
@@ -226,8 +241,11 @@ class ProbedNode {
             `mkdir -p "$root"${quote(dirname(path))}; printf %s ${quote(content)} >"$root"${quote(path)}`,
         ),
         ...(this.#source ? [] : [`docker cp ${container}:${nodeFolder}/conf "$root"${nodeFolder}`]),
+        // The teardown finds containers by these labels.
+        `network=$(docker volume inspect -f '{{index .Labels "consortium.network"}}' ${volume})`,
         `docker create --rm --name ${probe} --network host -w ${nodeFolder} --entrypoint timeout \\
-          -v ${quote(`${this.#member.volumes[0]}:${nodeFolder}/data`)} ${image} ${lifetimeSeconds} ${nodeProgram.join(" ")}`,
+          --label ${quote(`consortium.stack=${quorum.stack}`)} --label "consortium.network=$network" \\
+          -v ${volume}:${nodeFolder}/data ${image} ${lifetimeSeconds} ${nodeProgram.join(" ")}`,
         `docker cp "$root"${nodeFolder} ${probe}:/`,
         `docker start ${probe}`,
       ].join("\n"),

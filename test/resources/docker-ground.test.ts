@@ -55,6 +55,7 @@ test("a stack without a Fabric network stands at the top of its state", () => {
 
 test("a Docker network goes to its server's engine, with the stack's labels and the subnet's first address", () => {
   const network = named("docker:index/network:Network", "prod-wefe-on-p1");
+  expect(network?.ignoreChanges).toEqual(["options"]);
   expect(network).toMatchObject({
     provider: "p1-docker",
     deleteBeforeReplace: true,

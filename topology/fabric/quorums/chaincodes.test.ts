@@ -75,7 +75,14 @@ test.each([
     undefined,
   ],
   ["no other peer serves the chaincode", peer([]), [peer(["-cc_1:a"]), stopped], "must serve chaincode cc"],
-  ["it is unreachable", unreachable, [lagging, lagging], undefined],
+  ["it is unreachable", unreachable, [lagging, lagging], "does not report its heights"],
+  [
+    "it runs and fails a probe",
+    { ...stopped, container: running },
+    [lagging, lagging],
+    "does not report its heights",
+  ],
+  ["it was stopped", stopped, [lagging, lagging], undefined],
 ])("removing a peer when %s", (_, old, [first = stopped, second = stopped], refusal) => {
   const health = { rules: peerRules, members: { old, 1: first, 2: second } };
   const [obstacle] = obstaclesToStopping(quorumOf(2), health, "old");

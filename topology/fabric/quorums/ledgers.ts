@@ -187,6 +187,11 @@ function chaincodeLoss(away: readonly string[], walk: Walk<PeerAnswer>): Loss {
 
 /** A peer fetches a block's private data when it commits the block, and only from other peers. */
 function missingBlocks(quorum: Quorum, removed: string, health: Health<PeerAnswer>): Unmet[] {
+  const { container, serves } = health.members[removed] ?? {};
+  if (container?.status === "unknown" || (container?.status === "running" && !serves))
+    return [
+      { member: removed, condition: "does not report its heights; to remove it unchecked, stop it first" },
+    ];
   const up = quorum.members.filter((member) => isUp(member, health)).map(({ name }) => name);
   return Object.entries(heightsOf(health, removed)).flatMap(([channel, height]) => {
     const joined = up.filter((name) => channel in heightsOf(health, name));
@@ -218,6 +223,6 @@ function missingChaincodes({ members }: Quorum, removed: string, health: Health<
     .filter(({ chaincode }) => !containers.some((one) => one.ready && one.chaincode === chaincode))
     .map(({ peer, chaincode }) => ({
       member: peer,
-      condition: `must serve chaincode ${chaincode} before ${removed} is removed (./consortium start 'role:chaincode')`,
+      condition: `must serve chaincode ${chaincode} before ${removed} is removed (./consortium start 'role:chaincode'). If this update repairs the chaincode, remove the peer in a later one`,
     }));
 }

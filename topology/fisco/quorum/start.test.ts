@@ -22,12 +22,12 @@ test.each([
   ["5 5 9 9", undefined],
   ["- - r9 r9", undefined],
   ["- - - -", undefined],
-  ["9 r9 r9 ?", undefined],
+  ["9 ?", undefined],
   ["5 9", undefined],
   ["5 5 5 9", { source: "node3", targets: ["node0"], height: 9 }],
   ["5 r5 r6 9", { source: "node3", targets: ["node1"], height: 9 }],
   ["- - 5 r9", { source: "node3", targets: ["node2"], height: 9 }],
-  ["r5 r5 9 ?", { source: "node2", targets: ["node0"], height: 9 }],
+  ["r5 r5 5 r9", { source: "node3", targets: ["node0"], height: 9 }],
   ["5 5 5 5 5 5 9", { source: "node6", targets: ["node0", "node1"], height: 9 }],
 ])("heights %s: nodes start after the synchronisation %j", (states, sync) => {
   const plan = planStart(nodes(states), "demo");
@@ -36,7 +36,7 @@ test.each([
 
 test.each([
   ["5 5 5 ?", "on f0: docker start demo-node0"],
-  ["r5 5 5 ?", "node3: unreachable"],
+  ["r5 r5 5 ?", "node3: unreachable"],
   ["- - - ?", "may have newer blocks"],
   ["- - - r9", "too many have no data"],
 ])("heights %s are refused", (states, text) => {

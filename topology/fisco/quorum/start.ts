@@ -19,7 +19,6 @@ export interface StoredHeight {
 export interface StartPlan {
   /** Why they must not start, with the remedy. */
   readonly refused?: string;
-  readonly warnings: readonly string[];
   /** Nodes that must first fetch the blocks up to `height`. They are too few to seal a block. */
   readonly sync?: { readonly source: string; readonly targets: readonly string[]; readonly height: number };
 }
@@ -40,18 +39,13 @@ export function planStart(
       ...details.map((line) => `  ${line}`),
       `Next: ${next}`,
     ].join("\n"),
-    warnings: [],
   });
-  const { needed, mayFail } = faultTolerance(
-    Math.min(nodes.length, ...nodes.flatMap(({ sealers }) => sealers || [])),
-  );
+  const { needed } = faultTolerance(Math.min(nodes.length, ...nodes.flatMap(({ sealers }) => sealers || [])));
   const unreadable = nodes.filter(({ height }) => height === undefined);
   const problems = unreadable.map(({ name, problem }) => `${name}: ${problem}`);
-  const stopped = nodes.filter(({ running }) => !running);
-  const intact = stopped.filter(({ height, empty }) => height !== undefined && !empty);
-  // Every quorum includes one of mayFail + 1 nodes. While so many still run, no block was sealed without them.
-  const witnesses = nodes.filter(({ running, height }) => running && height !== undefined).length;
-  if (mayFail > 0 && unreadable.length > 0 && stopped.length > 0 && witnesses <= mayFail)
+  const intact = nodes.filter(({ running, height, empty }) => !running && height !== undefined && !empty);
+  // Running nodes prove nothing: Docker also starts those on a machine that was restored from a snapshot.
+  if (needed < nodes.length && unreadable.length > 0)
     return refusal(
       "a node that cannot be read may have newer blocks than the others",
       problems,
@@ -70,21 +64,17 @@ export function planStart(
       `if you restored a backup and accept losing the later blocks: ./consortium wake --force --stack ${stack}`,
     );
 
-  const warnings = problems.map((problem) => `the nodes were not compared with ${problem}`);
   const runningFirst = nodes.toSorted((a, b) => Number(b.running) - Number(a.running));
   const source = runningFirst.find(({ height }) => height === newest);
-  const behind = runningFirst.filter(({ height }) => height !== undefined && height < newest);
-  const excess = behind.length + unreadable.length - (needed - 1);
-  if (!source || behind.length === 0 || excess <= 0) return { warnings };
+  const behind = runningFirst.filter(({ height = newest }) => height < newest);
+  const excess = behind.length - (needed - 1);
+  if (!source || excess <= 0) return {};
   const targets = behind.filter(({ empty }) => !empty).slice(0, excess);
-  if (targets.length < Math.min(excess, behind.length))
+  if (targets.length < excess)
     return refusal(
       `too many have no data, and they would fork the chain of ${source.name}`,
-      [...behind.filter(({ empty }) => empty).map(({ name }) => `${name}: its volume is empty`), ...problems],
+      behind.filter(({ empty }) => empty).map(({ name }) => `${name}: its volume is empty`),
       'restore a backup of any age into their volumes and run the command again; see "FISCO BCOS" in docs/guides/recover-quorum.md.',
     );
-  return {
-    warnings,
-    sync: { source: source.name, targets: targets.map(({ name }) => name), height: newest },
-  };
+  return { sync: { source: source.name, targets: targets.map(({ name }) => name), height: newest } };
 }
