@@ -105,59 +105,51 @@ export const quorumCheck: Trial = {
   },
 };
 
-const secondPeer: Edit = (config) => {
-  organizationOf(config, "Org5").peers = { bar: "s2", spare: "s1" };
+const removed = "foo27.org5.example.com";
+
+const withoutPeer: Edit = (config) => {
+  organizationOf(config, "Org5").peers = { bar: "s4" };
 };
 
 export const peerRemoved: Trial = inEpisodes(
   {
     name: "peer-removed",
     title: "a peer is removed while the other one has no running chaincode, then while it lags",
-    holds: "the peer stays until the other one serves the chaincode and has its blocks",
-    bed: "small",
+    holds:
+      "the peer stays until the other one serves the chaincode and has its blocks; it can be added again",
+    bed: "raft",
   },
   [
     {
-      title: "a peer is added and removed",
+      title: "a peer is removed and added again",
       interrupts: true,
       async run({ bed, findings }, load) {
-        await bed.configure(secondPeer);
-        await bed.up();
-        const before = await bed.containers();
-        await onHost("s2", "docker stop -t 1 $(docker ps -q -f label=consortium.role=chaincode)");
-        await bed.configure();
+        const volumes =
+          "docker volume inspect -f '{{.Name}} {{.CreatedAt}}' $(docker volume ls -q -f name=foo27)";
+        const [before, kept] = [await bed.containers(), await onHost("s3", volumes)];
+        await onHost("s4", "docker stop -t 1 $(docker ps -q -f label=consortium.role=chaincode)");
+        await bed.configure(withoutPeer);
         findings.expectSaid(await bed.refusal("up", "--skip-preview"), "must serve chaincode");
         const deleted = changed(before, await bed.containers());
         findings.expect(deleted.length === 0, `deleted despite the refusal: ${deleted.join(", ")}`);
         await bed.stack.consortium("start", "role:chaincode");
 
-        // The orderers and the other peers are on s1.
-        const rule = "INPUT ! -i lo -p tcp -m multiport --ports 7050:9999 -j REJECT --reject-with tcp-reset";
-        await onHost("s2", `iptables -I ${rule}`);
+        const rule = "INPUT ! -i lo -p tcp -m multiport --ports 7050:7059 -j REJECT --reject-with tcp-reset";
+        await onHost("s4", `iptables -I ${rule}`);
         try {
           await load.commits(4, 120);
-          await cutUp(bed.stack, {
-            how: "ctrl-c",
-            delayMs: 0,
-            when: (line) => line.includes("may hold the only copy"),
-          });
-          findings.expect(
-            "spare.org5.example.com" in (await bed.containers()),
-            "deleted while the other peer lagged",
-          );
+          const when = (line: string) => line.includes("may hold the only copy");
+          await cutUp(bed.stack, { how: "ctrl-c", delayMs: 0, when });
+          findings.expect(removed in (await bed.containers()), "deleted while the other peer lagged");
         } finally {
-          await onHost("s2", `iptables -D ${rule}`);
+          await onHost("s4", `iptables -D ${rule}`);
         }
         await bed.up();
-        findings.expect(!("spare.org5.example.com" in (await bed.containers())), "the peer was not deleted");
+        findings.expect(!(removed in (await bed.containers())), "the peer was not deleted");
 
-        const ledger = "docker volume inspect -f '{{.CreatedAt}}' $(docker volume ls -q -f name=spare.org5)";
-        const kept = await onHost("s1", ledger);
-        await bed.configure(secondPeer);
-        await bed.up();
-        findings.expect(kept === (await onHost("s1", ledger)), "the peer came back with another volume");
         await bed.configure();
         await bed.up();
+        findings.expect(kept === (await onHost("s3", volumes)), "the peer came back with another volume");
       },
     },
   ],
