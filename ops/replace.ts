@@ -1,9 +1,9 @@
 import type { Command } from "commander";
 import { messageOf } from "../hosts/ssh/errors.js";
-import { readKept, stampsIn } from "../steps/gates/kept.js";
+import { readKept, refuseHibernated, stampsIn } from "../steps/gates/kept.js";
 import { heldVariable } from "../steps/gates/member.js";
 import { observe, observeBeforeStop } from "../steps/gates/observe.js";
-import { emptied, refuseEmptied, refuseHibernated, refuseMigrating } from "../steps/gates/ready.js";
+import { emptied, refuseEmptied, refuseMigrating } from "../steps/gates/ready.js";
 import type { PlannedQuorum } from "../topology/model/quorum.js";
 import type { PlannedService } from "../topology/model/service.js";
 import { isBroken, isUp } from "../topology/quorum/health.js";

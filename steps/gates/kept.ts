@@ -4,6 +4,7 @@ import { outputOf, rootShell } from "../../hosts/shell.js";
 import { SshError } from "../../hosts/ssh/index.js";
 import { keptInCluster, stampInCluster } from "../kubernetes/kept.js";
 import type { GateQuorum } from "../specs.js";
+import { hibernationFile } from "./hibernation.js";
 import { type FormedStamp, type Kept, parseKept, readScript, writeScript } from "./stamp.js";
 
 /** What the servers of a quorum keep about it, by server. */
@@ -77,5 +78,22 @@ export function isBeingBorn(found: KeptByServer): boolean {
     cause.failure,
     `${server} does not answer, and only it can tell whether it was formed before: ${cause.message}`,
     { cause },
+  );
+}
+
+/**
+ * Refuses to change a hibernated network. Its members are down on purpose. Replacing one would start it alone, before
+ * its recorded height is proved.
+ * @throws Error with the remedy.
+ */
+export function refuseHibernated(quorum: GateQuorum, { kept }: KeptByServer): void {
+  const servers = [...kept].filter(([, { hibernated }]) => hibernated).map(([server]) => server);
+  if (servers.length === 0) return;
+  const where = clusterOf(quorum.members)
+    ? ""
+    : ` (${hibernationFile(quorum.stack)} on ${servers.join(", ")})`;
+  throw new Error(
+    `${quorum.name}: the network is hibernated${where}; nothing was changed.\n` +
+      "Next: ./consortium wake   then run pulumi up again.",
   );
 }

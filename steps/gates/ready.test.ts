@@ -4,13 +4,8 @@ import { zookeeperRules } from "../../topology/fabric/ordering/kafka/zookeeper-r
 import { raftRules } from "../../topology/fabric/ordering/raft/quorum-rules.js";
 import { changingMembers } from "../../topology/quorum/rollout.js";
 import type { Health } from "../../topology/quorum/rules.js";
-import {
-  refuseBeside,
-  refuseEmptied,
-  refuseHibernated,
-  refuseMigrating,
-  refuseUnlessGrown,
-} from "./ready.js";
+import { refuseHibernated } from "./kept.js";
+import { refuseBeside, refuseEmptied, refuseMigrating, refuseUnlessGrown } from "./ready.js";
 import type { FormedStamp, Kept } from "./stamp.js";
 import { quorum } from "./testing.js";
 

@@ -11,8 +11,7 @@ import type { Step } from "../step.js";
 import { type GateSecrets, withClient } from "./client-port.js";
 import { actOn } from "./container-action.js";
 import { failureText } from "./failure.js";
-import { hibernationFile } from "./hibernation.js";
-import { isBeingBorn, type KeptByServer, readKept, stampsIn } from "./kept.js";
+import { isBeingBorn, type KeptByServer, readKept, refuseHibernated, stampsIn } from "./kept.js";
 import { leaseOfUp, withLease } from "./lease.js";
 import { heldMembers } from "./member.js";
 import { migrationFile } from "./migration.js";
@@ -160,23 +159,6 @@ function unsettled(quorum: GateQuorum, health: Health) {
   return quorum.members
     .filter((member) => begins(member.name) && !isUp(member, health))
     .map(({ name }) => ({ member: name, condition: whyDown({ name }, health) }));
-}
-
-/**
- * Refuses to change a hibernated network. Its members are down on purpose. Replacing one would start it alone, before
- * its recorded height is proved.
- * @throws Error with the remedy.
- */
-export function refuseHibernated(quorum: GateQuorum, { kept }: KeptByServer): void {
-  const servers = [...kept].filter(([, { hibernated }]) => hibernated).map(([server]) => server);
-  if (servers.length === 0) return;
-  const where = clusterOf(quorum.members)
-    ? ""
-    : ` (${hibernationFile(quorum.stack)} on ${servers.join(", ")})`;
-  throw new Error(
-    `${quorum.name}: the network is hibernated${where}; nothing was changed.\n` +
-      "Next: ./consortium wake   then run pulumi up again.",
-  );
 }
 
 /**
