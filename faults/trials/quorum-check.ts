@@ -134,16 +134,26 @@ export const peerRemoved: Trial = inEpisodes(
         findings.expect(deleted.length === 0, `deleted despite the refusal: ${deleted.join(", ")}`);
         await bed.stack.consortium("start", "role:chaincode");
 
-        const rule = "INPUT ! -i lo -p tcp -m multiport --ports 7050:7059 -j REJECT --reject-with tcp-reset";
-        await onHost("s4", `iptables -I ${rule}`);
-        try {
-          await load.commits(4, 120);
-          const when = (line: string) => line.includes("may hold the only copy");
-          await cutUp(bed.stack, { how: "ctrl-c", delayMs: 0, when });
-          findings.expect(removed in (await bed.containers()), "deleted while the other peer lagged");
-        } finally {
-          await onHost("s4", `iptables -D ${rule}`);
-        }
+        const waitsFor = async (text: string, server: string, match: string) => {
+          const rule = `INPUT ${match} -j REJECT --reject-with tcp-reset`;
+          await onHost(server, `iptables -I ${rule}`);
+          try {
+            await load.commits(4, 120);
+            const { at } = await cutUp(bed.stack, {
+              how: "ctrl-c",
+              delayMs: 0,
+              when: (line) => line.includes(text),
+            });
+            findings.expect(
+              at !== undefined && removed in (await bed.containers()),
+              `did not wait with "${text}"`,
+            );
+          } finally {
+            await onHost(server, `iptables -D ${rule}`);
+          }
+        };
+        await waitsFor("does not report its heights", "s3", "-i lo -p tcp --dport 7051");
+        await waitsFor("may hold the only copy", "s4", "! -i lo -p tcp -m multiport --ports 7050:7059");
         await bed.up();
         findings.expect(!(removed in (await bed.containers())), "the peer was not deleted");
 

@@ -188,7 +188,7 @@ function chaincodeLoss(away: readonly string[], walk: Walk<PeerAnswer>): Loss {
 /** A peer fetches a block's private data when it commits the block, and only from other peers. */
 function missingBlocks(quorum: Quorum, removed: string, health: Health<PeerAnswer>): Unmet[] {
   const { container, serves } = health.members[removed] ?? {};
-  if (container?.status === "unknown" || (container?.status === "running" && !serves))
+  if (["running", "paused", "unknown"].includes(container?.status ?? "") && !serves)
     return [
       { member: removed, condition: "does not report its heights; to remove it unchecked, stop it first" },
     ];
