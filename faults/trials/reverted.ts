@@ -70,8 +70,9 @@ const subnetChanged: Episode = {
     });
     const { text } = await bed.up();
     const ready = text.search(/mycc-\S+-ready updated/);
+    const [, second] = text.matchAll(/-chaincode-on-\S+ deleted/g);
     findings.expect(
-      ready >= 0 && ready < text.search(/-chaincode-on-s2 delet/),
+      ready >= 0 && ready < (second?.index ?? 0),
       "the second server's network was deleted before the first one's chaincode was ready",
     );
   },
