@@ -9,10 +9,10 @@ import { quote } from "../../hosts/ssh/quote.js";
 import { faultTolerance } from "../../topology/fisco/fault-tolerance.js";
 import { nodeFolder, nodeProgram } from "../../topology/fisco/node.js";
 import { nodeConfigFile } from "../../topology/fisco/node-config.js";
-import type { SealerAnswer } from "../../topology/fisco/quorum/consensus.js";
 import { planStart, type StoredHeight } from "../../topology/fisco/quorum/start.js";
 import type { FiscoPlan } from "../../topology/fisco/types.js";
 import type { HeightsByService } from "../../topology/heights.js";
+import { isBroken } from "../../topology/quorum/health.js";
 import { readKept, refuseHibernated } from "../gates/kept.js";
 import { leaseOfUp, withLease } from "../gates/lease.js";
 import { observeMembers } from "../gates/observe-members.js";
@@ -25,7 +25,7 @@ import { askNode, sealerAsker } from "./sealer.js";
 /** The nodes of a chain, some of which are about to start. */
 export interface ChainStart {
   readonly chain: Pick<FiscoPlan, "version" | "chainId" | "sdkCertificate" | "nodes">;
-  readonly quorum: Pick<GateQuorum, "stack" | "members">;
+  readonly quorum: Omit<GateQuorum, "network">;
   /** Heights that `hibernate` recorded. Default: none. */
   readonly recorded?: HeightsByService;
 }
@@ -77,14 +77,13 @@ export function prepareStart(spec: ChainStart, sources: NodeSources = {}): Promi
   }, impatient);
 }
 
-/** Whether no node is stopped, or a quorum of nodes is connected. */
+/** Whether no node is stopped, or a quorum of nodes is connected and in sync. */
 async function isRunning({ quorum }: ChainStart, links: Links): Promise<boolean> {
   const health = await observeMembers(sealerAsker, quorum.members, reachOver(links));
-  const nodes = Object.values(health.members) as SealerAnswer[];
-  const { needed } = faultTolerance(nodes.length);
+  const working = quorum.members.filter(({ name }) => !isBroken(quorum, name, health));
   return (
-    nodes.every(({ container }) => container.status === "running") ||
-    nodes.filter(({ connected = -1 }) => connected >= needed - 1).length >= needed
+    Object.values(health.members).every(({ container }) => container.status === "running") ||
+    working.length >= faultTolerance(quorum.members.length).needed
   );
 }
 
