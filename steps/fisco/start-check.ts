@@ -60,9 +60,8 @@ export function prepareStart(spec: ChainStart, sources: NodeSources = {}): Promi
     const { members, stack } = spec.quorum;
     const nodes = members.map((one) => new ProbedNode(spec, one, sources[one.name], links));
     try {
-      // A quorum of all nodes includes the one with the newest block.
-      if (faultTolerance(members.length).mayFail === 0 && Object.keys(spec.recorded ?? {}).length === 0)
-        return;
+      // A single node cannot fork. Two can: a transaction may have made one of them an observer.
+      if (members.length === 1 && Object.keys(spec.recorded ?? {}).length === 0) return;
       // Read again after a synchronisation: a node reports a block before it has written it.
       for (;;) {
         const heights = await Promise.all(nodes.map((node) => node.read()));

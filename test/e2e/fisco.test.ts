@@ -201,6 +201,15 @@ describe("three nodes restored from an old backup do not fork the chain", () => 
     await expectNothingLost();
   });
 
+  test("a copy of the newest node's volume replaces outdated data", async () => {
+    await stop();
+    await archive(3, "copy");
+    const copy = await onHost("f4", "gzip -c /tmp/copy.tar | base64 -w0");
+    for (const node of restored) await inVolume(node, `rm -rf ./* && echo ${copy} | base64 -d | tar xz`);
+    await stack.consortium("start");
+    await expectNothingLost();
+  });
+
   test("with a damaged node, the others start by the commands that the refusal names", async () => {
     await stop();
     await inVolume(3, "echo damaged >group1/blocks");

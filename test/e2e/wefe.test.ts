@@ -108,7 +108,13 @@ describe("data", () => {
       `docker rm -f $(docker ps -aq --filter label=consortium.stack=${stack.name}) > /dev/null`,
       hosts,
     );
+    // A chain of two nodes gets the start check too.
+    const created = `docker events --filter event=create --format '{{.Actor.Attributes.name}}'`;
+    await onHost("u1", `${created} >/tmp/created 2>&1 </dev/null & echo $! >/tmp/events.pid`);
     await stack.up("--refresh");
+    expect(await onHost("u1", "kill $(cat /tmp/events.pid); cat /tmp/created")).toContain(
+      "node1-start-check",
+    );
     expect(changed(before, await now())).toEqual(Object.keys(before).sort());
     expect(await sql("SELECT n FROM wefe_board.kept")).toBe("42\n");
     const said = await onHost(

@@ -38,6 +38,7 @@ test.each([
   ["5 5 5 ?", "on f0: docker start demo-node0"],
   ["r5 r5 5 ?", "node3: unreachable"],
   ["- - - ?", "may have newer blocks"],
+  ["5 ? ?", "may have newer blocks"],
   ["- - - r9", "too many have no data"],
 ])("heights %s are refused", (states, text) => {
   expect(planStart(nodes(states), "demo").refused).toContain(text);
@@ -52,6 +53,20 @@ test("data older than the hibernation is refused unless one node has the recorde
 test("a quorum is counted over the sealers that the ledgers list", () => {
   const fewer = nodes("5 5 5 9 9 9 9").map((node) => ({ ...node, sealers: 4 }));
   expect(planStart(fewer, "demo").sync?.targets).toEqual(["node0"]);
+});
+
+test.each([
+  { states: "5 5 9", sealers: 2, targets: ["node0"], refused: undefined },
+  { states: "5 5 ?", sealers: 2, targets: undefined, refused: "may have newer blocks" },
+  { states: "5 9", sealers: 1, targets: undefined, refused: "copy the data volume of node1" },
+  { states: "9 9", sealers: 1, targets: undefined, refused: undefined },
+])("a chain with an observer: heights $states, $sealers sealers", ({ states, sealers, targets, refused }) => {
+  const plan = planStart(
+    nodes(states).map((node) => (node.problem ? node : { ...node, sealers })),
+    "demo",
+  );
+  expect(plan.sync?.targets).toEqual(targets);
+  expect(plan.refused).toEqual(refused && expect.stringContaining(refused));
 });
 
 test("nodes that lack the newest block are no quorum, during the synchronisation or after it", () => {

@@ -45,7 +45,8 @@ export function planStart(
   const problems = unreadable.map(({ name, problem }) => `${name}: ${problem}`);
   const intact = nodes.filter(({ running, height, empty }) => !running && height !== undefined && !empty);
   // Running nodes prove nothing: Docker also starts those on a machine that was restored from a snapshot.
-  if (needed < nodes.length && unreadable.length > 0)
+  // A quorum of all nodes includes a single unreadable one. Two may have removed the other sealers.
+  if (unreadable.length > (needed < nodes.length ? 0 : 1))
     return refusal(
       "a node that cannot be read may have newer blocks than the others",
       problems,
@@ -75,6 +76,13 @@ export function planStart(
       `too many have no data, and they would fork the chain of ${source.name}`,
       behind.filter(({ empty }) => empty).map(({ name }) => `${name}: its volume is empty`),
       'restore a backup of any age into their volumes and run the command again; see "FISCO BCOS" in docs/guides/recover-quorum.md.',
+    );
+  const online = behind.filter((node) => node.running || targets.includes(node));
+  if (online.length >= needed && online.some(({ running }) => !running))
+    return refusal(
+      `the outdated nodes could seal a block before they have synchronised with ${source.name}`,
+      behind.map(({ name, height }) => `${name}: height ${height} of ${newest}`),
+      `copy the data volume of ${source.name} to them and run the command again; see "FISCO BCOS" in docs/guides/recover-quorum.md.`,
     );
   return { sync: { source: source.name, targets: targets.map(({ name }) => name), height: newest } };
 }
