@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=./consortium.schema.json
-# The demo: Fabric on Raft, 3 orderers and 3 peers of two organisations on four throw-away hosts of this machine.
-# `npm run demo` makes the hosts and the images, then runs pulumi up with this file.
+# Demo: Fabric on Raft, with 3 orderers and 3 peers of two organisations on four disposable local hosts.
+# `npm run demo` creates the hosts, builds the images, and runs pulumi up with this file.
 config:
   consortium:tier: trial
-  # Plain pulumi destroy removes the data volumes too.
+  # pulumi destroy also deletes the data volumes.
   consortium:data: delete
   # Written by: npm run lab -- up
   consortium:inventory: .cache/lab/inventory.yaml
@@ -13,7 +13,7 @@ config:
   consortium:fabric:
     version: "2.5"
     ordering:
-      # The orderers agree among themselves. Two of the three are a majority, so one may be away.
+      # Raft needs a majority, so one of the three orderers may be down.
       type: etcdraft
       organization: {name: OrdererOrg, mspId: OrdererMSP, domain: example.com}
       orderers: {orderer0: s1, orderer1: s2, orderer2: s3}

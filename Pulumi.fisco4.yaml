@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=./consortium.schema.json
-# A chain of FISCO BCOS 2.9 on four lab hosts, a sealer on each: one may fail. The lab's node and console are stand-ins.
+# FISCO BCOS 2.9 on four lab hosts, one sealer each. Tolerates one failure. The lab's node and console are stubs.
 config:
   consortium:tier: trial
   consortium:data: delete
   # Relative to the project; written by: npm run lab -- up --names f1,f2,f3,f4 --promise disk=60GiB
   consortium:inventory: .cache/lab/inventory.yaml
   consortium:images:
-    # Stand-ins, built by: npm run lab -- images fisco
+    # Stubs, built by: npm run lab -- images fisco
     archives: .cache/images
     registry: {server: f1}
   consortium:fisco:

@@ -1,16 +1,16 @@
 # yaml-language-server: $schema=./consortium.schema.json
-# The demo of Fabric on Kafka: the same network as Pulumi.prod.yaml on four throw-away hosts of this machine, several
-# roles on each. `npm run demo -- up kafka` makes the hosts and the images, then runs pulumi up with this file.
+# Demo: Fabric on Kafka. The network of Pulumi.prod.yaml on four disposable local hosts, with several roles each.
+# `npm run demo -- up kafka` creates the hosts, builds the images, and runs pulumi up with this file.
 config:
   consortium:tier: trial
-  # Plain pulumi destroy removes the data volumes too.
+  # pulumi destroy also deletes the data volumes.
   consortium:data: delete
   # Written by: npm run lab -- up --names b1,b2,b3,b4
   consortium:inventory: .cache/lab/inventory.yaml
   consortium:images:
     archives: .cache/images
     registry: {server: b1}
-  # The lab's hosts share a network of their own on this machine.
+  # The lab hosts use a private network on this machine.
   consortium:accept: [kafka-plaintext]
   consortium:fabric:
     version: "2.5"

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=./consortium.schema.json
-# Fabric on Raft, 3 orderers and 3 peers of two organisations on a Kubernetes cluster of this machine.
-# It is Pulumi.dev.yaml with a cluster in place of the servers. `npm run demo -- up kubernetes` makes the cluster
-# and the images, then runs pulumi up with this file.
+# Fabric on Raft, with 3 orderers and 3 peers of two organisations on a local Kubernetes cluster.
+# Same as Pulumi.dev.yaml, with a cluster instead of servers. `npm run demo -- up kubernetes` creates the cluster,
+# builds the images, and runs pulumi up with this file.
 config:
   consortium:tier: trial
-  # Plain pulumi destroy removes the data volumes too.
+  # pulumi destroy also deletes the data volumes.
   consortium:data: delete
   consortium:cluster:
     context: consortium-lab
@@ -17,7 +17,7 @@ config:
   consortium:fabric:
     version: "2.5"
     ordering:
-      # The orderers agree among themselves. Two of the three are a majority, so one may be away.
+      # Raft needs a majority, so one of the three orderers may be down.
       type: etcdraft
       organization: {name: OrdererOrg, mspId: OrdererMSP, domain: example.com}
       orderers: {orderer0: cluster, orderer1: cluster, orderer2: cluster}

@@ -1,21 +1,21 @@
 # yaml-language-server: $schema=./consortium.schema.json
 # A Fabric network on Kafka on 13 servers: 3 ZooKeeper, 4 Kafka, 3 orderers, 3 peers of two organisations.
-# Copy it to Pulumi.<your stack>.yaml, then change what is marked with (*). Check it with:
+# Copy this file to Pulumi.<your stack>.yaml and change the values marked with (*). Validate it with:
 #   ./consortium validate Pulumi.prod.yaml
-# Every key, its default and what is allowed: docs/reference/configuration.md.
+# All keys, defaults and allowed values: docs/reference/configuration.md.
 config:
-  # Minimum hardware of each role and the limits that follow: trial, economy or production.
+  # Sets the minimum hardware and resource limits of each role: trial, economy or production.
   consortium:tier: production
-  # Volumes are protected: pulumi destroy is refused, pulumi destroy --exclude-protected takes down the rest.
+  # Volumes are protected: pulumi destroy fails, and pulumi destroy --exclude-protected removes everything else.
   consortium:data: keep
 
-  # (*) The servers by name. The addresses are of the range for documentation (RFC 5737) and the host keys are no
-  # keys: take yours from a source you trust, e.g. the provider's console, or ssh-keyscan over a trusted network.
-  #   address  where the other servers dial its services; the private one where there is one
-  #   ssh      where and as whom we log in, if it is not root at port 22 of the address:
+  # (*) Servers by name. The addresses (RFC 5737) and host keys are placeholders. Get your host keys from a trusted
+  # source, such as the provider's console or ssh-keyscan over a trusted network.
+  #   address  address that other servers connect to; use the private address if there is one
+  #   ssh      SSH endpoint and user (default: root at port 22 of the address):
   #            ssh: { host: 203.0.113.7, port: 22, user: deploy, jump: bastion }
-  #   zone     rack, room or site; Kafka spreads the copies of a block over zones
-  #   cpus, memory, disk   what the server has; planning adds up what its services need, preflight looks
+  #   zone     rack, room or site; Kafka spreads replicas across zones
+  #   cpus, memory, disk   capacity; the plan compares it with the services' needs, and the preflight verifies it
   consortium:servers:
     zk1:
       address: 198.51.100.11
@@ -109,13 +109,13 @@ config:
       memory: 8GiB
       disk: 500GiB
 
-  # Servers behind a bastion name it in ssh.jump; its host key is pinned like theirs.
+  # For servers behind a bastion, set ssh.jump to its name. Its host key is also pinned.
   # consortium:jumpHosts:
   #   bastion: { host: bastion.example.com, user: deploy, hostKey: ssh-ed25519 AAAA… }
 
-  # (*) Images by digest: what runs is what was reviewed. The digests are examples.
-  # For a site without a registry, give a directory of `docker save` archives instead, and a server for a registry of
-  # our own:
+  # (*) Images pinned by digest, so that only reviewed images run. The digests are examples.
+  # If you have no registry, specify a directory of `docker save` archives instead, and a server for the stack's own
+  # registry:
   #   consortium:images: { archives: images, registry: { server: o1 } }
   consortium:images:
     references:
@@ -124,10 +124,10 @@ config:
       fabric-orderer: registry.example.com/consortium/fabric-orderer@sha256:08c102a2e47473de0b5da32a7ab2166186b21775ac8583a823dfb8e925ae05c9
       fabric-peer: registry.example.com/consortium/fabric-peer@sha256:c75063072e25beed5b45a2c0dae9aa6c3f5f7055cd5a0412052a30560edeb706
       mycc: registry.example.com/consortium/mycc@sha256:aa63125eaa43205ee86b9c50b7d38e4934f5e4520193eb0ed0db9efee33808c0
-    # Login, if the registry asks for one. The password is set with:
+    # Credentials, if the registry requires them. Set the password with:
     #   pulumi config set --secret --path 'consortium:images.credentials.password'
     # credentials: { address: registry.example.com, username: reader, password: { secure: … } }
-  # Warnings that were read and are accepted, by id.
+  # Accepted warnings, by id.
   # consortium:accept: [shared-server]
 
   consortium:fabric:
@@ -135,10 +135,10 @@ config:
     ordering:
       type: kafka
       organization: { name: OrdererOrg, mspId: OrdererMSP, domain: example.com }
-      # Orderers, brokers and ZooKeeper know one another by certificate (docs/networks/fabric-kafka.md): the default outside of
-      # trial, frozen with the network. The images must be Kafka 2.7 to 3.9 and ZooKeeper 3.8.
+      # Mutual TLS between orderers, brokers and ZooKeeper (docs/networks/fabric-kafka.md). On by default except in the
+      # trial tier, and immutable after the first deployment. Requires Kafka 2.7 to 3.9 and ZooKeeper 3.8.
       tls: true
-      # Names and ids are frozen with the data: a member keeps both for life.
+      # A member's name and id are stored with its data and cannot change.
       zookeeper:
         zookeeper1: { server: zk1, id: 1 }
         zookeeper2: { server: zk2, id: 2 }
@@ -148,9 +148,9 @@ config:
         kafka2: { server: k2, id: 2 }
         kafka3: { server: k3, id: 3 }
         kafka4: { server: k4, id: 4 }
-      # orderer0 is dialled as orderer0.example.com: clients must resolve that name to the server's address.
+      # Clients connect to orderer0 as orderer0.example.com, and must resolve that name to the server's address.
       orderers: { orderer0: o1, orderer1: o2, orderer2: o3 }
-      # When a block is cut; frozen in the genesis block.
+      # Block cutting parameters, recorded in the genesis block.
       batch: { timeout: 2s, maxMessageCount: 10, absoluteMaxBytes: 10MiB, preferredMaxBytes: 512KiB }
     organizations:
       Org1:
@@ -173,5 +173,5 @@ config:
             policy: OR('Org1MSP.peer','Org5MSP.peer')
             # Called once, after the first commit.
             init: { function: init, args: [A, "10", B, "20"] }
-            # A read-only call that both organisations' peers must answer alike after every up.
+            # A read-only query that must return the same result on both organisations' peers after every update.
             check: { function: query, args: [A] }

@@ -1,22 +1,22 @@
 # yaml-language-server: $schema=./consortium.schema.json
 # A WeFe federation for production: a union, three members, and a chain of 4 FISCO BCOS nodes in 4 zones.
-# Copy it to Pulumi.<your stack>.yaml, then change what is marked with (*). Check it with:
+# Copy this file to Pulumi.<your stack>.yaml and change the values marked with (*). Validate it with:
 #   ./consortium validate Pulumi.wefe-prod.yaml
-# Every key, its default and what is allowed: docs/reference/configuration.md. What becomes of the package: docs/networks/wefe.md.
+# All keys, defaults and allowed values: docs/reference/configuration.md. Package handling: docs/networks/wefe.md.
 config:
-  # The manual's table: union 16 processors, 32 GiB, 500 GiB; members 64, 128 GiB, 500 GiB; 100 Mbit/s each. A side may have
-  # a tier of its own: union: { server: u1, tier: economy }.
+  # WeFe requires 16 CPUs, 32 GiB, 500 GiB for the union; 64 CPUs, 128 GiB, 500 GiB per member; and 100 Mbit/s each.
+  # The union or a member can override the tier: union: { server: u1, tier: economy }.
   consortium:tier: production
-  # Volumes are protected: pulumi destroy is refused, pulumi destroy --exclude-protected takes down the rest.
+  # Volumes are protected: pulumi destroy fails, and pulumi destroy --exclude-protected removes everything else.
   consortium:data: keep
 
-  # (*) The servers by name. The addresses are of the range for documentation (RFC 5737) and the host keys are no
-  # keys: take yours from a source you trust.
-  #   arch      arm64-v8.2 or arm64-v8.0 for ARM: before v8.2 the manual's older MongoDB and ClickHouse run (7.9, 7.10)
-  #   dataRoot  where Docker keeps its data if we install it: /data/docker unless you say otherwise. No link may lead
-  #             there (manual 2.2). An engine that is there is kept as it is.
+  # (*) Servers by name. The addresses (RFC 5737) and host keys are placeholders. Get your host keys from a trusted
+  # source.
+  #   arch      arm64-v8.2 or arm64-v8.0 for ARM; before v8.2, WeFe needs older MongoDB and ClickHouse versions
+  #   dataRoot  Docker's data directory, if the stack installs Docker (default: /data/docker). WeFe does not allow
+  #             symbolic links in this path. An existing Docker installation is not changed.
   consortium:servers:
-    # The union, with one node of the chain and its console; they have their room in the union's row.
+    # The union, one chain node and the console. The union's hardware requirements cover all three.
     u1:
       address: 198.51.100.31
       hostKey: ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAINOTaKEYexampleNOTaKEYexampleNOTaKEYexampu1A
@@ -24,7 +24,7 @@ config:
       cpus: 16
       memory: 32GiB
       disk: 500GiB
-    # The other nodes. 4 zones: the loss of any one leaves the chain working.
+    # The other nodes. With 4 zones, the chain tolerates the loss of any one zone.
     f1:
       address: 198.51.100.32
       hostKey: ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAINOTaKEYexampleNOTaKEYexampleNOTaKEYexampf1A
@@ -46,7 +46,7 @@ config:
       cpus: 4
       memory: 16GiB
       disk: 200GiB
-    # A member each; two on one server are refused. The optional parts of m1's member come on top of the row.
+    # Each member needs its own server. The optional services on m1 need additional capacity.
     m1:
       address: 198.51.100.35
       hostKey: ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAINOTaKEYexampleNOTaKEYexampleNOTaKEYexampm1A
@@ -69,29 +69,30 @@ config:
       memory: 128GiB
       disk: 500GiB
 
-  # (*) Images of the chain by digest. The package's come from its own archives, through a registry of ours: on the union's
-  # server, since wefe-flow has port 5000 on a member's.
+  # (*) Chain images, pinned by digest. The package's images come from its archives, through the stack's own registry.
+  # The registry runs on the union's server, because wefe-flow uses port 5000 on members' servers.
   consortium:images:
     references:
       fisco-bcos: registry.example.com/fiscoorg/fiscobcos:v2.9.1@sha256:6db33b18a34c1fe943a191ffc0bae1510921c4afdcb5d784366f35a878d4949d
       fisco-console: registry.example.com/fiscoorg/console:v2.9.2@sha256:e62fe32b9339e3591551bf66f274edd38251b2485c07ac2cdce88c9e0c010238
       registry: registry.example.com/library/registry@sha256:08c102a2e47473de0b5da32a7ab2166186b21775ac8583a823dfb8e925ae05c9
     registry: { server: u1 }
-  # (*) Take this out: the package's logins are public. Change them after the first login (By hand in the plan), then put it back.
+  # (*) The package's default credentials are public. Remove this line. Change them after the first login ("By hand" in
+  # the plan), then restore the line.
   consortium:accept: [wefe-default-credentials]
 
   consortium:fisco:
     version: "2.9.1"
-    # Applications reach the nodes of their own agency only; the union's services use the console's.
+    # Applications connect only to their own agency's nodes. The union's services use the console's agency.
     agencies:
       union: { nodes: { node0: u1, node1: f1, node2: f2, node3: f3 } }
-    # The contracts of WeFe are deployed through it.
+    # Used to deploy WeFe's contracts.
     console: { server: u1, agency: union }
 
   consortium:wefe:
-    # (*) The vendor's package and archives, which you bring; here the lab's fixture of them (npm run lab -- wefe-package),
-    # of which plans/wefe-prod was made. The file of checksums pins what you reviewed, as sha256sum writes it; a `sha256`
-    # beside each `path` does it, too. Both are printed by
+    # (*) The vendor's package and image archives, which you provide. This example and plans/wefe-prod use the lab's
+    # fixture (npm run lab -- wefe-package). Pin the files you reviewed with a checksum file in sha256sum format, or
+    # with a `sha256` beside each `path`. To print both:
     #   ./consortium wefe-package vendor/wefe-deploy-v3.8.6.tar --images vendor/x86_64/allImages.tar
     package:
       path: .cache/wefe-package/wefe-deploy-v3.8.6-fixture.tar
@@ -99,20 +100,20 @@ config:
       images:
         amd64:
           - path: .cache/wefe-package/x86_64/allImages.tar
-      # Services whose containers have power over their server, as the package asks for it. Any other is refused.
+      # Services that may run with the host privileges that the package requests. All others are rejected.
       rights: { privileged: [wefe-fusion-service] }
-    # Docker's network on each server, where the package's clashes with yours (manual 7.12). A change makes all services anew.
+    # Docker subnet on each server, if the package's default conflicts with yours. Changing it recreates all services.
     # subnet: 172.31.0.0/16
-    # A union that somebody else runs: { url: http://10.0.0.9:8086/union-service/ }, then without consortium:fisco.
+    # For an external union, use { url: http://10.0.0.9:8086/union-service/ } and remove consortium:fisco.
     union: { server: u1 }
     members:
       alpha:
         server: m1
-        # serving, fusion; flsql and visualfl on x86_64 only, from packages of their own.
+        # serving, fusion; flsql and visualfl require x86_64 and separate packages.
         optional: [serving, fusion]
       beta: { server: m2 }
       gamma:
         server: m3
-        # Name of IAM's root organisation: a step writes it into this member's MySQL (manual 7.5).
+        # Name of the IAM root organisation. A step writes it to this member's MySQL database.
         rootOrganization: Gamma
-        # Middleware that is there already: existing: { mysql: 10.0.0.12 }
+        # To use existing middleware: existing: { mysql: 10.0.0.12 }

@@ -3,8 +3,8 @@ import { loadCheckedStack } from "./components/stack.js";
 import { flowsOutput } from "./topology/flows.js";
 
 const stack = await loadCheckedStack();
-// The SDK takes a stack trace for every promise, to name those that leak. Mapping the traces to TypeScript took a third
-// of a preview's time. This comes only here, because some packages read their own trace while they load.
+// The SDK captures a stack trace for every promise to report leaks. Source-mapping them took a third of a preview's
+// time. This must run after the imports, because some packages read their own stack trace while loading.
 if (!process.env.PULUMI_DEBUG_PROMISE_LEAKS)
   Object.assign(Error, { stackTraceLimit: 2, prepareStackTrace: undefined });
 /** `StackOutputs`, and the traffic that each server's firewall must allow, besides SSH from the operator. */

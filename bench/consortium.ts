@@ -3,7 +3,7 @@ import type { LabStack } from "../test/e2e/support/stack.js";
 import { type Ground, loadImages } from "./ground.js";
 import type { Works } from "./work.js";
 
-/** Our operations, each as its user types it. */
+/** Returns the operations of consortium, as a user would run them. */
 export function consortium(ground: Ground): Works {
   const { stack } = ground;
   return {
@@ -28,7 +28,7 @@ export function consortium(ground: Ground): Works {
   };
 }
 
-/** Edits the stack file: the log level of Org1's peer, one property of Kafka. Each starts from the committed file. */
+/** Changes the log level of Org1's peer or one Kafka property. Each call starts from the committed stack file. */
 async function change({ stack, plan }: Ground, ...what: readonly ("peer" | "brokers")[]): Promise<void> {
   const peer = plan.services.find(({ name }) => name === "peer0.org1.example.com");
   if (!peer) throw new Error("the stack has no peer0 of Org1");
@@ -40,7 +40,7 @@ async function change({ stack, plan }: Ground, ...what: readonly ("peer" | "brok
   });
 }
 
-/** Takes the stack down with its data. */
+/** Destroys the stack and its data. */
 export function destroy(stack: LabStack): Promise<void> {
   return succeed(stack, "destroy", "--yes", "--skip-preview");
 }

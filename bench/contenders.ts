@@ -1,4 +1,4 @@
-/** Those who make the same containers from the recipe. */
+/** The other contenders, which create the same containers from the recipe. */
 import { appendFile, mkdir, mkdtemp, readdir, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
@@ -9,10 +9,10 @@ import type { ContenderName } from "./schedule.js";
 import { programOf } from "./tools.js";
 import type { Work, Works } from "./work.js";
 
-/** Folder that {@link writeRecipe} fills. */
+/** The directory that {@link writeRecipe} fills. */
 export const recipe: string = cached("bench", "recipe");
 
-/** Longest time for one program of a contender. */
+/** Timeout for one command of a contender. */
 const timeoutSeconds = 900;
 
 /** The hand-written parallel shell scripts: one for Kafka, one for Raft. */
@@ -60,7 +60,7 @@ export function ansible(ground: Ground): Works {
             ANSIBLE_SSH_COMMON_ARGS: `-o UserKnownHostsFile=${join(recipe, "known_hosts")} -o StrictHostKeyChecking=yes`,
           },
         ),
-      // ControlPersist keeps the connections for the next run, which is measured from none as everyone's is.
+      // Close the ControlPersist connections, so that every measurement starts without any.
       after: async () => {
         for (const socket of await readdir(sockets))
           await attempt(["ssh", "-o", `ControlPath=${join(sockets, socket)}`, "-O", "exit", "host"]);
@@ -105,7 +105,7 @@ export function pyinfra(ground: Ground): Works {
   };
 }
 
-/** Runs a contender's program in `.cache/bench`; what it says goes to `<name>.log` there. */
+/** Runs a contender's command in `.cache/bench`, and writes its output to `<name>.log` there. */
 async function program(
   name: ContenderName,
   argv: readonly [string, ...string[]],
@@ -119,6 +119,6 @@ async function program(
   await appendFile(log, stderr);
   if (code !== 0)
     throw new Error(
-      `${argv[0]}: exit status ${code}; all it said is in ${log}\n${lastLines(`${stdout}\n${stderr}`, 40)}`,
+      `${argv[0]}: exit status ${code}; the full output is in ${log}\n${lastLines(`${stdout}\n${stderr}`, 40)}`,
     );
 }

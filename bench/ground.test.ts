@@ -7,7 +7,7 @@ import { bigServer } from "../topology/rules/testing/stack.js";
 import { imagesByServer, stackOf, strangerAmong } from "./ground.js";
 import type { Size } from "./schedule.js";
 
-/** A size's stack file with hosts as the benchmark makes them. */
+/** Validates a size's stack file with hosts like those that the benchmark creates. */
 function judge(servers: Size, capacity: { readonly cpus: number; readonly memory: string }) {
   const { raw, findings } = readStackFile(source("bench", `stack-${servers}.yaml`));
   const { inventory: _inventory, ...rest } = raw;
@@ -27,7 +27,7 @@ test.each([
   { servers: 4, capacity: small, services: 16 },
   { servers: 6, capacity: small, services: 9 },
   { servers: 13, capacity: small, services: 16 },
-] as const)("the network of $servers servers is good on their hosts", ({ servers, capacity, services }) => {
+] as const)("the stack file for $servers servers is valid on their hosts", ({ servers, capacity, services }) => {
   const { findings, good } = judge(servers, capacity);
   expect(findings.map(({ rule }) => rule)).toEqual([]);
   expect(good?.plan.services).toHaveLength(services);
@@ -38,14 +38,14 @@ test("4 and 13 servers run the same services", () => {
   expect(names(4)).toEqual(names(13));
 });
 
-test("a server is given each image that it runs once", () => {
+test("each of a server's images is listed once", () => {
   const plan = judge(1, { cpus: 5, memory: "6GiB" }).good?.plan;
   expect(plan && Object.fromEntries(imagesByServer(plan))).toEqual({
     s1: ["fabric-zookeeper", "fabric-kafka", "fabric-orderer", "fabric-peer", "mycc"],
   });
 });
 
-test("containers of another stack are seen, those of an interrupted benchmark and unlabelled ones are not", () => {
+test("containers of another stack are detected, but benchmark and unlabelled containers are ignored", () => {
   expect(strangerAmong({ zk1: "bench13\n", k1: "\nbench\n" })).toBeUndefined();
   expect(strangerAmong({ zk1: "bench13\n", k1: "bench13\ne2e\n" })).toEqual({ host: "k1", stack: "e2e" });
 });

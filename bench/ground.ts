@@ -19,7 +19,7 @@ import { countSsh } from "./ssh-use.js";
 
 const lab = currentLab();
 
-/** Plain lab hosts of one size, and a stack without a state for them. */
+/** Clean lab hosts of one size, and an empty stack for them. */
 export interface Ground {
   readonly servers: Size;
   readonly hosts: readonly string[];
@@ -28,12 +28,12 @@ export interface Ground {
   readonly plan: Plan;
 }
 
-/** Name of a size's stack; its containers and volumes begin with it. */
+/** Returns the name of a size's stack, which is the prefix of its containers and volumes. */
 export function stackOf(servers: Size): string {
   return `bench${servers}`;
 }
 
-/** @throws Error when another stack runs on hosts of these sizes: the hosts are about to be thrown away */
+/** @throws Error if another stack runs on the hosts of these sizes, which are about to be deleted */
 export async function refuseOthers(sizes: readonly Size[]): Promise<void> {
   const names = sizes.flatMap(hostNames);
   const running = (await presentHosts(lab)).filter(({ name, running }) => running && names.includes(name));
@@ -44,11 +44,11 @@ export async function refuseOthers(sizes: readonly Size[]): Promise<void> {
   const other = strangerAmong(found);
   if (other)
     throw new Error(
-      `stack ${other.stack} runs on lab host ${other.host}, which the benchmark makes anew: destroy it first, or take another lab with CONSORTIUM_LAB=bench`,
+      `stack ${other.stack} runs on lab host ${other.host}, which the benchmark recreates. Destroy it first, or use another lab with CONSORTIUM_LAB=bench`,
     );
 }
 
-/** The first host with a container that is no benchmark's; `found` holds a stack's name a line. */
+/** Returns the first host with a container of another stack. `found` holds one stack name per line. */
 export function strangerAmong(
   found: Readonly<Record<string, string>>,
 ): { readonly host: string; readonly stack: string } | undefined {
@@ -58,7 +58,7 @@ export function strangerAmong(
   return undefined;
 }
 
-/** Makes the hosts of a size anew, whatever an interrupted run left on them, and a stack without a state. */
+/** Recreates the hosts of a size and an empty stack, discarding anything left by an interrupted run. */
 export async function makeGround(servers: Size, say: (line: string) => void): Promise<Ground> {
   const hosts = hostNames(servers);
   await removeHosts(hosts, say);
@@ -75,7 +75,7 @@ export async function makeGround(servers: Size, say: (line: string) => void): Pr
   const file = `bench/stack-${servers}.yaml`;
   const plan = await planOf({ stack: name, label: name, file: source(file), folder: root });
   const old = await LabStack.create(name, file);
-  // An interrupted run leaves its lock. Its hosts are gone, so nothing that still runs could change anything.
+  // An interrupted run leaves its lock. Cancelling is safe, because its hosts were deleted.
   await old.pulumi("cancel", "--yes", name);
   await old.pulumi("stack", "rm", "--force", "--yes", name);
   const stack = await LabStack.create(name, file);
@@ -87,7 +87,7 @@ function thisMachine() {
   return { cpus: availableParallelism(), memoryGiB: Math.floor(totalmem() / 1024 ** 3) };
 }
 
-/** Removes the hosts of a size that is done, so that the next one has the machine to itself. */
+/** Removes the hosts of a finished size, so that they do not affect the next one. */
 export async function leaveGround({ hosts }: Ground, say: (line: string) => void): Promise<void> {
   await removeHosts(hosts, say);
 }
@@ -97,21 +97,21 @@ async function removeHosts(names: readonly string[], say: (line: string) => void
   if (present.length > 0) await downHosts(lab, present, say);
 }
 
-/** Puts the images that each host will run into its engine, past SSH. @throws Error for an image that was not built */
+/** Loads each host's images into its engine, bypassing SSH. @throws Error if an image was not built */
 export async function loadImages({ plan }: Ground): Promise<void> {
   const index = await imageIndex();
   await inParallel(4, [...imagesByServer(plan)], async ([host, names]) => {
     for (const name of names) {
       const image = index.find((one) => one.name === name);
       if (!image)
-        throw new Error(`${host} runs the image ${name}, which the lab has not. Run: npm run setup`);
+        throw new Error(`${host} needs the image ${name}, which the lab has not built. Run: npm run setup`);
       const archive = createReadStream(cached("images", image.file));
       await docker(["exec", "-i", containerOf(lab, host), "docker", "load", "--quiet"], { stdin: archive });
     }
   });
 }
 
-/** Image names by server, each once. */
+/** Returns the distinct image names by server. */
 export function imagesByServer({ services }: Pick<Plan, "services">): ReadonlyMap<string, readonly string[]> {
   const images = new Map<string, string[]>();
   for (const { server, image } of services) {

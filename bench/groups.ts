@@ -17,7 +17,7 @@ export interface Group {
   readonly runs: readonly Measurement[];
 }
 
-/** The measurements by size, operation and contender, in the order of their tables; groups without a run are left out. */
+/** Groups measurements by size, operation and contender, in table order. Empty groups are omitted. */
 export function groupsOf(measurements: readonly Measurement[]): Group[] {
   return sizes.flatMap((servers) =>
     operations.flatMap((operation) =>

@@ -1,6 +1,6 @@
 /**
- * The benchmark: Fabric on 1, 4, 6 and 13 lab hosts with the images already there, by us and, on 6 and 13, by others.
- * Needs the set-up.
+ * Benchmarks Fabric deployments on 1, 4, 6 and 13 lab hosts with preloaded images. Other contenders run on 6 and 13.
+ * Requires the set-up.
  */
 import { readFile, writeFile } from "node:fs/promises";
 import { availableParallelism, cpus, totalmem } from "node:os";
@@ -69,7 +69,7 @@ async function measureAll(rounds: readonly Round[], resumed: Results | undefined
   const servers = sizes.filter((size) => rounds.some((round) => round.servers === size));
   await setUp([...new Set(rounds.map(({ contender }) => contender))], console.log);
   await refuseOthers(servers);
-  // Only now: whatever is missing was found, and the results of before are still there.
+  // Start the file only after the checks above, so that a failed check keeps the previous results.
   const results = resumed ?? (await beginResults(resultsFile, cached("bench", "results-before.csv")));
   for (const size of servers)
     await measureSize(
@@ -86,7 +86,7 @@ async function measureSize(size: Size, rounds: readonly Round[], results: Result
   if (others.some(({ contender }) => contender === "ansible"))
     await installPython(currentLab(), ground.hosts, console.log);
   if (others.length > 0) {
-    console.log("once, not measured: for the recipe");
+    console.log("deploying once to record the recipe (not measured)");
     await loadImages(ground);
     await ground.stack.up();
     await writeRecipe(recipe, ground);
@@ -114,33 +114,33 @@ async function machine(): Promise<string> {
   const system = /^PRETTY_NAME="(.*)"/m.exec(release)?.[1] ?? "unknown system";
   const memory = Math.round(totalmem() / 1024 ** 3);
   return (
-    `Run on one machine that is operator and all hosts at once: ${availableParallelism()} processors ` +
+    `Run on one machine that is both the operator and all hosts: ${availableParallelism()} CPUs ` +
     `(${cpus()[0]?.model.trim() ?? "unknown"}), ${memory} GiB, ${system}, Node ${process.version}. ` +
-    "The plugins are the stand-ins of `plugins/`; the images are the lab's."
+    "The plugins are the fallback providers in `plugins/`; the images are the lab's."
   );
 }
 
 const details = `
-Measured on lab hosts that are made for it and removed afterwards; it refuses hosts that another stack runs on.
-shell is measured on 6 and 13 servers, ansible and pyinfra on 13. Every measurement is written to bench/results.csv at once;
-at the end bench/RESULTS.md and bench/results.svg are made from that file. Needs: npm run setup.
+Runs on lab hosts that it creates and removes afterwards. It refuses hosts on which another stack runs.
+shell runs on 6 and 13 servers, ansible and pyinfra on 13. Each measurement is written to bench/results.csv immediately.
+At the end, bench/RESULTS.md and bench/results.svg are generated from that file. Requires: npm run setup.
 
 Examples:
-  npm run bench                                                everything, five times
-  npm run bench -- --resume                                    go on after an interruption, or only write the report
+  npm run bench                                                run everything five times
+  npm run bench -- --resume                                    continue after an interruption, or only write the report
   npm run bench -- --servers 13 --contenders consortium,shell --runs 2
-  npm run bench -- --resume --servers 4                        add what 4 servers lack to the results that are there
+  npm run bench -- --resume --servers 4                        add the missing results for 4 servers
 
-Exit status: 0 measured, 1 something failed (what was measured before is kept: go on with --resume), 2 wrong usage.`;
+Exit status: 0 success, 1 failure (earlier measurements are kept: continue with --resume), 2 usage error.`;
 
 const program = new Command("bench")
   .description(
-    "Measures preview, first up, second run, changes and destroy of the network, beside others who make the same containers.",
+    "Measure preview, first up, second run, changes and destroy, compared with other tools that create the same containers.",
   )
-  .option("--servers <sizes>", `some of ${sizes.join(",")} (default: all)`, parseSizes)
-  .option("--contenders <names>", `some of ${contenders.join(",")} (default: all)`, parseContenders)
-  .option("--runs <number>", "how often each is run", parseRuns, 5)
-  .option("--resume", "keep what bench/results.csv has and measure what is missing in it")
+  .option("--servers <sizes>", `any of ${sizes.join(",")} (default: all)`, parseSizes)
+  .option("--contenders <names>", `any of ${contenders.join(",")} (default: all)`, parseContenders)
+  .option("--runs <number>", "number of runs", parseRuns, 5)
+  .option("--resume", "keep bench/results.csv and run only the missing measurements")
   .addHelpText("after", details)
   .exitOverride((end) => process.exit(end.exitCode === 0 ? 0 : 2))
   .action(bench);

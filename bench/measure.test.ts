@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { grownBy } from "./measure.js";
 
-test("logins and bytes are what each host's counters grew by: their sum and the largest", () => {
+test("logins and bytes are the sum and maximum of the increase in each host's counters", () => {
   const before = [
     { logins: 10, bytes: 5_000 },
     { logins: 3, bytes: 1_000 },

@@ -8,17 +8,17 @@ import { type SshUse, sshUse } from "./ssh-use.js";
 export interface Measurement extends Measured, Usage {
   /** Wall clock. */
   readonly seconds: number;
-  /** SSH logins that all servers accepted meanwhile, and the most that one of them did. */
+  /** SSH logins during the operation: the total of all servers, and the maximum of one. */
   readonly logins: number;
   readonly mostLogins: number;
-  /** Bytes that went over SSH in both directions, all servers, and the most of one of them. */
+  /** SSH bytes in both directions: the total of all servers, and the maximum of one. */
   readonly bytes: number;
   readonly mostBytes: number;
 }
 
 const lab = currentLab();
 
-/** Measures what the programs that `work` starts use until it is done, and what the hosts see of it. */
+/** Measures the resource usage of the processes that `work` starts, and their SSH traffic on the hosts. */
 export async function measure(
   what: Measured,
   hosts: readonly string[],
@@ -34,7 +34,7 @@ export async function measure(
   return { ...what, seconds, ...watch.usage, ...grownBy(before, await read()) };
 }
 
-/** What came on top between two readings, host by host in the same order. */
+/** Returns the increase between two readings, which list the hosts in the same order. */
 export function grownBy(
   before: readonly SshUse[],
   after: readonly SshUse[],
@@ -53,7 +53,7 @@ function sum(values: readonly number[]): number {
   return values.reduce((total, value) => total + value, 0);
 }
 
-/** A line for the terminal. */
+/** Formats a measurement for the terminal. */
 export function lineOf(one: Measurement): string {
   return (
     `${String(one.servers).padStart(2)} servers  ${one.contender.padEnd(10)} ${one.operation.padEnd(29)} run ${one.run}  ` +

@@ -1,7 +1,6 @@
 /**
- * The host of the benchmark on one server. A whole network there wants more processors than a small machine has, and the
- * preflight asks the host; lab hosts share the machine's processors, and thirteen of them promise more together than
- * this one does alone.
+ * The single-server benchmark's host. The network needs more CPUs than a small machine has, and the preflight checks
+ * this, so the host over-reports them. Lab hosts share the machine's CPUs anyway, and thirteen report more in total.
  */
 import { mkdir, writeFile } from "node:fs/promises";
 import { dirname } from "node:path";
@@ -9,14 +8,14 @@ import { type Inventory, renderInventory } from "../lab/inventory.js";
 import type { Promised } from "../lab/promise.js";
 import { cached } from "../ops/checkout.js";
 
-/** What stack-1.yaml names as its inventory. */
+/** The inventory file that stack-1.yaml refers to. */
 const inventoryFile = cached("bench", "inventory.yaml");
-/** Sums of the tier `trial` for stack-1.yaml, rounded up: 4.25 processors, 5760 MiB. */
+/** The `trial` tier's totals for stack-1.yaml (4.25 CPUs, 5760 MiB), rounded up. */
 const needs = { cpus: 5, memoryGiB: 6 } as const;
 
 /**
- * What the one host promises.
- * @throws Error where this machine does not have the memory
+ * Returns the capacity that the single host reports.
+ * @throws Error if this machine has too little memory
  */
 export function promiseOfOne(machine: { readonly cpus: number; readonly memoryGiB: number }): Promised {
   if (machine.memoryGiB < needs.memoryGiB)
@@ -27,14 +26,14 @@ export function promiseOfOne(machine: { readonly cpus: number; readonly memoryGi
   return { cpus: Math.max(machine.cpus, needs.cpus), memory: `${needs.memoryGiB}GiB`, disk: undefined };
 }
 
-/** The lab's inventory with one server. @throws Error where the lab does not have it */
+/** Returns the lab's inventory, reduced to one server. @throws Error if the lab does not have it */
 export function inventoryOfOne(host: string, lab: Inventory): Inventory {
   const server = lab[host];
   if (!server) throw new Error(`lab host ${host} is not in the lab's inventory`);
   return { [host]: server };
 }
 
-/** Writes that inventory. */
+/** Writes the single-server inventory. */
 export async function writeInventoryOfOne(host: string, lab: Inventory): Promise<void> {
   await mkdir(dirname(inventoryFile), { recursive: true });
   await writeFile(inventoryFile, renderInventory(inventoryOfOne(host, lab)));

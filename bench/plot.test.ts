@@ -28,7 +28,7 @@ const measured = [
   one("shell", "first up", 1, 20),
 ];
 
-// 470 pixels from the left edge at 300 are the longest run.
+// The longest run spans 470 pixels, starting at x = 300.
 test("a bar is as long as the median, its whisker goes from the lowest to the highest run", () => {
   const svg = plotOf(measured);
   expect(svg).toContain(
@@ -38,7 +38,7 @@ test("a bar is as long as the median, its whisker goes from the lowest to the hi
   expect(svg).toContain('<rect class="shell" x="300" y="103" width="94" height="16">');
 });
 
-test("who was not measured has no place in the legend, and each size has a panel", () => {
+test("the legend omits unmeasured contenders, and each size has a panel", () => {
   const svg = plotOf([...measured, { ...one("consortium", "destroy", 1, 5), servers: 4 }]);
   expect(svg).not.toContain(">pyinfra<");
   expect([...svg.matchAll(/class="title"[^>]*>([^<]*)</g)].map(([, title]) => title)).toEqual([
@@ -51,7 +51,7 @@ test("colours follow the reader's light or dark scheme", () => {
   expect(plotOf(measured)).toContain("@media (prefers-color-scheme: dark)");
 });
 
-test("it is well-formed: every element is closed", () => {
+test("the SVG is well-formed: every element is closed", () => {
   const svg = plotOf(measured);
   const opened = [...svg.matchAll(/<([a-z]+)(?: [^>]*[^/])?>/g)].map(([, name]) => name).sort();
   const closed = [...svg.matchAll(/<\/([a-z]+)>/g)].map(([, name]) => name).sort();

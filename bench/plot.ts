@@ -11,7 +11,7 @@ const bar = 16;
 const gap = 5;
 const between = 12;
 
-/** Colours that tell apart on white and on near-black, also for most who see few colours. */
+/** Colours that are distinguishable on light and dark backgrounds, and with most colour vision deficiencies. */
 const style = `
     .page { fill: #ffffff } text { font: 13px system-ui, sans-serif; fill: #1f2328 }
     .title { font-weight: 600; font-size: 15px } .figure, .tick { font-size: 12px }
@@ -23,7 +23,7 @@ const style = `
       .ansible { fill: #ec7c4f } .pyinfra { fill: #2eb894 }
     }`;
 
-/** A picture of the wall times as SVG: a panel a size, a bar a contender (median) with a whisker (lowest to highest). */
+/** Plots wall times as SVG: one panel per size, and one bar (median) and whisker (range) per contender. */
 export function plotOf(measurements: readonly Measurement[]): string {
   const groups = groupsOf(measurements);
   const shown = contenders.filter((name) => groups.some(({ contender }) => contender === name));
@@ -89,7 +89,7 @@ function panelOf(title: string, groups: readonly Group[], top: number): { text: 
   };
 }
 
-/** Seconds between two lines of the grid: 1, 2 or 5 times a power of ten, so that there are at most six. */
+/** Returns the seconds between grid lines: 1, 2 or 5 times a power of ten, so that there are at most six. */
 export function tickStep(longest: number): number {
   for (let power = 1; ; power *= 10)
     for (const factor of [1, 2, 5]) if (longest / (power * factor) <= 6) return power * factor;

@@ -1,4 +1,4 @@
-/** Ansible runs Python on the servers, and lab hosts have none: it is installed before the clock starts. */
+/** Installs Python, which Ansible needs, on the lab hosts before timing starts. */
 import { mkdir, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { inParallel } from "../hosts/in-parallel.js";
@@ -7,7 +7,7 @@ import { docker, inside, tryDocker } from "../lab/docker.js";
 import { containerOf, type Lab } from "../lab/lab.js";
 import { cached } from "../ops/checkout.js";
 
-/** All are unpacked before any is configured: one of them wants another configured before it is unpacked. */
+/** Unpacks all packages before configuring any. This must be forced, because one pre-depends on another. */
 const installScript = `export DEBIAN_FRONTEND=noninteractive
 dpkg --unpack --force-depends --force-unsafe-io /tmp/python/*.deb
 dpkg --configure --pending --force-unsafe-io
@@ -15,9 +15,9 @@ rm -r /tmp/python
 /usr/bin/python3 --version`;
 
 /**
- * Installs the distribution's python3 on hosts that have none. The packages come through this machine's apt, which knows
- * its mirror; hosts are of the same release.
- * @throws Error with the command that mends what apt misses
+ * Installs the distribution's python3 on hosts that lack it. This machine's apt downloads the packages from its mirror,
+ * since the hosts run the same release.
+ * @throws Error with the remedy if apt fails
  */
 export async function installPython(
   lab: Lab,
@@ -47,7 +47,7 @@ export async function installPython(
   });
 }
 
-/** Downloads python3 and what it needs beyond the packages of a dpkg status file, into `<folder>/archives`. */
+/** Downloads python3 and the dependencies that a dpkg status file lacks, into `<folder>/archives`. */
 export async function downloadPackages(folder: string, dpkgStatus: string): Promise<void> {
   await mkdir(join(folder, "archives", "partial"), { recursive: true });
   await writeFile(join(folder, "status"), dpkgStatus);

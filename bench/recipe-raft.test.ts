@@ -22,7 +22,7 @@ function raftPlan() {
   return planNetwork(settings, { stack: "bench6" });
 }
 
-test("the script is given the channel's first block, the anchors' updates and the operator's certificate", async () => {
+test("the recipe includes the genesis block, the anchor peer updates and the operator's certificate", async () => {
   const block = genesisBlock(raftChannel, { timestamp: new Date(0), nonce: Buffer.alloc(24) });
   const resource = (name: string, outputs: Readonly<Record<string, string>>) => ({
     urn: `urn:pulumi:bench6::consortium::x::${name}`,

@@ -7,8 +7,8 @@ import { anchorUpdate, signedUpdate } from "../topology/fabric/blocks/index.js";
 import type { Plan } from "../topology/model/plan.js";
 
 /**
- * What orderers on Raft need besides their containers: `admin/channel.block`, the channel's first; each organisation's
- * `admin/<MSP id>.anchors.tx` for it; and `operator/`, the certificate for the orderers' admin ports.
+ * Writes the additional files for Raft: the channel's genesis block `admin/channel.block`, each organisation's
+ * `admin/<MSP id>.anchors.tx`, and the certificate for the orderers' admin ports in `operator/`.
  */
 export async function writeRaft(
   folder: string,

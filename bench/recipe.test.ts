@@ -25,7 +25,7 @@ const kafka: Parameters<typeof createArguments>[0] = {
   labels: [{ label: "consortium.role", value: "kafka" }],
 };
 
-test("a container of the state becomes the words of docker create", () => {
+test("a container in the state is converted to docker create arguments", () => {
   expect(createArguments(kafka)).toEqual([
     "--name=bench-kafka1",
     "--network=host",
@@ -50,7 +50,7 @@ test("a container of the state becomes the words of docker create", () => {
   ]);
 });
 
-test("a container in a network of Docker's is made in it, with its names there and its ports", () => {
+test("a container in a Docker network is created with that network, its aliases and its ports", () => {
   const words = createArguments({
     ...kafka,
     networkMode: "bridge",
@@ -64,7 +64,7 @@ test("a container in a network of Docker's is made in it, with its names there a
   ]);
 });
 
-test("Ansible's inventory has a group a role, and each host its containers with their checksums", () => {
+test("Ansible's inventory has one group per role, and lists each host's containers with checksums", () => {
   const servers = { o1: { address: "10.0.1.18" }, p1: { address: "10.0.1.21" } };
   const containers = [
     { host: "o1", role: "orderer", name: "bench13-orderer0.example.com", checksum: "aa" },

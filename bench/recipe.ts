@@ -1,13 +1,13 @@
 /**
- * The containers of a stack that was brought up once, as a folder from which other tools make the same ones:
+ * Exports the containers of a deployed stack to a directory, from which other tools create the same containers:
  *
- *     hosts, known_hosts                         name and address a line; their pinned keys
+ *     hosts, known_hosts                         one name and address per line; their pinned keys
  *     inventory.json                             the same hosts for Ansible, with roles and containers
- *     <host>/<role>/<container>/create.args      words of `docker create`, one a line
+ *     <host>/<role>/<container>/create.args      arguments of `docker create`, one per line
  *     <host>/<role>/<container>/files.tar        configuration and keys, with their modes
- *     <host>/<role>/<container>/network.args     words of `docker network create`, where it is in a network of Docker's
- *     <host>/<role>/<container>/recipe.sha256    of create.args and files: by it a container that is there is known
- *     admin/                                     what the channel's operations need
+ *     <host>/<role>/<container>/network.args     arguments of `docker network create`, if it uses a Docker network
+ *     <host>/<role>/<container>/recipe.sha256    checksum of create.args and files, to recognise an existing container
+ *     admin/                                     files for channel operations
  */
 import { chmod, copyFile, mkdir, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -31,7 +31,7 @@ const upload = z.object({
   content: z.string().optional(),
   contentBase64: z.string().optional(),
 });
-/** What a container was made with, as the engine keeps it. */
+/** A container's inputs in the Pulumi state. */
 const containerInputs = z.object({
   name: z.string(),
   image: z.string(),
@@ -61,13 +61,13 @@ const containerInputs = z.object({
 });
 type ContainerInputs = z.infer<typeof containerInputs>;
 
-/** A network of Docker's, as the engine keeps it. */
+/** A Docker network's inputs in the Pulumi state. */
 const networkInputs = z.object({
   name: z.string(),
   ipamConfigs: z.array(z.object({ subnet: z.string() })),
 });
 
-/** What the recipe is made from. */
+/** The inputs of a recipe. */
 export interface Sources {
   readonly stack: LabStack;
   readonly plan: Plan;
@@ -128,7 +128,7 @@ export interface RecipeContainer {
   readonly checksum: string;
 }
 
-/** Ansible's inventory: a group a role, and on each host `containers`, a list of `<name> <checksum>` by role. */
+/** Builds Ansible's inventory: one group per role, and per host `containers`, a list of `<name> <checksum>` by role. */
 export function ansibleInventory(
   servers: Readonly<Record<string, { readonly address: string }>>,
   containers: readonly RecipeContainer[],
@@ -153,7 +153,7 @@ export function ansibleInventory(
   return { all: { hosts: Object.fromEntries(hosts), children: Object.fromEntries(groups) } };
 }
 
-/** The words of `docker create` for a container. */
+/** Returns a container's `docker create` arguments. */
 export function createArguments(container: ContainerInputs): string[] {
   const [entrypoint, ...entrypointArguments] = container.entrypoints ?? [];
   return [

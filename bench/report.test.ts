@@ -29,13 +29,13 @@ const measured = [
   one({ ...ours, contender: "ansible", operation: "second run" }, 1, 24),
 ];
 
-test("an operation's line has median, spread and what went over SSH", () => {
+test("an operation's row shows the median, spread and SSH traffic", () => {
   expect(reportOf(measured, "A machine.")).toContain(
     "| first up | consortium | 2 | 65.0 s (60.0 to 70.0) | 2.5 s | 300 MiB | 13 | 1 | 1.30 MB | 120.0 kB |",
   );
 });
 
-test("ratios are of medians on 13 servers, and what was not measured is said so", () => {
+test("ratios compare medians on 13 servers, and missing measurements are marked", () => {
   expect(reportOf(measured, "A machine.")).toContain(
     [
       "| operation | consortium | consortium : shell | consortium : ansible |",
@@ -60,6 +60,6 @@ test.each([
   { count: 0, text: "0 B" },
   { count: 12_345, text: "12.3 kB" },
   { count: 4_560_000, text: "4.56 MB" },
-])("$count bytes are written $text", ({ count, text }) => {
+])("$count bytes are formatted as $text", ({ count, text }) => {
   expect(bytes(count)).toBe(text);
 });

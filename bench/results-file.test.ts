@@ -18,23 +18,23 @@ const one: Measurement = {
 };
 const line = "ansible,13,second run,2,12.35,2.50,300,4,13,1,130000,12000\n";
 
-test("a measurement is one line, fractions with two places", () => {
+test("a measurement is one line, with two decimal places for fractions", () => {
   expect(csvLine(one)).toBe(line);
   expect(header).toBe(
     "contender,servers,operation,run,seconds,cpuSeconds,peakMiB,processes,logins,mostLogins,bytes,mostBytes\n",
   );
 });
 
-test("what was written is read again", () => {
+test("a written line can be parsed again", () => {
   expect(parseResults(header + line)).toEqual([{ ...one, seconds: 12.35 }]);
   expect(parseResults("")).toEqual([]);
 });
 
-test("a line that was cut off while it was written is left out", () => {
+test("a truncated last line is ignored", () => {
   expect(parseResults(header + line + line.slice(0, -9))).toHaveLength(1);
 });
 
-test("columns of another version are refused with the way out", () => {
+test("columns from another version are rejected with a remedy", () => {
   expect(() => parseResults("contender,operation,run\nshell,first up,1\n")).toThrow(
     /another version.*\n.*contender,operation,run\n.*\n.*run without --resume/,
   );
@@ -44,6 +44,6 @@ test.each([
   { broken: "ansible,7,second run,2,1,1,1,1,1,1,1,1\n", says: /line 2: servers:/ },
   { broken: "ansible,13,second run,2,fast,1,1,1,1,1,1,1\n", says: /line 2: seconds:/ },
   { broken: "ansible,13,second run,2,1,1,1,1,1,1,1,1,9\n", says: /line 2: 13 columns, allowed 12/ },
-])("$broken is refused by its line", ({ broken, says }) => {
+])("$broken is rejected with its line number", ({ broken, says }) => {
   expect(() => parseResults(header + broken)).toThrow(says);
 });

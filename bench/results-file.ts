@@ -23,7 +23,7 @@ const columns = Object.keys(row.shape) as (keyof Measurement)[];
 /** First line of `results.csv`. */
 export const header = `${columns.join(",")}\n`;
 
-/** One measurement as a line of `results.csv`. */
+/** Formats a measurement as a line of `results.csv`. */
 export function csvLine(one: Measurement): string {
   const cell = (value: string | number) =>
     typeof value === "number" && !Number.isInteger(value) ? value.toFixed(2) : String(value);
@@ -31,7 +31,7 @@ export function csvLine(one: Measurement): string {
 }
 
 /**
- * Reads `results.csv`. A last line that was cut off in the middle of writing is left out.
+ * Parses `results.csv`. A truncated last line is ignored.
  * @throws Error naming the line and what is wrong with it
  */
 export function parseResults(text: string): Measurement[] {
@@ -39,8 +39,8 @@ export function parseResults(text: string): Measurement[] {
   const lines = text.slice(0, text.lastIndexOf("\n") + 1).split("\n");
   if (`${lines[0]}\n` !== header)
     throw new Error(
-      `bench/results.csv is of another version of the benchmark\n  found:   ${lines[0]}\n  allowed: ${header.trim()}\n` +
-        "  remedy:  run without --resume, which begins a new one",
+      `bench/results.csv is from another version of the benchmark\n  found:   ${lines[0]}\n  allowed: ${header.trim()}\n` +
+        "  remedy:  run without --resume to start a new file",
     );
   return lines.slice(1, -1).map((line, nth) => {
     const cells = line.split(",");
@@ -49,7 +49,7 @@ export function parseResults(text: string): Measurement[] {
     const why = parsed.error?.issues.map(({ path, message }) => `${path.join(".")}: ${message}`).join("; ");
     throw new Error(
       `bench/results.csv, line ${nth + 2}: ${why ?? `${cells.length} columns, allowed ${columns.length}`}\n` +
-        "  remedy:  take the line out; its round is measured anew",
+        "  remedy:  delete the line; its round is then measured again",
     );
   });
 }

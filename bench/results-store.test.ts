@@ -42,7 +42,7 @@ test("a measurement is in the file as soon as it is added", async () => {
   expect(await operationsIn()).toEqual(["first up 1"]);
 });
 
-test("a run that goes on keeps complete rounds and drops the one that was cut off", async () => {
+test("a resumed run keeps complete rounds and drops the interrupted one", async () => {
   const results = await beginResults(file, join(folder, "spare.csv"));
   for (const each of [one(1, "first up"), one(1, "destroy"), one(2, "first up")]) await results.add(each);
   await appendFile(file, "shell,13,des");
@@ -55,7 +55,7 @@ test("a run that goes on keeps complete rounds and drops the one that was cut of
   expect(await operationsIn()).toEqual(["first up 1", "destroy 1", "first up 2"]);
 });
 
-test("a new run begins with nothing and keeps the file of before", async () => {
+test("a new run starts empty and backs up the previous file", async () => {
   const spare = join(folder, "spare.csv");
   await (await beginResults(file, spare)).add(one(1, "first up"));
   expect((await beginResults(file, spare)).measured).toEqual([]);
@@ -63,6 +63,6 @@ test("a new run begins with nothing and keeps the file of before", async () => {
   expect(await readFile(spare, "utf8")).toContain("shell,13,first up,1,");
 });
 
-test("without a file a run that goes on begins with nothing", async () => {
+test("a resumed run starts empty if there is no file", async () => {
   expect((await resumeResults(file)).measured).toEqual([]);
 });

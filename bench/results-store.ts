@@ -3,14 +3,14 @@ import type { Measurement } from "./measure.js";
 import { csvLine, header, parseResults } from "./results-file.js";
 import { ofCompleteRounds } from "./schedule.js";
 
-/** The measurements of a results file that is written as they come. */
+/** A results file that is written incrementally. */
 export interface Results {
   readonly measured: readonly Measurement[];
-  /** Adds one, to the file at once. */
+  /** Adds a measurement and writes it to the file immediately. */
   add(one: Measurement): Promise<void>;
 }
 
-/** Begins a new file; that of before is kept beside it as `spare` until the next one is begun. */
+/** Starts a new file, and backs up the previous one to `spare`. */
 export async function beginResults(file: string, spare: string): Promise<Results> {
   await copyFile(file, spare).catch((error: NodeJS.ErrnoException) => {
     if (error.code !== "ENOENT") throw error;
@@ -19,8 +19,8 @@ export async function beginResults(file: string, spare: string): Promise<Results
 }
 
 /**
- * Goes on with a file: rounds that came to their end stay, what is left of a round that was cut off goes.
- * @throws Error when the file is there and cannot be read as one of ours
+ * Resumes a file. Keeps complete rounds and drops interrupted ones.
+ * @throws Error if the file exists and is not a valid results file
  */
 export async function resumeResults(file: string): Promise<Results> {
   const text = await readFile(file, "utf8").catch((error: NodeJS.ErrnoException) => {

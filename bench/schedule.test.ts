@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { isComplete, type Measured, ofCompleteRounds, operationsOf, roundsOf } from "./schedule.js";
 
-describe("what is measured", () => {
-  test("ours on every size, the rolling change where brokers stand on several servers", () => {
+describe("the schedule", () => {
+  test("consortium runs on every size, with the rolling change only if brokers span several servers", () => {
     expect(operationsOf("consortium", 4)).toEqual([
       "first up",
       "preview",
@@ -20,13 +20,13 @@ describe("what is measured", () => {
     ]);
   });
 
-  test("on Raft ours and the script", () => {
+  test("only consortium and the script run on Raft", () => {
     expect(operationsOf("consortium", 6)).not.toContain("rolling change of all brokers");
     expect(operationsOf("shell", 6)).toEqual(["first up", "destroy"]);
     expect(operationsOf("ansible", 6)).toEqual([]);
   });
 
-  test("the others at 13 servers, a second run where the contender can be run again", () => {
+  test("the other contenders run on 13 servers, with a second run if they are idempotent", () => {
     expect(operationsOf("ansible", 13)).toEqual(["first up", "second run", "destroy"]);
     expect(operationsOf("pyinfra", 13)).toEqual(["first up", "second run", "destroy"]);
     expect(operationsOf("shell", 13)).toEqual(["first up", "destroy"]);
@@ -59,7 +59,7 @@ describe("after an interruption", () => {
     expect(isComplete({ servers: 13, run: 1, contender: "pyinfra" }, measured)).toBe(false);
   });
 
-  test("a round that was cut off is measured anew as a whole", () => {
+  test("an interrupted round is repeated in full", () => {
     expect(ofCompleteRounds(measured)).toEqual(measured.slice(0, 2));
   });
 });

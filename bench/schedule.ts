@@ -1,10 +1,10 @@
-/** What is measured: sizes, contenders and their operations, in the order in which they are run. */
+/** The benchmark's sizes, contenders and operations, in execution order. */
 
-/** Numbers of servers that the network is measured on: 6 have Fabric on Raft, the others Fabric on Kafka. */
+/** The numbers of servers. Size 6 runs Fabric on Raft, and the others run Fabric on Kafka. */
 export const sizes = [1, 4, 6, 13] as const;
 export type Size = (typeof sizes)[number];
 
-/** Ours, and who makes the same containers by other means. */
+/** This project, and the tools that create the same containers. */
 export const contenders = ["consortium", "shell", "ansible", "pyinfra"] as const;
 export type ContenderName = (typeof contenders)[number];
 
@@ -19,7 +19,7 @@ export const operations = [
 ] as const;
 export type OperationName = (typeof operations)[number];
 
-/** One contender's operations on one size, once: from plain hosts to plain hosts. */
+/** One run of a contender's operations on one size, starting and ending with clean hosts. */
 export interface Round {
   readonly servers: Size;
   /** Counted from 1. */
@@ -27,23 +27,23 @@ export interface Round {
   readonly contender: ContenderName;
 }
 
-/** What names a measurement: no two of a results file are the same. */
+/** The unique key of a measurement in a results file. */
 export interface Measured extends Round {
   readonly operation: OperationName;
 }
 
-/** What a contender is measured at; the others run where each server has one role, and on Raft the script alone. */
+/** Returns a contender's operations. The other tools need one role per server, and only the script supports Raft. */
 export function operationsOf(contender: ContenderName, servers: Size): readonly OperationName[] {
   if (contender === "consortium")
     return servers === 1 || servers === 6
       ? operations.filter((name) => name !== "rolling change of all brokers")
       : operations;
-  // The script makes everything once; run again it fails on the names of its containers.
+  // The script is not idempotent: a second run fails on conflicting container names.
   if (contender === "shell") return servers === 6 || servers === 13 ? ["first up", "destroy"] : [];
   return servers === 13 ? ["first up", "second run", "destroy"] : [];
 }
 
-/** All rounds: size by size, the contenders by turns, so that none has the machine at a better time. */
+/** Returns all rounds, size by size. Contenders alternate, so that varying machine load affects them equally. */
 export function roundsOf(asked: {
   readonly servers: readonly Size[];
   readonly contenders: readonly ContenderName[];
@@ -59,14 +59,14 @@ export function roundsOf(asked: {
   );
 }
 
-/** Whether every operation of a round was measured. */
+/** Checks whether every operation of a round was measured. */
 export function isComplete(round: Round, measured: readonly Measured[]): boolean {
   return operationsOf(round.contender, round.servers).every((operation) =>
     measured.some((one) => one.operation === operation && sameRound(one, round)),
   );
 }
 
-/** What may stay of an interrupted run: rounds that came to their end. The operations of one build on each other. */
+/** Returns the measurements of complete rounds. A round's operations depend on each other, so it cannot be resumed. */
 export function ofCompleteRounds<T extends Measured>(measured: readonly T[]): T[] {
   return measured.filter((one) => isComplete(one, measured));
 }

@@ -13,7 +13,7 @@ const saved = `logins 4
 COMMIT
 `;
 
-test("bytes from and to port 22 are added up, all other packets are not", () => {
+test("only bytes to and from port 22 are counted", () => {
   expect(parseSshUse(saved, "zk1")).toEqual({ logins: 4, bytes: 12500 });
 });
 

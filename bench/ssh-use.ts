@@ -1,7 +1,7 @@
 import { inside } from "../lab/docker.js";
 import { containerOf, type Lab } from "../lab/lab.js";
 
-/** What SSH to one host has come to since the host was made. */
+/** A host's cumulative SSH usage since it was created. */
 export interface SshUse {
   /** Logins that its sshd accepted: one per handshake. */
   readonly logins: number;
@@ -9,22 +9,22 @@ export interface SshUse {
   readonly bytes: number;
 }
 
-/** The chain that counts; it is empty, so every packet goes on as if it were not there. */
+/** The counting chain. It is empty, so it does not affect any packet. */
 const chain = "BENCH-SSH";
 
-/** Rules of the host's own filter tables: nobody but the operator dials port 22 of a lab host. */
+/** Counting rules for the host's filter table. Only the operator connects to port 22 of a lab host. */
 const count = `
 iptables -w -N ${chain} 2> /dev/null || true
 iptables -w -C INPUT -p tcp --dport 22 -j ${chain} 2> /dev/null || iptables -w -I INPUT -p tcp --dport 22 -j ${chain}
 iptables -w -C OUTPUT -p tcp --sport 22 -j ${chain} 2> /dev/null || iptables -w -I OUTPUT -p tcp --sport 22 -j ${chain}
 `;
 
-/** Begins to count a host's SSH bytes; harmless when repeated. */
+/** Starts counting a host's SSH bytes. Idempotent. */
 export async function countSsh(lab: Lab, host: string): Promise<void> {
   await inside(containerOf(lab, host), count);
 }
 
-/** Reads a host's counters, past SSH. @throws Error when the host does not count */
+/** Reads a host's counters, bypassing SSH. @throws Error if the counting rules are missing */
 export async function sshUse(lab: Lab, host: string): Promise<SshUse> {
   const text = await inside(
     containerOf(lab, host),
@@ -39,7 +39,7 @@ export function parseSshUse(text: string, host: string): SshUse {
   const rules = [...text.matchAll(/^\[\d+:(\d+)\] -A (?:INPUT|OUTPUT) .*-j BENCH-SSH$/gm)];
   if (logins === undefined || rules.length !== 2)
     throw new Error(
-      `lab host ${host} does not count its SSH bytes: ${rules.length} of 2 iptables rules. Was it started again?`,
+      `lab host ${host} does not count its SSH bytes: ${rules.length} of 2 iptables rules. Was it restarted?`,
     );
   return {
     logins: Number(logins),

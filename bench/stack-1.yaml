@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../consortium.schema.json
-# The smallest network with Kafka ordering, all on one lab host: one ZooKeeper server, the four brokers that it takes for
-# every block to be there three times, one orderer, one peer with its chaincode.
+# The smallest network with Kafka ordering, on one lab host: one ZooKeeper server, the four brokers required for a
+# replication factor of three, one orderer, and one peer with its chaincode.
 config:
   consortium:tier: trial
   consortium:data: delete
-  # Written by the benchmark, with processors and memory for all of it (bench/one-server.ts).
+  # Written by the benchmark, with enough CPUs and memory for all services (bench/one-server.ts).
   consortium:inventory: .cache/bench/inventory.yaml
   consortium:images:
     archives: .cache/images

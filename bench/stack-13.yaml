@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../consortium.schema.json
-# The manual's 13 servers as lab hosts, one role each. Images are on the hosts before the clock starts, so no registry.
+# The reference layout on 13 lab hosts, one role each. Images are preloaded before timing, so there is no registry.
 config:
   consortium:tier: trial
   consortium:data: delete

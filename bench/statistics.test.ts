@@ -9,10 +9,10 @@ test.each([
   expect(median(values)).toBe(middle);
 });
 
-test("nothing has no median", () => {
+test("the median of an empty list throws", () => {
   expect(() => median([])).toThrow("no values");
 });
 
-test("the spread is the lowest and the highest", () => {
+test("the spread is the minimum and maximum", () => {
   expect(spread([3, 1, 2])).toEqual([1, 3]);
 });

@@ -1,4 +1,4 @@
-/** The middle value; of an even count, the mean of the two in the middle. @throws RangeError when there is none */
+/** Returns the median. For an even count, it is the mean of the two middle values. @throws RangeError if empty */
 export function median(values: readonly number[]): number {
   if (values.length === 0) throw new RangeError("no values");
   const sorted = [...values].sort((a, b) => a - b);
@@ -6,7 +6,7 @@ export function median(values: readonly number[]): number {
   return ((low ?? Number.NaN) + (high ?? Number.NaN)) / 2;
 }
 
-/** Lowest and highest value. */
+/** Returns the minimum and maximum. */
 export function spread(values: readonly number[]): readonly [number, number] {
   return [Math.min(...values), Math.max(...values)];
 }

@@ -15,7 +15,7 @@ import type { ContenderName } from "./schedule.js";
 const fromPyPI = ["ansible", "pyinfra"] as const satisfies readonly ContenderName[];
 type FromPyPI = (typeof fromPyPI)[number];
 
-/** Programs of a contender from PyPI. */
+/** Returns the path of a program in a contender's virtual environment. */
 export function programOf(contender: FromPyPI, program: string): string {
   return join(venvOf(contender), "bin", program);
 }
@@ -25,12 +25,12 @@ function venvOf(contender: FromPyPI): string {
 }
 
 /**
- * Finds or makes what the chosen contenders need on the operator's side, with a line a step.
- * @throws Error when something is missing; its remedy was printed with the step
+ * Installs what the chosen contenders need on the operator's machine, and prints one line per step.
+ * @throws Error if a step fails; its line shows the remedy
  */
 export async function setUp(chosen: readonly ContenderName[], say: (line: string) => void): Promise<void> {
   const steps: Step[] = [
-    { id: "project", title: "what npm run setup makes", group: "any", run: projectIsSetUp },
+    { id: "project", title: "project set-up", group: "any", run: projectIsSetUp },
     ...fromPyPI
       .filter((name) => chosen.includes(name))
       .map(
@@ -72,7 +72,7 @@ function venv(name: FromPyPI): Step["run"] {
     await run(["python3", "-m", "venv", "--clear", venvOf(name)], { onLine, timeoutSeconds: 120 }).catch(
       (error: unknown) => {
         throw new Error(
-          `${String(error)}\nPython's venv is a package of its own on Debian and Ubuntu: apt-get install python3-venv`,
+          `${String(error)}\nPython's venv is a separate package on Debian and Ubuntu: apt-get install python3-venv`,
         );
       },
     );
@@ -89,7 +89,7 @@ function venv(name: FromPyPI): Step["run"] {
       ],
       { onLine, timeoutSeconds: 900 },
     ).catch((error: unknown) => {
-      throw new Error(`${String(error)}\nWithout a way to PyPI leave it out: --contenders consortium,shell`);
+      throw new Error(`${String(error)}\nIf PyPI is unreachable, leave it out: --contenders consortium,shell`);
     });
     await writeStamp(stamp, inputs);
     return { outcome: "made", detail: `Python ${version}` };
@@ -103,16 +103,16 @@ async function pythonVersion(): Promise<string> {
     "import sys; print('.'.join(map(str, sys.version_info[:3])))",
   ]);
   const version = stdout.trim();
-  if (code !== 0) throw new Error("there is no python3. Run: apt-get install python3 python3-venv");
+  if (code !== 0) throw new Error("python3 is not installed. Run: apt-get install python3 python3-venv");
   checkPython(version);
   return version;
 }
 
-/** @throws Error for a Python that the pinned ansible-core does not run on (3.11 to 3.13) */
+/** @throws Error unless the pinned ansible-core supports this Python version (3.11 to 3.13) */
 export function checkPython(version: string): void {
   const minor = Number(/^3\.(\d+)\./.exec(version)?.[1] ?? Number.NaN);
   if (minor >= 11 && minor <= 13) return;
   throw new Error(
-    `python3 is ${version}; the pinned packages want 3.11 to 3.13. Put one first on the PATH, or leave them out: --contenders consortium,shell`,
+    `python3 is ${version}; the pinned packages require 3.11 to 3.13. Put a supported version first on the PATH, or leave them out: --contenders consortium,shell`,
   );
 }

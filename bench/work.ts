@@ -1,6 +1,6 @@
 import type { OperationName } from "./schedule.js";
 
-/** An operation as a thing to run: what the clock measures, and what is done before and after it. */
+/** A runnable operation: the timed part, with optional set-up and clean-up. */
 export interface Work {
   readonly before?: () => Promise<unknown>;
   readonly measured: () => Promise<unknown>;

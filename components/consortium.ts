@@ -8,12 +8,12 @@ import { type CheckedStack, checkedStack } from "./stack.js";
 
 /** The outputs of a consortium, for the program that created it. */
 export interface ConsortiumOutputs extends StackOutputs {
-  /** What each server's firewall has to let in, besides SSH from the operator. */
+  /** Inbound traffic that each server's firewall must allow, in addition to SSH from the operator. */
   readonly flows: readonly FlowOutput[];
 }
 
 export interface ConsortiumOptions extends Pick<pulumi.ComponentResourceOptions, "parent"> {
-  /** Prefix of the names of containers and volumes. Default: the Pulumi stack's name. Frozen with the data. */
+  /** Prefix of container and volume names. Immutable once data exists. Default: the Pulumi stack's name. */
   readonly stack?: string;
 }
 
@@ -21,7 +21,7 @@ export interface ConsortiumOptions extends Pick<pulumi.ComponentResourceOptions,
 let made: string | undefined;
 
 /**
- * The networks that the settings describe, as a component of another program.
+ * The configured networks, as a component for use in another Pulumi program.
  *
  * A program can create only one consortium. Resources are named after servers and services only, and containers after
  * the stack, so a second consortium would reuse the same names. Hooks are registered for the whole program.
@@ -37,9 +37,9 @@ export class Consortium extends pulumi.ComponentResource {
   }
 
   /**
-   * Checks and plans everything, then registers the resources. Paths in the settings are relative to the folder that the
-   * program runs in.
-   * @throws SettingsError with every finding at once, before any resource is registered; pulumi.RunError for a second one.
+   * Validates and plans the settings, then registers the resources. Paths are relative to the working directory.
+   * @throws SettingsError with all findings, before any resource is registered.
+   * @throws pulumi.RunError if the program already has a consortium.
    */
   static async create(
     name: string,
@@ -49,10 +49,10 @@ export class Consortium extends pulumi.ComponentResource {
     const { raw, password, findings } = plainSettings(settings);
     const loaded = loadStack(raw, { stack, directory: process.cwd() });
     const checked = await checkedStack(withFindings(loaded, findings));
-    // Nothing is awaited from here on. So when two calls run at the same time, the second one is refused.
+    // Nothing is awaited after this point, so the second of two concurrent calls is rejected.
     if (made !== undefined)
       throw new pulumi.RunError(
-        `Consortium ${name}: this program has one already, ${made}, and their resources would have the same names. Put it into a program of its own`,
+        `Consortium ${name}: this program already has the consortium ${made}, and their resource names would conflict. Move it to a separate program`,
       );
     made = name;
     const { login } = checked;

@@ -13,46 +13,46 @@ import type { Plan } from "../topology/model/plan.js";
 import { runStep } from "./quorum/run-step.js";
 import { type StepArgs, step } from "./step.js";
 
-/** The part of a founding that each kind of network defines itself. */
+/** The genesis handling that is specific to a network type. */
 export interface FoundingArgs<Values extends Wanted, Wanted = Values> {
   readonly plan: Plan;
   readonly kind: KindFounding<Values, Wanted>;
-  /** Adds to the wanted values those that only the engine knows, such as values derived from a key. */
+  /** Completes the desired values with those known only at deployment, such as values derived from a key. */
   readonly record: (wanted: Wanted) => pulumi.Output<Values>;
-  /** The step of the first day: its resource name, and its spec, to which the record is added. */
+  /** The bootstrap step: its resource name and its spec, to which the record is added. */
   readonly first: {
     readonly name: string;
     readonly step: string;
     readonly spec: Readonly<Record<string, unknown>>;
   };
-  /** Changes of founding values that a running network may take, in the order in which they are possible. */
+  /** Changes to genesis settings that a running network supports, in the order in which they can occur. */
   readonly transitions: readonly PossibleTransition<Values, Wanted>[];
 }
 
 /**
- * A change of founding values. What was recorded decides whether the network takes it, so every later run registers its step
- * again, protected and with its inputs ignored like those of the first day.
+ * A change to genesis settings. The recorded values determine whether it applies, so every later run registers its step
+ * again. Like the bootstrap step, the step is protected and ignores input changes.
  */
 export interface PossibleTransition<Values, Wanted = Values> {
   /**
-   * The transition from the values that hold before it to the wanted ones; undefined when the network does not take it. A
-   * preview compares with it, because the step has printed nothing yet.
+   * Returns the transition from the current values to the desired ones, or undefined if it does not apply. Previews use
+   * this result, because the step has no output yet.
    */
   readonly foreseen: (now: Values, wanted: Wanted) => Transition<Values> | undefined;
-  /** The step that proves that it was done, and prints it. */
+  /** Returns the step that verifies that the transition was performed, and prints it. */
   readonly proof: (foreseen: Transition<Values>) => Pick<StepArgs, "step" | "spec">;
 }
 
 /**
- * The values a network was founded with, frozen in the state: the first day's result and record, and later transitions.
- * A later configuration cannot change them; one that contradicts them is refused in the preview.
+ * A network's immutable genesis settings in the state: the bootstrap result and record, and later transitions.
+ * A configuration that conflicts with them is rejected during preview.
  */
 export class Founding<Values extends Wanted, Wanted = Values> extends pulumi.ComponentResource {
-  /** What the first day's step printed. */
+  /** The output of the bootstrap step. */
   readonly result: pulumi.Output<string>;
-  /** The values of the first day. */
+  /** The values recorded at bootstrap. */
   readonly firstDay: pulumi.Output<Values>;
-  /** Kinds of the transitions that the network took. Most networks took none. */
+  /** The kinds of the applied transitions. Usually empty. */
   readonly taken: pulumi.Output<readonly string[]>;
   readonly #accepted: pulumi.Output<boolean>;
 
@@ -88,8 +88,7 @@ export class Founding<Values extends Wanted, Wanted = Values> extends pulumi.Com
     this.#accepted = history
       .apply((known) => recordedIn<Values>(known))
       .apply((recorded) => {
-        // A preview does not know the key of a node that was just added to the stack file, but it must still refuse a
-        // contradiction.
+        // The key of a newly added node is unknown during preview, but conflicts must still be rejected.
         refuseContradictions(plan.stack, kind.compare(recorded, planned));
         return wanted.apply((complete) => {
           refuseContradictions(plan.stack, kind.compare(recorded, complete));
@@ -100,15 +99,15 @@ export class Founding<Values extends Wanted, Wanted = Values> extends pulumi.Com
   }
 
   /**
-   * Returns the value only when the configuration agrees with the founding record. Resources that use it wait for that
-   * check.
+   * Returns the value once the configuration is validated against the genesis record. Resources that use the value wait
+   * for that check.
    */
   checked<T>(value: pulumi.Output<T>): pulumi.Output<T> {
     return pulumi.all([value, this.#accepted]).apply(([known]) => known as T);
   }
 }
 
-/** Lets the preview that first shows a transition ask for its proof, so that one that was not done is refused there. */
+/** Returns a hook that verifies a new transition during preview, and rejects one that was not performed. */
 function askedInPreview(name: string, proof: StepArgs): pulumi.ResourceHook {
   const ask = async () => {
     if (pulumi.runtime.isDryRun()) await runStep(proof);
@@ -116,16 +115,16 @@ function askedInPreview(name: string, proof: StepArgs): pulumi.ResourceHook {
   return new pulumi.ResourceHook(`${name}-done`, ask, { onDryRun: true });
 }
 
-/** The first day's record, from the inputs that `ignoreChanges` keeps. */
+/** Returns the bootstrap record from the inputs that `ignoreChanges` preserves. */
 function firstDayIn<Values>(made: command.local.Command): pulumi.Output<Values> {
   return made.environment.apply((environment) => {
     const spec = environment?.CONSORTIUM_STEP;
-    if (spec === undefined) throw new Error("the state holds a network's founding without its record");
+    if (spec === undefined) throw new Error("the network's bootstrap step in the state has no genesis record");
     return (JSON.parse(spec) as { readonly founding: Values }).founding;
   });
 }
 
-/** The founding with the transitions as their steps printed them; in a preview as they are foreseen. */
+/** Returns the genesis record with the transitions that the steps printed, or the expected ones during preview. */
 function recordedIn<Values>({
   firstDay,
   foreseen,
@@ -142,12 +141,12 @@ function recordedIn<Values>({
   }));
 }
 
-/** Ends the program, already in the preview, if the configuration contradicts the founding. @throws pulumi.RunError */
+/** Fails the preview or update if the configuration conflicts with the genesis settings. @throws pulumi.RunError */
 export function refuseContradictions(stack: string, findings: readonly Finding[]): void {
   try {
     throwOnErrors(stack, findings);
   } catch (error) {
-    // The engine prints a RunError as it is, without a stack trace.
+    // The engine prints a RunError without a stack trace.
     throw error instanceof ConfigurationError ? new pulumi.RunError(error.message) : error;
   }
 }

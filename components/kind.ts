@@ -8,52 +8,49 @@ import type { Ground } from "./ground.js";
 import type { Material } from "./service/material.js";
 
 /**
- * Outputs of a stack that belong to one kind of network only, such as connection profiles. Every kind declares its own
- * here; the core names none. A stack without that network leaves the key out, because the engine warns about keys
- * without a value.
+ * Stack outputs that are specific to a network type, such as connection profiles. Each type augments this interface.
+ * A stack without that network omits the key, because the engine warns about undefined outputs.
  */
-// biome-ignore lint/suspicious/noEmptyInterface: kinds fill it
+// biome-ignore lint/suspicious/noEmptyInterface: network types augment it
 export interface OwnOutputs {}
 
 /** The outputs of a network that was created. */
 export interface MadeNetwork {
   readonly version?: string;
-  /** `name → address` of the services that are dialled from outside. */
+  /** `name → address` of the services that external clients connect to. */
   readonly endpoints: Readonly<Record<string, string>>;
-  /** End of validity by certificate, ISO 8601. */
+  /** Expiry date by certificate, ISO 8601. */
   readonly certificates?: pulumi.Output<Readonly<Record<string, string>>>;
-  /** What day-2 verbs need to operate it. Secret. */
+  /** Inputs for day-2 commands. Secret. */
   readonly operations?: pulumi.Output<unknown>;
   readonly own: Partial<OwnOutputs>;
-  /**
-   * What other networks of the stack need from it: resources to wait for, and files, under the names that plans use.
-   */
+  /** Exports for the stack's other networks: resources to depend on, and files by the names that plans use. */
   readonly offers?: { readonly ready: readonly pulumi.Resource[]; readonly material: Material };
 }
 
-/** What a network needs besides its plan when it is created. */
+/** A network's inputs in addition to its plan. */
 export interface Surroundings {
   /** Passwords of vendors' packages, under the names that the plan uses. */
   readonly secrets: PackageSecrets;
-  /** Networks that were created before this one, by the key of their kind. */
+  /** Networks that were created before this one, by network type. */
   readonly made: ReadonlyMap<string, MadeNetwork>;
 }
 
-/** A network's component. Its constructor creates its keys and its founding record. */
+/** A network's component. Its constructor creates its keys and genesis record. */
 export interface NetworkComponent extends pulumi.Resource {
   /**
-   * Returns the value only when the configuration agrees with the founding record. Resources that use it wait for that
-   * check.
+   * Returns the value once the configuration is validated against the genesis record. Resources that use the value wait
+   * for that check.
    */
   founded?<T>(value: pulumi.Output<T>): pulumi.Output<T>;
-  /** Creates everything that runs and returns its outputs. Call it once. */
+  /** Creates the network's services and returns its outputs. Call it once. */
   makeOn(ground: Ground, around: Surroundings): MadeNetwork;
 }
 
-/** What a kind of network adds to the components. */
+/** The components of a network type. */
 export interface KindComponents {
   readonly key: NetworkKey;
-  /** Adds to the plan what only the state knows. An error among the findings ends the run before any resource changes. */
+  /** Completes the plan from the state. An error finding stops the run before any resource changes. */
   reconcile?(
     plan: Plan,
     previous: readonly StoredResource[],
@@ -68,8 +65,8 @@ export interface KindComponents {
     previous: readonly StoredResource[],
   ): NetworkComponent | undefined;
   /**
-   * The stack's shared resources are children of this kind's component and use its key as name prefix. It stays so
-   * because older states, from the time before other kinds, have these names.
+   * The stack's shared resources are children of this type's component and use its key as their name prefix. Required
+   * for compatibility with states that predate the other network types.
    */
   readonly holdsGround?: true;
 }

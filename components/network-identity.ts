@@ -3,6 +3,6 @@ import type * as pulumi from "@pulumi/pulumi";
 /** The network that owns containers and volumes. */
 export interface NetworkIdentity {
   readonly stack: string;
-  /** Random, created with the network. Data with the id of another network is refused. */
+  /** Random id, generated with the network. Data labelled with another network's id is rejected. */
   readonly id: pulumi.Output<string>;
 }

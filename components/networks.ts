@@ -12,27 +12,26 @@ import { revision } from "./revision.js";
 import type { CheckedStack } from "./stack.js";
 import { wefeComponents } from "./wefe/kind.js";
 
-/** The kinds of networks, in the order in which they are created. */
+/** The network types, in creation order. */
 const kinds: readonly KindComponents[] = [fabricComponents, fiscoComponents, wefeComponents];
 
 /** The outputs of a stack. */
 export interface StackOutputs extends Partial<OwnOutputs> {
-  /** `name → address` of the services that are dialled from outside. */
+  /** `name → address` of the services that clients connect to. */
   readonly endpoints: Readonly<Record<string, string>>;
-  /** On a cluster with a way in: `name → host:port` for applications outside it. `endpoints` are then for those inside. */
+  /** On a cluster with external access: `name → host:port` for external clients. `endpoints` are then in-cluster. */
   readonly outside?: Ground["outside"];
-  /** End of validity by certificate, ISO 8601. */
+  /** Expiry date by certificate, ISO 8601. */
   readonly certificates: pulumi.Output<Readonly<Record<string, string>>>;
-  /** What day-2 verbs need to operate the stack. Secret. */
+  /** Inputs for day-2 commands. Secret. */
   readonly operations: pulumi.Output<unknown>;
-  /** Versions of each network, by its kind, and of the images. */
+  /** Versions of the networks, by type, and of the images. */
   readonly versions: Readonly<Record<string, string | Readonly<Record<string, string>>>>;
 }
 
 /**
- * Creates the networks that a stack describes: first each network's founding record, then the ground that they share,
- * then what runs on it.
- * @param parent the common parent of all resources; the top of the stack by default
+ * Creates a stack's networks: first their genesis records, then the shared deployment target, then their services.
+ * @param parent the common parent of all resources; by default, the root stack resource
  */
 export function makeNetworks(stack: CheckedStack, parent?: pulumi.Resource): StackOutputs {
   const { secrets, previous } = stack;

@@ -52,7 +52,7 @@ function unwrapped(value: unknown): unknown {
 }
 
 /**
- * Hooks of a resource whose deletion deletes the network's data. They refuse to replace it, already in the preview.
+ * Returns hooks that reject, during preview, the replacement of a resource whose deletion deletes the network's data.
  * @param name unique in the program, because all hooks share one registry
  */
 export function refuseReplacement(

@@ -23,7 +23,7 @@ function storesOf({ stack, quorums, servers, cluster }: Plan) {
   };
 }
 
-/** Changes with everything that the stack file and the images decide. */
+/** Returns a digest of the plan and the resolved images. */
 export function planDigest(plan: Plan, images: readonly ResolvedImage[]): string {
   const { data, cluster, networks, servers, services } = plan;
   const parts = [
@@ -37,7 +37,7 @@ export function planDigest(plan: Plan, images: readonly ResolvedImage[]): string
   return sha256(JSON.stringify(parts)).slice(0, 16);
 }
 
-/** An unchanged plan defers the check until something changes, so that an update without changes connects to no server. */
+/** An unchanged plan defers the check until the first change, so that a no-op update connects to no server. */
 function defersCheck(plan: Plan, digest: string, state: readonly StoredResource[]): boolean {
   return !plan.cluster && storedSteps<DeploymentRecord>(state, "revision")[0]?.spec.digest === digest;
 }
@@ -50,7 +50,7 @@ async function checkRevision(plan: Plan, state: readonly StoredResource[]): Prom
 }
 
 /**
- * Refuses a stale state before the first resource is registered. Previews open no connection.
+ * Rejects a stale state before the first resource is registered. Previews open no connection.
  * @throws pulumi.RunError
  */
 export async function refuseStaleState(
@@ -97,8 +97,8 @@ export function revision(
 }
 
 /**
- * A `dependsOn` that waits for an output but records no dependency, so that `destroy --target-dependents` does not follow it.
- * Rejects if the output's resource failed under `--continue-on-error`.
+ * Returns a `dependsOn` that waits for an output without recording a dependency for `destroy --target-dependents` to
+ * follow. Rejects if the output's resource failed under `--continue-on-error`.
  */
 export async function onlyAfter(output: pulumi.Output<string>): Promise<pulumi.Resource[]> {
   if ((await withoutDependency(output)) === undefined && !pulumi.runtime.isDryRun())
@@ -112,7 +112,7 @@ export async function onlyAfterAll(steps: readonly command.local.Command[]): Pro
   return [];
 }
 
-/** The value of an output; undefined while it is unknown. */
+/** Returns the value of an output, or undefined if it is unknown. */
 async function withoutDependency(output: pulumi.Output<string>): Promise<string | undefined> {
   let value: string | undefined;
   // Unlike `apply`, `isSecret` also settles for an unknown output.

@@ -20,9 +20,9 @@ export type ConsortiumSettings = Omit<StackInput, "images"> & {
     | undefined;
 };
 
-/** Settings in the form that the schema reads, and the values that it must not or cannot read. */
+/** Settings in the form that the schema validates, separated from unresolved values. */
 export interface PlainSettings {
-  /** The settings without the values that are not known yet. For the registry's password they hold a placeholder. */
+  /** The settings without unresolved values. The registry password is replaced by a placeholder. */
   readonly raw: Readonly<Record<string, unknown>>;
   /** The registry's password, if it is not known yet. */
   readonly password: pulumi.Input<string> | undefined;
@@ -64,9 +64,9 @@ function notKnown(path: Path): Finding {
     path: formatPath(path),
     rule: "not-known-yet",
     severity: "error",
-    message: "the value is an Output or a Promise, and the network is planned before any of them is known",
-    allowed: "a plain value; an Output for images.credentials.password alone",
+    message: "the value is an Output or a Promise, but the network is planned before these resolve",
+    allowed: "a plain value; only images.credentials.password may be an Output",
     remedy:
-      "write the value down, await the Promise, or make the resource in another stack and await getOutputDetails of its StackReference",
+      "use a literal value, await the Promise, or create the resource in another stack and await getOutputDetails of its StackReference",
   };
 }

@@ -39,7 +39,7 @@ import { planDigest, refuseStaleState } from "./revision.js";
 import type { RegistryLogin } from "./server/server.js";
 import { refuseHarmfulSettings } from "./server/ssh-settings.js";
 
-/** A stack whose configuration was found good: what is to be built and from which images. */
+/** A validated stack, with its plan and resolved images. */
 export interface CheckedStack {
   readonly plan: Plan;
   /** Passwords of vendors' packages, under the names that the plan uses. */
@@ -47,13 +47,13 @@ export interface CheckedStack {
   readonly images: readonly ResolvedImage[];
   /** The state before this run. */
   readonly previous: readonly StoredResource[];
-  /** What this run records in the state. */
+  /** The record that this run writes to the state. */
   readonly record: DeploymentRecord;
   /** Login for the user's registry. */
   readonly login?: RegistryLogin;
 }
 
-/** Settings that cannot be used. The engine prints its message as it is, without a stack trace. */
+/** Invalid settings. The engine prints the message without a stack trace. */
 export class SettingsError extends pulumi.RunError {
   /** All findings, including warnings. */
   readonly findings: readonly Finding[];
@@ -66,7 +66,7 @@ export class SettingsError extends pulumi.RunError {
 
 const namespace = "consortium:";
 
-/** The values under `consortium:` of the running program's stack, as in the YAML file. */
+/** Returns the current stack's values under `consortium:`, as in the stack file. */
 function rawConfiguration(): Record<string, unknown> {
   const all = pulumi.runtime.allConfig();
   const own = Object.entries(all).filter(([key]) => key.startsWith(namespace));
@@ -84,7 +84,7 @@ function parsed(value: string): unknown {
 
 /**
  * Loads, checks and plans the running program's stack, before any resource is registered.
- * @throws SettingsError with every finding at once.
+ * @throws SettingsError with all findings.
  */
 export function loadCheckedStack(): Promise<CheckedStack> {
   const where = { stack: pulumi.getStack(), directory: process.cwd() };
@@ -93,7 +93,7 @@ export function loadCheckedStack(): Promise<CheckedStack> {
 
 /**
  * Checks and plans the loaded stack, with the content of its packages and archives.
- * @throws SettingsError with every finding at once; pulumi.RunError when this machine's ssh settings would harm.
+ * @throws SettingsError with all findings; pulumi.RunError if the local SSH settings are unsafe.
  */
 export async function checkedStack(loaded: LoadedStack): Promise<CheckedStack> {
   const { stack } = loaded;
@@ -104,7 +104,7 @@ export async function checkedStack(loaded: LoadedStack): Promise<CheckedStack> {
     const checked = await checkWithPackages(loaded, process.cwd(), "package and images", builds.imageIds);
     const { good, findings, packages } = checked;
     throwOnErrors(stack, findings);
-    if (!good) throw new Error("no plan and no finding that says why");
+    if (!good) throw new Error("validation returned neither a plan nor an error finding");
     const { plan, secrets, settings } = good;
     const { images, findings: imageFindings } = await catalogueOf(settings, plan, packages);
     throwOnErrors(stack, imageFindings);

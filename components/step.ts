@@ -7,7 +7,7 @@ import * as pulumi from "@pulumi/pulumi";
 export interface StepArgs {
   /** Name of the step in steps/main.ts. */
   readonly step: string;
-  /** Plain data: previews show it, and a change of it runs the step again. */
+  /** Non-secret input. Previews show it, and changing it reruns the step. */
   readonly spec: pulumi.Input<unknown>;
   /** Keys and passwords, passed on stdin. */
   readonly secrets?: pulumi.Input<unknown>;
@@ -18,7 +18,7 @@ export interface StepArgs {
 // Relative, so that a second operator's checkout or CI gives the same input and sees no change.
 const program = relative(process.cwd(), fileURLToPath(new URL("../steps/run.mjs", import.meta.url)));
 
-/** The command line of a step: the same text on every machine. */
+/** Returns a step's command line, which is the same on every machine. */
 export function stepCommand(step: string): string {
   return `node ${program} ${step}`;
 }
@@ -26,7 +26,7 @@ export function stepCommand(step: string): string {
 /** A program has one consortium, so one check serves all its resources. */
 let stateCheck: { readonly run: () => Promise<void>; readonly hook: pulumi.ResourceHook } | undefined;
 
-/** Sets the check that refuses a stale state. It runs at most once, before the first change. */
+/** Sets the check that rejects a stale state. It runs at most once, before the first change. */
 export function setStateCheck(check: () => Promise<void>): void {
   let checked: Promise<void> | undefined;
   const run = () => (checked ??= check());
@@ -49,7 +49,7 @@ export function withStateCheck(hooks: pulumi.ResourceHookBinding = {}): pulumi.R
 }
 
 /**
- * A step as a resource. It runs when it is new or when its spec or secrets differ from the last successful run. A
+ * Registers a step resource. It runs when it is new or when its spec or secrets differ from the last successful run. A
  * failed step runs again on the next `up`.
  */
 export function step(

@@ -2,14 +2,14 @@ import { z } from "zod";
 import type { Path } from "./findings.js";
 import { isOptional, metaOf, type Schema, schemaAt, unwrap } from "./schema-walk.js";
 
-/** A configuration with stand-ins for its schema mistakes, so that the other rules can judge the rest. */
+/** A configuration whose schema errors are replaced by placeholders, so that the rules can validate the rest. */
 export interface Assumed {
   readonly raw: unknown;
-  /** Paths at which something was replaced or left out. Complaints about these places are not the user's mistakes. */
+  /** Paths that were replaced or removed. Findings at these paths are not user errors. */
   readonly paths: readonly Path[];
 }
 
-/** Replaces values that zod refused by valid ones, and drops unknown keys and names. */
+/** Replaces values that zod rejected with valid ones, and drops unknown keys and invalid names. */
 export function assumeValid(schema: Schema, raw: unknown, issues: readonly z.core.$ZodIssue[]): Assumed {
   const copy: unknown = structuredClone(raw);
   const holder = { root: copy };
@@ -23,7 +23,7 @@ export function assumeValid(schema: Schema, raw: unknown, issues: readonly z.cor
     paths.push(path);
     const field = schemaAt(schema, path);
     if (issue.code === "invalid_key") remove(holder, ["root", ...path]);
-    // An enumeration gets its first, mildest value: a misspelt tier must not make servers look too small.
+    // An enum gets its first, least demanding value: a misspelt tier must not report servers as too small.
     else if (field && isOptional(field) && !(unwrap(field) instanceof z.ZodEnum))
       remove(holder, ["root", ...path]);
     else if (field) put(holder, ["root", ...path], sample(field, index));
@@ -31,7 +31,7 @@ export function assumeValid(schema: Schema, raw: unknown, issues: readonly z.cor
   return { raw: holder.root, paths };
 }
 
-/** A valid value that no user would write. Numbers and addresses all differ, so that they collide with nothing. */
+/** Returns a valid placeholder. Numbers and addresses are unique to avoid collisions. */
 function sample(schema: Schema, nth: number): unknown {
   const example = metaOf(schema).examples?.[0];
   const inner = unwrap(schema);

@@ -11,10 +11,10 @@ test.each([
   ["dsk", "disk"],
   ["colour", undefined],
   ["x", undefined],
-])("%s is meant to be %s", (word, meant) => {
+])("the suggestion for %s is %s", (word, meant) => {
   expect(closest(word, known)).toBe(meant);
 });
 
-test("nothing is near when nothing is known", () => {
+test("an empty word list gives no suggestion", () => {
   expect(closest("memory", [])).toBeUndefined();
 });

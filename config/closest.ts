@@ -1,4 +1,4 @@
-/** The known word nearest to a misspelt one. Undefined when none is near enough to have been meant. */
+/** Returns the known word closest to a misspelt one, or undefined if none is close enough. */
 export function closest(word: string, known: readonly string[]): string | undefined {
   const allowed = Math.max(1, Math.floor(word.length / 3));
   const ranked = known
@@ -8,7 +8,7 @@ export function closest(word: string, known: readonly string[]): string | undefi
   return ranked[0]?.candidate;
 }
 
-/** Edits (insert, delete, replace, swap of neighbours) that turn one word into the other. */
+/** Returns the edit distance: insertions, deletions, substitutions and adjacent transpositions. */
 function distance(a: string, b: string): number {
   let beforeLast: number[] = [];
   let last = Array.from({ length: b.length + 1 }, (_, column) => column);

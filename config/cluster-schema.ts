@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { bytes, domain, port } from "./server-schema.js";
 
-/** Name of a namespace: one DNS label in lower case. */
+/** A namespace name: one lower-case DNS label. */
 const label = z
   .string()
   .regex(/^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/, "lower-case letters, digits and hyphens, at most 63")
@@ -16,7 +16,7 @@ const key = z
   .string()
   .regex(
     /^(?!pulumi\.com\/)([a-z0-9.-]+\/)?[A-Za-z0-9]([\w.-]{0,61}[A-Za-z0-9])?$/,
-    "NAME or DOMAIN/NAME, not of pulumi.com",
+    "NAME or DOMAIN/NAME, with a domain other than pulumi.com",
   );
 
 const labelValue = z
@@ -31,55 +31,55 @@ const host = z
   )
   .meta({
     description:
-      "Name or address that applications dial. It stands in the nodes' certificates, so a change replaces their pods.",
+      "Host name or address that applications connect to. It is included in the node certificates, so changing it replaces the pods.",
     examples: ["fabric.example.com"],
   });
 
 const outside = z.discriminatedUnion("type", [
   z.strictObject({
-    type: z.literal("LoadBalancer").meta({ description: "A load balancer for each peer and orderer." }),
+    type: z.literal("LoadBalancer").meta({ description: "One load balancer per peer and orderer." }),
     annotations: z
       .record(key, z.string())
       .default({})
-      .meta({ description: "For the cloud, e.g. to ask for an internal one." }),
+      .meta({ description: "Service annotations, e.g. to request an internal load balancer." }),
   }),
   z.strictObject({
     type: z
       .literal("NodePort")
-      .meta({ description: "A port on every node of the cluster for each. The cluster chooses it." }),
+      .meta({ description: "One node port per peer and orderer, allocated by the cluster." }),
     host,
   }),
   z.strictObject({
     type: z
       .literal("TLSRoute")
-      .meta({ description: "One port of a gateway for all, told apart by SNI. Needs Gateway API 1.5." }),
+      .meta({ description: "One shared gateway port, routed by SNI. Requires Gateway API 1.5." }),
     host,
-    port: port.default(443).meta({ description: "Port that applications dial." }),
+    port: port.default(443).meta({ description: "Port that applications connect to." }),
     gateway: z
       .strictObject({
-        name: objectName.meta({ description: "Its name." }),
-        namespace: label.meta({ description: "Its namespace." }),
+        name: objectName.meta({ description: "Name of the Gateway." }),
+        namespace: label.meta({ description: "Namespace of the Gateway." }),
       })
       .meta({
-        description: "A Gateway with a TLS listener in mode Passthrough that allows routes of our namespace.",
+        description: "Gateway with a TLS listener in Passthrough mode that allows routes from the stack's namespace.",
       }),
   }),
 ]);
 
-/** A Kubernetes cluster as the user describes it. Preflight verifies it. */
+/** The declared Kubernetes cluster. Preflight verifies it. */
 export const cluster = z.strictObject({
   context: z.string().min(1).meta({
     description:
-      "Context in the operator's kubeconfig (`KUBECONFIG`, else `~/.kube/config`). The current context is never used.",
-    remedy: "name one of: kubectl config get-contexts",
+      "Context in the kubeconfig (`KUBECONFIG`, or `~/.kube/config` if unset). The current context is never used.",
+    remedy: "use a context listed by: kubectl config get-contexts",
   }),
-  namespace: label.meta({ description: "Namespace of everything. One stack a namespace; frozen." }),
+  namespace: label.meta({ description: "Namespace for all objects. One stack per namespace. Immutable." }),
   createNamespace: z.boolean().default(false).meta({
-    description: "Create the namespace, with restricted pod security. It is deleted together with the data.",
+    description: "Create the namespace with the restricted Pod Security Standard. It is deleted together with the data.",
   }),
   storageClass: objectName
     .optional()
-    .meta({ description: "Class of new volumes. Default: the cluster's default class." }),
+    .meta({ description: "StorageClass for new volumes. Default: the cluster's default class." }),
   disks: z
     .record(
       z.string(),
@@ -88,7 +88,7 @@ export const cluster = z.strictObject({
     .default({})
     .meta({
       description:
-        "Size of each volume by role. Default: the tier's. A volume can grow if its class allows it, and never shrinks.",
+        "Volume size by role. Default: set by the tier. A volume can be expanded if its StorageClass allows it, but cannot shrink.",
       examples: [{ peer: "500GiB" }],
     }),
   nodes: z
@@ -96,26 +96,26 @@ export const cluster = z.strictObject({
     .default({})
     .meta({
       description:
-        "Labels of the nodes that may run pods. Default: any node. Taints with these keys and values are tolerated.",
+        "Node selector for all pods. Default: any node. Taints with the same keys and values are tolerated.",
       examples: [{ pool: "ledger" }],
     }),
   spread: z.enum(["required", "preferred"]).default("required").meta({
     description:
-      "Whether each member of a quorum must have a node of its own, and each chaincode that of its peer. Different zones are always preferred.",
+      "Whether pod placement is required or only preferred: each quorum member on a separate node, and each chaincode on its peer's node. Spreading across zones is always preferred.",
   }),
   user: z
     .int()
     .min(1)
     .max(2 ** 31 - 1)
     .default(1000)
-    .meta({ description: "User and group id of all containers." }),
+    .meta({ description: "User and group ID of all containers." }),
   domain: domain
     .default("cluster.local")
     .meta({ description: "The cluster's DNS domain.", examples: ["cluster.local"] }),
   outside: outside.optional().meta({
-    description: "How applications outside the cluster reach peers and orderers. Default: they do not.",
+    description: "Exposes peers and orderers to applications outside the cluster. Default: not exposed.",
   }),
 });
 
-/** A cluster with every default filled in. Sizes are bytes. */
+/** Cluster settings with defaults applied. Sizes are in bytes. */
 export type ClusterSettings = z.output<typeof cluster>;

@@ -15,7 +15,7 @@ const finding = (path: string, more: Partial<Finding> = {}): Finding => ({
   rule: "rule",
   severity: "error",
   message: "wrong",
-  remedy: "mend it",
+  remedy: "fix it",
   ...more,
 });
 
@@ -25,11 +25,11 @@ test.each([
   [["kafkaProperties", "num.io.threads"], 'kafkaProperties["num.io.threads"]'],
   [["servers", "a b", "cpus"], 'servers["a b"].cpus'],
   [[], ""],
-])("the path %j is written %s", (path, text) => {
+])("the path %j is formatted as %s", (path, text) => {
   expect(formatPath(path)).toBe(text);
 });
 
-test("findings are sorted by path as people count, errors before warnings", () => {
+test("findings are sorted by path in natural order, errors before warnings", () => {
   const sorted = sortFindings([
     finding("servers.k10"),
     finding("servers.k2", { severity: "warning" }),
@@ -44,7 +44,7 @@ test("findings are sorted by path as people count, errors before warnings", () =
   ]);
 });
 
-test("for people errors stand before warnings, each with what was found, what is allowed and the remedy", () => {
+test("text output lists errors before warnings, each with found value, allowed values and remedy", () => {
   const text = renderFindings([
     finding("b", { found: "3", allowed: "4" }),
     finding("a", { severity: "warning", rule: "soft" }),
@@ -52,29 +52,29 @@ test("for people errors stand before warnings, each with what was found, what is
     finding("a2"),
   ]);
   expect(text).toBe(`error a2: wrong [rule]
-  remedy:  mend it
+  remedy:  fix it
 
 error a10: wrong [rule]
-  remedy:  mend it
+  remedy:  fix it
 
 error b: wrong [rule]
   found:   3
   allowed: 4
-  remedy:  mend it
+  remedy:  fix it
 
 warning a: wrong [soft]
-  remedy:  mend it
+  remedy:  fix it
 `);
 });
 
-test("findings for programs are a sorted JSON array", () => {
+test("JSON output is a sorted array", () => {
   expect(JSON.parse(renderFindingsAsJson([finding("b"), finding("a")]))).toEqual([
-    { path: "a", rule: "rule", severity: "error", message: "wrong", remedy: "mend it" },
-    { path: "b", rule: "rule", severity: "error", message: "wrong", remedy: "mend it" },
+    { path: "a", rule: "rule", severity: "error", message: "wrong", remedy: "fix it" },
+    { path: "b", rule: "rule", severity: "error", message: "wrong", remedy: "fix it" },
   ]);
 });
 
-test("a warning alone is no error", () => {
+test("a warning does not count as an error", () => {
   expect(hasErrors([finding("a", { severity: "warning" })])).toBe(false);
   expect(hasErrors([finding("a", { severity: "warning" }), finding("b")])).toBe(true);
 });
@@ -86,7 +86,7 @@ test("findings are counted by severity", () => {
   expect(countFindings([])).toBe("0 errors, 0 warnings");
 });
 
-test("a long value is cut at 60 characters", () => {
+test("a long value is truncated to 60 characters", () => {
   expect(showValue("x".repeat(100))).toBe(`"${"x".repeat(56)}...`);
   expect(showValue(["short"])).toBe('["short"]');
 });

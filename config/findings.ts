@@ -2,40 +2,40 @@ import { shown } from "../hosts/shown.js";
 import { closest } from "./closest.js";
 import { byName } from "./order.js";
 
-/** What is wrong with a configuration, where, and what to do. */
+/** A configuration problem with its location and remedy. */
 export interface Finding {
-  /** Path in the stack's configuration, e.g. `servers.k3.hostKey`. For an inventory file, its name comes first. */
+  /** Path in the stack configuration, e.g. `servers.k3.hostKey`. Prefixed with the file name for an inventory. */
   readonly path: string;
-  /** Id of the rule. A warning's id can be put into `accept`. */
+  /** Rule ID. The ID of a warning can be listed in `accept`. */
   readonly rule: string;
   readonly severity: "error" | "warning";
-  /** What is wrong, in one sentence without a full stop. */
+  /** The problem, in one sentence without a full stop. */
   readonly message: string;
-  /** The value that was found, shortened. Never a secret. */
+  /** The actual value, truncated. Never a secret. */
   readonly found?: string;
-  /** What would be allowed. */
+  /** The allowed values. */
   readonly allowed?: string;
-  /** What to do about it. */
+  /** The action that fixes the problem. */
   readonly remedy: string;
 }
 
 /** The description of a rule, independent of findings. docs/reference/rules.md is generated from these. */
 export interface RuleDescription {
-  /** Never changes: users put a warning's id into `accept`. */
+  /** Stable ID: users list warning IDs in `accept`. */
   readonly id: string;
   readonly severity: Finding["severity"];
-  /** What is true in a configuration without findings of this rule, without a full stop. */
+  /** The condition that the rule enforces, without a full stop. */
   readonly holds: string;
-  /** Source of the rule: the documentation or code of what we run, a standard, or `own` with the reason. */
+  /** Source of the rule: upstream documentation or code, a standard, or `own` with the rationale. */
   readonly source: string;
-  /** Judges names of servers, so it has nothing to say on a cluster, nor while the servers could not be read. */
+  /** Set if the rule validates server names. It is skipped on a cluster and if the servers could not be read. */
   readonly needsServers?: true;
 }
 
 /** A path in the configuration as keys and indices. */
 export type Path = readonly (string | number)[];
 
-/** `["servers", "k3", "hostKey"]` as `servers.k3.hostKey`; a key that is not a plain word goes in brackets. */
+/** Formats `["servers", "k3", "hostKey"]` as `servers.k3.hostKey`. Keys with special characters are bracketed. */
 export function formatPath(path: readonly PropertyKey[]): string {
   return path
     .map((key) => {
@@ -46,13 +46,13 @@ export function formatPath(path: readonly PropertyKey[]): string {
     .replace(/^\./, "");
 }
 
-/** A text without the logins in it: `https://reader:PASSWORD@host` and `reader:PASSWORD@host` keep the host alone. */
+/** Redacts credentials: `https://reader:PASSWORD@host` and `reader:PASSWORD@host` keep only the host. */
 export function withoutLogins(text: string): string {
   return text.replace(/[^\s"'`]+/g, withoutLogin);
 }
 
 function withoutLogin(text: string): string {
-  // The `@` of a digest ends no login.
+  // The `@` of a digest does not delimit credentials.
   const end = text.replaceAll("@sha256:", "#sha256:").lastIndexOf("@");
   const before = text.slice(0, Math.max(0, end));
   const scheme = /^.*?:\/\//s.exec(before)?.[0];
@@ -60,26 +60,26 @@ function withoutLogin(text: string): string {
   return before.includes(":") ? `…${text.slice(end)}` : text;
 }
 
-/** A value as findings show it: JSON, at most 60 characters. */
+/** Formats a value for a finding: JSON, at most 60 characters. */
 export function showValue(value: unknown): string {
   const known = typeof value === "string" ? withoutLogin(value) : value;
   const text = known === undefined ? "nothing" : JSON.stringify(known);
   return text.length > 60 ? `${text.slice(0, 57)}...` : text;
 }
 
-/** Whether one of the findings is an error. Warnings stop nothing. */
+/** Checks whether any finding is an error. Warnings never block. */
 export function hasErrors(findings: readonly Finding[]): boolean {
   return findings.some(({ severity }) => severity === "error");
 }
 
-/** Findings in natural order of their paths (`k2` before `k10`); for the same path, errors first. */
+/** Sorts findings by path in natural order (`k2` before `k10`), errors first within a path. */
 export function sortFindings(findings: readonly Finding[]): Finding[] {
   return [...findings].sort(
     (a, b) => byName(a.path, b.path) || byName(a.severity, b.severity) || byName(a.rule, b.rule),
   );
 }
 
-/** Findings for people: errors first, then warnings, one block each, sorted by path. */
+/** Renders findings as text: errors first, then warnings, one block each, sorted by path. */
 export function renderFindings(findings: readonly Finding[]): string {
   const sorted = sortFindings(findings);
   return (["error", "warning"] as const)
@@ -89,7 +89,7 @@ export function renderFindings(findings: readonly Finding[]): string {
     .join("\n");
 }
 
-/** Findings for programs: a JSON array, sorted by path. */
+/** Renders findings as a JSON array, sorted by path. */
 export function renderFindingsAsJson(findings: readonly Finding[]): string {
   return JSON.stringify(
     sortFindings(findings),
@@ -98,7 +98,7 @@ export function renderFindingsAsJson(findings: readonly Finding[]): string {
   );
 }
 
-/** `2 errors, 1 warning`. */
+/** Returns a summary such as `2 errors, 1 warning`. */
 export function countFindings(findings: readonly Finding[]): string {
   const errors = findings.filter(({ severity }) => severity === "error").length;
   const warnings = findings.length - errors;
@@ -106,7 +106,7 @@ export function countFindings(findings: readonly Finding[]): string {
   return `${plural(errors, "error")}, ${plural(warnings, "warning")}`;
 }
 
-/** `did you mean "memory"?` if one of the known words is near. */
+/** Returns `did you mean "memory"?` if a known word is similar. */
 export function suggestion(word: string, known: readonly string[]): string | undefined {
   const near = closest(word, known);
   return near === undefined ? undefined : `did you mean "${near}"?`;

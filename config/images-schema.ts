@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { name, port } from "./server-schema.js";
 
-/** An image in a registry, by digest: what runs is exactly what was reviewed. */
+/** A registry image pinned by digest, so that exactly the reviewed image runs. */
 export const imageReference = z
   .string()
   .regex(
@@ -9,30 +9,30 @@ export const imageReference = z
     "registry/name@sha256:digest (docker buildx imagetools inspect NAME prints the digest)",
   )
   .meta({
-    remedy: "name it by digest; docker buildx imagetools inspect NAME prints it",
+    remedy: "pin it by digest; docker buildx imagetools inspect NAME prints the digest",
     examples: [`registry.example.com/fabric-peer@sha256:${"0123456789abcdef".repeat(4)}`],
   });
 
-/** Where images come from: the user's registry by digest, or archives that we deliver. */
+/** Image sources: the user's registry (by digest) or uploaded archives. */
 export const images = z
   .strictObject({
     archives: z.string().min(1).optional().meta({
       description:
-        "Directory of `docker save` archives NAME.tar, relative to the project (where Pulumi.yaml lies), for sites without a registry. Each leaves the operator's machine once.",
+        "Directory of `docker save` archives named NAME.tar, relative to the project directory (which contains Pulumi.yaml). Use it if you have no registry. Each archive is uploaded once.",
     }),
     registry: z
       .strictObject({
-        server: name.meta({ description: "Server that runs our own registry." }),
+        server: name.meta({ description: "Server that runs the registry." }),
         port: port.default(5000).meta({ description: "Port of the registry." }),
       })
       .optional()
       .meta({
         description:
-          "Our own registry, from which the servers pull what came as archives. Without it archives are loaded into each server directly.",
+          "Registry deployed by the stack, from which servers pull the archived images. If omitted, archives are loaded directly on each server.",
       }),
     references: z.record(name, imageReference).default({}).meta({
       description:
-        "Images of the user's own registry by name (fabric-peer, fabric-orderer, fabric-kafka, …). They win over archives.",
+        "Images in your own registry, by name (fabric-peer, fabric-orderer, fabric-kafka, …). They take precedence over archives.",
     }),
     credentials: z
       .strictObject({
@@ -43,14 +43,14 @@ export const images = z
             "a registry's host name, with :port if it is not 443",
           )
           .meta({ description: "Registry host, with port if it is not 443." }),
-        username: z.string().min(1).meta({ description: "Login name." }),
+        username: z.string().min(1).meta({ description: "Registry user name." }),
         password: z.string().min(1).meta({
           secret: true,
-          description: "Login password; set it with `pulumi config set --secret --path`.",
+          description: "Registry password. Set it with `pulumi config set --secret --path`.",
         }),
       })
       .optional()
-      .meta({ description: "Login for the user's registry." }),
+      .meta({ description: "Credentials for your registry." }),
   })
   .default({ references: {} })
-  .meta({ description: "Where images come from." });
+  .meta({ description: "Image sources." });

@@ -6,10 +6,10 @@ import { mayTellKey, notShown, toldValue } from "./told.js";
 
 type Issue = z.core.$ZodIssue;
 
-/** The parts of a finding that a schema issue gives, before path and value are added. */
+/** The fields of a finding derived from a schema issue, without path and value. */
 type Reading = Pick<Finding, "message" | "remedy"> & { readonly rule: SchemaRule; readonly allowed?: string };
 
-/** Values as the user wrote them, by path. */
+/** Returns the raw value at a path. */
 export function valueAt(raw: unknown, path: readonly PropertyKey[]): unknown {
   return path.reduce<unknown>(
     (value, key) =>
@@ -18,7 +18,7 @@ export function valueAt(raw: unknown, path: readonly PropertyKey[]): unknown {
   );
 }
 
-/** The mistakes that zod found in `raw` as findings: path, what is allowed and what to do. */
+/** Converts zod issues in `raw` to findings. */
 export function findingsOf(schema: Schema, raw: unknown, issues: readonly Issue[]): Finding[] {
   return issues.flatMap((issue): Finding[] => {
     if (issue.code === "unrecognized_keys")
@@ -59,11 +59,11 @@ function unknownKey(schema: Schema, raw: unknown, path: readonly PropertyKey[]):
     severity: "error",
     message: guess === undefined ? "unknown key" : `unknown key: ${guess}`,
     allowed: known.join(", "),
-    remedy: guess === undefined ? "remove it, or write one of the known keys" : "correct the name",
+    remedy: guess === undefined ? "remove it, or use one of the known keys" : "correct the name",
   };
 }
 
-/** If an issue is about the key that selects the form of a map, the values that this key may have. */
+/** Returns the allowed values of the discriminator if the issue concerns one. */
 function formsIn(issue: Issue): readonly unknown[] | undefined {
   return "options" in issue && Array.isArray(issue.options) ? issue.options : undefined;
 }
@@ -92,14 +92,14 @@ function read(issue: Issue, field: Schema | undefined, value: unknown, found: st
         rule: "out-of-range",
         message: "out of range",
         allowed: rangeOf(issue, field),
-        remedy: Array.isArray(value) ? "add one" : "write a value in that range",
+        remedy: Array.isArray(value) ? "add one" : "use a value in that range",
       };
     case "invalid_key":
       return {
         rule: "bad-name",
         message: "not a valid name",
         allowed: issue.issues.map(({ message }) => message).join("; "),
-        remedy: "rename it; names become host names, container names and certificates",
+        remedy: "rename it; names are used in host names, container names and certificates",
       };
     case "invalid_format":
     case "custom":
@@ -132,12 +132,12 @@ function notAllowed(value: unknown, allowed: readonly unknown[]): Reading {
     remedy:
       typeof value === "number" && values.includes(String(value))
         ? `put it in quotes: "${value}"`
-        : "write one of the allowed values",
+        : "use one of the allowed values",
   };
 }
 
 function wrongType(expected: string, field: Schema | undefined, value: unknown, found: string): Reading {
-  const allowed = { object: "a map", record: "a map by name", array: "a list", int: "a whole number" }[
+  const allowed = { object: "a map", record: "a map by name", array: "a list", int: "an integer" }[
     expected
   ];
   // A version such as 2.5 is valid in quotes. A size without its unit is not.
@@ -147,7 +147,7 @@ function wrongType(expected: string, field: Schema | undefined, value: unknown, 
     z.safeParse(field, String(value)).success;
   return {
     rule: "wrong-type",
-    message: "of the wrong type",
+    message: "wrong type",
     allowed: allowed ?? `a ${expected}`,
     remedy: quotes ? `put it in quotes: "${found === notShown ? "…" : value}"` : exampleRemedy(field),
   };
@@ -174,5 +174,5 @@ function unionText(issue: Issue, field: Schema | undefined): string {
 
 function exampleRemedy(field: Schema | undefined): string {
   const example = field && metaOf(field).examples?.[0];
-  return example === undefined ? "correct it" : `write it like ${showValue(example)}`;
+  return example === undefined ? "correct it" : `use a value such as ${showValue(example)}`;
 }

@@ -11,7 +11,7 @@ const config = stackFileJsonSchema() as {
 };
 const fields = config.properties.config.properties;
 
-/** Keys of a stack file whose values an editor with the schema would underline. */
+/** Returns the keys of a stack file whose values violate the JSON Schema. */
 function underlined(file: string): string[] {
   const { config } = parse(readFileSync(join(project, file), "utf8")) as { config: Record<string, unknown> };
   return Object.entries(config)
@@ -28,11 +28,11 @@ test.each([
     file: "test/stacks/bad.yaml",
     keys: ["consortium:dta", "consortium:servers", "consortium:images", "consortium:fabric"],
   },
-])("an editor with the JSON Schema underlines in $file: $keys", ({ file, keys }) => {
+])("the JSON Schema rejects $keys in $file", ({ file, keys }) => {
   expect(underlined(file)).toEqual(keys);
 });
 
-test("sizes and defaults stand in the JSON Schema as one writes them", () => {
+test("sizes and defaults appear in the JSON Schema in their input form", () => {
   const text = JSON.stringify(fields["consortium:fabric"]);
   expect(text).toContain('"default":"10MiB"');
   expect(JSON.stringify(fields["consortium:servers"])).toContain(
@@ -40,7 +40,7 @@ test("sizes and defaults stand in the JSON Schema as one writes them", () => {
   );
 });
 
-test("a password may be one that the engine has encrypted", () => {
+test("a password may be a Pulumi-encrypted value", () => {
   const password = (value: unknown) =>
     z
       .fromJSONSchema(fields["consortium:images"] ?? {})
@@ -53,6 +53,6 @@ test("a password may be one that the engine has encrypted", () => {
   ]);
 });
 
-test("what only findings use is not in the JSON Schema", () => {
+test("metadata used only by findings is omitted from the JSON Schema", () => {
   expect(JSON.stringify(fields)).not.toMatch(/"remedy"|"secret"/);
 });

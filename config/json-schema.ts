@@ -4,7 +4,7 @@ import { metaOf } from "./schema-walk.js";
 
 type JsonSchema = z.core.JSONSchema.BaseSchema;
 
-/** The form in which Pulumi's engine keeps a secret in a stack file. */
+/** The form in which Pulumi stores a secret in a stack file. */
 const encrypted = {
   type: "object",
   properties: { secure: { type: "string" } },
@@ -12,13 +12,13 @@ const encrypted = {
   additionalProperties: false,
 } as const;
 
-/** JSON Schema (draft 2020-12) of a stack file, so that editors complete and check it as it is written. */
+/** Returns the JSON Schema (draft 2020-12) of a stack file, for completion and validation in editors. */
 export function stackFileJsonSchema(): Record<string, unknown> {
   const { properties = {}, required: _required } = inputSchema(stackSchema);
   return {
     $schema: "https://json-schema.org/draft/2020-12/schema",
-    title: "Stack file of consortium",
-    description: "Pulumi.<stack>.yaml with the keys of the namespace `consortium`.",
+    title: "Consortium stack file",
+    description: "Pulumi.<stack>.yaml with keys in the `consortium` namespace.",
     type: "object",
     properties: {
       config: {
@@ -42,14 +42,14 @@ function inputSchema(schema: z.core.$ZodType): JsonSchema {
   return z.toJSONSchema(schema, { io: "input", unrepresentable: "any", reused: "inline", override: adapt });
 }
 
-/** Adds what zod cannot express in JSON Schema, and drops what only our findings use. */
+/** Adds what zod cannot express in JSON Schema, and drops metadata used only by findings. */
 function adapt({ zodSchema, jsonSchema }: { zodSchema: z.core.$ZodTypes; jsonSchema: JsonSchema }): void {
   const { secret, examples } = metaOf(zodSchema);
   delete jsonSchema.remedy;
   delete jsonSchema.secret;
-  // For a transformed field, zod takes examples to be output values. Ours are input values.
+  // For a transformed field, zod treats examples as output values. These are input values.
   if (examples !== undefined) jsonSchema.examples = [...examples];
-  // A map with a transform also has a short form as text: `orderer0: o1`.
+  // A map with a transform also has a string shorthand: `orderer0: o1`.
   if (zodSchema instanceof z.ZodPipe && zodSchema.in instanceof z.ZodTransform) {
     const { $schema: _schema, ...long } = inputSchema(zodSchema.out);
     replace(jsonSchema, [{ type: "string" }, long]);
@@ -60,7 +60,7 @@ function adapt({ zodSchema, jsonSchema }: { zodSchema: z.core.$ZodTypes; jsonSch
   }
 }
 
-/** Turns a schema into a choice, and keeps its description. */
+/** Replaces a schema with an `anyOf`, keeping its description. */
 function replace(jsonSchema: JsonSchema, anyOf: readonly object[]): void {
   for (const key of Object.keys(jsonSchema)) if (key !== "description") delete jsonSchema[key];
   Object.assign(jsonSchema, { anyOf });

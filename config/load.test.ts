@@ -23,7 +23,7 @@ afterAll(() => rmSync(directory, { recursive: true }));
 const load = (raw: Record<string, unknown>) => loadStack(raw, { stack: "test", directory });
 const found = (raw: Record<string, unknown>) => load(raw).findings.map(({ path, rule }) => [path, rule]);
 
-test("defaults are filled in and units parsed", () => {
+test("defaults are applied and units are parsed", () => {
   const { settings, findings } = load({ servers: { s1: server } });
   expect(findings).toEqual([]);
   expect(settings).toEqual({
@@ -55,7 +55,7 @@ test.each([
   { pasted: "a hashed line of known_hosts", text: `|1|abcd=|efgh= ${hostKey}` },
   { pasted: "a line of a server named like a key", text: `ssh-gateway ${hostKey}\r\n` },
   {
-    pasted: "all that ssh-keyscan prints",
+    pasted: "the full output of ssh-keyscan",
     text: `# s1:22 SSH-2.0-OpenSSH_9.2\ns1 ${rsaKey}\n# s1:22 SSH-2.0-OpenSSH_9.2\ns1 ssh-dss AAAA\ns1 ${hostKey}\n`,
   },
   { pasted: "known_hosts with a revoked key", text: `@revoked s1 ${rsaKey}\ns1 ${hostKey}` },
@@ -78,7 +78,7 @@ test.each([
   { text: hostKey.slice(0, -4), allowed: /^a whole key: the base64 part is cut off or damaged$/ },
   { text: "ssh-dss AAAAB3NzaC1kc3M=", allowed: /as ssh-keyscan prints it, e\.g\. ssh-ed25519 AAAA…$/ },
   { text: `@cert-authority *.example.com ${hostKey}`, allowed: /as ssh-keyscan prints it/ },
-])("what is no host key is one mistake that says what it is: $text", ({ text, allowed }) => {
+])("an invalid host key gives one specific finding: $text", ({ text, allowed }) => {
   const { findings } = load({ servers: { s1: { ...server, hostKey: text } } });
   expect(findings).toMatchObject([
     { path: "servers.s1.hostKey", rule: "malformed", allowed: expect.stringMatching(allowed) },
@@ -91,19 +91,19 @@ test.each([
   { machine: { address: "10.0.1.11", ssh: { host: "2001:db8::11" } }, command: "2001:db8::11" },
   { machine: { address: "10.0.1.11", ssh: { jump: "bastion" } }, command: "10.0.1.11 (on bastion)" },
   { machine: {}, command: "ADDRESS" },
-])("the remedy of a missing host key asks where we log in: $command", ({ machine, command }) => {
+])("the remedy for a missing host key scans the SSH endpoint: $command", ({ machine, command }) => {
   const { findings } = load({
     servers: { s1: { ...server, address: undefined, hostKey: undefined, ...machine } },
   });
   expect(findings.find(({ path }) => path === "servers.s1.hostKey")?.remedy).toBe(
-    `give its public host key, e.g. from: ssh-keyscan -t ed25519 ${command}`,
+    `set the public host key, e.g. from: ssh-keyscan -t ed25519 ${command}`,
   );
 });
 
-test("the remedy of a jump host's key names its own port", () => {
+test("the remedy for a jump host key uses the jump host's port", () => {
   const jumpHosts = { bastion: { host: "bastion.example.com", port: 2222 } };
   expect(load({ servers: { s1: server }, jumpHosts }).findings).toMatchObject([
-    { remedy: "give its public host key, e.g. from: ssh-keyscan -t ed25519 -p 2222 bastion.example.com" },
+    { remedy: "set the public host key, e.g. from: ssh-keyscan -t ed25519 -p 2222 bastion.example.com" },
   ]);
 });
 
@@ -116,19 +116,19 @@ test.each([
   "svc$",
   "_ops",
   "1user",
-])("the login %s is accepted", (user) =>
+])("the user name %s is accepted", (user) =>
   expect(found({ servers: { s1: { ...server, ssh: { user } } } })).toEqual([]),
 );
 
 test.each(["", "-oProxyCommand=x", "ann smith", "a;b", "$(id)", "a'b", "a:b", "a%h", "CORP\\"])(
-  "the login %j is refused",
+  "the user name %j is rejected",
   (user) =>
     expect(found({ servers: { s1: { ...server, ssh: { user } } } })).toEqual([
       ["servers.s1.ssh.user", "malformed"],
     ]),
 );
 
-test("servers come from the inventory, relative to the directory", () => {
+test("servers are read from the inventory, relative to the project directory", () => {
   const { settings, findings } = load({ inventory: "hosts.yaml" });
   expect(findings).toEqual([]);
   expect(Object.keys(settings?.servers ?? {})).toEqual(["s1"]);
@@ -148,7 +148,7 @@ test.each([
   },
   { raw: { inventory: "broken.yaml" }, expected: [["broken.yaml:2", "yaml"]] },
   { raw: { inventory: "twice.yaml" }, expected: [["twice.yaml:2", "yaml"]] },
-])("servers stand in one place that can be read: %j", ({ raw, expected }) => {
+])("servers must come from exactly one readable source: %j", ({ raw, expected }) => {
   expect(found(raw)).toEqual(expected);
 });
 
@@ -159,7 +159,7 @@ test.each([
     raw: withServer({ hostKey: undefined }),
     path: "servers.s1.hostKey",
     rule: "missing",
-    remedy: "give its public host key, e.g. from: ssh-keyscan -t ed25519 10.0.1.11",
+    remedy: "set the public host key, e.g. from: ssh-keyscan -t ed25519 10.0.1.11",
   },
   {
     raw: withServer({ hostKey: "ssh-ed25519 AAAA" }),
@@ -167,7 +167,7 @@ test.each([
     rule: "malformed",
     found: '"ssh-ed25519 AAAA"',
     allowed: "a whole key: the base64 part is cut off or damaged",
-    remedy: "give its public host key, e.g. from: ssh-keyscan -t ed25519 10.0.1.11",
+    remedy: "set the public host key, e.g. from: ssh-keyscan -t ed25519 10.0.1.11",
   },
   {
     raw: withServer({ memroy: "8GiB" }),
@@ -187,8 +187,8 @@ test.each([
     path: "servers.s1.memory",
     rule: "malformed",
     found: '"16GB"',
-    allowed: "a whole number with B, KiB, MiB, GiB or TiB, e.g. 16GiB",
-    remedy: 'write it like "16GiB"',
+    allowed: "an integer with B, KiB, MiB, GiB or TiB, e.g. 16GiB",
+    remedy: 'use a value such as "16GiB"',
   },
   {
     raw: withServer({ memory: 16 }),
@@ -196,7 +196,7 @@ test.each([
     rule: "wrong-type",
     found: "16",
     allowed: "a string",
-    remedy: 'write it like "16GiB"',
+    remedy: 'use a value such as "16GiB"',
   },
   {
     raw: withServer({ cpus: 0 }),
@@ -205,7 +205,7 @@ test.each([
     found: "0",
     allowed: "1 or more",
   },
-  { raw: withServer({ cpus: 1.5 }), path: "servers.s1.cpus", rule: "wrong-type", allowed: "a whole number" },
+  { raw: withServer({ cpus: 1.5 }), path: "servers.s1.cpus", rule: "wrong-type", allowed: "an integer" },
   {
     raw: withServer({ address: "k1.example.com" }),
     path: "servers.s1.address",
@@ -241,19 +241,19 @@ test.each([
   },
   { raw: { servers: [] }, path: "servers", rule: "wrong-type", found: "[]", allowed: "a map by name" },
   { raw: { servers: {}, corda: {} }, path: "corda", rule: "unknown-key" },
-])("a mistake is named with path, value, what is allowed and the remedy: %j", ({ raw, ...expected }) => {
+])("a finding has the path, value, allowed values and remedy: %j", ({ raw, ...expected }) => {
   const { findings } = load(raw);
   expect(findings).toContainEqual(expect.objectContaining({ severity: "error", ...expected }));
 });
 
-test("a number that should be a text is to be put in quotes", () => {
+test("the remedy for a number in a string field is to quote it", () => {
   const { findings } = load({ servers: {}, fabric: { version: 2.5 } });
   expect(findings).toContainEqual(
     expect.objectContaining({ path: "fabric.version", found: "2.5", remedy: 'put it in quotes: "2.5"' }),
   );
 });
 
-test("a password is never shown, not even when it is of the wrong type", () => {
+test("a password is never shown, even if it has the wrong type", () => {
   const credentials = { address: "registry.example.com", username: "reader", password: 271828 };
   const { findings } = load({ servers: {}, images: { credentials } });
   expect(findings.map(({ path }) => path)).toEqual(["images.credentials.password"]);
@@ -264,13 +264,13 @@ test.each([
   { images: { credentials: "reader:271828" }, path: "images.credentials" },
   { images: { credentials: ["271828"] }, path: "images.credentials" },
   { images: ["271828"], path: "images" },
-])("nor when it stands where the map around it belongs: $path", ({ images, path }) => {
+])("a password is not shown when it replaces its parent map: $path", ({ images, path }) => {
   const { findings } = load({ servers: {}, images });
   expect(findings.map((one) => [one.path, one.found])).toEqual([[path, "(not shown)"]]);
   expect(JSON.stringify(findings)).not.toContain("271828");
 });
 
-test("what is wrong is replaced, so that the rest can be judged, and told", () => {
+test("invalid values are replaced by placeholders and their paths are reported", () => {
   const { settings, assumed } = load({ servers: { s1: { ...server, cpus: "many" } }, tier: "huge" });
   expect(assumed).toEqual([["tier"], ["servers", "s1", "cpus"]]);
   expect(settings?.servers.s1?.memory).toBe(17_179_869_184);
@@ -279,11 +279,11 @@ test("what is wrong is replaced, so that the rest can be judged, and told", () =
 test.each([
   { raw: { servers: "x", fabric: "y", images: 3, tier: {} } },
   { raw: { servers: null, fabric: null } },
-])("whatever is written, loading answers with findings: %j", ({ raw }) => {
+])("arbitrary input produces findings instead of an exception: %j", ({ raw }) => {
   expect(load(raw).findings.length).toBeGreaterThan(0);
 });
 
-test("an error that is thrown lists every finding with its remedy", () => {
+test("the thrown error lists every finding with its remedy", () => {
   const { findings } = load(withServer({ hostKey: undefined, cpus: 0 }));
   expect(() => throwOnErrors("prod", findings)).toThrow(ConfigurationError);
   expect(() => throwOnErrors("prod", findings)).toThrow(
@@ -305,7 +305,7 @@ test.each([
     says: ["fabric.ordering.kafka unknown-key"],
     allowed: ["type, organization, orderers, batch, options"],
   },
-])("an ordering with brokers and type $type: $says", ({ type, says, allowed }) => {
+])("ordering with brokers and type $type reports $says", ({ type, says, allowed }) => {
   const ordering = { type, organization: { domain: "example.com" }, kafka: {}, orderers: {} };
   const { findings } = load({
     servers: { s1: server },
@@ -315,7 +315,7 @@ test.each([
   expect(findings.map((finding) => finding.allowed)).toEqual(allowed);
 });
 
-test("what else is wrong with an ordering is found beside its type", () => {
+test("other ordering errors are reported together with an invalid type", () => {
   const ordering = { type: "raft", organization: { domain: "example.com" }, kafka: { k: {} }, orderers: {} };
   expect(found({ servers: { s1: server }, fabric: { version: "2.5", ordering, organizations: {} } })).toEqual(
     [

@@ -7,21 +7,21 @@ import { shownStack, stackNameFindings } from "./stack-name.js";
 
 export { readStackFile, type StackFile } from "./stack-file.js";
 
-/** Settings with their servers, whether these were in the stack file or in an inventory. */
+/** Settings with servers resolved from the stack file or an inventory. */
 export type LoadedSettings = StackSettings & { readonly servers: Record<string, ServerSettings> };
 
-/** A stack's configuration after the checks against the schema. */
+/** A stack configuration after schema validation. */
 export interface LoadedStack {
   readonly stack: string;
-  /** Use them only when there is no error: places in `assumed` hold stand-ins. Undefined when too much is wrong. */
+  /** Usable only without errors: paths in `assumed` hold placeholders. Undefined if the input is unrecoverable. */
   readonly settings: LoadedSettings | undefined;
-  /** Mistakes against the schema. The rules in `topology/rules` may add more. */
+  /** Schema violations. The rules in `topology/rules` may add more findings. */
   readonly findings: readonly Finding[];
-  /** Places that were wrong and now hold a valid stand-in, so that the rules can judge the rest. */
+  /** Paths whose invalid values were replaced by placeholders, so that the rules can validate the rest. */
   readonly assumed: readonly Path[];
 }
 
-/** The configuration cannot be used. The message lists every finding with its remedy. */
+/** An invalid configuration. The message lists every finding with its remedy. */
 export class ConfigurationError extends Error {
   readonly findings: readonly Finding[];
 
@@ -48,9 +48,9 @@ const ownSchema = stackSchema.extend({
 });
 
 /**
- * Reads the values under `consortium:`. Never throws for the user's mistakes: they are all in `findings`.
- * @param raw the keys of the namespace `consortium` with their values
- * @param where the stack's name, and the project's directory, to which `inventory` is relative
+ * Parses the values under `consortium:`. User errors are returned in `findings`, never thrown.
+ * @param raw the keys and values of the `consortium` namespace
+ * @param where the stack name, and the project directory against which `inventory` is resolved
  */
 export function loadStack(
   raw: Readonly<Record<string, unknown>>,

@@ -5,18 +5,18 @@ import { fiscoTiers } from "./fisco/tiers.js";
 import type { TierRows } from "./tier-rows.js";
 import { wefe } from "./wefe/schema.js";
 
-/** The registry of this folder: the settings of each kind of network, by its key. A stack has at least one of them. */
+/** The settings schema of each network type, by key. A stack has at least one network. */
 export const networkSchemas = {
   fabric: fabric.optional().meta({ description: "A Hyperledger Fabric network." }),
   fisco: fisco.optional().meta({ description: "A FISCO BCOS chain." }),
   wefe: wefe.optional().meta({ description: "A WeFe federation." }),
 };
 
-/** Key of a kind of network. */
+/** Key of a network type. */
 export type NetworkKey = keyof typeof networkSchemas;
 
-/** Keys of the settings that each describe a network. */
+/** Configuration keys of all network types. */
 export const networkKeys = Object.keys(networkSchemas) as readonly NetworkKey[];
 
-/** Rows of the kinds whose roles have rows. The services of a WeFe federation share the row of their side instead. */
+/** Tier rows of the network types with per-role limits. WeFe services share the row of their side instead. */
 export const networkTiers: readonly TierRows[] = [fabricTiers, fiscoTiers];

@@ -3,20 +3,21 @@ import { assumeValid } from "./assume.js";
 import type { Finding, Path } from "./findings.js";
 import { findingsOf } from "./issues.js";
 
-/** The result of reading a value against a schema. */
+/** The result of parsing a value against a schema. */
 export interface Parsed<T> {
-  /** Undefined when too much is wrong to make it valid with stand-ins. */
+  /** Undefined if placeholders could not produce a valid value. */
   readonly value: T | undefined;
   readonly findings: readonly Finding[];
-  /** Places that were wrong and now hold a valid stand-in. */
+  /** Paths whose invalid values were replaced by placeholders. */
   readonly assumed: readonly Path[];
 }
 
-/** A stand-in can reveal a further mistake. We give up after this many rounds. */
+/** Maximum number of parse attempts: a placeholder can reveal another error. */
 const mostRounds = 5;
 
 /**
- * Reads `raw` against a schema. Mistakes become findings, and stand-ins replace them, so that the rest can be judged.
+ * Parses `raw` against a schema. Invalid values become findings and are replaced by placeholders, so that the rest can
+ * be validated.
  */
 export function parseAll<T extends z.ZodType>(schema: T, raw: unknown): Parsed<z.output<T>> {
   const findings: Finding[] = [];
@@ -35,8 +36,8 @@ export function parseAll<T extends z.ZodType>(schema: T, raw: unknown): Parsed<z
 }
 
 /**
- * The value with maps that have no prototype: looking up a name that the user wrote finds what stands there, and never
- * `constructor` or `toString` of every object.
+ * Removes the prototype from all maps, so that a lookup by a user-supplied name never returns an inherited property
+ * such as `constructor` or `toString`.
  */
 function bare<T>(value: T): T {
   if (typeof value !== "object" || value === null) return value;

@@ -1,4 +1,4 @@
-/** The processors that a server may be declared to have: an architecture, for 64-bit ARM also with its level. */
+/** The CPU types that a server can declare: an architecture, for 64-bit ARM optionally with its level. */
 export const processors = ["amd64", "arm64", "arm64-v8.0", "arm64-v8.2"] as const;
 export type Processor = (typeof processors)[number];
 
@@ -7,17 +7,15 @@ export type ArmLevel = "v8.0" | "v8.2";
 
 const levels: Readonly<Partial<Record<Processor, ArmLevel>>> = { "arm64-v8.0": "v8.0", "arm64-v8.2": "v8.2" };
 
-/** The properties of a processor that decide which software runs on it. */
+/** The CPU properties that determine which software can run. */
 export interface Architecture {
-  /** Decides which images are chosen. */
+  /** Determines which images are selected. */
   readonly arch: "amd64" | "arm64";
-  /**
-   * Oldest level of the architecture that the server has, as stated: newer software ends with "illegal instruction".
-   */
+  /** Declared minimum architecture level. Software built for a newer level fails with "illegal instruction". */
   readonly armLevel?: ArmLevel;
 }
 
-/** The architecture of a processor, and its level if one is stated. */
+/** Returns the architecture of a CPU type, and its level if declared. */
 export function processorOf(processor: Processor): Architecture {
   const level = levels[processor];
   return { arch: processor === "amd64" ? "amd64" : "arm64", ...(level ? { armLevel: level } : {}) };

@@ -3,30 +3,30 @@ import { z } from "zod";
 /** Any zod schema, wrapped or not. */
 export type Schema = z.core.$ZodType;
 
-/** What the schema says about a field besides its type. */
+/** Metadata of a schema field. */
 export interface FieldMeta {
   readonly description?: string;
-  /** What to do when the field is missing or wrong; may depend on the map that the field stands in, as written. */
+  /** Remedy for a missing or invalid value. May depend on the raw parent map. */
   readonly remedy?: string | ((map: unknown) => string);
-  /** Values that are valid, for documentation and editors. */
+  /** Valid example values, for documentation and editors. */
   readonly examples?: readonly unknown[];
   /** The value must not be shown. */
   readonly secret?: boolean;
 }
 
-/** The schema inside optional, default, preprocess and transform wrappers, on the input side. */
+/** Returns the input schema inside optional, default, preprocess and transform wrappers. */
 export function unwrap(schema: Schema): Schema {
   const inner = innerOf(schema);
   return inner === undefined ? schema : unwrap(inner);
 }
 
-/** The metadata of a field. The outermost wrapper takes precedence. */
+/** Returns the metadata of a field. The outermost wrapper takes precedence. */
 export function metaOf(schema: Schema): FieldMeta {
   const inner = innerOf(schema);
   return { ...(inner && metaOf(inner)), ...(z.globalRegistry.get(schema) as FieldMeta | undefined) };
 }
 
-/** Whether a field is secret or contains a secret field: a wrong value there may be the secret itself. */
+/** Checks whether a field is or contains a secret. An invalid value there may be the secret itself. */
 export function holdsSecret(schema: Schema): boolean {
   if (metaOf(schema).secret) return true;
   const inner = unwrap(schema);
@@ -36,7 +36,7 @@ export function holdsSecret(schema: Schema): boolean {
   return inner instanceof z.ZodArray && holdsSecret(inner.element);
 }
 
-/** Default of a field on the input side. Undefined when it has none or is required. */
+/** Returns the default of a field in its input form, or undefined if it has none. */
 export function defaultOf(schema: Schema): unknown {
   if (schema instanceof z.ZodDefault || schema instanceof z.ZodPrefault) return schema._zod.def.defaultValue;
   if (schema instanceof z.ZodPipe) return undefined;
@@ -44,7 +44,7 @@ export function defaultOf(schema: Schema): unknown {
   return inner && defaultOf(inner);
 }
 
-/** Whether a field may be left out. */
+/** Checks whether a field may be omitted. */
 export function isOptional(schema: Schema): boolean {
   if (
     schema instanceof z.ZodOptional ||
@@ -57,7 +57,7 @@ export function isOptional(schema: Schema): boolean {
   return inner !== undefined && isOptional(inner);
 }
 
-/** The schema at a path. Undefined when the path leaves the schema. */
+/** Returns the schema at a path, or undefined if the schema has no such path. */
 export function schemaAt(schema: Schema, path: readonly PropertyKey[]): Schema | undefined {
   const [head, ...rest] = path;
   if (head === undefined) return schema;
@@ -65,7 +65,7 @@ export function schemaAt(schema: Schema, path: readonly PropertyKey[]): Schema |
   return child && schemaAt(child, rest);
 }
 
-/** Keys that a schema knows in `value`. For a choice, those of the form that the value selects. */
+/** Returns the keys allowed in `value`. For a discriminated union, uses the variant that the value selects. */
 export function knownKeys(schema: Schema, value: unknown): readonly string[] {
   const inner = unwrap(schema);
   if (inner instanceof z.ZodObject) return Object.keys(inner.shape);
@@ -76,7 +76,7 @@ export function knownKeys(schema: Schema, value: unknown): readonly string[] {
   return known ? Object.keys(known.form.shape) : [];
 }
 
-/** The forms of a choice between maps, each with the value of the key that selects it. */
+/** Returns the variants of a discriminated union, each with its discriminator value. */
 export function formsOf(
   choice: z.ZodDiscriminatedUnion,
 ): { readonly name: string; readonly form: z.ZodObject }[] {

@@ -5,47 +5,47 @@ import { networkSchemas } from "./networks.js";
 import { host, hostKey, name, port, server, user } from "./server-schema.js";
 import { dataPolicy, tier } from "./words.js";
 
-/** The complete `consortium:` configuration of a stack, as the user writes it. Unknown keys are errors. */
+/** The complete `consortium:` configuration of a stack. Unknown keys are errors. */
 export const stackSchema = z.strictObject({
   tier: tier.default("production").meta({
     description:
-      "Minimum hardware of each role and the limits derived from it: trial, economy or production. professional and enterprise are the editions of the BCS guide.",
+      "Sets the minimum hardware and resource limits of each role: trial, economy or production. professional and enterprise match the Huawei BCS editions.",
   }),
   data: dataPolicy.default("keep").meta({
     description:
-      "What becomes of data volumes on destroy. `keep` protects them (`pulumi destroy --exclude-protected` takes the rest down); `delete` is for demo stacks.",
+      "Retention policy for data volumes on destroy. `keep` protects them (`pulumi destroy --exclude-protected` removes everything else). `delete` is intended for demo stacks.",
   }),
   servers: z.record(name, server).optional().meta({
-    description: "The servers by name. Either this, `inventory` or `cluster`.",
+    description: "Servers by name. Set exactly one of `servers`, `inventory` and `cluster`.",
   }),
   inventory: z.string().min(1).optional().meta({
     description:
-      "A YAML file, relative to the project (where Pulumi.yaml lies), that holds the map of `servers` (the lab writes one).",
+      "YAML file that contains the `servers` map, relative to the project directory (which contains Pulumi.yaml). The lab generates one.",
   }),
   cluster: cluster.optional().meta({
     description:
-      "A Kubernetes cluster instead of servers. Each node gets a pod, whatever server it names: write `peer0: cluster`.",
+      "Kubernetes cluster to deploy to instead of servers. Each node runs in a pod and its server name is ignored, so use e.g. `peer0: cluster`.",
   }),
   jumpHosts: z
     .record(
       name,
       z.strictObject({
-        host: host.meta({ description: "Name or address we log in to." }),
-        port: port.default(22).meta({ description: "Port of its sshd." }),
-        user: user.default("root").meta({ description: "Login user." }),
+        host: host.meta({ description: "SSH host name or address." }),
+        port: port.default(22).meta({ description: "SSH port." }),
+        user: user.default("root").meta({ description: "SSH user." }),
         hostKey,
       }),
     )
     .default({})
-    .meta({ description: "Bastions that servers name in `ssh.jump`, with their own pinned host keys." }),
+    .meta({ description: "Bastion hosts that servers reference in `ssh.jump`, each with a pinned host key." }),
   images,
   accept: z.array(z.string().min(1)).default([]).meta({
-    description: "Rule ids of warnings this stack has read and accepts. An error cannot be accepted.",
+    description: "Rule IDs of warnings to suppress. Errors cannot be suppressed.",
   }),
   ...networkSchemas,
 });
 
-/** A stack's configuration with every default filled in and every unit parsed. */
+/** A stack configuration with defaults applied and units parsed. */
 export type StackSettings = z.output<typeof stackSchema>;
 /** A stack's configuration as written. */
 export type StackInput = z.input<typeof stackSchema>;

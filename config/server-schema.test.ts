@@ -11,7 +11,7 @@ test.each([
   "/var/lib/docker",
   "/home/docker",
   "/data/.docker",
-])("Docker may keep its data in %s", (path) => {
+])("%s is a valid data root", (path) => {
   expect(dataRoot.parse(path)).toBe(path);
 });
 
@@ -19,11 +19,11 @@ test.each([
   ...["/", "/..", "/data/../etc", "/data/./x", "//data", "data", ""],
   ...["/proc", "/proc/1", "/sys/fs", "/dev/shm", "/run/docker", "/var/run/docker", "/tmp/docker"],
   ...["/etc", "/etc/", "/usr", "/var", "/var/lib", "/home", "/root"],
-])("Docker may not take over %j", (path) => {
+])("%j is rejected as a data root", (path) => {
   expect(dataRoot.safeParse(path).success).toBe(false);
 });
 
-test("sizes and times end where a number is no longer exact, or makes no sense", () => {
+test("sizes are limited to safe integers and durations to ten years", () => {
   expect(bytes.parse("8191TiB")).toBe(8191 * 1024 ** 4);
   expect(bytes.safeParse("8192TiB").success).toBe(false);
   expect(bytes.safeParse(`${"9".repeat(400)}GiB`).success).toBe(false);

@@ -15,25 +15,25 @@ export const name = z
 /** A TCP port that a service may listen on. */
 export const port = z.int().min(1).max(65535);
 
-/** No setting waits or keeps anything longer. In milliseconds. */
+/** Maximum duration of any setting, in milliseconds. */
 const tenYears = 87_600 * 3_600_000;
 
 /** A size such as `16GiB`, parsed to bytes. */
 export const bytes = z
   .string()
   .refine((text) => parseSize(text) !== undefined, {
-    error: "a whole number with B, KiB, MiB, GiB or TiB, e.g. 16GiB",
+    error: "an integer with B, KiB, MiB, GiB or TiB, e.g. 16GiB",
     abort: true,
   })
   .refine((text) => Number.isSafeInteger(parseSize(text)), "less than 8192TiB")
   .transform((text) => parseSize(text) ?? 0)
   .meta({ pattern: sizePattern.source, examples: ["16GiB"] });
 
-/** A time such as `2s`, parsed to milliseconds. */
+/** A duration such as `2s`, parsed to milliseconds. */
 export const milliseconds = z
   .string()
   .refine((text) => parseTime(text) !== undefined, {
-    error: "a whole number with ms, s, m or h, e.g. 2s",
+    error: "an integer with ms, s, m or h, e.g. 2s",
     abort: true,
   })
   .refine((text) => (parseTime(text) ?? 0) <= tenYears, "at most 87600h")
@@ -49,36 +49,36 @@ export const domain = z
   )
   .meta({ examples: ["org1.example.com"] });
 
-/** A name or address that we connect to. It has nothing that a shell or an option parser could misread. */
+/** A host name or address, without characters that a shell or option parser could misinterpret. */
 export const host = z
   .string()
   .regex(/^[A-Za-z0-9]([A-Za-z0-9._:-]*[A-Za-z0-9])?$/, "a host name or an IP address")
   .meta({ examples: ["bastion.example.com"] });
 
-/** A login name. One that a directory gives may have capitals, dots and a domain: `CORP\\ann`, `ann@corp.example`. */
+/** A user name. Directory accounts may contain capitals, dots and a domain: `CORP\\ann`, `ann@corp.example`. */
 export const user = z
   .string()
   .regex(
     /^[A-Za-z0-9_]([A-Za-z0-9_.@\\+-]*[A-Za-z0-9_.-])?\$?$/,
-    "a login name: letters, digits and _ . - + @ \\, at its end also $",
+    "a user name: letters, digits and _ . - + @ \\, optionally ending in $",
   )
   .meta({ examples: ["root"] });
 
-/** How to get a machine's host key, by what its settings say of the login. */
+/** Returns the remedy for a missing host key, with the `ssh-keyscan` command for the machine's SSH settings. */
 function scanRemedy(machine: unknown): string {
   const first = (...paths: string[]) =>
     paths.map((path) => valueAt(machine, path.split("."))).find((value) => value !== undefined);
   const port = first("ssh.port", "port") ?? 22;
   const jump = first("ssh.jump");
   return [
-    "give its public host key, e.g. from: ssh-keyscan -t ed25519",
+    "set the public host key, e.g. from: ssh-keyscan -t ed25519",
     ...(port === 22 ? [] : [`-p ${port}`]),
     first("ssh.host", "host", "address") ?? "ADDRESS",
     ...(jump === undefined ? [] : [`(on ${jump})`]),
   ].join(" ");
 }
 
-/** The public host key of a server or jump host, in any form that people paste. */
+/** The public host key of a server or jump host, in any commonly pasted format. */
 export const hostKey = z
   .string()
   .transform((pasted, context) => {
@@ -91,41 +91,41 @@ export const hostKey = z
   })
   .meta({
     description:
-      "The server's public SSH host key, or the whole output of `ssh-keyscan`. It is pinned: another key is refused.",
+      "Public SSH host key, or the full output of `ssh-keyscan`. The key is pinned: any other key is rejected.",
     remedy: scanRemedy,
     examples: ["ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIEXAMPLEexampleEXAMPLEexampleEXAMPLEexampleK"],
   });
 
 const ssh = z
   .strictObject({
-    host: host.optional().meta({ description: "Where we log in. Default: the server's address." }),
-    port: port.default(22).meta({ description: "Port of its sshd." }),
+    host: host.optional().meta({ description: "SSH host name or address. Default: the server's `address`." }),
+    port: port.default(22).meta({ description: "SSH port." }),
     user: user
       .default("root")
-      .meta({ description: "Login user: root, or one with `sudo -n` and membership of the docker group." }),
-    jump: name.optional().meta({ description: "Name of a `jumpHosts` entry to go through." }),
+      .meta({ description: "SSH user: root, or a member of the docker group with passwordless sudo (`sudo -n`)." }),
+    jump: name.optional().meta({ description: "Name of the `jumpHosts` entry to connect through." }),
   })
-  .meta({ description: "How we log in." });
+  .meta({ description: "SSH connection settings." });
 
-/** One server as the user describes it. Planning trusts these figures; preflight verifies them. */
+/** A declared server. Planning trusts these values; preflight verifies them. */
 export const server = z.strictObject({
   address: z.union([z.ipv4(), z.ipv6()], { error: "an IP address, e.g. 10.0.1.11" }).meta({
     examples: ["10.0.1.11"],
-    description: "Address at which the other servers dial its services (a private one where there is one).",
+    description: "IP address that other servers use to reach this server's services. Use a private address if available.",
   }),
   hostKey,
   arch: z.enum(processors).default("amd64").meta({
     description:
-      "Processor architecture. `arm64-v8.2` says that it is an ARMv8.2-A or later, which images of MongoDB 5 and ClickHouse 22.8 need; `arm64-v8.0` that it is older; preflight verifies it.",
+      "CPU architecture, verified by preflight. `arm64-v8.2` means ARMv8.2-A or later, which the MongoDB 5 and ClickHouse 22.8 images require. `arm64-v8.0` means an older ARM CPU.",
   }),
   zone: name
     .optional()
-    .meta({ description: "Failure zone (rack, room, site). Kafka spreads replicas over zones." }),
+    .meta({ description: "Failure zone, such as a rack or data centre. Kafka spreads replicas across zones." }),
   cpus: z
     .int()
     .min(1)
-    .meta({ description: "Processors it has.", examples: [4] }),
-  memory: bytes.meta({ description: "Memory it has, e.g. 16GiB." }),
+    .meta({ description: "Number of CPUs.", examples: [4] }),
+  memory: bytes.meta({ description: "Total memory, e.g. 16GiB." }),
   disk: bytes.meta({
     examples: ["300GiB"],
     description: "Size of the file system that holds Docker's data, e.g. 300GiB.",
@@ -133,16 +133,16 @@ export const server = z.strictObject({
   dataRoot: z
     .string()
     .regex(/^(\/(?!\.{1,2}(\/|$))[A-Za-z0-9._-]+)+\/?$/, "an absolute path without . and ..")
-    .refine(holdsData, "a folder on a disk that Docker may take over as a whole, e.g. /data/docker")
+    .refine(holdsData, "a dedicated directory on a disk, e.g. /data/docker")
     .optional()
     .meta({
       description:
-        "Docker's data-root where we install the engine; an engine that is there keeps its own. By default /data/docker on a server of WeFe, elsewhere Docker's own.",
+        "Docker `data-root`, applied only when consortium installs Docker; an existing installation is not changed. Default: /data/docker on WeFe servers, otherwise Docker's default.",
     }),
   ssh: ssh.prefault({}),
 });
 
-/** File systems in memory, and folders of the system: Docker would close them to everybody but root. */
+/** In-memory file systems and system directories. Docker would restrict them to root. */
 const ofTheSystem =
   /^\/((proc|sys|dev|(var\/)?run|tmp|boot)(\/.*)?|(var\/)?(tmp|lib|log)|bin|sbin|lib\d*|usr|etc|var|home|root|opt)\/?$/;
 

@@ -9,7 +9,7 @@ const serverMap = z.strictObject({ servers: z.record(name, server) });
 
 type Servers = Record<string, z.output<typeof server>>;
 
-/** The servers of a stack, from `servers` or from the inventory file. Paths begin with `servers` in both cases. */
+/** Reads the servers from `servers` or from the inventory file. Paths start with `servers` in both cases. */
 export function readServers(raw: Readonly<Record<string, unknown>>, directory: string): Parsed<Servers> {
   const { servers, inventory, cluster } = raw;
   if (cluster !== undefined)
@@ -19,7 +19,7 @@ export function readServers(raw: Readonly<Record<string, unknown>>, directory: s
     return inventory === undefined ? parsed : { ...parsed, findings: [bothGiven, ...parsed.findings] };
   }
   if (inventory === undefined) return nothing([noneGiven]);
-  // If it has the wrong type, the stack's own schema reports it.
+  // The stack schema reports a wrong type.
   if (typeof inventory !== "string" || inventory === "") return nothing([]);
   const file = readYaml(resolve(directory, inventory), inventory);
   if (!file.ok) return nothing(file.findings);
@@ -30,7 +30,7 @@ export function readServers(raw: Readonly<Record<string, unknown>>, directory: s
   };
 }
 
-/** The path that a finding about servers shows: `servers.k1`, or `hosts.yaml: k1` if they are in an inventory. */
+/** Returns the display path of a server finding: `servers.k1`, or `hosts.yaml: k1` for an inventory. */
 export function locate(path: string, inventory: string | undefined): string {
   if (inventory === undefined) return path;
   if (path === "servers") return inventory;
@@ -42,7 +42,7 @@ function parseServers(value: unknown): Parsed<Servers> {
   return { ...parsed, value: parsed.value?.servers };
 }
 
-/** No servers are known, so nothing that names a server can be judged. */
+/** Returns a result without servers, so that rules about server names are skipped. */
 function nothing(findings: readonly Finding[]): Parsed<Servers> {
   return { value: {}, findings, assumed: [["servers"]] };
 }
@@ -51,7 +51,7 @@ const bothGiven: Finding = {
   path: "inventory",
   rule: "servers-twice",
   severity: "error",
-  message: "both `servers` and `inventory` are given",
+  message: "both `servers` and `inventory` are set",
   allowed: "one of them",
   remedy: "remove one of the two",
 };
@@ -60,7 +60,7 @@ const besideCluster: Finding = {
   path: "cluster",
   rule: "servers-and-cluster",
   severity: "error",
-  message: "the stack names servers and a cluster",
+  message: "the stack defines both servers and a cluster",
   allowed: "one of them",
   remedy: "remove `servers` and `inventory`, or remove `cluster`",
 };
@@ -69,8 +69,8 @@ const noneGiven: Finding = {
   path: "servers",
   rule: "servers-missing",
   severity: "error",
-  message: "neither `servers` nor `inventory` is given",
+  message: "neither `servers` nor `inventory` is set",
   allowed: "one of them",
   remedy:
-    "list the servers under consortium:servers, or name a file with the same map in consortium:inventory",
+    "list the servers under consortium:servers, or set consortium:inventory to a file with the same map",
 };

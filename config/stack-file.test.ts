@@ -16,7 +16,7 @@ function written(name: string, text: string): string {
   return path;
 }
 
-test("the keys of the namespace are read, those of others are not", () => {
+test("only keys in the consortium namespace are read", () => {
   const path = written(
     "Pulumi.prod.yaml",
     "encryptionsalt: v1:abc\nconfig:\n  aws:region: eu\n  consortium:tier: trial\n  consortium:servers: { s1: { cpus: 2 } }\n",
@@ -29,7 +29,7 @@ test("the keys of the namespace are read, those of others are not", () => {
   });
 });
 
-test("a secret stays unread: a placeholder stands for it", () => {
+test("a secret is replaced by a placeholder", () => {
   const path = written(
     "secret.yaml",
     "config:\n  consortium:images: { credentials: { username: u, password: { secure: AAABcipher } } }\n",
@@ -39,7 +39,7 @@ test("a secret stays unread: a placeholder stands for it", () => {
   });
 });
 
-test("a map that was set as JSON text is a map", () => {
+test("a map stored as a JSON string is parsed", () => {
   const path = written(
     "json.yaml",
     `config:\n  consortium:accept: '["kafka-plaintext"]'\n  consortium:inventory: "[x"\n`,
@@ -47,11 +47,11 @@ test("a map that was set as JSON text is a map", () => {
   expect(readStackFile(path).raw).toEqual({ accept: ["kafka-plaintext"], inventory: "[x" });
 });
 
-test("a file that is not named as a stack gives its own name", () => {
+test("a file not named Pulumi.<stack>.yaml uses its base name as the stack name", () => {
   expect(readStackFile(written("lab13.yaml", "config: { 'consortium:tier': trial }")).stack).toBe("lab13");
 });
 
-test("paths are relative to the project that the file lies in", () => {
+test("paths are relative to the enclosing project", () => {
   mkdirSync(join(directory, "project/stacks"), { recursive: true });
   written("project/Pulumi.yaml", "name: consortium\n");
   const path = written("project/stacks/a.yaml", "config: { 'consortium:tier': trial }");
@@ -65,12 +65,12 @@ test.each([
   ["a key without a namespace", "config: { tier: trial }\n", "namespace"],
   ["a misspelt namespace", "config: { 'consortum:tier': trial }\n", "namespace"],
   ["broken YAML", "config: { a\n", "yaml"],
-  ["a key twice", "config:\n  consortium:tier: trial\n  consortium:tier: economy\n", "yaml"],
-])("%s is a finding", (_, text, rule) => {
+  ["a duplicate key", "config:\n  consortium:tier: trial\n  consortium:tier: economy\n", "yaml"],
+])("%s is reported", (_, text, rule) => {
   expect(readStackFile(written("bad.yaml", text)).findings.map((finding) => finding.rule)).toEqual([rule]);
 });
 
-test("a file that is not there is a finding", () => {
+test("a missing file is reported", () => {
   const path = join(directory, "nowhere.yaml");
   expect(readStackFile(path).findings).toEqual([expect.objectContaining({ path, rule: "file" })]);
 });

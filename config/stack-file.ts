@@ -10,18 +10,18 @@ const namespace = "consortium";
 /** Replaces a `secure:` value, which only Pulumi's engine can decrypt. */
 export const secretPlaceholder = "[secret]";
 
-/** The part of a stack file that is our configuration. */
+/** The `consortium` configuration in a stack file. */
 export interface StackFile {
   /** `prod` for `Pulumi.prod.yaml`; otherwise the file's name without its extension. */
   readonly stack: string;
   /**
-   * The directory to which its paths are relative: the project's, in which the engine runs the program, or the file's
-   * own if no directory above it has a Pulumi.yaml.
+   * The base directory for relative paths: the project directory, or the file's directory if no ancestor contains a
+   * Pulumi.yaml.
    */
   readonly directory: string;
   /** The keys of the namespace `consortium`, without the prefix. */
   readonly raw: Readonly<Record<string, unknown>>;
-  /** Mistakes in the form of the stack file. */
+  /** Structural errors in the stack file. */
   readonly findings: readonly Finding[];
 }
 
@@ -51,7 +51,7 @@ export function readStackFile(path: string): StackFile {
   };
 }
 
-/** The nearest directory, from this one upwards, that has a Pulumi.yaml. */
+/** Returns the nearest directory, from this one upwards, that contains a Pulumi.yaml. */
 function projectOf(directory: string): string | undefined {
   if (existsSync(join(directory, "Pulumi.yaml"))) return directory;
   const parent = dirname(directory);
@@ -81,7 +81,7 @@ function parsedJson(value: unknown): unknown {
   }
 }
 
-/** A map in JSON has the bounds of one in YAML, which JSON is a part of. */
+/** Applies the YAML size limits to a JSON value. JSON is a subset of YAML. */
 function jsonFindings(key: string, value: unknown): readonly Finding[] {
   if (typeof value !== "string" || parsedJson(value) === value) return [];
   const content = parseYaml(value, key);
@@ -97,7 +97,7 @@ function suspicious(key: string): Finding[] | undefined {
         path: `config.${key}`,
         rule: "namespace",
         severity: "error",
-        message: "a key without a namespace",
+        message: "the key has no namespace",
         allowed: `${namespace}:${key}`,
         remedy: `write ${namespace}:${key}`,
       },
@@ -120,7 +120,7 @@ function noConfig(path: string): Finding {
     path,
     rule: "stack-file",
     severity: "error",
-    message: `it has no \`config:\` with keys of the namespace \`${namespace}\``,
+    message: `no \`config:\` section with keys in the \`${namespace}\` namespace`,
     allowed: "a Pulumi stack file, e.g. Pulumi.prod.yaml",
     remedy: `write the settings under config: as ${namespace}:tier, ${namespace}:servers, ${namespace}:fabric, …`,
   };

@@ -4,12 +4,12 @@ import { loadStack } from "./load.js";
 import { readStackFile } from "./stack-file.js";
 import { stackNameFindings } from "./stack-name.js";
 
-test.each(["prod", "lab13", "a.b", "1_x-y", "x".repeat(100)])("%s is a name for a stack", (name) => {
+test.each(["prod", "lab13", "a.b", "1_x-y", "x".repeat(100)])("%s is a valid stack name", (name) => {
   expect(stackNameFindings(name)).toEqual([]);
 });
 
 test.each(["..", ".", "-x", "_x", "$(id)", "a;b", "a b", "a\nb", "a/b", "ü", "x".repeat(101)])(
-  "%j is none: neither a file called so nor the engine's stack goes further",
+  "%j is rejected as a stack name, both in a file name and from the engine",
   (name) => {
     expect(readStackFile(join("/nowhere", `Pulumi.${name}.yaml`.replace("/", ":")))).toMatchObject({
       raw: {},

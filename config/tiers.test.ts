@@ -9,23 +9,23 @@ test.each([
   ["trial", "zookeeper", { memoryMiB: 512, heapMiB: 256 }],
   ["production", "orderer", { memoryMiB: 2048, cpus: 1 }],
   ["production", "peer", { memoryMiB: 6144, cpus: 3 }],
-] as const)("%s/%s has the sizes its source gives", (tier, role, expected) => {
+] as const)("%s/%s matches its source", (tier, role, expected) => {
   expect(limitsFor(tier, role)).toMatchObject(expected);
 });
 
 test.each(everyRow)(
-  "%s/%s leaves a JVM at least as much memory as its heap for page cache and itself",
+  "%s/%s has a memory limit of at least twice the heap",
   (tier, role) => {
     const { heapMiB = 0, memoryMiB } = limitsFor(tier, role);
     expect(memoryMiB).toBeGreaterThanOrEqual(2 * heapMiB);
   },
 );
 
-test.each(everyRow)("%s/%s says where its numbers come from", (tier, role) => {
+test.each(everyRow)("%s/%s has a source", (tier, role) => {
   expect(limitsFor(tier, role).source).not.toBe("");
 });
 
-test.each(roles)("a higher tier never gives %s less", (role) => {
+test.each(roles)("a higher tier never gives %s fewer resources", (role) => {
   for (const figure of ["memoryMiB", "cpus", "diskMiB"] as const) {
     const [trial = 0, economy = 0, production = 0] = tiers.map((tier) => limitsFor(tier, role)[figure]);
     expect(trial).toBeLessThanOrEqual(economy);
@@ -33,7 +33,7 @@ test.each(roles)("a higher tier never gives %s less", (role) => {
   }
 });
 
-test("in trial the manual's network and a registry fit 20 GiB on 13 hosts", () => {
+test("the reference network and a registry fit in 20 GiB on 13 trial hosts", () => {
   const counts: Readonly<Record<string, number>> = {
     zookeeper: 3,
     kafka: 4,
@@ -52,7 +52,7 @@ test("in trial the manual's network and a registry fit 20 GiB on 13 hosts", () =
   expect(services + 13 * reserveFor("trial").memoryMiB).toBeLessThan(20 * 1024);
 });
 
-test("a production peer with CouchDB, chaincode and system is what BCS gives one: 4 vCPUs, 8 GB", () => {
+test("a production peer with CouchDB, chaincode and system reserve matches a BCS peer: 4 vCPUs, 8 GB", () => {
   const rows = (["peer", "couchdb", "chaincode"] as const).map((role) => limitsFor("production", role));
   expect(rows.reduce((sum, { cpus }) => sum + cpus, 0)).toBe(4);
   expect(rows.reduce((sum, { memoryMiB }) => sum + memoryMiB, reserveFor("production").memoryMiB)).toBe(8192);
@@ -69,6 +69,6 @@ test.each([
   expect(2 * row.diskMiB).toBeLessThanOrEqual((host.diskGiB / 2) * 1024);
 });
 
-test("messages call a row by tier and role", () => {
+test("a row is named by tier and role", () => {
   expect(rowName("production", "peer")).toBe("production/peer");
 });

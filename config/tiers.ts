@@ -17,18 +17,18 @@ const registry: TierRows = {
       cpus: 0.25,
       memoryMiB: 256,
       diskMiB: 2 * GiB,
-      source: "own: the demo's images are 0.5 GiB",
+      source: "estimate: the demo images total 0.5 GiB",
     },
   },
   economy: {
-    registry: { cpus: 0.25, memoryMiB: 512, diskMiB: 10 * GiB, source: "own: five versions of 2 GiB" },
+    registry: { cpus: 0.25, memoryMiB: 512, diskMiB: 10 * GiB, source: "estimate: five versions of 2 GiB" },
   },
   production: {
-    registry: { cpus: 0.25, memoryMiB: 512, diskMiB: 20 * GiB, source: "own: ten versions of 2 GiB" },
+    registry: { cpus: 0.25, memoryMiB: 512, diskMiB: 20 * GiB, source: "estimate: ten versions of 2 GiB" },
   },
 };
 
-/** The rows of a tier, by role. */
+/** Returns the rows of a tier, by role. */
 function rowsOf(tier: Tier): Rows {
   return Object.assign(
     {},
@@ -46,30 +46,30 @@ const tables: Readonly<Record<Tier, Rows>> = {
 
 const reserves = {
   small: { memoryMiB: 256, source: "measured: dockerd 75 MB, containerd 39 MB, sshd" },
-  large: { memoryMiB: 512, source: "measured 115 MB, with room for the operator's tools" },
+  large: { memoryMiB: 512, source: "measured 115 MB, plus headroom for admin tools" },
 } as const satisfies Record<string, SystemReserve>;
 
 /** The roles that have a row in every tier. */
 export const roles: readonly string[] = Object.keys(tables.trial);
 
-/** Whether a role has a row. Services of a vendor's package have none: they share the row of their side. */
+/** Checks whether a role has a row. Services from a vendor package share the row of their side instead. */
 export function hasRow(role: string): boolean {
   return Object.hasOwn(tables.trial, role);
 }
 
-/** The limits of a role in a tier. @throws Error for a role without a row */
+/** Returns the limits of a role in a tier. @throws Error for a role without a row */
 export function limitsFor(tier: Tier, role: string): RoleLimits {
   const row = tables[tier][role];
   if (!row) throw new Error(`no row ${tier}/${role} in the tiers`);
   return row;
 }
 
-/** What a server of a tier reserves for itself. */
+/** Returns the system reserve of a server in a tier. */
 export function reserveFor(tier: Tier): SystemReserve {
   return tier === "production" ? reserves.large : reserves.small;
 }
 
-/** How messages call a row of the tier tables, e.g. `production/peer`. */
+/** Returns the display name of a tier row, e.g. `production/peer`. */
 export function rowName(tier: Tier, role: string): string {
   return `${tier}/${role}`;
 }

@@ -4,14 +4,14 @@ import { showValue } from "./findings.js";
 import { holdsSecret, metaOf, type Schema, schemaAt, unwrap } from "./schema-walk.js";
 
 /*
- * A wrong value may be a password in the wrong place. So a finding repeats it only where its field holds something that
- * everybody may read, and where it looks like what belongs there.
+ * An invalid value may be a misplaced password. A finding therefore shows it only if the field is not sensitive and the
+ * value resembles the expected type.
  */
 
-/** Stands for a value or a key that is not repeated. */
+/** Placeholder for a redacted value or key. */
 export const notShown = "(not shown)";
 
-/** A wrong value as its finding shows it. @param path where it stands, below `schema` */
+/** Formats an invalid value for a finding, or redacts it. @param path its path within `schema` */
 export function toldValue(schema: Schema, path: readonly PropertyKey[], value: unknown): string {
   const field = schemaAt(schema, path);
   const map = schemaAt(schema, path.slice(0, -1));
@@ -19,13 +19,13 @@ export function toldValue(schema: Schema, path: readonly PropertyKey[], value: u
   return isOpen ? showValue(value) : notShown;
 }
 
-/** Whether a key that the schema does not know may be repeated: a misspelt one, or a plain word away from secrets. */
+/** Checks whether an unknown key may be shown: a misspelt known key, or a plain word in a map without secrets. */
 export function mayTellKey(map: Schema | undefined, key: string, known: readonly string[]): boolean {
   if (closest(key, known) !== undefined) return true;
   return map !== undefined && !isBesideSecret(map) && /^[A-Za-z]+$/.test(key);
 }
 
-/** Whether one of the map's own fields is secret. */
+/** Checks whether a direct field of the map is secret. */
 function isBesideSecret(map: Schema): boolean {
   const inner = unwrap(map);
   return inner instanceof z.ZodObject && Object.values(inner.shape).some((field) => metaOf(field).secret);
@@ -34,10 +34,10 @@ function isBesideSecret(map: Schema): boolean {
 /** `reader:PASSWORD`, but not `10.0.1.11:22`. */
 const login = /^[^\s/:@]+:(?!\d+$)[^/:]+$/;
 
-/** A figure with or without a unit: `16GB`, `1.5`. */
+/** A number with an optional unit: `16GB`, `1.5`. */
 const figure = /^-?\d{1,15}([.,]\d{1,9})?\s*[A-Za-z]{0,3}$/;
 
-/** Whether a wrong value is of the kind that its field has. */
+/** Checks whether an invalid value resembles the field's type. */
 function belongs(field: Schema, value: unknown): boolean {
   if (typeof value === "object" && value !== null) return Object.keys(value).length === 0;
   const inner = unwrap(field);

@@ -24,7 +24,7 @@ test.each([
   ["12h", 43_200_000],
   ["2", undefined],
   ["2sec", undefined],
-])("the time %s is %s milliseconds", (text, milliseconds) => {
+])("the duration %s is %s milliseconds", (text, milliseconds) => {
   expect(parseTime(text)).toBe(milliseconds);
 });
 
@@ -34,6 +34,6 @@ test.each([
   [1_073_741_824, "1GiB"],
   [1_073_741_825, "1073741825B"],
   [0, "0B"],
-])("%s bytes are written %s", (bytes, text) => {
+])("%s bytes are formatted as %s", (bytes, text) => {
   expect(formatSize(bytes)).toBe(text);
 });

@@ -1,21 +1,21 @@
 import { z } from "zod";
 
-/** Sets hardware and limits only. The shape of a network does not depend on it. */
+/** Sets only hardware and limits. It does not affect the network topology. */
 export const tier = z.enum(["trial", "economy", "production", "professional", "enterprise"]);
 
-/** What `pulumi destroy` does with the data volumes. */
+/** The retention policy for data volumes on `pulumi destroy`. */
 export const dataPolicy = z.enum(["keep", "delete"]);
 
-/** A tier by its name. */
+/** A tier name. */
 export type Tier = z.output<typeof tier>;
 
-/** Tiers that are editions of the BCS guide, which is about Fabric. */
+/** Tiers that match the Huawei BCS editions. They apply only to Fabric. */
 export type Edition = "professional" | "enterprise";
 
-/** Tiers that every kind of network has rows for. */
+/** Tiers defined for every network type. */
 export type CommonTier = Exclude<Tier, Edition>;
 
-/** The tier whose rows hold where an edition has none. */
+/** Returns the fallback tier for roles that an edition does not define. */
 export function commonTier(of: Tier): CommonTier {
   return of === "professional" || of === "enterprise" ? "economy" : of;
 }

@@ -15,13 +15,13 @@ afterAll(() => rmSync(directory, { recursive: true }));
 const lines = (count: number, line: (nth: number) => string) =>
   Array.from({ length: count }, (_, nth) => `${line(nth)}\n`).join("");
 
-/** What is said of a text: rule and line. */
+/** Returns the rule and line of each finding for a text. */
 function said(text: string): string[] {
   const content = parseYaml(text, "f");
   return content.ok ? [] : content.findings.map(({ rule, path }) => `${rule} ${path}`);
 }
 
-test("an anchor may be used by as many servers as there are", () => {
+test("an anchor can be referenced by any number of servers", () => {
   const text = `login: &login { user: deploy, port: 2222 }\nservers:\n${lines(2000, (nth) => `  s${nth}: { ssh: *login }`)}`;
   expect(parseYaml(text, "f")).toEqual({ ok: true, value: parse(text, { maxAliasCount: -1 }) });
 });
@@ -32,17 +32,17 @@ const nineLevels = "abcdefghi"
   .join("");
 
 test.each([
-  ["aliases that multiply", nineLevels, "too-large f:1"],
-  ["more values than a stack has", lines(60_000, (nth) => `k${nth}:`), "too-large f:1"],
-  ["nested deeper than any setting", `${"[".repeat(40)}${"]".repeat(40)}`, "too-large f:1"],
-  ["nested deeper than the parser's stack", "[".repeat(20_000) + "]".repeat(20_000), "too-large f:1"],
+  ["exponentially expanding aliases", nineLevels, "too-large f:1"],
+  ["too many values", lines(60_000, (nth) => `k${nth}:`), "too-large f:1"],
+  ["nesting deeper than any setting", `${"[".repeat(40)}${"]".repeat(40)}`, "too-large f:1"],
+  ["nesting deeper than the parser's stack", "[".repeat(20_000) + "]".repeat(20_000), "too-large f:1"],
   ["an alias inside its own value", "ok: 1\nme: &me { again: *me }\n", "yaml f:2"],
   ["an alias without an anchor", "ok: 1\npassword: *hunter2\n", "yaml f:2"],
-  ["a key twice", "a: 1\nb: 1\na: 2\n", "yaml f:3"],
-  ["a key twice, once as a number", '1: a\n"1": b\n', "yaml f:2"],
-  ["a key that the schema's reader would skip", "servers:\n  __proto__: { cpus: 4 }\n", "yaml f:2"],
+  ["a duplicate key", "a: 1\nb: 1\na: 2\n", "yaml f:3"],
+  ["a duplicate key written as a number", '1: a\n"1": b\n', "yaml f:2"],
+  ["a key that the schema parser would skip", "servers:\n  __proto__: { cpus: 4 }\n", "yaml f:2"],
   ["a map as a key", "{ a: 1 }: 2\n", "yaml f:1"],
-])("%s is one finding", (_, text, finding) => {
+])("%s produces one finding", (_, text, finding) => {
   expect(said(text)).toEqual([finding]);
 });
 
@@ -56,33 +56,33 @@ test.each([
   "%hunter2 x\n---\npassword: {hunter2\n",
   "password: 'hunter2'hunter2\n",
   "password: |hunter2\n",
-])("of a text that is not valid, nothing is quoted: %j", (text) => {
+])("findings never quote invalid YAML: %j", (text) => {
   const content = parseYaml(text, "f");
   expect(content.ok).toBe(false);
   expect(JSON.stringify(content)).not.toContain("hunter2");
 });
 
 test.each([
-  ["larger than any stack", " ".repeat(largestFile + 1), "too-large"],
+  ["too large", " ".repeat(largestFile + 1), "too-large"],
   ["not UTF-8", Buffer.from([0x61, 0x3a, 0x20, 0xff]), "yaml"],
-])("a file that is %s is refused unread", (_, content, rule) => {
+])("a file that is %s is rejected without parsing", (_, content, rule) => {
   const path = join(directory, "file.yaml");
   writeFileSync(path, content);
   expect(readYaml(path, "f")).toMatchObject({ ok: false, findings: [{ path: "f", rule }] });
 });
 
-test("a device without an end is read as far as a file may be", () => {
+test("an endless device is read only up to the size limit", () => {
   expect(readYaml("/dev/zero", "f")).toMatchObject({ ok: false, findings: [{ rule: "too-large" }] });
 });
 
-test("a folder is no file", () => {
+test("a directory is rejected", () => {
   expect(readYaml(directory, "f")).toMatchObject({
     ok: false,
-    findings: [{ path: "f", rule: "file", found: "it is a folder" }],
+    findings: [{ path: "f", rule: "file", found: "it is a directory" }],
   });
 });
 
-test("a map that was set as JSON text has the same bounds", () => {
+test("a map stored as a JSON string has the same limits", () => {
   const path = join(directory, "Pulumi.json.yaml");
   const deep = `${'{"a":'.repeat(20_000)}1${"}".repeat(20_000)}`;
   writeFileSync(path, `config:\n  consortium:servers: '${deep}'\n`);

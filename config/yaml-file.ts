@@ -5,15 +5,15 @@ import type { Finding } from "./findings.js";
 import { checkNodes } from "./yaml-nodes.js";
 import { yamlProblems } from "./yaml-problems.js";
 
-/** A YAML file's content, or why it could not be read. */
+/** The content of a YAML file, or the findings that prevented reading it. */
 export type YamlContent =
   | { readonly ok: true; readonly value: unknown }
   | { readonly ok: false; readonly findings: readonly Finding[] };
 
-/** Largest file in bytes: 3,000 servers. The parser needs seconds for the worst text of this size. */
+/** Maximum file size in bytes, enough for 3,000 servers. Worst-case parsing at this size takes seconds. */
 export const largestFile = 1024 ** 2;
 
-/** Reads a YAML file. Findings call it `shown`. */
+/** Reads a YAML file. Findings refer to it as `shown`. */
 export function readYaml(path: string, shown: string): YamlContent {
   let bytes: Buffer;
   try {
@@ -27,19 +27,19 @@ export function readYaml(path: string, shown: string): YamlContent {
 }
 
 /**
- * Parses YAML. Each syntax mistake, each duplicate key and each bad alias is a finding with its line. The parser's own
- * messages are not shown: they quote the text, which may be a password.
+ * Parses YAML. Each syntax error, duplicate key and invalid alias becomes a finding with its line number. Parser
+ * messages are not shown, because they quote the source, which may contain a password.
  */
 export function parseYaml(text: string, shown: string): YamlContent {
   const lines = new LineCounter();
-  // With many keys in one map, the parser's own search for duplicates would take minutes.
+  // The parser's duplicate key check would take minutes on a large map.
   const document = parseDocument(text, { lineCounter: lines, prettyErrors: false, uniqueKeys: false });
   const problems =
     document.errors.length > 0
       ? document.errors.map(({ code, pos }) => ({ ...yamlProblems[code], offset: pos[0] }))
       : checkNodes(document.contents);
   if (problems.length === 0) return { ok: true, value: document.toJS({ maxAliasCount: -1 }) };
-  // A text that is nested too deep is wrong at every level.
+  // Excessive nesting is reported at every level; keep only the first report.
   const deep = problems.filter(({ rule }) => rule === "too-large").slice(0, 1);
   return {
     ok: false,
@@ -51,7 +51,7 @@ export function parseYaml(text: string, shown: string): YamlContent {
   };
 }
 
-/** The bytes of a file, or one more than the largest file has. Devices and pipes may have no end. */
+/** Reads at most one byte more than the size limit. Devices and pipes may never end. */
 function beginningOf(path: string): Buffer {
   const bytes = Buffer.alloc(largestFile + 1);
   const file = openSync(path, "r");
@@ -73,7 +73,7 @@ function tooLarge(path: string): Finding {
     message: "the file is too large",
     found: "more than 1MiB",
     allowed: "1MiB, which is enough for 3,000 servers",
-    remedy: "name a stack file or an inventory; put networks that share no server into stacks of their own",
+    remedy: "check that this is a stack file or an inventory; move networks that share no server to separate stacks",
   };
 }
 
@@ -82,15 +82,15 @@ function notText(path: string): Finding {
     path,
     rule: "yaml",
     severity: "error",
-    message: "the file is not text in UTF-8",
+    message: "the file is not UTF-8 text",
     remedy: "save it as UTF-8",
   };
 }
 
 const reasons: Readonly<Record<string, string>> = {
-  EACCES: "this user may not read it",
-  EISDIR: "it is a folder",
-  ELOOP: "its links lead back to themselves",
+  EACCES: "permission denied",
+  EISDIR: "it is a directory",
+  ELOOP: "too many levels of symbolic links",
 };
 
 function unreadable(path: string, error: unknown): Finding {
@@ -100,10 +100,10 @@ function unreadable(path: string, error: unknown): Finding {
     path,
     rule: "file",
     severity: "error",
-    message: missing ? "there is no such file" : "the file cannot be read",
+    message: missing ? "file not found" : "the file cannot be read",
     ...(missing ? {} : { found: Object.hasOwn(reasons, code) ? reasons[code] : code }),
     remedy: missing
-      ? "write it, or correct the path (an inventory is relative to the project; the lab writes one with: npm run lab -- up)"
-      : "name a file that this user may read",
+      ? "create it, or correct the path (an inventory is relative to the project directory; the lab generates one with: npm run lab -- up)"
+      : "specify a file that the current user can read",
   };
 }

@@ -1,16 +1,16 @@
 import { isAlias, isMap, isScalar, isSeq, type Node } from "yaml";
 import type { Finding } from "./findings.js";
 
-/** What is wrong in a YAML text, and where it begins. */
+/** A problem in a YAML text, with its start offset. */
 export type YamlProblem = Omit<Finding, "path" | "severity"> & { readonly offset: number };
 
-/** Most values of a file, counted again for each alias to them: 3,000 servers have fewer. */
+/** Maximum number of values in a file with aliases expanded. Enough for 3,000 servers. */
 const mostValues = 50_000;
 
-/** Deepest nesting. The schema needs 10 levels. */
+/** Maximum nesting depth. The schema needs 10 levels. */
 const deepest = 32;
 
-/** How much a value holds, itself included. */
+/** The size of a value, including the value itself. */
 interface Extent {
   readonly values: number;
   readonly depth: number;
@@ -19,12 +19,12 @@ interface Extent {
 const single: Extent = { values: 1, depth: 1 };
 
 /**
- * Looks for what the parser lets pass: duplicate keys, aliases that lead nowhere, and values that are too many or too
- * deep. Anchors let a short text have more values than any memory holds.
+ * Finds problems that the parser accepts: duplicate keys, unresolved aliases, too many values and excessive nesting.
+ * Aliases can expand a short text beyond the available memory.
  */
 export function checkNodes(contents: Node | null): YamlProblem[] {
   const problems: YamlProblem[] = [];
-  /** By anchor. Undefined while the value is being read: an alias inside it would never end. */
+  /** Extents by anchor. Undefined while the value is being read: an alias inside it would be circular. */
   const anchored = new Map<string, Extent | undefined>();
 
   function extentOf(node: unknown): Extent {
@@ -56,7 +56,7 @@ export function checkNodes(contents: Node | null): YamlProblem[] {
   return depth > deepest ? [tooDeep] : problems;
 }
 
-/** Keys that a map already has. As in the engine, `1` and `"1"` are one key. */
+/** Finds duplicate and invalid keys. As in the Pulumi engine, `1` and `"1"` are the same key. */
 function duplicates(keys: readonly unknown[]): YamlProblem[] {
   const known = new Set<string>();
   return keys.flatMap((key): YamlProblem[] => {
@@ -74,32 +74,32 @@ function offsetOf({ range }: Pick<Node, "range">): number {
   return range?.[0] ?? 0;
 }
 
-const twice = { rule: "yaml", message: "the same key twice", remedy: "keep one of them" } as const;
+const twice = { rule: "yaml", message: "duplicate key", remedy: "keep one of them" } as const;
 
-/** The schema's reader leaves it out without a word. */
+/** The schema parser would silently drop this key. */
 const noKey = {
   rule: "yaml",
-  message: "__proto__ is no key of a setting",
+  message: "__proto__ is not a valid key",
   remedy: "rename or remove it",
 } as const;
 
 const noText = {
   rule: "yaml",
-  message: "a key that is no text",
-  remedy: "write a text in front of the colon, in quotes if it begins with * [ or {",
+  message: "the key is not a string",
+  remedy: "use a string as the key, and quote it if it starts with * [ or {",
 } as const;
 
-/** The alias's name is not shown: it may be a password without quotes. */
+/** Omits the alias name, which may be an unquoted password. */
 function badAlias(alias: Pick<Node, "range">, inside: boolean): YamlProblem {
   return {
     offset: offsetOf(alias),
     rule: "yaml",
     message: inside
-      ? "an alias (*) inside the value that it stands for"
-      : "an alias (*) without its anchor (&)",
+      ? "an alias (*) refers to the value that contains it"
+      : "an alias (*) has no matching anchor (&)",
     remedy: inside
-      ? "write the value out"
-      : "put the text in quotes if it begins with *, or correct the alias",
+      ? "replace the alias with an explicit value"
+      : "quote the string if it starts with *, or correct the alias",
   };
 }
 
@@ -108,15 +108,15 @@ const tooMany: YamlProblem = {
   rule: "too-large",
   message: "too many values",
   found: "more than 50,000",
-  allowed: "50,000 values, those behind an alias (*) counted each time",
-  remedy: "remove what the stack does not need; put networks that share no server into stacks of their own",
+  allowed: "50,000 values, with aliases (*) expanded",
+  remedy: "remove unused settings; move networks that share no server to separate stacks",
 };
 
 /** A value that is nested deeper than any setting. */
 export const tooDeep: YamlProblem = {
   offset: 0,
   rule: "too-large",
-  message: "maps and lists are nested too deep",
+  message: "maps and lists are nested too deeply",
   allowed: `${deepest} levels; no setting needs more than 10`,
-  remedy: "write the settings as configuration.md has them",
+  remedy: "use the structure described in configuration.md",
 };

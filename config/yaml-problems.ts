@@ -8,38 +8,38 @@ const invalid = (found: string, remedy = "correct the line") => ({
   remedy,
 });
 
-const inQuotes = "put the text in quotes";
-const indent = "indent the lines of one map or list alike, with spaces";
+const inQuotes = "quote the string";
+const indent = "indent all entries of a map or list equally, with spaces";
 
-/** What the parser's error codes mean. */
+/** Findings by parser error code. */
 export const yamlProblems: Readonly<Record<ErrorCode, Omit<YamlProblem, "offset">>> = {
   ALIAS_PROPS: invalid("an alias (*) with an anchor or a tag", inQuotes),
-  BAD_ALIAS: invalid("an alias (*) or an anchor (&) without a proper name", inQuotes),
-  BAD_COLLECTION_TYPE: invalid("a tag (!) that does not fit its value", "remove the tag"),
-  BAD_DIRECTIVE: invalid("a directive (%) that is not known", "remove it"),
-  BAD_DQ_ESCAPE: invalid("a backslash that begins no escape", "write \\\\, or use single quotes"),
-  BAD_INDENT: invalid("a line that is indented wrongly", indent),
+  BAD_ALIAS: invalid("an alias (*) or an anchor (&) with an invalid name", inQuotes),
+  BAD_COLLECTION_TYPE: invalid("a tag (!) that does not match its value", "remove the tag"),
+  BAD_DIRECTIVE: invalid("an unknown directive (%)", "remove it"),
+  BAD_DQ_ESCAPE: invalid("an invalid escape sequence", "write \\\\, or use single quotes"),
+  BAD_INDENT: invalid("incorrect indentation", indent),
   BAD_PROP_ORDER: invalid("an anchor (&) or a tag (!) in the wrong place", inQuotes),
-  BAD_SCALAR_START: invalid("a text that begins with a reserved character", inQuotes),
-  BLOCK_AS_IMPLICIT_KEY: invalid("a second colon or a list in one line", `${inQuotes}, or begin a new line`),
+  BAD_SCALAR_START: invalid("a string that starts with a reserved character", inQuotes),
+  BLOCK_AS_IMPLICIT_KEY: invalid("a second colon or a list in one line", `${inQuotes}, or start a new line`),
   BLOCK_IN_FLOW: invalid(
     "an indented map or list inside braces or brackets",
     "write it in braces or brackets too",
   ),
-  DUPLICATE_KEY: { rule: "yaml", message: "the same key twice", remedy: "keep one of them" },
-  IMPOSSIBLE: invalid("a text that the parser does not understand"),
+  DUPLICATE_KEY: { rule: "yaml", message: "duplicate key", remedy: "keep one of them" },
+  IMPOSSIBLE: invalid("input that cannot be parsed"),
   KEY_OVER_1024_CHARS: invalid("a key of more than 1024 characters", "shorten it"),
   MISSING_CHAR: invalid(
     "a quote, colon, comma, bracket or brace is missing",
-    "add it; the line may be the one before",
+    "add it; also check the previous line",
   ),
-  MULTILINE_IMPLICIT_KEY: invalid("a key of more than one line", "write `key: value` in one line"),
+  MULTILINE_IMPLICIT_KEY: invalid("a key that spans several lines", "write `key: value` on one line"),
   MULTIPLE_ANCHORS: invalid("a value with two anchors (&)", inQuotes),
   MULTIPLE_DOCS: invalid("a second document (---)", "keep one document in the file"),
   MULTIPLE_TAGS: invalid("a value with two tags (!)", inQuotes),
-  NON_STRING_KEY: invalid("a key that is no text", "put it in quotes"),
+  NON_STRING_KEY: invalid("a key that is not a string", "put it in quotes"),
   RESOURCE_EXHAUSTION: tooDeep,
-  TAB_AS_INDENT: invalid("a tab in front of a key", indent),
-  TAG_RESOLVE_FAILED: invalid("a tag (!) that is not known", inQuotes),
-  UNEXPECTED_TOKEN: invalid("a character in the wrong place", inQuotes),
+  TAB_AS_INDENT: invalid("a tab used as indentation", indent),
+  TAG_RESOLVE_FAILED: invalid("an unknown tag (!)", inQuotes),
+  UNEXPECTED_TOKEN: invalid("an unexpected character", inQuotes),
 };

@@ -23,22 +23,22 @@ import { dialledFromOutside, healCluster, newCluster, untilClusterEmpty } from "
 import type { Edit } from "./edits.js";
 import { type Shape, shapes } from "./shapes.js";
 
-/** Size of a host's own disk: as much as the lab's inventory says that every host has. */
+/** Size of a host's dedicated disk. Matches the size that the lab's inventory declares for every host. */
 const diskSize = "20GiB";
 
-/** What the trials leave on this machine, not committed. */
+/** Directory for local scenario artifacts. Not committed. */
 export const recordFolder: string = cached("faults");
 
-/** Lab hosts, or the lab's cluster, with a stack of the real program on them, driven by the real CLI. */
+/** Lab hosts or the lab cluster, with a stack that is deployed and operated through the real CLI. */
 export class Bed {
   readonly lab: Lab;
   readonly stack: LabStack;
   readonly hosts: readonly string[];
-  /** What stands on the hosts. `unsure`: a trial ended in an unforeseen way. */
+  /** Deployment state of the hosts. `unsure`: a scenario failed unexpectedly. */
   #stands: "nothing" | "network" | "unsure" = "nothing";
-  /** How the bed's stack differs from the committed file. */
+  /** The environment's own edit to the committed stack file. */
   readonly #own: Edit | undefined;
-  /** What a trial has changed for good. */
+  /** Permanent edits made by a scenario. */
   #changes: Edit[] = [];
 
   private constructor(lab: Lab, stack: LabStack, shape: Shape, own: Edit | undefined) {
@@ -49,8 +49,8 @@ export class Bed {
   }
 
   /**
-   * Makes hosts anew and a stack without any state.
-   * @throws Error when another stack runs on hosts of these names
+   * Recreates the hosts and creates a stack with empty state.
+   * @throws Error if another stack runs on these hosts
    */
   static async make(name: BedName, say: (line: string) => void): Promise<Bed> {
     const shape = shapes[name];
@@ -60,7 +60,7 @@ export class Bed {
     Object.assign(process.env, await labEnvironment());
     await mkdir(recordFolder, { recursive: true });
     const old = await LabStack.create(shape.stack, shape.file);
-    // A run of the faults that was cut off may have left its lock.
+    // An interrupted fault run may have left its lock.
     await old.pulumi("cancel", "--yes", "--stack", shape.stack);
     await old.pulumi("stack", "rm", "--force", "--yes", shape.stack);
     const bed = new Bed(lab, await LabStack.create(shape.stack, shape.file), shape, own);
@@ -76,7 +76,7 @@ export class Bed {
     await (this.#onCluster ? healCluster() : healFaults(this.lab, this.hosts));
   }
 
-  /** Removes its hosts or its cluster. */
+  /** Removes the hosts or the cluster. */
   async remove(): Promise<void> {
     await (this.#onCluster ? clusterDown(() => {}) : downHosts(this.lab, this.hosts, () => {}));
   }
@@ -85,22 +85,22 @@ export class Bed {
     return placeOf({ file: this.stack.file });
   }
 
-  /** The plan of the stack's file as it is now. */
+  /** Returns the plan of the current stack file. */
   async plan(): Promise<Plan> {
     return await planOf(await this.#place());
   }
 
-  /** Does some work with connections to its servers. */
+  /** Runs `work` with connections to the servers. */
   async atSite<T>(work: (site: Site) => Promise<T>): Promise<T> {
     return atSite(await this.#place(), work);
   }
 
-  /** The state, its secrets encrypted. */
+  /** Exports the state, with secrets encrypted. */
   async state(): Promise<StateExport> {
     return exportState(await this.#place());
   }
 
-  /** How many resources on servers the next run makes, changes or deletes. @throws Error when the preview fails */
+  /** Counts the server resources that the next update would change. @throws Error if the preview fails */
   async toBeChanged(): Promise<number> {
     const preview = await this.stack.silently("preview", "--json", "--stack", this.stack.name);
     succeeded("pulumi preview", preview);
@@ -113,7 +113,7 @@ export class Bed {
     ).length;
   }
 
-  /** What applications and day-2 commands need to act; secret. */
+  /** Returns the secret output that applications and day-2 commands use. */
   async operations(): Promise<Operations> {
     const { stdout } = await this.stack.silently(
       ...["stack", "output", "--json", "--show-secrets", "--stack", this.stack.name],
@@ -125,19 +125,19 @@ export class Bed {
     return outside ? dialledFromOutside(operations, outside) : operations;
   }
 
-  /** Containers of the stack by service name. */
+  /** Returns the stack's containers by service name. */
   containers(): Promise<Record<string, Seen>> {
     return containers(this.stack.name, this.hosts);
   }
 
-  /** A planned service. @throws Error for a name that is not planned */
+  /** Returns a planned service. @throws Error if the plan has no such service */
   async service(name: string): Promise<PlannedService> {
     const found = (await this.plan()).services.find((service) => service.name === name);
     if (!found) throw new Error(`no service ${name}`);
     return found;
   }
 
-  /** Kills a service's main process past Docker, so that the restart policy applies, as after a crash. */
+  /** Kills a service's main process, bypassing Docker, so that the restart policy applies as after a crash. */
   async kill({ server, container }: PlannedService): Promise<void> {
     await onHost(server, `kill -KILL "$(docker inspect --format '{{.State.Pid}}' ${container})"`);
   }
@@ -151,7 +151,7 @@ export class Bed {
     );
   }
 
-  /** What a command of `pulumi` says as it fails; empty when it succeeds. */
+  /** Runs a `pulumi` command. @returns its output if it fails, otherwise an empty string */
   async refusal(...args: string[]): Promise<string> {
     const { code, stdout, stderr } = await this.stack.pulumi(
       ...args,
@@ -163,7 +163,7 @@ export class Bed {
     return code === 0 ? "" : stdout + stderr;
   }
 
-  /** Sees to it that nothing stands on the hosts. @throws Error with what destroy left */
+  /** Ensures that nothing is deployed. @throws Error if destroy leaves resources behind */
   async nothing(): Promise<void> {
     await this.#heal();
     if (this.#stands === "unsure") await this.stack.consortium("repair", "--yes");
@@ -172,14 +172,14 @@ export class Bed {
     await this.configure();
   }
 
-  /** `pulumi destroy` of all that is not protected. @throws Error when it fails */
+  /** Runs `pulumi destroy` on all unprotected resources. @throws Error if it fails */
   async down(...args: string[]): Promise<void> {
     const kept = (await this.plan()).data === "keep" ? ["--exclude-protected"] : [];
     const options = ["--yes", "--skip-preview", "--non-interactive", "--stack", this.stack.name];
     succeeded("pulumi destroy", await this.stack.pulumi("destroy", ...options, ...kept, ...args));
   }
 
-  /** Destroys the stack with its data. @throws Error when it fails, and with what it left on a host */
+  /** Destroys the stack and its data. @throws Error if that fails or leaves resources on a host */
   async destroy(...args: string[]): Promise<void> {
     await this.down(...args);
     if ((await this.plan()).data === "keep")
@@ -195,12 +195,12 @@ export class Bed {
     );
     const full = Object.entries(left).flatMap(([host, text]) => (text.trim() === "" ? [] : [host]));
     if (full.length === 0) return;
-    // It is told once: the trials that follow need clean hosts.
+    // Report the leftovers only once: later scenarios need clean hosts.
     await onHosts("docker ps -aq | xargs -r docker rm -fv; docker system prune -af --volumes", full);
-    throw new Error(`destroy left something on ${full.join(", ")}: ${JSON.stringify(left)}`);
+    throw new Error(`destroy left resources on ${full.join(", ")}: ${JSON.stringify(left)}`);
   }
 
-  /** Sees to it that the network runs as its file says and is whole. */
+  /** Ensures that the network matches the stack file and is healthy. */
   async network(): Promise<void> {
     if (this.#changes.length > 0) await this.nothing();
     await this.#heal();
@@ -212,12 +212,12 @@ export class Bed {
     await this.whole();
   }
 
-  /** Says that nobody knows what stands on the hosts. */
+  /** Marks the deployment state of the hosts as unknown. */
   unsure(): void {
     this.#stands = "unsure";
   }
 
-  /** `pulumi up`. @throws Error with the last lines when it fails */
+  /** Runs `pulumi up`. @throws Error with the last output lines if it fails */
   async up(...args: string[]): Promise<{ readonly text: string }> {
     const done = await this.stack.up("--suppress-outputs", ...args);
     this.#stands = "network";
@@ -225,9 +225,9 @@ export class Bed {
   }
 
   /**
-   * Waits until every quorum is whole: its members serve, follow one leader, and have all copies in sync.
-   * @returns seconds it took
-   * @throws Error with what is missing when nothing moves for 300 s
+   * Waits until every quorum is healthy: its members are ready, follow one leader, and have all replicas in sync.
+   * @returns the elapsed seconds
+   * @throws Error with the unmet conditions after 300 s without progress
    */
   async whole(): Promise<number> {
     const begun = Date.now();
@@ -237,15 +237,15 @@ export class Bed {
     return (Date.now() - begun) / 1000;
   }
 
-  /** The run after a fault, with a look at what is really there; tells what it changed. */
+  /** Runs `pulumi up --refresh` after a fault. @returns a summary of the changes */
   async rerun(): Promise<string> {
     const before = await this.containers();
     const { text } = await this.up("--refresh");
     const made = changed(before, await this.containers());
-    return `${summaryText(text)}; ${made.length === 0 ? "no container made anew" : `made anew: ${made.join(", ")}`}`;
+    return `${summaryText(text)}; ${made.length === 0 ? "no container recreated" : `recreated: ${made.join(", ")}`}`;
   }
 
-  /** Changes the configuration for good: the next trial gets a new network. */
+  /** Changes the configuration permanently. The next scenario gets a new network. */
   change(edit: Edit): Promise<void> {
     this.#changes.push(edit);
     return this.configure();
@@ -254,7 +254,7 @@ export class Bed {
   /** Changes the configuration until the next call. */
   configure(edit: Edit = () => {}): Promise<void> {
     return this.stack.configure((config) => {
-      // Another lab than the usual one has its inventory elsewhere.
+      // A non-default lab has its own inventory path.
       if (!this.#onCluster) config["consortium:inventory"] = relative(root, inventoryFile);
       for (const one of [this.#own, ...this.#changes, edit]) one?.(config);
     });
@@ -283,14 +283,14 @@ async function newHosts(lab: Lab, shape: Shape, say: (line: string) => void): Pr
   if (ownDisk.length > 0) await labUp(lab, { names: ownDisk, disk: diskSize, promise: undefined, say });
 }
 
-/** The counts at the end of a run, e.g. `3 replaced, 150 unchanged`. */
+/** Formats the resource counts of an update, e.g. `3 replaced, 150 unchanged`. */
 export function summaryText(text: string): string {
   return Object.entries(summaryOf(text))
     .map(([what, count]) => `${count} ${what}`)
     .join(", ");
 }
 
-/** Whether resources of this type reach a server. */
+/** Checks whether resources of this type act on a server. */
 export function onServers(type: string): boolean {
   return type.startsWith("docker:") || type.startsWith("command:");
 }

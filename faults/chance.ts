@@ -1,7 +1,7 @@
-/** Numbers from 0 up to 1 that look random and are the same for the same seed (mulberry32). */
+/** A seeded pseudorandom number generator (mulberry32) with values in [0, 1). */
 export type Chance = () => number;
 
-/** @param seed a whole number */
+/** @param seed an integer */
 export function chanceOf(seed: number): Chance {
   let state = seed >>> 0;
   return () => {
@@ -13,9 +13,9 @@ export function chanceOf(seed: number): Chance {
   };
 }
 
-/** One of a list. @throws Error on an empty list */
+/** Picks a random element. @throws Error if the list is empty */
 export function oneOf<T>(chance: Chance, list: readonly T[]): T {
   const chosen = list[Math.floor(chance() * list.length)];
-  if (chosen === undefined) throw new Error("nothing to choose from");
+  if (chosen === undefined) throw new Error("cannot pick from an empty list");
   return chosen;
 }

@@ -4,18 +4,18 @@ import type { Episode } from "./episodes.js";
 import { configurations } from "./orderers.js";
 import type { Stage, Trial } from "./trial.js";
 
-/** A change of the stack file of a running network. */
+/** An edit to the stack file of a running network. */
 export interface Change extends Omit<Episode, "run"> {
   readonly edit: Edit;
-  /** What every orderer must say of the channel afterwards. */
+  /** A condition on the channel configuration that must hold on every orderer afterwards. */
   readonly shows?: (config: ChannelConfig) => boolean;
   /** Default: mychannel. */
   readonly channel?: string;
 }
 
 /**
- * A change, made by `pulumi up`.
- * @param meanwhile what happens between the edit and that run
+ * Returns an episode that applies a change with `pulumi up`.
+ * @param meanwhile runs between the edit and the update
  */
 export function applied(
   { edit, shows, channel = "mychannel", ...episode }: Change,
@@ -35,7 +35,7 @@ export function applied(
   };
 }
 
-/** Org7 comes into the stack and the channel. */
+/** Adds Org7 to the stack and the channel. */
 export const organizationAdded: Change = {
   title: "an organisation is added",
   edit(config) {
@@ -49,7 +49,7 @@ export const organizationAdded: Change = {
   shows: ({ organizations }) => organizations.some(({ mspId }) => mspId === "Org7MSP"),
 };
 
-/** Org7 leaves both. */
+/** Removes Org7 from the stack and the channel. */
 export const organizationRemoved: Change = {
   title: "an organisation is removed",
   edit(config) {
@@ -59,7 +59,7 @@ export const organizationRemoved: Change = {
   shows: ({ organizations }) => organizations.every(({ mspId }) => mspId !== "Org7MSP"),
 };
 
-/** @param consenters how many there are afterwards */
+/** @param consenters the expected count afterwards */
 export const consenterAdded = (consenters: number): Change => ({
   title: "a consenter is added",
   edit(config) {
@@ -68,7 +68,7 @@ export const consenterAdded = (consenters: number): Change => ({
   shows: ({ ordering }) => ordering.consenters.length === consenters,
 });
 
-/** One of the founders leaves. It may be the leader. @param consenters how many there are afterwards */
+/** Removes an initial consenter, which may be the leader. @param consenters the expected count afterwards */
 export const consenterRemoved = (consenters: number): Change => ({
   title: "a consenter is removed",
   interrupts: true,
@@ -78,16 +78,16 @@ export const consenterRemoved = (consenters: number): Change => ({
   shows: ({ ordering }) => ordering.consenters.length === consenters,
 });
 
-/** The audit at the end reads every transaction at the new peer, too. */
+/** The final audit also reads every transaction from the new peer. */
 export const peerAdded: Change = {
-  title: "a peer is added, and checks the blocks from block 0",
+  title: "a peer is added and validates the chain from block 0",
   edit(config) {
     const organization = organizationOf(config, "Org1");
     organization.peers = { ...organization.peers, peer1: "s1" };
   },
 };
 
-/** The channel `second`, of both organisations. */
+/** Adds the channel `second` with both organisations. */
 export const channelAdded: Change = {
   title: "a channel is added",
   edit({ "consortium:fabric": fabric }) {
@@ -97,16 +97,16 @@ export const channelAdded: Change = {
   shows: ({ organizations }) => organizations.length === 2,
 };
 
-/** Blocks take 20 transactions instead of 10. */
+/** Raises the batch size from 10 to 20 transactions. */
 export const batchChanged: Change = {
-  title: "the batch changes",
+  title: "the batch size changes",
   edit(config) {
     config["consortium:fabric"].ordering.batch = { maxMessageCount: 20 };
   },
   shows: ({ ordering }) => ordering.batch.maxMessageCount === 20,
 };
 
-/** The harder direction: what one organisation has endorsed is no longer enough. */
+/** Tightens the policy, which is the harder case: one organisation's endorsement is no longer enough. */
 export const chaincodeUpgraded: Change = {
   title: "the chaincode is upgraded, and both organisations must endorse",
   edit: (config) => redefine(config, { policy: "AND('Org1MSP.peer','Org5MSP.peer')" }),

@@ -10,16 +10,16 @@ const trials = [
   { name: "big", starts: "network", bed: "kafka13" },
 ] as const;
 const names = (chosen: readonly { readonly name: string }[]) => chosen.map(({ name }) => name);
-/** Always the first of what is left. */
+/** Always picks the first remaining element. */
 const first = () => 0;
-/** Always the last of what is left. */
+/** Always picks the last remaining element. */
 const last = () => 0.999;
 
-test("without a wish all trials run", () => {
+test("all scenarios run by default", () => {
   expect(names(choose(trials, { only: [] }, first))).toEqual(["first", "one", "two", "three", "big"]);
 });
 
-test("named trials run in their own order, whatever order they are named in", () => {
+test("named scenarios run in declaration order, not in argument order", () => {
   expect(names(choose(trials, { only: ["big", "first"] }, first))).toEqual(["first", "big"]);
 });
 
@@ -27,21 +27,21 @@ test.each([
   { chance: first, few: 2, chosen: ["one", "two"] },
   { chance: last, few: 2, chosen: ["two", "three"] },
   { chance: first, few: 9, chosen: ["one", "two", "three"] },
-])("a few are drawn from what a network on four hosts is enough for: $few", ({ chance, few, chosen }) => {
+])("a sample of $few is drawn from the scenarios for a running four-host network", ({ chance, few, chosen }) => {
   expect(names(choose(trials, { only: [], few }, chance))).toEqual(chosen);
 });
 
-test("any named trial can be drawn", () => {
+test("any named scenario can be sampled", () => {
   expect(names(choose(trials, { only: ["big", "first"], few: 1 }, first))).toEqual(["first"]);
 });
 
-test("an unknown name is refused with the known ones", () => {
+test("an unknown name is rejected with a list of the valid names", () => {
   expect(() => choose(trials, { only: ["one", "four"] }, first)).toThrow(
-    "no fault four: choose from first, one, two, three, big",
+    "unknown scenario four: choose from first, one, two, three, big",
   );
 });
 
-test("a seed gives the same numbers each time, another one others, all from 0 up to 1", () => {
+test("the generator is deterministic per seed and returns values in [0, 1)", () => {
   const some = (seed: number) => {
     const chance = chanceOf(seed);
     return Array.from({ length: 1000 }, () => chance());

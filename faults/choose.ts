@@ -1,27 +1,27 @@
 import type { Chance } from "./chance.js";
 import type { Trial } from "./trial.js";
 
-/** What the command line asks for. */
+/** The scenario selection from the command line. */
 export interface Wanted {
-  /** Names of trials; none: all. */
+  /** Scenario names. Empty selects all. */
   readonly only: readonly string[];
-  /** How many to draw. Unless trials are named, only from those that start with a running Kafka network. */
+  /** Sample size. Without `only`, the sample is drawn from scenarios that start with a running Kafka network. */
   readonly few?: number;
 }
 
 type Choosable = Pick<Trial, "name" | "starts" | "bed">;
 
 /**
- * The trials to run, in their own order: those that begin with nothing leave a network for those that need one.
- * @throws Error that names an unknown trial and the known ones
+ * Selects scenarios in declaration order: those that start empty leave a network for the later ones.
+ * @throws Error for an unknown scenario, with the valid names
  */
 export function choose<T extends Choosable>(trials: readonly T[], wanted: Wanted, chance: Chance): T[] {
   const names = trials.map(({ name }) => name);
   const unknown = wanted.only.find((name) => !names.includes(name));
-  if (unknown !== undefined) throw new Error(`no fault ${unknown}: choose from ${names.join(", ")}`);
+  if (unknown !== undefined) throw new Error(`unknown scenario ${unknown}: choose from ${names.join(", ")}`);
   const named = trials.filter(({ name }) => wanted.only.length === 0 || wanted.only.includes(name));
   if (wanted.few === undefined) return named;
-  // Of one bed: to make another takes longer than a trial.
+  // Use one test environment: creating another takes longer than a scenario.
   const left = named.filter(
     ({ starts, bed }) => wanted.only.length > 0 || (starts === "network" && bed === "kafka"),
   );

@@ -9,18 +9,18 @@ import type { FabricNode, Operations } from "../steps/fabric/specs.js";
 import { Deadline, until } from "../steps/fabric/wait.js";
 import { objectName } from "../topology/placement/kubernetes.js";
 
-/** `kubectl` in the beds' namespace. @param line its arguments, none with a space */
+/** Runs `kubectl` in the test namespace. @param line space-separated arguments */
 export const inNamespace = (line: string): Promise<string> =>
   kubectl(["--namespace=fabric", ...line.split(" ")]);
 
-/** The pod of a member of a quorum. */
+/** Returns the pod of a quorum member. */
 export const podNamed = (member: string): string => `pod/${objectName(member)}-0`;
 
-/** The node that a member runs on. */
+/** Returns the node that a member runs on. */
 export const nodeOf = (member: string): Promise<string> =>
   inNamespace(`get ${podNamed(member)} --output=jsonpath={.spec.nodeName}`);
 
-/** The folder on its node that is a member's last volume. */
+/** Returns the node directory that backs a member's last volume. */
 export async function volumeOf(member: string): Promise<string> {
   const claim = await inNamespace(
     `get ${podNamed(member)} --output=jsonpath={.spec.volumes[-1].persistentVolumeClaim.claimName}`,
@@ -28,7 +28,7 @@ export async function volumeOf(member: string): Promise<string> {
   return `/var/lib/volumes/${await inNamespace(`get pvc/${claim} --output=jsonpath={.spec.volumeName}`)}`;
 }
 
-/** Makes the lab's cluster anew. @throws Error when another stack runs on it */
+/** Recreates the lab cluster. @throws Error if another stack runs on it */
 export async function newCluster(nodes: number, stack: string, say: (line: string) => void): Promise<void> {
   if ((await status()).length > 0) {
     const { stdout } = await tryKubectl([
@@ -44,21 +44,21 @@ export async function newCluster(nodes: number, stack: string, say: (line: strin
   await up(nodes, say);
 }
 
-/** Starts the machines that are off, and lets all nodes take pods. */
+/** Starts powered-off machines and uncordons all nodes. */
 export async function healCluster(): Promise<void> {
   await up(1, () => {});
   await kubectl(["uncordon", "--selector=kubernetes.io/hostname"]);
 }
 
-/** Gives every running node an image. @param folder of its archive, relative to the checkout */
+/** Imports an image on every running node. @param folder the archive's directory, relative to the checkout */
 export async function importEverywhere(folder: string, image: string): Promise<void> {
   for (const { name, state } of await status())
     if (name !== controlPlane && state !== "off") await importArchive(name, source(folder, `${image}.tar`));
 }
 
-/** Waits until the cluster has no volume and no namespace of ours. @throws Error with what is left */
+/** Waits until all volumes and non-system namespaces are deleted. @throws Error that lists the remaining ones */
 export async function untilClusterEmpty(): Promise<void> {
-  await until(new Deadline(60), "destroy to leave nothing", async () => {
+  await until(new Deadline(60), "destroy to delete all resources", async () => {
     const left = (await kubectl(["get", "pv,namespaces", "--output=name"])).replaceAll(
       /^namespace\/(default|kube-.*)\n/gm,
       "",
@@ -67,7 +67,7 @@ export async function untilClusterEmpty(): Promise<void> {
   });
 }
 
-/** The peers as applications on this machine dial them. @param outside `host:port` by node */
+/** Replaces the peers' addresses with their external addresses. @param outside `host:port` by node */
 export function dialledFromOutside(
   operations: Operations,
   outside: Readonly<Record<string, string>>,

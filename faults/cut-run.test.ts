@@ -13,6 +13,6 @@ test.each([
   { line: " +  docker:index:Container kafka1 created (3s) ", resource: undefined },
   { line: " +  tls:index:PrivateKey Org1-ca-key creating (0s) ", resource: undefined },
   { line: " +- docker:index:Container kafka1 replacing (0s) ", resource: undefined },
-])("a moment is the beginning of something on a server: $line", ({ line, resource }) => {
+])("only the start of a server resource's creation is detected: $line", ({ line, resource }) => {
   expect(beginning(line)).toBe(resource);
 });

@@ -3,32 +3,32 @@ import { createInterface } from "node:readline";
 import { setTimeout as pause } from "node:timers/promises";
 import type { LabStack } from "../test/e2e/support/stack.js";
 
-/** When and how a run is cut off. */
+/** The trigger and signal for interrupting a command. */
 export interface Cut {
-  /** Asked for each line that the run prints; true once. */
+  /** Called for each output line until it returns true. */
   readonly when: (line: string) => boolean;
-  /** Milliseconds between that line and the cut. */
+  /** Milliseconds between that line and the signal. */
   readonly delayMs: number;
   /**
-   * `kill`: SIGKILL to the process alone, as the kernel does when memory is short; its children live on.
+   * `kill`: SIGKILL to the process only, like the OOM killer; its children keep running.
    * `ctrl-c`: SIGINT to the whole process group, as a terminal does.
    */
   readonly how: "kill" | "ctrl-c";
 }
 
-/** A run that was cut off, or ended before. */
+/** The result of a command that was interrupted or exited earlier. */
 export interface CutRun {
   readonly text: string;
-  /** The line at which it was cut off; none when it ended before. */
+  /** The line that triggered the interruption. Undefined if the command exited earlier. */
   readonly at?: string;
-  /** Exit status; none after a kill. */
+  /** Exit status. Null after a kill. */
   readonly code: number | null;
   readonly seconds: number;
-  /** Seconds from the cut to the end of the run. */
+  /** Seconds from the signal until the command exited. */
   readonly secondsToEnd?: number;
 }
 
-/** `pulumi up`, cut off at a moment. */
+/** Runs `pulumi up` and interrupts it. */
 export function cutUp(stack: LabStack, cut: Cut, ...args: string[]): Promise<CutRun> {
   const up = [
     "up",
@@ -43,7 +43,7 @@ export function cutUp(stack: LabStack, cut: Cut, ...args: string[]): Promise<Cut
   return cutOff(stack.start(...up), cut, stack.log);
 }
 
-/** `./consortium ARGS`, cut off at a moment. */
+/** Runs `./consortium ARGS` and interrupts it. */
 export function cutVerb(stack: LabStack, cut: Cut, ...args: string[]): Promise<CutRun> {
   return cutOff(stack.startVerb(...args), cut, stack.log);
 }
@@ -62,12 +62,12 @@ async function cutOff(child: ReturnType<LabStack["start"]>, cut: Cut, log: strin
   };
   const read = (line: string) => {
     lines.push(line);
-    // Diagnostics repeat the progress after the run has ended. A signal then would only leave the stack locked.
+    // Diagnostics repeat the progress lines after the update. A signal then would only leave the stack locked.
     if (at === undefined && !lines.includes("Diagnostics:") && cut.when(line)) void strike(line);
   };
   createInterface({ input: child.stdout }).on("line", read);
   createInterface({ input: child.stderr }).on("line", read);
-  // After a kill the children hold the pipes open: the process's own end counts.
+  // After a kill the children hold the pipes open, so wait for `exit` instead of `close`.
   await new Promise<void>((resolve, reject) => {
     child.on("error", reject);
     child.on("exit", () => resolve());
@@ -77,7 +77,7 @@ async function cutOff(child: ReturnType<LabStack["start"]>, cut: Cut, log: strin
   child.stdout.destroy();
   child.stderr.destroy();
   const text = lines.join("\n");
-  await appendFile(log, `$ ${child.spawnargs.join(" ")} (cut off by ${cut.how})\n${text}\n`);
+  await appendFile(log, `$ ${child.spawnargs.join(" ")} (interrupted by ${cut.how})\n${text}\n`);
   return {
     text,
     code: child.exitCode,
@@ -86,12 +86,12 @@ async function cutOff(child: ReturnType<LabStack["start"]>, cut: Cut, log: strin
   };
 }
 
-/** The resource that a line says is being made, when it is one that reaches a server: a container, an image, a step … */
+/** Returns the server resource (container, image, step, etc.) that a progress line reports as being created. */
 export function beginning(line: string): string | undefined {
   return /^\s*\+\s+((?:docker|command):\S+ \S+) creating\b/.exec(line)?.[1];
 }
 
-/** As {@link beginning}, for a resource that is being made, changed or deleted. */
+/** Like {@link beginning}, for a resource that is being created, updated or deleted. */
 export function changing(line: string): string | undefined {
   return /^\s*[-+~]+\s+((?:docker|command):\S+ \S+) (?:creating|updating|deleting)\b/.exec(line)?.[1];
 }

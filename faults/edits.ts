@@ -1,32 +1,32 @@
 import type { Configuration } from "../test/e2e/support/stack.js";
 
-/** A change of a stack file. */
+/** An edit to a stack file. */
 export type Edit = (config: Configuration) => void;
 
-/** An organisation of the file. @throws Error when it has none of this name */
+/** Returns an organisation from the stack file. @throws Error if it does not exist */
 export const organizationOf = (config: Configuration, name: string) =>
   entry(config["consortium:fabric"].organizations, name);
 
-/** The channel that every bed has. */
+/** Returns the channel that every test environment has. */
 export const mychannelOf = (config: Configuration) =>
   entry(config["consortium:fabric"].channels, "mychannel");
 
-/** The chaincode that every bed has. */
+/** Returns the chaincode that every test environment has. */
 const myccOf = (config: Configuration) => entry(mychannelOf(config).chaincodes, "mycc");
 
-/** Gives that chaincode its next definition. */
+/** Advances `mycc` to its next definition. */
 export function redefine(config: Configuration, changes: Partial<ReturnType<typeof myccOf>>): void {
   const chaincode = myccOf(config);
   const sequence = (chaincode.sequence ?? 1) + 1;
   Object.assign(chaincode, { sequence, version: `${sequence}.0` }, changes);
 }
 
-/** Takes the images from another folder. */
+/** Loads the images from another directory. */
 export function useArchives(config: Configuration, archives: string): void {
   config["consortium:images"] = { ...config["consortium:images"], archives };
 }
 
-/** Gives all orderers another log level, which replaces their containers. */
+/** Changes the log level of all orderers, which replaces their containers. */
 export const otherLogLevel: Edit = (config) => {
   const { orderers } = config["consortium:fabric"].ordering;
   for (const [name, placed] of Object.entries(orderers))

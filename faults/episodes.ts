@@ -4,22 +4,22 @@ import { summaryText } from "./bed.js";
 import type { Stage, Trial } from "./trial.js";
 import { underLoad } from "./under-load.js";
 
-/** One of several things that happen to a network under one load. */
+/** One of several events that run in sequence under the same load. */
 export interface Episode {
-  /** What happens, for the table. */
+  /** Description for the report. */
   readonly title: string;
-  /** Calls may fail meanwhile, e.g. because a leader goes. Default: each failed call is a problem. */
+  /** Allows calls to fail, e.g. because a leader stops. By default, each failed call is a problem. */
   readonly interrupts?: true;
-  /** What it throws ends the trial. */
+  /** An exception aborts the scenario. */
   run(stage: Stage, load: Load): Promise<void>;
 }
 
-/** A trial in which episodes follow each other under one load. */
+/** Returns a scenario that runs episodes in sequence under the same load. */
 export function inEpisodes(trial: Omit<Trial, "starts" | "run">, episodes: readonly Episode[]): Trial {
   return { ...trial, starts: "network", run: (stage) => runEpisodes(trial.name, stage, episodes) };
 }
 
-/** Runs episodes under one load and tells the figures of each. Afterwards `pulumi up` must have nothing to do. */
+/** Runs episodes under load and reports metrics for each. Afterwards `pulumi up` must have no changes. */
 export async function runEpisodes(name: string, stage: Stage, episodes: readonly Episode[]): Promise<void> {
   const { bed, findings } = stage;
   const done: (Episode & { readonly begun: number; readonly ended: number })[] = [];
@@ -30,7 +30,7 @@ export async function runEpisodes(name: string, stage: Stage, episodes: readonly
       await episode.run(stage, load);
       await load.commits(4, 180);
       done.push({ ...episode, begun, ended: Date.now() });
-      // Its last calls still wait for their block, and the next episode may take the leader away.
+      // The last calls are still waiting for their block, and the next episode may stop the leader.
       await load.commits(8, 180);
     }
   });
@@ -50,9 +50,9 @@ export async function runEpisodes(name: string, stage: Stage, episodes: readonly
     ];
     return [title, ...figures.map(String), (longestGap(part) / 1000).toFixed(1)];
   });
-  const header = ["what happened", "seconds", "committed", "failed", "sent again", "longest gap, s"];
+  const header = ["episode", "seconds", "committed", "failed", "resent", "longest gap, s"];
   for (const row of [header, ...rows]) findings.say(row.join(" | "));
-  findings.detail({ title: "One after the other", header, rows });
-  if (done.length < episodes.length) throw new Error("what follows was not run");
+  findings.detail({ title: "Episodes", header, rows });
+  if (done.length < episodes.length) throw new Error("the remaining episodes were not run");
   findings.rerun(summaryText((await bed.up("--expect-no-changes")).text));
 }

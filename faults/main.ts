@@ -1,4 +1,4 @@
-/** `npm run faults`: makes faults on lab hosts and shows what the network and the next run make of them. */
+/** `npm run faults`: injects faults on lab hosts and reports how the network and the next update handle them. */
 import { readFile, writeFile } from "node:fs/promises";
 import { availableParallelism, totalmem } from "node:os";
 import { Command, InvalidArgumentError } from "commander";
@@ -19,9 +19,9 @@ const rawFile = source("faults", "results.json");
 const reportFile = source("faults", "RESULTS.md");
 
 const details = `
-Needs the lab (npm run setup) and makes its hosts b1 to b5, s1 to s4 and zk1 to p3, or its cluster, anew; refused where
-another stack runs on them. Those on Kafka take about 65 minutes on 2 processors. Results are merged by name into faults/results.json and
-faults/RESULTS.md; with --no-record they are only shown.
+Requires the lab (npm run setup). Recreates the lab hosts b1 to b5, s1 to s4 and zk1 to p3, or the lab cluster, and fails
+if another stack runs on them. The Kafka scenarios take about 65 minutes on 2 CPUs. Results are merged by name into
+faults/results.json and faults/RESULTS.md; with --no-record they are only printed.
 
 Examples:
   npm run faults -- --list
@@ -29,7 +29,7 @@ Examples:
   npm run faults -- --only random-raft --seed 3 --steps 40
   npm run faults -- --few 2 --seed 7 --no-record
 
-Exit status: 0 all survived, 1 one did not, 2 wrong usage, or one that was named cannot run here.`;
+Exit status: 0 all survived, 1 a scenario failed, 2 usage error or a named scenario cannot run here.`;
 
 interface Options {
   readonly list?: true;
@@ -41,31 +41,31 @@ interface Options {
   readonly keep?: true;
 }
 
-// A reader that has seen enough (`| head`) is no failure.
+// A closed pipe (`| head`) is not a failure.
 process.stdout.on("error", () => process.exit(0));
 
 const say = (line: string) => console.log(`${new Date().toISOString().slice(11, 19)} ${line}`);
 
 const program = new Command("faults")
   .description(
-    "Makes faults on lab hosts, one after the other, and compares what was promised with what is there.",
+    "Run fault scenarios on lab hosts in sequence and check their invariants.",
   )
-  .option("--list", "the faults, and what must hold")
-  .option("--only <name...>", "these only", [])
+  .option("--list", "list the scenarios and their invariants")
+  .option("--only <name...>", "run only these scenarios", [])
   .option(
     "--few <count>",
-    "so many by chance, of those that a running network on Kafka on four hosts is enough for; with --only, of those named",
+    "run a random sample of the scenarios for a running four-host Kafka network, or of those given with --only",
     whole,
   )
   .option(
     "--seed <number>",
-    "what chance goes by (default: another one each time)",
+    "random seed (default: different for each run)",
     whole,
     Date.now() % 100_000,
   )
-  .option("--steps <count>", "steps of a randomised scenario", whole, 20)
-  .option("--no-record", "leave the result files as they are")
-  .option("--keep", "leave the hosts and the network")
+  .option("--steps <count>", "number of steps in a randomised scenario", whole, 20)
+  .option("--no-record", "do not update the result files")
+  .option("--keep", "keep the hosts and the network afterwards")
   .addHelpText("after", details)
   .showHelpAfterError()
   .action(main);
@@ -78,7 +78,7 @@ async function main(options: Options): Promise<void> {
   say(`seed ${options.seed}: ${chosen.map(({ name }) => name).join(", ")}`);
   if (options.few !== undefined)
     say(
-      `left out: ${trials
+      `skipped: ${trials
         .filter((trial) => !chosen.includes(trial))
         .map(({ name }) => name)
         .join(", ")}`,
@@ -104,7 +104,7 @@ async function main(options: Options): Promise<void> {
   }
   const lost = results.filter(({ problems }) => problems.length > 0);
   for (const { name, problems, seconds } of results)
-    say(`${problems.length === 0 ? "survived" : "NOT     "} ${name} (${seconds} s)`);
+    say(`${problems.length === 0 ? "survived" : "FAILED  "} ${name} (${seconds} s)`);
   say(`${results.length - lost.length} survived, ${lost.length} not`);
   if (lost.length > 0) process.exitCode = 1;
 }
@@ -114,7 +114,7 @@ async function runTrial(trial: Trial, bed: Bed, { seed, steps }: Options): Promi
   const findings = new Findings((line) => say(`   ${line}`));
   try {
     if (trial.starts === "network") await bed.network();
-    // Each trial has its own numbers, so that it runs the same alone.
+    // Each scenario gets its own generator, so it behaves the same when run alone.
     await trial.run({ bed, findings, seed, steps, chance: chanceOf(seed) });
   } catch (error) {
     findings.problem(messageOf(error));
@@ -132,7 +132,7 @@ async function record(results: readonly TrialResult[]): Promise<void> {
 
 function machine(): string {
   const memory = Math.round(totalmem() / 1024 ** 3);
-  return `Lab hosts on a machine with ${availableParallelism()} processors and ${memory} GiB.`;
+  return `Lab hosts on a machine with ${availableParallelism()} CPUs and ${memory} GiB.`;
 }
 
 function list(): void {
@@ -141,7 +141,7 @@ function list(): void {
 }
 
 function whole(text: string): number {
-  if (!/^\d{1,9}$/.test(text)) throw new InvalidArgumentError("a whole number");
+  if (!/^\d{1,9}$/.test(text)) throw new InvalidArgumentError("expected a non-negative integer");
   return Number(text);
 }
 

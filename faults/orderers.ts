@@ -20,14 +20,14 @@ import type { PlannedQuorum } from "../topology/model/quorum.js";
 import { leaderOf } from "../topology/quorum/health.js";
 import type { Bed } from "./bed.js";
 
-/** A quorum of the plan. @throws Error when there is none of this name */
+/** Returns a planned quorum. @throws Error if it does not exist */
 export function quorumOf({ quorums }: Plan, name: string): PlannedQuorum {
   const found = quorums.find((quorum) => quorum.name === name);
   if (!found) throw new Error(`the plan has no quorum ${name}`);
   return found;
 }
 
-/** Asks every orderer itself, as an administrator. @returns the answers by orderer */
+/** Queries each orderer directly as an administrator. @returns the responses by orderer */
 export async function atEachOrderer<T>(
   bed: Bed,
   ask: (client: OrdererClient, admins: readonly SigningIdentity[]) => Promise<T>,
@@ -43,18 +43,18 @@ export async function atEachOrderer<T>(
   });
 }
 
-/** The block in an orderer's answer. @throws Error for a refusal */
+/** Returns the block in an orderer's response. @throws Error if the request was rejected */
 export function given(answer: Awaited<ReturnType<OrdererClient["block"]>>): Uint8Array {
   if (answer instanceof Uint8Array) return answer;
-  throw new Error(`an orderer gives no block: ${answer.status}`);
+  throw new Error(`an orderer returned no block: ${answer.status}`);
 }
 
-/** A channel's configuration, by orderer. */
+/** Returns a channel's configuration, by orderer. */
 export function configurations(bed: Bed, channel: string): Promise<Map<string, ChannelConfig>> {
   return atEachOrderer(bed, async (client) => readChannelConfig(given(await client.configBlock(channel))));
 }
 
-/** The hashes of all blocks of a channel, by orderer. */
+/** Returns the hashes of all blocks of a channel, by orderer. */
 export function blockHashes(bed: Bed, channel: string): Promise<Map<string, string[]>> {
   return atEachOrderer(bed, async (client) => {
     const newest = readBlock(given(await client.block(channel, "newest"))).number;
@@ -65,17 +65,17 @@ export function blockHashes(bed: Bed, channel: string): Promise<Map<string, stri
   });
 }
 
-/** The orderer that leads the most channels. @throws Error when none leads */
+/** Returns the orderer that leads the most channels. @throws Error if there is no leader */
 export function leadingOrderer(bed: Bed): Promise<string> {
   return bed.atSite(async (site) => {
     const quorum = watched(quorumOf(site.plan, ordererQuorum), site);
     const leader = leaderOf(quorum, await observe(quorum, site.reach));
-    if (leader === undefined) throw new Error("no orderer leads");
+    if (leader === undefined) throw new Error("the orderers have no leader");
     return leader;
   });
 }
 
-/** Updates `mychannel` without the stack, signed by all admins. */
+/** Updates `mychannel` outside the stack, signed by all admins. */
 export async function updateByHand(bed: Bed, edit: Edit): Promise<void> {
   await atEachOrderer(bed, async (client, admins) => {
     if (!client.orderer.name.startsWith("orderer0")) return;

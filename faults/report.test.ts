@@ -30,7 +30,7 @@ const load = {
   seconds: 130,
 };
 
-test("a row tells survival, commits, losses, the gap and the re-run; what was not run is said", () => {
+test("the report shows survival, commits, losses, gap and re-run changes, and lists skipped scenarios", () => {
   const report = reportOf(
     trials,
     [
@@ -48,7 +48,7 @@ test("a row tells survival, commits, losses, the gap and the re-run; what was no
   expect(report).toContain("3 unknown to their client (2 of them in all ledgers, 1 in none)");
 });
 
-test("a later result takes the place of the earlier one, the others stay", () => {
+test("a later result replaces the earlier one and other results are retained", () => {
   const earlier = [result("sshd"), result("cut", { seconds: 1 })];
   const merged = merge(trials, earlier, [result("cut", { seconds: 2 })]);
   expect(merged.map(({ name, seconds }) => [name, seconds])).toEqual([

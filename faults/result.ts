@@ -1,44 +1,44 @@
-/** What a load saw while a fault was made, and what the ledgers said afterwards. */
+/** Load metrics during a fault, combined with the ledger audit afterwards. */
 export interface LoadResult {
   readonly committed: number;
-  /** Committed transactions that a peer's ledger does not hold. */
+  /** Committed transactions that are missing from a peer's ledger. */
   readonly lost: number;
-  /** Sent, and no commit status could be read: in all ledgers, or in none. */
+  /** Submitted transactions with an unknown commit status: present in all ledgers, or absent from all. */
   readonly unknownPresent: number;
   readonly unknownAbsent: number;
-  /** Not endorsed, so sent to no orderer. */
+  /** Transactions that were not endorsed and therefore not submitted. */
   readonly refused: number;
   readonly invalid: number;
-  /** Longest time in which one of the applications saw no commit. */
+  /** Longest interval without a commit for any one application. */
   readonly gapSeconds: number;
-  /** How long the load ran. */
+  /** Duration of the load. */
   readonly seconds: number;
 }
 
-/** Figures of one trial that are many of a kind, e.g. the moments at which a run was killed. */
+/** A table of per-scenario data, e.g. the points at which an update was killed. */
 export interface Detail {
   readonly title: string;
   readonly header: readonly string[];
   readonly rows: readonly (readonly string[])[];
 }
 
-/** What came of one trial. */
+/** The result of one scenario. */
 export interface TrialResult {
   readonly name: string;
-  /** When it began, ISO 8601. */
+  /** Start time, ISO 8601. */
   readonly at: string;
   readonly seed: number;
   readonly seconds: number;
-  /** What should have been and was not; none: survived. */
+  /** Failed expectations. Empty if the network survived. */
   readonly problems: readonly string[];
   readonly load?: LoadResult;
-  /** What the run after the fault changed. */
+  /** Changes made by the update after the fault. */
   readonly rerun?: string;
   readonly notes: readonly string[];
   readonly details: readonly Detail[];
 }
 
-/** Gathers what a trial finds out. A problem does not end the trial: the rest of the figures are wanted too. */
+/** Collects a scenario's findings. A problem does not abort the scenario, so the remaining metrics are collected. */
 export class Findings {
   readonly #problems: string[] = [];
   readonly #notes: string[] = [];
@@ -46,31 +46,31 @@ export class Findings {
   readonly #begun = Date.now();
   #load: LoadResult | undefined;
   #rerun: string | undefined;
-  /** Shows a line and keeps it not. */
+  /** Prints a line without recording it. */
   readonly say: (line: string) => void;
 
-  /** @param say shows each finding as it comes */
+  /** @param say prints each finding as it is recorded */
   constructor(say: (line: string) => void) {
     this.say = say;
   }
 
-  /** Something that should have been and was not. */
+  /** Records a failed expectation. */
   problem(text: string): void {
     this.say(`PROBLEM: ${text}`);
     this.#problems.push(text);
   }
 
-  /** A problem unless it holds. */
+  /** Records a problem unless the condition holds. */
   expect(holds: boolean, otherwise: string): void {
     if (!holds) this.problem(otherwise);
   }
 
-  /** A problem unless a program's output holds these words. */
+  /** Records a problem unless the output contains `words`. */
   expectSaid(output: string, words: string): void {
-    this.expect(output.includes(words), `"${words}" was not said, but: ${output.slice(-800) || "nothing"}`);
+    this.expect(output.includes(words), `expected "${words}" in the output: ${output.slice(-800) || "(empty)"}`);
   }
 
-  /** A figure worth telling. */
+  /** Records a note for the report. */
   note(text: string): void {
     this.say(text);
     this.#notes.push(text);
@@ -80,13 +80,13 @@ export class Findings {
     this.#details.push(detail);
   }
 
-  /** What the run after the fault changed. */
+  /** Records the changes made by the update after the fault. */
   rerun(text: string): void {
     this.say(`re-run: ${text}`);
     this.#rerun = text;
   }
 
-  /** What the load saw; transactions that were lost are a problem. */
+  /** Records the load metrics. Lost transactions are a problem. */
   load(load: LoadResult): void {
     const { committed, lost, gapSeconds } = load;
     this.say(`${committed} committed, ${lost} lost, longest gap ${gapSeconds} s`);

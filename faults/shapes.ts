@@ -8,18 +8,18 @@ import type { BedName } from "./beds.js";
 import { importEverywhere } from "./cluster.js";
 import { type Edit, mychannelOf, organizationOf, redefine, useArchives } from "./edits.js";
 
-/** What a bed is made of. */
+/** The specification of a test environment. */
 export interface Shape {
   readonly stack: string;
   readonly file: string;
   readonly hosts: readonly string[];
-  /** Nodes of the lab's cluster, on which it runs instead of hosts. */
+  /** Number of lab cluster nodes, if the stack runs on the cluster instead of hosts. */
   readonly nodes?: number;
-  /** Hosts with a disk of their own, for the fault that fills it. Default: none. */
+  /** Hosts with a dedicated disk, for the disk-full fault. Default: none. */
   readonly ownDisk?: readonly string[];
-  /** What this machine lacks for it, with the remedy. Default: nothing. */
+  /** Returns a missing prerequisite and its remedy, if any. */
   lacks?(): string | undefined;
-  /** Makes what it needs. @returns how its stack differs from the file. Default: in nothing */
+  /** Builds the prerequisites. @returns the edit to apply to the stack file. Default: no edit */
   prepare?(say: (line: string) => void): Promise<Edit>;
 }
 
@@ -29,7 +29,7 @@ const onRaft = { file: "Pulumi.dev.yaml", hosts: ["s1", "s2", "s3", "s4"] };
 const onCluster = { hosts: [], lacks: lacksMicromamba };
 
 function lacksMicromamba(): string | undefined {
-  return hasMicromamba() ? undefined : "install micromamba, which fetches programs from conda-forge";
+  return hasMicromamba() ? undefined : "install micromamba, which downloads packages from conda-forge";
 }
 
 async function withCouchdb(say: (line: string) => void): Promise<Edit> {
@@ -55,7 +55,7 @@ const minimal: Edit = (config) => {
   organizationOf(config, "Org5").peers = { bar: "s2" };
 };
 
-/** The shape of every bed. */
+/** The specifications of all test environments. */
 export const shapes: Readonly<Record<BedName, Shape>> = {
   kafka: { ...onKafka, stack: "faults", ownDisk: ["b4"] },
   raft: { ...onRaft, stack: "faults-raft" },
@@ -87,12 +87,12 @@ export const shapes: Readonly<Record<BedName, Shape>> = {
     lacks: () =>
       existsSync(cached("images", "fabric-3.1"))
         ? undefined
-        : "bring Fabric 3.1: npm run lab -- images --fabric-programs FOLDER",
+        : "build the Fabric 3.1 images: npm run lab -- images --fabric-programs FOLDER",
   },
   kafkaTls: {
     ...onKafka,
     stack: "faults-tls",
-    // The fifth is for a further broker.
+    // The fifth host is for an additional broker.
     hosts: [...onKafka.hosts, "b5"],
     prepare: async () => keptWithTls,
   },

@@ -3,27 +3,27 @@ import type { BedName } from "./beds.js";
 import type { Chance } from "./chance.js";
 import type { Findings } from "./result.js";
 
-/** What a trial is given. */
+/** The context passed to a scenario. */
 export interface Stage {
   readonly bed: Bed;
   readonly chance: Chance;
   readonly seed: number;
-  /** How many steps a randomised scenario draws. */
+  /** Number of steps in a randomised scenario. */
   readonly steps: number;
   readonly findings: Findings;
 }
 
-/** One fault, how it is made, and what must hold. */
+/** A fault scenario and its invariants. */
 export interface Trial {
-  /** Words joined by `-`. */
+  /** Kebab-case name. */
   readonly name: string;
-  /** What happens, for the table. */
+  /** Description for the report. */
   readonly title: string;
-  /** What must hold, for the table. */
+  /** Invariants, for the report. */
   readonly holds: string;
-  /** What stands on the hosts when it begins; it may leave a network. */
+  /** Initial state of the hosts. A scenario may leave a network running. */
   readonly starts: "nothing" | "network";
   readonly bed: BedName;
-  /** Makes the fault. What it throws is a problem like the others. */
+  /** Injects the fault. An exception is recorded as a problem. */
   run(stage: Stage): Promise<void>;
 }

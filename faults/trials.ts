@@ -36,7 +36,7 @@ import { brokersRolled, orderersRolled, raftOrderersRolled, restartedByVerb } fr
 import { stateScenarios } from "./trials/state-safety.js";
 import { stockSshd } from "./trials/stock-sshd.js";
 
-/** Every trial, in the order in which they run: the first ones leave the network that the others need. */
+/** All scenarios in execution order. The first ones leave the network that the later ones need. */
 export const trials: readonly Trial[] = [
   killFirstUp,
   hostLostInFirstUp,

@@ -5,19 +5,18 @@ import { countOutcomes, type LoadRecord, longestGap } from "../test/load/record.
 import { recordFolder } from "./bed.js";
 import type { Stage } from "./trial.js";
 
-/** Commits that each application sees before the fault, and again after it. */
+/** Commits required from each application before and after the fault. */
 const commits = 4;
-/** Seconds in which they must come. */
+/** Timeout for those commits. */
 const commitSeconds = 180;
-/** Seconds that peers may take to catch up with what was committed. */
+/** Timeout for peers to catch up with the committed transactions. */
 const catchUpSeconds = 180;
 
 /**
- * Does something while applications use the network: they commit before it begins, must commit again after it, and at
- * the end every peer's ledger is compared with what they saw. What `work` throws is a problem, and the comparison is
- * made all the same.
- * @param name of the trial; the record goes to a file of this name
- * @returns what the applications saw
+ * Runs `work` while applications use the network. They must commit before and after it, and every peer's ledger is then
+ * compared with their records. An exception from `work` is recorded as a problem; the comparison still runs.
+ * @param name the scenario name, used as the record's file name
+ * @returns the applications' records
  */
 export async function underLoad(
   name: string,
@@ -38,7 +37,7 @@ export async function underLoad(
     const audit = await load.audit(record, await bed.operations(), catchUpSeconds);
     for (const account of audit.differing) findings.problem(`the peers differ on ${account}`);
     for (const account of audit.unexplained)
-      findings.problem(`${account} is in a ledger though its client was told that it was not taken`);
+      findings.problem(`${account} is in a ledger although its client received a rejection`);
     const { committed, refused, invalid } = countOutcomes(record.transactions);
     findings.load({
       committed,

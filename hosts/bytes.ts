@@ -1,4 +1,4 @@
-/** Bytes that arrive in pieces. They are joined only when enough of them are there, so the cost is linear. */
+/** A queue of byte chunks. They are concatenated only when enough bytes have arrived, so the cost is linear. */
 export class Bytes {
   #pieces: Buffer[] = [];
   #length = 0;
@@ -13,7 +13,7 @@ export class Bytes {
     this.#length += piece.length;
   }
 
-  /** The first `count` bytes, or all when there are fewer; they stay. */
+  /** Returns up to `count` bytes without consuming them. */
   first(count: number): Buffer {
     const [first] = this.#pieces;
     if (first === undefined) return Buffer.alloc(0);
@@ -26,7 +26,7 @@ export class Bytes {
     return joined.subarray(0, count);
   }
 
-  /** Takes the first `count` bytes away; undefined as long as there are fewer. */
+  /** Consumes the first `count` bytes. Returns undefined if fewer are available. */
   take(count: number): Buffer | undefined {
     if (this.#length < count) return undefined;
     const taken = this.first(count);

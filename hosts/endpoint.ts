@@ -1,4 +1,4 @@
-/** `address:port`, with the brackets that an IPv6 address needs. */
+/** Formats `address:port`, with brackets around an IPv6 address. */
 export function endpoint(address: string, port: number): string {
   return address.includes(":") ? `[${address}]:${port}` : `${address}:${port}`;
 }

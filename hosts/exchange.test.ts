@@ -8,7 +8,7 @@ afterEach(() => {
   server?.close();
 });
 
-/** A connection to a service that does this with each client. */
+/** Starts a server with this handler and connects to it. */
 async function to(serve: (client: Socket) => void): Promise<Socket> {
   server = createServer(serve);
   await new Promise<void>((resolve) => server?.listen(0, "127.0.0.1", resolve));
@@ -16,7 +16,7 @@ async function to(serve: (client: Socket) => void): Promise<Socket> {
 }
 
 describe("an exchange", () => {
-  test("collects what comes in pieces until the other side ends", async () => {
+  test("collects chunks until the server closes the connection", async () => {
     const socket = await to((client) => {
       client.once("data", () => {
         client.write("one ");
@@ -26,14 +26,14 @@ describe("an exchange", () => {
     expect((await exchange(socket, "srvr")).toString()).toBe("one two");
   });
 
-  test("ends as soon as the answer is complete, although the connection stays open", async () => {
+  test("ends as soon as the response is complete, although the connection stays open", async () => {
     const socket = await to((client) => client.once("data", () => client.write("abcd")));
     expect((await exchange(socket, "x", () => 4)).toString()).toBe("abcd");
     expect(socket.destroyed).toBe(true);
   });
 });
 
-describe("an answer without end", () => {
+describe("an endless response", () => {
   useLimits({ outputBytes: 1024 * 1024 });
   test("is an error", async () => {
     const socket = await to((client) => {
@@ -44,12 +44,12 @@ describe("an answer without end", () => {
       client.on("drain", more);
       more();
     });
-    await expect(exchange(socket, "x")).rejects.toThrow("the answer is longer than 1 MiB");
+    await expect(exchange(socket, "x")).rejects.toThrow("the response is larger than 1 MiB");
   });
 });
 
 describe("HTTP", () => {
-  test("gives status and body", async () => {
+  test("returns the status and body", async () => {
     const socket = await to((client) =>
       client.once("data", (request) => {
         const [line] = request.toString().split("\r\n");
@@ -65,18 +65,18 @@ describe("HTTP", () => {
   test("a closed connection and another protocol are errors", async () => {
     await expect(
       httpGet(await to((client) => client.once("data", () => client.end())), "x", "/"),
-    ).rejects.toThrow("closed the connection without an answer");
+    ).rejects.toThrow("closed the connection without a response");
     server?.close();
     await expect(
       httpGet(await to((client) => client.once("data", () => client.end("SSH-2.0-x\r\n"))), "x", "/"),
-    ).rejects.toThrow("no HTTP answer");
+    ).rejects.toThrow("not an HTTP response");
   });
 });
 
-test("a refused forwarding is said in two words, other failures in full", () => {
+test("a refused port forward is shortened, and other failures are reported in full", () => {
   const refused = new Error(
     "root@10.0.1.11:22: cannot open a TCP connection to 10.0.1.11:2181 ((SSH) Channel open failure: Connection refused); check that the service listens there",
   );
   expect(shortReason(refused)).toBe("connection refused");
-  expect(shortReason(new Error("no answer within 5 s"))).toBe("no answer within 5 s");
+  expect(shortReason(new Error("no response within 5 s"))).toBe("no response within 5 s");
 });

@@ -2,13 +2,13 @@ import type { Duplex } from "node:stream";
 import { Bytes } from "./bytes.js";
 import { limits } from "./limits.js";
 
-/** The beginning of an answer, which tells its length. The longest HTTP head that Node itself accepts. */
+/** Bytes of a response that are searched for its length. Equals Node's maximum HTTP header size. */
 const startBytes = 16 * 1024;
 
 /**
- * Sends a request and collects the answer, until the other side closes or the answer is whole.
- * @param lengthOf length of the whole answer, from its first bytes; undefined as long as they do not tell it
- * @throws Error when no complete answer came in time, it is too long, or the connection broke.
+ * Sends a request and reads the response until it is complete or the server closes the connection.
+ * @param lengthOf returns the total response length from its first bytes, or undefined if it is not known yet
+ * @throws Error if the response times out or is too large, or if the connection is lost.
  */
 export async function exchange(
   socket: Duplex,
@@ -21,13 +21,13 @@ export async function exchange(
   try {
     await new Promise<void>((resolve, reject) => {
       timer = setTimeout(
-        () => reject(new Error(`no answer within ${limits.answerSeconds} s`)),
+        () => reject(new Error(`no response within ${limits.answerSeconds} s`)),
         limits.answerSeconds * 1000,
       );
       socket.on("data", (chunk: Buffer) => {
         answer.push(chunk);
         if (answer.length > limits.outputBytes)
-          reject(new Error(`the answer is longer than ${limits.outputBytes / 1024 / 1024} MiB`));
+          reject(new Error(`the response is larger than ${limits.outputBytes / 1024 / 1024} MiB`));
         length ??= lengthOf(answer.first(startBytes));
         if (length !== undefined && answer.length >= length) resolve();
       });
@@ -45,16 +45,16 @@ export async function exchange(
   return answer.first(answer.length);
 }
 
-/** An answer over HTTP. */
+/** An HTTP response. */
 export interface HttpAnswer {
   readonly status: number;
   readonly body: string;
 }
 
 /**
- * One GET over its own connection. With HTTP 1.0 the server closes the connection after the body and sends no chunks.
+ * Sends one GET over a dedicated connection. With HTTP/1.0, the server closes it after the body and uses no chunking.
  * @param login sent as basic authentication
- * @throws Error when the answer is not HTTP or does not come in time.
+ * @throws Error if the response is not HTTP or times out.
  */
 export function httpGet(
   socket: Duplex,
@@ -67,7 +67,7 @@ export function httpGet(
   return http(socket, `GET ${path} HTTP/1.0\r\nHost: ${host}\r\nAccept: */*\r\n${authorization}\r\n`);
 }
 
-/** One POST over its own connection, otherwise like {@link httpGet}. @param type of the body. Default: JSON */
+/** Sends one POST, like {@link httpGet}. @param type the content type. Default: JSON */
 export function httpPost(
   socket: Duplex,
   host: string,
@@ -84,7 +84,7 @@ export function httpPost(
   return http(socket, Buffer.concat([Buffer.from(`${head.join("\r\n")}\r\n\r\n`), Buffer.from(body)]));
 }
 
-/** One DELETE over its own connection, otherwise like {@link httpGet}. */
+/** Sends one DELETE, like {@link httpGet}. */
 export function httpDelete(socket: Duplex, host: string, path: string): Promise<HttpAnswer> {
   return http(socket, `DELETE ${path} HTTP/1.0\r\nHost: ${host}\r\n\r\n`);
 }
@@ -94,11 +94,11 @@ async function http(socket: Duplex, request: string | Uint8Array): Promise<HttpA
   const status = /^HTTP\/1\.[01] (\d{3})/.exec(answer)?.[1];
   const end = answer.indexOf("\r\n\r\n");
   if (status === undefined || end < 0)
-    throw new Error(answer === "" ? "closed the connection without an answer" : "no HTTP answer");
+    throw new Error(answer === "" ? "closed the connection without a response" : "not an HTTP response");
   return { status: Number(status), body: answer.slice(end + 4) };
 }
 
-/** A server may still keep the connection open; then the head tells where the body ends. */
+/** Returns the response length from Content-Length, because a server may still keep the connection open. */
 function lengthInHead(start: Buffer): number | undefined {
   const end = start.indexOf("\r\n\r\n");
   if (end < 0) return undefined;
@@ -106,10 +106,7 @@ function lengthInHead(start: Buffer): number | undefined {
   return length === undefined ? undefined : end + 4 + Number(length);
 }
 
-/**
- * Why a service did not answer, in a few words. The transport's message also names the server, which our message
- * already shows.
- */
+/** Returns a short reason for a failed request. It omits the server's name, which the caller's message includes. */
 export function shortReason(error: unknown): string {
   const text = error instanceof Error ? error.message : String(error);
   // OpenSSL's own message is a list of source positions; Node adds the reason as a property.

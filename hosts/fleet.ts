@@ -1,7 +1,7 @@
 import { impatient } from "./round.js";
 import { dial, type ExecResult, type SshTarget } from "./ssh/index.js";
 
-/** A server to ask. */
+/** A server to run a command on. */
 export interface FleetServer {
   readonly name: string;
   readonly ssh: SshTarget;
@@ -39,12 +39,12 @@ async function onServer({ ssh }: FleetServer, command: string): Promise<ExecResu
   }
 }
 
-/** One line for each server that could not be asked or that refused. */
+/** Returns one line for each server that was unreachable or where the command failed. */
 export function fleetErrors(answers: readonly FleetAnswer[]): string[] {
   return answers.flatMap((answer) => ("error" in answer ? [`${answer.server}: ${answer.error}`] : []));
 }
 
-/** The lines that each server printed. */
+/** Returns the lines that each server printed. */
 export function fleetLines(
   answers: readonly FleetAnswer[],
 ): { readonly server: string; readonly line: string }[] {

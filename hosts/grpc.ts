@@ -12,7 +12,7 @@ const windowBytes = 4 * 1024 * 1024;
 
 /** A gRPC call that ended with a status other than OK. */
 export class GrpcError extends Error {
-  /** gRPC's number, e.g. 14 for "unavailable". */
+  /** The gRPC status code, e.g. 14 for UNAVAILABLE. */
   readonly status: number;
   constructor(status: number, text: string) {
     super(`gRPC status ${status}${text === "" ? "" : `: ${text}`}`);
@@ -22,12 +22,12 @@ export class GrpcError extends Error {
 }
 
 /**
- * Sends one message to a gRPC method and collects the answers, over a connection that is already open. No gRPC library
- * takes one, and ours go through SSH. The connection is closed afterwards.
+ * Sends one message to a gRPC method over an open connection and collects the responses. gRPC libraries cannot use an
+ * existing connection, such as an SSH tunnel. The connection is closed afterwards.
  * @param path of the method, e.g. `/orderer.AtomicBroadcast/Deliver`
- * @param isLast whether no answer after this one is wanted
- * @param seconds until the last answer must be there, plus the time to transfer the message and what has arrived
- * @throws GrpcError, or Error when the connection breaks or no answer comes in time
+ * @param isLast returns true for the last response that is needed
+ * @param seconds timeout for the last response, extended by the transfer time of the sent and received bytes
+ * @throws GrpcError, or Error if the connection is lost or the call times out
  */
 export async function grpcCall(
   socket: Duplex,
@@ -58,14 +58,14 @@ export async function grpcCall(
       });
       const expire = (credited: number) => {
         const total = Math.min(received, limits.grpcBytes);
-        if (total === credited) return reject(new Error(`no answer within ${seconds} s`));
+        if (total === credited) return reject(new Error(`no response within ${seconds} s`));
         timer = setTimeout(expire, ((total - credited) / limits.grpcBytesPerSecond) * 1000, total);
       };
       timer = setTimeout(expire, (seconds + message.length / limits.grpcBytesPerSecond) * 1000, 0);
       collect(stream, isLast, resolve, reject);
       const prefix = Buffer.alloc(prefixBytes);
       prefix.writeUInt32BE(message.length, 1);
-      // The request stays open: a server may end its answer when the client does.
+      // Keep the request open: a server may end its response when the client ends the request.
       stream.write(Buffer.concat([prefix, message]));
     });
   } finally {
@@ -97,7 +97,7 @@ function collect(
   stream.on("data", (chunk: Buffer) => {
     bytes.push(chunk);
     if (bytes.length > limits.grpcBytes + prefixBytes)
-      reject(new Error(`the answer is longer than ${limits.grpcBytes / 1024 / 1024} MiB`));
+      reject(new Error(`the response is larger than ${limits.grpcBytes / 1024 / 1024} MiB`));
     for (;;) {
       const prefix = bytes.first(prefixBytes);
       if (prefix.length < prefixBytes) return;

@@ -1,6 +1,6 @@
 import type { SshTarget } from "./ssh/target.js";
 
-/** How to reach a server: its name in the plan, its address in the network, and the login. */
+/** A server's name in the plan, its network address, and its SSH endpoint. */
 export interface Host {
   readonly name: string;
   readonly address: string;

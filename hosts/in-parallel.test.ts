@@ -16,7 +16,7 @@ test("results keep their order and no more than the limit run at once", async ()
   expect(most).toBe(2);
 });
 
-test("a failure is thrown after the work that had begun has ended", async () => {
+test("a failure is thrown after all started work has finished", async () => {
   let ended = false;
   const work = inParallel(2, ["bad", "slow"], async (item) => {
     if (item === "bad") throw new Error("bad");

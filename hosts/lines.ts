@@ -1,18 +1,18 @@
-/** Characters of the longest line that is waited for. A stack trace in one line has some ten thousand. */
+/** Maximum line length in characters. A single-line stack trace has tens of thousands. */
 const longest = 1024 * 1024;
 
-/** Splits text that arrives in pieces into lines. A line without an end comes in parts of 1 Mi characters. */
+/** Splits chunks of text into lines. An unterminated line is emitted in parts of 1 Mi characters. */
 export class Lines {
   readonly #end: string | RegExp;
   #open: string[] = [];
   #length = 0;
 
-  /** @param end what ends a line */
+  /** @param end the line terminator */
   constructor(end: string | RegExp = "\n") {
     this.#end = end;
   }
 
-  /** The lines that are complete with this piece. */
+  /** Returns the lines that this chunk completes. */
   push(text: string): string[] {
     const lines = text.split(this.#end);
     const rest = lines.pop() ?? "";
@@ -23,7 +23,7 @@ export class Lines {
     return lines;
   }
 
-  /** Takes what stands behind the last line end. */
+  /** Consumes the text after the last line terminator. */
   rest(): string {
     const text = this.#open.join("");
     this.#open = [];

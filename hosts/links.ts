@@ -2,20 +2,20 @@ import type { Host } from "./host.js";
 import { asHost, type HostOrPod } from "./pod.js";
 import { type DialPolicy, dial, type Link, SshError } from "./ssh/index.js";
 
-/** The links of one step. Each server is dialled at its first use. After a failure it is dialled again, once a use. */
+/** The connections of one step. Each is opened on first use. After a failure, each use makes one new attempt. */
 export class Links {
   readonly #links = new Map<string, Promise<Link>>();
   readonly #policy: DialPolicy;
   readonly #end = new AbortController();
-  /** Servers that could not be dialled. Whoever watches a quorum dials them again and again. */
+  /** Servers whose connection failed. Quorum polling retries them repeatedly. */
   readonly #failed = new Set<string>();
 
-  /** @param policy how often and how long a server is dialled. Default: long enough for a server to come back. */
+  /** @param policy the retry policy. The default allows a server time to come back up. */
   constructor(policy: DialPolicy = {}) {
     this.#policy = policy;
   }
 
-  /** @throws SshError when the server cannot be reached or is not the pinned one. */
+  /** @throws SshError if the server is unreachable or its host key does not match. */
   to(server: Host): Promise<Link> {
     const key = JSON.stringify(server.ssh);
     const known = this.#links.get(key);
@@ -30,14 +30,14 @@ export class Links {
     return link;
   }
 
-  /** Closes every link. A server that does not answer yet is not waited for. */
+  /** Closes all connections, without waiting for pending connection attempts. */
   async close(): Promise<void> {
     const links = [...this.#links.values()];
     this.#end.abort();
     await Promise.all(links.map((dialled) => dialled.then((link) => link.close()).catch(() => {})));
   }
 
-  /** Runs `work` with links that are closed afterwards. */
+  /** Runs `work` with connections that are closed afterwards. */
   static async during<T>(work: (links: Links) => Promise<T>, policy: DialPolicy = {}): Promise<T> {
     const links = new Links(policy);
     try {
@@ -48,12 +48,12 @@ export class Links {
   }
 }
 
-/** Whether the error only means that the server does not answer now. Every other error needs the operator. */
+/** Checks whether the error only means that the server is unreachable. Other errors need operator action. */
 export function isAway(error: unknown): error is SshError {
   return error instanceof SshError && ["unreachable", "handshake", "lost", "timeout"].includes(error.failure);
 }
 
-/** The distinct servers of these members. @throws Error for members in pods */
+/** Returns the distinct servers of these members. @throws Error for members in pods */
 export function distinctServers(members: readonly { readonly server: HostOrPod }[]): Host[] {
   return [...new Map(members.map(({ server }) => [server.name, asHost(server)])).values()];
 }

@@ -1,15 +1,15 @@
 import { readFileSync, readlinkSync } from "node:fs";
 
 /**
- * This process as `BOOT SPACE ID`, by which the same machine can tell later whether it has ended. Undefined where the kernel
- * does not tell boot and space: without them, another machine or container with the same name could be taken for this one.
+ * Identifies this process as `BOOT_ID PID_NAMESPACE PID`, so that the same machine can later check whether it exited.
+ * Returns undefined if the first two are unavailable, because another machine or container could then match.
  */
 export function ownProcess(): string | undefined {
   const place = ownPlace();
   return place === undefined ? undefined : `${place} ${process.pid}`;
 }
 
-/** Whether a process of this machine has ended. False for one of another machine, of which nothing is known. */
+/** Checks whether a local process has exited. Returns false for a process on another machine. */
 export function hasEnded(known: string): boolean {
   const at = known.lastIndexOf(" ");
   if (known.slice(0, at) !== ownPlace()) return false;
@@ -17,7 +17,7 @@ export function hasEnded(known: string): boolean {
     process.kill(Number(known.slice(at + 1)), 0);
     return false;
   } catch (error) {
-    // Another user's process may not be signalled, but it is there.
+    // Signalling another user's process is not permitted, but that process exists.
     return (error as NodeJS.ErrnoException).code === "ESRCH";
   }
 }

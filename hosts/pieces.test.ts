@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { Bytes } from "./bytes.js";
 import { Lines } from "./lines.js";
 
-test("text in whatever pieces gives the lines of the whole text", () => {
+test("the lines do not depend on how the text is split into chunks", () => {
   const pieces = fc.array(fc.string({ unit: fc.constantFrom("a", "b", "\n") }));
   fc.assert(
     fc.property(pieces, (all) => {
@@ -13,13 +13,13 @@ test("text in whatever pieces gives the lines of the whole text", () => {
   );
 });
 
-test("a line without an end comes in parts", () => {
+test("an unterminated line is emitted in parts", () => {
   const lines = new Lines();
   const parts = Array.from({ length: 40 }, () => lines.push("x".repeat(64 * 1024))).flat();
   expect(parts.map((part) => part.length)).toEqual([17 * 64 * 1024, 17 * 64 * 1024]);
 });
 
-test("bytes in whatever pieces are taken as from one piece", () => {
+test("the bytes do not depend on how the input is split into chunks", () => {
   const pieces = fc.array(fc.uint8Array({ maxLength: 9 }));
   fc.assert(
     fc.property(pieces, fc.array(fc.nat(12)), (all, counts) => {

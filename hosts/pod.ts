@@ -6,17 +6,17 @@ export interface ClusterTarget {
   readonly namespace: string;
 }
 
-/** How to reach a pod. On a cluster it takes the place of a server. */
+/** The location of a pod. On a cluster, it takes the place of a server. */
 export interface Pod {
   /** Name of its workload and of its Service. */
   readonly name: string;
-  /** Where other pods dial it. */
+  /** The address that other pods connect to. */
   readonly address: string;
   readonly workload: "StatefulSet" | "Deployment";
   readonly cluster: ClusterTarget;
 }
 
-/** What a service runs on. */
+/** The server or pod that runs a service. */
 export type HostOrPod = Host | Pod;
 
 /** Whether a service runs on a cluster. */
@@ -24,18 +24,18 @@ export function isPod(server: HostOrPod): server is Pod {
   return "cluster" in server;
 }
 
-/** For work that needs a login. @throws Error for a pod */
+/** Narrows to a server, for operations that need SSH. @throws Error for a pod */
 export function asHost(server: HostOrPod): Host {
-  if (isPod(server)) throw new Error(`${server.name} is a pod, and this is done on servers only`);
+  if (isPod(server)) throw new Error(`${server.name} is a pod, and this operation is supported only on servers`);
   return server;
 }
 
-/** The cluster of these members; undefined when they run on servers. */
+/** Returns the cluster of these members, or undefined if they run on servers. */
 export function clusterOf(members: readonly { readonly server: HostOrPod }[]): ClusterTarget | undefined {
   return members.map(({ server }) => server).find(isPod)?.cluster;
 }
 
-/** The beginning of a command that a person types to look there. */
+/** Returns the kubectl command prefix for this namespace, for use in messages. */
 export function kubectlOf({ context, namespace }: ClusterTarget): string[] {
   return ["kubectl", "--context", context, "-n", namespace];
 }

@@ -2,14 +2,14 @@ import { spawn } from "node:child_process";
 import type { Readable } from "node:stream";
 import { Lines } from "./lines.js";
 
-/** The result of a finished program. `code` is 128 + signal number if a signal ended it. */
+/** The result of a finished process. `code` is 128 + signal number if a signal terminated it. */
 export interface Finished {
   readonly code: number;
   readonly stdout: string;
   readonly stderr: string;
 }
 
-/** How to run a program. `env` is added to our own environment. */
+/** Options for running a program. `env` is added to the current environment. */
 export interface RunOptions {
   readonly cwd?: string;
   readonly env?: Readonly<Record<string, string>>;
@@ -19,7 +19,7 @@ export interface RunOptions {
   readonly onLine?: (line: string) => void;
 }
 
-/** A program ended with a status other than 0. Carries the last lines that it wrote. */
+/** A process exited with a non-zero status. The message includes its last output lines. */
 export class ProgramFailed extends Error {
   readonly finished: Finished;
 
@@ -31,7 +31,7 @@ export class ProgramFailed extends Error {
   }
 }
 
-/** The last `count` non-empty lines, indented by two spaces. */
+/** Returns the last `count` non-empty lines, indented by two spaces. */
 export function lastLines(text: string, count: number): string {
   return text
     .split("\n")
@@ -50,7 +50,7 @@ export function attempt(argv: readonly [string, ...string[]], options: RunOption
       env: { ...process.env, ...options.env },
       stdio: [options.stdin === undefined ? "ignore" : "pipe", "pipe", "pipe"],
     });
-    // Node's own timeout option keeps our process alive when the program does not exist.
+    // Node's timeout option keeps this process alive when the program does not exist.
     const { timeoutSeconds } = options;
     const timer =
       timeoutSeconds === undefined ? undefined : setTimeout(() => child.kill(), timeoutSeconds * 1000);
@@ -75,7 +75,7 @@ export function attempt(argv: readonly [string, ...string[]], options: RunOption
     });
     const { stdin } = options;
     if (stdin !== undefined && child.stdin) {
-      // A program may end before it has read all its input; its exit status is reported anyway.
+      // A process may exit before it has read all its input. Its exit status is still reported.
       child.stdin.on("error", () => undefined);
       if (typeof stdin === "string" || stdin instanceof Uint8Array) child.stdin.end(stdin);
       else stdin.pipe(child.stdin);

@@ -3,7 +3,7 @@ import type { Links } from "./links.js";
 import { isPod } from "./pod.js";
 import type { Reach } from "./reach.js";
 
-/** Reaches services wherever they run: on servers over these links, in pods through their cluster's API. */
+/** Returns a runtime that uses these connections for servers and the Kubernetes API for pods. */
 export function reachOver(links: Pick<Links, "to">): Reach {
   return {
     to: async ({ container, server }) =>

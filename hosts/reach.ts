@@ -9,35 +9,35 @@ export interface Located {
   readonly server: HostOrPod;
 }
 
-/** A running service that programs can reach. All methods throw when the server or its engine cannot be reached. */
+/** A handle for a deployed service. All methods throw if the server or its container engine is unreachable. */
 export interface ReachedService {
-  /** State of its container, from its container engine. */
+  /** Returns its container's state. */
   state(): Promise<ContainerState>;
-  /** Runs its container's own health check now. Also false when it has none. */
+  /** Runs its container's health check immediately. Returns false if it has none. */
   checkPasses(): Promise<boolean>;
-  /** Output of that check when it last failed; undefined when it passes. */
+  /** Returns the output of the last health check if it failed, otherwise undefined. */
   failedCheck(): Promise<string | undefined>;
   /** Opens a connection from its server, e.g. to the server's loopback address. */
   dial(host: string, port: number): Promise<Duplex>;
-  /** Whether its own program accepts connections at its port. */
+  /** Checks whether its process accepts connections on the port. */
   listens(port: number): Promise<boolean>;
-  /** Dials from its container's own network. A status other than 0: the container does not reach the address. */
+  /** Connects from its container's network namespace. A non-zero status means that the address is unreachable. */
   dialInside(host: string, port: number): Promise<ExecResult>;
-  /** Runs a program in its container. A status other than 0 is a result, not an error. */
+  /** Runs a command in its container. A non-zero status is returned, not thrown. */
   run(words: readonly string[], options?: Pick<ExecOptions, "stdin" | "timeoutSeconds">): Promise<ExecResult>;
-  /** The containers of this role that exist for it, running or not. */
+  /** Returns the containers of this role that serve it, running or not. */
   guests(role: string): Promise<Guest[]>;
-  /** The last lines it has logged. */
+  /** Returns its last log lines. */
   lastLines(): Promise<string>;
-  /** Lines that contain `words`, from its log since the last start of its container. */
+  /** Returns the log lines that contain `words`, since its container last started. */
   logged(words: string): Promise<string>;
 }
 
 /**
- * Access to running services. Callers do not need to know what the services run on. Servers themselves, and files kept
- * beside services, are reached through links.
+ * Access to deployed services, independent of Docker or Kubernetes. For the servers themselves and their files, use SSH
+ * connections.
  */
 export interface Reach {
-  /** @throws SshError when its server cannot be asked */
+  /** @throws SshError if its server is unreachable */
   to(service: Located): Promise<ReachedService>;
 }

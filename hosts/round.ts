@@ -4,20 +4,20 @@ import { messageOf } from "./ssh/errors.js";
 import { type DialPolicy, type Link, SshError } from "./ssh/index.js";
 
 /**
- * For a waiting person: a server that is down costs 10 s. A server that refuses many logins at once is tried a second
- * and a third time.
+ * The retry policy for interactive commands: a server that is down costs 10 s. A server that rejects concurrent logins
+ * gets three attempts.
  */
 export const impatient: DialPolicy = { attempts: 3, perDialSeconds: 10, deadlineSeconds: 15 };
 
 /**
- * The connections of one verb. Each server is dialled once. A server that cannot be asked, for any reason, is not tried
- * again and does not stop the others; readers see it as away.
+ * The connections of one CLI command. A server whose connection fails for any reason is reported as unreachable, is not
+ * retried, and does not block the other servers.
  */
 export class Round {
   readonly #links = new Links(impatient);
   readonly #away = new Map<string, SshError>();
 
-  /** @throws SshError with failure `unreachable` when the server cannot be asked. */
+  /** @throws SshError with failure `unreachable` if the connection fails. */
   async to(server: Host): Promise<Link> {
     const known = this.#away.get(server.name);
     if (known) throw known;
@@ -30,7 +30,7 @@ export class Round {
     }
   }
 
-  /** Servers that could not be asked so far, each with the reason. */
+  /** The servers found unreachable so far, each with the reason. */
   get away(): Readonly<Record<string, string>> {
     return Object.fromEntries([...this.#away].map(([server, { message }]) => [server, message]));
   }

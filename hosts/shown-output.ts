@@ -2,8 +2,8 @@ import { styleText } from "node:util";
 import { shownInColour, shownLines } from "./shown.js";
 
 /**
- * Lets a stream write every text as it may be shown, whoever wrote it: no caller can forget it. On a terminal with colours
- * they pass. Bytes are left alone: they are what a program prints that the user runs on a server.
+ * Patches a stream to escape all text written to it, so that no caller can forget to. Colours pass through on a colour
+ * terminal. Binary writes are unchanged: they are the output of commands that the user runs on a server.
  */
 export function showText(stream: NodeJS.WriteStream): void {
   const write = stream.write.bind(stream);
@@ -18,7 +18,7 @@ export function showText(stream: NodeJS.WriteStream): void {
   };
 }
 
-/** Whether our own styles reach the stream: it is a terminal with colours, or the user wishes them. */
+/** Checks whether the stream is a colour terminal, or the user has forced colours. */
 export function takesColours(stream: NodeJS.WriteStream): boolean {
   return styleText("red", "x", { stream }) !== "x";
 }

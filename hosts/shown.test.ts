@@ -4,24 +4,24 @@ import { shown, shownInColour, shownLines } from "./shown.js";
 
 test.each([
   {
-    what: "a title or the clipboard of a terminal",
+    what: "a terminal title or clipboard sequence",
     text: "\u001b]52;c;cm0=\u0007",
     as: "\\u001b]52;c;cm0=\\u0007",
   },
-  { what: "a control character of eight bits", text: "\u009b2J", as: "\\u009b2J" },
-  { what: "another direction of writing", text: "kafka\u202e1", as: "kafka\\u202e1" },
-  { what: "what is not seen", text: "k\u200b1\u{e0041}", as: "k\\u200b1\\udb40\\udc41" },
-  { what: "an end of a line", text: "a\nb\rc\u2028d\te", as: "a\\nb\\rc\\u2028d\\te" },
+  { what: "an 8-bit control character", text: "\u009b2J", as: "\\u009b2J" },
+  { what: "a bidirectional override", text: "kafka\u202e1", as: "kafka\\u202e1" },
+  { what: "an invisible character", text: "k\u200b1\u{e0041}", as: "k\\u200b1\\udb40\\udc41" },
+  { what: "a line break", text: "a\nb\rc\u2028d\te", as: "a\\nb\\rc\\u2028d\\te" },
   { what: "a command for a CI runner", text: " ::add-mask::x", as: " \\u003a:add-mask::x" },
-  { what: "one within a line", text: "x ##[group]y ##vso[task]", as: "x \\u0023#[group]y \\u0023#vso[task]" },
+  { what: "an inline CI command", text: "x ##[group]y ##vso[task]", as: "x \\u0023#[group]y \\u0023#vso[task]" },
   {
-    what: "no address, no name of a resource, no Chinese",
+    what: "an address, a resource name or Chinese text",
     text: "::1 **::k1 中国银行 é",
     as: "::1 **::k1 中国银行 é",
   },
 ])("$what is shown as $as", ({ text, as }) => expect(shown(text)).toBe(as));
 
-test("lines stay lines, and none of them is a command", () =>
+test("line breaks are preserved, and a CI command on any line is escaped", () =>
   expect(shownLines("a\n\t::x::y\n")).toBe("a\n\t\\u003a:x::y\n"));
 
 test.each([
@@ -29,9 +29,9 @@ test.each([
     text: "\u001b[31mred\u001b[0m \u001b[1;92mgreen\u001b[m",
     as: "\u001b[31mred\u001b[0m \u001b[1;92mgreen\u001b[m",
   },
-  // Hidden, black, on a background, and no colour at all.
+  // Hidden text, black, a background colour, and a sequence that is not a colour.
   { text: "\u001b[8m\u001b[30m\u001b[41m\u001b[2J", as: "\\u001b[8m\\u001b[30m\\u001b[41m\\u001b[2J" },
-])("of what a terminal obeys only colours pass: $as", ({ text, as }) => expect(shownInColour(text)).toBe(as));
+])("only colour sequences pass through: $as", ({ text, as }) => expect(shownInColour(text)).toBe(as));
 
 const hostile = fc.string({
   unit: fc.oneof(
@@ -40,7 +40,7 @@ const hostile = fc.string({
   ),
 });
 
-test("whatever the text, nothing is left that a terminal obeys, and shown again it is the same", () => {
+test("escaping removes all control characters and is idempotent", () => {
   fc.assert(
     fc.property(hostile, (text) => {
       const once = shown(text);

@@ -1,13 +1,13 @@
 /*
- * Text from outside (of servers, packages, the user's own file) as it may be shown. A terminal obeys some characters, a CI
- * runner some lines, and others change what a reader sees. They are escaped as in JSON, so that a JSON document with them
- * keeps its meaning.
+ * Escapes untrusted text (servers, packages, the stack file) for display. Terminals interpret some characters, CI
+ * runners interpret some lines, and other characters can mislead a reader. They are escaped as in JSON, so that a JSON
+ * document that contains them keeps its meaning.
  */
 
-/** Control and format characters: of terminals, of writing direction, invisible ones, ends of lines. */
+/** Control and format characters: terminal controls, bidirectional controls, invisible characters, line breaks. */
 const hidden = String.raw`[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]`;
 
-/** The first character of what a CI runner obeys: `::set-env …::` at the start of a line, `##[…]`, `##vso[…]` anywhere. */
+/** The first character of a CI command: `::set-env …::` at the start of a line, `##[…]` or `##vso[…]` anywhere. */
 const commands = String.raw`(?<=^[^\S\n]*):(?=:[a-z][^\n]*::)|#(?=#[a-z]*\[)`;
 
 /** Colours of text, bold and dim. No background and no black, which could hide text. */
@@ -18,17 +18,17 @@ const inLine = new RegExp(`${hidden}|${commands}`, "gimu");
 const inLines = new RegExp(String.raw`(?![\n\t])${hidden}|${commands}`, "gimu");
 const inColouredLines = new RegExp(String.raw`(${colours})|(?![\n\t])${hidden}|${commands}`, "gimu");
 
-/** A text within a line: a cell of a table, a value in a message. */
+/** Escapes inline text, such as a table cell or a value in a message. */
 export function shown(text: string): string {
   return text.replace(inLine, escaped);
 }
 
-/** A text of several lines, which may be indented by tabs. */
+/** Escapes multi-line text, preserving newlines and tabs. */
 export function shownLines(text: string): string {
   return text.replace(inLines, escaped);
 }
 
-/** Lines that may be coloured. */
+/** Escapes multi-line text, preserving colours. */
 export function shownInColour(text: string): string {
   return text.replace(inColouredLines, (found, kept: string | undefined) => kept ?? escaped(found));
 }

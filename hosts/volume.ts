@@ -31,11 +31,11 @@ export type VolumeShell = (
 /** Opens a volume. Undefined when it does not exist. @throws Error when it is unreachable */
 export type OpenVolume = (volume: ServiceVolume) => Promise<VolumeShell | undefined>;
 
-/** Twice the size of a block file, the largest thing that is read at once. */
+/** Twice the size of a block file, which is the largest single read. */
 const outputBytes = 128 * 1024 ** 2;
 
 /**
- * Gives `work` access to volumes whether or not their services run: as root on a server, through a helper pod on Kubernetes.
+ * Gives `work` access to the volumes of running or stopped services: as root on a server, or through a helper pod.
  * @param access `inspect` creates no helper pod; `write` also provisions claims that are not bound yet
  */
 export async function withVolumes<T>(
@@ -63,7 +63,7 @@ export async function withVolumes<T>(
   }
 }
 
-/** Whether a volume or claim exists, with or without data. */
+/** Checks whether a volume or claim exists, with or without data. */
 export async function volumeExists(target: ServiceVolume, links: Pick<Links, "to">): Promise<boolean> {
   const { server, volume } = target;
   if (!isPod(server))

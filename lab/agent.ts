@@ -7,12 +7,12 @@ import { ensureIdentity } from "./identity.js";
 import { identityFile, labFolder } from "./lab.js";
 
 const record = z.strictObject({ socket: z.string(), pid: z.int().positive() });
-/** An ssh-agent of ours: where it listens and its process. */
+/** The lab's ssh-agent: its socket and process id. */
 export type Agent = z.infer<typeof record>;
 
 const recordFile = join(labFolder, "agent.json");
 
-/** An agent that holds the lab key: the one that runs, else a new one in a private temporary folder. */
+/** Returns the running agent that holds the lab key, or starts one in a private temporary directory. */
 export async function ensureAgent(): Promise<Agent> {
   const publicKey = await ensureIdentity();
   const known = await readRecord();
@@ -31,11 +31,11 @@ export async function ensureAgent(): Promise<Agent> {
   return agent;
 }
 
-/** Stops the agent that {@link ensureAgent} started, and only that one. Returns whether there was one. */
+/** Stops the agent that {@link ensureAgent} started. Returns whether there was one. */
 export async function stopAgent(): Promise<boolean> {
   const known = await readRecord();
   if (!known) return false;
-  // A process id may belong to someone else by now: its command line names our socket, or it is left alone.
+  // The process id may have been reused, so kill it only if its command line contains the agent's socket.
   const command = await readFile(`/proc/${known.pid}/cmdline`, "utf8").catch(() => "");
   if (command.includes(known.socket)) process.kill(known.pid);
   await rm(dirname(known.socket), { recursive: true, force: true });

@@ -3,8 +3,8 @@ import { join } from "node:path";
 import { containerOf, type Lab } from "./lab.js";
 
 /**
- * Removes the control groups hosts left on this machine. Version 1 hierarchies are shared with the machine, and a
- * killed host leaves its empty groups there. Groups in use cannot be removed and stay.
+ * Removes the cgroups that hosts left on this machine. Version 1 hierarchies are shared with the machine, and a
+ * killed host leaves empty cgroups behind. Cgroups in use cannot be removed and are skipped.
  */
 export async function removeCgroups(lab: Lab, hosts: readonly string[]): Promise<void> {
   // Version 2 has one tree for all controllers.

@@ -7,7 +7,7 @@ import { down as downCluster } from "./kubernetes/down.js";
 import { containerOf, inventoryFile, knownHostsFile, type Lab, labLabel, volumeOf } from "./lab.js";
 import { refuseForeign } from "./network.js";
 
-/** Removes some hosts with their disks; the others and the network stay. */
+/** Removes the named hosts and their disks. Other hosts and the network remain. */
 export async function downHosts(
   lab: Lab,
   names: readonly string[],
@@ -27,7 +27,7 @@ export async function downHosts(
   await writeInventory(lab);
 }
 
-/** Removes every container, volume and network of the lab, its Kubernetes cluster, its inventory and its agent. Harmless when repeated. */
+/** Removes the lab's containers, volumes, network, Kubernetes cluster, inventory and agent. Idempotent. */
 export async function down(lab: Lab, say: (line: string) => void): Promise<void> {
   if ((await tryDocker(["version"], { timeoutSeconds: 20 })).code === 0) {
     await refuseForeign(lab);
@@ -46,7 +46,7 @@ export async function down(lab: Lab, say: (line: string) => void): Promise<void>
   await rm(knownHostsFile, { force: true });
 }
 
-/** Removes the images lab hosts are made from. */
+/** Removes the lab host images. */
 export async function removeHostImages(say: (line: string) => void): Promise<void> {
   const listing = await docker(["image", "ls", "--format={{.Repository}}:{{.Tag}}", "consortium-lab/host"]);
   const images = listing.split("\n").filter((line) => line !== "");

@@ -4,7 +4,7 @@ import { toolEnvironment } from "../ops/tool-environment.js";
 import { ensureAgent } from "./agent.js";
 import { kubeconfigFile } from "./kubernetes/folder.js";
 
-/** {@link toolEnvironment} with the lab's cluster, and an ssh agent with the lab's key (started when none of ours runs). */
+/** Returns {@link toolEnvironment} plus the lab's kubeconfig and ssh-agent. Starts the agent if needed. */
 export async function labEnvironment(): Promise<Record<string, string>> {
   const { socket } = await ensureAgent();
   return {
@@ -14,7 +14,7 @@ export async function labEnvironment(): Promise<Record<string, string>> {
   };
 }
 
-/** An environment as a POSIX shell takes it in. */
+/** Renders an environment as POSIX shell `export` lines. */
 export function exportLines(environment: Readonly<Record<string, string>>): string {
   return Object.entries(environment)
     .map(([name, value]) => `export ${name}=${quote(value)}\n`)

@@ -18,7 +18,7 @@ http://mirror.example/debian/ bookworm contrib
 http://mirror.example/debian/ bookworm main
 `;
 
-test("the mirror is the one of the release's main component, not of updates or other sources", () => {
+test("the mirror comes from the release's main component, not from updates or other sources", () => {
   expect(mirrorOf(targets, "bookworm")).toBe("http://mirror.example/debian");
   expect(mirrorOf(targets, "trixie")).toBeUndefined();
 });

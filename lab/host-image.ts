@@ -18,7 +18,7 @@ const packages = [
   "libfaketime",
 ];
 
-/** What is done in the new root before it becomes an image. */
+/** Script that runs in the new root file system before it is imported as an image. */
 const finish = `set -eu
 rm -f /etc/ssh/ssh_host_* /etc/machine-id /etc/hostname /etc/resolv.conf
 rm -rf /var/cache/apt/archives/*.deb /var/lib/apt/lists/* /var/log/*.log /var/log/apt
@@ -29,7 +29,7 @@ chmod 0440 /etc/sudoers.d/deploy
 sed -i 's/^\\([[:space:]]*\\)ulimit -.*/\\1:/' /etc/init.d/docker
 `;
 
-/** A Debian or Ubuntu release and where its packages come from. */
+/** A Debian or Ubuntu release and its package mirror. */
 interface Release {
   readonly codename: string;
   readonly mirror: string;
@@ -37,8 +37,8 @@ interface Release {
 }
 
 /**
- * The image of a lab host, made once per set of inputs (about a minute, root needed) and named by their checksum.
- * Returns its reference and whether it was there already.
+ * Builds the lab host image once per set of inputs (about a minute, requires root) and tags it with their checksum.
+ * Returns its reference and whether it already existed.
  */
 export async function ensureHostImage(
   onLine: (line: string) => void = () => undefined,
@@ -48,7 +48,7 @@ export async function ensureHostImage(
   const reference = `consortium-lab/host:${inputs}`;
   if ((await tryDocker(["image", "inspect", reference])).code === 0) return { reference, found: true };
   if (process.getuid?.() !== 0) {
-    throw new Error("the lab host image is made by debootstrap, which needs root. Run: sudo npm run setup");
+    throw new Error("the lab host image is built by debootstrap, which needs root. Run: sudo npm run setup");
   }
   const folder = await mkdtemp(join(tmpdir(), "consortium-host-"));
   try {
@@ -98,7 +98,7 @@ async function machineRelease(): Promise<Release> {
   const codename = fields.get("VERSION_CODENAME");
   const id = fields.get("ID");
   if (codename === undefined || (id !== "debian" && id !== "ubuntu")) {
-    throw new Error("lab hosts are made with debootstrap from Debian or Ubuntu: run the lab on one of these");
+    throw new Error("lab hosts are built with debootstrap: run the lab on Debian or Ubuntu");
   }
   const targets = await attempt([
     "apt-get",
@@ -109,7 +109,7 @@ async function machineRelease(): Promise<Release> {
   ]);
   const mirror = mirrorOf(targets.stdout, codename);
   if (mirror === undefined)
-    throw new Error(`apt names no package source for ${codename}. Run: apt-get update`);
+    throw new Error(`apt has no package source for ${codename}. Run: apt-get update`);
   return {
     codename,
     mirror,
@@ -117,7 +117,7 @@ async function machineRelease(): Promise<Release> {
   };
 }
 
-/** Fields of an os-release file. */
+/** Parses an os-release file. */
 export function osRelease(text: string): ReadonlyMap<string, string> {
   return new Map(
     text.split("\n").flatMap((line) => {
@@ -127,7 +127,7 @@ export function osRelease(text: string): ReadonlyMap<string, string> {
   );
 }
 
-/** The mirror apt is configured with for a release's main component, from `apt-get indextargets` lines. */
+/** Finds the mirror of a release's main component in the output of `apt-get indextargets`. */
 export function mirrorOf(targets: string, codename: string): string | undefined {
   for (const line of targets.split("\n")) {
     const [uri, release, component] = line.trim().split(" ");

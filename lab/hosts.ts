@@ -39,17 +39,17 @@ const specLabel = "consortium.lab.spec";
 const diskLabel = "consortium.lab.disk";
 const promiseLabel = "consortium.lab.promise";
 
-/** What `up` is asked for. */
+/** Options of `up`. */
 export interface UpOptions {
   readonly names: readonly string[];
-  /** Size of a disk of its own for each new host, e.g. `4GiB`; undefined: this machine's disk is shared. */
+  /** Size of a dedicated disk for each new host, e.g. `4GiB`. If undefined, hosts share this machine's disk. */
   readonly disk: string | undefined;
-  /** What the hosts shall say they have; undefined: those that are there keep theirs, new ones promise nothing. */
+  /** Simulated capacity. If undefined, existing hosts keep theirs and new hosts report real values. */
   readonly promise: Promised | undefined;
   readonly say: (line: string) => void;
 }
 
-/** Makes or starts the hosts, waits until each takes logins and its engine answers, and writes the inventory. */
+/** Creates or starts the hosts, waits for sshd and the Docker engine on each, and writes the inventory. */
 export async function up(lab: Lab, options: UpOptions): Promise<Inventory> {
   await requireEngine();
   const image = await ensureHostImage(options.say);
@@ -72,12 +72,12 @@ export async function up(lab: Lab, options: UpOptions): Promise<Inventory> {
     options.say(`${step.name}  ${step.address}  ${step.action}`);
     if (step.action === "start") return void (await docker(["start", containerOf(lab, step.name)]));
     const before = present.find((host) => host.name === step.name);
-    // A host made anew keeps its data, hence the kind of disk the data is on.
+    // A recreated host keeps its data, and therefore its disk type.
     const disk = before ? before.disk : options.disk;
     const promised = promiseOf(promise ?? before?.promise ?? "");
     if (disk !== undefined && promised.disk !== undefined)
       throw new Error(
-        `${step.name}: it has a disk of its own of ${disk} and cannot promise one of ${promised.disk}`,
+        `${step.name}: has a dedicated disk of ${disk} and cannot simulate a disk of ${promised.disk}`,
       );
     await make(lab, step, { image: image.reference, key, spec, rights, disk, promised });
   });
@@ -141,7 +141,7 @@ function diskArguments(disk: string | undefined): string[] {
     : ["--env=LAB_DISK=/lab-disk/disk.ext4", `--env=LAB_DISK_SIZE=${disk.replace(/iB$/, "")}`];
 }
 
-/** All hosts of the lab, running or not. */
+/** Lists the lab's hosts, including stopped ones. */
 export async function presentHosts(lab: Lab): Promise<PresentHost[]> {
   const format = `{{.State}}\t{{.Label "${nameLabel}"}}\t{{.Label "${addressLabel}"}}\t{{.Label "${specLabel}"}}\t{{.Label "${diskLabel}"}}\t{{.Label "${promiseLabel}"}}`;
   const listing = await docker(["ps", "--all", `--filter=label=${labLabel}=${lab.name}`, "--format", format]);
@@ -166,7 +166,7 @@ function addressOrder(address: string): number {
   return address.split(".").reduce((sum, part) => sum * 256 + Number(part), 0);
 }
 
-/** Waits until sshd listens, its host key exists and the host's own engine answers; throws after `seconds`. */
+/** Waits until sshd listens, the host key exists and the host's engine responds. Throws after `seconds`. */
 export async function waitReady(lab: Lab, name: string, seconds = 90): Promise<void> {
   const container = containerOf(lab, name);
   const probe =

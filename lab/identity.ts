@@ -2,7 +2,7 @@ import { mkdir, readFile } from "node:fs/promises";
 import { attempt, run } from "../hosts/process.js";
 import { identityFile, labFolder } from "./lab.js";
 
-/** The lab's login key, made on first use (ed25519, no passphrase, mode 0600). Returns its public line. */
+/** Returns the lab's public SSH key. Generates the key pair on first use (ed25519, no passphrase, mode 0600). */
 export async function ensureIdentity(): Promise<string> {
   await mkdir(labFolder, { recursive: true, mode: 0o700 });
   const found = await attempt(["test", "-f", identityFile]);

@@ -29,21 +29,21 @@ const say = (line: string) => console.error(line);
 outliveOutput();
 
 const program = new Command("lab")
-  .description("Throw-away servers on this machine: containers with their own Docker engine and sshd.")
+  .description("Disposable servers on this machine: containers with their own Docker engine and sshd.")
   .showHelpAfterError();
 
 program
   .command("up")
-  .description("make or start hosts; those that run stay as they are")
-  .option("--hosts <count>", "how many: s1 … sN, or the reference network's names for 13", "4")
+  .description("create or start hosts; running hosts are unchanged")
+  .option("--hosts <count>", "number of hosts: s1 … sN, or the reference network's names for 13", "4")
   .option("--names <list>", "names instead of a count, e.g. a,b,c")
-  .option("--disk <size>", "give each new host a disk of its own, e.g. 4GiB (needed by `fault disk-full`)")
-  .option("--promise <list>", "what hosts say they have, more than there is: cpus=8,memory=32GiB,disk=300GiB")
+  .option("--disk <size>", "dedicated disk for each new host, e.g. 4GiB (required by `fault disk-full`)")
+  .option("--promise <list>", "simulated capacity that hosts report, e.g. cpus=8,memory=32GiB,disk=300GiB")
   .action(async (options: { hosts: string; names?: string; disk?: string; promise?: string }) => {
     const names =
       options.names === undefined ? hostNames(Number(options.hosts)) : checkNames(options.names.split(","));
     if (options.disk !== undefined && !/^[1-9]\d*(MiB|GiB)$/.test(options.disk)) {
-      throw new Error(`--disk ${options.disk}: give MiB or GiB, e.g. 4GiB`);
+      throw new Error(`--disk ${options.disk}: use MiB or GiB, e.g. 4GiB`);
     }
     const begun = Date.now();
     const inventory = await up(lab, {
@@ -64,8 +64,8 @@ program
   .command("down")
   .description("remove the hosts, their disks, the network and the ssh agent")
   .argument("[hosts...]", "only these hosts")
-  .option("--images", "also the images hosts are made from")
-  .option("--engine", "also stop the Docker engine, if the set-up started it")
+  .option("--images", "also remove the host images")
+  .option("--engine", "also stop the Docker engine, if setup started it")
   .action(async (names: string[], options: { images?: true; engine?: true }) => {
     if (names.length > 0) {
       await requireEngine();
@@ -79,35 +79,35 @@ program
 
 program
   .command("status")
-  .description("what runs where, and how many SSH logins each host accepted")
-  .option("--json", "as JSON")
+  .description("show each host's containers and number of accepted SSH logins")
+  .option("--json", "print JSON")
   .action(async (options: { json?: true }) => {
     const hosts = await status(lab);
     if (options.json) return console.log(JSON.stringify(hosts, undefined, 2));
-    if (hosts.length === 0) return console.log("no hosts. Make some: npm run lab -- up --hosts 4");
+    if (hosts.length === 0) return console.log("no hosts. Create some: npm run lab -- up --hosts 4");
     for (const host of hosts) {
       console.log(
         `${host.name.padEnd(8)} ${host.address.padEnd(15)} ${host.state.padEnd(9)} ${host.acceptedLogins} logins`,
       );
-      if (host.promise !== "") console.log(`           promises ${host.promise}, whatever this machine has`);
+      if (host.promise !== "") console.log(`           simulated capacity: ${host.promise}`);
       for (const container of host.containers) console.log(`           ${container}`);
     }
   });
 
 program
   .command("env")
-  .description("print the lines that make a POSIX shell use the lab: Pulumi, its state, the ssh agent")
+  .description("print shell exports for the lab: Pulumi, its state backend and the ssh agent")
   .action(async () => {
     process.stdout.write(exportLines(await labEnvironment()));
   });
 
 program
   .command("images")
-  .description("build images that hosts run; the set-up builds the group fabric only")
+  .description("build an image group; setup builds only the fabric group")
   .argument("[group]", Object.keys(imageGroups).join(", "), "fabric")
   .option(
     "--fabric-programs <folder>",
-    "orderer and peer of another Fabric version instead, from its unpacked release archive",
+    "build orderer and peer images from an unpacked Fabric release archive instead",
   )
   .action(async (group: string, options: { fabricPrograms?: string }) => {
     if (options.fabricPrograms !== undefined) {
@@ -127,7 +127,7 @@ program
 program
   .command("wefe-package")
   .description(
-    "build the fixture of WeFe's package (not the vendor's) and its images, and print how to name them",
+    "build the WeFe package fixture (not the vendor's package) and its images, and print their configuration",
   )
   .action(async () => {
     const { deploy, arch, images, checksums } = await ensureWefePackage(say);
@@ -155,13 +155,13 @@ program
 
 program
   .command("fault")
-  .description("make something go wrong, or `heal` everything")
+  .description("inject a fault, or `heal` all faults")
   .argument("<name>", [...faults.map((fault) => fault.name), "heal"].join(", "))
   .argument("[hosts...]", "default: all hosts")
-  .option("--process <name>", "for kill: name of the program, e.g. java")
+  .option("--process <name>", "for kill: process name, e.g. java")
   .option("--rate <rate>", "for slow-link, e.g. 1mbit")
   .option("--delay <time>", "for slow-link, e.g. 100ms")
-  .option("--offset <seconds>", "for clock; negative: behind", Number)
+  .option("--offset <seconds>", "for clock; negative values set the clock back", Number)
   .addHelpText(
     "after",
     `\nFaults:\n${faults.map((fault) => `  ${fault.name.padEnd(12)} ${fault.summary}`).join("\n")}`,
@@ -169,7 +169,7 @@ program
   .action(async (name: string, hosts: string[], { offset, ...rest }: FaultOptions & { offset?: number }) => {
     await requireEngine();
     if (offset !== undefined && !Number.isInteger(offset))
-      throw new Error("--offset: give whole seconds, e.g. -600");
+      throw new Error("--offset: must be an integer number of seconds, e.g. -600");
     const options = offset === undefined ? rest : { ...rest, offsetSeconds: offset };
     const chosen =
       name === "heal" ? await healFaults(lab, hosts) : await makeFault(lab, name, hosts, options);

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { checkNames, hostNames, zoneOf } from "./names.js";
 
-test("13 hosts are named as the reference network's servers", () => {
+test("13 hosts get the reference network's names", () => {
   expect(hostNames(13).join(" ")).toBe("zk1 zk2 zk3 k1 k2 k3 k4 o1 o2 o3 p1 p2 p3");
 });
 
@@ -9,16 +9,16 @@ test("other counts are numbered", () => {
   expect(hostNames(3)).toEqual(["s1", "s2", "s3"]);
 });
 
-test.each([0, -1, 1.5, Number.NaN, 101])("%d hosts are refused", (count) => {
-  expect(() => hostNames(count)).toThrow("give a whole number from 1 to 100");
+test.each([0, -1, 1.5, Number.NaN, 101])("the host count %d is rejected", (count) => {
+  expect(() => hostNames(count)).toThrow("must be an integer from 1 to 100");
 });
 
 test.each([
-  { names: ["a", "b", "a"], error: "host name a is given twice" },
+  { names: ["a", "b", "a"], error: "duplicate host name a" },
   { names: ["A"], error: 'host name "A": use a-z' },
   { names: ["a;rm"], error: 'host name "a;rm": use a-z' },
   { names: [""], error: 'host name "": use a-z' },
-])("names $names are refused", ({ names, error }) => {
+])("the names $names are rejected", ({ names, error }) => {
   expect(() => checkNames(names)).toThrow(error);
 });
 

@@ -8,14 +8,14 @@ test.each([
   { home: root, hosts: "some", owner: "us" },
   { home: root, hosts: "none", owner: "us" },
   { home: "/elsewhere", hosts: "none", owner: "nobody" },
-] as const)("a lab of $home with $hosts hosts is of $owner", ({ home, hosts, owner }) => {
+] as const)("a lab created by $home with hosts=$hosts has the owner $owner", ({ home, hosts, owner }) => {
   expect(judgeOwner(lab, { home, hosts })).toBe(owner);
 });
 
 test.each([
   { home: "/elsewhere", hosts: "some", says: "belongs to the checkout /elsewhere" },
-  { home: undefined, hosts: "none", says: "exists and is not ours" },
-  { home: undefined, hosts: "some", says: "exists and is not ours" },
-] as const)("a lab of $home with $hosts hosts is refused", ({ home, hosts, says }) => {
+  { home: undefined, hosts: "none", says: "exists and does not belong to a lab" },
+  { home: undefined, hosts: "some", says: "exists and does not belong to a lab" },
+] as const)("a lab created by $home with hosts=$hosts is rejected", ({ home, hosts, says }) => {
   expect(() => judgeOwner(lab, { home, hosts })).toThrow(says);
 });

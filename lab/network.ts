@@ -9,7 +9,7 @@ interface NetworkInspection {
   readonly IPAM: { readonly Config?: readonly { readonly Subnet?: string }[] | null };
 }
 
-/** Finds the lab's own network or makes it on a subnet nothing here uses. Returns the subnet. */
+/** Finds the lab's network, or creates it on an unused subnet. Returns the subnet. */
 export async function ensureNetwork(lab: Lab): Promise<string> {
   const present = await inspect(lab);
   if (present && (await ownerOf(lab, present)) === "us") {
@@ -32,8 +32,8 @@ export async function ensureNetwork(lab: Lab): Promise<string> {
 }
 
 /**
- * Refuses to touch a lab that another checkout made (it has another key and another inventory) or a network of
- * that name that is no lab at all.
+ * Throws if the lab belongs to another checkout (which has a different key and inventory), or if an unrelated network
+ * has the lab's name.
  */
 export async function refuseForeign(lab: Lab): Promise<void> {
   const present = await inspect(lab);
@@ -59,9 +59,9 @@ async function ownerOf(lab: Lab, network: NetworkInspection): Promise<"us" | "no
 }
 
 /**
- * Whose a network of the lab's name is: what another checkout left without a host on it is nobody's any more.
- * @param found the checkout that made it, if a lab did, and whether the lab has hosts, running or not
- * @throws Error when it is somebody else's
+ * Determines the owner of the lab's network. Another checkout's network without hosts counts as abandoned.
+ * @param found the checkout that created the network, if any, and whether the lab has hosts, including stopped ones
+ * @throws Error if the network has another owner
  */
 export function judgeOwner(
   lab: Lab,
@@ -70,11 +70,11 @@ export function judgeOwner(
   if (found.home === root) return "us";
   if (found.home === undefined)
     throw new Error(
-      `a Docker network named ${lab.name} exists and is not ours. Set CONSORTIUM_LAB=<suffix> for another name`,
+      `a Docker network named ${lab.name} exists and does not belong to a lab. Set CONSORTIUM_LAB=<suffix> to use another name`,
     );
   if (found.hosts === "none") return "nobody";
   throw new Error(
-    `the lab ${lab.name} belongs to the checkout ${found.home}. Take it down there (npm run lab -- down), or set CONSORTIUM_LAB=<suffix> for a second lab`,
+    `the lab ${lab.name} belongs to the checkout ${found.home}. Remove it there (npm run lab -- down), or set CONSORTIUM_LAB=<suffix> for a second lab`,
   );
 }
 
@@ -87,7 +87,7 @@ async function takenNetworks(): Promise<string[]> {
   ];
 }
 
-/** Every network that this machine has a route to or an address on. */
+/** Lists the networks that this machine has a route to or an address on. */
 export async function routedNetworks(): Promise<string[]> {
   const routes = await attempt(["ip", "-4", "-o", "route", "show", "table", "all"]);
   const addresses = await attempt(["ip", "-4", "-o", "addr"]);

@@ -15,11 +15,11 @@ const plan = (wanted: string[], present: PresentHost[], promise?: string) =>
     ({ name, address, action }) => `${name} ${address} ${action}`,
   );
 
-test("an empty lab creates hosts from .11 on", () => {
+test("addresses in an empty lab start at .11", () => {
   expect(plan(["a", "b"], [])).toEqual(["a 10.231.0.11 create", "b 10.231.0.12 create"]);
 });
 
-test("running hosts stay, stopped ones start, those made from other inputs are replaced at their address", () => {
+test("running hosts are kept, stopped ones are started, and outdated ones are replaced in place", () => {
   const present = [
     host("a", "10.231.0.11"),
     host("b", "10.231.0.12", { running: false }),
@@ -32,14 +32,14 @@ test("running hosts stay, stopped ones start, those made from other inputs are r
   ]);
 });
 
-test("hosts that are not wanted are left alone and keep their addresses", () => {
+test("hosts that were not requested are unchanged and keep their addresses", () => {
   expect(plan(["new", "newer"], [host("old", "10.231.0.12")])).toEqual([
     "new 10.231.0.11 create",
     "newer 10.231.0.13 create",
   ]);
 });
 
-test("a host keeps its promise unless another is asked for", () => {
+test("a host keeps its simulated capacity unless a different one is requested", () => {
   const present = [host("a", "10.231.0.11", { promise: "cpus=8" })];
   expect(plan(["a"], present)).toEqual(["a 10.231.0.11 keep"]);
   expect(plan(["a"], present, "cpus=8")).toEqual(["a 10.231.0.11 keep"]);

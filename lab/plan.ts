@@ -1,19 +1,19 @@
 import { hostAddress } from "./subnet.js";
 
-/** A host container that exists now. */
+/** An existing host container. */
 export interface PresentHost {
   readonly name: string;
   readonly address: string;
   readonly running: boolean;
-  /** Checksum of what it was made from. */
+  /** Checksum of the inputs it was created from. */
   readonly spec: string;
-  /** Size of its own disk; undefined: it shares this machine's. */
+  /** Size of its dedicated disk; undefined if it shares this machine's. */
   readonly disk: string | undefined;
-  /** What it says it has beyond what there is, see promise.ts; empty: nothing. */
+  /** Simulated capacity (see `--promise`); empty if none. */
   readonly promise: string;
 }
 
-/** What `up` does with one host. */
+/** The action that `up` takes for one host. */
 export interface HostStep {
   readonly name: string;
   readonly address: string;
@@ -21,9 +21,9 @@ export interface HostStep {
 }
 
 /**
- * What brings the wanted hosts up: those that run from the same inputs stay, new ones take the lowest free address.
- * Hosts that are not wanted are left alone, their addresses are not given again. A host that promises something else than
- * `promise` is made again; undefined: each keeps its own.
+ * Plans the action for each requested host. Running hosts with unchanged inputs are kept, and new hosts get the lowest
+ * free address. Other hosts are unchanged and keep their addresses. If `promise` is set, hosts with a different
+ * simulated capacity are replaced.
  */
 export function planHosts(
   wanted: readonly string[],

@@ -5,12 +5,12 @@ test("a machine with every capability runs privileged hosts", () => {
   expect(privilegeArguments("CapEff:\t000001ffffffffff\n")).toEqual(["--privileged"]);
 });
 
-test("where CAP_SYS_RESOURCE is missing all others are named", () => {
+test("without CAP_SYS_RESOURCE, all other capabilities are added explicitly", () => {
   const given = privilegeArguments("Name:\tnode\nCapEff:\t000001fffeffffff\nCapBnd:\t000001fffeffffff\n");
   expect(given.slice(0, 2)).toEqual(["--cap-add=ALL", "--cap-drop=SYS_RESOURCE"]);
 });
 
-test("version 1 control groups are shared with the machine, version 2 are private", () => {
+test("cgroups are shared with the machine on v1 and private on v2", () => {
   expect(cgroupArguments(1)).toEqual(["--volume=/sys/fs/cgroup:/sys/fs/cgroup:rw"]);
   expect(cgroupArguments(2)).toEqual(["--cgroupns=private"]);
 });

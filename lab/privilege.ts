@@ -2,8 +2,8 @@
 const sysResource = 24n;
 
 /**
- * How a host container gets the rights of a machine. `--privileged` asks for every capability and fails where the
- * machine itself lacks one (CAP_SYS_RESOURCE is missing on some small VMs); then all others are named.
+ * Returns the Docker flags that give a host container full privileges. `--privileged` fails if this machine lacks a
+ * capability (some small VMs lack CAP_SYS_RESOURCE); in that case all other capabilities are added explicitly.
  */
 export function privilegeArguments(procStatus: string): string[] {
   const mask = /^CapEff:\s*([0-9a-f]+)$/m.exec(procStatus)?.[1];
@@ -18,7 +18,7 @@ export function privilegeArguments(procStatus: string): string[] {
   ];
 }
 
-/** Control groups: version 1 is shared with the machine, version 2 gets a private tree. */
+/** Returns the Docker cgroup flags: v1 is shared with the machine, v2 gets a private namespace. */
 export function cgroupArguments(version: 1 | 2): string[] {
   return version === 1 ? ["--volume=/sys/fs/cgroup:/sys/fs/cgroup:rw"] : ["--cgroupns=private"];
 }

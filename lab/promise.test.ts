@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 import { source } from "../ops/checkout.js";
 import { parsePromise, promiseEnvironment, promiseOf, promiseText } from "./promise.js";
 
-test("a promise is read, written in one order and handed to the host in KiB", () => {
+test("simulated capacity is parsed, formatted canonically and passed to the host in KiB", () => {
   const promised = parsePromise("disk=300GiB,cpus=8,memory=32768MiB");
   expect(promised).toEqual({ cpus: 8, memory: "32GiB", disk: "300GiB" });
   expect(promiseText(promised)).toBe("cpus=8,memory=32GiB,disk=300GiB");
@@ -18,19 +18,19 @@ test("a promise is read, written in one order and handed to the host in KiB", ()
   ]);
 });
 
-test("what is left out is not promised", () => {
+test("omitted values are not simulated", () => {
   expect(promiseText(parsePromise("cpus=8"))).toBe("cpus=8");
   expect(promiseEnvironment(promiseOf(""))).toEqual([]);
 });
 
 test.each(["", "cpus", "cpus=0", "cpus=8,cpus=9", "memory=32", "memory=32G", "disk=1KiB", "swap=1GiB"])(
-  "--promise %j is refused",
+  "--promise %j is rejected",
   (text) => {
     expect(() => parsePromise(text)).toThrow("--promise");
   },
 );
 
-/** Runs the host's script with its paths in a folder. */
+/** Runs promise.sh with its paths redirected to a temporary directory. */
 function host(real: string) {
   const folder = mkdtempSync(join(tmpdir(), "lab-promise-"));
   mkdirSync(join(folder, "bin"));
@@ -53,14 +53,14 @@ function host(real: string) {
 
 const header = "Filesystem 1024-blocks Used Available Capacity Mounted on\n";
 
-test("a host says the promised processors, memory and disk where programs look", () => {
+test("nproc, meminfo and df report the simulated capacity", () => {
   const { said, meminfo } = host(`${header}/dev/vda 100000 40000 60000 40% /\n`);
   expect(said("nproc")).toBe("8\n");
   expect(meminfo).toMatch(/^MemTotal: +33554432 kB$/m);
   expect(said("df", "-Pk", "/var/lib/docker")).toBe(`${header}/dev/vda 314572800 3145728 311427072 1% /\n`);
 });
 
-test("a disk that is nearly full says so, whatever is promised", () => {
+test("a nearly full disk reports its real usage", () => {
   const { said } = host(`${header}/dev/vda 100000 97000 3000 97% /\n`);
   expect(said("df", "-Pk", "/var/lib/docker")).toBe(`${header}/dev/vda 100000 97000 3000 97% /\n`);
 });

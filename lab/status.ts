@@ -3,20 +3,20 @@ import { inside, tryDocker } from "./docker.js";
 import { presentHosts } from "./hosts.js";
 import { containerOf, type Lab } from "./lab.js";
 
-/** One host as it is now. */
+/** The current state of a host. */
 export interface HostStatus {
   readonly name: string;
   readonly address: string;
-  /** What it says it has beyond what this machine gives it, e.g. `cpus=8,memory=32GiB`; empty: nothing. */
+  /** Simulated capacity, e.g. `cpus=8,memory=32GiB`; empty if none. */
   readonly promise: string;
   readonly state: "up" | "stopped" | "no engine";
   /** Containers inside it, running ones first. */
   readonly containers: readonly string[];
-  /** SSH logins its sshd accepted since the host was made. */
+  /** Number of SSH logins accepted since the host was created. */
   readonly acceptedLogins: number;
 }
 
-/** All hosts of the lab by address. Empty when there is no engine. */
+/** Returns the state of all hosts, ordered by address, or an empty list if no engine is running. */
 export async function status(lab: Lab): Promise<HostStatus[]> {
   if ((await tryDocker(["version"], { timeoutSeconds: 20 })).code !== 0) return [];
   const hosts = await presentHosts(lab);
@@ -43,7 +43,7 @@ export async function status(lab: Lab): Promise<HostStatus[]> {
   });
 }
 
-/** SSH logins a host's sshd accepted since the host was made: one per handshake. */
+/** Counts the SSH logins (one per handshake) that a host has accepted since it was created. */
 export async function acceptedLogins(lab: Lab, name: string): Promise<number> {
   const count = await inside(
     containerOf(lab, name),

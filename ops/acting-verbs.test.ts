@@ -7,7 +7,7 @@ import { manualStack } from "../topology/testing/stack.js";
 import { Servers } from "./testing/ensemble.js";
 import { callVerb } from "./testing.js";
 
-/* The verbs as they are called, on servers of ours behind a broker. Their orderers and peers tell no height. */
+/* Runs the CLI against fake servers behind an SSH broker. Their orderers and peers report no block height. */
 
 let folder = "";
 let file = "";
@@ -30,7 +30,7 @@ function call([verb = "", ...args]: readonly string[], stdout?: number) {
   return callVerb([verb, "--file", file, ...args], { CONSORTIUM_SSH_BROKER: broker.path }, "", stdout);
 }
 
-/** Calls a verb for a program; gives its exit status and the one document that it prints. */
+/** Runs a command with `--json`. Returns its exit status and the printed document. */
 async function ask(...args: string[]): Promise<{ readonly status: unknown; readonly document: unknown }> {
   const { ended, printed } = call([...args, "--json"]);
   const status = await ended;
@@ -53,24 +53,24 @@ const asleep = {
   heights: { "peer0.org1.example.com": { mychannel: 8 } },
 };
 
-describe("--json prints one document where nothing is done:", () => {
+describe("--json prints one document when nothing is changed:", () => {
   afterEach(() => expect(servers.told).toEqual([]));
 
-  test("hibernate --dry-run says what would be stopped", async () => {
+  test("hibernate --dry-run lists the services that it would stop", async () => {
     expect(await ask("hibernate", "--dry-run", "--force")).toEqual({
       status: 0,
       document: { stack: "dev", heights: {}, unread: ledgers, services: all(), stopped: [] },
     });
   }, 120_000);
 
-  test("hibernate that refuses says which heights it cannot read", async () => {
+  test("a refused hibernate lists the unreadable heights", async () => {
     expect(await ask("hibernate", "--yes")).toEqual({
       status: 1,
       document: { stack: "dev", heights: {}, unread: ledgers, services: all(), stopped: [] },
     });
   }, 120_000);
 
-  test("hibernate of a network that sleeps says since when, and the heights it had", async () => {
+  test("hibernate on a hibernated network reports the recorded time and heights", async () => {
     servers.record = JSON.stringify(asleep);
     for (const container of servers.containers.values()) container.status = "exited";
     expect(await ask("hibernate", "--yes")).toEqual({
@@ -86,7 +86,7 @@ describe("--json prints one document where nothing is done:", () => {
     });
   }, 120_000);
 
-  test("wake of a network that was not hibernated says so", async () => {
+  test("wake reports that the network is not hibernated", async () => {
     expect(await ask("wake")).toEqual({
       status: 1,
       document: {
@@ -94,14 +94,14 @@ describe("--json prints one document where nothing is done:", () => {
         started: [],
         heights: [],
         awake: false,
-        failed: expect.stringMatching(/^stack dev was not hibernated: no server holds a record\./),
+        failed: expect.stringMatching(/^stack dev is not hibernated: no server has a hibernation record\./),
       },
     });
   }, 120_000);
 
   const chaincode = "mycc-mychannel-bar.org5.example.com";
 
-  test("stop --dry-run, and stop of what does not run", async () => {
+  test("stop stops nothing with --dry-run or for a stopped service", async () => {
     servers.containers.set("kafka1", { status: "exited" });
     expect(
       await Promise.all([ask("stop", chaincode, "--dry-run"), ask("stop", "kafka1", "--yes")]),
@@ -111,7 +111,7 @@ describe("--json prints one document where nothing is done:", () => {
     ]);
   }, 120_000);
 
-  test("start --dry-run, and start of what runs", async () => {
+  test("start starts nothing with --dry-run or for a running service", async () => {
     servers.containers.set("kafka1", { status: "exited" });
     expect(await Promise.all([ask("start", "kafka1", "--dry-run"), ask("start", chaincode)])).toMatchObject([
       { status: 0, document: { stopped: ["kafka1"], started: [] } },
@@ -119,7 +119,7 @@ describe("--json prints one document where nothing is done:", () => {
     ]);
   }, 120_000);
 
-  test("restart --dry-run", async () => {
+  test("restart --dry-run restarts nothing", async () => {
     expect(await ask("restart", chaincode, "--dry-run")).toMatchObject({
       status: 0,
       document: { order: [{ service: chaincode }], restarted: [] },
@@ -127,13 +127,13 @@ describe("--json prints one document where nothing is done:", () => {
   }, 120_000);
 });
 
-test("hibernate --json says what it stopped, also where one could not be stopped", async () => {
+test("hibernate --json lists the stopped services even if one fails to stop", async () => {
   servers.refused.add("kafka2");
   const { status, document } = await ask("hibernate", "--force", "--yes");
   const { since, services, stopped, failed } = document as Record<string, unknown>;
   expect([status, services]).toEqual([1, all()]);
   expect(JSON.parse(servers.record ?? "")).toMatchObject({ network: "3f9a", since });
-  // Those of one wave end in any order.
+  // Services of one wave stop in any order.
   expect((stopped as { service: string }[]).map(({ service }) => service).sort()).toEqual(
     servers.told
       .map((line) => line.replace("stop ", ""))
@@ -143,7 +143,7 @@ test("hibernate --json says what it stopped, also where one could not be stopped
   expect(failed).toContain("engine is busy");
 }, 120_000);
 
-describe("an acting verb goes on to its end when its output", () => {
+describe("a mutating command runs to completion when its output", () => {
   const chaincodes = [
     "stop mycc-mychannel-bar.org5.example.com",
     "stop mycc-mychannel-foo27.org5.example.com",
@@ -158,7 +158,7 @@ describe("an acting verb goes on to its end when its output", () => {
   });
 
   test.each(["stdout", "stderr"] as const)(
-    "has no reader any more (%s), and that is no failure",
+    "is closed (%s), and exits with 0",
     async (stream) => {
       const { child, ended } = call(["stop", "role:chaincode", "--yes"]);
       child[stream]?.destroy();
@@ -167,7 +167,7 @@ describe("an acting verb goes on to its end when its output", () => {
     120_000,
   );
 
-  test("cannot be written, and that is one", async () => {
+  test("cannot be written, and exits with 2", async () => {
     const full = openSync("/dev/full", "w");
     const { ended, printed } = call(["stop", "role:chaincode", "--yes"], full);
     closeSync(full);

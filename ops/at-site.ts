@@ -6,9 +6,9 @@ import { planOf, type StackPlace } from "./place.js";
 import type { Site } from "./site.js";
 
 /**
- * Runs `work` on a stack's servers, with connections that are closed afterwards. Does not run a Pulumi program. If
- * members require a client certificate, it is read from the stack's outputs.
- * @throws ConfigurationError for a bad stack file, UsageError when the outputs are needed and cannot be read.
+ * Runs `work` with connections to a stack's servers, then closes them. Does not run a Pulumi program. Client
+ * certificates, if members require them, are read from the stack outputs.
+ * @throws ConfigurationError for an invalid stack file, UsageError when required outputs cannot be read.
  */
 export async function atSite<T>(place: StackPlace, work: (site: Site) => Promise<T>): Promise<T> {
   const plan = await planOf(place);

@@ -17,7 +17,7 @@ import { exportState, importState, type StackPlace } from "./place.js";
 import { awaitsRenewal, lackingOf, type Replacement } from "./replacement.js";
 import { type Site, watched } from "./site.js";
 
-/** Prepares the run in which the member begins anew. Each part may be repeated after an interruption. Needs the lease. */
+/** Prepares the update that rebuilds a member. Safe to repeat after an interruption. Requires the lease. */
 export async function beginAnew(
   service: PlannedService,
   planned: PlannedQuorum,
@@ -40,10 +40,10 @@ export async function beginAnew(
       : Object.keys(heightsOfOthers(health, service.name));
     for (const kind of kindVerbs)
       await kind.letGo?.({ service, quorum: planned, ledgers, plan: site.plan, reach: site.reach, place });
-    say(`${service.name} gets new keys in the next run\n`);
+    say(`${service.name} gets new keys in the next update\n`);
     await importState(place, withNewKeys(await exportState(place), service.name));
   }
-  say(`its lost data is accepted on ${service.server}\n`);
+  say(`recording the accepted data loss on ${service.server}\n`);
   if (hasCluster(site.plan)) return emptyMember(site.plan, service.server, way);
   const server = asHost(serverOf(site.plan, service));
   const link = await site.links.to(server);
@@ -53,19 +53,19 @@ export async function beginAnew(
   outputOf(server.name, `accepting the loss of ${service.name}'s data`, result);
 }
 
-/** Waits until the member is in sync and has what it had before. @throws Error with what it lacks */
+/** Waits until the member is in sync and has rejoined all its ledgers. @throws Error with the unmet conditions */
 export async function untilBack(service: PlannedService, planned: PlannedQuorum, site: Site): Promise<void> {
   const quorum = { ...watched(planned, site), deadlineSeconds: 60 };
   await waitForQuorum(
     {
-      title: `${service.name} is not back`,
-      goal: `${service.name} is back`,
+      title: `${service.name} is not ready`,
+      goal: `${service.name} is ready`,
       quorum,
       judge: (health) => [
         ...notInSync(quorum, service.name, health, {}),
         ...lackingOf(quorum, health, service.name).map((ledger) => ({
           member: service.name,
-          condition: `does not take part in ${health.rules.ledger ?? ""}${ledger}`,
+          condition: `has not joined ${health.rules.ledger ?? ""}${ledger}`,
         })),
       ],
       again: `./consortium replace ${service.name} --stack ${site.plan.stack} --with-data`,

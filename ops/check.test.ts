@@ -10,7 +10,7 @@ test.each([
   { rows: [good], status: 0 },
   { rows: [good, odd], status: 0 },
   { rows: [good, odd, bad], status: 1 },
-])("passes and warnings end well, a failure does not: $status", ({ rows, status }) => {
+])("only a failed check causes exit status 1: $status", ({ rows, status }) => {
   expect(
     statusOf([
       { server: "k1", rows: [good] },
@@ -19,7 +19,7 @@ test.each([
   ).toBe(status);
 });
 
-test("people see every check of every server, the worst first, and how many there are", () => {
+test("the text report lists every check per server, worst first, with totals", () => {
   const text = preflightText("prod", [
     { server: "k1", rows: [good, bad] },
     { server: "k2", rows: [good, odd] },
@@ -34,7 +34,7 @@ stack prod, 2 servers: 2 passed, 1 warning, 1 failed
 `);
 });
 
-test("programs get the result of all, of each server, and every row with its subject", () => {
+test("the JSON report has the overall result, each server's result and every row with its subject", () => {
   const json: unknown = JSON.parse(
     jsonOf("prod", undefined, [
       { server: "k1", rows: [bad] },
@@ -77,7 +77,7 @@ test("programs get the result of all, of each server, and every row with its sub
   });
 });
 
-describe("which stack is meant", () => {
+describe("the stack name defaults to the one in the file name", () => {
   test.each([
     { options: { file: "stacks/Pulumi.prod.yaml" }, stack: "prod" },
     { options: { file: "stacks/Pulumi.prod.yaml", stack: "other" }, stack: "other" },
@@ -95,6 +95,6 @@ test.each([
     answer: false,
   },
   { stderr: "error: could not list bucket: permission denied", answer: false },
-])("a stack that was not made yet is no failure of the state: $stderr: $answer", ({ stderr, answer }) => {
+])("a missing stack is distinguished from a backend error: $stderr: $answer", ({ stderr, answer }) => {
   expect(isNoStack(stderr)).toBe(answer);
 });

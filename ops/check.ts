@@ -21,11 +21,10 @@ import { type Paint, paintFor, plain, type Style, table } from "./table.js";
 import { type ExitStatus, type Finish, UsageError, type Verb } from "./verb.js";
 
 const details = `
-Asks the servers of the services (by default all servers of the stack) what pulumi up asks them before it changes any:
-login, system, sizes, clock, Docker, and whether ports, names and data are free or this network's own. It changes
-nothing, and it can be asked before the first up as well as of a network that runs. What is wrong comes first for each
-server, with the remedy. docs/reference/checks.md says what each check means. A cluster is asked
-for its version, namespace, rights, nodes, storage and quota.
+Runs the preflight checks of pulumi up on the servers of the selected services (default: all): login, operating
+system, capacity, clock, Docker, and conflicts over ports, names and data. On a cluster it checks the version,
+namespace, RBAC, nodes, storage and quota. Works before and after the first deployment and changes nothing.
+Failures are listed first, each with a remedy. All checks are described in docs/reference/checks.md.
 ${selectionHelp}
 
 Examples:
@@ -33,9 +32,9 @@ Examples:
   ./consortium check --file Pulumi.prod.yaml 'server:k*'
   ./consortium check --stack prod --json | jq '.servers[].rows[] | select(.verdict != "pass")'
 
-Exit status: 0 all passed, maybe with warnings; 1 a check failed, or the stack file has errors; 2 it could not be asked.`;
+Exit status: 0 passed, possibly with warnings; 1 a check failed or the stack file has errors; 2 the checks could not run.`;
 
-/** Options of the verb as commander gives them. */
+/** Parsed command-line options. */
 interface CheckOptions {
   readonly stack?: string;
   readonly file?: string;
@@ -46,19 +45,19 @@ export const check: Verb = {
   register(program: Command, finish: Finish): void {
     program
       .command("check")
-      .summary("ask the servers whether they are fit, before or after up")
-      .description("Ask the servers what pulumi up asks them before it changes any; nothing is changed.")
+      .summary("Run preflight checks")
+      .description("Run the preflight checks of pulumi up without changing anything.")
       .argument(...servicesArgument)
-      .option("--stack <name>", "the stack to check (default: the file's, else the selected one)")
-      .option("--file <file>", "its stack file (default: Pulumi.<stack>.yaml)")
-      .option("--json", "the report as JSON {stack, network, result, servers}")
+      .option("--stack <name>", "stack name (default: from the file name, else the selected stack)")
+      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
+      .option("--json", "print the report as JSON {stack, network, result, servers}")
       .addHelpText("after", details)
       .action(async (patterns: string[], options: CheckOptions) => {
         const place = await placeOf(withStackOfFile(options));
         const { plan, settings } = await stackOf(place);
         const chosen = new Set(selectServices(plan, patterns).map(({ server }) => server));
         const network = await networkIn(place);
-        // Loaded on demand, so that other verbs do not load SSH.
+        // Loaded on demand, so that other commands do not load SSH.
         const { runPreflight } = await import("../steps/preflight/run.js");
         const { preflightSpec } = await import("../steps/preflight/specs.js");
         const reports = hasCluster(plan)
@@ -85,8 +84,8 @@ export function withStackOfFile(options: CheckOptions): CheckOptions {
 }
 
 /**
- * Id of the network in the stack's state; undefined before the first `up`, and before the stack exists.
- * @throws UsageError when the state cannot be read: without it, the owner of containers and volumes would be a guess
+ * Reads the network ID from the state. Returns undefined before the first `up` or if the stack does not exist.
+ * @throws UsageError when the state cannot be read, because ownership of containers and volumes is then unknown
  */
 async function networkIn({ stack, folder }: StackPlace): Promise<string | undefined> {
   const { code, stdout, stderr } = await attemptPulumi(["stack", "export", "--non-interactive"], {
@@ -97,23 +96,23 @@ async function networkIn({ stack, folder }: StackPlace): Promise<string | undefi
   if (code === 0) return networkOf(JSON.parse(stdout) as StateExport);
   if (isNoStack(stderr)) return undefined;
   throw new UsageError(
-    `the state of stack ${stack} cannot be read, and it says which containers and volumes are ours\n${lastLines(stderr, 5)}`,
+    `cannot read the state of stack ${stack}, which identifies its containers and volumes\n${lastLines(stderr, 5)}`,
   );
 }
 
-/** Whether the CLI says that there is no such stack. That is an answer: nothing was created yet. */
+/** Checks whether Pulumi reports that the stack does not exist, which means that nothing is deployed yet. */
 export function isNoStack(stderr: string): boolean {
   return /no stack named|stack .* (not found|does not exist)/i.test(stderr);
 }
 
-/** Exit status by the worst row. A warning is not a failure. */
+/** Returns the exit status for the worst result. A warning is not a failure. */
 export function statusOf(reports: readonly PreflightReport[]): ExitStatus {
   return worst(reports) === "fail" ? 1 : 0;
 }
 
 const styles: Readonly<Record<Verdict, Style>> = { pass: "good", warn: "warn", fail: "bad" };
 
-/** The report for people. */
+/** Formats the report as text. */
 export function preflightText(
   stack: string,
   reports: readonly PreflightReport[],
@@ -130,7 +129,7 @@ export function preflightText(
   );
 }
 
-/** The report for programs. */
+/** Formats the report as JSON. */
 export function jsonOf(
   stack: string,
   network: string | undefined,

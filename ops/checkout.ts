@@ -7,12 +7,12 @@ export const root: string = dirname(dirname(fileURLToPath(import.meta.url)));
 /** Generated files that may be deleted; never committed. */
 export const cache: string = join(root, ".cache");
 
-/** A path under `.cache/`. */
+/** Returns a path under `.cache/`. */
 export function cached(...parts: string[]): string {
   return join(cache, ...parts);
 }
 
-/** A path of the checkout. */
+/** Returns a path in the checkout. */
 export function source(...parts: string[]): string {
   return join(root, ...parts);
 }

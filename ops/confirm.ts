@@ -1,13 +1,13 @@
 import { dialogue } from "./dialogue.js";
 
 /**
- * Asks on the terminal and returns whether the answer was the expected word. Without a terminal the answer is no, and a
- * message says how to go on without one.
+ * Prompts on the terminal and returns whether the user typed the expected word. Without a terminal it returns false and
+ * suggests `--yes`.
  */
 export async function confirm(question: string, expected: string): Promise<boolean> {
   if (!process.stdin.isTTY) {
     process.stderr.write(
-      "consortium: there is no terminal to ask on; nothing was changed. Pass --yes to go on\n",
+      "consortium: cannot prompt without a terminal; nothing was changed. Pass --yes to continue\n",
     );
     return false;
   }

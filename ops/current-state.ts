@@ -7,8 +7,8 @@ import { networkOf, type StateExport } from "./state.js";
 import { UsageError } from "./verb.js";
 
 /**
- * The stack's state, for commands that change something based on it.
- * @throws StaleStateError if the network was updated from a newer one; UsageError if that cannot be checked
+ * Exports the stack's state and checks that it is current. Used by commands that make changes based on it.
+ * @throws StaleStateError if the network was updated from a newer state; UsageError if that cannot be checked
  */
 export async function currentState(place: StackPlace, plan: Plan): Promise<StateExport> {
   const state = await exportState(place);
@@ -21,7 +21,7 @@ export async function currentState(place: StackPlace, plan: Plan): Promise<State
 }
 
 /**
- * For commands that report differences from the state. Unreachable servers are left to their own report.
+ * Rejects a stale state in commands that report drift. Unreachable servers are ignored: the command reports them.
  * @throws UsageError if the state is stale, because every remedy would then undo a newer update
  */
 export async function refuseStaleComparison(plan: Plan, state: StateExport): Promise<void> {
@@ -32,7 +32,7 @@ export async function refuseStaleComparison(plan: Plan, state: StateExport): Pro
     });
 }
 
-/** Deletes the network's revision, so that this state counts as current. @throws Error unless every server answers */
+/** Deletes the network's revision, so that this state counts as current. @throws Error if a server is unreachable */
 export async function acceptStaleState(plan: Plan, state: StateExport): Promise<void> {
   const spec = revisionSpec(plan, state);
   if (!spec) return;

@@ -2,7 +2,7 @@ import { PassThrough } from "node:stream";
 import { expect, test } from "vitest";
 import { dialogue } from "./dialogue.js";
 
-test("a question sends a terminal its text, and no control sequence", async () => {
+test("a prompt writes its text without control sequences", async () => {
   const [input, output] = [new PassThrough(), Object.assign(new PassThrough(), { isTTY: true })];
   const lines = dialogue(input, output);
   const answer = lines.question("Servers: ");

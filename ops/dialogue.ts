@@ -1,8 +1,8 @@
 import { createInterface, type Interface } from "node:readline/promises";
 
 /**
- * Questions on this terminal, by default on standard error. The terminal itself edits the line: what readline would send it
- * for that is shown like any other text, and not obeyed.
+ * Creates a prompt interface, by default on stderr. Line editing is left to the terminal, because readline's control
+ * sequences would be escaped like all other output.
  */
 export function dialogue(
   input: NodeJS.ReadableStream = process.stdin,

@@ -46,7 +46,7 @@ interface ContainerInputs {
   readonly restart?: string;
 }
 
-/** The inputs that each compared setting is made of: where one of them is secret, the setting is. */
+/** The inputs from which each compared setting is derived. A setting is secret if any of its inputs is. */
 const madeOf: Readonly<Record<keyof ContainerSettings, readonly (keyof ContainerInputs)[]>> = {
   image: ["image"],
   spec: ["labels"],
@@ -66,14 +66,14 @@ const madeOf: Readonly<Record<keyof ContainerSettings, readonly (keyof Container
   restart: ["restart"],
 };
 
-/** The settings that hold a secret, by the marks of the state. */
+/** Returns the settings that the state marks as secret. */
 function secretSettings(inputs: StateResource["inputs"] = {}): Pick<DesiredContainer, "secret"> {
   const all = Object.keys(madeOf) as (keyof ContainerSettings)[];
   const secret = all.filter((setting) => madeOf[setting].some((input) => holdsSecret(inputs[input])));
   return secret.length === 0 ? {} : { secret };
 }
 
-/** A container as its inputs in a state describe it, with its secrets in plain text and marked. */
+/** Builds the desired container from its inputs in the state. Secrets are in plain text and flagged. */
 export function containerByState(server: string, { id, inputs }: StateResource): DesiredContainer {
   const { uploads, ...rest } = inputs ?? {};
   const {
@@ -156,7 +156,7 @@ function bindsOf(volumes: NonNullable<ContainerInputs["volumes"]>): Pick<Contain
 }
 
 function filesOf(uploads: ContainerInputs["uploads"], role: string): Record<string, string> {
-  // A state may hold roles that a later release does not know.
+  // The state may contain roles that this release no longer supports.
   const rewrites = knownRoles.has(role) ? traitsOf(role).rewrites : undefined;
   const compared = (uploads ?? []).filter(({ file }) => !rewrites?.includes(file));
   return Object.fromEntries(

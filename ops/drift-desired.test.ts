@@ -59,7 +59,7 @@ function step(name: string, kind: string, spec: object): StateResource {
 
 const stateOf = (...resources: StateResource[]): StateExport => ({ deployment: { resources } });
 
-test("a container is wanted as its inputs say, on the server of its provider, with its files by hash", () => {
+test("a desired container has its inputs' settings, its provider's server and its file hashes", () => {
   const uploads = secretOf([
     { file: "/etc/key", content: "PEM" },
     { file: "/etc/block", contentBase64: "UEVN" },
@@ -108,7 +108,7 @@ test("a container is wanted as its inputs say, on the server of its provider, wi
 test.each([
   { title: "all variables", envs: secretOf(["A=1"]) },
   { title: "one variable", envs: [secretOf("A=1")] },
-])("that $title of a container are secret is known with their values", ({ envs }) => {
+])("the environment is flagged secret and keeps its values with $title secret", ({ envs }) => {
   const one = container([]);
   const state = stateOf({ ...one, inputs: { ...one.inputs, envs, command: secretOf(["-p", "x"]) } });
   expect(desiredByState("prod", state).containers[0]).toMatchObject({
@@ -117,7 +117,7 @@ test.each([
   });
 });
 
-test("what a container may do on its server is wanted as its own inputs say", () => {
+test("a container's desired privileges come from its inputs", () => {
   const one = container([]);
   const free = {
     entrypoints: ["/bin/sh"],
@@ -146,7 +146,7 @@ test("what a container may do on its server is wanted as its own inputs say", ()
 test("files whose contents stay encrypted are not compared", () =>
   expect(desiredByState("prod", stateOf(container(encrypted))).containers[0]?.files).toEqual({}));
 
-test("the file that CouchDB rewrites at its start is not compared", () => {
+test("the file that CouchDB rewrites on startup is not compared", () => {
   const uploads = [
     { file: "/opt/couchdb/etc/local.d/10-consortium.ini", content: "PEM" },
     { file: "/opt/couchdb/etc/local.d/docker.ini", content: "PEM" },
@@ -155,11 +155,11 @@ test("the file that CouchDB rewrites at its start is not compared", () => {
   expect(Object.keys(files ?? {})).toEqual(["/opt/couchdb/etc/local.d/10-consortium.ini"]);
 });
 
-test.each([{ pendingReplacement: true }, { delete: true }])("what %o is not wanted", (half) =>
+test.each([{ pendingReplacement: true }, { delete: true }])("a resource with %o is not desired", (half) =>
   expect(desiredByState("prod", stateOf({ ...container([]), ...half })).containers).toEqual([]),
 );
 
-test("images, volumes and prepared servers are wanted with what the state knows of them", () => {
+test("desired images, volumes and hosts come from the state", () => {
   const desired = desiredByState(
     "prod",
     stateOf(
@@ -193,7 +193,7 @@ test("images, volumes and prepared servers are wanted with what the state knows 
   expect(desired.hosts).toEqual([{ server: "k1", script: hash, formed: ["kafka"] }]);
 });
 
-test("a container in a Docker network is wanted with it, its published ports and its binds", () => {
+test("a desired container includes its Docker network, published ports and bind mounts", () => {
   const mysql = container([]);
   const bridged = {
     ...mysql,
@@ -228,7 +228,7 @@ test("a container in a Docker network is wanted with it, its published ports and
 test.each([
   { ordering: "Kafka", made: "mychannel-channel", kind: "channel", again: { madeBy: "mychannel-channel" } },
   { ordering: "Raft", made: "mychannel-config", kind: "configure-channel", again: {} },
-])("channels are wanted as the steps made them, on $ordering", ({ made, kind, again }) => {
+])("desired channels come from the step specs on $ordering", ({ made, kind, again }) => {
   const place = { organization: { name: "Org1", mspId: "Org1MSP" }, server: { name: "p1" } };
   const chaincode = {
     name: "mycc",

@@ -5,8 +5,8 @@ import { revealed } from "./revealed.js";
 import { nameIn, networkOf, type StateExport, type StateResource, serverOf, stepsOf } from "./state.js";
 
 /**
- * The desired servers, from the state: every container, image and volume that the engine created, and how each server
- * was prepared. If the export does not show secrets in plain text, files with keys are not compared.
+ * Builds the desired server state from the Pulumi state: containers, images, volumes and host preparation. Files that
+ * contain keys are compared only if the export has secrets in plain text.
  */
 export function desiredByState(stack: string, state: StateExport): Desired {
   const resources = (state.deployment?.resources ?? []).filter(
@@ -54,7 +54,7 @@ function bridgeOf({ name, ipamConfigs = [] }: BridgeInputs) {
   return { name, subnet: ipamConfigs[0]?.subnet ?? "" };
 }
 
-/** Each prepared server, with the hash that its script writes to the stamp, and the quorums that were formed on it. */
+/** Returns each prepared server with the checksum of its preparation script and its bootstrapped quorums. */
 function hostsOf(resources: readonly StateResource[], state: StateExport): DesiredHost[] {
   const formed = stepsOf(state)
     .filter(({ step }) => step === "formed")

@@ -6,19 +6,19 @@ import { dial } from "../hosts/ssh/index.js";
 import { parseProbe, probeScript } from "../steps/drift/probe.js";
 import type { ActualServer, Desired } from "../topology/drift/types.js";
 
-/** Something that could not be asked, and why. */
+/** A failed query and its cause. */
 export interface NotAsked {
   readonly what: string;
   readonly reason: string;
 }
 
-/** The facts from the servers, and the servers that could not be asked. */
+/** The observed state of the servers, and the servers that could not be queried. */
 export interface SeenFleet {
   readonly seen: Readonly<Record<string, ActualServer>>;
   readonly notAsked: readonly NotAsked[];
 }
 
-/** Reads all servers at the same time, with one script each. A server that does not answer does not stop the others. */
+/** Inspects all servers in parallel, with one script each. An unreachable server does not affect the others. */
 export async function seeServers(desired: Desired, servers: readonly FleetServer[]): Promise<SeenFleet> {
   const seen: Record<string, ActualServer> = {};
   const notAsked: NotAsked[] = [];
@@ -47,7 +47,7 @@ async function seeServer(desired: Desired, { name, ssh }: FleetServer): Promise<
   }
 }
 
-/** A failure in one line. */
+/** Returns the first line of an error message. */
 export function reasonOf(error: unknown): string {
   const [first = ""] = messageOf(error).split("\n");
   return first;

@@ -22,42 +22,41 @@ import { type Paint, paintFor, plain, table } from "./table.js";
 import { type ExitStatus, type Finish, UsageError, type Verb } from "./verb.js";
 
 const details = `
-Compares what the last pulumi up made with what is on the servers now and changes nothing:
+Compares the deployed resources with the state of the last pulumi up. Changes nothing.
 
-  containers     missing, stopped, made by hand, limits, privileges or restart policy changed, unknown to the state
-  files          those that were uploaded into the containers, by their hashes; contents stay on the servers
-  images         missing, or another one under the reference
-  volumes        missing, or of another network
-  bridges        Docker networks: missing, of another subnet, unknown to the state
-  hosts          the claim, the preparing script's stamp and the files it wrote, held packages, formed stamps
-  objects        on a cluster, in place of the above: missing, changed, stopped, unknown to the state
-  channels       of a Fabric network: organisations, anchor peers, joined peers, chaincodes installed and committed
-  certificates   those that are overdue for renewal: by default, that expire within 30 days
+  containers     missing, stopped, recreated manually, not in the state; changed limits, privileges or restart policy
+  files          uploaded files, compared by hash; their contents never leave the server
+  images         missing, or the reference points to a different image
+  volumes        missing, or owned by another network
+  bridges        Docker networks: missing, different subnet, not in the state
+  hosts          ownership claim, preparation marker and files, held packages, bootstrap markers
+  objects        on a cluster, instead of the above: missing, changed, stopped, not in the state
+  channels       organisations, anchor peers, joined peers, installed and committed chaincodes
+  certificates   overdue for renewal (default: expiring within 30 days)
 
-What should be there is taken from the stack's state; changes of the stack file that were not applied yet are no drift:
-pulumi preview shows them. Where no state can be read the stack file alone is compared: containers, public files and
-volumes; images, keys, channels and certificates are then not shown, and it is said why.
+Unapplied changes to the stack file are not drift; use pulumi preview to see them. If the state cannot be read, only
+containers, public files and volumes are compared, against the stack file. The report lists what was skipped and why.
 
 Examples:
   ./consortium drift --stack prod
   ./consortium drift --stack prod --json | jq -r '.drift[] | [.server, .kind, .name] | @tsv'
 
-Exit status: 0 no drift, 1 drift, 2 the state is stale, or something could not be asked (what could be asked is shown).`;
+Exit status: 0 no drift, 1 drift, 2 the state is stale or a query failed (partial results are shown).`;
 
-/** Options of the verb as commander gives them. */
+/** Parsed command-line options. */
 interface DriftOptions {
   readonly stack?: string;
   readonly file?: string;
   readonly json?: true;
 }
 
-/** What was compared and found. */
+/** The result of drift detection. */
 export interface DriftReport {
   readonly stack: string;
   readonly network: string | null;
   readonly drift: readonly Drift[];
   readonly notAsked: readonly NotAsked[];
-  /** What was left out and why; empty when everything was compared. */
+  /** Skipped comparisons, each with its reason. */
   readonly notShown: readonly string[];
 }
 
@@ -65,11 +64,11 @@ export const drift: Verb = {
   register(program: Command, finish: Finish): void {
     program
       .command("drift")
-      .summary("compare the servers with what was applied")
-      .description("Compare the servers and channels with what the last pulumi up made. Changes nothing.")
-      .option("--stack <name>", "the stack (default: the selected one)")
-      .option("--file <file>", "its stack file (default: Pulumi.<stack>.yaml)")
-      .option("--json", "the report as JSON {stack, network, drift, notAsked, notShown}")
+      .summary("Detect drift from the last update")
+      .description("Detect drift between the deployed resources and the last pulumi up.")
+      .option("--stack <name>", "stack name (default: the selected stack)")
+      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
+      .option("--json", "print the report as JSON {stack, network, drift, notAsked, notShown}")
       .addHelpText("after", details)
       .action(async (options: DriftOptions) => {
         const report = await compare(await placeOf(options));
@@ -84,7 +83,7 @@ export const drift: Verb = {
 async function compare(place: StackPlace): Promise<DriftReport> {
   const plan = await planOf(place);
   const { state, missing } = await clearState(place);
-  if (plan.cluster && !state) throw new UsageError(`a cluster is compared with the state, and ${missing}`);
+  if (plan.cluster && !state) throw new UsageError(`drift detection on a cluster requires the state, but ${missing}`);
   if (state) await refuseStaleComparison(plan, state);
   const ground = await (hasCluster(plan) && state ? clusterDrift(plan, state) : onServers(plan, state));
   const outputs = state ? outputsOf(state) : {};
@@ -129,7 +128,7 @@ async function onServers(plan: Plan, state: StateExport | undefined): Promise<Gr
     .filter((name) => !known.has(name))
     .map((name) => ({
       what: `server ${name}`,
-      reason: `the stack file no longer names it; pulumi up takes it down, ./consortium forget ${name} when it is gone`,
+      reason: `no longer in the stack file; run pulumi up to remove it, or ./consortium forget ${name} if it is permanently lost`,
     }));
   return {
     drift: serverDrift(desired, seen),
@@ -141,11 +140,11 @@ async function onServers(plan: Plan, state: StateExport | undefined): Promise<Gr
   };
 }
 
-/** Why stopped containers are no drift. */
+/** Returns the reasons why stopped containers are not reported as drift. */
 function stoppedOnPurpose(seen: ActualServers): string[] {
   const reasons = {
     hibernated: "the network is hibernated; ./consortium wake",
-    migrating: "a migration is under way; ./consortium status names the command that goes on",
+    migrating: "a migration is in progress; ./consortium status shows the command that resumes it",
   };
   return (["hibernated", "migrating"] as const).flatMap((power) => {
     const servers = Object.keys(seen).filter((name) => seen[name]?.power === power);
@@ -155,13 +154,13 @@ function stoppedOnPurpose(seen: ActualServers): string[] {
   });
 }
 
-/** Every server that should have something. */
+/** Returns the servers that have desired resources. */
 function serversOf({ containers, images, volumes, hosts }: Desired): string[] {
   const names = [...containers, ...images, ...volumes, ...hosts].map(({ server }) => server);
   return [...new Set(names)].sort(byName);
 }
 
-/** The state with its secrets in plain text, in memory only; or the reason why it cannot be read. */
+/** Exports the state with secrets in plain text, in memory only. Returns the reason if it cannot be read. */
 async function clearState({ stack, folder }: StackPlace): Promise<{ state?: StateExport; missing?: string }> {
   const { code, stdout, stderr } = await attemptPulumi(
     ["stack", "export", "--show-secrets", "--non-interactive"],
@@ -185,12 +184,12 @@ function outputsOf({ deployment }: StateExport): Outputs {
   return (revealed(stack?.outputs) ?? {}) as Outputs;
 }
 
-/** An incomplete answer counts as no answer, whatever was found. */
+/** Returns the exit status. An incomplete report gives 2, whether or not drift was found. */
 export function statusOf({ drift: found, notAsked }: DriftReport): ExitStatus {
   return notAsked.length > 0 ? 2 : found.length > 0 ? 1 : 0;
 }
 
-/** The report for people. */
+/** Formats the report as text. */
 export function driftText(
   { stack, drift: found, notAsked, notShown }: DriftReport,
   paint: Paint = plain,
@@ -204,9 +203,9 @@ export function driftText(
     ...(rows.length > 0
       ? table([["SERVER", "KIND", "NAME", "EXPECTED", "FOUND", "REMEDY"], ...rows], { paint })
       : []),
-    ...notAsked.map(({ what, reason }) => shown(`${what} could not be asked: ${reason}`)),
+    ...notAsked.map(({ what, reason }) => shown(`${what} could not be queried: ${reason}`)),
     ...notShown.map((line) => shown(`not shown: ${line}`)),
-    `stack ${stack}: ${found.length === 0 ? "no drift" : `${found.length} ${found.length === 1 ? "difference" : "differences"}`}${notAsked.length > 0 ? " where it could be asked" : ""}`,
+    `stack ${stack}: ${found.length === 0 ? "no drift" : `${found.length} ${found.length === 1 ? "difference" : "differences"}`}${notAsked.length > 0 ? " (incomplete)" : ""}`,
     "",
   ].join("\n");
 }

@@ -5,7 +5,7 @@ const units = [
   ["s", 1],
 ] as const;
 
-/** Seconds in their two largest units: `3d 4h`, `2h 5m`, `42s`. */
+/** Formats seconds in the two largest units: `3d 4h`, `2h 5m`, `42s`. */
 export function formatDuration(seconds: number): string {
   const at = units.findIndex(([, size]) => seconds >= size);
   const [first, second] = units.slice(at < 0 ? -1 : at);

@@ -5,10 +5,9 @@ import { root } from "./checkout.js";
 import { UsageError, type Verb } from "./verb.js";
 
 const details = `
-Prints the lines that make a POSIX shell use what the set-up and the lab made: the Pulumi CLI and its state under
-.cache/, and an ssh agent with the lab's key (started when none runs); where the lab has a cluster, its KUBECONFIG.
-For looking around after npm run demo, whose
-stack is the selected one; a real network's operator has a backend and an agent of their own.
+Prints POSIX shell commands that select the Pulumi CLI and state under .cache/, an SSH agent with the lab's key (started
+if necessary) and, if the lab has a cluster, its KUBECONFIG. Use it to explore the stack after npm run demo. For a real
+network, use your own backend and SSH agent.
 
 Examples:
   eval "$(./consortium env)"
@@ -21,11 +20,11 @@ export const env: Verb = {
   register(program: Command): void {
     program
       .command("env")
-      .summary("print the lab's environment for a shell")
-      .description("Print the environment of this machine's lab for a shell.")
+      .summary("Print shell environment variables for the lab")
+      .description("Print shell environment variables for the local lab.")
       .addHelpText("after", details)
       .action(async () => {
-        // The lab is not part of the product, so its own program prints its variables.
+        // The lab is not part of the product, so its own CLI prints its variables.
         const lab = [process.execPath, "--import", "tsx", join(root, "lab", "main.ts"), "env"] as const;
         const { code, stdout, stderr } = await attempt(lab, { cwd: root });
         if (code !== 0) throw new UsageError(stderr.trim());

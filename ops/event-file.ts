@@ -3,35 +3,35 @@ import { dirname, join } from "node:path";
 import type { StackPlace } from "./place.js";
 import { UsageError } from "./verb.js";
 
-/** A recorded argument of a verb. Never a secret: the file is kept, and `./consortium events` shows it. */
+/** The recorded arguments of a command. Must not contain secrets: they are stored, and `events` prints them. */
 export type EventArguments = Readonly<Record<string, string | number | boolean | readonly string[]>>;
 
-/** One line of the audit file: what was run, by whom and when. */
+/** One entry of the audit log. */
 export interface OperationEvent {
-  /** When it began, ISO 8601 in UTC. */
+  /** Start time, ISO 8601 in UTC. */
   readonly time: string;
   /** Login name; under sudo the name of the user who called sudo. */
   readonly user: string;
-  /** The machine it was run on. */
+  /** The machine on which the command ran. */
   readonly host: string;
-  /** The stack's own name. */
+  /** Stack name without organisation and project. */
   readonly stack: string;
   readonly verb: string;
   readonly arguments: EventArguments;
   /** `done`, `exit status <n>`, `failed: <first line>`, or `interrupted by <signal>`. */
   readonly result: string;
-  /** How long it took. */
+  /** Duration. */
   readonly seconds: number;
 }
 
-/** The audit file of a stack: `.consortium/events.jsonl` beside its stack file. */
+/** Returns the path of the audit log: `.consortium/events.jsonl` next to the stack file. */
 export function eventFile({ file }: Pick<StackPlace, "file">): string {
   return join(dirname(file), ".consortium", "events.jsonl");
 }
 
 /**
- * Checks that events can be written, before anything is changed. The folder has its own .gitignore, and only the owner
- * can read the file.
+ * Checks that the audit log is writable before anything is changed. Its directory has its own .gitignore, and only the
+ * owner can read the file.
  * @throws UsageError when it cannot be written.
  */
 export async function openEventFile(place: Pick<StackPlace, "file">): Promise<string> {
@@ -42,8 +42,8 @@ export async function openEventFile(place: Pick<StackPlace, "file">): Promise<st
     await appendFile(file, "", { mode: 0o600 });
   } catch (error) {
     throw new UsageError(
-      `${file}: what is run must be written down here, and that is not possible (${error instanceof Error ? error.message : String(error)}). ` +
-        "Nothing was changed; make the file writable for you, or move it away",
+      `${file}: cannot write the audit log (${error instanceof Error ? error.message : String(error)}). ` +
+      "Nothing was changed; make the file writable or move it",
     );
   }
   return file;
@@ -53,7 +53,7 @@ function unlessThere(error: unknown): void {
   if ((error as NodeJS.ErrnoException).code !== "EEXIST") throw error;
 }
 
-/** Events in the file, oldest first; none when there is no file. Lines that are not an event are counted. */
+/** Reads the events, oldest first, and counts malformed lines. A missing file has no events. */
 export async function readEvents(
   place: Pick<StackPlace, "file">,
 ): Promise<{ readonly events: readonly OperationEvent[]; readonly unreadable: number }> {

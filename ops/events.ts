@@ -7,12 +7,12 @@ import { type Paint, paintFor, plain, table } from "./table.js";
 import type { Finish, Verb } from "./verb.js";
 
 const details = `
-Every verb that acts (repair, purge, forget, restart, stop, start, hibernate, wake, exec, verify --write) writes a line of JSON
-into .consortium/events.jsonl beside the stack file of the machine it is run on: time, user, host, stack, verb, arguments
-and result. Never a secret; of exec's command only the program. What pulumi does is in its own history: pulumi stack history.
+Mutating commands (such as repair, purge, forget, restart, stop, start, hibernate, wake, exec and verify --write) append
+a JSON line to .consortium/events.jsonl next to the stack file: time, user, host, stack, command, arguments and result.
+Secrets are never recorded; exec records only the program name. For Pulumi's own operations, run pulumi stack history.
 
-With --servers: who began to change which quorum, from any machine, pulumi up included. The quorums' servers list it,
-or their namespace.
+--servers reads the log on the servers or in the namespace instead. It shows who started a change to which quorum,
+from any machine, including pulumi up.
 
 Examples:
   ./consortium events --stack prod
@@ -20,9 +20,9 @@ Examples:
   ./consortium events --stack prod --json | jq 'select(.verb == "exec")'
   ./consortium events --stack prod --servers
 
-Exit status: 0 shown, 2 the file cannot be read, or a server could not be asked.`;
+Exit status: 0 success, 2 the file cannot be read or a server could not be queried.`;
 
-/** Options of the verb as commander gives them. */
+/** Parsed command-line options. */
 interface EventsOptions {
   readonly stack?: string;
   readonly file?: string;
@@ -35,13 +35,13 @@ export const events: Verb = {
   register(program: Command, finish: Finish): void {
     program
       .command("events")
-      .summary("show what was run by whom and when")
-      .description("Show what verbs that act were run on a stack, by whom and when, from the audit file.")
-      .option("--stack <name>", "the stack (default: the selected one)")
-      .option("--file <file>", "its stack file (default: Pulumi.<stack>.yaml)")
+      .summary("Show the audit log")
+      .description("Show the audit log: which commands changed the stack, who ran them and when.")
+      .option("--stack <name>", "stack name (default: the selected stack)")
+      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
       .addOption(sinceOption())
-      .option("--servers", "what the servers list: who changed which quorum, from any machine")
-      .option("--json", "the events, one JSON object a line")
+      .option("--servers", "read the server-side log of quorum changes from all machines")
+      .option("--json", "print one JSON object per event")
       .addHelpText("after", details)
       .action(async (options: EventsOptions) => {
         const place = await placeOf(options);
@@ -60,10 +60,10 @@ export const events: Verb = {
         const { events: all, unreadable } = await readEvents(place);
         const shown = all.filter((event) => event.stack === place.label && isRecent(event));
         if (unreadable > 0)
-          process.stderr.write(`${eventFile(place)}: ${unreadable} lines are no events and are left out\n`);
+          process.stderr.write(`${eventFile(place)}: skipped ${unreadable} malformed lines\n`);
         if (options.json) process.stdout.write(linesOf(shown));
         else if (shown.length === 0)
-          process.stderr.write(`no events of stack ${place.label} in ${eventFile(place)}\n`);
+          process.stderr.write(`no events for stack ${place.label} in ${eventFile(place)}\n`);
         else process.stdout.write(eventsText(shown, paintFor(process.stdout)));
       });
   },
@@ -73,7 +73,7 @@ function linesOf(events: readonly object[]): string {
   return events.map((event) => `${JSON.stringify(event)}\n`).join("");
 }
 
-/** What the servers list, for people, oldest first. */
+/** Formats server-side events as a table, oldest first. */
 export function serverEventsText(shown: readonly ServerEvent[], paint: Paint = plain): string {
   const rows = shown.map(({ time, user, host, verb, quorums, servers }) => [
     time.replace(/\.\d+Z$/, "Z"),
@@ -82,10 +82,10 @@ export function serverEventsText(shown: readonly ServerEvent[], paint: Paint = p
     quorums.join(" "),
     servers.join(" "),
   ]);
-  return `${table([["TIME", "WHO", "VERB", "QUORUMS", "LISTED BY"], ...rows], { paint }).join("\n")}\n`;
+  return `${table([["TIME", "USER", "COMMAND", "QUORUMS", "RECORDED ON"], ...rows], { paint }).join("\n")}\n`;
 }
 
-/** Events for people, oldest first. */
+/** Formats events as a table, oldest first. */
 export function eventsText(shown: readonly OperationEvent[], paint: Paint = plain): string {
   const rows = shown.map((event) => [
     event.time.replace(/\.\d+Z$/, "Z"),
@@ -97,5 +97,5 @@ export function eventsText(shown: readonly OperationEvent[], paint: Paint = plai
     `${event.seconds} s`,
     event.result === "done" ? event.result : ({ text: event.result, style: "warn" } as const),
   ]);
-  return `${table([["TIME", "WHO", "VERB", "ARGUMENTS", "TOOK", "RESULT"], ...rows], { paint }).join("\n")}\n`;
+  return `${table([["TIME", "USER", "COMMAND", "ARGUMENTS", "DURATION", "RESULT"], ...rows], { paint }).join("\n")}\n`;
 }

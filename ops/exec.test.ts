@@ -4,6 +4,6 @@ import { execCommand } from "./exec.js";
 test.each([
   { user: "root", line: `docker exec -i dev-kafka1 sh -c 'echo "$HOME"'` },
   { user: "deploy", line: `sudo -n docker exec -i dev-kafka1 sh -c 'echo "$HOME"'` },
-])("$user runs the program with its words as they are", ({ user, line }) => {
+])("arguments are passed unchanged for user $user", ({ user, line }) => {
   expect(execCommand(user, "dev-kafka1", ["sh", "-c", 'echo "$HOME"'])).toBe(line);
 });

@@ -16,10 +16,9 @@ import { selectionHelp, selectService } from "./selection.js";
 import { type Finish, UsageError, type Verb } from "./verb.js";
 
 const details = `
-Runs a program in a service's container, on the server it stands on. Standard input, output and error pass through as
-they are, without a terminal of its own; the program's exit status is ours. Ctrl-C ends the connection, and so does an
-output that takes no more (| head); both may leave the program running in its container. The audit file (./consortium
-events) gets the service and the program's name, not its arguments.
+Standard input, output and error are passed through unchanged; no TTY is allocated. Ctrl-C or a closed output pipe
+(| head) closes the connection, but may leave the process running in the container. The audit log (./consortium events)
+records the service and the program name, not its arguments.
 ${selectionHelp}
 
 Examples:
@@ -27,13 +26,12 @@ Examples:
   ./consortium exec --stack prod 'server:k1' -- df -h /var/lib/kafka/data
   ./consortium exec --stack prod kafka1 -- sh -c 'cat > /tmp/probe' <probe
 
-Exit status: the program's; 2 also when the service could not be reached, with a message; 130 and 141, as in a shell, when
-Ctrl-C or the output has ended it.`;
+Exit status: that of the program; 2 if the service is unreachable, 130 after Ctrl-C, 141 after a closed output pipe.`;
 
-/** The shell's exit statuses for a command that Ctrl-C has ended, and for a command whose output nobody reads. */
+/** The shell's exit statuses for SIGINT and SIGPIPE. */
 const [interrupted, unread] = [130, 141];
 
-/** Options of the verb as commander gives them. */
+/** Parsed command-line options. */
 interface ExecOptions {
   readonly stack?: string;
   readonly file?: string;
@@ -43,13 +41,13 @@ export const exec: Verb = {
   register(program: Command, finish: Finish): void {
     program
       .command("exec")
-      .summary("run a program in a service's container")
+      .summary("Run a program in a service's container")
       .description("Run a program in a service's container.")
       .usage("[options] <service> -- <program> [arguments...]")
-      .argument("<service>", "one service, e.g. kafka1")
+      .argument("<service>", "service name or a pattern that matches one service")
       .argument("<program...>", "the program and its arguments, after --")
-      .option("--stack <name>", "the stack (default: the selected one)")
-      .option("--file <file>", "its stack file (default: Pulumi.<stack>.yaml)")
+      .option("--stack <name>", "stack name (default: the selected stack)")
+      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
       .addHelpText("after", details)
       .action(async (pattern: string, words: readonly string[], options: ExecOptions) => {
         const place = await placeOf(options);
@@ -62,11 +60,11 @@ export const exec: Verb = {
   },
 };
 
-/** Runs a program in a container with our own standard streams and returns its exit status. */
+/** Runs a program in a container, attached to this process's standard streams, and returns its exit status. */
 async function runIn(plan: Plan, service: PlannedService, words: readonly string[]): Promise<number> {
   const stop = new AbortController();
   const onInterrupt = () => stop.abort(interrupted);
-  // The program's status will then be unknown; it must not look like 0.
+  // The program's exit status is then unknown and must not be reported as 0.
   const onUnread = () => stop.abort(unread);
   process.once("SIGINT", onInterrupt);
   process.stdout.once("error", onUnread);
@@ -96,12 +94,12 @@ async function runIn(plan: Plan, service: PlannedService, words: readonly string
     process.off("SIGINT", onInterrupt);
     process.stdout.off("error", onUnread);
     process.stderr.off("error", onUnread);
-    // An open standard input would keep this process alive after the program's end.
+    // An open stdin would keep this process alive after the program exits.
     process.stdin.destroy();
   }
 }
 
-/** The command line on the server. */
+/** Returns the `docker exec` command line for the server. */
 export function execCommand(user: string, container: string, words: readonly string[]): string {
   return `${dockerOf(user)} ${commandLine(["exec", "-i", container, ...words])}`;
 }

@@ -13,9 +13,7 @@ import { useLimits } from "../hosts/testing.js";
 import { makeProgram } from "./program.js";
 import { writeStackFile } from "./testing.js";
 
-/*
- * The verbs that look, while one of two servers misbehaves. `up1` is this machine, with a `docker` that has nothing.
- */
+/* Runs the read-only commands while one of two servers is faulty. `up1` is this machine, with an empty Docker stub. */
 
 useLimits({ openSeconds: 5, killSeconds: 1, outputBytes: 1024 * 1024 });
 
@@ -41,7 +39,7 @@ beforeEach(() => {
   vi.stubEnv("CONSORTIUM_SSH_BROKER", "");
 });
 
-/** Calls a verb in this process, so that the limits of this file hold. */
+/** Runs a command in this process, so that this file's limits apply. */
 async function call(words: readonly string[]): Promise<{ status: number; stdout: string; stderr: string }> {
   let status = 0;
   const printed = { stdout: "", stderr: "" };
@@ -62,7 +60,7 @@ async function call(words: readonly string[]): Promise<{ status: number; stdout:
 }
 
 test.each<{ fault: Fault }>([{ fault: "no-channel" }, { fault: "flood" }])(
-  "a server that is $fault costs its own rows only",
+  "a server with the fault $fault affects only its own rows",
   async ({ fault }) => {
     const down = await startServer({ authorized: agent.publicKey, fault });
     const file = writeStackFile(folder, { up1: up.target, down1: down.target });
@@ -70,8 +68,8 @@ test.each<{ fault: Fault }>([{ fault: "no-channel" }, { fault: "flood" }])(
       const { status, stdout, stderr } = await call([verb, "--file", file, "kafka1", "bar*"]);
       expect({ verb, status }).toEqual({ verb, status: 2 });
       expect(stderr).toMatch(/^down1/m);
-      expect(stderr).not.toMatch(/^up1 did not answer/m);
-      // This machine has no log of Docker's to read.
+      expect(stderr).not.toMatch(/^up1 did not respond/m);
+      // This machine has no Docker log to read.
       if (verb !== "logs") expect(stdout).toContain("up1");
     }
     await down.close();

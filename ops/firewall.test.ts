@@ -11,7 +11,7 @@ const place = { stack: "prod", label: "prod", file: source("Pulumi.prod.yaml"), 
 const options = { server: [], operator: [], clients: [] };
 const print = { format: "table", policy: "accept", operator: [] } as const;
 
-test("the table shows for each chosen server who dials which port", async () => {
+test("the table shows the ports and allowed sources of each selected server", async () => {
   const shown = printed(await chosenFirewalls(place, { ...options, server: ["zk1", "o?"] }), print);
   expect(shown).toBe(`SERVER  ADDRESS        PORT  SERVICE                    FROM
 o1      198.51.100.18  22    ssh                        operator (any), p1, p2, p3
@@ -27,7 +27,7 @@ zk1     198.51.100.11  22    ssh                        operator (any), k1, k2, 
 `);
 });
 
-test("a glob that matches no server is refused with the servers there are", async () => {
+test("a glob that matches no server is rejected with the list of servers", async () => {
   await expect(chosenFirewalls(place, { ...options, server: ["x*"] })).rejects.toThrow(
     "k1, k2, k3, k4, o1, o2, o3",
   );
@@ -35,29 +35,29 @@ test("a glob that matches no server is refused with the servers there are", asyn
 
 test.each([
   {
-    title: "rules of several servers do not go into one stream",
+    title: "the rules of several servers cannot be printed to stdout",
     server: ["k*"],
     print: { ...print, format: "nftables" },
-    says: "4 servers have a rule file each; choose one with --server, or give --out DIRECTORY",
+    says: "4 servers are selected and each needs its own file; select one with --server, or pass --out DIRECTORY",
   },
   {
-    title: "policy drop wants to know where logins come from",
+    title: "--policy drop requires --operator",
     server: ["k1"],
     print: { ...print, format: "ufw", policy: "drop" },
     says: "--policy drop without --operator",
   },
   {
-    title: "a table is not a set of files",
+    title: "--out is rejected for the table format",
     server: [],
     print: { ...print, out: "somewhere" },
-    says: "--out is for --format nftables and ufw, not for table",
+    says: "--out requires --format nftables or ufw, not table",
   },
 ] as const)("$title", async ({ server, print: how, says }) => {
   const firewalls = await chosenFirewalls(place, { ...options, server });
   expect(() => printed(firewalls, how)).toThrow(says);
 });
 
-test("--out writes one file a server, and names what it wrote", async () => {
+test("--out writes one file per server and prints the paths", async () => {
   const out = mkdtempSync(join(tmpdir(), "consortium-firewall-"));
   try {
     const firewalls = await chosenFirewalls(place, { ...options, server: ["o*"] });
@@ -70,7 +70,7 @@ test("--out writes one file a server, and names what it wrote", async () => {
   }
 });
 
-test("ports that Docker publishes are warned of by server, and no server has a warning without any", async () => {
+test("only servers with ports published by Docker get a warning", async () => {
   expect(warningOf(firewallsOf(planWithoutFabric(), { operator: [], clients: [] }))).toBe(
     "warning: server p1: Published by Docker, whose own rules let these in from outside whatever stands here: 13306. Restrict them in Docker's chain DOCKER-USER, or in front of the server.\n",
   );

@@ -18,35 +18,35 @@ import { table } from "./table.js";
 import { UsageError, type Verb } from "./verb.js";
 
 const details = `
-What each server's firewall must let in, from the plan alone: no server is reached and nothing is changed on any.
---format nftables makes a complete file for nft -f with one table of the stack's own; it replaces that table and
-touches no other. --format ufw makes a shell script. Sources are addresses, never names; loopback stays open.
+Derives each server's inbound rules from the plan. No server is contacted or changed.
+--format nftables generates a file for nft -f that replaces only the stack's own table. --format ufw generates a shell
+script. Sources are IP addresses, never host names; loopback stays open.
 
---policy accept (the default) closes the network's own ports to all but their callers and leaves everything else,
-SSH too, as it was. --policy drop lets in what is listed and nothing else; it wants --operator, so that you do not
-shut yourself out. A server behind a jump host sees that host's inner address as the operator.
+--policy accept (default) restricts the network's ports to their listed sources and leaves all other ports, including
+SSH, unchanged. --policy drop allows only the listed traffic and requires --operator, so that you are not locked out.
+For a server behind a jump host, the operator address is the jump host's internal address.
 
-Applications may come from anywhere unless --clients says from where.
+Applications may connect from any address unless you pass --clients.
 
-Ports that Docker publishes for containers in a network of its own are let in by Docker's rules, before any of these:
-they are named in a warning on stderr. Restrict them in Docker's chain DOCKER-USER, or in front of the server.
+Ports that Docker publishes from a bridge network bypass these rules and are listed in a warning on stderr. Restrict
+them in the DOCKER-USER chain or in an upstream firewall.
 
 Examples:
   ./consortium firewall --file Pulumi.prod.yaml
   ./consortium firewall --stack prod --server k1 --format nftables | ssh root@198.51.100.14 nft -c -f -
   ./consortium firewall --stack prod --format nftables --policy drop --operator 203.0.113.0/28 --out firewalls
 
-Exit status: 0 done, 1 the stack file has errors, 2 wrong usage.`;
+Exit status: 0 done, 1 the stack file has errors, 2 invalid usage.`;
 
 const formats = ["table", "nftables", "ufw", "json"] as const;
 type Format = (typeof formats)[number];
-/** Formats with one file per server, and the ending of the file's name. */
+/** Formats with one file per server, and their file extensions. */
 const scripts = {
   nftables: { ending: "nft", render: nftablesOf },
   ufw: { ending: "ufw.sh", render: ufwOf },
 } as const;
 
-/** Options of the verb as commander gives them. */
+/** Parsed command-line options. */
 export interface FirewallOptions {
   readonly stack?: string;
   readonly file?: string;
@@ -63,21 +63,21 @@ export const firewall: Verb = {
   register(program: Command): void {
     program
       .command("firewall")
-      .summary("print what each server's firewall must let in")
-      .description("Print what each server's firewall must let in: as a table, nftables, ufw or JSON.")
-      .option("--stack <name>", "the stack (default: that of the file, else the selected one)")
-      .option("--file <file>", "its stack file (default: Pulumi.<stack>.yaml)")
-      .option("--server <glob>", "these servers only; may be given again", more, [])
-      .addOption(new Option("--format <format>", "how to print it").choices(formats).default("table"))
-      .option("--json", "the same as --format json")
+      .summary("Generate firewall rules for each server")
+      .description("Generate each server's inbound firewall rules as a table, nftables, ufw or JSON.")
+      .option("--stack <name>", "stack name (default: from the file name, else the selected stack)")
+      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
+      .option("--server <glob>", "only these servers (repeatable)", more, [])
+      .addOption(new Option("--format <format>", "output format").choices(formats).default("table"))
+      .option("--json", "same as --format json")
       .addOption(
-        new Option("--policy <policy>", "what becomes of everything else")
+        new Option("--policy <policy>", "default policy for all other traffic")
           .choices(policies)
           .default("accept"),
       )
-      .option("--operator <network>", "where logins come from; may be given again", network, [])
-      .option("--clients <network>", "where applications come from; may be given again", network, [])
-      .option("--out <directory>", "write one file a server (nftables, ufw) into this directory")
+      .option("--operator <network>", "source address or CIDR of SSH logins (repeatable)", network, [])
+      .option("--clients <network>", "source address or CIDR of applications (repeatable)", network, [])
+      .option("--out <directory>", "write one file per server to this directory (nftables, ufw)")
       .addHelpText("after", details)
       .action(async (options: FirewallOptions) => {
         const firewalls = await chosenFirewalls(await placeFor(options), options);
@@ -87,14 +87,14 @@ export const firewall: Verb = {
   },
 };
 
-/** The firewalls of the chosen servers. @throws UsageError when a glob matches no server */
+/** Returns the firewalls of the selected servers. @throws UsageError when a glob matches no server */
 export async function chosenFirewalls(
   place: StackPlace,
   { server, operator, clients }: Pick<FirewallOptions, "server" | "operator" | "clients">,
 ): Promise<ServerFirewall[]> {
   const plan = needingServers(
     await planOf(place),
-    "pulumi up makes its NetworkPolicies; ./consortium plan shows them",
+    "pulumi up creates NetworkPolicies instead; ./consortium plan shows them",
   );
   const chosen = selectServices(
     plan,
@@ -105,7 +105,7 @@ export async function chosenFirewalls(
 }
 
 /**
- * The text that the verb prints. With `out` it writes files and prints their names.
+ * Returns the command's output. With `out` it writes files and returns their paths.
  * @throws UsageError for the rules of several servers in one stream, and for a policy that would lock the operator out
  */
 export function printed(
@@ -121,12 +121,12 @@ export function printed(
   const format = json ? "json" : wanted;
   if (format === "table" || format === "json") {
     if (out !== undefined)
-      throw new UsageError(`--out is for --format ${Object.keys(scripts).join(" and ")}, not for ${format}`);
+      throw new UsageError(`--out requires --format ${Object.keys(scripts).join(" or ")}, not ${format}`);
     return format === "table" ? tableOf(firewalls) : `${JSON.stringify(firewalls, null, 2)}\n`;
   }
   if (policy === "drop" && operator.length === 0)
     throw new UsageError(
-      "--policy drop without --operator would leave the login open to anybody or shut you out; name where you log in from, e.g. --operator 203.0.113.7",
+      "--policy drop without --operator would either leave SSH open to everyone or lock you out; pass your source address, e.g. --operator 203.0.113.7",
     );
   const { ending, render } = scripts[format];
   if (out !== undefined) {
@@ -142,12 +142,12 @@ export function printed(
   const [only, ...others] = firewalls;
   if (!only || others.length > 0)
     throw new UsageError(
-      `${firewalls.length} servers have a rule file each; choose one with --server, or give --out DIRECTORY`,
+      `${firewalls.length} servers are selected and each needs its own file; select one with --server, or pass --out DIRECTORY`,
     );
   return render(only, policy);
 }
 
-/** Warns about ports that these rules do not close, by server; empty when Docker publishes none. */
+/** Returns a warning for each server with Docker-published ports, which these rules do not restrict. */
 export function warningOf(firewalls: readonly ServerFirewall[]): string {
   return firewalls
     .flatMap((one) => {
@@ -169,9 +169,7 @@ function tableOf(firewalls: readonly ServerFirewall[]): string {
   return `${table([["SERVER", "ADDRESS", "PORT", "SERVICE", "FROM"], ...rows]).join("\n")}\n`;
 }
 
-/**
- * Callers as text: servers by name, because the same table shows their addresses; outside callers with their network.
- */
+/** Formats the sources: servers by name (the table shows their addresses), external sources with their network. */
 function callersOf({ from }: Opening): string {
   const callers = from.map(({ name, network: where }) =>
     name === "operator" || name === "clients" ? `${name} (${where})` : name,
@@ -196,7 +194,7 @@ function network(value: string, before: readonly string[]): string[] {
   const parsed = addressOrNetwork(value);
   if (parsed === undefined)
     throw new InvalidArgumentError(
-      "an address or a network, e.g. 203.0.113.7 or 10.0.0.0/8; names are not looked up",
+      "Expected an IP address or CIDR, e.g. 203.0.113.7 or 10.0.0.0/8. Host names are not resolved.",
     );
   return more(parsed, before);
 }

@@ -12,50 +12,50 @@ const gone: ForgetQuestion = {
 };
 
 test.each<{ title: string; question: Partial<ForgetQuestion>; reasons: string[] }>([
-  { title: "gone and no longer in the file: forgotten", question: {}, reasons: [] },
+  { title: "an unreachable server that is not in the stack file is forgotten", question: {}, reasons: [] },
   {
-    title: "another machine has its address: forgotten",
+    title: "a server whose address another machine uses is forgotten",
     question: { answering: { kind: "another machine" } },
     reasons: [],
   },
   {
-    title: "a new machine under its name: forgotten",
+    title: "a server that a new machine replaces under the same name is forgotten",
     question: { named: { ...machine, hostKey: "ssh-ed25519 NEW" } },
     reasons: [],
   },
   {
-    title: "not in the state: nothing to forget",
+    title: "a server that is not in the state is refused",
     question: { known: undefined },
-    reasons: ["the state holds nothing of a server k4"],
+    reasons: ["server k4 is not in the state"],
   },
   {
-    title: "it answers: refused",
+    title: "a reachable server is refused",
     question: { answering: { kind: "the server" } },
     reasons: [
-      "k4 answers: take its services out of the stack file and run pulumi up, which removes them there",
+      "k4 is reachable: remove its services from the stack file and run pulumi up to delete them",
     ],
   },
   {
-    title: "nothing answers at all: refused",
+    title: "a server is refused when no server responds",
     question: { answering: { kind: "unknown", reason: "this machine may be cut off" } },
-    reasons: ["it cannot be told whether k4 is gone: this machine may be cut off"],
+    reasons: ["cannot determine whether k4 is lost: this machine may be cut off"],
   },
   {
-    title: "the file still names that machine, another comment on its key: refused",
+    title: "a server whose host key is still in the stack file is refused, regardless of the key's comment",
     question: { named: { ...machine, hostKey: "ssh-ed25519 OLD" } },
     reasons: [
-      "the stack file still puts services on k4 with the host key of the machine that is gone: move them to another server, or write the new machine's hostKey under the same name",
+      "the stack file still assigns services to k4 with the lost machine's host key: move them to another server, or set hostKey to the new machine's key",
     ],
   },
   {
-    title: "protected volumes would go: refused",
+    title: "a server with protected volumes is refused",
     question: { protectedNames: ["prod-kafka4-data"] },
     reasons: [
-      "protected and lost with the server: prod-kafka4-data. Pass --with-volumes when that data is really gone",
+      "protected resources on the server: prod-kafka4-data. Pass --with-volumes if their data is permanently lost",
     ],
   },
   {
-    title: "protected volumes go on purpose: forgotten",
+    title: "a server with protected volumes is forgotten with --with-volumes",
     question: { protectedNames: ["prod-kafka4-data"], protectedToo: "yes" },
     reasons: [],
   },

@@ -11,7 +11,7 @@ const stepOf = (kind: string, spec: object) => ({
   environment: { CONSORTIUM_STEP: JSON.stringify(spec) },
 });
 
-/** Two brokers on two servers, as far as references go. */
+/** A minimal state with two brokers on two servers and their references. */
 const state = {
   version: 3,
   deployment: {
@@ -110,11 +110,11 @@ const state = {
 
 const names = (urns: readonly string[]) => urns.map((one) => one.split("::").at(-1));
 
-describe("a forgotten server", () => {
+describe("forgetting a server", () => {
   const { state: after, removed } = forgetServer(state, "k2");
   const left = after.deployment?.resources ?? [];
 
-  test("takes its preparation, provider, volumes and containers along, and the steps that follow from them", () => {
+  test("removes its preparation, provider, volumes, containers and dependent steps", () => {
     expect(names(removed.map((one) => one.urn))).toEqual([
       "k2",
       "k2-prepare",
@@ -127,19 +127,19 @@ describe("a forgotten server", () => {
     ]);
   });
 
-  test("leaves the other servers' own, and the gates of their members", () => {
+  test("retains the other servers' resources and their members' gates", () => {
     expect(names(left.map((one) => one.urn))).toEqual([
       ...["k1", "k1-prepare", "k1-docker", "fabric-teardown"],
       ...["prod-kafka1-data", "prod-kafka1", "kafka1-in-sync", "prod-orderer0", "orderer0-in-sync"],
     ]);
   });
 
-  test("is named nowhere in what is left, so that the engine takes the state", () => {
+  test("removes all references to it, so that Pulumi accepts the state", () => {
     const text = JSON.stringify(left);
     for (const { urn: gone } of removed) expect(text).not.toContain(`"${gone}"`);
   });
 
-  test("is no goal of the teardown any more, neither in its inputs nor in its outputs", () => {
+  test("removes it from the teardown's inputs and outputs", () => {
     expect(serversIn(after).map(({ name }) => name)).toEqual(["k1"]);
     const teardown = left.find((one) => one.urn.endsWith("fabric-teardown"));
     expect(teardown?.outputs).toEqual({
@@ -149,13 +149,13 @@ describe("a forgotten server", () => {
     });
   });
 
-  test("has no pending operation; the rest of the export is untouched", () => {
+  test("removes its pending operations and preserves the rest of the export", () => {
     expect(after.deployment?.pending_operations).toEqual([]);
     expect(after).toMatchObject({ version: 3, deployment: { secrets_providers: { type: "passphrase" } } });
   });
 });
 
-test("a server that the state does not know takes nothing along", () => {
+test("forgetting an unknown server removes nothing", () => {
   const { removed, state: after } = forgetServer(state, "k9");
   expect(removed).toEqual([]);
   expect(after.deployment?.resources?.map((one) => one.urn)).toEqual(
@@ -164,6 +164,6 @@ test("a server that the state does not know takes nothing along", () => {
   expect(serversIn(after).map(({ name }) => name)).toEqual(["k1", "k2"]);
 });
 
-test("another server whose name only begins alike stays", () => {
+test("a prefix of a server name does not match", () => {
   expect(forgetServer(state, "k").removed).toEqual([]);
 });

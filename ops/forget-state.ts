@@ -1,7 +1,7 @@
 import type { Host } from "../hosts/host.js";
 import { nameIn, type StateExport, type StateResource, serverOf } from "./state.js";
 
-/** A state without one server, and what was taken out of it. */
+/** The state without a server, and the removed resources. */
 export interface Forgotten {
   readonly state: StateExport;
   readonly removed: readonly StateResource[];
@@ -9,7 +9,7 @@ export interface Forgotten {
 
 const step = "command:local:Command";
 
-/** The servers of a state's network, as it last reached them. */
+/** Returns the servers in the state, with their last known addresses. */
 export function serversIn(state: StateExport): readonly Host[] {
   const teardown = state.deployment?.resources?.find(isTeardown);
   return teardown ? ((specOf(teardown).servers ?? []) as readonly Host[]) : [];
@@ -17,9 +17,9 @@ export function serversIn(state: StateExport): readonly Host[] {
 
 /**
  * Removes a server's resources from the state: its preparation, its Docker provider with the images, volumes and
- * containers, and every step that depends on one of these. The next `up` runs those steps again: gates check again, and
- * a peer that comes back empty joins its channels. The teardown stays, because it still has work to do, but it no
- * longer goes to that server. References to removed resources are removed from the others.
+ * containers, and every step that depends on them. The next `up` reruns those steps, so gates are checked again and an
+ * empty peer rejoins its channels. The teardown is retained for the remaining servers. References to removed
+ * resources are pruned.
  */
 export function forgetServer(state: StateExport, server: string): Forgotten {
   const resources = state.deployment?.resources ?? [];
@@ -75,8 +75,8 @@ function pruned(resource: StateResource, gone: ReadonlySet<string>): StateResour
 }
 
 /**
- * Whether this is the teardown, the only step that does work when it is deleted: it removes the volumes on every server
- * in its spec.
+ * Checks whether a resource is the teardown, the only step that runs on deletion. It removes the volumes on every
+ * server in its spec.
  */
 function isTeardown({ type, inputs }: StateResource): boolean {
   return type === step && typeof inputs?.delete === "string" && inputs.delete.endsWith(" teardown");

@@ -19,14 +19,14 @@ afterEach(() => {
   vi.unstubAllEnvs();
 });
 
-test("a server that is not forgotten is a report, too: nothing was removed, and why", async () => {
+test("a refusal is reported as JSON with its reasons", async () => {
   const place = { stack: "acme/prod", label: "prod", file: "Pulumi.prod.yaml", folder: "." };
   const meant = { place, server: "k9", named: undefined };
   expect(await forgetIn({}, meant, { yes: true, json: true })).toBe(1);
   expect(JSON.parse(printed)).toEqual({
     stack: "acme/prod",
     server: "k9",
-    refused: ["the state holds nothing of a server k9"],
+    refused: ["server k9 is not in the state"],
     removed: [],
   });
 
@@ -35,7 +35,7 @@ test("a server that is not forgotten is a report, too: nothing was removed, and 
   expect(printed).toBe("");
 });
 
-test("a server is not forgotten on its jump host's word while another server reaches it", async () => {
+test("a server that its jump host cannot reach is not forgotten while another server reaches it", async () => {
   const agent = await startAgent();
   const authorized = agent.publicKey;
   const [lost, other, jump] = await Promise.all([
@@ -53,5 +53,5 @@ test("a server is not forgotten on its jump host's word while another server rea
   const state = { deployment: { resources: [{ urn: "::teardown", type: "command:local:Command", inputs }] } };
   const place = { stack: "prod", label: "prod", file: "Pulumi.prod.yaml", folder: "." };
   expect(await forgetIn(state, { place, server: "k1", named: undefined }, { yes: true, json: true })).toBe(1);
-  expect(printed).toContain("k2 still gets an SSH greeting");
+  expect(printed).toContain("k2 still receives an SSH banner");
 });

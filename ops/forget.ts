@@ -14,18 +14,18 @@ import { nameIn, type StateExport } from "./state.js";
 import type { ExitStatus, Finish, Verb } from "./verb.js";
 
 const details = `
-For a server that is gone for good, so that pulumi up and destroy do not wait for it. First the stack file:
+Use this when a server is permanently lost, so that pulumi up and destroy do not wait for it. Edit the stack file first:
 
-  its services move or go      take them off the server in the stack file
-  a new machine takes over     give the server the new machine's hostKey (keep name and address)
+  to move or drop its services    remove them from the server
+  to use a replacement machine    set hostKey to the new machine's key; keep the name and address
 
-Then this verb takes everything that stood on the server out of the state, without SSH: its preparation, images,
-volumes, containers, and the steps that follow from them. It refuses while the server answers, while the file still
-puts services on the machine that is gone, and when no other server answers (this machine may be cut off). Protected
-volumes go only with --with-volumes. What is on the server's disks stays there. The state as it was is kept in a file.
+The command removes the server's preparation, images, volumes, containers and dependent steps from the state and saves
+a backup of the previous state. The server's disks are not touched. Protected volumes require --with-volumes.
+It refuses if the server responds, if the stack file still assigns services to the lost machine, or if no other server
+responds (this machine may be offline).
 
-Then run pulumi up. A member of a formed quorum that comes back empty is refused once more, with the command that accepts
-it; see docs/guides/teardown.md.
+Then run pulumi up. If a member of a bootstrapped quorum would start empty, the update fails and prints the command that
+accepts the data loss; see docs/guides/teardown.md.
 
 Examples:
   ./consortium forget k4 --stack prod
@@ -34,9 +34,9 @@ Examples:
 Exit status: 0 forgotten, 1 refused, 2 the state could not be read or written.`;
 
 const lostNode =
-  "For a node that is gone: kubectl delete node NAME, then ./consortium replace SERVICE --with-data";
+  "For a lost node, run kubectl delete node NAME, then ./consortium replace SERVICE --with-data";
 
-/** Options of the verb as commander gives them. */
+/** Parsed command-line options. */
 interface ForgetOptions {
   readonly stack?: string;
   readonly file?: string;
@@ -45,7 +45,7 @@ interface ForgetOptions {
   readonly json?: true;
 }
 
-/** What was removed from the state, or why nothing was. */
+/** The removed resources, or the reasons for a refusal. */
 export interface ForgetReport {
   readonly stack: string;
   readonly server: string;
@@ -53,7 +53,7 @@ export interface ForgetReport {
   readonly removed: readonly string[];
   /** Empty when the server is forgotten. */
   readonly refused: readonly string[];
-  /** The file with the state before the change. */
+  /** Path of the backup of the previous state. */
   readonly backup?: string;
 }
 
@@ -61,14 +61,14 @@ export const forget: Verb = {
   register(program: Command, finish: Finish): void {
     program
       .command("forget")
-      .summary("take a server that is gone out of the state")
-      .description("Take a server that is gone for good out of the stack's state. Needs no SSH to it.")
-      .argument("<server>", "its name in the stack file")
-      .option("--stack <name>", "the stack (default: the selected one)")
-      .option("--file <file>", "its stack file (default: Pulumi.<stack>.yaml)")
-      .option("--with-volumes", "its protected volumes too: their data is gone")
-      .option("--yes", "do not ask")
-      .option("--json", "what was done as JSON {stack, server, removed, refused, backup}")
+      .summary("Remove a lost server from the state")
+      .description("Remove a permanently lost server from the state. Needs no SSH access to it.")
+      .argument("<server>", "server name in the stack file")
+      .option("--stack <name>", "stack name (default: the selected stack)")
+      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
+      .option("--with-volumes", "also remove its protected volumes from the state; their data is lost")
+      .option("--yes", "skip the confirmation prompt")
+      .option("--json", "print the result as JSON {stack, server, removed, refused, backup}")
       .addHelpText("after", details)
       .action(async (server: string, options: ForgetOptions) => {
         const place = await placeOf(options);
@@ -84,7 +84,7 @@ export const forget: Verb = {
   },
 };
 
-/** The stack and the server that the options name. */
+/** The stack and the server to forget. */
 interface Meant {
   readonly place: StackPlace;
   readonly server: string;
@@ -92,7 +92,7 @@ interface Meant {
   readonly named: SshTarget | undefined;
 }
 
-/** Removes a server from a state, or returns why not. */
+/** Removes a server from the state, or reports the reasons for refusing. Returns the exit status. */
 export async function forgetIn(
   state: StateExport,
   { place, server, named }: Meant,
@@ -130,10 +130,10 @@ export async function forgetIn(
   });
 }
 
-/** Dials the server at the address in the state. No answer counts only while another server of the stack answers. */
+/** Probes the server's last known address. A missing response is conclusive only if another server responds. */
 async function whoAnswers(state: StateExport, server: string, target: SshTarget): Promise<Answering> {
   if (target.jump && (await failureOf(target.jump)) !== undefined)
-    return { kind: "unknown", reason: `its jump host ${target.jump.host} cannot be logged in to` };
+    return { kind: "unknown", reason: `cannot log in to its jump host ${target.jump.host}` };
   const failure = await failureOf(target);
   if (failure === undefined) return { kind: "the server" };
   if (failure.failure === "host-key") return { kind: "another machine" };
@@ -146,14 +146,14 @@ async function whoAnswers(state: StateExport, server: string, target: SshTarget)
   if (witness)
     return {
       kind: "unknown",
-      reason: `${witness.name} still gets an SSH greeting from ${target.host}; only this machine or its jump host is cut off`,
+      reason: `${witness.name} still receives an SSH banner from ${target.host}; only this machine or its jump host cannot reach it`,
     };
   return found.includes(false)
     ? { kind: "nothing" }
-    : { kind: "unknown", reason: "no other server of the stack answers either; this machine may be cut off" };
+    : { kind: "unknown", reason: "no other server of the stack responds either; this machine may be offline" };
 }
 
-/** Whether an SSH server answers at the target's address when dialled from another server. Undefined when that one is down. */
+/** Checks from another server whether SSH responds at the target's address. Undefined if that server is down. */
 async function reaches(from: SshTarget, { host, port }: SshTarget): Promise<boolean | undefined> {
   const link = await dial(from).catch(() => undefined);
   if (!link) return undefined;
@@ -168,7 +168,7 @@ async function reaches(from: SshTarget, { host, port }: SshTarget): Promise<bool
   }
 }
 
-/** Why a server cannot be logged in to; undefined when it can. */
+/** Tries to log in to a server and returns the error, if any. */
 async function failureOf(target: SshTarget): Promise<SshError | undefined> {
   try {
     await (await dial(target)).close();
@@ -179,7 +179,7 @@ async function failureOf(target: SshTarget): Promise<SshError | undefined> {
   }
 }
 
-/** What the verb is about to do, or why not, for people. */
+/** Formats the planned changes, or the reasons for a refusal. */
 export function intentOf(
   { stack }: Pick<StackPlace, "stack">,
   server: string,
@@ -188,12 +188,12 @@ export function intentOf(
 ): string {
   if (reasons.length > 0)
     return [
-      `server ${server} of stack ${stack} is not forgotten:`,
+      `cannot forget server ${server} of stack ${stack}:`,
       ...reasons.map((one) => `  ${one}`),
       "",
     ].join("\n");
   return [
-    `stack ${stack}: take out of the state, and leave on the disks of ${server} what is there:`,
+    `stack ${stack}: remove from the state, without touching the disks of ${server}:`,
     ...removed.map(
       ({ urn, type, protect }) =>
         `  ${type.split(":").at(-1)} ${nameIn(urn)}${protect === true ? ", protected" : ""}`,
@@ -202,7 +202,7 @@ export function intentOf(
   ].join("\n");
 }
 
-/** Saves the old state, with its secrets encrypted, beside the audit file. */
+/** Saves the previous state, with its secrets encrypted, next to the audit log. */
 function keepBackup({ file, label }: StackPlace, server: string, state: StateExport): string {
   const folder = join(dirname(file), ".consortium");
   mkdirSync(folder, { recursive: true });
@@ -214,7 +214,7 @@ function keepBackup({ file, label }: StackPlace, server: string, state: StateExp
 
 function doneText({ stack }: StackPlace, server: string, backup: string): string {
   return [
-    `${server} is forgotten. The state as it was: ${backup}`,
+    `Removed ${server} from the state. Backup of the previous state: ${backup}`,
     `Next: pulumi up --stack ${stack}`,
     "",
   ].join("\n");

@@ -11,7 +11,7 @@ export interface Replica {
 
 /**
  * Compares each replica's last block with the same block of the longest replica. Equal hashes mean at most a lag.
- * @param ledger as messages name it, e.g. `channel mychannel`
+ * @param ledger its name in messages, e.g. `channel mychannel`
  */
 export async function findForks(ledger: string, replicas: readonly Replica[]): Promise<StatusFinding[]> {
   const [longest, ...others] = [...replicas].sort((a, b) => b.last - a.last);

@@ -16,26 +16,23 @@ import { table } from "./table.js";
 import type { ExitStatus, Finish, Verb } from "./verb.js";
 
 const details = `
-Records the block heights of every orderer, peer and sealer on every server, then stops all containers, phase by phase
-from the end: of WeFe websites, services that follow others, services, data; of FISCO BCOS console, nodes; of Fabric
-chaincode, peers, CouchDB, orderers, Kafka, ZooKeeper; at last the registry. Data stays. Containers that were stopped do
-not come back by themselves, also not when a server is started again. ./consortium wake starts them and proves the
-heights.
+Records the block heights of all ledger nodes on every server, then stops all containers in reverse start order. Data is
+retained. The containers stay stopped even after a server reboot. ./consortium wake starts them and verifies the heights.
 
-While a network sleeps pulumi up refuses to replace members of its quorums.
+While the network is hibernated, pulumi up refuses to replace quorum members.
 
---json prints {stack, since, heights, unread, services, stopped, failed}: unread are the ledgers whose height is not
-known, services those that ran. With --dry-run, when it refuses and when the network sleeps already, stopped is empty;
-since is there once heights were recorded, failed when not everything could be stopped.
+--json prints {stack, since, heights, unread, services, stopped, failed}. unread lists ledgers of unknown height,
+services those that were running. stopped is empty with --dry-run, after a refusal or if already hibernated. since is
+set once heights are recorded, failed if a service could not be stopped.
 
 Examples:
   ./consortium hibernate --stack prod --dry-run
   ./consortium hibernate --stack prod
   ./consortium hibernate --stack prod --yes --json
 
-Exit status: 0 it sleeps, 1 refused or not everything stopped, 2 a server could not be asked.`;
+Exit status: 0 hibernated, 1 refused or not all services stopped, 2 a server could not be queried.`;
 
-/** Options of the verb as commander gives them. */
+/** Parsed command-line options. */
 interface HibernateOptions {
   readonly stack?: string;
   readonly file?: string;
@@ -45,7 +42,7 @@ interface HibernateOptions {
   readonly json?: true;
 }
 
-/** What was found, recorded and stopped. */
+/** The result of `hibernate`. */
 export interface HibernateReport {
   readonly stack: string;
   /** When the network was hibernated; undefined when it was not. */
@@ -53,7 +50,7 @@ export interface HibernateReport {
   readonly heights: HeightsByService;
   /** Ledgers whose height is not known. */
   readonly unread: readonly string[];
-  /** Services that ran and must be stopped. */
+  /** Services that were running and must be stopped. */
   readonly services: readonly string[];
   readonly stopped: readonly Done[];
   readonly failed?: string;
@@ -63,14 +60,14 @@ export const hibernate: Verb = {
   register(program: Command, finish: Finish): void {
     program
       .command("hibernate")
-      .summary("stop the whole network, its heights recorded and its data kept")
-      .description("Stop the whole network in order. Heights are recorded, data is kept; wake proves it.")
-      .option("--stack <name>", "the stack (default: the selected one)")
-      .option("--file <file>", "its stack file (default: Pulumi.<stack>.yaml)")
-      .option("--dry-run", "show the heights and what would be stopped, and do nothing")
-      .option("--force", "also when the height of a ledger cannot be read; wake then proves nothing about it")
-      .option("--yes", "do not ask")
-      .option("--json", "what was recorded and stopped as JSON; progress goes to stderr")
+      .summary("Record block heights and stop the whole network")
+      .description("Record block heights and stop the whole network. Data is retained.")
+      .option("--stack <name>", "stack name (default: the selected stack)")
+      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
+      .option("--dry-run", "show the heights and the services to stop without changing anything")
+      .option("--force", "continue if a ledger's height cannot be read; wake cannot verify that ledger")
+      .option("--yes", "skip the confirmation prompt")
+      .option("--json", "print the result as JSON; progress goes to stderr")
       .addHelpText("after", details)
       .action(async (options: HibernateOptions) => {
         const place = await placeOf(options);
@@ -80,7 +77,7 @@ export const hibernate: Verb = {
           const running = await runningOf(site.plan.services, site);
           await requireClaims(site.plan, running);
           const sleeps = record !== undefined && running.length === 0;
-          // After an interrupted run: the heights of services that were stopped then are in the first record.
+          // After an interrupted run, the heights of already stopped services come from the first record.
           const heights = higherOf(record?.heights ?? {}, sleeps ? {} : await heightsNow(site));
           const missing = unread(site, heights);
           const found: HibernateReport = {
@@ -95,7 +92,7 @@ export const hibernate: Verb = {
             if (options.json) process.stdout.write(`${JSON.stringify(report, null, 2)}\n`);
           };
           if (sleeps) {
-            shown.write(`stack ${place.stack} sleeps since ${record.since}, put there by ${record.by}\n`);
+            shown.write(`stack ${place.stack} was already hibernated at ${record.since} by ${record.by}\n`);
             return print(found);
           }
           shown.write(intentOf(place.stack, heights, running.length, missing));
@@ -104,7 +101,7 @@ export const hibernate: Verb = {
             print(found);
             return refused ? finish(1) : undefined;
           }
-          if (!options.yes && !(await confirm("Go on? Type yes:", "yes"))) return finish(1);
+          if (!options.yes && !(await confirm("Continue? Type yes:", "yes"))) return finish(1);
 
           const { user, host } = caller();
           const since = record?.since ?? new Date().toISOString();
@@ -115,7 +112,7 @@ export const hibernate: Verb = {
           );
           if (status !== 0) return finish(status);
           shown.write(
-            `stack ${place.stack} sleeps; wake it with: ./consortium wake --stack ${place.stack}\n`,
+            `stack ${place.stack} is hibernated; wake it with: ./consortium wake --stack ${place.stack}\n`,
           );
         });
       });
@@ -139,21 +136,21 @@ async function sleep(
     return 0;
   } catch (error) {
     process.stderr.write(
-      `${messageOf(error)}\nnot everything is stopped; run it again when this is mended\n`,
+      `${messageOf(error)}\nnot all services were stopped; fix the cause and run the command again\n`,
     );
     print({ stopped, failed: messageOf(error) });
     return 1;
   }
 }
 
-/** Ledgers whose height is not known. */
+/** Returns the ledgers whose height is unknown. */
 function unread({ plan }: Site, heights: HeightsByService): string[] {
   return ledgersOf(plan)
     .flatMap(({ members }) => members.map(({ name }) => name))
     .filter((name) => heights[name] === undefined);
 }
 
-/** What is about to happen, for people. */
+/** Formats the planned changes. */
 export function intentOf(
   stack: string,
   heights: HeightsByService,
@@ -175,7 +172,7 @@ export function intentOf(
     ...(missing.length === 0
       ? []
       : [
-          `heights that cannot be read: ${missing.join(", ")}. Bring them back first, or pass --force: wake then proves nothing about them`,
+          `cannot read the heights of ${missing.join(", ")}. Restore these services first, or pass --force to hibernate without verifying them on wake`,
         ]),
     "",
   ].join("\n");

@@ -10,7 +10,7 @@ const record = (since: string, network = "3f9a") => ({
   heights: { p1: { ch: 8 } },
 });
 
-test("the latest record of the servers' own network counts", () => {
+test("the latest record of the servers' own network is used", () => {
   const found = [
     { network: "3f9a", record: record("2026-01-02T00:00:00.000Z") },
     { network: "3f9a", record: record("2026-03-02T00:00:00.000Z") },
@@ -24,33 +24,33 @@ test("the latest record of the servers' own network counts", () => {
   expect(sleepOf("prod", [{ network: "3f9a" }, {}])).toEqual({ network: "3f9a" });
 });
 
-test("servers of no network, or of two, are refused", () => {
-  expect(() => sleepOf("prod", [{}, {}])).toThrow("no server holds stack prod; it is there after pulumi up");
+test("servers that belong to no network, or to several, are rejected", () => {
+  expect(() => sleepOf("prod", [{}, {}])).toThrow("stack prod is not deployed on any server; run pulumi up");
   expect(() => sleepOf("prod", [{ network: "a" }, { network: "b" }])).toThrow(
     "claimed for several networks (a, b)",
   );
 });
 
-test("what is about to sleep is shown with its heights, and what cannot be read with a remedy", () => {
+test("the hibernation plan lists the heights, and unreadable ledgers with a remedy", () => {
   expect(intentOf("prod", { p1: { ch: 8 } }, 3, ["p2"]).split("\n")).toEqual([
     "stack prod: record these heights and stop 3 containers",
     "  LEDGER  CHANNEL  HEIGHT",
     "  p1      ch       8",
-    "heights that cannot be read: p2. Bring them back first, or pass --force: wake then proves nothing about them",
+    "cannot read the heights of p2. Restore these services first, or pass --force to hibernate without verifying them on wake",
     "",
   ]);
 });
 
-test("where there are no ledgers nothing is said of heights that were not recorded", () => {
+test("a network without ledgers reports that there are no heights", () => {
   expect(intentOf("wefe", {}, 3, []).split("\n")).toEqual([
     "stack wefe: stop 3 containers; there are no heights to record",
     "",
   ]);
   const report = { stack: "wefe", since: "2026-01-02T00:00:00.000Z", started: [], heights: [], awake: true };
-  expect(wakeText(report)).toBe("stack wefe is awake: no height was recorded, so none is proved\n");
+  expect(wakeText(report)).toBe("stack wefe is awake: no heights were recorded, so none were verified\n");
 });
 
-test("a ledger that is lower after the sleep is named", () => {
+test("wake reports a ledger that is lower than at hibernation", () => {
   const text = wakeText({
     stack: "prod",
     since: "2026-01-02T00:00:00.000Z",
@@ -64,10 +64,10 @@ test("a ledger that is lower after the sleep is named", () => {
   });
   expect(text.split("\n")).toEqual([
     "LEDGER  CHANNEL  BEFORE  NOW",
-    "p1      ch       8       9         kept",
+    "p1      ch       8       9         ok",
     "p2      ch       8       3         LOWER",
     "p3      ch       8       not read  LOWER",
-    "stack prod is not proved awake: 2 of 3 heights are not there",
+    "stack prod failed verification: 2 of 3 heights are lower or unknown",
     "",
   ]);
 });

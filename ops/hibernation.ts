@@ -17,12 +17,12 @@ import { claimed, onAll } from "./server-records.js";
 import { type Site, watched } from "./site.js";
 import { UsageError } from "./verb.js";
 
-/** The quorums whose members keep a ledger. */
+/** Returns the quorums whose members store a ledger. */
 export function ledgersOf({ quorums }: Pick<Plan, "quorums">): PlannedQuorum[] {
   return quorums.filter(({ kind }) => quorumRulesOf(kind).ledger !== undefined);
 }
 
-/** The heights of every ledger that answers; all are asked at the same time. */
+/** Queries all ledgers in parallel and returns the heights of those that respond. */
 export async function heightsNow(site: Site): Promise<HeightsByService> {
   const found = await Promise.all(
     ledgersOf(site.plan).map(async (quorum) => {
@@ -33,7 +33,7 @@ export async function heightsNow(site: Site): Promise<HeightsByService> {
   return Object.fromEntries(found.flat().filter(([, heights]) => Object.keys(heights).length > 0));
 }
 
-/** The servers' records of a hibernation, combined. */
+/** The combined hibernation records of the servers. */
 export interface Sleep {
   /** The network that the servers are claimed for. */
   readonly network: string;
@@ -50,11 +50,11 @@ export async function readSleep(site: Site): Promise<Sleep> {
     const record = recordIn<Hibernation>(records, "hibernation");
     return { network: records.network, ...(record ? { record } : {}) };
   }
-  const found = await onAll(site, "reading the record of a hibernation", readHibernation(site.plan.stack));
+  const found = await onAll(site, "reading the hibernation record", readHibernation(site.plan.stack));
   return sleepOf(site.plan.stack, found.map(parseHibernation));
 }
 
-/** Combines what several servers hold. @throws UsageError when they belong to no network, or to several */
+/** Combines the servers' records. @throws UsageError when they belong to no network, or to several */
 export function sleepOf(stack: string, found: readonly HibernationFound[]): Sleep {
   const { network, records } = claimed(stack, found);
   const [latest] = [...records].sort((a, b) => (a.since < b.since ? 1 : -1));
@@ -71,5 +71,5 @@ export async function writeSleep(site: Site, record: Hibernation): Promise<void>
 /** Removes the record from every server. */
 export async function forgetSleep(site: Site): Promise<void> {
   if (site.plan.cluster) return changeRecords(site.plan.cluster.target, () => ({ hibernation: undefined }));
-  await onAll(site, "removing the record of the hibernation", forgetHibernation(site.plan.stack));
+  await onAll(site, "removing the hibernation record", forgetHibernation(site.plan.stack));
 }

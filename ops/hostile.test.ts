@@ -10,8 +10,8 @@ import { makeProgram } from "./program.js";
 import { writeStackFile } from "./testing.js";
 
 /*
- * Every verb against a server whose Docker answers with a title for the terminal, a text for its clipboard, another direction
- * of writing, a command for a CI runner and a row of its own.
+ * Runs every command against a server whose Docker output contains terminal escape sequences (title, clipboard), a
+ * text direction override, a CI runner command and a forged table row.
  */
 
 const hostile = "x\u001b]52;c;cm0=\u0007\u009b2J\u202e\r\n::add-mask::x\nforged  running";
@@ -43,10 +43,10 @@ END
 esac
 `;
 
-/** No machine has a network of this name: these verbs ask the Docker of the machine that runs the tests. */
+/** A name that no real network uses, because these commands query the Docker daemon of the test machine. */
 const stack = "hostile";
 
-/** How each verb is called. `exec` is not here: it passes on what a program prints, byte by byte. */
+/** The arguments of each command. `exec` is excluded, because it passes output through byte for byte. */
 const calls: Readonly<Record<string, (folder: string) => readonly string[]>> = {
   certs: (folder) => ["list", "--stack", stack, "--file", join(folder, hostile)],
   check: () => [],
@@ -78,7 +78,7 @@ const calls: Readonly<Record<string, (folder: string) => readonly string[]>> = {
   "wefe-package": (folder) => [join(folder, hostile)],
 };
 
-/** Verbs that show what the hostile Docker says. */
+/** Commands that print the malicious Docker output. */
 const reading = ["drift", "events", "images", "ps", "stats", "status"];
 
 let folder = "";
@@ -115,7 +115,7 @@ afterAll(async () => {
   rmSync(folder, { recursive: true });
 });
 
-/** What a verb prints when it is called like from the command line. */
+/** Runs a command as the CLI does and returns its output. */
 async function printedBy(verb: string): Promise<string> {
   let printed = "";
   const streams = [process.stdout, process.stderr].map((stream) => {
@@ -147,11 +147,11 @@ async function printedBy(verb: string): Promise<string> {
 
 const verbs = makeProgram(() => {}).commands.map((command) => command.name());
 
-test("every verb is called here", () =>
+test("every command is covered", () =>
   expect(Object.keys(calls).sort()).toEqual(verbs.filter((name) => name !== "exec").sort()));
 
 test.each(verbs.filter((name) => name !== "exec"))(
-  "%s shows what a server says, and nothing obeys it",
+  "%s escapes control sequences in server output",
   async (verb) => {
     const printed = await printedBy(verb);
     expect(printed).not.toBe("");

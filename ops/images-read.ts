@@ -7,7 +7,7 @@ export interface HeldImage {
   readonly id: string;
   /** Uncompressed size, including layers that it shares with other images. */
   readonly bytes: number;
-  /** In Go's spelling: `amd64`, `arm64`. */
+  /** Go architecture name: `amd64`, `arm64`. */
   readonly architecture: string;
   /**
    * Names under which it was pulled, with the digest: `10.0.0.1:5000/fabric-peer@sha256:…`. Empty for a loaded image.
@@ -24,7 +24,7 @@ export interface ServerImages {
   readonly images: ReadonlyMap<string, HeldImage>;
 }
 
-/** POSIX shell that prints the images of the stack's containers, including stopped ones. It changes nothing. */
+/** Returns a read-only POSIX script that prints the images of the stack's containers, including stopped ones. */
 export function imagesScript(stack: string): string {
   return [
     "set -u",
@@ -43,7 +43,7 @@ export function imagesScript(stack: string): string {
 const imageFormat =
   'image {"id":{{json .Id}},"bytes":{{.Size}},"architecture":{{json .Architecture}},"digests":{{json .RepoDigests}},"tags":{{json .RepoTags}}}';
 
-/** Go prints `null` for a list that is empty. */
+/** Go prints `null` for an empty list. */
 const names = z
   .array(z.string())
   .nullable()
@@ -56,7 +56,7 @@ const printedImage = z.object({
   tags: names,
 });
 
-/** Reads what {@link imagesScript} printed. @throws Error on a line of another shape */
+/** Parses the output of {@link imagesScript}. @throws Error on an unexpected line */
 export function parseImages(printed: string): ServerImages {
   const containers = new Map<string, string>();
   const images = new Map<string, HeldImage>();
@@ -66,7 +66,7 @@ export function parseImages(printed: string): ServerImages {
     else if (word === "image") {
       const image = printedImage.parse(JSON.parse(rest.join(" ")));
       images.set(image.id, image);
-    } else throw new Error(`unexpected line of the images: ${line.slice(0, 80)}`);
+    } else throw new Error(`unexpected line in the image listing: ${line.slice(0, 80)}`);
   }
   return { containers, images };
 }

@@ -18,7 +18,7 @@ const held = new Map([
   ["k2", parseImages("")],
 ]);
 
-test("each service's image, loaded or pulled, and those of containers that are in no plan", () => {
+test("the table lists each service's image, loaded or pulled, and those of unplanned containers", () => {
   expect(
     imagesText(imageRows(plan, services, held, "all")),
   ).toBe(`SERVICE                   SERVER  IMAGE                          DIGEST        ID            ARCH   SIZE
@@ -30,7 +30,7 @@ dev-gone (not planned)    k1      -                              -             0
 `);
 });
 
-test("a selection shows what was selected and nothing else, with everything that is known of it", () => {
+test("a selection returns only the selected services, with all image details", () => {
   expect(imageRows(plan, services.slice(0, 1), held, "selected")).toEqual([
     {
       server: "k1",
@@ -46,13 +46,13 @@ test("a selection shows what was selected and nothing else, with everything that
   ]);
 });
 
-test("what a server was not asked for is an error", () => {
+test("unexpected server output is an error", () => {
   expect(() => parseImages("Cannot connect to the Docker daemon\n")).toThrow(
-    "unexpected line of the images: Cannot connect",
+    "unexpected line in the image listing: Cannot connect",
   );
 });
 
-test("the script asks for the stack's containers and quotes its name", () => {
+test("the script filters by the stack label and quotes the stack name", () => {
   expect(imagesScript("dev")).toContain("docker ps -aq --filter label=consortium.stack=dev");
   expect(imagesScript("it's")).toContain(`'label=consortium.stack=it'\\''s'`);
 });

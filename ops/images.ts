@@ -16,17 +16,17 @@ import { reportUnanswered } from "./unanswered.js";
 import type { Finish, Verb } from "./verb.js";
 
 const details = `
-The image that each service's container runs, as its server's engine has it: the name in the plan, the digest by which it
-was pulled, its id, architecture and size. Services of one image share it; images share layers, so sizes do not add up.
+Shows each container's planned image name, pull digest, image ID, architecture and size. Services share images and
+images share layers, so the sizes do not add up to the disk usage.
 ${selectionHelp}
 
 Examples:
   ./consortium images --stack prod
   ./consortium images --stack prod 'role:peer' --json | jq '.[] | {service, id}'
 
-Exit status: 0 shown, 2 not every server could be asked.`;
+Exit status: 0 success, 2 a server could not be queried.`;
 
-/** Options of the verb as commander gives them. */
+/** Parsed command-line options. */
 interface ImagesOptions {
   readonly stack?: string;
   readonly file?: string;
@@ -41,7 +41,7 @@ export interface ImageRow extends Partial<Omit<HeldImage, "id">> {
   readonly container: string;
   /** The image in the plan: a name in the catalogue, or a reference. */
   readonly planned?: string;
-  /** Id of the image that the container runs; undefined when there is no container, or its server does not answer. */
+  /** ID of the container's image; undefined if the container is missing or its server is unreachable. */
   readonly id?: string;
 }
 
@@ -49,14 +49,14 @@ export const images: Verb = {
   register(program: Command, finish: Finish): void {
     program
       .command("images")
-      .summary("images that the containers run")
+      .summary("List container images")
       .description(
-        "The images that the stack's containers run, with digest, id and size, on all its servers.",
+        "List the images of the stack's containers on all servers.",
       )
       .argument(...servicesArgument)
-      .option("--stack <name>", "the stack (default: the selected one)")
-      .option("--file <file>", "its stack file (default: Pulumi.<stack>.yaml)")
-      .option("--json", "the images as a JSON array, sizes in bytes")
+      .option("--stack <name>", "stack name (default: the selected stack)")
+      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
+      .option("--json", "print the images as a JSON array, with sizes in bytes")
       .addHelpText("after", details)
       .action(async (patterns: readonly string[], options: ImagesOptions) => {
         const plan = await planOf(await placeOf(options));
@@ -102,7 +102,7 @@ async function readServers(plan: Plan, services: readonly PlannedService[]) {
   return { held, away };
 }
 
-/** The services' images in the plan's order; with `all` also those of containers that are not in the plan. */
+/** Returns the services' images in plan order. `all` adds the images of unplanned containers. */
 export function imageRows(
   plan: Pick<Plan, "services">,
   services: readonly PlannedService[],
@@ -129,7 +129,7 @@ export function imageRows(
   return [...rows, ...others];
 }
 
-/** The images for people. */
+/** Formats the images as a table. */
 export function imagesText(rows: readonly ImageRow[], paint: Paint = plain): string {
   const lines = rows.map((row): Cell[] => [
     row.service ?? `${row.container} (not planned)`,

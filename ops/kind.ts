@@ -14,83 +14,80 @@ import type { StateExport } from "./state.js";
 /** Client certificates for members of quorums that require one, by the kind of quorum. */
 export type QuorumClients = Readonly<Record<string, TlsClient>>;
 
-/** Drift that is not on servers, such as in the channels of a ledger. */
+/** Drift in the network's own resources, such as channels. */
 export interface NetworkDrift {
   readonly drift: readonly Drift[];
   readonly notAsked: readonly NotAsked[];
-  /** What was left out and why. */
+  /** Skipped comparisons, each with its reason. */
   readonly notShown: readonly string[];
 }
 
 /** Drift of the servers or the cluster. */
 export interface GroundDrift extends NetworkDrift {
-  /** Names of the services that run. */
+  /** Names of the running services. */
   readonly running: readonly string[];
 }
 
-/** What calls to services found that only a client of the network can make. */
+/** The results of client calls to services. */
 export interface Called {
-  /** Services that answered. */
+  /** Services that responded. */
   readonly answered: readonly string[];
-  /** Why the others did not, by service. */
+  /** Errors by service. */
   readonly unanswered: Readonly<Record<string, string>>;
-  /** What was not asked and why. */
+  /** Skipped calls, each with its reason. */
   readonly notShown: readonly string[];
 }
 
-/** A member that will begin anew. */
+/** A member that is about to be rebuilt. */
 export interface LeavingMember {
   readonly service: PlannedService;
   readonly quorum: PlannedQuorum;
-  /** The ledgers that the others have. */
+  /** The ledgers of the remaining members. */
   readonly ledgers: readonly string[];
   readonly plan: Plan;
   readonly reach: Reach;
   readonly place: StackPlace;
 }
 
-/** Work on the data of a stopped service. */
+/** The operation that deletes a stopped service's derived state. */
 export interface Dropping {
-  /** For its server, as root. */
+  /** Runs as root on its server. */
   readonly script: string;
-  /** For its pod, in place of its own command. */
+  /** Runs in its pod instead of the service's command. */
   readonly command: readonly string[];
 }
 
-/** What a kind of network adds to the verbs. */
+/** The hooks with which a network type extends the generic commands. */
 export interface KindVerbs {
-  /**
-   * What drops what a stopped service can make again from its own data; undefined for
-   * services that keep nothing of the kind.
-   */
+  /** Returns the command that deletes a stopped service's derived state; undefined if it has none. */
   dropDerived?(stack: string, service: PlannedService): Dropping | undefined;
-  /** Data of a service that none of the `running` services could give back, e.g. `collection prices of mycc`. */
+  /** Returns a service's data that no `running` service replicates, e.g. `collection prices of mycc`. */
   unreplicated?(plan: Plan, service: PlannedService, running: HeightsByService): readonly string[];
-  /** Takes a member that comes back with new keys out of the network, before it begins anew. */
+  /** Removes a member from the network before it is rebuilt with new keys. */
   letGo?(leaving: LeavingMember): Promise<void>;
-  /** Client certificates for the members, from the stack's outputs; undefined when no member requires one. */
+  /** Reads the members' client certificates from the stack outputs; undefined if no member requires one. */
   clients?(plan: Plan, place: StackPlace): Promise<QuorumClients | undefined>;
   /**
-   * Calls services as a client of the network does, such as chaincodes. Undefined when the plan has none.
-   * @param running services whose containers run
+   * Calls services, such as chaincodes, as a client of the network. Returns undefined if the plan has none.
+   * @param running services whose containers are running
    */
   call?(
     plan: Plan,
     place: StackPlace,
     running: Promise<readonly PlannedService[]>,
   ): Promise<Called> | undefined;
-  /** Looks into services for trouble that their gates do not see. */
+  /** Inspects services for problems that their gates do not detect. */
   examine?(
     plan: Plan,
     services: readonly PlannedService[],
     reach: Reach,
     open: OpenVolume,
   ): Promise<StatusFinding[]>;
-  /** What is compared besides the servers, e.g. `channels`; undefined when the stack has no such network. */
+  /** Names the resources that {@link drift} compares, e.g. `channels`; undefined if the stack has no such network. */
   comparedBesides?(plan: Plan): string | undefined;
   /**
-   * Compares that with the applied configuration, from the stack's state and its outputs in plain text.
-   * @param running names of the services that run
+   * Compares those resources with the applied configuration in the state and the decrypted stack outputs.
+   * @param running names of the running services
    */
   drift?(plan: Plan, state: StateExport, outputs: unknown, running: readonly string[]): Promise<NetworkDrift>;
 }

@@ -6,28 +6,28 @@ import { UsageError } from "./verb.js";
 /** Kinds of a stack's Docker objects that can be left behind on a server. */
 export type LabelledKind = "container" | "network" | "volume";
 
-/** A container, Docker network or volume of a stack as it was found on a server. */
+/** A container, Docker network or volume with the stack's label. */
 export interface Labelled {
   readonly server: string;
   readonly name: string;
-  /** Random id of its network; a short-lived admin container has none. */
+  /** Network ID; undefined for a short-lived admin container. */
   readonly network: string | undefined;
   readonly role: string | undefined;
 }
 
 const fields = '{{.Label "consortium.network"}}|{{.Label "consortium.role"}}';
 
-/** All containers that carry the stack's label, running or not. @throws UsageError when a server cannot be asked */
+/** Lists all containers with the stack's label, running or not. @throws UsageError when a query fails */
 export function containersOf(stack: string, servers: readonly FleetServer[]): Promise<Labelled[]> {
   return listed(stack, servers, (filter) => `ps -a ${filter} --format '{{.Names}}|${fields}'`);
 }
 
-/** All volumes that carry the stack's label. @throws UsageError when a server cannot be asked */
+/** Lists all volumes with the stack's label. @throws UsageError when a query fails */
 export function volumesOf(stack: string, servers: readonly FleetServer[]): Promise<Labelled[]> {
   return listed(stack, servers, (filter) => `volume ls ${filter} --format '{{.Name}}|${fields}'`);
 }
 
-/** All Docker networks that carry the stack's label. @throws UsageError when a server cannot be asked */
+/** Lists all Docker networks with the stack's label. @throws UsageError when a query fails */
 export function bridgesOf(stack: string, servers: readonly FleetServer[]): Promise<Labelled[]> {
   return listed(stack, servers, (filter) => `network ls ${filter} --format '{{.Name}}|${fields}'`);
 }
@@ -39,7 +39,7 @@ async function listed(
 ): Promise<Labelled[]> {
   const filter = `--filter ${quote(`label=consortium.stack=${stack}`)}`;
   const answers = await onEveryServer(servers, ({ ssh }) => `${dockerOf(ssh.user)} ${words(filter)}`);
-  refuseErrors("not every server could be asked, so nothing was changed", answers);
+  refuseErrors("not every server could be queried, so nothing was changed", answers);
   return fleetLines(answers).map(({ server, line }) => {
     const [name = "", network, role] = line.split("|");
     return { server, name, network: network || undefined, role: role || undefined };
@@ -54,8 +54,8 @@ const removal: Readonly<Record<LabelledKind, string>> = {
 };
 
 /**
- * Removes containers, Docker networks or volumes by name, on all servers at the same time.
- * @throws UsageError when a server refuses; the others are still cleaned.
+ * Removes containers, Docker networks or volumes by name, on all servers in parallel.
+ * @throws UsageError when it fails on a server; the other servers are still cleaned up.
  */
 export async function removeLabelled(
   kind: LabelledKind,
@@ -67,7 +67,7 @@ export async function removeLabelled(
     const names = found.filter((one) => one.server === server).map(({ name }) => quote(name));
     return `${dockerOf(ssh.user)} ${removal[kind]} ${names.join(" ")}`;
   });
-  refuseErrors(`removing ${kind}s failed; run it again when this is mended`, answers);
+  refuseErrors(`removing ${kind}s failed; fix the cause and run the command again`, answers);
 }
 
 function refuseErrors(what: string, answers: Parameters<typeof fleetErrors>[0]): void {

@@ -18,21 +18,21 @@ test.each<{
   decision: Leftovers;
 }>([
   {
-    title: "volumes of the state's network go when no container is left",
+    title: "volumes of the state's network are removed when no container is left",
     network: "ours",
     containers: [],
     volumes: [data],
     decision: { kind: "purge", volumes: [data], bridges: [], others: [] },
   },
   {
-    title: "volumes of another network, or of none, stay",
+    title: "volumes of another network, or of none, are retained",
     network: "ours",
     containers: [],
     volumes: [theirs, data, unlabelled],
     decision: { kind: "purge", volumes: [data], bridges: [], others: [theirs, unlabelled] },
   },
   {
-    title: "the registry's volume, which no state holds any more, goes with the rest",
+    title: "the registry's volume is removed although it is no longer in the state",
     network: "ours",
     containers: [],
     volumes: [{ ...found("prod-registry-data", "ours"), role: "registry" }],
@@ -44,41 +44,41 @@ test.each<{
     },
   },
   {
-    title: "a stack without volumes is taken down to the end",
+    title: "a stack without volumes can be purged",
     network: "ours",
     containers: [],
     volumes: [],
     decision: { kind: "purge", volumes: [], bridges: [], others: [] },
   },
   {
-    title: "a container of the stack refuses it",
+    title: "a container of the stack blocks the purge",
     network: "ours",
     containers: [found("prod-k1", "ours", "k1")],
     volumes: [data],
     decision: { kind: "refuse", reasons: ["container prod-k1 exists on k1"] },
   },
   {
-    title: "another network's container of the stack refuses it too",
+    title: "a container with the stack's label from another network also blocks the purge",
     network: "ours",
     containers: [found("prod-k1", "theirs", "k1")],
     volumes: [],
     decision: { kind: "refuse", reasons: ["container prod-k1 exists on k1"] },
   },
   {
-    title: "without a network in the state nothing is removed, unlabelled volumes least of all",
+    title: "without a network in the state nothing is removed, not even unlabelled volumes",
     network: undefined,
     containers: [],
     volumes: [unlabelled],
     decision: {
       kind: "refuse",
-      reasons: ["the state holds no network, so no volume can be told to be its own"],
+      reasons: ["the state has no network ID, so its volumes cannot be identified"],
     },
   },
 ])("$title", ({ network, containers, volumes, decision }) => {
   expect(leftovers(network, containers, volumes, [])).toEqual(decision);
 });
 
-test("Docker networks of the state's network go with its volumes, others stay", () => {
+test("only Docker networks of the state's network are removed", () => {
   const bridges = [found("prod-wefe", "ours"), found("prod-wefe", "theirs", "s2")];
   expect(leftovers("ours", [], [], bridges)).toEqual({
     kind: "purge",
@@ -88,7 +88,7 @@ test("Docker networks of the state's network go with its volumes, others stay", 
   });
 });
 
-test("servers that report no container are not enough while the state has one", () => {
+test("a container in the state blocks the purge even if the servers report none", () => {
   expect(leftovers("ours", [], [data], [], ["k1"])).toEqual({
     kind: "refuse",
     reasons: ["k1 is still in the state"],

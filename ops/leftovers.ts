@@ -8,14 +8,14 @@ export type Leftovers =
       readonly volumes: readonly Labelled[];
       /** Docker networks of the state's own network. */
       readonly bridges: readonly Labelled[];
-      /** Volumes with the same stack name and another network's id; this state may not remove them. */
+      /** Volumes with the same stack name but another network ID. They must not be removed. */
       readonly others: readonly Labelled[];
     };
 
 /**
  * Decides whether a stack's volumes and Docker networks may be removed: not while a container of the stack exists
- * anywhere, and only those that carry the id of the state's own network.
- * @param inState names of the containers or workloads in the state: a server's word that nothing runs is not enough
+ * anywhere, and only those labelled with the state's network ID.
+ * @param inState containers or workloads in the state; a server's report that nothing is running is not sufficient
  */
 export function leftovers(
   network: string | undefined,
@@ -25,7 +25,7 @@ export function leftovers(
   inState: readonly string[] = [],
 ): Leftovers {
   const reasons = [
-    ...(network === undefined ? ["the state holds no network, so no volume can be told to be its own"] : []),
+    ...(network === undefined ? ["the state has no network ID, so its volumes cannot be identified"] : []),
     ...containers.map(({ server, name }) => `container ${name} exists on ${server}`),
     ...(containers.length === 0 ? inState.map((name) => `${name} is still in the state`) : []),
   ];

@@ -8,7 +8,7 @@ function line(second: number, text: string): LogLine {
 
 const waitMs = { first: 1, most: 2 };
 
-/** Follows a log that gives these lines at each opening, `Error` where it breaks, until all openings are used up. */
+/** Follows a fake log that yields one array per connection. An `Error` entry breaks the connection. */
 async function follow(openings: (LogLine | Error)[][], since: string, shown: LogLine[] = []) {
   const stop = new AbortController();
   const opened: string[] = [];
@@ -29,7 +29,7 @@ async function follow(openings: (LogLine | Error)[][], since: string, shown: Log
   return { lines, opened, breaks };
 }
 
-test("after a break the log goes on from its last line, and no line is given twice", async () => {
+test("after a disconnect the log resumes at its last line without duplicates", async () => {
   const { lines, opened } = await follow(
     [
       [line(1, "a"), line(2, "b"), new Error("the connection broke")],
@@ -45,7 +45,7 @@ test("after a break the log goes on from its last line, and no line is given twi
   ]);
 });
 
-test("lines that were shown before it began are left out", async () => {
+test("lines that were already shown are skipped", async () => {
   const { lines } = await follow(
     [[line(1, "old"), line(2, "shown"), line(2, "new")]],
     "2025-06-01T10:00:02.000000000Z",
@@ -54,15 +54,15 @@ test("lines that were shown before it began are left out", async () => {
   expect(lines).toEqual(["new"]);
 });
 
-test("late lines of the other stream are given where the log did not break", async () => {
+test("out-of-order lines of the other stream are yielded while connected", async () => {
   const { lines } = await follow([[line(2, "out"), line(1, "err")]], "2025-06-01T10:00:00.000000000Z");
   expect(lines).toEqual(["out", "err"]);
 });
 
-test("a break is told once, and again only after lines have come", async () => {
+test("a disconnect is reported once, and again only after new lines", async () => {
   const { breaks } = await follow(
     [[line(1, "a")], [], [new Error("unreachable")], [line(2, "b"), new Error("gone")], []],
     "2025-06-01T10:00:00.000000000Z",
   );
-  expect(breaks).toEqual(["the log ended; does its container run?", "gone"]);
+  expect(breaks).toEqual(["the log stream closed (the container may have stopped)", "gone"]);
 });

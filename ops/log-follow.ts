@@ -2,28 +2,25 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { LogLine } from "../hosts/docker/logs.js";
 import { messageOf } from "../hosts/ssh/errors.js";
 
-/** Waits between two tries to continue a log, in ms. */
+/** Backoff between reconnection attempts. */
 const retryMs = { first: 1000, most: 10_000 } as const;
 
-/** How to follow a log across restarts of its container and broken connections. */
+/** Options for following a log across container restarts and disconnects. */
 export interface Following {
-  /** Opens and follows the log from a time on. Ends or throws when it cannot continue. */
+  /** Opens and follows the log from the given time. Returns or throws when the stream closes. */
   readonly open: (since: string) => AsyncIterable<LogLine>;
-  /** Start time: lines from this time on, RFC 3339 with nanoseconds. */
+  /** Start time, RFC 3339 with nanoseconds. */
   readonly since: string;
   /** Lines with exactly that time that were already shown. */
   readonly shown?: readonly LogLine[];
   readonly signal: AbortSignal;
-  /** Called once when the log breaks off; not again until new lines have come. */
+  /** Called once per disconnect, and not again until new lines have arrived. */
   readonly onBreak: (reason: string) => void;
-  /** Waits between tries. Default 1 s, doubled up to 10 s. */
+  /** Backoff between attempts. Default: 1 s, doubling up to 10 s. */
   readonly waitMs?: { readonly first: number; readonly most: number };
 }
 
-/**
- * Follows a log until the signal. When it breaks off, it is opened again from its last line on, and no line is returned
- * twice.
- */
+/** Follows a log until aborted. After a disconnect it resumes at the last line, without duplicates. */
 export async function* followLog(following: Following): AsyncGenerator<LogLine> {
   const { open, signal, onBreak, waitMs = retryMs } = following;
   let since = following.since;
@@ -31,7 +28,7 @@ export async function* followLog(following: Following): AsyncGenerator<LogLine> 
   let wait: number = waitMs.first;
   let quiet = false;
   while (!signal.aborted) {
-    let reason = "the log ended; does its container run?";
+    let reason = "the log stream closed (the container may have stopped)";
     const [resume, known] = [since, shown];
     try {
       for await (const line of open(resume)) {

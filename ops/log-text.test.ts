@@ -12,13 +12,13 @@ const line: SourcedLine = {
 const file = new PassThrough() as unknown as NodeJS.WriteStream;
 const places = ["k1/kafka1", "zk1/zookeeper1"];
 
-test("a line in a file has its place, padded to the longest, and no control characters", () => {
+test("a line written to a file has a padded prefix and no control characters", () => {
   expect(logRenderer({ places, times: "hidden", stream: file })(line)).toBe(
     "k1/kafka1      | ERRO no leader\n",
   );
 });
 
-test("on a terminal a line keeps its colours, which end with it, and nothing else that a terminal obeys", () => {
+test("on a terminal, colours are preserved and reset, and other control sequences are escaped", () => {
   const terminal = Object.assign(new PassThrough(), {
     isTTY: true,
     getColorDepth: () => 8,
@@ -30,7 +30,7 @@ test("on a terminal a line keeps its colours, which end with it, and nothing els
   expect(render({ ...line, text: "plain" }).endsWith(" plain\n")).toBe(true);
 });
 
-test("Docker's time stands before the text where it is wished", () => {
+test("the timestamp precedes the text when requested", () => {
   expect(logRenderer({ places, times: "shown", stream: file })(line)).toBe(
     "k1/kafka1      | 2025-06-01T10:00:00.000000001Z ERRO no leader\n",
   );
@@ -46,11 +46,11 @@ test.each([
   { pattern: /^ERRO no/, wanted: true },
   { pattern: /^INFO/, wanted: false },
   { pattern: undefined, wanted: true },
-])("$pattern finds the text without its colours: $wanted", ({ pattern, wanted }) => {
+])("$pattern is matched against the text without colour codes: $wanted", ({ pattern, wanted }) => {
   expect(matches(pattern, line)).toBe(wanted);
 });
 
-test("lines of several services stand by their nanoseconds, and in their order where these are the same", () => {
+test("lines are sorted by nanosecond timestamp, and the sort is stable", () => {
   const at = (nanoseconds: string, text: string) => ({
     ...line,
     time: `2025-06-01T10:00:00.${nanoseconds}Z`,

@@ -22,15 +22,15 @@ const colours = [
   "magentaBright",
 ] as const;
 
-/** How lines look: on a terminal with colours, the programs' own too, elsewhere plain. */
+/** Rendering options. Colours, including those in the log text, are used only on a terminal. */
 export interface LogLook {
-  /** Places (server and service) in the order of the plan. Each has its own colour, and the longest sets the width. */
+  /** Prefixes (`server/service`) in plan order. Each has its own colour, and the longest sets the width. */
   readonly places: readonly string[];
   readonly times: "shown" | "hidden";
   readonly stream: NodeJS.WriteStream;
 }
 
-/** The prefix of a line: its server and service. */
+/** Returns the prefix of a line: `server/service`. */
 export function placeText({
   server,
   service,
@@ -53,13 +53,13 @@ export function logRenderer({ places, times, stream }: LogLook): (line: SourcedL
   };
 }
 
-/** A line whose colours end with it. */
+/** Preserves a line's colours and resets them at its end. */
 function coloured(text: string): string {
   const line = shownInColour(text.replaceAll("\n", "\\n"));
   return line.includes("\u001b") ? `${line}\u001b[0m` : line;
 }
 
-/** Whether a line matches the pattern. Colour codes in the line are ignored. */
+/** Checks whether a line matches the pattern, ignoring colour codes. */
 export function matches(pattern: RegExp | undefined, { text }: LogLine): boolean {
   return pattern === undefined || pattern.test(stripVTControlCharacters(text));
 }

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, beforeEach, expect, test, vi } from "vitest";
 import { rangeOf } from "./logs.js";
 import { callVerb, writeStackFile } from "./testing.js";
 
-/* The verb as it is called. Its way to the servers is a broker of ours, behind which stands a Docker of ours. */
+/* Runs the CLI against a fake SSH broker and a fake Docker daemon. */
 
 const hostKey = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIExampleExampleExampleExampleExampleExampleE";
 let folder = "";
@@ -84,13 +84,13 @@ up1/kafka1 | three
 up1/kafka2 | four
 `;
 
-test("lines of several services stand by their time", async () => {
+test("lines of several services are merged by time", async () => {
   const { ended, printed } = logs("kafka1", "kafka2");
   expect(await ended).toBe(0);
   expect(printed.stdout).toBe(both);
 }, 120_000);
 
-test("only lines that match are shown, and a server that is down is said and stops no other", async () => {
+test("--grep filters lines, and an unreachable server is reported without affecting the others", async () => {
   const { ended, printed } = logs("--grep", "^t", "--json", "kafka?", "bar*");
   expect(await ended).toBe(2);
   expect(
@@ -117,7 +117,7 @@ test("only lines that match are shown, and a server that is down is said and sto
   expect(printed.stderr).toBe("down1/bar.org5.example.com: down1: cannot be reached\n");
 }, 120_000);
 
-test("a followed log goes on over a break, and Ctrl-C ends it well", async () => {
+test("--follow resumes after a disconnect and exits with 0 on Ctrl-C", async () => {
   const { child, ended, printed } = logs("-f", "kafka1");
   const opened = (count: number) =>
     vi.waitFor(() => expect(followed).toHaveLength(count), { timeout: 60_000 });
@@ -134,11 +134,11 @@ test("a followed log goes on over a break, and Ctrl-C ends it well", async () =>
   expect(await ended).toBe(0);
   expect(printed).toEqual({
     stdout: "up1/kafka1 | one\nup1/kafka1 | three\nup1/kafka1 | five\nup1/kafka1 | six\n",
-    stderr: "up1/kafka1: the log ended; does its container run?; trying again\n",
+    stderr: "up1/kafka1: the log stream closed (the container may have stopped); retrying\n",
   });
 }, 120_000);
 
-test("a reader that has seen enough ends it well", async () => {
+test("--follow exits with 0 when the output pipe is closed", async () => {
   const { child, ended, printed } = logs("-f", "kafka1");
   await vi.waitFor(() => expect(followed).toHaveLength(1), { timeout: 60_000 });
   child.stdout?.destroy();
@@ -151,7 +151,7 @@ test("a reader that has seen enough ends it well", async () => {
   expect(printed.stderr).toBe("");
 }, 120_000);
 
-test("a followed log that cannot be written ends, and not well", async () => {
+test("--follow exits with 2 when the output cannot be written", async () => {
   const full = openSync("/dev/full", "w");
   const env = { CONSORTIUM_SSH_BROKER: join(folder, "broker.sock") };
   const { ended, printed } = callVerb(["logs", "--file", file, "-f", "kafka1"], env, "", full);

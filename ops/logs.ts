@@ -16,9 +16,8 @@ import { selectionHelp, selectServices, servicesArgument } from "./selection.js"
 import type { Finish, Verb } from "./verb.js";
 
 const details = `
-Lines of all chosen services by the time at which Docker took them, each with its server and service before it, in colour
-on a terminal. Without --tail and --since the last 50 lines of each service; with --grep alone the whole logs are
-searched. With -f new lines follow as they come, over restarts of containers and breaks of connections, until Ctrl-C.
+Each line is prefixed with its server and service. Without --tail or --since, shows the last 50 lines of each service;
+--grep alone searches the entire logs. -f streams new lines across container restarts and reconnects, until Ctrl-C.
 ${selectionHelp}
 
 Examples:
@@ -26,9 +25,9 @@ Examples:
   ./consortium logs --stack prod -f --grep 'ERRO|PANI' 'role:orderer' 'role:peer'
   ./consortium logs --stack prod --tail 1000 --json peer0.org1.example.com | jq -r .text
 
-Exit status: 0 shown, 2 not every log could be read.`;
+Exit status: 0 success, 2 a log could not be read.`;
 
-/** Options of the verb as commander gives them. */
+/** Parsed command-line options. */
 interface LogsOptions {
   readonly stack?: string;
   readonly file?: string;
@@ -43,24 +42,24 @@ interface LogsOptions {
 /** Default number of lines for each service. */
 const defaultTail = 50;
 
-/** While lines of several servers are followed, they are held back this long to be sorted, in ms. */
+/** How long followed lines are buffered, so that lines from several servers can be sorted. */
 const holdMs = 300;
 
 export const logs: Verb = {
   register(program: Command, finish: Finish): void {
     program
       .command("logs")
-      .summary("what the services write, from all servers by time")
-      .description("What the services write, from all servers, merged by time.")
+      .summary("Show service logs")
+      .description("Show service logs from all servers, merged by time.")
       .argument(...servicesArgument)
-      .option("--stack <name>", "the stack (default: the selected one)")
-      .option("--file <file>", "its stack file (default: Pulumi.<stack>.yaml)")
-      .option("-f, --follow", "go on with new lines until Ctrl-C")
-      .option("--grep <regex>", "only lines that match, a JavaScript regular expression", pattern)
+      .option("--stack <name>", "stack name (default: the selected stack)")
+      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
+      .option("-f, --follow", "stream new lines until Ctrl-C")
+      .option("--grep <regex>", "show only lines that match a JavaScript regular expression", pattern)
       .addOption(sinceOption())
-      .option("--tail <lines>", "at most so many of each service, the last ones", wholeNumber)
-      .option("--timestamps", "show when Docker took each line")
-      .option("--json", "one JSON object {time, server, service, stream, text} a line")
+      .option("--tail <lines>", "number of most recent lines per service", wholeNumber)
+      .option("--timestamps", "show timestamps")
+      .option("--json", "print one JSON object {time, server, service, stream, text} per line")
       .addHelpText("after", details)
       .action(async (patterns: readonly string[], options: LogsOptions) => {
         const plan = await planOf(await placeOf(options));
@@ -82,12 +81,12 @@ interface Source {
   readonly server: HostOrPod;
 }
 
-/** Services with their servers. */
+/** Pairs each service with its server. */
 function sourcesOf(plan: Plan, services: readonly PlannedService[]): Source[] {
   return services.map((service) => ({ service, server: serverOf(plan, service) }));
 }
 
-/** The lines to read before following starts. */
+/** Returns the range to read before following starts. */
 export function rangeOf({ since, tail, grep }: Pick<LogsOptions, "since" | "tail" | "grep">): LogRange {
   const limited = tail ?? (since === undefined && grep === undefined ? defaultTail : undefined);
   return {
@@ -132,7 +131,7 @@ interface Onward {
   readonly grep: RegExp | undefined;
 }
 
-/** Continues all logs from their last lines on, until Ctrl-C or until nothing more can be shown. */
+/** Follows all logs from their last lines until Ctrl-C or an output error. */
 async function followAll(
   links: Links,
   sources: readonly Source[],
@@ -160,7 +159,7 @@ async function followAll(
           shown: own,
           signal: stop.signal,
           open: (since) => opened(links, source, { since }, "follow", stop.signal),
-          onBreak: (reason) => process.stderr.write(`${placeOfSource(source)}: ${reason}; trying again\n`),
+          onBreak: (reason) => process.stderr.write(`${placeOfSource(source)}: ${reason}; retrying\n`),
         });
         for await (const line of follow)
           if (matches(grep, line)) held.push({ at: Date.now(), line: placed(source, line) });
@@ -210,6 +209,6 @@ function pattern(text: string): RegExp {
 }
 
 function wholeNumber(text: string): number {
-  if (!/^\d{1,7}$/.test(text)) throw new InvalidArgumentError("a whole number from 0 on");
+  if (!/^\d{1,7}$/.test(text)) throw new InvalidArgumentError("Expected a non-negative integer.");
   return Number(text);
 }

@@ -17,10 +17,10 @@ import { lookAtPods } from "./kubernetes/look.js";
 import { lookAtServer, type Subject } from "./server-look.js";
 import { watched } from "./site.js";
 
-/** Wait before a ledger that is behind is observed again, in ms. */
+/** Delay before a lagging ledger is observed again. */
 const catchUpMs = 3000;
 
-/** What the chosen services' servers run and store. A server that cannot be asked does not stop the others. */
+/** Inspects the servers of the selected services. An unreachable server does not affect the others. */
 export async function lookAtServers(
   round: Round,
   plan: Plan,
@@ -42,16 +42,16 @@ export async function lookAtServers(
   return { servers: Object.fromEntries(looks.flat()), away };
 }
 
-/** The servers of these services, in the plan's order. */
+/** Returns the servers of these services in plan order. */
 export function serversOf(plan: Plan, services: readonly PlannedService[]): PlannedServer[] {
   const used = new Set(services.map(({ server }) => server));
   return plan.servers.filter(({ name }) => used.has(name));
 }
 
 /**
- * Observes the quorums of the chosen services, in the same way as their gates, and finds the height that every ledger
- * must have. Members that require a client certificate get one from `clients`. When a ledger is behind, all are asked
- * again a little later: under load the heights are never all equal at one moment.
+ * Observes the quorums of the selected services as their gates do, and determines each ledger's target height. Members
+ * that require a client certificate get one from `clients`. If a ledger lags, all are queried again after a delay,
+ * because heights are never all equal at the same moment under load.
  */
 export async function lookAtQuorums(
   reach: Reach,
@@ -70,7 +70,7 @@ export async function lookAtQuorums(
   return { quorums: await look(), heights };
 }
 
-/** Observes until all members have shown that they work, or until the time for that is over. */
+/** Polls until all members have shown progress or the timeout expires. */
 async function untilShown(look: () => Promise<SeenQuorum[]>): Promise<SeenQuorum[]> {
   const begun = Date.now();
   for (;;) {
@@ -90,12 +90,12 @@ async function lookAtQuorum(
   planned: PlannedQuorum,
   clients: QuorumClients,
 ): Promise<SeenQuorum> {
-  // The result is shown and recorded, so it holds the quorum without the client key that was used to ask.
+  // The result is printed and recorded, so it must not include the client key used for the probe.
   const health = await observe(watched(planned, { plan, clients }), reach);
   return { name: planned.name, quorum: watchedQuorum(plan, planned), health };
 }
 
-/** Unmet conditions of services that belong to no quorum, by service. These are the checks of their gates. */
+/** Runs the gate checks of services outside any quorum and returns the unmet conditions by service. */
 export async function lookAtOthers(
   reach: Reach,
   plan: Plan,

@@ -18,7 +18,7 @@ const program = makeProgram((status) => {
   process.exitCode = status;
 });
 
-/** The verb that was called. */
+/** The invoked command. */
 let called: Command | undefined;
 program.hook("preAction", (_program, verb) => {
   called = verb;
@@ -53,7 +53,7 @@ function report(error: unknown): number {
   return 2;
 }
 
-/** Whether the verb prints JSON. */
+/** Checks whether the command prints JSON. */
 function printsJson(verb: Command | undefined): boolean {
   const { json, format } = verb?.opts<{ json?: true; format?: string }>() ?? {};
   return json === true || format === "json";

@@ -15,6 +15,6 @@ test.each([
   expect(parseMoment(text, now)?.toISOString()).toBe(moment);
 });
 
-test.each(["10", "yesterday", "", "10 minutes", "2025-13-01", "-5m"])("%j is no time", (text) => {
+test.each(["10", "yesterday", "", "10 minutes", "2025-13-01", "-5m"])("%j is not a valid time", (text) => {
   expect(parseMoment(text, now)).toBeUndefined();
 });

@@ -4,7 +4,7 @@ import { parseTime } from "../config/units.js";
 const day = 86_400_000;
 
 /**
- * Reads a point in time: an age with its unit (`90s`, `10m`, `24h`, `7d`) or a date (`2025-06-01`,
+ * Parses a point in time: a relative duration (`90s`, `10m`, `24h`, `7d`) or a date (`2025-06-01`,
  * `2025-06-01T12:00:00Z`). Returns `undefined` when it is neither.
  */
 export function parseMoment(text: string, now: Date): Date | undefined {
@@ -17,14 +17,14 @@ export function parseMoment(text: string, now: Date): Date | undefined {
   return Number.isNaN(date.getTime()) ? undefined : date;
 }
 
-/** The option `--since`, for every verb that shows the past. */
+/** Creates the shared `--since` option. */
 export function sinceOption(): Option {
-  return new Option("--since <time>", "from this time on: an age (10m, 24h, 7d) or a date in UTC").argParser(
+  return new Option("--since <time>", "show entries since a duration ago (10m, 24h, 7d) or a UTC date").argParser(
     (text) => {
       const moment = parseMoment(text, new Date());
       if (!moment)
         throw new InvalidArgumentError(
-          "an age such as 90s, 10m, 24h, 7d, or a date such as 2025-06-01T12:00:00Z",
+          "Expected a duration such as 90s, 10m, 24h or 7d, or a date such as 2025-06-01T12:00:00Z.",
         );
       return moment;
     },

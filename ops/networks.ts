@@ -13,21 +13,21 @@ import type { SiteVerb } from "./site.js";
 import type { Verb } from "./verb.js";
 import { wefePackage } from "./wefe/wefe-package.js";
 
-/** What each kind of network adds to the verbs; its own verbs are listed below. */
+/** Each network type's hooks for the generic commands. Its own commands are listed below. */
 export const kindVerbs: readonly KindVerbs[] = [fabricVerbs, fiscoVerbs];
 
-/** Verbs of kinds of networks that write or complete a stack file. */
+/** Network-specific commands that create or complete a stack file. */
 export const writingVerbs: readonly Verb[] = [init, wefePackage, certs];
 
-/** Verbs of kinds of networks that use a network as applications do. */
+/** Network-specific commands that act as a client application. */
 export const provingVerbs: readonly Verb[] = [verify, sdk];
 
-/** Verbs of kinds of networks that change a network as a whole. */
+/** Network-specific commands that change the whole network. */
 export const changingVerbs: readonly SiteVerb[] = [migrate, recoverQuorum];
 
 /**
- * Client certificates for members of quorums that require one, from the stack's outputs.
- * @throws UsageError when they are needed and cannot be read
+ * Reads the client certificates that quorum members require from the stack outputs.
+ * @throws UsageError when they are required and cannot be read
  */
 export async function clientsOf(plan: Plan, place: StackPlace): Promise<QuorumClients> {
   const found = await Promise.all(kindVerbs.map((kind) => kind.clients?.(plan, place)));

@@ -8,7 +8,7 @@ const resource = (type: string, name: string) => ({
 });
 const key = "tls:index/privateKey:PrivateKey";
 
-test("the next run makes new keys of one service, and of nothing else", () => {
+test("only the keys of the given service are tainted", () => {
   const state = {
     deployment: {
       resources: [

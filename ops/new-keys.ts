@@ -1,8 +1,8 @@
 import { nameIn, type StateExport } from "./state.js";
 
 /**
- * Marks a service's keys in the state, so that the next `pulumi up` makes new ones, with their certificates. The mark
- * stays until that is done, however often the run is interrupted. Only the old keys lose their protection.
+ * Taints a service's keys in the state, so that the next `pulumi up` generates new keys and certificates. The taint
+ * survives interrupted updates. Only the old keys are unprotected.
  */
 export function withNewKeys(state: StateExport, service: string): StateExport {
   const { resources = [], ...deployment } = state.deployment ?? {};

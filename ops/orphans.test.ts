@@ -35,68 +35,68 @@ function found(name: string, rest: Partial<Labelled> = {}): Labelled {
 describe("a container left behind by a killed run", () => {
   test.each<{ title: string; state: StateExport; seen: Labelled; becomes: "removed" | "left" | "kept" }>([
     {
-      title: "known to the state stays",
+      title: "is retained if it is in the state",
       state: stateOf([networkId, container("dev-k1")]),
       seen: found("dev-k1"),
       becomes: "kept",
     },
     {
-      title: "unknown to the state is removed",
+      title: "is removed if it is not in the state",
       state: stateOf([networkId]),
       seen: found("dev-k1"),
       becomes: "removed",
     },
     {
-      title: "whose creation was cut off is removed",
+      title: "is removed if its creation was interrupted",
       state: stateOf([networkId], [container("dev-k1")]),
       seen: found("dev-k1"),
       becomes: "removed",
     },
     {
-      title: "whose replacement was cut off is removed",
+      title: "is removed if its replacement was interrupted",
       state: stateOf([networkId, container("dev-k1", { pendingReplacement: true })]),
       seen: found("dev-k1"),
       becomes: "removed",
     },
     {
-      title: "known by its output name alone stays",
+      title: "is retained if only an output has its name",
       state: stateOf([networkId, container("dev-k1", { inputs: {} })]),
       seen: found("dev-k1"),
       becomes: "kept",
     },
     {
-      title: "of a volume's name is not known",
+      title: "is removed if only a volume in the state has its name",
       state: stateOf([networkId, container("dev-k1", { type: "docker:index/volume:Volume" })]),
       seen: found("dev-k1"),
       becomes: "removed",
     },
     {
-      title: "of another network is left",
+      title: "is skipped if it belongs to another network",
       state: stateOf([networkId]),
       seen: found("dev-k1", { network: "theirs" }),
       becomes: "left",
     },
     {
-      title: "without a network is left",
+      title: "is skipped if it has no network label",
       state: stateOf([networkId]),
       seen: found("dev-k1", { network: undefined }),
       becomes: "left",
     },
     {
-      title: "is left when the state holds no network",
+      title: "is skipped if the state has no network",
       state: stateOf([]),
       seen: found("dev-k1"),
       becomes: "left",
     },
-    { title: "is left when there is no state at all", state: {}, seen: found("dev-k1"), becomes: "left" },
+    { title: "is skipped if the state is empty", state: {}, seen: found("dev-k1"), becomes: "left" },
     {
-      title: "of an admin operation is removed",
+      title: "is removed if it is an admin container",
       state: stateOf([networkId]),
       seen: found("dev-admin-1", { network: undefined, role: "admin" }),
       becomes: "removed",
     },
     {
-      title: "of another network's admin operation is left",
+      title: "is skipped if it is another network's admin container",
       state: stateOf([networkId]),
       seen: found("dev-admin-1", { network: "theirs", role: "admin" }),
       becomes: "left",
@@ -110,9 +110,9 @@ describe("a container left behind by a killed run", () => {
   });
 });
 
-test("what is left behind is left with its reason", () => {
+test("a skipped container is reported with the reason", () => {
   const { leave } = orphans(stateOf([networkId]), "container", [found("dev-k1", { network: "theirs" })]);
-  expect(leave.map(({ reason }) => reason)).toEqual(["it belongs to network theirs, the state's is ours"]);
+  expect(leave.map(({ reason }) => reason)).toEqual(["it belongs to network theirs, not ours"]);
 });
 
 describe("a Docker network left behind by a killed run", () => {
@@ -128,16 +128,16 @@ describe("a Docker network left behind by a killed run", () => {
     },
   ]);
 
-  test("is one that the state does not know on that server", () => {
+  test("is removed if the state does not have it on that server", () => {
     const { remove, leave } = orphans(state, "network", [bridge("m1"), bridge("m2")]);
     expect({ remove, leave }).toEqual({ remove: [bridge("m2")], leave: [] });
   });
 
-  test("is left when it is of another network", () => {
+  test("is skipped if it belongs to another network", () => {
     const theirs = { ...bridge("m2"), network: "theirs" };
     expect(orphans(state, "network", [theirs])).toEqual({
       remove: [],
-      leave: [{ found: theirs, reason: "it belongs to network theirs, the state's is ours" }],
+      leave: [{ found: theirs, reason: "it belongs to network theirs, not ours" }],
     });
   });
 });

@@ -8,7 +8,7 @@ import {
   serverOf,
 } from "./state.js";
 
-/** The decision about containers, or Docker networks, that a stack's state does not know. */
+/** The decision about containers or Docker networks that are not in the state. */
 export interface Orphans {
   /** Left behind by an interrupted run of this state. */
   readonly remove: readonly Labelled[];
@@ -17,9 +17,8 @@ export interface Orphans {
 }
 
 /**
- * Decides which of a stack's containers or Docker networks were left behind. Only those with the id of the state's own
- * network are removed, and short-lived admin containers of the stack, which have no id. Those that the state knows are
- * never touched.
+ * Decides which of a stack's containers or Docker networks are orphaned. Only those with the state's network ID are
+ * removed, plus the stack's short-lived admin containers, which have no ID. Resources in the state are never touched.
  */
 export function orphans(
   state: StateExport,
@@ -44,12 +43,12 @@ export function orphans(
 
 function reasonToLeave({ network, role }: Labelled, ours: string | undefined): string | undefined {
   if (role === "admin" && network === undefined) return undefined;
-  if (ours === undefined) return "the state holds no network";
-  if (network === undefined) return "it names no network";
-  return network === ours ? undefined : `it belongs to network ${network}, the state's is ${ours}`;
+  if (ours === undefined) return "the state has no network ID";
+  if (network === undefined) return "it has no network label";
+  return network === ours ? undefined : `it belongs to network ${network}, not ${ours}`;
 }
 
-/** Pending deletes of images that the state also holds as current. Docker refuses them, which fails every update. */
+/** Finds pending deletes of images that are still in use. Docker rejects them, which fails every update. */
 export function stuckImageDeletes({ deployment }: StateExport): StateResource[] {
   const images = (deployment?.resources ?? []).filter(({ type }) => type.endsWith(":RemoteImage"));
   const key = (image: StateResource) => `${serverOf(image)} ${image.inputs?.name}`;

@@ -19,18 +19,18 @@ test.each([
   { error: noSpace, status: 0, ends: 2 },
   { error: noSpace, status: 1, ends: 1 },
   { error: noSpace, status: 3, ends: 3 },
-])("what cannot be written is said; status $status becomes $ends", ({ error, status, ends }) => {
+])("a write error is reported, and status $status becomes $ends", ({ error, status, ends }) => {
   expect(endingOf(status, error)).toEqual({
     status: ends,
     message: "consortium: the output could not be written: ENOSPC: no space left on device, write\n",
   });
 });
 
-test.each([0, 1, 2])("a reader that has seen enough changes nothing: status %d stays", (status) => {
+test.each([0, 1, 2])("a closed pipe preserves exit status %d", (status) => {
   expect(endingOf(status, noReader)).toEqual({ status });
 });
 
-/** Calls `./consortium` in a line of shell, as `"$@"`; gives the status that the line prints, and what was said. */
+/** Runs `./consortium` as `"$@"` in a shell line. Returns the status that the line prints, and stderr. */
 async function call(line: string, args: readonly string[], env = {}) {
   const { stdout, stderr } = await attempt(
     ["/bin/sh", "-c", line, "sh", join(project, "consortium"), ...args],
@@ -42,17 +42,17 @@ async function call(line: string, args: readonly string[], env = {}) {
 const full = '"$@" >/dev/full; echo $?';
 const closed = '{ { "$@"; echo $? >&3; } | true; } 3>&1';
 const bothClosed = '{ { "$@" 2>&1; echo $? >&3; } | true; } 3>&1';
-/** The file may have 512 bytes: the first write is cut short. */
+/** Limits the file to 512 bytes, so that the first write is truncated. */
 const cutShort = 'ulimit -f 1; "$@" >cut; echo $?';
 
 const bad = join(project, "test/stacks/bad.yaml");
 const good = join(project, "Pulumi.prod.yaml");
 
 test.each([
-  { what: "a refused file", args: ["validate", bad], onFull: "1", onClosed: "1" },
-  { what: "a refused file as JSON", args: ["validate", bad, "--json"], onFull: "1", onClosed: "1" },
-  { what: "a good file", args: ["validate", good], onFull: "2", onClosed: "0" },
-  { what: "a good file as JSON", args: ["validate", good, "--json"], onFull: "2", onClosed: "0" },
+  { what: "an invalid file", args: ["validate", bad], onFull: "1", onClosed: "1" },
+  { what: "an invalid file as JSON", args: ["validate", bad, "--json"], onFull: "1", onClosed: "1" },
+  { what: "a valid file", args: ["validate", good], onFull: "2", onClosed: "0" },
+  { what: "a valid file as JSON", args: ["validate", good, "--json"], onFull: "2", onClosed: "0" },
   {
     what: "a plan that differs",
     args: ["plan", good, "--check", "--out", "none"],
@@ -60,7 +60,7 @@ test.each([
     onClosed: "1",
   },
 ])(
-  "$what ends with $onFull on a full disk, and with $onClosed where nobody reads",
+  "$what exits with $onFull on a full disk and with $onClosed on a closed pipe",
   async ({ args, onFull, onClosed }) => {
     const [onDisk, unread] = await Promise.all([call(full, args), call(closed, args)]);
     expect(onDisk).toEqual({
@@ -72,7 +72,7 @@ test.each([
   120_000,
 );
 
-test("messages that nobody reads change no exit status", async () => {
+test("a closed stderr does not change the exit status", async () => {
   const ended = await Promise.all([
     call(bothClosed, ["plan", bad]),
     call(bothClosed, ["plan", "none.yaml"]),
@@ -81,8 +81,8 @@ test("messages that nobody reads change no exit status", async () => {
   expect(ended.map(({ status }) => status)).toEqual(["1", "2", "0"]);
 }, 120_000);
 
-test("half a report on a full disk is no report", async () => {
-  // The cache of the compiled program would be cut short, too, and it is everybody's.
+test("a report truncated by a full disk is an error", async () => {
+  // The size limit would also truncate the shared compilation cache.
   const env = { TSX_DISABLE_CACHE: "1" };
   expect(await call(cutShort, ["firewall", "--file", good, "--json"], env)).toEqual({
     status: "2",

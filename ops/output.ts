@@ -9,8 +9,8 @@ export interface Ending {
 }
 
 /**
- * How a verb ends when its standard output could not be written. Its own status is kept unless it is 0, because half a
- * report must not look complete. A reader that stops early (`| head`) is not a failure.
+ * Returns the exit status and message after a failed write to stdout. Status 0 becomes 2, because a truncated report
+ * must not appear complete. A closed pipe (`| head`) is not a failure.
  */
 export function endingOf(status: number, { code, message }: NodeJS.ErrnoException): Ending {
   if (code === "EPIPE") return { status };
@@ -21,8 +21,8 @@ export function endingOf(status: number, { code, message }: NodeJS.ErrnoExceptio
 }
 
 /**
- * Lets a verb run to its end even if its output fails. The process then ends as {@link endingOf} says. A verb that does
- * not end by itself must listen for the error of standard output.
+ * Lets a command run to completion even if its output fails. The process then exits according to {@link endingOf}.
+ * A command that runs indefinitely must listen for errors on stdout.
  */
 export function outliveOutput(): void {
   const { stdout, stderr } = process;
@@ -30,9 +30,9 @@ export function outliveOutput(): void {
   stdout.on("error", (error) => {
     lost ??= error;
   });
-  // An error of standard error cannot be reported anywhere.
+  // An error on stderr cannot be reported anywhere.
   stderr.on("error", () => {});
-  // Not earlier: a pipe may close while its reader has not read the last output yet.
+  // Wait for the exit: a pipe may close before its reader has consumed the last output.
   process.on("exit", (status) => {
     if (lost === undefined) return;
     const ending = endingOf(status, lost);
@@ -43,8 +43,8 @@ export function outliveOutput(): void {
 }
 
 /**
- * Node reports success when a full disk cuts a write to a file short, so files are written here; pipes and terminals
- * are not affected.
+ * Writes to files in a loop, because Node reports success when a full disk truncates a write. Pipes and terminals are
+ * not affected.
  */
 function writeWhole(output: Writable & { readonly fd: number }): void {
   if (output instanceof Socket) return;
@@ -58,7 +58,7 @@ function writeWhole(output: Writable & { readonly fd: number }): void {
   };
 }
 
-/** A message whose further lines are indented: what it quotes of a server does not look like a line of ours. */
+/** Indents continuation lines, so that quoted server output cannot be mistaken for CLI output. */
 export function quotedText(message: string): string {
   return message.replace(/\n(?=\S)/g, "\n  ");
 }

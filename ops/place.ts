@@ -15,21 +15,20 @@ import { attemptPulumi, runPulumi } from "./pulumi.js";
 import type { StateExport } from "./state.js";
 import { UsageError } from "./verb.js";
 
-/** A stack, its file, and the project's folder in which the CLI runs. */
+/** A stack, its stack file and the project directory in which Pulumi runs. */
 export interface StackPlace {
-  /** Name for the CLI; it may include organisation and project. */
+  /** Name for the Pulumi CLI; may include organisation and project. */
   readonly stack: string;
-  /** The stack's own name, which containers and volumes carry as a label. */
+  /** The unqualified stack name, used as a label on containers and volumes. */
   readonly label: string;
   readonly file: string;
   readonly folder: string;
 }
 
 /**
- * Finds a stack's file: the given one, else `Pulumi.<stack>.yaml` of this checkout, which `pulumi` reads here too.
- * Without a stack's name, the name comes from the file name; without both, the selected stack is used, which needs
- * Pulumi.
- * @throws UsageError when there is none.
+ * Resolves the stack and its file. The file defaults to `Pulumi.<stack>.yaml` in this checkout. The name defaults to
+ * the one in the file name, then to the selected stack, which requires Pulumi.
+ * @throws UsageError when the stack or its file is not found.
  */
 export async function placeOf(options: {
   readonly stack?: string;
@@ -41,32 +40,32 @@ export async function placeOf(options: {
     (await selectedStack());
   const label = full.split("/").at(-1) ?? full;
   const file = options.file === undefined ? join(root, `Pulumi.${label}.yaml`) : resolve(options.file);
-  if (!existsSync(file)) throw new UsageError(`there is no ${file}; name the stack's file with --file`);
+  if (!existsSync(file)) throw new UsageError(`${file} does not exist; specify the stack file with --file`);
   const folder = existsSync(join(dirname(file), "Pulumi.yaml")) ? dirname(file) : root;
   return { stack: full, label, file, folder };
 }
 
-/** @throws UsageError when no stack is selected, or Pulumi cannot tell */
+/** @throws UsageError when no stack is selected or Pulumi fails */
 async function selectedStack(): Promise<string> {
   const asked = ["stack", "--show-name"];
   const { code, stdout, stderr } = await attemptPulumi(asked, {});
   if (code === 0) return stdout.trim();
   if (/no stack selected/.test(stderr))
     throw new UsageError(
-      "no stack is selected. Name one with --stack, or select it: pulumi stack select NAME. The demo's is there while it is up: npm run demo",
+      "no stack is selected. Pass --stack or run: pulumi stack select NAME. To create the demo stack, run: npm run demo",
     );
   throw new UsageError(`pulumi ${asked.join(" ")} failed (exit status ${code})\n${lastLines(stderr, 8)}`);
 }
 
-/** The values of a stack's file under `consortium:`, as they are written. */
+/** The raw `consortium:` values of a stack file. */
 export type WrittenStack = Readonly<Record<string, unknown>>;
 
-/** The plan of a stack's file. @throws ConfigurationError with every mistake of the file */
+/** Loads and plans a stack file. @throws ConfigurationError with all its errors */
 export function planOf(place: StackPlace): Promise<Plan> {
   return planAfter((written) => written, place);
 }
 
-/** The plan that a stack's file would give after an edit. @throws ConfigurationError with every mistake of it */
+/** Plans a stack file with an in-memory edit applied. @throws ConfigurationError with all its errors */
 export async function planAfter(
   edit: (written: WrittenStack) => WrittenStack,
   place: StackPlace,
@@ -74,7 +73,7 @@ export async function planAfter(
   return (await checkedAfter(edit, place)).plan;
 }
 
-/** The servers of a stack's file: those that run something, and the others. @throws as {@link planOf} */
+/** Loads the servers of a stack file, split into those with and without services. @throws as {@link planOf} */
 export async function serversOf(
   place: StackPlace,
 ): Promise<Record<"used" | "spare", readonly FleetServer[]>> {
@@ -85,15 +84,15 @@ export async function serversOf(
   return { used: plan.servers, spare: spare.map((name) => ({ name, ssh: sshTarget(settings, name) })) };
 }
 
-/** The settings of a stack's file, and their plan. @throws as {@link planOf} */
+/** Loads the settings and the plan of a stack file. @throws as {@link planOf} */
 export function stackOf(place: StackPlace): ReturnType<typeof checkedAfter> {
   return checkedAfter((written) => written, place);
 }
 
-/** For verbs that mean nothing on a cluster. @throws UsageError there, with what takes the verb's place */
+/** Guards commands that do not apply to a cluster. @throws UsageError on a cluster, with the alternative */
 export function needingServers(plan: Plan, instead: string): Plan {
   if (plan.cluster)
-    throw new UsageError(`stack ${plan.stack} runs on a cluster, and this verb is for servers. ${instead}`);
+    throw new UsageError(`stack ${plan.stack} runs on a cluster, but this command supports only servers. ${instead}`);
   return plan;
 }
 
@@ -110,11 +109,11 @@ async function checkedAfter(edit: (written: WrittenStack) => WrittenStack, place
     await servingImageIds(place, loaded, directory),
   );
   throwOnErrors(label, all);
-  if (!good) throw new UsageError(`${file}: no plan can be made of it; see ./consortium validate ${file}`);
+  if (!good) throw new UsageError(`${file}: cannot be planned; run ./consortium validate ${file}`);
   return good;
 }
 
-/** The IDs of the deployed builds. Falls back to the archives, so that commands also work without the backend. */
+/** Reads the IDs of the deployed builds. Falls back to the archives, so that commands work without the backend. */
 async function servingImageIds(place: StackPlace, loaded: LoadedStack, directory: string) {
   const { ids, unreadable } = await readImageIds(loaded, directory);
   if (Object.keys(ids).length + unreadable.length === 0) return {};
@@ -122,7 +121,7 @@ async function servingImageIds(place: StackPlace, loaded: LoadedStack, directory
   return servingBuilds(ids, state?.deployment?.resources ?? []);
 }
 
-/** The stack's state, with its secrets encrypted. @throws UsageError when it cannot be read */
+/** Exports the stack's state with its secrets encrypted. @throws UsageError when it cannot be read */
 export async function exportState({ stack, folder }: StackPlace, timeoutSeconds = 120): Promise<StateExport> {
   const text = await runPulumi(["stack", "export", "--non-interactive"], {
     stack,
@@ -132,7 +131,7 @@ export async function exportState({ stack, folder }: StackPlace, timeoutSeconds 
   return JSON.parse(text) as StateExport;
 }
 
-/** Puts a changed state in the place of the stack's own. @throws UsageError when it could not be written */
+/** Replaces the stack's state. @throws UsageError when it cannot be written */
 export async function importState({ stack, folder }: StackPlace, state: StateExport): Promise<void> {
   const { code, stdout, stderr } = await attemptPulumi(["stack", "import", "--non-interactive"], {
     stack,
@@ -140,10 +139,10 @@ export async function importState({ stack, folder }: StackPlace, state: StateExp
     timeoutSeconds: 120,
     stdin: JSON.stringify(state),
   });
-  if (code !== 0) throw new UsageError(`the state could not be written; it is as it was\n${stdout}${stderr}`);
+  if (code !== 0) throw new UsageError(`the state could not be written and is unchanged\n${stdout}${stderr}`);
 }
 
-/** The folder in which the engine runs a project's program. Paths in the settings are relative to it. */
+/** Returns the working directory of the Pulumi program. Paths in the settings are relative to it. */
 function programFolder(folder: string): string {
   const { main } = parse(readFileSync(join(folder, "Pulumi.yaml"), "utf8")) as { readonly main?: string };
   return main === undefined ? folder : dirname(join(folder, main));

@@ -4,19 +4,19 @@ import { byName } from "../topology/names.js";
 import { isPlanFile } from "../topology/plan-text/plan-text.js";
 import { unifiedDiff } from "./unified-diff.js";
 
-/** One file of a plan, compared with the file in the folder. */
+/** One file of a plan, compared with the file on disk. */
 export interface ComparedFile {
   readonly name: string;
   readonly state: "same" | "changed" | "new" | "gone";
-  /** In the format of `diff -u`, from the folder's text to the plan's; empty when they are equal. */
+  /** The `diff -u` from the file on disk to the plan; empty when they are equal. */
   readonly diff: string;
-  /** The plan's text; undefined when the plan has no such file any more. */
+  /** The planned content; undefined if the file is no longer part of the plan. */
   readonly text: string | undefined;
 }
 
 /**
- * Compares a plan with a folder. Ignores files that no plan has written.
- * @param shown the folder's name in the differences
+ * Compares a plan with a directory. Ignores files that were not generated from a plan.
+ * @param shown the directory name in the diffs
  */
 export function compareFolder(
   folder: string,
@@ -36,7 +36,7 @@ export function compareFolder(
   });
 }
 
-/** Makes the folder hold the plan: writes what differs, removes what is gone. */
+/** Syncs the directory with the plan: writes changed files and removes obsolete ones. */
 export function writeFolder(folder: string, compared: readonly ComparedFile[]): void {
   mkdirSync(folder, { recursive: true });
   for (const { name, state, text } of compared) {

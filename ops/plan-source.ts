@@ -6,18 +6,18 @@ import { readers } from "../packages/networks.js";
 import type { PlanSource } from "../topology/plan-text/plan-text.js";
 import { UsageError } from "./verb.js";
 
-/** A stack file's content for the plan, and the folder in which its plan is kept. */
+/** The inputs for rendering a stack's plan. */
 export interface ReviewedStack extends PlanSource {
   readonly stack: string;
-  /** The project's folder. */
+  /** The project directory. */
   readonly directory: string;
 }
 
 /**
  * Reads and plans a stack file, offline. A stack with `consortium:inventory` takes its servers from the first of these:
  * the file given here; `plans/<stack>.inventory.yaml`, if it is committed; the stack's own inventory. (A lab's own
- * inventory exists on one machine only and shows that machine's size.)
- * @throws ConfigurationError with every mistake; UsageError when a file cannot be read
+ * inventory exists only on one machine and reflects that machine's size.)
+ * @throws ConfigurationError with all errors; UsageError when a file cannot be read
  */
 export async function reviewedStack(file: string, inventory?: string): Promise<ReviewedStack> {
   const { stack, directory, raw, findings } = readStackFile(file);
@@ -33,10 +33,10 @@ export async function reviewedStack(file: string, inventory?: string): Promise<R
   const unreadable = checked.findings.find(({ rule }) => rule === "file");
   if (unreadable)
     throw new UsageError(
-      `${unreadable.path}: ${unreadable.message}${unreadable.path === file ? "" : `; commit an inventory to plan with as ${join("plans", committedName(stack))}, or name one with --inventory`}`,
+      `${unreadable.path}: ${unreadable.message}${unreadable.path === file ? "" : `; commit an inventory as ${join("plans", committedName(stack))}, or pass --inventory`}`,
     );
   throwOnErrors(stack, checked.findings);
-  if (!checked.good) throw new UsageError(`${file}: no plan can be made of it`);
+  if (!checked.good) throw new UsageError(`${file}: cannot be planned`);
   const { plan, settings } = checked.good;
   return {
     stack,
@@ -51,9 +51,8 @@ export async function reviewedStack(file: string, inventory?: string): Promise<R
 }
 
 /**
- * The path of a package that the stack file names and that is missing on this machine; undefined when it is there. The
- * package is large and belongs to the vendor, so a clone does not include it, and the stack cannot be planned without
- * it.
+ * Returns the path of a vendor's package that the stack file references and that is missing on this machine. Packages
+ * are large and proprietary, so they are not in the repository, and the stack cannot be planned without them.
  */
 export function missingPackage(file: string): string | undefined {
   const { stack, directory, raw } = readStackFile(file);
@@ -66,7 +65,7 @@ export function missingPackage(file: string): string | undefined {
   return paths.find((path) => !existsSync(join(directory, path)));
 }
 
-/** File name of the servers that a lab would have, for stacks whose own inventory is not committed. */
+/** Returns the file name of the substitute inventory for a stack whose own inventory is not committed. */
 function committedName(stack: string): string {
   return `${stack}.inventory.yaml`;
 }
@@ -79,7 +78,7 @@ function inventoryOf(
   if (given !== undefined) {
     if (raw.servers !== undefined)
       throw new UsageError(
-        `${file} lists its servers itself; --inventory is for stacks with consortium:inventory`,
+        `${file} defines its servers inline; --inventory requires a stack with consortium:inventory`,
       );
     return { inventory: relative(directory, resolve(given)) };
   }

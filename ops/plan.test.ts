@@ -36,7 +36,7 @@ afterEach(async () => {
   rmSync(directory, { recursive: true });
 });
 
-/** Runs the verb and gives its exit status; what it prints is in `printed`. */
+/** Runs the command and returns its exit status. Its output is collected in `printed`. */
 async function run(...args: string[]): Promise<number> {
   let status = 0;
   printed = "";
@@ -46,7 +46,7 @@ async function run(...args: string[]): Promise<number> {
   return status;
 }
 
-test("the committed plans are what ./consortium plan writes, and none is left of another stack", async () => {
+test("the committed plans are up to date, and none belongs to a removed stack", async () => {
   const own = ["lab13", "raft-orgs", "bft"].map((stack) => join(project, `test/stacks/${stack}.yaml`));
   const reports = [...(await planReports([], {})), ...(await planReports(own, {}))];
   const differences = reports.flatMap(({ files }) => files.map(({ diff }) => diff)).join("");
@@ -58,10 +58,10 @@ test("the committed plans are what ./consortium plan writes, and none is left of
   expect(folders.map(({ name }) => name).sort()).toEqual(reports.map(({ stack }) => stack).sort());
 });
 
-test("--check of plans that differ ends with 1, shows the difference and writes nothing", async () => {
+test("--check prints the diff of outdated plans, writes nothing and exits with 1", async () => {
   expect(await run(production, "--out", directory)).toBe(0);
   expect(await run(production, "--out", directory, "--check")).toBe(0);
-  expect(printed).toBe(`${directory}/prod: 14 files, as planned\n`);
+  expect(printed).toBe(`${directory}/prod: 14 files, up to date\n`);
 
   const file = join(directory, "prod", "k2.yaml");
   const edited = readFileSync(file, "utf8").replace('broker.id: "2"', 'broker.id: "7"');
@@ -74,7 +74,7 @@ test("--check of plans that differ ends with 1, shows the difference and writes 
     '+      broker.id: "2"',
   ]);
   expect(printed).toContain(
-    "1 of 14 files differ; if that is what you want, run ./consortium plan and commit",
+    "1 of 14 files differ; if this is intended, run ./consortium plan and commit",
   );
   expect(readFileSync(file, "utf8")).toBe(edited);
 });
@@ -91,7 +91,7 @@ test("a plan that was never written differs in every file", async () => {
   expect(existsSync(join(directory, "prod"))).toBe(false);
 });
 
-test("writing removes the file of a server that is gone, and no file that it did not make", async () => {
+test("plan deletes the file of a removed server, but no file that it did not generate", async () => {
   await run(production, "--out", directory);
   const folder = join(directory, "prod");
   cpSync(join(folder, "k4.yaml"), join(folder, "k5.yaml"));
@@ -101,17 +101,17 @@ test("writing removes the file of a server that is gone, and no file that it did
   expect([existsSync(join(folder, "k5.yaml")), existsSync(join(folder, "notes.md"))]).toEqual([false, true]);
 });
 
-/** A project with a stack whose servers stand in a file that is not there. */
+/** Creates a project with a stack whose inventory file is missing. */
 function labProject(): string {
   writeFileSync(join(directory, "Pulumi.yaml"), "name: x\n");
   cpSync(join(project, "Pulumi.dev.yaml"), join(directory, "Pulumi.dev.yaml"));
   return join(directory, "Pulumi.dev.yaml");
 }
 
-test("a stack whose inventory is not there is planned with the committed one, or the one that is named", async () => {
+test("a stack with a missing inventory is planned with the committed one or with --inventory", async () => {
   const stack = labProject();
   await expect(run(stack)).rejects.toThrow(
-    ".cache/lab/inventory.yaml: there is no such file; commit an inventory to plan with as plans/dev.inventory.yaml, or name one with --inventory",
+    ".cache/lab/inventory.yaml: there is no such file; commit an inventory as plans/dev.inventory.yaml, or pass --inventory",
   );
 
   const inventory = join(project, "plans/dev.inventory.yaml");
@@ -127,15 +127,15 @@ test("a stack whose inventory is not there is planned with the committed one, or
   expect(readFileSync(join(directory, "plans/dev/s1.yaml"), "utf8")).toContain("address: 10.231.0.99\n");
 });
 
-test("--inventory is for one stack that has no servers of its own", async () => {
-  await expect(run(production, "--inventory", "x.yaml")).rejects.toThrow("lists its servers itself");
-  await expect(run("--inventory", "x.yaml")).rejects.toThrow("--inventory is for one stack: name its file");
+test("--inventory requires a single stack without inline servers", async () => {
+  await expect(run(production, "--inventory", "x.yaml")).rejects.toThrow("defines its servers inline");
+  await expect(run("--inventory", "x.yaml")).rejects.toThrow("--inventory requires exactly one stack file");
 });
 
-test("mistakes of the stack file are shown as validate shows them, before anything is written", async () => {
+test("stack file errors are reported as by validate, before anything is written", async () => {
   await expect(
     run(join(project, "test/stacks/bad.yaml"), "--inventory", "x.yaml", "--out", directory),
-  ).rejects.toThrow("lists its servers itself");
+  ).rejects.toThrow("defines its servers inline");
   await expect(run(join(project, "test/stacks/bad.yaml"), "--out", directory)).rejects.toThrow(
     "error fabric.ordering.kafka.kafka2.id:",
   );
@@ -143,7 +143,7 @@ test("mistakes of the stack file are shown as validate shows them, before anythi
   expect(readdirSync(directory)).toEqual([]);
 });
 
-test("of all stacks those are left out, by name, whose package is not here; one that is named is refused", async () => {
+test("a stack with a missing package is skipped by default, and rejected if requested explicitly", async () => {
   const said: string[] = [];
   vi.spyOn(process.stderr, "write").mockImplementation((text) => said.push(String(text)) > 0);
   writeFileSync(join(directory, "Pulumi.yaml"), "name: x\n");
@@ -152,7 +152,7 @@ test("of all stacks those are left out, by name, whose package is not here; one 
   expect(plannable([production, federation])).toEqual([production]);
   expect(said).toEqual([
     expect.stringMatching(
-      /^Pulumi\.wefe-prod\.yaml: left out, the package is not here: \.cache\/wefe-package\/.*npm run lab -- --help\n$/,
+      /^Pulumi\.wefe-prod\.yaml: skipped, package not found: \.cache\/wefe-package\/.*npm run lab -- --help\n$/,
     ),
   ]);
   await expect(run(federation)).rejects.toThrow("there is no such file or folder");

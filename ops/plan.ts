@@ -9,26 +9,23 @@ import { missingPackage, reviewedStack } from "./plan-source.js";
 import { type Finish, UsageError, type Verb } from "./verb.js";
 
 const details = `
-Writes what a stack file means for each server to plans/<stack>/<server>.yaml, and what no single server shows to
-plans/<stack>/network.md. Commit them: a pull request then shows what a change of the configuration does, server by
-server. Works offline, from the stack file and the vendor's package that it may name: no server, image, state
-or secret of a stack is read. Secrets stand there by name.
+Writes each server's configuration to plans/<stack>/<server>.yaml and network-wide settings to plans/<stack>/network.md.
+Commit these files, so that pull requests show the effect of a change on each server. Works offline: reads only the
+stack file and any vendor package that it references. Secrets appear by name only.
 
-Without FILE every Pulumi.<stack>.yaml of the project is planned, except those whose package is not on this machine: they
-are named on stderr. A stack whose servers come from an inventory that is not committed (a lab's) is planned with
-plans/<stack>.inventory.yaml.
+Without arguments, plans every Pulumi.<stack>.yaml in the project. Stacks whose package is missing are skipped and
+listed on stderr. A stack whose inventory is not committed (such as the lab's) uses plans/<stack>.inventory.yaml.
 
-Where a file has errors, --json prints them as validate --json does, and nothing is written.
+If a stack file has errors, nothing is written, and --json prints them in the format of validate --json.
 
 Examples:
   ./consortium plan
   ./consortium plan Pulumi.prod.yaml --check
   ./consortium plan Pulumi.dev.yaml --inventory .cache/lab/inventory.yaml --out /tmp/plans
 
-Exit status: 0 written, or with --check the committed plans are right; 1 they differ, or the file has errors; 2 a file
-cannot be read.`;
+Exit status: 0 written or (with --check) up to date, 1 outdated or the stack file has errors, 2 a file cannot be read.`;
 
-/** Options of the verb as commander gives them. */
+/** Parsed command-line options. */
 export interface PlanOptions {
   readonly out?: string;
   readonly inventory?: string;
@@ -36,12 +33,12 @@ export interface PlanOptions {
   readonly json?: true;
 }
 
-/** A stack's plan, compared with the folder in which it is kept. */
+/** A stack's plan, compared with its directory. */
 export interface PlanReport {
   readonly stack: string;
   /** Absolute path. */
   readonly folder: string;
-  /** The folder as shown to people, relative to the project. */
+  /** The directory for display, relative to the project. */
   readonly shown: string;
   readonly files: readonly ComparedFile[];
 }
@@ -50,13 +47,13 @@ export const plan: Verb = {
   register(program: Command, finish: Finish): void {
     program
       .command("plan")
-      .summary("write what a stack file means for each server, for review")
-      .description("Write what a stack file means for each server, as files that pull requests show.")
+      .summary("Render each server's configuration for review")
+      .description("Render each server's configuration as files for review in pull requests.")
       .argument("[files...]", "stack files (default: every Pulumi.<stack>.yaml of the project)")
-      .option("--out <directory>", "where the plans are kept (default: plans/ of the project)")
-      .option("--inventory <file>", "servers to plan with, for one stack with consortium:inventory")
-      .option("--check", "write nothing; show how the kept plans differ")
-      .option("--json", "what was compared as JSON [{stack, folder, files: [{name, state, diff}]}]")
+      .option("--out <directory>", "output directory (default: plans/ in the project)")
+      .option("--inventory <file>", "inventory to use, for a single stack with consortium:inventory")
+      .option("--check", "show the diff from the existing plans without writing")
+      .option("--json", "print the comparison as JSON [{stack, folder, files: [{name, state, diff}]}]")
       .addHelpText("after", details)
       .action(async (files: string[], options: PlanOptions) => {
         const reports = await planReports(files, options);
@@ -78,7 +75,7 @@ export async function planReports(
 ): Promise<PlanReport[]> {
   const chosen = files.length > 0 ? files : plannable(stackFiles());
   if (inventory !== undefined && chosen.length !== 1)
-    throw new UsageError("--inventory is for one stack: name its file");
+    throw new UsageError("--inventory requires exactly one stack file");
   const planned = chosen.map(async (file) => {
     const source = await reviewedStack(file, inventory);
     const folder = join(out === undefined ? join(source.directory, "plans") : resolve(out), source.stack);
@@ -91,17 +88,17 @@ export async function planReports(
 
 function stackFiles(): string[] {
   const names = readdirSync(root).filter((name) => /^Pulumi\..+\.yaml$/.test(name));
-  if (names.length === 0) throw new UsageError(`there is no Pulumi.<stack>.yaml in ${root}; name a file`);
+  if (names.length === 0) throw new UsageError(`no Pulumi.<stack>.yaml found in ${root}; specify a stack file`);
   return names.sort(byName).map((name) => join(root, name));
 }
 
-/** The stack files that can be planned here. For the others, stderr says what is missing. */
+/** Returns the stack files whose packages are present, and reports the rest on stderr. */
 export function plannable(files: readonly string[]): string[] {
   const missing = new Map(files.map((file) => [file, missingPackage(file)]));
   const left = files.filter((file) => missing.get(file) !== undefined);
   if (left.length > 0)
     process.stderr.write(
-      `${left.map((file) => basename(file)).join(", ")}: left out, the package is not here: ${[...new Set(left.map((file) => missing.get(file)))].join(", ")}. Put the vendor's package there, or build the lab's fixture of it; see: npm run lab -- --help\n`,
+      `${left.map((file) => basename(file)).join(", ")}: skipped, package not found: ${[...new Set(left.map((file) => missing.get(file)))].join(", ")}. Copy the vendor's package to that path, or build the lab's fixture; see: npm run lab -- --help\n`,
     );
   return files.filter((file) => !left.includes(file));
 }
@@ -110,7 +107,7 @@ function differs({ files }: PlanReport): boolean {
   return files.some(({ state }) => state !== "same");
 }
 
-/** The report as text: what was written or, with `check`, what differs. */
+/** Formats the report: the written files or, with `check`, the diff. */
 export function planReportText(reports: readonly PlanReport[], check: true | undefined): string {
   const differences = check ? reports.flatMap(({ files }) => files.map(({ diff }) => diff)).join("") : "";
   const lines = reports.map((report) => `${report.shown}: ${check ? verdict(report) : written(report)}\n`);
@@ -119,16 +116,16 @@ export function planReportText(reports: readonly PlanReport[], check: true | und
 
 function verdict(report: PlanReport): string {
   const { files } = report;
-  if (!differs(report)) return `${files.length} files, as planned`;
+  if (!differs(report)) return `${files.length} files, up to date`;
   const count = files.filter(({ state }) => state !== "same").length;
-  return `${count} of ${files.length} files differ; if that is what you want, run ./consortium plan and commit`;
+  return `${count} of ${files.length} files differ; if this is intended, run ./consortium plan and commit`;
 }
 
 function written({ files }: PlanReport): string {
   const changes = files
     .filter(({ state }) => state !== "same")
     .map(({ name, state }) => `${name} (${state})`);
-  return `${files.length} files${changes.length === 0 ? ", nothing new" : `: ${changes.join(", ")}`}`;
+  return `${files.length} files${changes.length === 0 ? ", unchanged" : `: ${changes.join(", ")}`}`;
 }
 
 function jsonOf(reports: readonly PlanReport[]): string {

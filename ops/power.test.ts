@@ -6,7 +6,7 @@ import { containersNow } from "./site.js";
 import { Servers } from "./testing/ensemble.js";
 
 let servers: Servers;
-/** What the work has told of. */
+/** The reported results. */
 let done: Done[];
 const told = (one: Done) => void done.push(one);
 beforeEach(() => {
@@ -21,7 +21,7 @@ afterEach(() => {
 const waves = (...patterns: string[]) =>
   wavesOf(servers.site.plan, selectServices(servers.site.plan, patterns));
 
-/** The roles in the order in which they were told something, each once. */
+/** Returns the distinct roles in the order in which they received Docker commands. */
 const rolesTold = () => [
   ...new Set(
     servers.told.map(
@@ -30,7 +30,7 @@ const rolesTold = () => [
   ),
 ];
 
-test("a stop goes from chaincode back to ZooKeeper, and leaves alone what is stopped already", async () => {
+test("services stop in reverse order, from chaincode to ZooKeeper, and stopped ones are skipped", async () => {
   servers.containers.set("kafka2", { status: "exited" });
   await stopWaves(waves(), servers.site, () => {}, told);
   expect(rolesTold()).toEqual(["chaincode", "peer", "orderer", "kafka", "zookeeper"]);
@@ -39,13 +39,13 @@ test("a stop goes from chaincode back to ZooKeeper, and leaves alone what is sto
   expect(done.find(({ service }) => service === "kafka1")).toMatchObject({ server: "k1", exitCode: 143 });
 });
 
-test("a service that Docker does not stop is an error, and earlier phases are not touched", async () => {
+test("a failed stop is an error, and earlier phases are not touched", async () => {
   servers.refused.add("orderer0.example.com");
   await expect(stopWaves(waves(), servers.site, () => {}, told)).rejects.toThrow(
     "stop of orderer0.example.com failed with exit status 1\n  engine is busy",
   );
   expect(rolesTold()).toEqual(["chaincode", "peer", "orderer"]);
-  // What was stopped all the same is told of.
+  // Services that did stop are still reported.
   expect(done.map(({ service }) => service).sort()).toEqual([
     "bar.org5.example.com",
     "foo27.org5.example.com",
@@ -58,7 +58,7 @@ test("a service that Docker does not stop is an error, and earlier phases are no
   ]);
 });
 
-test("a start waits until what was started serves", async () => {
+test("a start waits until the started services are ready", async () => {
   servers.elect("LFF");
   servers.containers.set("zookeeper3", { status: "exited" });
   await startWaves(waves("role:zookeeper"), servers.site, () => {}, told, { again: "" });
@@ -66,11 +66,11 @@ test("a start waits until what was started serves", async () => {
   expect(done).toMatchObject([{ service: "zookeeper3", server: "zk3" }]);
 });
 
-test("a server that does not answer stops everything before anything is done", async () => {
+test("an unreachable server aborts the command before any change", async () => {
   servers.site.links.to = async () => {
     throw new Error("connection refused");
   };
   await expect(containersNow(servers.site.plan.services.slice(0, 1), servers.site)).rejects.toThrow(
-    "not every server could be asked, so nothing was changed\n  zk1: connection refused",
+    "not every server could be queried, so nothing was changed\n  zk1: connection refused",
   );
 });

@@ -9,10 +9,10 @@ import type { Wave } from "../topology/waves.js";
 import { requireClaims } from "./kubernetes/claims.js";
 import { act, containersNow, runs, type Site, secondsSince, watched } from "./site.js";
 
-/** Reports progress to people who wait. */
+/** Prints a progress line. */
 export type Say = (line: string) => void;
 
-/** Exit status of a container that did not end within its stop time and was killed. */
+/** Exit status of a container that was killed after its stop timeout. */
 export const killed = 137;
 
 /** The result for a service that was stopped or started. */
@@ -25,9 +25,9 @@ export interface Done {
 }
 
 /**
- * Stops the services of each wave together, the last wave first. Services that are already stopped are left alone.
+ * Stops the services of each wave in parallel, starting with the last wave. Skips services that are already stopped.
  * @param told called after each service that is stopped.
- * @throws Error when one could not be stopped; later waves are not touched then.
+ * @throws Error when a service cannot be stopped; the remaining waves are not touched.
  */
 export async function stopWaves(
   waves: readonly Wave[],
@@ -47,7 +47,7 @@ export async function stopWaves(
         told(stopped);
         say(
           `${service.name} on ${service.server} stopped after ${stopped.seconds} s` +
-            (stopped.exitCode === killed ? `, killed: it did not end within ${service.stopSeconds} s` : ""),
+            (stopped.exitCode === killed ? `, killed: it did not exit within ${service.stopSeconds} s` : ""),
         );
       }),
     );
@@ -66,14 +66,14 @@ async function stopOne(service: PlannedService, site: Site): Promise<Done> {
 export interface StartOptions {
   /** Heights at hibernation, with which stored data is compared before it is used. Default none. */
   readonly heights?: Readonly<Record<string, Heights>>;
-  /** What to do after the cause of a failure is fixed. */
+  /** The retry instruction shown after a failure. */
   readonly again: string;
 }
 
 /**
- * Starts the services of each wave together, the first wave first, and waits until they serve before the next one.
- * @param told called after each service that serves.
- * @throws Error with the log of a service that does not start; later waves are not touched then.
+ * Starts the services of each wave in parallel, and waits until they are ready before starting the next wave.
+ * @param told called after each service that is ready.
+ * @throws Error with the log of a service that does not start; the remaining waves are not touched.
  */
 export async function startWaves(
   waves: readonly Wave[],
@@ -98,7 +98,7 @@ export async function startWaves(
       const seconds = secondsSince(begun);
       for (const service of services.filter((one) => !running.has(one))) {
         told({ service: service.name, server: service.server, seconds });
-        say(`${service.name} on ${service.server} serves after ${seconds} s`);
+        say(`${service.name} on ${service.server} is ready after ${seconds} s`);
       }
     };
     await settled([
@@ -115,7 +115,7 @@ export async function startWaves(
   }
 }
 
-/** Those of the services whose containers run. */
+/** Returns the services whose containers are running. */
 export async function runningOf(services: readonly PlannedService[], site: Site): Promise<PlannedService[]> {
   const states = await containersNow(services, site);
   return services.filter(({ name }) => {
@@ -124,7 +124,7 @@ export async function runningOf(services: readonly PlannedService[], site: Site)
   });
 }
 
-/** Waits for all of them. @throws Error with every failure */
+/** Waits until all promises have settled. @throws Error with every failure */
 async function settled(works: readonly Promise<void>[]): Promise<void> {
   const results = await Promise.allSettled(works);
   const failures = results.flatMap((result) =>

@@ -8,7 +8,7 @@ const prepare = (server: string, stdin: unknown) => ({
   inputs: { stdin },
 });
 
-test("the scripts are those that ran last; one of a release that stamped nothing is left to the next up", () => {
+test("the last applied scripts are returned, except those that write no marker", () => {
   const resources = [
     prepare("k1", stamping),
     prepare("k2", "set -eu\necho ready\n"),

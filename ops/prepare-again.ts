@@ -6,12 +6,12 @@ import { revealed } from "./revealed.js";
 import { nameIn, type StateExport } from "./state.js";
 import { UsageError } from "./verb.js";
 
-/** Time limit of the preparing script in seconds, when the engine is already installed. */
+/** Timeout of the preparation script when Docker is already installed. */
 const prepareSeconds = 180;
 
 /**
- * The preparing script of each server in a state, as it was last run. A script without a stamp is from an older release
- * and is left to the next `up`.
+ * Returns each server's last applied preparation script. A script that writes no marker is from an older release and
+ * is left to the next `up`.
  */
 export function preparingScripts({ deployment }: StateExport): ReadonlyMap<string, string> {
   return new Map(
@@ -29,8 +29,7 @@ export function preparingScripts({ deployment }: StateExport): ReadonlyMap<strin
 }
 
 /**
- * Runs the preparing script again on every server, all at the same time. It changes nothing where everything is
- * correct.
+ * Reruns the idempotent preparation script on all servers in parallel.
  * @throws UsageError when it fails on a server; the other servers are still prepared.
  */
 export async function prepareAgain(state: StateExport, servers: readonly FleetServer[]): Promise<void> {
@@ -58,6 +57,6 @@ export async function prepareAgain(state: StateExport, servers: readonly FleetSe
   );
   if (failures.length > 0)
     throw new UsageError(
-      `the preparing script failed; run it again when this is mended\n${failures.map((line) => `  ${line}`).join("\n")}`,
+      `the preparation script failed; fix the cause and run the command again\n${failures.map((line) => `  ${line}`).join("\n")}`,
     );
 }

@@ -17,24 +17,24 @@ function run(...args: string[]) {
   return { status, stdout, stderr };
 }
 
-test("the launcher works from any directory, through a link, with paths relative to where it was called", () => {
+test("the launcher works through a symlink and resolves paths against the working directory", () => {
   const output = execFileSync("./consortium", ["validate", join(project, "Pulumi.prod.yaml")], {
     cwd: directory,
     encoding: "utf8",
   });
-  expect(output).toMatch(/Pulumi\.prod\.yaml: good$/m);
+  expect(output).toMatch(/Pulumi\.prod\.yaml: valid$/m);
   expect(run("validate", "Pulumi.none.yaml")).toMatchObject({
     status: 2,
     stdout: expect.stringContaining("error Pulumi.none.yaml: there is no such file"),
   });
 });
 
-test("--help lists the verbs and ends well", () => {
+test("--help lists the commands and exits with 0", () => {
   const { status, stdout } = run("--help");
   expect([status, stdout.includes("validate [options] <file>")]).toEqual([0, true]);
 });
 
-test("where the stack file has errors a verb with --json prints them as validate does", () => {
+test("a command with --json prints stack file errors as validate does", () => {
   const bad = join(project, "test/stacks/bad.yaml");
   const { stdout: findings } = run("validate", bad, "--json");
   expect(JSON.parse(findings)).toContainEqual(expect.objectContaining({ path: "dta", rule: "unknown-key" }));
@@ -49,7 +49,7 @@ test("where the stack file has errors a verb with --json prints them as validate
     });
 }, 120_000);
 
-test("events does not judge the stack file", () => {
+test("events does not validate the stack file", () => {
   const bad = join(project, "test/stacks/bad.yaml");
   expect(run("events", "--file", bad, "--stack", "bad", "--json")).toEqual({
     status: 0,
@@ -62,13 +62,13 @@ test.each([
   { args: ["validat"], says: "Did you mean validate?" },
   { args: ["validate"], says: "missing required argument 'file'" },
   { args: ["validate", "--xml", "a"], says: "unknown option '--xml'" },
-])("a call that makes no sense ends with status 2 and says why: %j", ({ args, says }) => {
+])("invalid usage exits with status 2 and an explanation: %j", ({ args, says }) => {
   const { status, stderr } = run(...args);
   expect(status).toBe(2);
   expect(stderr).toContain(says);
 });
 
-test("without node the launcher says what to install", () => {
+test("the launcher reports a missing Node.js", () => {
   const { status, stderr } = spawnSync("/bin/sh", [join(project, "consortium")], {
     env: { PATH: "/nowhere" },
     encoding: "utf8",

@@ -23,7 +23,7 @@ const servers = {
   k2: { containers: [], disks: [], certificates: [] },
 };
 
-test("planned services as they are, absent or unknown, and containers of no plan", () => {
+test("the table lists planned services, including absent and unknown ones, and unplanned containers", () => {
   expect(
     psText(psRows(plan, services, { servers }, "all")),
   ).toBe(`SERVER  CONTAINER   ROLE                 STATE       UP     RESTARTS  IMAGE ID
@@ -34,7 +34,7 @@ k1      dev-kafka9  kafka (not planned)  exited (1)  1m 1s  0         0123456789
 `);
 });
 
-test("a selection shows what was selected and nothing else", () => {
+test("a selection returns only the selected services", () => {
   expect(psRows(plan, services, { servers }, "selected").map((row) => row.container)).toEqual([
     "dev-kafka1",
     "dev-kafka2",
@@ -42,7 +42,7 @@ test("a selection shows what was selected and nothing else", () => {
   ]);
 });
 
-test("a container whose label pretends to be a healthy row is one row, and the clipboard is left alone", () => {
+test("a malicious label cannot forge a row or write to the clipboard", () => {
   const role = "x\nk2      dev-kafka2  kafka  running\u001b]52;c;cm0gLXJm\u0007";
   const look = { containers: [{ ...stranger, role }], disks: [], certificates: [] };
   const lines = psText(psRows(plan, [], { servers: { k1: look } }, "all")).split("\n");

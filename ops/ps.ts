@@ -12,17 +12,17 @@ import { reportUnanswered } from "./unanswered.js";
 import type { Finish, Verb } from "./verb.js";
 
 const details = `
-What Docker says on every server, side by side: the plan's services, and containers that carry the stack's label without
-being in its plan. It judges nothing; see ./consortium status.
+Lists the planned services and any unplanned containers that have the stack's label. For health checks, use
+./consortium status.
 ${selectionHelp}
 
 Examples:
   ./consortium ps --stack prod
   ./consortium ps --stack prod 'org:Org5' --json
 
-Exit status: 0 shown, 2 not every server could be asked.`;
+Exit status: 0 success, 2 a server could not be queried.`;
 
-/** Options of the verb as commander gives them. */
+/** Parsed command-line options. */
 interface PsOptions {
   readonly stack?: string;
   readonly file?: string;
@@ -36,7 +36,7 @@ export interface PsRow {
   readonly service?: string;
   readonly role?: string;
   readonly container: string;
-  /** Docker's status, `absent`, or `unknown` when the server or its engine does not answer. */
+  /** Docker's status, `absent`, or `unknown` if the server or its Docker daemon does not respond. */
   readonly state: string;
   readonly exitCode?: number;
   readonly upSeconds?: number;
@@ -49,12 +49,12 @@ export const ps: Verb = {
   register(program: Command, finish: Finish): void {
     program
       .command("ps")
-      .summary("containers on all servers")
-      .description("The stack's containers on all its servers, as Docker tells of them.")
+      .summary("List containers")
+      .description("List the stack's containers on all servers.")
       .argument(...servicesArgument)
-      .option("--stack <name>", "the stack (default: the selected one)")
-      .option("--file <file>", "its stack file (default: Pulumi.<stack>.yaml)")
-      .option("--json", "the containers as a JSON array")
+      .option("--stack <name>", "stack name (default: the selected stack)")
+      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
+      .option("--json", "print the containers as a JSON array")
       .addHelpText("after", details)
       .action(async (patterns: readonly string[], options: PsOptions) => {
         const plan = await planOf(await placeOf(options));
@@ -69,15 +69,15 @@ export const ps: Verb = {
   },
 };
 
-/** Servers that did not answer, and those whose Docker engine did not. */
+/** Returns the errors of servers that did not respond, or whose Docker daemon did not. */
 function unansweredIn({ servers, away }: Pick<Seen, "servers" | "away">): Record<string, string> {
   const engines = Object.entries(servers).flatMap(([server, { engineProblem }]) =>
-    engineProblem === undefined ? [] : [[server, `Docker's engine: ${engineProblem}`]],
+    engineProblem === undefined ? [] : [[server, `Docker daemon: ${engineProblem}`]],
   );
   return { ...away, ...Object.fromEntries(engines) };
 }
 
-/** The services' containers in the plan's order; with `all` also containers that are not in the plan. */
+/** Returns the services' containers in plan order. `all` adds unplanned containers. */
 export function psRows(
   plan: Plan,
   services: readonly PlannedService[],
@@ -118,7 +118,7 @@ function stateOf({ status, exitCode, upSeconds, restarts, image }: SeenContainer
   };
 }
 
-/** The containers for people. */
+/** Formats the containers as a table. */
 export function psText(rows: readonly PsRow[], paint: Paint = plain): string {
   const lines = rows.map(
     ({ server, role, container, state, exitCode, upSeconds, restarts, image, service }): Cell[] => [

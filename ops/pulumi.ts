@@ -3,9 +3,9 @@ import { root } from "./checkout.js";
 import { toolEnvironment } from "./tool-environment.js";
 import { UsageError } from "./verb.js";
 
-/** How to run the CLI. */
+/** Options for running the Pulumi CLI. */
 export interface PulumiOptions {
-  /** The project's folder. Default: this checkout. */
+  /** The project directory. Default: this checkout. */
   readonly folder?: string;
   /** The stack. Default: the selected one. */
   readonly stack?: string | undefined;
@@ -13,11 +13,11 @@ export interface PulumiOptions {
   /** Additional environment variables. */
   readonly env?: Readonly<Record<string, string>>;
   readonly stdin?: string;
-  /** Called with each line that it prints. */
+  /** Called with each line of output. */
   readonly onLine?: (line: string) => void;
 }
 
-/** Runs the Pulumi CLI without any question. Returns a failure and does not throw. */
+/** Runs the Pulumi CLI non-interactively. Returns a failure instead of throwing. */
 export function attemptPulumi(
   args: readonly string[],
   { folder = root, stack, timeoutSeconds, stdin, onLine, env }: PulumiOptions,
@@ -43,14 +43,14 @@ export async function runPulumi(args: readonly string[], options: PulumiOptions)
   return stdout;
 }
 
-/** The backend and tools of our set-up, unless the user has chosen others. */
+/** Returns the environment for the checkout's backend and tools. Variables set by the user take precedence. */
 function pulumiEnvironment(): Record<string, string> {
   const { PATH = "", ...rest } = toolEnvironment();
   const chosen = Object.keys(rest).filter((name) => process.env[name] === undefined);
   return { PATH, ...Object.fromEntries(chosen.map((name) => [name, rest[name] ?? ""])) };
 }
 
-/** Lines of the CLI that tell nothing new: what it reads back, and resources that stay as they are. */
+/** Matches Pulumi output that is not worth showing: refreshes and unchanged resources. */
 const idle = /^@| (refresh|refreshing|unchanged) \(|^ *\S+:\S+:\S+ \S+ *$|^ *$/;
 
 /** Like {@link runPulumi}, with its progress on stderr. */

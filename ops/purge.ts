@@ -15,23 +15,22 @@ import { nameIn, networkOf, type StateExport } from "./state.js";
 import type { Finish, Verb } from "./verb.js";
 
 const details = `
-The way to the end of a stack with consortium:data: keep, whose volumes, keys and genesis block are protected:
+With consortium:data: keep, the volumes, keys and genesis block are protected. To delete such a stack completely:
 
-  pulumi destroy --exclude-protected --stack prod    takes down everything that runs
-  ./consortium purge --stack prod                    removes what was kept, for good
+  pulumi destroy --exclude-protected --stack prod    removes all workloads
+  ./consortium purge --stack prod                    permanently deletes the retained data
 
-Lists the volumes on every server and asks for the stack's name before it removes them, lifts the protection in the
-state and destroys the rest of the stack. There is no way back: ledgers and keys are gone. It refuses while a
-container of the stack exists, and leaves volumes that belong to another network. It also looks at servers of the file
-that run nothing any more, such as the brokers' after a migration to Raft.
+Lists the volumes and prompts for the stack name, then deletes them, unprotects the state and destroys the rest of the
+stack. Ledgers and keys cannot be recovered. It refuses while any container of the stack exists, and skips volumes of
+other networks. Servers in the stack file that no longer run any service are included.
 
 Examples:
   ./consortium purge --stack prod
   ./consortium purge --stack prod --file stacks/Pulumi.prod.yaml --yes
 
-Exit status: 0 done, 1 refused, 2 a server or the state could not be asked.`;
+Exit status: 0 done, 1 refused, 2 a server or the state could not be queried.`;
 
-/** Options of the verb as commander gives them. */
+/** Parsed command-line options. */
 interface PurgeOptions {
   readonly stack: string;
   readonly file?: string;
@@ -42,11 +41,11 @@ export const purge: Verb = {
   register(program: Command, finish: Finish): void {
     program
       .command("purge")
-      .summary("remove the data that a destroyed stack has kept")
-      .description("Remove the data and keys that a destroyed stack has kept. There is no way back.")
-      .requiredOption("--stack <name>", "the stack whose data is to go")
-      .option("--file <file>", "its stack file (default: Pulumi.<stack>.yaml)")
-      .option("--yes", "do not ask")
+      .summary("Delete the retained data of a destroyed stack")
+      .description("Delete the retained data and keys of a destroyed stack. This cannot be undone.")
+      .requiredOption("--stack <name>", "stack to purge")
+      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
+      .option("--yes", "skip the confirmation prompt")
       .addHelpText("after", details)
       .action(async (options: PurgeOptions) => {
         const place = await placeOf(options);
@@ -68,12 +67,12 @@ export const purge: Verb = {
           await destroyTheRest(place);
           return 0;
         });
-        process.stdout.write(`${place.stack} is gone\n`);
+        process.stdout.write(`${place.stack} is purged\n`);
       });
   },
 };
 
-/** What a destroyed stack has kept, and how to remove it. */
+/** The retained data of a destroyed stack, and the function that removes it. */
 interface Kept {
   readonly decision: Leftovers;
   remove(decided: Extract<Leftovers, { kind: "purge" }>): Promise<unknown>;
@@ -88,7 +87,7 @@ async function keptOnServers(place: StackPlace, state: StateExport): Promise<Kep
     bridgesOf(place.label, servers),
   ]);
   return {
-    // Docker networks that the state knows are removed with the state.
+    // Docker networks in the state are removed by `pulumi destroy`.
     decision: leftovers(
       networkOf(state),
       containers,
@@ -111,7 +110,7 @@ async function keptInCluster(plan: ClusterPlan, state: StateExport): Promise<Kep
     objectsOf(plan, "PersistentVolumeClaim"),
   ]);
   if (createNamespace)
-    process.stderr.write(`namespace ${cluster.namespace} goes with the data, and so does all else in it\n`);
+    process.stderr.write(`namespace ${cluster.namespace} and everything in it will also be deleted\n`);
   return {
     decision: leftovers(network, workloads, claims, [], workloadsIn(state)),
     remove: async () =>
@@ -126,24 +125,24 @@ function workloadsIn({ deployment }: StateExport): string[] {
     .map(({ urn }) => nameIn(urn));
 }
 
-/** Those of the spare servers that still hold volumes of the stack. One that cannot be asked is named and left out. */
+/** Returns the unused servers that still have volumes of the stack. Unreachable ones are skipped with a warning. */
 async function withVolumes(stack: string, spare: readonly FleetServer[]): Promise<FleetServer[]> {
   const found = spare.map(async (server) => {
     const volumes = await volumesOf(stack, [server]).catch(() => undefined);
     if (!volumes)
-      process.stderr.write(`warning: ${server.name} runs nothing and cannot be asked; volumes on it stay\n`);
+      process.stderr.write(`warning: unused server ${server.name} could not be queried; its volumes are not removed\n`);
     return volumes?.length ? [server] : [];
   });
   return (await Promise.all(found)).flat();
 }
 
-/** What the verb is about to do, or why not, for people. */
+/** Formats the planned changes, or the reasons for a refusal. */
 export function intentOf({ stack, label }: Pick<StackPlace, "stack" | "label">, decision: Leftovers): string {
   if (decision.kind === "refuse")
     return [
-      `stack ${stack} is not purged:`,
+      `cannot purge stack ${stack}:`,
       ...decision.reasons.map((reason) => `  ${reason}`),
-      `First take down what runs: pulumi destroy --exclude-protected --stack ${label}`,
+      `Remove the workloads first: pulumi destroy --exclude-protected --stack ${label}`,
       "",
     ].join("\n");
   const { volumes, bridges, others } = decision;
@@ -154,9 +153,9 @@ export function intentOf({ stack, label }: Pick<StackPlace, "stack" | "label">, 
     ...(volumes.length === 0 ? ["  no volume to remove"] : []),
     ...others.map(
       ({ server, name, network }) =>
-        `  leave volume ${name} on ${server}: it belongs to ${network === undefined ? "no network" : `network ${network}`}`,
+        `  skip volume ${name} on ${server}: it belongs to ${network === undefined ? "no network" : `network ${network}`}`,
     ),
-    "  lift the protection of everything in its state, keys and genesis block included, and destroy it",
+    "  unprotect and destroy all resources in the state, including keys and the genesis block",
     "",
   ].join("\n");
 }

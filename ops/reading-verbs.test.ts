@@ -7,8 +7,8 @@ import { freePort } from "../hosts/ssh/test-sshd.js";
 import { callVerb, writeStackFile } from "./testing.js";
 
 /*
- * The verbs as they are called, over a real SSH connection to this machine, where `docker` is a script of ours. One
- * server of the stack answers, the other is down.
+ * Runs the CLI over a real SSH connection to this machine, where `docker` is a stub. One server of the stack is up,
+ * the other is down.
  */
 
 const docker = `#!/bin/sh
@@ -57,7 +57,7 @@ async function consortium(args: readonly string[], stdin = "") {
   return { code: await ended, ...printed };
 }
 
-test("ps shows what runs, over one login a server, and a server that is down stops no other", async () => {
+test("ps lists containers with one login per server, even if another server is down", async () => {
   const before = up.logins();
   const { code, stdout, stderr } = await consortium(["ps", "kafka1", "kafka2", "bar*", "--json"]);
   expect(JSON.parse(stdout)).toMatchObject([
@@ -65,18 +65,18 @@ test("ps shows what runs, over one login a server, and a server that is down sto
     { service: "kafka2", server: "up1", state: "absent" },
     { service: "bar.org5.example.com", server: "down1", state: "unknown" },
   ]);
-  expect(stderr).toMatch(/^down1 did not answer: .*cannot be reached \(ECONNREFUSED\)/);
+  expect(stderr).toMatch(/^down1 did not respond: .*cannot be reached \(ECONNREFUSED\)/);
   expect(code).toBe(2);
   expect(up.logins() - before).toBe(1);
 }, 120_000);
 
-test("stats shows figures and limits", async () => {
+test("stats shows usage and limits", async () => {
   const { code, stdout } = await consortium(["stats", "kafka1"]);
   expect(stdout).toMatch(/^kafka1 +up1 +1\.5 % +2 +340 MiB +1 GiB +0 B \/ 0 B +71$/m);
   expect(code).toBe(0);
 }, 120_000);
 
-test("images shows what containers run, and names a server that is down", async () => {
+test("images lists the containers' images and reports a server that is down", async () => {
   const { code, stdout, stderr } = await consortium(["images", "kafka1", "bar*", "--json"]);
   expect(JSON.parse(stdout)).toMatchObject([
     {
@@ -88,7 +88,7 @@ test("images shows what containers run, and names a server that is down", async 
     },
     { service: "bar.org5.example.com", server: "down1" },
   ]);
-  expect(stderr).toMatch(/^down1 did not answer: .*cannot be reached/);
+  expect(stderr).toMatch(/^down1 did not respond: .*cannot be reached/);
   expect(code).toBe(2);
 }, 120_000);
 
@@ -107,14 +107,14 @@ test("exec passes input, output, errors and exit status through, and is recorded
   expect(recorded).not.toContain("canary");
 }, 120_000);
 
-test("exec ends a program that nobody reads any more, and not as if it had ended well", async () => {
+test("exec exits with 141 when its output pipe is closed", async () => {
   const env = { SSH_AUTH_SOCK: agent.socket, CONSORTIUM_SSH_BROKER: "" };
   const { child, ended } = callVerb(["exec", "--file", file, "kafka1", "--", "yes"], env);
   child.stdout?.once("data", () => child.stdout?.destroy());
   expect(await ended).toBe(141);
 }, 120_000);
 
-test("exec on a server that is down says so and ends with status 2", async () => {
+test("exec reports a server that is down and exits with 2", async () => {
   const { code, stderr } = await consortium(["exec", "bar*", "--", "true"]);
   expect(stderr).toMatch(/^consortium: .*cannot be reached/);
   expect(code).toBe(2);

@@ -25,8 +25,8 @@ async function results(): Promise<string[]> {
   return (await readEvents(place())).events.map(({ result }) => result);
 }
 
-describe("an acting verb", () => {
-  test("leaves one line with who, where, what and how it ended", async () => {
+describe("a mutating command", () => {
+  test("records one line with the user, host, command and result", async () => {
     expect(await recordEvent(place(), act, async () => 0)).toBe(0);
     const text = readFileSync(join(folder, ".consortium/events.jsonl"), "utf8");
     expect(text.split("\n")).toHaveLength(2);
@@ -42,7 +42,7 @@ describe("an acting verb", () => {
     });
   });
 
-  test("that ends with a status or an error says so, without what servers printed", async () => {
+  test("records a failure without server output", async () => {
     await recordEvent(place(), act, async () => 1);
     const failing = recordEvent(place(), act, async () => {
       throw new UsageError("removing volumes failed\n  k1: password=hunter2");
@@ -51,7 +51,7 @@ describe("an acting verb", () => {
     expect(await results()).toEqual(["exit status 1", "failed: removing volumes failed"]);
   });
 
-  test("is not begun where it cannot be written down", async () => {
+  test("does not start if the audit log is not writable", async () => {
     writeFileSync(join(folder, ".consortium"), "in the way");
     let begun = false;
     await expect(
@@ -63,13 +63,13 @@ describe("an acting verb", () => {
     expect(begun).toBe(false);
   });
 
-  test("writes for its own user's eyes, in a folder that git ignores", async () => {
+  test("writes an owner-only file in a directory that git ignores", async () => {
     await recordEvent(place(), act, async () => 0);
     expect(statSync(join(folder, ".consortium/events.jsonl")).mode & 0o777).toBe(0o600);
     expect(readFileSync(join(folder, ".consortium/.gitignore"), "utf8")).toBe("*\n");
   });
 
-  test("that a signal ends is written down, and ends by the signal", async () => {
+  test("records a signal and then terminates with it", async () => {
     const script = `
       import { recordEvent } from ${JSON.stringify(join(import.meta.dirname, "record-event.ts"))};
       await recordEvent(${JSON.stringify(place())}, ${JSON.stringify(act)}, () => {
@@ -84,7 +84,7 @@ describe("an acting verb", () => {
   });
 });
 
-test("lines that are no events are counted and left out", async () => {
+test("malformed lines are counted and skipped", async () => {
   mkdirSync(join(folder, ".consortium"));
   writeFileSync(
     join(folder, ".consortium/events.jsonl"),
@@ -99,7 +99,7 @@ test("without a file there are no events", async () => {
   expect(await readEvents(place())).toEqual({ events: [], unreadable: 0 });
 });
 
-test("events for people", () => {
+test("events are formatted as a table", () => {
   const event = {
     time: "2025-06-01T10:00:00.123Z",
     user: "ann",
@@ -112,7 +112,7 @@ test("events for people", () => {
   };
   expect(
     eventsText([event]),
-  ).toBe(`TIME                  WHO       VERB  ARGUMENTS                  TOOK   RESULT
-2025-06-01T10:00:00Z  ann@desk  exec  service=kafka1 program=df  0.4 s  exit status 1
+  ).toBe(`TIME                  USER      COMMAND  ARGUMENTS                  DURATION  RESULT
+2025-06-01T10:00:00Z  ann@desk  exec     service=kafka1 program=df  0.4 s     exit status 1
 `);
 });

@@ -3,7 +3,7 @@ import { caller } from "../hosts/caller.js";
 import { type EventArguments, type OperationEvent, openEventFile } from "./event-file.js";
 import type { StackPlace } from "./place.js";
 
-/** A verb's run, as it is recorded. */
+/** A command invocation, as recorded in the audit log. */
 export interface Act {
   readonly verb: string;
   /** Selection and options, without secrets. */
@@ -11,8 +11,8 @@ export interface Act {
 }
 
 /**
- * Runs `work` and writes one line about it into the stack's audit file, also when it fails or is interrupted. Wrap only
- * the part of a verb that changes something, after its question:
+ * Runs `work` and appends one line to the stack's audit log, even if it fails or is interrupted. Wrap only the
+ * mutating part of a command, after the confirmation prompt:
  *
  *     finish(await recordEvent(place, { verb: "restart", arguments: { services: names } }, async () => 0));
  *
@@ -37,8 +37,8 @@ export async function recordEvent<Status extends number>(
       result,
       seconds: Math.round((Date.now() - begun) / 100) / 10,
     };
-    // One write with O_APPEND, so that lines of verbs that run at the same time do not mix. Written synchronously,
-    // because a signal may end the process.
+    // A single write with O_APPEND, so that lines of concurrent commands do not interleave. It is synchronous,
+    // because a signal may terminate the process.
     appendFileSync(file, `${JSON.stringify(event)}\n`, { mode: 0o600 });
   };
   const forget = onInterrupt((signal) => write(`interrupted by ${signal}`));
@@ -56,10 +56,7 @@ export async function recordEvent<Status extends number>(
 
 const interrupts = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
 
-/**
- * Calls `tell` when a signal is about to end the process. A verb that handles the signal itself continues, so it is not
- * called.
- */
+/** Calls `tell` when a signal is about to terminate the process, unless the command handles the signal itself. */
 function onInterrupt(tell: (signal: string) => void): () => void {
   const listeners = interrupts.map((signal) => {
     const listener = () => {
@@ -77,7 +74,7 @@ function onInterrupt(tell: (signal: string) => void): () => void {
   return forget;
 }
 
-/** The first line of an error. Our own messages say there what failed; a server's output follows on later lines. */
+/** Returns the first line of an error, which states what failed. Server output follows on later lines. */
 function firstLine(error: unknown): string {
   const text = error instanceof Error ? error.message : String(error);
   return text.split("\n", 1)[0] ?? "";

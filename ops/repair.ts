@@ -11,30 +11,30 @@ import { networkOf, type StateExport } from "./state.js";
 import { type Finish, UsageError, type Verb } from "./verb.js";
 
 const details = `
-For after a run that was killed: the state may be locked, and a container may exist that the state does not know,
-so that the next pulumi up fails on its name. This verb
+A killed update can leave the state locked, and orphaned containers whose names make the next pulumi up fail.
+This command:
 
-  1. lists the stack's containers on all its servers and compares them with the state,
-  2. shows what it will do, and asks,
-  3. releases the state's lock (pulumi cancel),
-  4. removes the containers and Docker networks that the state does not know: only those of the state's own network, and
-     short-lived admin containers; others are named and left. Volumes are never touched,
-  5. runs each server's preparing script again: claim, registry certificate, stamps; nothing where all is in place,
-  6. reads back what runs (pulumi refresh) and drops creations that were cut off, and pending deletes of images in use.
+  1. compares the stack's containers on all servers with the state,
+  2. shows the planned changes and prompts for confirmation,
+  3. releases the state lock (pulumi cancel),
+  4. removes this network's orphaned containers and Docker networks, and short-lived admin containers;
+     other orphans are only listed, and volumes are never touched,
+  5. reruns each server's idempotent preparation script (claim, registry certificate, markers),
+  6. runs pulumi refresh, and clears pending creates and pending deletes of images in use.
 
-On a cluster only 3 and 6 are needed: the next run takes over the objects that a killed one has left.
+On a cluster only steps 3 and 6 are needed: the next update adopts orphaned objects.
 
 It refuses a state that is older than the network; see "Stale state" in docs/guides/troubleshooting.md.
 
-Then run pulumi up. Make sure that no other pulumi is at work on the stack: its lock is taken away.
+Make sure that no other Pulumi process is using the stack, because its lock is released. Afterwards, run pulumi up.
 
 Examples:
   ./consortium repair --stack dev
   ./consortium repair --file Pulumi.prod.yaml --stack prod --yes --json
 
-Exit status: 0 done, 1 refused, 2 a server or the state could not be asked.`;
+Exit status: 0 done, 1 refused, 2 a server or the state could not be queried.`;
 
-/** Options of the verb as commander gives them. */
+/** Parsed command-line options. */
 interface RepairOptions {
   readonly stack?: string;
   readonly file?: string;
@@ -48,17 +48,17 @@ export const repair: Verb = {
   register(program: Command, finish: Finish): void {
     program
       .command("repair")
-      .summary("heal a stack after a killed run")
-      .description("Heal a stack after a killed run, so that the next pulumi up goes on.")
-      .option("--stack <name>", "the stack to heal (default: the selected one)")
-      .option("--file <file>", "its stack file (default: Pulumi.<stack>.yaml)")
+      .summary("Repair a stack after an interrupted update")
+      .description("Repair a stack after an interrupted update, so that pulumi up can continue.")
+      .option("--stack <name>", "stack name (default: the selected stack)")
+      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
       .option(
         "--accept-stale-state",
-        "continue from a stale state; removes the containers that it does not know",
+        "continue from a stale state; removes containers that are not in it",
       )
-      .option("--dry-run", "show what it would do, and change nothing")
-      .option("--yes", "do not ask")
-      .option("--json", "what was done as JSON {stack, network, removed, left}; progress goes to stderr")
+      .option("--dry-run", "show the planned changes without applying them")
+      .option("--yes", "skip the confirmation prompt")
+      .option("--json", "print the result as JSON {stack, network, removed, left}; progress goes to stderr")
       .addHelpText("after", details)
       .action(async (options: RepairOptions) => {
         const place = await placeOf(options);
@@ -77,13 +77,13 @@ export const repair: Verb = {
         const { acceptStaleState: accepted = false } = options;
         if (accepted)
           process.stderr.write(
-            "  accept this state as current; keys that only a newer state holds stay lost\n",
+            "  accept this state as current; keys that exist only in a newer state remain lost\n",
           );
         if (options.dryRun) {
           if (options.json) process.stdout.write(jsonOf(place, state, found));
           return;
         }
-        if (!options.yes && !(await confirm("Go on? Type yes:", "yes"))) return finish(1);
+        if (!options.yes && !(await confirm("Continue? Type yes:", "yes"))) return finish(1);
 
         const removed = [...found.container.remove, ...found.network.remove].map(
           ({ server, name }) => `${server}/${name}`,
@@ -103,35 +103,35 @@ export const repair: Verb = {
           },
         );
         process.stdout.write(
-          options.json ? jsonOf(place, state, found) : `${place.stack} is healed; run: pulumi up\n`,
+          options.json ? jsonOf(place, state, found) : `${place.stack} is repaired; run: pulumi up\n`,
         );
       });
   },
 };
 
-/** What a killed run has left on the servers. */
+/** The orphans of a killed update, by kind. */
 type Found = Readonly<Record<"container" | "network", Orphans>>;
 
 /** Names in messages. "network" alone means the consortium's network. */
 const called: Readonly<Record<keyof Found, string>> = { container: "container", network: "Docker network" };
 const kinds = ["container", "network"] as const;
 
-/** What the verb is about to do, for people. */
+/** Formats the planned changes. */
 export function intentOf(place: Pick<StackPlace, "stack">, found: Found): string {
   return [
     `stack ${place.stack}:`,
-    "  release the lock of its state",
+    "  release the state lock",
     ...kinds.flatMap((kind) =>
       found[kind].remove.map(({ server, name }) => `  remove ${called[kind]} ${name} on ${server}`),
     ),
     ...(found.container.remove.length === 0 ? ["  no container to remove"] : []),
     ...kinds.flatMap((kind) =>
       found[kind].leave.map(
-        ({ found: { server, name }, reason }) => `  leave ${called[kind]} ${name} on ${server}: ${reason}`,
+        ({ found: { server, name }, reason }) => `  skip ${called[kind]} ${name} on ${server}: ${reason}`,
       ),
     ),
-    "  run the preparing script of every server again",
-    "  read back what runs, and drop creations that were cut off",
+    "  rerun the preparation script on every server",
+    "  refresh the state and clear pending creates",
     "",
   ].join("\n");
 }
@@ -143,7 +143,7 @@ async function releaseLock({ stack, folder }: StackPlace): Promise<void> {
     stack,
   });
   if (code !== 0 && !/not (currently )?locked|no (active )?update|not being updated/i.test(stderr))
-    throw new UsageError(`the state's lock could not be released\n${stderr.trim()}`);
+    throw new UsageError(`the state lock could not be released\n${stderr.trim()}`);
 }
 
 async function refresh({ stack, folder }: StackPlace): Promise<void> {
@@ -167,7 +167,7 @@ async function retainImagesInUse(place: StackPlace): Promise<void> {
 }
 
 function jsonOf({ stack }: StackPlace, state: StateExport, found: Found): string {
-  // The entry of a container has no `kind`, as before Docker networks were added to the report.
+  // Container entries have no `kind`, for backward compatibility.
   const kindOf = (kind: keyof Found) => (kind === "container" ? {} : { kind });
   const report = {
     stack,

@@ -25,27 +25,27 @@ import { networkOf } from "./state.js";
 import { type Finish, UsageError, type Verb } from "./verb.js";
 
 const details = `
-For a member of a quorum whose disk or volume is lost: an orderer, a peer, a broker, a ZooKeeper server, a node of a chain.
-It begins again under its name, with an empty volume, and copies what the others have. This verb
+Rebuilds a quorum member whose disk or volume is lost. The member restarts under the same name with an empty volume and
+replicates its data from the other members. This command:
 
-  1. looks whether its data is gone, and whether the others can go on without it,
-  2. shows what it will do, and asks,
-  3. takes an orderer on Raft out of its channels, and notes in the state that it needs new keys: it comes back as a new one,
-  4. notes on the server that the loss is accepted,
-  5. runs pulumi up --refresh, which makes the volume and the container and lets the member in again,
-  6. looks whether it is back.
+  1. checks that the data is missing and that the quorum can operate without the member,
+  2. shows the planned changes and prompts for confirmation,
+  3. removes a Raft orderer from its channels and marks its keys for replacement, so that it rejoins as a new consenter,
+  4. records on the server that the data loss is accepted,
+  5. runs pulumi up --refresh, which recreates the volume and container and rejoins the member,
+  6. waits until the member is in sync.
 
-Other changes of the stack file are made, too; --dry-run shows them. Interrupted anywhere, run it again; after a kill,
-./consortium repair first. Data that is still there is never touched without --with-data.
+Other pending changes to the stack file are applied too; --dry-run shows them. After an interruption, run the command
+again; if it was killed, run ./consortium repair first. Existing data is deleted only with --with-data.
 
 Examples:
   ./consortium replace orderer1.example.com --stack prod --dry-run
   ./consortium replace orderer1.example.com --stack prod
   ./consortium replace kafka2 --stack prod --yes --json
 
-Exit status: 0 it is back, 1 refused, 2 something could not be asked, or pulumi up failed.`;
+Exit status: 0 rebuilt, 1 refused, 2 a query or pulumi up failed.`;
 
-/** Options of the verb as commander gives them. */
+/** Parsed command-line options. */
 interface ReplaceOptions {
   readonly stack?: string;
   readonly file?: string;
@@ -55,17 +55,17 @@ interface ReplaceOptions {
   readonly json?: true;
 }
 
-/** What was found and done. */
+/** The result of `replace`. */
 export interface ReplaceReport extends Replacement {
   readonly stack: string;
   readonly service: string;
   readonly server: string;
   readonly volumes: readonly string[];
-  /** How it gets its data, by the rules of its quorum. */
+  /** A description of how the member recovers its data. */
   readonly refill: string;
-  /** Members that have lost their data, too. `pulumi up` goes on when this is accepted of all of them. */
+  /** Other members that have lost their data. `pulumi up` continues only when all losses are accepted. */
   readonly alsoLost: readonly string[];
-  /** Whether it is back. */
+  /** Whether the rebuild is complete. */
   readonly done: boolean;
 }
 
@@ -73,15 +73,15 @@ export const replace: Verb = {
   register(program: Command, finish: Finish): void {
     program
       .command("replace")
-      .summary("let a member that lost its disk begin anew")
-      .description("Let a member of a quorum that has lost its data begin anew, filled by the others.")
-      .argument("<service>", "its name")
-      .option("--stack <name>", "the stack (default: the selected one)")
-      .option("--file <file>", "its stack file (default: Pulumi.<stack>.yaml)")
-      .option("--with-data", "also when its data is there, e.g. damaged: it is deleted")
-      .option("--dry-run", "show what it would do, with the preview of pulumi up, and do nothing")
-      .option("--yes", "do not ask")
-      .option("--json", "what was found and done as JSON; progress goes to stderr")
+      .summary("Rebuild a node after data loss")
+      .description("Rebuild a quorum member after data loss, from the data of the other members.")
+      .argument("<service>", "service name")
+      .option("--stack <name>", "stack name (default: the selected stack)")
+      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
+      .option("--with-data", "delete the member's existing data, e.g. if it is corrupt")
+      .option("--dry-run", "show the planned changes and the Pulumi preview without applying them")
+      .option("--yes", "skip the confirmation prompt")
+      .option("--json", "print the result as JSON; progress goes to stderr")
       .addHelpText("after", details)
       .action(async (pattern: string, options: ReplaceOptions) => {
         const place = await placeOf(options);
@@ -103,13 +103,13 @@ export const replace: Verb = {
             await streamPulumi(place, ["preview", "--refresh"]);
             return print(false);
           }
-          if (!options.yes && !(await confirm("Go on? Type yes:", "yes"))) return finish(1);
+          if (!options.yes && !(await confirm("Continue? Type yes:", "yes"))) return finish(1);
 
           const act = { verb: "replace", arguments: { service: service.name, way: found.way } };
           await recordEvent(place, act, async () => {
             if (found.way !== "go on")
               await alone("replace", wavesOf(site.plan, [service]), site, async () => {
-                // The confirmation may have taken any time.
+                // Check again: the quorum may have changed during the confirmation prompt.
                 const now = await look(service, quorum, site, place, options);
                 if (now.refused.length > 0) throw new UsageError(intentOf(place.stack, now));
                 await beginAnew(service, quorum, found, { site, place });
@@ -132,7 +132,7 @@ export const replace: Verb = {
 
 type Found = Omit<ReplaceReport, "stack" | "done">;
 
-/** Looks at a member's volumes and its quorum. @throws UsageError for a service that no others can fill again */
+/** Inspects a member's volumes and its quorum. @throws UsageError if its server is down or nothing is deployed */
 async function look(
   service: PlannedService,
   planned: PlannedQuorum,
@@ -150,7 +150,7 @@ async function look(
   const own = kept.kept.get(service.server);
   if (!own)
     throw new UsageError(
-      `${service.server} does not answer; see ./consortium forget for a server that is gone`,
+      `${service.server} does not respond; if it is permanently lost, see ./consortium forget`,
     );
   const volumes = quorum.members.find(({ name }) => name === service.name)?.volumes ?? [];
   const replacement = replacementOf({
@@ -163,7 +163,7 @@ async function look(
     lost: emptied(quorum, kept),
     unreplicated: withData ? await unreplicated(service, site) : [],
   });
-  // The gate's question, as it will be when every loss is accepted.
+  // Evaluate the gates as if every loss were already accepted.
   const emptying = replacement.way === "delete and begin" ? { volumes: {} } : {};
   const servers = new Map([...kept.kept, [service.server, { ...own, ...emptying }]]);
   const lost = emptied(quorum, { ...kept, kept: servers });
@@ -173,7 +173,7 @@ async function look(
     () => refuseMigrating(quorum, kept),
     () => refuseEmptied(quorum, { ...kept, kept: accepted }, health.rules),
     () => {
-      if (stampsIn(kept).length === 0) throw new Error(`${quorum.name} was never complete; run pulumi up`);
+      if (stampsIn(kept).length === 0) throw new Error(`${quorum.name} was never bootstrapped; run pulumi up`);
     },
   ].flatMap(refusalOf);
   const known = [...kept.kept.values()].flatMap((one) => one.accepted);
@@ -203,7 +203,7 @@ async function unreplicated(service: PlannedService, site: Site): Promise<string
   );
 }
 
-/** Members whose pending changes must wait, because the quorum needs their votes until the rebuilt member has one. */
+/** Returns the members whose updates must wait, because their votes are needed until the rebuilt member can vote. */
 async function votersBeside(service: PlannedService, planned: PlannedQuorum, site: Site): Promise<string[]> {
   const quorum = watched(planned, site);
   const health = await observe(quorum, site.reach);
@@ -217,7 +217,7 @@ function quorumOf(service: PlannedService, { plan }: Site): PlannedQuorum {
   const found = plan.quorums.find(({ members }) => members.some(({ name }) => name === service.name));
   if (found) return found;
   throw new UsageError(
-    `${service.name} has no others that could fill it again: pulumi up --refresh makes it, and says where lost data must be accepted`,
+    `${service.name} has no replicas to rebuild from: pulumi up --refresh recreates it and reports any data loss that must be accepted`,
   );
 }
 
@@ -230,16 +230,16 @@ function refusalOf(gate: () => void): string[] {
   }
 }
 
-/** What the verb is about to do, or why not, for people. */
+/** Formats the planned changes, or the reasons for a refusal. */
 export function intentOf(stack: string, found: Found): string {
   const { service, server, volumes, way, refill, refused, warnings } = found;
   if (refused.length > 0)
     return [
-      `stack ${stack}: ${service} on ${server} is not replaced:`,
+      `stack ${stack}: cannot replace ${service} on ${server}:`,
       ...refused.map((one) => `  ${one}`),
       "",
     ].join("\n");
-  const data = way === "begin" ? "its data is gone" : "delete its data";
+  const data = way === "begin" ? "its data is missing" : "delete its data";
   return [
     `stack ${stack}: ${way === "go on" ? "finish replacing" : "replace"} ${service} on ${server}`,
     ...(way === "go on" ? [] : [`  ${data}: ${volumes.join(", ")}`, `  it starts empty: ${refill}`]),
@@ -251,8 +251,8 @@ export function intentOf(stack: string, found: Found): string {
 
 function endOf(stack: string, { service, alsoLost: [next] }: Found): string {
   return next === undefined
-    ? `${service} is back\n`
-    : `${service} begins anew together with ${next}, which has lost its data, too.\nNext: ./consortium replace ${next} --stack ${stack}\n`;
+    ? `${service} is rebuilt\n`
+    : `${service} will be rebuilt together with ${next}, which has also lost its data.\nNext: ./consortium replace ${next} --stack ${stack}\n`;
 }
 
 /** Progress goes to stderr, so that --json prints one document. */

@@ -9,7 +9,7 @@ const channel = (leads: boolean, active: number) => ({
   consents: { mychannel: { leads, hasSeenLeader: true, active, size: 3 } },
 });
 const running = { container: { status: "running", restarts: 0 }, serves: true } as const;
-/** `L` leads, `F` follows, `f` has the blocks and no vote, `n` has joined nothing, `-` is away. */
+/** `L` leader, `F` follower, `f` has the blocks but no vote, `n` has joined no channel, `-` down. */
 const answers: Readonly<Record<string, (active: number) => RaftAnswer>> = {
   L: (active) => ({ ...running, ...channel(true, active) }),
   F: () => ({ ...running, ...channel(false, 0) }),
@@ -18,7 +18,7 @@ const answers: Readonly<Record<string, (active: number) => RaftAnswer>> = {
   "-": () => ({ container: { status: "absent", restarts: 0 }, serves: false, heights: {} }),
 };
 
-/** Orderers 1, 2, … of which the last one is to be replaced. */
+/** Builds orderers 1, 2, …; the last one is to be replaced. */
 function orderers(roles: string): Pick<FoundMember, "name" | "quorum" | "health"> {
   const names = [...roles].map((_, index) => `orderer${index + 1}`);
   const active = [...roles].filter((role) => "LF".includes(role)).length;
@@ -33,33 +33,33 @@ function orderers(roles: string): Pick<FoundMember, "name" | "quorum" | "health"
 test.each([
   { title: "its disk is lost", roles: "LF-", data: "gone", way: "begin" },
   { title: "it runs on a volume that was emptied", roles: "LFn", data: "gone", way: "begin" },
-  { title: "its data is damaged", roles: "LF-", data: "there", withData: true, way: "delete and begin" },
-  { title: "cut off before its container", roles: "LF-", data: "gone", accepted: true, way: "go on" },
-  { title: "cut off before it joined", roles: "LFn", data: "there", way: "go on" },
-  { title: "cut off before it had a vote", roles: "LFf", data: "there", way: "go on" },
-  { title: "such a run was no help", roles: "LFf", data: "there", withData: true, way: "delete and begin" },
+  { title: "its data is corrupt", roles: "LF-", data: "there", withData: true, way: "delete and begin" },
+  { title: "interrupted before its container existed", roles: "LF-", data: "gone", accepted: true, way: "go on" },
+  { title: "interrupted before it joined", roles: "LFn", data: "there", way: "go on" },
+  { title: "interrupted before it had a vote", roles: "LFf", data: "there", way: "go on" },
+  { title: "restarted with --with-data", roles: "LFf", data: "there", withData: true, way: "delete and begin" },
 ] as const)("$title: $way", ({ roles, way, data, ...given }) => {
   const found = { accepted: false, withData: false, ...orderers(roles), data, ...given };
   expect(replacementOf(found)).toEqual({ way, refused: [], warnings: [] });
 });
 
-describe("nothing is replaced", () => {
+describe("a member is not replaced", () => {
   const refused = (roles: string, data: "there" | "gone") =>
     replacementOf({ ...orderers(roles), data, accepted: false, withData: false }).refused;
 
-  test("that has its data and takes part", () => {
-    expect(refused("LFF", "there")).toEqual([expect.stringMatching(/^orderer3 has its data\./)]);
+  test("if it has its data and participates", () => {
+    expect(refused("LFF", "there")).toEqual([expect.stringMatching(/^orderer3 still has its data\./)]);
   });
 
-  test("while another one has no vote, whether or not the last one leads any more", () => {
+  test("while another member has no vote, with or without a leader", () => {
     const refusal =
-      "the others cannot go on without orderer3: 1 of 3 consenters of mychannel would be left, a majority is 2";
+      "the quorum cannot operate without orderer3: 1 of 3 consenters of mychannel would be left, a majority is 2";
     expect([refused("fL-", "gone"), refused("fF-", "gone")]).toEqual([[refusal], [refusal]]);
   });
 
-  test("while the others are no majority", () => {
+  test("while the remaining members are not a majority", () => {
     expect(refused("L--", "gone")).toEqual([
-      "the others cannot go on without orderer3: 1 of 3 would be left, a majority is 2",
+      "the quorum cannot operate without orderer3: 1 of 3 would be left, a majority is 2",
     ]);
   });
 });

@@ -3,48 +3,48 @@ import { heightsOf, heightsOfOthers } from "../topology/quorum/heights.js";
 import { lossWithout } from "../topology/quorum/may-restart.js";
 import type { Health, Quorum } from "../topology/quorum/rules.js";
 
-/** A member that shall begin anew, as it was found. */
+/** The observed state of a member that is to be rebuilt. */
 export interface FoundMember {
   readonly name: string;
   readonly quorum: Quorum;
   readonly health: Health;
   /** Whether all its volumes hold data. */
   readonly data: "there" | "gone";
-  /** The operator has accepted the loss, and the member is not back yet: an earlier run of this verb was interrupted. */
+  /** Whether an interrupted earlier run already accepted the loss. */
   readonly accepted: boolean;
-  /** Whether the operator gives up data that is there. */
+  /** Whether existing data may be deleted. */
   readonly withData: boolean;
-  /** Members of its quorum whose data is gone. Default: none. */
+  /** Members of its quorum whose data is missing. Default: none. */
   readonly lost?: readonly string[];
-  /** Data that its network type knows to be on no other running node. Default: none. */
+  /** Data that no other running node has, as reported by the network type. Default: none. */
   readonly unreplicated?: readonly string[];
 }
 
-/** What to do, and what that costs. */
+/** The rebuild decision, with its refusals and warnings. */
 export interface Replacement {
   /**
-   * `begin`: the member starts with empty volumes. `delete and begin`: they are emptied before. `go on`: it has begun
-   * already, and the run that lets it in was interrupted.
+   * `begin`: start with empty volumes. `delete and begin`: delete the volumes first. `go on`: resume an interrupted
+   * rebuild.
    */
   readonly way: "begin" | "delete and begin" | "go on";
   readonly refused: readonly string[];
   readonly warnings: readonly string[];
 }
 
-/** Decides how a member begins anew, and whether its quorum can do without it meanwhile. */
+/** Decides how to rebuild a member, and whether its quorum can operate without it in the meantime. */
 export function replacementOf(found: FoundMember): Replacement {
   const { name, quorum, health, data, accepted, withData } = found;
   const { refused, warnings } = lossWithout(quorum, health, name);
-  // Where members refill each other, an empty one must not become part of a majority that lacks the data.
+  // If members replicate from each other, an empty one must not join a majority that lacks the data.
   const harmless =
     (health.rules.refillsExternally || survivorsRefill(found)) && isBroken(quorum, name, health);
-  // The same update renews the others first, and until they let it in this one has no vote.
+  // The same update renews the other members first, and this one has no vote until they add it.
   const renewed =
     data === "gone" && health.rules.afterLoss === "let in by the others" && awaitsRenewal(health, name);
   const refusals =
     refused === undefined || harmless || renewed
       ? []
-      : [`the others cannot go on without ${name}: ${refused}`];
+      : [`the quorum cannot operate without ${name}: ${refused}`];
   if (accepted || (!withData && data === "there" && lackingOf(quorum, health, name).length > 0))
     return { way: "go on", refused: refusals, warnings };
   if (data === "gone") return { way: "begin", refused: refusals, warnings };
@@ -57,13 +57,13 @@ export function replacementOf(found: FoundMember): Replacement {
   return {
     way: "go on",
     refused: [
-      `${name} has its data. If only its container is gone, pulumi up --refresh makes it again. If the data is damaged, pass --with-data: it is deleted`,
+      `${name} still has its data. If only its container is missing, pulumi up --refresh recreates it. If the data is corrupt, pass --with-data to delete it`,
     ],
     warnings: [],
   };
 }
 
-/** Whether the members that still have their data are all up, and have all that this one lost. */
+/** Checks that all members with data are up and have everything that this member lost. */
 function survivorsRefill(found: FoundMember): boolean {
   const { name, quorum, health, lost = [] } = found;
   return (
@@ -74,14 +74,14 @@ function survivorsRefill(found: FoundMember): boolean {
   );
 }
 
-/** Whether all other members have expired, or are in a crash loop, as they are when they restart after expiry. */
+/** Checks whether all other members have expired certificates or are in the crash loop that follows expiry. */
 export function awaitsRenewal({ members }: Health, name: string): boolean {
   return Object.entries(members).every(
     ([other, { expired, container }]) => other === name || expired || container.status === "restarting",
   );
 }
 
-/** What would be lost with a member's volumes. */
+/** Returns the data that would be lost with a member's volumes. */
 function lastCopies({ name, quorum, health }: FoundMember): readonly string[] {
   const member = quorum.members.find((one) => one.name === name);
   if (!member || health.rules.refillsExternally) return [];
@@ -97,7 +97,7 @@ function lastCopies({ name, quorum, health }: FoundMember): readonly string[] {
   ];
 }
 
-/** Ledgers of the others that a member which is up has not joined, or in which it has no vote. */
+/** Returns the quorum's ledgers that a running member has not joined or in which it has no vote. */
 export function lackingOf(quorum: Quorum, health: Health, name: string): readonly string[] {
   const member = quorum.members.find((one) => one.name === name);
   if (!member || !isUp(member, health)) return [];

@@ -20,13 +20,11 @@ import { paintFor, table } from "./table.js";
 import { type ExitStatus, type Finish, UsageError, type Verb } from "./verb.js";
 
 const details = `
-Restarts containers one after the other, each with its own stop time, and waits until each is back and in sync before the
-next: the same checks as in pulumi up. Quorums follow each other in the order in which pulumi up makes them. Within one,
-members that are not ready go first, and ZooKeeper's leader or Kafka's controller last. A CouchDB is restarted while its
-peer is stopped. It does not begin when a quorum could not spare a member, and stops at the first that does not come back.
-Nothing of the configuration changes; a container that is absent is made by pulumi up --refresh.
-With --rebuild-state each peer makes its state database anew from its blocks, also one in CouchDB. The peer serves again
-when all its blocks are replayed.
+Restarts one container at a time and waits until it is in sync, with the same checks and quorum order as pulumi up.
+Within a quorum, unready members restart first and the leader last. A sidecar restarts while its member is stopped.
+The command refuses if a quorum cannot tolerate the loss of a member, and aborts at the first member that does not
+recover. It applies no configuration changes; use pulumi up --refresh to recreate a missing container.
+With --rebuild-state each peer rebuilds its state database, including CouchDB, and is ready after replaying all blocks.
 ${selectionHelp}
 
 Examples:
@@ -35,9 +33,9 @@ Examples:
   ./consortium restart --stack prod 'server:p1' --yes --json
   ./consortium restart --stack prod peer0.org1.example.com --rebuild-state
 
-Exit status: 0 all are back, 1 refused or one did not come back, 2 a server could not be asked.`;
+Exit status: 0 restarted, 1 refused or a service did not recover, 2 a server could not be queried.`;
 
-/** Options of the verb as commander gives them. */
+/** Parsed command-line options. */
 interface RestartOptions {
   readonly stack?: string;
   readonly file?: string;
@@ -47,11 +45,11 @@ interface RestartOptions {
   readonly json?: true;
 }
 
-/** What was planned and done. */
+/** The plan and result of a restart. */
 export interface RestartReport extends RestartPlan {
   readonly stack: string;
   readonly restarted: readonly Done[];
-  /** Why it ended before the last service. */
+  /** The error that aborted the restart. */
   readonly failed?: string;
 }
 
@@ -59,18 +57,18 @@ export const restart: Verb = {
   register(program: Command, finish: Finish): void {
     program
       .command("restart")
-      .summary("restart services one after the other, without interrupting the network")
-      .description("Restart services one after the other, each in sync before the next.")
-      .argument("<services...>", "which services")
-      .option("--stack <name>", "the stack (default: the selected one)")
-      .option("--file <file>", "its stack file (default: Pulumi.<stack>.yaml)")
+      .summary("Restart services one at a time")
+      .description("Perform a rolling restart. Each service must be in sync before the next one restarts.")
+      .argument("<services...>", "service names or patterns")
+      .option("--stack <name>", "stack name (default: the selected stack)")
+      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
       .option(
         "--rebuild-state",
-        "make the state databases of peers anew from their blocks, each while it is stopped",
+        "rebuild each peer's state database from its blocks",
       )
-      .option("--dry-run", "show the order with its reasons and what each waits for, and do nothing")
-      .option("--yes", "do not ask")
-      .option("--json", "order, warnings, refusals and what was done as JSON; progress goes to stderr")
+      .option("--dry-run", "show the restart order and readiness conditions without restarting")
+      .option("--yes", "skip the confirmation prompt")
+      .option("--json", "print the plan and result as JSON; progress goes to stderr")
       .addHelpText("after", details)
       .action(async (patterns: readonly string[], options: RestartOptions) => {
         const place = await placeOf(options);
@@ -81,7 +79,7 @@ export const restart: Verb = {
           const work = options.rebuildState ? rebuilding(services, site) : undefined;
           const absent = [...(await containersNow(services, site))]
             .filter(([, { status }]) => status === "absent")
-            .map(([name]) => `${name}: its container is absent; pulumi up --refresh makes it again`);
+            .map(([name]) => `${name}: its container is missing; pulumi up --refresh recreates it`);
           const planned = await planRestart(waves, site);
           const decided = { ...planned, refused: [...absent, ...planned.refused] };
           const shown = options.json ? process.stderr : process.stdout;
@@ -94,7 +92,7 @@ export const restart: Verb = {
             print({ stack: place.stack, ...decided, restarted });
             return decided.refused.length > 0 ? finish(1) : undefined;
           }
-          if (!options.yes && !(await confirm("Go on? Type yes:", "yes"))) return finish(1);
+          if (!options.yes && !(await confirm("Continue? Type yes:", "yes"))) return finish(1);
 
           const names = services.map(({ name }) => name);
           const rebuild = options.rebuildState ? { rebuildState: true } : {};
@@ -114,17 +112,17 @@ export const restart: Verb = {
             }
           });
           if (status !== 0) return finish(status);
-          shown.write(`all ${restarted.length} are back\n`);
+          shown.write(`all ${restarted.length} restarted and ready\n`);
         });
       });
   },
 };
 
-/** Seconds that dropping a state database may take. */
+/** Timeout for dropping a state database. */
 const dropSeconds = 600;
 
 /**
- * For each service, what drops its state database while it is stopped.
+ * Returns, for each service, the function that drops its state database while it is stopped.
  * @throws UsageError when one of them has none
  */
 function rebuilding(
@@ -139,7 +137,7 @@ function rebuilding(
   });
   const without = scripts.filter(({ dropping }) => dropping === undefined).map(({ service }) => service.name);
   if (without.length > 0)
-    throw new UsageError(`only peers make a state database anew; leave out ${without.join(", ")}`);
+    throw new UsageError(`--rebuild-state applies only to peers; remove ${without.join(", ")} from the selection`);
   return new Map(
     scripts.map(({ service, dropping }) => [
       service.name,
@@ -162,10 +160,10 @@ function progress(line: string): void {
 }
 
 function leftText(names: readonly string[]): string {
-  return `the restart ended here; not restarted, or not back: ${names.join(", ")}\n`;
+  return `restart aborted; not restarted or not ready: ${names.join(", ")}\n`;
 }
 
-/** The order with its reasons, for people. */
+/** Formats the restart order and its reasons. */
 export function planText(stack: string, { order, warnings, refused }: RestartPlan): string {
   const rows = order.map(({ service, server, quorum, reason, backWhen }, index) => [
     String(index + 1),
@@ -176,8 +174,8 @@ export function planText(stack: string, { order, warnings, refused }: RestartPla
     backWhen,
   ]);
   return [
-    `stack ${stack}: restart one after the other`,
-    ...table([["", "SERVICE", "SERVER", "QUORUM", "WHY THERE", "THE NEXT GOES WHEN"], ...rows], {
+    `stack ${stack}: rolling restart`,
+    ...table([["", "SERVICE", "SERVER", "QUORUM", "REASON", "READY WHEN"], ...rows], {
       indent: "  ",
       paint: paintFor(process.stdout),
     }),

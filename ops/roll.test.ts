@@ -20,7 +20,7 @@ afterEach(() => {
 const waves = (...patterns: string[]) =>
   wavesOf(servers.site.plan, selectServices(servers.site.plan, patterns));
 
-/** Restarts the chosen services; gives how it ended and what came back. */
+/** Restarts the selected services. Returns the outcome and the services that recovered. */
 async function restart(...patterns: string[]) {
   const back: Done[] = [];
   let ended: string | undefined;
@@ -50,12 +50,12 @@ test("followers are restarted first and the leader last", async () => {
   expect(servers.told).toEqual(["restart zookeeper1", "restart zookeeper3", "restart zookeeper2"]);
 });
 
-test("one that is not ready is restarted before those that are", async () => {
+test("an unready member is restarted before ready ones", async () => {
   servers.elect("LFs");
   expect((await restart("role:zookeeper")).back).toEqual(["zookeeper3", "zookeeper2", "zookeeper1"]);
 });
 
-test("the first that does not come back ends it, and the ones after it are not touched", async () => {
+test("the restart aborts at the first member that does not recover", async () => {
   servers.elect("LFF");
   servers.broken.add("zookeeper2");
   const { ended, back } = await restart("role:zookeeper");
@@ -69,7 +69,7 @@ test("a CouchDB is restarted while its peer is stopped", async () => {
   servers = new Servers(withCouchdb(manualStack()));
   const peer = "peer0.org1.example.com";
   const chosen = [`couchdb-${peer}`, peer];
-  // These servers speak no TLS, so the peer itself is waited for in vain.
+  // These fake servers have no TLS, so waiting for the peer itself times out.
   expect((await restart(...chosen)).back).toEqual([`couchdb-${peer}`]);
   expect(servers.told).toEqual([`stop ${peer}`, `restart couchdb-${peer}`, `start ${peer}`]);
   const { order } = await planRestart(waves(...chosen), servers.site);
@@ -80,7 +80,7 @@ test("a CouchDB is restarted while its peer is stopped", async () => {
   });
 });
 
-test("work on a stopped peer is done before it starts, and it starts also when that fails", async () => {
+test("offline work runs while the peer is stopped, and the peer starts even if it fails", async () => {
   const peer = "peer0.org1.example.com";
   const work = new Map([
     [
@@ -102,7 +102,7 @@ test("work on a stopped peer is done before it starts, and it starts also when t
   expect(servers.told).toEqual([`stop ${peer}`, "work", `start ${peer}`]);
 });
 
-test("the plan of a restart shows its order with reasons, and why it may not begin", async () => {
+test("the restart plan has the order with reasons, and any refusals", async () => {
   servers.elect("LFs");
   const backWhen = "one leader that all others follow";
   expect(await planRestart(waves("role:zookeeper"), servers.site)).toEqual({

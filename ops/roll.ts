@@ -17,30 +17,30 @@ import { requireClaims } from "./kubernetes/claims.js";
 import type { Done, Say } from "./power.js";
 import { act, type Site, secondsSince, watched } from "./site.js";
 
-/** A service's place in a restart. */
+/** One service's step in a rolling restart. */
 export interface RestartStep {
   readonly service: string;
   readonly server: string;
   /** The quorum it is a member of; `-` for a service outside a quorum. */
   readonly quorum: string;
-  /** Why it has this position. */
+  /** The reason for its position in the order. */
   readonly reason: string;
-  /** What its gate waits for before the next restart. */
+  /** The condition that its gate waits for before the next restart. */
   readonly backWhen: string;
 }
 
-/** What a restart would do, based on the present state of the quorums. */
+/** The plan of a rolling restart, based on the current health of the quorums. */
 export interface RestartPlan {
   readonly order: readonly RestartStep[];
   /** Warnings about interruptions that cannot be avoided. */
   readonly warnings: readonly string[];
-  /** Why it may not begin. */
+  /** Reasons why the restart must not start. */
   readonly refused: readonly string[];
 }
 
 const again = "run ./consortium restart again";
 
-/** The order of a restart, and whether it may begin. Observes every concerned quorum once and changes nothing. */
+/** Plans a rolling restart. Observes every affected quorum once and changes nothing. */
 export async function planRestart(waves: readonly Wave[], site: Site): Promise<RestartPlan> {
   const chosen = waves.flatMap(({ services }) => services);
   const plans = await Promise.all(
@@ -54,7 +54,7 @@ export async function planRestart(waves: readonly Wave[], site: Site): Promise<R
         ...why,
       });
       const alone = withoutCompanions(singles, chosen).map((service) =>
-        place(service.name, { quorum: "-", reason: "on its own", backWhen: servesWhen(service) }),
+        place(service.name, { quorum: "-", reason: "standalone", backWhen: servesWhen(service) }),
       );
       const rolls = await Promise.all(
         quorums.map(async ({ quorum, members }): Promise<RestartPlan> => {
@@ -90,12 +90,12 @@ export async function planRestart(waves: readonly Wave[], site: Site): Promise<R
   return merged([...plans, { order: [], warnings: [], refused }]);
 }
 
-/** The chosen companions of a member. */
+/** Returns the selected sidecars of a member. */
 function companionsIn(chosen: readonly PlannedService[], member: string): PlannedService[] {
   return chosen.filter(({ name }) => name === member).flatMap((service) => companionsOf(service, chosen));
 }
 
-/** The services that are restarted by themselves, and not together with a chosen member. */
+/** Returns the services that restart independently, not as sidecars of a selected member. */
 function withoutCompanions(
   singles: readonly PlannedService[],
   chosen: readonly PlannedService[],
@@ -113,12 +113,12 @@ function merged(plans: readonly RestartPlan[]): RestartPlan {
 }
 
 /**
- * Restarts the services of all waves one after the other, the first wave first. In a quorum each member is in sync
- * before the next restart, and the order is decided again before each restart from the quorum's state then. A member
- * stops before its chosen companions are restarted, and starts after them.
- * @param told called after each service that is back.
- * @param whileStopped work to do while a service is stopped, by its name. It is started again also when that fails.
- * @throws Error at the first service that does not come back; nothing after it is touched.
+ * Restarts the services one at a time, wave by wave. In a quorum each member must be in sync before the next restart,
+ * and the order is recomputed from the quorum's health before each one. A member stops before its selected sidecars
+ * restart, and starts after them.
+ * @param told called after each service that is ready again.
+ * @param whileStopped work to run while a service is stopped, by name. The service starts even if the work fails.
+ * @throws Error at the first service that does not recover; the remaining ones are not touched.
  */
 export async function roll(
   waves: readonly Wave[],
@@ -131,7 +131,7 @@ export async function roll(
   const restart = async (service: PlannedService, back: () => Promise<void>) => {
     say(`${service.name} on ${service.server}: restarting`);
     const begun = Date.now();
-    // In a pod they stop and start with their member.
+    // In a pod, sidecars stop and start with their member.
     const companions = site.plan.cluster ? [] : companionsOf(service, chosen);
     const work = whileStopped.get(service.name);
     if (companions.length === 0 && !work) await act("restart", service, site);
@@ -146,7 +146,7 @@ export async function roll(
     }
     await back();
     const seconds = secondsSince(begun);
-    say(`${service.name} on ${service.server}: back after ${seconds} s`);
+    say(`${service.name} on ${service.server}: ready after ${seconds} s`);
     told({ service: service.name, server: service.server, seconds });
   };
   const restartSingle = (service: PlannedService) =>
@@ -200,6 +200,6 @@ async function nextOrder(quorum: WatchedQuorum, left: readonly string[], { reach
     },
     reach,
   );
-  if (seen === undefined) throw new Error(`${quorum.name} was not looked at`);
+  if (seen === undefined) throw new Error(`${quorum.name} was not observed`);
   return seen;
 }

@@ -1,4 +1,4 @@
-/** Starts the command line, for ./consortium. */
+/** Entry point of the CLI, run by ./consortium. */
 import { load } from "../bundle.mjs";
 
 await load("ops/main");

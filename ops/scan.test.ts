@@ -14,7 +14,7 @@ afterAll(async () => {
   await agent.close();
 });
 
-test("a server that answers shows its key with the fingerprint ssh-keygen prints; one that does not is left out", async () => {
+test("a scan returns each reachable server's key and fingerprint, and skips unreachable servers", async () => {
   const { port, hostKey } = server.target;
   const [type = "", key = ""] = hostKey.split(" ");
   const digest = createHash("sha256").update(Buffer.from(key, "base64")).digest("base64").replace("=", "");

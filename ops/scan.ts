@@ -2,22 +2,22 @@ import { attempt } from "../hosts/process.js";
 import { fingerprint, parseHostKey } from "../hosts/ssh/index.js";
 import { UsageError } from "./verb.js";
 
-/** Seconds that one server may take to answer. */
+/** Timeout per server. */
 const answerSeconds = 5;
 
-/** A host key that a server showed over the network. */
+/** A host key fetched over the network. */
 export interface SeenHostKey {
   readonly address: string;
-  /** In the form of a stack file: `ssh-ed25519 AAAA…`. */
+  /** In stack file format: `ssh-ed25519 AAAA…`. */
   readonly hostKey: string;
   /** `SHA256:…`, as `ssh-keygen -l` prints it. */
   readonly fingerprint: string;
 }
 
 /**
- * Asks servers for their Ed25519 host keys. The answers are only as trustworthy as the network between: compare the
- * fingerprints with those on the servers' own consoles. A server that does not answer is left out.
- * @throws UsageError when there is no ssh-keyscan
+ * Fetches the servers' Ed25519 host keys. The keys are unauthenticated, so their fingerprints must be verified on the
+ * servers' consoles. Unreachable servers are skipped.
+ * @throws UsageError when ssh-keyscan is not installed
  */
 export async function scanHostKeys(
   addresses: readonly string[],
@@ -29,7 +29,7 @@ export async function scanHostKeys(
   );
   if (code === 127)
     throw new UsageError(
-      `there is no ssh-keyscan (${stderr.trim()}); install openssh-client, or leave --scan out`,
+      `ssh-keyscan not found (${stderr.trim()}); install openssh-client or omit --scan`,
     );
   return addresses.flatMap((address) => seenOf(address, port, stdout) ?? []);
 }

@@ -34,22 +34,22 @@ test.each([
     patterns: ["server:p1", "kafka4"],
     chosen: ["kafka4", "peer0.org1.example.com", "mycc-mychannel-peer0.org1.example.com"],
   },
-])("$patterns chooses $chosen in the plan's order", ({ patterns, chosen }) => {
+])("$patterns selects $chosen in plan order", ({ patterns, chosen }) => {
   expect(names(...patterns)).toEqual(chosen);
 });
 
-test("without a pattern all services are chosen", () => {
+test("without a pattern all services are selected", () => {
   expect(names()).toHaveLength(16);
 });
 
-test("a dot in a pattern is a dot", () => {
+test("a dot in a pattern is literal", () => {
   expect(() => names("peer0Xorg1.example.com")).toThrow("no service matches");
 });
 
 test.each([
   {
     pattern: "kafka9",
-    says: /^no service matches kafka9; stack dev has services: bar\.org5\.example\.com, foo27.*, kafka1, kafka2, .*Other ways to choose: role:… server:… org:…$/,
+    says: /^no service matches kafka9; stack dev has services: bar\.org5\.example\.com, foo27.*, kafka1, kafka2, .*Other selectors: role:… server:… org:…$/,
   },
   {
     pattern: "role:broker",
@@ -63,18 +63,18 @@ test.each([
     pattern: "org:Org6",
     says: /^no organisation's service matches org:Org6; .*organisations: OrdererOrg, Org1, Org5$/,
   },
-  { pattern: "rol:kafka", says: /^rol:kafka: rol: is no way to choose services/ },
-])("$pattern is refused with what there is", ({ pattern, says }) => {
+  { pattern: "rol:kafka", says: /^rol:kafka: unknown selector rol:/ },
+])("$pattern is rejected with the available values", ({ pattern, says }) => {
   expect(() => names("kafka1", pattern)).toThrow(says);
 });
 
-test("one service is wanted and several match: all are named", () => {
+test("selectService lists all matches if there are several", () => {
   expect(() => selectService(plan, "server:p1")).toThrow(
-    "server:p1 matches 2 services, and exactly one is wanted: peer0.org1.example.com, mycc-mychannel-peer0.org1.example.com",
+    "server:p1 matches 2 services, but exactly one is required: peer0.org1.example.com, mycc-mychannel-peer0.org1.example.com",
   );
 });
 
-test("one service that matches is given", () => {
+test("selectService returns the only match", () => {
   expect(selectService(plan, "zookeeper2").container).toBe("dev-zookeeper2");
 });
 
@@ -86,7 +86,7 @@ test("the ordering service belongs to the ordering organisation", () => {
   ]);
 });
 
-test("an agency's services are chosen by its name", () => {
+test("an agency's services are selected by its name", () => {
   const { stack, directory, raw } = readStackFile(join(project, "Pulumi.fisco4.yaml"));
   const inventory = join("plans", "fisco4.inventory.yaml");
   const { settings } = loadStack({ ...raw, inventory }, { stack, directory });

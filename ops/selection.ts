@@ -3,24 +3,23 @@ import type { PlannedService } from "../topology/model/service.js";
 import { byName } from "../topology/names.js";
 import { UsageError } from "./verb.js";
 
-/** The argument of verbs that take services, for commander's `.argument(name, description)`. */
-export const servicesArgument = ["[services...]", "which services (default: all)"] as const;
+/** The `services` argument, for commander's `.argument(name, description)`. */
+export const servicesArgument = ["[services...]", "service names or patterns (default: all)"] as const;
 
-/** The possible patterns, for the help of every verb that takes services. */
+/** Help on selectors, shared by all commands that take services. */
 export const selectionHelp = `
-Services are chosen by name, or with a word before the name: role:orderer, server:k1, org:Org5. Everywhere * stands for
-any characters and ? for one; quote them from the shell. Several patterns together choose every service that one of them
-matches. org: is an organisation of Fabric, an agency of FISCO BCOS, or a side of WeFe (union, or a member's name); the
-ordering organisation has the orderers, the brokers and the ZooKeeper servers.`;
+Select services by name or with a selector: role:orderer, server:k1, org:Org5. The wildcards * and ? are supported;
+quote them in the shell. Multiple patterns select every service that matches any of them. org: matches the owner of a
+service: an organisation, an agency, a member's name or "union". The ordering organisation owns all ordering components.`;
 
 const kinds = ["role", "server", "org"] as const;
 
-/** The property of services with which a pattern is compared. */
+/** The service property that a pattern matches. */
 type Kind = (typeof kinds)[number] | "service";
 
 /**
- * The services that at least one pattern matches, in the plan's order (phase, then name); all when there is no pattern.
- * @throws UsageError for a pattern that matches nothing, listing what there is.
+ * Returns the services that match any pattern, in plan order (phase, then name); all if there is no pattern.
+ * @throws UsageError with the available values if a pattern matches nothing.
  */
 export function selectServices(plan: Plan, patterns: readonly string[]): readonly PlannedService[] {
   if (patterns.length === 0) return plan.services;
@@ -29,14 +28,14 @@ export function selectServices(plan: Plan, patterns: readonly string[]): readonl
 }
 
 /**
- * The one service that a pattern matches.
+ * Returns the only service that matches a pattern.
  * @throws UsageError when it matches none or several.
  */
 export function selectService(plan: Plan, pattern: string): PlannedService {
   const [service, ...more] = selectServices(plan, [pattern]);
   if (service === undefined || more.length > 0)
     throw new UsageError(
-      `${pattern} matches ${1 + more.length} services, and exactly one is wanted: ` +
+      `${pattern} matches ${1 + more.length} services, but exactly one is required: ` +
         [...(service ? [service] : []), ...more].map(({ name }) => name).join(", "),
     );
   return service;
@@ -51,7 +50,7 @@ function matcherOf(plan: Plan, pattern: string): (service: PlannedService) => bo
     throw new UsageError(
       `no ${kind === "org" ? "organisation's service" : kind} matches ${pattern}; ` +
         `stack ${plan.stack} has ${plural[kind]}: ${[...known].sort(byName).join(", ")}` +
-        (kind === "service" ? `. Other ways to choose: ${kinds.map((one) => `${one}:…`).join(" ")}` : ""),
+        (kind === "service" ? `. Other selectors: ${kinds.map((one) => `${one}:…`).join(" ")}` : ""),
     );
   }
   return matches;
@@ -71,12 +70,12 @@ function parsed(pattern: string): { readonly kind: Kind; readonly glob: string }
   const kind = kinds.find((one) => one === word);
   if (!kind)
     throw new UsageError(
-      `${pattern}: ${word}: is no way to choose services; there are a service's name, ${kinds.map((one) => `${one}:…`).join(", ")}`,
+      `${pattern}: unknown selector ${word}:; use a service name, ${kinds.map((one) => `${one}:…`).join(", ")}`,
     );
   return { kind, glob: pattern.slice(at + 1) };
 }
 
-/** The names with which a pattern is compared; messages show the first one. */
+/** Returns the names that a pattern is matched against. Messages show the first one. */
 function namesOf(service: PlannedService, kind: Kind): readonly string[] {
   switch (kind) {
     case "service":

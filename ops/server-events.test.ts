@@ -6,7 +6,7 @@ const at = (server: string, time: string, quorums: string, verb = "restart") => 
   line: JSON.stringify({ time, user: "anna", host: "desk", verb, quorums }),
 });
 
-test("what several servers list of one run is one event, and events are in order", () => {
+test("entries of one run on several servers merge into one event, sorted by time", () => {
   const noon = "2026-12-19T12:00:00.000Z";
   const morning = "2026-12-19T08:00:00.000Z";
   const about = { user: "anna", host: "desk" };

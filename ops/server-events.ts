@@ -6,27 +6,27 @@ import { quote } from "../hosts/ssh/index.js";
 import { eventsFile } from "../steps/gates/lease-scripts.js";
 import { byName } from "../topology/names.js";
 
-/** Somebody who began to change quorums, as the quorums' servers list it. */
+/** The start of a change to quorums, as recorded on their servers. */
 export interface ServerEvent {
-  /** When it began, ISO 8601 in UTC. */
+  /** Start time, ISO 8601 in UTC. */
   readonly time: string;
   readonly user: string;
-  /** The machine it was run on. */
+  /** The machine on which the command ran. */
   readonly host: string;
-  /** A verb, or `pulumi up`. */
+  /** A command name, or `pulumi up`. */
   readonly verb: string;
   readonly quorums: readonly string[];
-  /** The servers that list it. */
+  /** The servers that recorded it. */
   readonly servers: readonly string[];
 }
 
-/** What was found, with a line for each server that could not be asked. */
+/** The events, and an error for each server that could not be queried. */
 export interface ServerEvents {
   readonly events: readonly ServerEvent[];
   readonly errors: readonly string[];
 }
 
-/** Reads the lists of all servers at the same time. */
+/** Reads the event logs of all servers in parallel. */
 export async function readServerEvents(
   stack: string,
   servers: readonly FleetServer[],
@@ -38,13 +38,13 @@ export async function readServerEvents(
   return { events: mergedEvents(fleetLines(answers)), errors: fleetErrors(answers) };
 }
 
-/** Reads the list of a namespace. @throws ClusterError */
+/** Reads the event log of a namespace. @throws ClusterError */
 export async function readClusterEvents(cluster: ClusterTarget): Promise<ServerEvents> {
   const lines = (await readRecords(cluster))?.events?.split("\n") ?? [];
   return { events: mergedEvents(lines.map((line) => ({ server: cluster.namespace, line }))), errors: [] };
 }
 
-/** One event for what several servers list, oldest first. Lines that are no event are left out. */
+/** Merges the entries of several servers into events, oldest first. Skips malformed lines. */
 export function mergedEvents(
   lines: readonly { readonly server: string; readonly line: string }[],
 ): ServerEvent[] {

@@ -18,8 +18,8 @@ const tlsCa = readFileSync(join(certificates, "Org1MSP-tlsca.pem"));
 const running = `container {"name":"/dev-peer0.org1.example.com","state":{"Status":"running","Running":true,"OOMKilled":false,"ExitCode":0,"StartedAt":"2025-06-01T10:00:00.123456789Z"},"restarts":2,"image":"sha256:ab","labels":{"consortium.service":"peer0.org1.example.com","consortium.role":"peer"}}`;
 const exited = `container {"name":"/dev-admin","state":{"Status":"exited","Running":false,"OOMKilled":true,"ExitCode":137,"Error":"no space left on device","StartedAt":"2025-06-01T10:00:00Z","Health":{"Status":"unhealthy"}},"restarts":0,"image":"sha256:cd","labels":null}`;
 
-describe("what the look prints", () => {
-  test("containers, their time counted by their server's clock", () => {
+describe("parsing the inspection output", () => {
+  test("container uptime is based on the server's clock", () => {
     // 2025-06-01T10:01:30Z
     expect(parseLook(`now 1748772090\n${running}\n${exited}\n`).containers).toEqual([
       {
@@ -46,7 +46,7 @@ describe("what the look prints", () => {
     ]);
   });
 
-  test("file systems once each, with the volumes on them", () => {
+  test("each file system is listed once, with its volumes", () => {
     const printed = [
       "disk - 4194304 716800 83 /",
       "disk dev-kafka1-data 1048576 1024 100 /mnt/big data",
@@ -64,7 +64,7 @@ describe("what the look prints", () => {
     ]);
   });
 
-  test("certificates by the names that the stack's output gives them", () => {
+  test("certificates are named as in the stack output", () => {
     const pem = tlsCa.toString("base64");
     const printed = [
       `certificate dev-peer0 Org1/tlsca ${pem}`,
@@ -85,13 +85,13 @@ describe("what the look prints", () => {
     ]);
   });
 
-  test("an engine that does not answer, with its words", () => {
+  test("an unresponsive Docker daemon is reported with its error", () => {
     expect(parseLook("down Cannot connect to the Docker daemon \nnow 1748772090\n").engineProblem).toBe(
       "Cannot connect to the Docker daemon",
     );
   });
 
-  test("a sleep of the network that has claimed the server, not one of a network before it", () => {
+  test("only a hibernation record of the server's current network is reported", () => {
     const record = `record {"network":"3f9a","since":"2026-01-02T03:04:05.000Z","by":"anna@desk","heights":{}}`;
     expect(parseLook(`network 3f9a\n${record}\n`).sleep).toEqual({
       since: "2026-01-02T03:04:05.000Z",
@@ -101,8 +101,8 @@ describe("what the look prints", () => {
     expect(parseLook("network 3f9a\n").sleep).toBeUndefined();
   });
 
-  test("a line that is none of ours is an error", () => {
-    expect(() => parseLook("sudo: a password is required")).toThrow("unexpected line of the look: sudo");
+  test("an unexpected line is an error", () => {
+    expect(() => parseLook("sudo: a password is required")).toThrow("unexpected line in the inspection output: sudo");
   });
 });
 
@@ -117,7 +117,7 @@ describe("the script", () => {
     rmSync(bin, { recursive: true });
   });
 
-  /** Runs it on this machine with a `docker` of our own. */
+  /** Runs the script on this machine with a `docker` stub. */
   function look(docker: string) {
     writeFileSync(join(bin, "docker"), `#!/bin/sh\n${docker}\n`);
     chmodSync(join(bin, "docker"), 0o755);
@@ -162,19 +162,19 @@ esac`);
     ]);
   });
 
-  test("tells of the network's sleep in the same round", () => {
+  test("reports the hibernation record", () => {
     mkdirSync(join(bin, "var/lib/consortium/dev"), { recursive: true });
     writeFileSync(join(bin, "var/lib/consortium/dev/owner"), "3f9a\n");
     const record = { network: "3f9a", since: "2026-01-02T03:04:05.000Z", by: "anna@desk", heights: {} };
     execFileSync("sh", ["-s"], { input: writeHibernation("dev", record, bin) });
     expect(look("exit 0").sleep).toEqual({ since: "2026-01-02T03:04:05.000Z", by: "anna@desk" });
     expect(look("exit 1")).toMatchObject({
-      engineProblem: "no answer within 20 s",
+      engineProblem: "no response within 20 s",
       sleep: { by: "anna@desk" },
     });
   });
 
-  test("tells of the network's migration", () => {
+  test("reports the migration record", () => {
     mkdirSync(join(bin, "var/lib/consortium/dev"), { recursive: true });
     writeFileSync(join(bin, "var/lib/consortium/dev/owner"), "3f9a\n");
     const begun = { since: "2026-01-02T03:04:05.000Z", by: "anna@desk", way: "to raft", phase: "copy" };
@@ -183,7 +183,7 @@ esac`);
     expect(look("exit 0").migration).toEqual(begun);
   });
 
-  test("still tells of the disk when the engine does not answer", () => {
+  test("reports the disk even if the Docker daemon does not respond", () => {
     const seen = look(`echo "Cannot connect to the Docker daemon" >&2; exit 1`);
     expect(seen).toMatchObject({
       engineProblem: "Cannot connect to the Docker daemon",

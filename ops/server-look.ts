@@ -10,19 +10,19 @@ import type { PlannedService } from "../topology/model/service.js";
 import { kinds } from "../topology/networks.js";
 import type { SeenCertificate, SeenContainer, SeenDisk, ServerLook } from "../topology/status/seen.js";
 
-/** What to look at besides the containers. */
+/** Optional inspection targets in addition to the containers. */
 export type Subject = "disks" | "certificates";
 
-/** Time limit for one answer of Docker, in seconds. */
+/** Timeout per Docker call. */
 const answerSeconds = 20;
 
-/** Shell function `space VOLUME PATH`, which prints the use of the file system at that path. */
+/** Shell function `space VOLUME PATH`, which prints the usage of the file system at that path. */
 export const spaceFunction = `space() { df -Pk "$2" 2>/dev/null | awk -v of="$1" 'NR == 2 { sub(/%/, "", $5); print "disk", of, $2, $4, $5, $6 }'; }`;
 
-/** Shell that prints the percent of the machine's memory in use. In a container that is still the machine's. */
+/** Shell code that prints the machine's memory usage in percent, also when run in a container. */
 export const showMemory = `awk '/^MemTotal:/ { all = $2 } /^MemAvailable:/ { printf "memory %d\\n", 100 - 100 * $2 / all }' /proc/meminfo`;
 
-/** Reads a server once, with one command. @throws SshError, or Error when the script fails */
+/** Inspects a server with a single command. @throws SshError, or Error when the script fails */
 export async function lookAtServer(
   round: Round,
   stack: string,
@@ -36,12 +36,12 @@ export async function lookAtServer(
     stdin: lookScript(stack, server, own, subjects),
     timeoutSeconds: limits.lookSeconds,
   });
-  return parseLook(outputOf(server.name, "looking at it", result));
+  return parseLook(outputOf(server.name, "inspecting the server", result));
 }
 
 /**
- * POSIX shell for `sh -s` as root that prints what a server runs and stores, one fact per line. It changes nothing.
- * @param root prefix of the paths of our own records: "" on a server, a temporary directory in tests.
+ * Returns a read-only POSIX script, for `sh -s` as root, that prints a server's state, one fact per line.
+ * @param root path prefix of the stack's records: "" on a server, a temporary directory in tests.
  */
 export function lookScript(
   stack: string,
@@ -69,13 +69,13 @@ export function lookScript(
     "set -u",
     `export LC_ALL=C PATH="$PATH:/usr/sbin:/sbin"`,
     "down=",
-    `said=$(${docker} version --format '{{.Server.Version}}' 2>&1 >/dev/null) || { down=yes; printf 'down %s\\n' "$(printf '%s' "\${said:-no answer within ${answerSeconds} s}" | tr '\\n' ' ')"; }`,
+    `said=$(${docker} version --format '{{.Server.Version}}' 2>&1 >/dev/null) || { down=yes; printf 'down %s\\n' "$(printf '%s' "\${said:-no response within ${answerSeconds} s}" | tr '\\n' ' ')"; }`,
     `echo "now $(date +%s)"`,
-    // A subshell: it ends at its first failure, and the script goes on.
+    // A subshell, so that its first failure does not abort the script.
     `(\n${readHibernation(stack, root)})`,
     showMigration(stack, root),
     showMemory,
-    // Only a start after the server was claimed is a restart of our services.
+    // A boot counts as a reboot of the services only if it happened after the server was claimed.
     `up=$(cut -d. -f1 /proc/uptime); claimed=$(stat -c %Y ${quote(`${root}/var/lib/consortium/${stack}/owner`)} 2>/dev/null) &&`,
     '  [ "$claimed" -lt "$(($(date +%s) - up))" ] && echo "booted $up"',
     `[ -n "$down" ] || ${docker} ps -aq --filter ${quote(`label=consortium.stack=${stack}`)} | xargs -r ${docker} inspect --format ${quote(containerFormat)}`,
@@ -89,7 +89,7 @@ export function lookScript(
 const containerFormat =
   'container {"name":{{json .Name}},"state":{{json .State}},"restarts":{{.RestartCount}},"image":{{json .Image}},"labels":{{json .Config.Labels}}}';
 
-/** Files of services that hold a certificate: material files that everyone may read. */
+/** Returns the services' certificate files: material files that are world-readable. */
 export function certificateFiles(services: readonly PlannedService[]) {
   return services.flatMap(({ container, files }) =>
     files.flatMap(({ path, mode, source }) =>
@@ -114,7 +114,7 @@ interface PrintedContainer {
   readonly labels: Readonly<Record<string, string>> | null;
 }
 
-/** Reads what {@link lookScript} printed. @throws Error on a line of another shape */
+/** Parses the output of {@link lookScript}. @throws Error on an unexpected line */
 export function parseLook(printed: string): ServerLook {
   const containers: SeenContainer[] = [];
   const disks = new Map<string, SeenDisk>();
@@ -147,7 +147,7 @@ export function parseLook(printed: string): ServerLook {
       const [container = "", name = "", base64 = ""] = rest;
       certificates.push(...certificatesIn(container, name, Buffer.from(base64, "base64").toString()));
     } else if (word !== "network" && word !== "record")
-      throw new Error(`unexpected line of the look: ${line.slice(0, 80)}`);
+      throw new Error(`unexpected line in the inspection output: ${line.slice(0, 80)}`);
   }
   const { network, record } = parseHibernation(printed);
   return {
@@ -155,7 +155,7 @@ export function parseLook(printed: string): ServerLook {
     containers,
     disks: [...disks.values()],
     certificates,
-    // The record of an earlier network on this server says nothing about this one.
+    // Ignore the record of an earlier network on this server.
     ...(record && record.network === network ? { sleep: { since: record.since, by: record.by } } : {}),
     ...(migration && migration.network === network
       ? {
@@ -194,8 +194,8 @@ function containerOf({ name, state, restarts, image, labels }: PrintedContainer,
 const purposes: Readonly<Record<string, string>> = { "msp/cert": "identity", "tls/cert": "tls" };
 
 /**
- * The first certificate of a PEM file, under its name in the stack's outputs. An authority's certificate has the
- * authority's name, a node's has the node's name and its purpose; other kinds of networks define their own names.
+ * Parses the first certificate of a PEM file and names it as in the stack outputs: a CA certificate by the CA's name, a
+ * node certificate by the node's name and its purpose. Other network types define their own names.
  */
 function certificatesIn(container: string, material: string, pem: string): SeenCertificate[] {
   const blocks = pem.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? [];

@@ -4,14 +4,14 @@ import type { RecordFound } from "../steps/gates/server-record.js";
 import type { Site } from "./site.js";
 import { UsageError } from "./verb.js";
 
-/** The records of a stack's own network, and that network. */
+/** A stack's network ID and that network's records. */
 export interface Claimed<Record> {
   /** The network that the servers are claimed for. */
   readonly network: string;
   readonly records: readonly Record[];
 }
 
-/** Combines what several servers hold. @throws UsageError when they belong to no network, or to several */
+/** Combines the servers' records. @throws UsageError when they belong to no network, or to several */
 export function claimed<Record extends { readonly network: string }>(
   stack: string,
   found: readonly RecordFound<Record>[],
@@ -21,14 +21,14 @@ export function claimed<Record extends { readonly network: string }>(
   if (network === undefined || others.length > 0)
     throw new UsageError(
       network === undefined
-        ? `no server holds stack ${stack}; it is there after pulumi up`
-        : `the servers of stack ${stack} are claimed for several networks (${networks.join(", ")}); is the stack file the right one?`,
+        ? `stack ${stack} is not deployed on any server; run pulumi up`
+        : `the servers of stack ${stack} are claimed for several networks (${networks.join(", ")}); check that this is the right stack file`,
     );
   const records = found.flatMap(({ record }) => record ?? []).filter((record) => record.network === network);
   return { network, records };
 }
 
-/** Runs a script as root on every server, all at the same time, and returns the output of each. */
+/** Runs a script as root on all servers in parallel and returns the output of each. */
 export function onAll({ plan, links }: Site, what: string, script: string): Promise<string[]> {
   return Promise.all(
     plan.servers.map(async (server) => {

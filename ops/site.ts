@@ -16,30 +16,27 @@ import type { QuorumClients } from "./kind.js";
 import type { StackPlace } from "./place.js";
 import { type Finish, UsageError } from "./verb.js";
 
-/** A stack's plan and the connections to its servers, for verbs that start and stop services. */
+/** A stack's plan and the connections to its servers, for commands that start and stop services. */
 export interface Site {
   readonly plan: Plan;
   /** Connections to its servers. */
   readonly links: Links;
-  /** Access to its services, over those links. */
+  /** Access to its services over those connections. */
   readonly reach: Reach;
   /** Client certificates for members of quorums that require one. */
   readonly clients: QuorumClients;
 }
 
-/** Runs a verb's work on a stack's servers, with connections that are closed afterwards. */
+/** Runs `work` with connections to a stack's servers, then closes them. */
 export type AtSite = <T>(place: StackPlace, work: (site: Site) => Promise<T>) => Promise<T>;
 
-/** A verb of a kind of network that works on the stack's servers: the way there is given to it. */
+/** A network-specific command that connects to the stack's servers. The context factory is injected. */
 export interface SiteVerb {
-  /** Adds the verb with its arguments, options and help to the program. */
+  /** Registers the command with its arguments, options and help. */
   register(program: Command, finish: Finish, atSite: AtSite): void;
 }
 
-/**
- * A planned quorum in the form that is watched, with the client key for its members. Use it for asking only, never for
- * output.
- */
+/** Returns the quorum to observe, including its members' client key. Use it only for probes, never for output. */
 export function watched(
   quorum: PlannedQuorum,
   { plan, clients }: Pick<Site, "plan" | "clients">,
@@ -49,8 +46,8 @@ export function watched(
 }
 
 /**
- * Runs a verb's work while no other operator, nor `pulumi up`, may change the quorums of these waves.
- * @throws Error that names the other one, before `work` starts
+ * Runs `work` while holding the lease on these waves' quorums, which excludes other operators and `pulumi up`.
+ * @throws Error that names the current holder, before `work` starts
  */
 export function alone<T>(
   verb: string,
@@ -63,21 +60,21 @@ export function alone<T>(
   return withLease(leaseOf(verb, { stack: site.plan.stack, quorums }), site.links, "give back", work);
 }
 
-/** Starts, stops or restarts a service's container. Returns the seconds it took. @throws Error when Docker refuses */
+/** Starts, stops or restarts a service's container. Returns the elapsed seconds. @throws Error when Docker fails */
 export async function act(action: Action, service: PlannedService, { plan, links }: Site): Promise<number> {
   const begun = Date.now();
   await actOn(action, service, serverOf(plan, service), links);
   return secondsSince(begun);
 }
 
-/** Seconds since a time in ms, rounded to a tenth. */
+/** Returns the seconds since a time in ms, rounded to a tenth. */
 export function secondsSince(begun: number): number {
   return Math.round((Date.now() - begun) / 100) / 10;
 }
 
 /**
- * The states of services' containers, by service name; all are asked at the same time.
- * @throws UsageError with every server that does not answer, because nothing may be changed with incomplete knowledge.
+ * Queries the services' container states in parallel and returns them by service name.
+ * @throws UsageError that lists every unreachable server, because changes require the complete state.
  */
 export async function containersNow(
   services: readonly PlannedService[],
@@ -98,12 +95,12 @@ export async function containersNow(
   );
   if (problems.size > 0)
     throw new UsageError(
-      ["not every server could be asked, so nothing was changed", ...problems.values()].join("\n  "),
+      ["not every server could be queried, so nothing was changed", ...problems.values()].join("\n  "),
     );
   return new Map(states.flat());
 }
 
-/** Whether Docker or the cluster runs the container now, or tries to run it. */
+/** Checks whether Docker or the cluster is running the container or trying to. */
 export function runs({ status }: ContainerState): boolean {
   return ["running", "restarting", "paused", "waiting", "unknown"].includes(status);
 }

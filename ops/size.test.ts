@@ -3,7 +3,7 @@ import { sizeText } from "./size.js";
 
 const KiB = 1024;
 
-describe("a size for people", () => {
+describe("a size is formatted in the largest fitting unit", () => {
   test.each([
     [0, "0 B"],
     [1, "1 B"],

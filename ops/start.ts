@@ -11,10 +11,9 @@ import { alone, containersNow, runs } from "./site.js";
 import type { ExitStatus, Finish, Verb } from "./verb.js";
 
 const details = `
-Starts containers that are stopped, in the order in which pulumi up makes them, and waits until each phase serves before
-the next, by the same checks. What runs already is left alone. Each starts as it was made: a changed configuration is
-applied by pulumi up, to the services that it changes. A container that is absent is made by pulumi up --refresh.
-A hibernated network is started by ./consortium wake, which also proves its heights.
+Starts stopped containers in the same order and with the same readiness checks as pulumi up. Running containers are
+skipped. It applies no configuration changes; use pulumi up for those, and pulumi up --refresh to recreate a missing
+container. For a hibernated network use ./consortium wake, which also verifies block heights.
 ${selectionHelp}
 
 Examples:
@@ -22,9 +21,9 @@ Examples:
   ./consortium start --stack prod kafka4
   ./consortium start --stack prod --dry-run
 
-Exit status: 0 they serve, 1 one does not come up or is absent, 2 a server could not be asked.`;
+Exit status: 0 ready, 1 a service did not start or is missing, 2 a server could not be queried.`;
 
-/** Options of the verb as commander gives them. */
+/** Parsed command-line options. */
 interface StartOptions {
   readonly stack?: string;
   readonly file?: string;
@@ -32,7 +31,7 @@ interface StartOptions {
   readonly json?: true;
 }
 
-/** What was found stopped and was started. */
+/** The result of `start`. */
 export interface StartReport {
   readonly stack: string;
   readonly stopped: readonly string[];
@@ -46,13 +45,13 @@ export const start: Verb = {
   register(program: Command, finish: Finish): void {
     program
       .command("start")
-      .summary("start stopped services in order")
-      .description("Start stopped services in order, each phase serving before the next.")
+      .summary("Start stopped services")
+      .description("Start stopped services in dependency order. Each phase must be ready before the next one starts.")
       .argument(...servicesArgument)
-      .option("--stack <name>", "the stack (default: the selected one)")
-      .option("--file <file>", "its stack file (default: Pulumi.<stack>.yaml)")
-      .option("--dry-run", "show what would be started, and do nothing")
-      .option("--json", "what was started as JSON; progress goes to stderr")
+      .option("--stack <name>", "stack name (default: the selected stack)")
+      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
+      .option("--dry-run", "show the services to start without starting them")
+      .option("--json", "print the result as JSON; progress goes to stderr")
       .addHelpText("after", details)
       .action(async (patterns: readonly string[], options: StartOptions) => {
         const place = await placeOf(options);
@@ -83,7 +82,7 @@ export const start: Verb = {
             const say = (line: string) => process.stderr.write(`${line}\n`);
             const told = (done: Done) => started.push(done);
             try {
-              const again = "run ./consortium start again; it goes on here";
+              const again = "run ./consortium start again to resume";
               const waves = wavesOf(site.plan, stopped);
               await alone("start", waves, site, () => startWaves(waves, site, say, told, { again }));
               print(report({ started }));
@@ -99,16 +98,16 @@ export const start: Verb = {
   },
 };
 
-/** The result, for people. */
+/** Formats the report as text. */
 export function startText({ stack, stopped, started, absent, failed }: StartReport): string {
-  const waiting = stopped.length === 0 ? "nothing has to be started" : `to be started: ${stopped.join(", ")}`;
-  const outcome = started.length === 0 ? waiting : `${started.length} started, all of them serve`;
+  const waiting = stopped.length === 0 ? "nothing to start" : `to be started: ${stopped.join(", ")}`;
+  const outcome = started.length === 0 ? waiting : `${started.length} started and ready`;
   return [
     failed ?? `stack ${stack}: ${outcome}`,
     ...(absent.length === 0
       ? []
       : [
-          `absent, so they cannot be started: ${absent.join(", ")}. pulumi up --refresh makes them again, from their data`,
+          `cannot start missing containers: ${absent.join(", ")}. pulumi up --refresh recreates them with their existing data`,
         ]),
     "",
   ].join("\n");

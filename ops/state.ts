@@ -1,7 +1,7 @@
 import { networkIdIn } from "../topology/model/state.js";
 import { revealed } from "./revealed.js";
 
-/** The parts of `pulumi stack export` that are read here. Nothing of it is ever printed. */
+/** The parts of `pulumi stack export` that the CLI reads. They are never printed. */
 export interface StateExport {
   readonly deployment?: {
     readonly resources?: readonly StateResource[];
@@ -15,44 +15,39 @@ export interface StateResource {
   readonly type: string;
   /** Physical id, e.g. a container's. */
   readonly id?: string;
-  /** When it was created, ISO 8601. */
+  /** Creation time, ISO 8601. */
   readonly created?: string;
   /** URN of its parent component. */
   readonly parent?: string;
   /** `<urn>::<id>` of its provider. */
   readonly provider?: string;
   readonly protect?: boolean;
-  /** The next run replaces it. */
+  /** Whether the next update replaces it. */
   readonly taint?: boolean;
   /** URNs of the resources it depends on. */
   readonly dependencies?: readonly string[];
-  /** The same, by the property that refers to them. */
+  /** The dependencies by property. */
   readonly propertyDependencies?: Readonly<Record<string, readonly string[]>>;
   readonly deletedWith?: string;
-  /** Its replacement was created, and it waits to be deleted. */
+  /** Whether its replacement exists and its deletion is pending. */
   readonly delete?: boolean;
-  /** It was deleted, and its replacement was not created yet. */
+  /** Whether it was deleted and its replacement is pending. */
   readonly pendingReplacement?: boolean;
   readonly inputs?: Readonly<Record<string, unknown>>;
   readonly outputs?: Readonly<Record<string, unknown>>;
 }
 
-/** The random id of the state's network; undefined when none was created. */
+/** Returns the random network ID in the state; undefined if none was created. */
 export function networkOf({ deployment }: StateExport): string | undefined {
   return networkIdIn(deployment?.resources ?? []);
 }
 
-/**
- * Names of the containers that the state knows. It does not know a container whose creation or replacement was
- * interrupted.
- */
+/** Returns the names of the containers in the state, except those whose creation or replacement was interrupted. */
 export function knownContainers(state: StateExport): ReadonlySet<string> {
   return new Set(known(state, "docker:index/container:Container").flatMap(namesOf));
 }
 
-/**
- * Docker networks that the state knows, as `<server> <name>`, because several servers have networks of the same name.
- */
+/** Returns the Docker networks in the state as `<server> <name>`, because names are unique only per server. */
 export function knownBridges(state: StateExport): ReadonlySet<string> {
   return new Set(
     known(state, "docker:index/network:Network").flatMap((resource) =>
@@ -71,12 +66,12 @@ function namesOf({ inputs, outputs }: StateResource): string[] {
   return [inputs?.name, outputs?.name].filter((name) => typeof name === "string");
 }
 
-/** The logical name at the end of a URN. */
+/** Returns the logical name at the end of a URN. */
 export function nameIn(urn: string): string {
   return urn.slice(urn.lastIndexOf("::") + 2);
 }
 
-/** The server of a Docker resource, from its provider `<server>-docker`. */
+/** Returns the server of a Docker resource, from its provider `<server>-docker`. */
 export function serverOf({ provider }: Pick<StateResource, "provider">): string | undefined {
   if (provider === undefined || !provider.includes("pulumi:providers:docker::")) return undefined;
   const name = nameIn(provider.slice(0, provider.lastIndexOf("::")));
@@ -92,7 +87,7 @@ export interface StateStep {
   readonly spec: Readonly<Record<string, unknown>>;
 }
 
-/** The steps of a state. Steps with an encrypted spec are left out. */
+/** Returns the steps in a state, except those with an encrypted spec. */
 export function stepsOf({ deployment }: StateExport): StateStep[] {
   return (deployment?.resources ?? []).flatMap(({ type, urn, inputs, delete: going }) => {
     if (type !== "command:local:Command" || going === true) return [];

@@ -13,7 +13,7 @@ memory MemAvailable: 16384000
 network 1000000 2000000
 `;
 
-test("the figures of a server's services and of the server", () => {
+test("service and server statistics are parsed", () => {
   expect(parseStats("k1", printed)).toEqual({
     services: [
       {
@@ -51,9 +51,9 @@ test("the figures of a server's services and of the server", () => {
   });
 });
 
-test("a line that is none of ours is an error", () => {
+test("an unexpected line is an error", () => {
   expect(() => parseStats("k1", "sh: docker: not found\n")).toThrow(
-    "unexpected line of the figures: sh: docker",
+    "unexpected line in the statistics: sh: docker",
   );
 });
 

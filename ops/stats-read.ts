@@ -1,10 +1,10 @@
 import { quote } from "../hosts/ssh/quote.js";
 
-/** What a service uses of its server now. */
+/** The current resource usage of a service. */
 export interface ServiceStats {
   readonly server: string;
   readonly container: string;
-  /** Percent of one processor: 150 means one and a half processors. */
+  /** Percent of one CPU: 150 means 1.5 CPUs. */
   readonly cpuPercent: number;
   /** Docker's `--cpus`; 0 means no limit. */
   readonly cpusLimit: number;
@@ -17,10 +17,7 @@ export interface ServiceStats {
   readonly processes: number;
 }
 
-/**
- * The load of a whole server. Most services use the server's own network, so traffic is counted here and not by
- * service.
- */
+/** The resource usage of a server. Network traffic is counted per server, because most services use host networking. */
 export interface ServerStats {
   readonly server: string;
   readonly processors: number;
@@ -28,14 +25,12 @@ export interface ServerStats {
   readonly load: number;
   readonly memoryBytes: number;
   readonly memoryFreeBytes: number;
-  /** Since the server was started, all interfaces but loopback and Docker's own. */
+  /** Since boot, on all interfaces except loopback and Docker's. */
   readonly networkInBytes: number;
   readonly networkOutBytes: number;
 }
 
-/**
- * POSIX shell that prints what the stack's containers and their server use. `docker stats` needs two seconds for it.
- */
+/** Returns a POSIX script that prints container and server resource usage. `docker stats` takes two seconds. */
 export function statsScript(stack: string): string {
   return [
     "set -u",
@@ -62,7 +57,7 @@ interface PrintedStats {
   readonly PIDs: string;
 }
 
-/** Reads what {@link statsScript} printed. @throws Error on a line of another shape */
+/** Parses the output of {@link statsScript}. @throws Error on an unexpected line */
 export function parseStats(
   server: string,
   printed: string,
@@ -82,7 +77,7 @@ export function parseStats(
     else if (word === "memory") figures[rest[0] ?? ""] = Number(rest[1]) * 1024;
     else if (word === "network") [figures.in, figures.out] = [Number(rest[0]), Number(rest[1])];
     else if (word === "processors" || word === "load") figures[word] = Number(rest[0]);
-    else throw new Error(`unexpected line of the figures: ${line.slice(0, 80)}`);
+    else throw new Error(`unexpected line in the statistics: ${line.slice(0, 80)}`);
   }
   return {
     services,
@@ -129,7 +124,7 @@ const dockerUnits: Readonly<Record<string, number>> = {
   TiB: 1024 ** 4,
 };
 
-/** Bytes of a size in Docker's output, `55.3MiB` or `1.2kB`, with the precision of the output; 0 for `--`. */
+/** Converts a size in Docker's output, such as `55.3MiB` or `1.2kB`, to bytes. Returns 0 for `--`. */
 export function parseDockerSize(text: string): number {
   const [, number = "", unit = ""] = /^([\d.]+)\s*([A-Za-z]+)$/.exec(text.trim()) ?? [];
   return Math.round(Number(number) * (dockerUnits[unit] ?? 0));

@@ -16,30 +16,30 @@ import { reportUnanswered } from "./unanswered.js";
 import type { Finish, Verb } from "./verb.js";
 
 const details = `
-Processor, memory and disk traffic of each service against its limits, and load, memory and network traffic of each
-server. Network traffic is not counted service by service: most use their server's own network, where Docker cannot.
-Disk traffic counts from the container's start, network traffic from the server's.
+Shows CPU, memory and disk I/O per service with its limits, and load, memory and network traffic per server. Network
+traffic is not available per service, because most use host networking. Disk I/O is counted since the container started,
+network traffic since the server booted.
 ${selectionHelp}
 
 Examples:
   ./consortium stats --stack prod
   ./consortium stats --stack prod 'role:kafka' --json | jq '.services[] | {service, memoryBytes}'
 
-Exit status: 0 shown, 2 not every server could be asked.`;
+Exit status: 0 success, 2 a server could not be queried.`;
 
-/** Options of the verb as commander gives them. */
+/** Parsed command-line options. */
 interface StatsOptions {
   readonly stack?: string;
   readonly file?: string;
   readonly json?: true;
 }
 
-/** What was measured. Sizes in bytes. */
+/** Resource usage, with sizes in bytes. */
 export interface StatsReport {
   readonly stack: string;
   readonly services: readonly (ServiceStats & { readonly service: string })[];
   readonly servers: readonly ServerStats[];
-  /** Servers that could not be asked, with the reason. */
+  /** Errors of the servers that could not be queried. */
   readonly away: Readonly<Record<string, string>>;
 }
 
@@ -47,12 +47,12 @@ export const stats: Verb = {
   register(program: Command, finish: Finish): void {
     program
       .command("stats")
-      .summary("processor, memory, disk and network use")
-      .description("What services and servers use of processors, memory, disks and network, now.")
+      .summary("Show resource usage")
+      .description("Show the current CPU, memory, disk and network usage of services and servers.")
       .argument(...servicesArgument)
-      .option("--stack <name>", "the stack (default: the selected one)")
-      .option("--file <file>", "its stack file (default: Pulumi.<stack>.yaml)")
-      .option("--json", "the figures as JSON, sizes in bytes")
+      .option("--stack <name>", "stack name (default: the selected stack)")
+      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
+      .option("--json", "print the statistics as JSON, with sizes in bytes")
       .addHelpText("after", details)
       .action(async (patterns: readonly string[], options: StatsOptions) => {
         const plan = await planOf(await placeOf(options));
@@ -99,10 +99,10 @@ async function measure(plan: Plan, services: readonly PlannedService[]): Promise
   };
 }
 
-/** Share of the memory or processor limit from which a service is close to it. */
+/** Fraction of the memory or CPU limit from which usage is highlighted. */
 const near = 0.9;
 
-/** The figures for people. */
+/** Formats the statistics as tables. */
 export function statsText({ services, servers }: StatsReport, paint: Paint = plain): string {
   const rows = services.map((one): Cell[] => [
     one.service,

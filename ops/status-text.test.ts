@@ -56,7 +56,7 @@ const report: StatusReport = {
   notShown: ["what only h9 could tell"],
 };
 
-test("a report for people", () => {
+test("the report is formatted as text", () => {
   expect(
     statusText(report),
   ).toBe(`SERVICE     SERVER  STATE    HEALTH                   UP     RESTARTS  IMAGE
@@ -65,25 +65,25 @@ kafka1      h2      exited   exited, exit status 137  -      1         fabric-ka
 
 ZooKeeper: leader zookeeper1, followers zookeeper2
 Kafka: 3 of 4 brokers, controller kafka2; 2 partitions, 1 under-replicated, 0 below 2 in sync
-Certificates: 2, the first to end is bar.org5.example.com tls, in 334 days (2026-05-01)
+Certificates: 2, the first to expire is bar.org5.example.com tls, in 334 days (2026-05-01)
 
 HEIGHT                  mychannel  system
 orderer0.example.com    9          2
 peer0.org1.example.com  8          -
 
-DISK  OF  SIZE    FREE     USED
-h1    /   40 GiB  700 MiB  98 %
+DISK  MOUNT  SIZE    FREE     USED
+h1    /      40 GiB  700 MiB  98 %
 
-not good  kafka1 on h2  exited, exit status 137
-warning   x on h1       is not in its plan
+unhealthy  kafka1 on h2  exited, exit status 137
+warning    x on h1       is not in its plan
 
 not shown: what only h9 could tell
 
-dev is not good: 1 finding, 1 warning
+dev is unhealthy: 1 finding, 1 warning
 `);
 });
 
-test("a good network of which only some services were asked for", () => {
+test("a healthy selection shows only the selected services", () => {
   const [service] = report.services;
   if (!service) throw new Error("no service");
   const { zookeeper, kafka, ...rest } = report;
@@ -101,11 +101,11 @@ test("a good network of which only some services were asked for", () => {
   expect(statusText(good)).toBe(`SERVICE     SERVER  STATE    HEALTH  UP     RESTARTS  IMAGE
 zookeeper1  h1      running  leader  2h 5m  0         fabric-zookeeper 0123456789ab
 
-dev is good: 1 service
+dev is healthy: 1 service
 `);
 });
 
-test("a network that sleeps says since when, by whom, and how to wake it", () => {
+test("a hibernated network shows the time, the user and the wake command", () => {
   const asleep: StatusReport = {
     stack: "dev",
     good: false,
@@ -136,7 +136,7 @@ dev is hibernated since 2026-01-02T03:04:05.000Z by anna@desk; wake it with: ./c
 `);
   const worse = { ...asleep, findings: [{ level: "bad" as const, subject: "h9", says: "does not answer" }] };
   expect(statusText(worse)).toContain(
-    "dev is hibernated since 2026-01-02T03:04:05.000Z by anna@desk, and not good: 1 finding; wake it with",
+    "dev is hibernated since 2026-01-02T03:04:05.000Z by anna@desk, and unhealthy: 1 finding; wake it with",
   );
   expect([asleep, worse, { ...asleep, good: true }].map(exitStatusOf)).toEqual([3, 1, 0]);
 });

@@ -6,7 +6,7 @@ import { formatDuration } from "./duration.js";
 import { sizeText } from "./size.js";
 import { type Cell, type Paint, plain, table } from "./table.js";
 
-/** The report for people: services, quorums, ledgers, disks, certificates, then the problems. */
+/** Formats the report as text: services, quorums, ledgers, disks, certificates, then findings. */
 export function statusText(report: StatusReport, paint: Paint = plain): string {
   const blocks = [
     services(report, paint),
@@ -49,7 +49,7 @@ function services({ services: rows }: StatusReport, paint: Paint): string[] {
 function certificates([first, ...more]: readonly CertificateStatus[]): string[] {
   if (!first) return [];
   return [
-    `Certificates: ${1 + more.length}, the first to end is ${first.name}, in ${first.daysLeft} days (${first.notAfter.slice(0, 10)})`,
+    `Certificates: ${1 + more.length}, the first to expire is ${first.name}, in ${first.daysLeft} days (${first.notAfter.slice(0, 10)})`,
   ];
 }
 
@@ -73,7 +73,7 @@ function disks({ disks: rows }: StatusReport, paint: Paint): string[] {
   if (rows.length === 0) return [];
   return table(
     [
-      ["DISK", "OF", "SIZE", "FREE", "USED"],
+      ["DISK", "MOUNT", "SIZE", "FREE", "USED"],
       ...rows.map(({ server, path, sizeKiB, freeKiB, usedPercent, level }): Cell[] => [
         server,
         path,
@@ -89,7 +89,7 @@ function disks({ disks: rows }: StatusReport, paint: Paint): string[] {
 function findings({ findings: rows }: StatusReport, paint: Paint): string[] {
   return table(
     rows.map(({ level, subject, says, alarm }): Cell[] => [
-      { text: level === "bad" ? "not good" : "warning", style: level },
+      { text: level === "bad" ? "unhealthy" : "warning", style: level },
       subject,
       alarm === undefined ? says : `${says} [${alarm}]`,
     ]),
@@ -107,7 +107,7 @@ function verdict(
   if (hibernated)
     return paint(
       bad > 0 ? "bad" : "warn",
-      `${stack} is hibernated since ${shown(hibernated.since)} by ${shown(hibernated.by)}${bad > 0 ? `, and not good: ${counted(bad, "finding")}` : ""}${said}; wake it with: ./consortium wake --stack ${stack}`,
+      `${stack} is hibernated since ${shown(hibernated.since)} by ${shown(hibernated.by)}${bad > 0 ? `, and unhealthy: ${counted(bad, "finding")}` : ""}${said}; wake it with: ./consortium wake --stack ${stack}`,
     );
   if (!good && bad === 0)
     return paint(
@@ -115,8 +115,8 @@ function verdict(
       `the health of ${stack} is unknown: ${counted(notShown.length, "check")} skipped${said}`,
     );
   return good
-    ? paint("good", `${stack} is good: ${counted(rows.length, "service")}${said}`)
-    : paint("bad", `${stack} is not good: ${counted(bad, "finding")}${said}`);
+    ? paint("good", `${stack} is healthy: ${counted(rows.length, "service")}${said}`)
+    : paint("bad", `${stack} is unhealthy: ${counted(bad, "finding")}${said}`);
 }
 
 function counted(count: number, what: string): string {

@@ -20,20 +20,19 @@ import { paintFor } from "./table.js";
 import type { Finish, Verb } from "./verb.js";
 
 const details = `
-Asks every server once, all at the same time: containers, their health, ZooKeeper's leader, Kafka's copies, block heights
-and hashes of every channel, disks and certificates. Chaincodes are called at every peer as a client does it, by their check. Health is
-judged by the same rules that let pulumi up go on. A server that does not answer shows as such.
+Queries all servers in parallel for container health, quorum leaders and replication, block heights and hashes, disks
+and certificates, and calls each chaincode's check on every peer. The health rules are the same as in pulumi up.
+Unreachable servers are reported as such.
 
-Needs no Pulumi; where the stack's outputs can be read, it adds the certificates of people. Some services answer only to a
-certificate that stands in the stack's secret outputs: chaincodes, and ZooKeeper, Kafka and orderers where they ask for one.
-Without it the report lists the skipped checks, and the exit status is not 0.
+Works without Pulumi. If the stack outputs are readable, user certificates are checked too. Chaincodes and services that
+require client authentication need a certificate from the secret outputs. Without it the report lists the skipped
+checks, and the exit status is not 0.
 
-A network that was put to sleep shows its containers as asleep, since when, and who did it; the record of that stands on
-every server. It is not good, for it does not serve, and not bad: the exit status is 3 unless something else is wrong.
+For a hibernated network the report shows when and by whom it was hibernated.
 
-Warnings (a disk from 85 % on, a certificate in its last 30 days, a restart in the last 10 minutes) do not fail; a disk
-from 95 % on, memory over 90 %, an ended certificate and everything that does not serve do. Findings
-raise alarms, each with its cause and what to do: docs/reference/alarms.md.
+Warnings do not affect the exit status: disk usage from 85 %, a certificate that expires within 30 days, a restart in the
+last 10 minutes. Failures are disk usage from 95 %, memory usage above 90 %, an expired certificate and any unavailable
+service. Findings raise alarms, whose causes and remedies are listed in docs/reference/alarms.md.
 ${selectionHelp}
 
 Examples:
@@ -41,28 +40,28 @@ Examples:
   ./consortium status --stack prod 'role:kafka' 'server:o?'
   ./consortium status --stack prod --json | jq '.findings'
 
-Exit status: 0 good, 1 something is not good, 2 a check was skipped, 3 it is hibernated and nothing else is wrong.`;
+Exit status: 0 healthy, 1 unhealthy, 2 a check was skipped, 3 hibernated with no other problem.`;
 
-/** Options of the verb as commander gives them. */
+/** Parsed command-line options. */
 interface StatusOptions {
   readonly stack?: string;
   readonly file?: string;
   readonly json?: true;
 }
 
-/** Time limit for reading the stack's outputs, in seconds. The servers are asked at the same time. */
+/** Timeout for reading the stack outputs, which runs in parallel with the server queries. */
 const outputSeconds = 60;
 
 export const status: Verb = {
   register(program: Command, finish: Finish): void {
     program
       .command("status")
-      .summary("how the network is")
-      .description("How the network is: services, quorums, block heights, disks, certificates.")
+      .summary("Show network health")
+      .description("Show network health: services, quorums, block heights, disks and certificates.")
       .argument(...servicesArgument)
-      .option("--stack <name>", "the stack (default: the selected one)")
-      .option("--file <file>", "its stack file (default: Pulumi.<stack>.yaml)")
-      .option("--json", "the report as JSON")
+      .option("--stack <name>", "stack name (default: the selected stack)")
+      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
+      .option("--json", "print the report as JSON")
       .addHelpText("after", details)
       .action(async (patterns: readonly string[], options: StatusOptions) => {
         const place = await placeOf(options);
@@ -86,7 +85,7 @@ export function exitStatusOf({ good, hibernated, findings }: StatusReport): 0 | 
   return hibernated ? 3 : 2;
 }
 
-/** Observes the chosen services of a stack and judges the result. */
+/** Observes the selected services and evaluates their health. */
 export function reportOf(
   place: StackPlace,
   plan: Plan,
@@ -99,7 +98,7 @@ export function reportOf(
     const published = publicOutputs(place);
     const [servers, quorums, unanswered, outputs, called, examined] = await Promise.all([
       looked,
-      // Without a client certificate the members that require one report that themselves.
+      // Without a client certificate, the probes of members that require one report the problem.
       clientsOf(plan, place)
         .catch(() => ({}))
         .then((clients) => lookAtQuorums(reach, plan, services, clients)),
@@ -139,7 +138,7 @@ function runs({ server, container }: PlannedService, { servers }: Pick<Seen, "se
   );
 }
 
-/** The public outputs of the last `pulumi up`. */
+/** Reads the non-secret outputs of the last `pulumi up`. */
 async function publicOutputs({ stack, folder }: StackPlace): Promise<Seen["outputs"] | undefined> {
   try {
     const { code, stdout } = await attemptPulumi(["stack", "output", "--json", "--non-interactive"], {
@@ -149,7 +148,7 @@ async function publicOutputs({ stack, folder }: StackPlace): Promise<Seen["outpu
     });
     return code === 0 ? (JSON.parse(stdout) as Seen["outputs"]) : undefined;
   } catch {
-    // No Pulumi, or no usable output: the report says what it does not show.
+    // Pulumi or its output is unavailable. The report lists the skipped checks.
     return undefined;
   }
 }

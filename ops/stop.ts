@@ -15,13 +15,11 @@ import { alone, containersNow, runs, type Site, watched } from "./site.js";
 import type { ExitStatus, Finish, Verb } from "./verb.js";
 
 const details = `
-Stops containers in the reverse of the order in which they start: of WeFe websites, services that follow others,
-services, data; of FISCO BCOS console, nodes; of Fabric chaincode, peers, CouchDB, orderers, Kafka, ZooKeeper; at last the
-registry; each with its own stop time. The containers stay, stopped, with their data. They do not come back by
-themselves, also not when a server is started again: ./consortium start starts them. It refuses when a quorum would not
-go on without them (a ZooKeeper majority, Kafka's copies in sync, another orderer, another peer of the organisation with
-each chaincode, as many connected sealers of a chain as must agree on a block) unless --force is given. A peer stops with
-its CouchDB. For the whole network use ./consortium hibernate, which records what wake proves.
+Stops containers in reverse start order, each with its own stop timeout. Sidecars stop with their member. Containers and
+data are retained, and stay stopped even after a server reboot until you run ./consortium start.
+Without --force it refuses if a quorum would lose its majority, its minimum of in-sync replicas or its last member, or
+an organisation its last peer with a chaincode. To stop the whole network use ./consortium hibernate, which saves block
+heights for wake to verify.
 ${selectionHelp}
 
 Examples:
@@ -29,9 +27,9 @@ Examples:
   ./consortium stop --stack prod kafka4
   ./consortium stop --stack prod 'server:p1' --force --yes
 
-Exit status: 0 they are stopped, 1 refused or not all stopped, 2 a server could not be asked.`;
+Exit status: 0 stopped, 1 refused or not all services stopped, 2 a server could not be queried.`;
 
-/** Options of the verb as commander gives them. */
+/** Parsed command-line options. */
 interface StopOptions {
   readonly stack?: string;
   readonly file?: string;
@@ -41,7 +39,7 @@ interface StopOptions {
   readonly json?: true;
 }
 
-/** Which of the chosen services run, what stopping them would lose, and what was done. */
+/** The selected running services, the impact of stopping them, and the result. */
 export interface StopReport {
   readonly stack: string;
   readonly services: readonly string[];
@@ -54,15 +52,15 @@ export const stop: Verb = {
   register(program: Command, finish: Finish): void {
     program
       .command("stop")
-      .summary("stop services in order")
-      .description("Stop services in order, and refuse what a quorum could not go on without.")
-      .argument("<services...>", "which services")
-      .option("--stack <name>", "the stack (default: the selected one)")
-      .option("--file <file>", "its stack file (default: Pulumi.<stack>.yaml)")
-      .option("--force", "also when a quorum does not go on without them")
-      .option("--dry-run", "show what would stop and what that would lose, and do nothing")
-      .option("--yes", "do not ask")
-      .option("--json", "what is lost and what was stopped as JSON; progress goes to stderr")
+      .summary("Stop services")
+      .description("Stop services in reverse dependency order, unless a quorum would become unavailable.")
+      .argument("<services...>", "service names or patterns")
+      .option("--stack <name>", "stack name (default: the selected stack)")
+      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
+      .option("--force", "stop even if a quorum becomes unavailable")
+      .option("--dry-run", "show the services and the impact without stopping them")
+      .option("--yes", "skip the confirmation prompt")
+      .option("--json", "print the impact and result as JSON; progress goes to stderr")
       .addHelpText("after", details)
       .action(async (patterns: readonly string[], options: StopOptions) => {
         const place = await placeOf(options);
@@ -88,7 +86,7 @@ export const stop: Verb = {
             return finish(1);
           }
           if (running.length === 0 || options.dryRun) return print({ stopped: [] });
-          if (!options.yes && !(await confirm("Go on? Type yes:", "yes"))) return finish(1);
+          if (!options.yes && !(await confirm("Continue? Type yes:", "yes"))) return finish(1);
 
           const act = { verb: "stop", arguments: { services: names, force: options.force === true } };
           const stopped: Done[] = [];
@@ -96,7 +94,7 @@ export const stop: Verb = {
             const say = (line: string) => process.stderr.write(`${line}\n`);
             try {
               await alone("stop", waves, site, async () => {
-                // Another operator may have stopped some since the question.
+                // Another operator may have stopped services during the confirmation prompt.
                 const more = options.force ? [] : await lossesOf(waves, site);
                 if (more.length > 0) throw new Error(`${more.join("\n")}\nnothing was changed`);
                 await stopWaves(waves, site, say, (done) => stopped.push(done));
@@ -115,7 +113,7 @@ export const stop: Verb = {
   },
 };
 
-/** What each quorum loses when these services stop. */
+/** Evaluates the impact of stopping these services on each quorum. */
 async function lossesOf(waves: readonly Wave[], site: Site): Promise<string[]> {
   const stopping = waves.flatMap(({ services }) => services);
   const losses = await Promise.all(
@@ -134,19 +132,19 @@ async function lossesOf(waves: readonly Wave[], site: Site): Promise<string[]> {
   return losses.flat();
 }
 
-/** What is about to happen, for people. */
+/** Formats the planned changes. */
 export function intentOf(
   stack: string,
   names: readonly string[],
   losses: readonly string[],
   force: true | undefined,
 ): string {
-  if (names.length === 0) return `stack ${stack}: none of them runs\n`;
+  if (names.length === 0) return `stack ${stack}: none of the selected services is running\n`;
   const word = force ? "warning" : "refused";
   return [
     `stack ${stack}: stop ${names.join(", ")}`,
     ...losses.map((loss) => `${word}: ${loss}`),
-    ...(losses.length > 0 && !force ? ["nothing was changed; pass --force to stop them all the same"] : []),
+    ...(losses.length > 0 && !force ? ["nothing was changed; pass --force to stop them anyway"] : []),
     "",
   ].join("\n");
 }

@@ -8,12 +8,12 @@ import { table } from "./table.js";
 
 const MiB = 1024 ** 2;
 
-/** Memory reserved for the system, in MiB, in addition to the tier rows; 0 when the rows already include it. */
+/** Returns the system memory reserve in MiB; 0 if the tier rows already include it. */
 function reserveOf(plan: Plan, server: string): number {
   return needsOf(plan, server).system === "besides" ? reserveFor(plan.tier).memoryMiB : 0;
 }
 
-/** The services that a plan puts on each server and the resources they use, one line per server. */
+/** Formats the planned services and resource needs, one line per server. */
 export function summaryOf(plan: Plan): string {
   if (hasCluster(plan)) return podSummary(plan);
   const rows = plan.servers

@@ -12,7 +12,7 @@ test("columns are as wide as their widest cell, and no line ends in spaces", () 
   ).toEqual(["server      state    note", "k1          running", "zookeeper1  up       leader"]);
 });
 
-test("a Chinese character takes two places, an accent none", () => {
+test("a Chinese character is two columns wide, a combining accent zero", () => {
   expect(
     table([
       ["organization", "state"],
@@ -22,7 +22,7 @@ test("a Chinese character takes two places, an accent none", () => {
   ).toEqual(["organization      state", "中国银行（北京）  up", "Banque d'E\u0301tat     up"]);
 });
 
-test("a cell stays in its row, whatever a server wrote", () => {
+test("control characters in a cell are escaped", () => {
   expect(
     table([
       ["k1", "a\nk2  running"],
@@ -35,7 +35,7 @@ test("a line starts with the indent, unless it is empty", () => {
   expect(table([["a"], [""]], { indent: "  " })).toEqual(["  a", ""]);
 });
 
-test("a style surrounds the padded cell and takes no part in the width", () => {
+test("a style wraps the padded cell and does not count towards the width", () => {
   const paint = (style: string, text: string) => `<${style}>${text}</${style}>`;
   expect(
     table(
@@ -48,6 +48,6 @@ test("a style surrounds the padded cell and takes no part in the width", () => {
   ).toEqual(["<good>up    </good>  x", "exited  y"]);
 });
 
-test("what is not a terminal gets no colour", () => {
+test("output is not coloured unless it is a terminal", () => {
   expect(paintFor(new PassThrough() as unknown as NodeJS.WriteStream)("bad", "down")).toBe("down");
 });

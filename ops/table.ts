@@ -5,15 +5,15 @@ import { shown } from "../hosts/shown.js";
 /** Styles of a cell. */
 export type Style = "good" | "warn" | "bad" | "dim" | "bold";
 
-/** Text, with a style if needed. Whatever a server wrote into it, it stays in its cell. */
+/** Text with an optional style. Control characters are escaped, so server output cannot break the table. */
 export type Cell = string | { readonly text: string; readonly style: Style };
 
 /** Applies a style to text, or returns the text unchanged. */
 export type Paint = (style: Style, text: string) => string;
 
-/** Indentation of a table, and how its cells are coloured. */
+/** Indentation and colouring of a table. */
 export interface TableOptions {
-  /** Put before each line. Default "". */
+  /** Prefix of each line. Default "". */
   readonly indent?: string;
   /** Default {@link plain}. */
   readonly paint?: Paint;
@@ -24,14 +24,14 @@ const formats = { good: "green", warn: "yellow", bad: "red", dim: "dim", bold: "
 /** No colour: for files, pipes and tests. */
 export const plain: Paint = (_, text) => text;
 
-/** Colour if the stream is a terminal that supports it; `NO_COLOR` and `FORCE_COLOR` work as usual. */
+/** Returns a painter that colours only on a capable terminal. Honours `NO_COLOR` and `FORCE_COLOR`. */
 export function paintFor(stream: NodeJS.WriteStream): Paint {
   return (style, text) => styleText(formats[style], text, { stream });
 }
 
 /**
- * Lines of a table. Each column is as wide as its widest cell, with two spaces between columns and no trailing spaces.
- * A Chinese character takes two columns of a terminal.
+ * Renders a table as lines. Each column is as wide as its widest cell, with two spaces between columns and no trailing
+ * spaces. A Chinese character is two terminal columns wide.
  */
 export function table(
   rows: readonly (readonly Cell[])[],

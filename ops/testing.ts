@@ -3,17 +3,17 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { manualStack } from "../topology/testing/stack.js";
 
-/** A server of the stack that the verbs' tests use. */
+/** The SSH endpoint of a server in the CLI tests. */
 export interface TestPlace {
   readonly port: number;
-  /** In OpenSSH's form; a comment is left out. */
+  /** In OpenSSH format; any comment is dropped. */
   readonly hostKey: string;
 }
 
 /**
- * Writes `Pulumi.dev.yaml` with the manual's network on two servers, reached at ports of loopback: everything on `up1`,
- * and the peer `bar.org5.example.com` on `down1`.
- * @returns the file
+ * Writes `Pulumi.dev.yaml` with the reference network on two servers at loopback ports: the peer
+ * `bar.org5.example.com` on `down1`, everything else on `up1`.
+ * @returns the file path
  */
 export function writeStackFile(folder: string, { up1, down1 }: Record<"up1" | "down1", TestPlace>): string {
   const { servers: _, ...network } = manualStack();
@@ -33,16 +33,16 @@ export function writeStackFile(folder: string, { up1, down1 }: Record<"up1" | "d
   return file;
 }
 
-/** A verb that was started like from a command line. */
+/** A running CLI process. */
 export interface Called {
   readonly child: ChildProcess;
-  /** What it has printed so far. */
+  /** The output so far. */
   readonly printed: { stdout: string; stderr: string };
-  /** Resolves with the exit status, or the signal that ended it. */
+  /** Resolves with the exit status or the terminating signal. */
   readonly ended: Promise<number | NodeJS.Signals | null>;
 }
 
-/** Calls `./consortium` with a standard input that ends; `stdout` may be a file's descriptor. */
+/** Spawns the CLI, writes `stdin` and closes it. `stdout` may be a file descriptor. */
 export function callVerb(
   args: readonly string[],
   env: Readonly<Record<string, string>>,

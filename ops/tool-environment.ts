@@ -1,18 +1,16 @@
 import { cached, source } from "./checkout.js";
 
-/** State of the stacks that run on this machine's file backend. */
+/** Directory of the local file backend. */
 export const stateFolder: string = cached("state");
-/** Passphrase of those stacks' secrets. */
+/** Passphrase for the secrets of stacks in that backend. */
 export const passphraseFile: string = cached("passphrase");
-/** Our own Pulumi home with plugins and credentials, separate from the user's. */
+/** The checkout's Pulumi home with plugins and credentials, separate from the user's. */
 export const pulumiHome: string = cached("pulumi");
 
-/**
- * Environment variables with which the Pulumi CLI and our own programs find each other; to be added to `process.env`.
- */
+/** Returns the variables to add to `process.env` for the Pulumi CLI and the checkout's tools. */
 export function toolEnvironment(): Record<string, string> {
   return {
-    // The `ssh` in the first folder keeps the operator's own settings out of Docker's logins.
+    // The `ssh` wrapper in the first directory keeps the operator's SSH configuration out of Docker's connections.
     PATH: [
       source("components", "server", "bin"),
       cached("tools", "bin"),
@@ -22,7 +20,7 @@ export function toolEnvironment(): Record<string, string> {
     PULUMI_BACKEND_URL: `file://${stateFolder}`,
     PULUMI_CONFIG_PASSPHRASE_FILE: passphraseFile,
     PULUMI_SKIP_UPDATE_CHECK: "true",
-    // Plugins come from PULUMI_HOME and from the CLI's folder; plugins on the PATH are not ours.
+    // Load plugins only from PULUMI_HOME and the CLI's directory, never from the PATH.
     PULUMI_IGNORE_AMBIENT_PLUGINS: "true",
   };
 }

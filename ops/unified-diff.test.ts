@@ -7,7 +7,7 @@ test("equal texts have no difference", () => {
   expect(unifiedDiff("a", "x\n", "x\n")).toBe("");
 });
 
-test("a changed line stands with three lines around it", () => {
+test("a changed line has three lines of context", () => {
   expect(
     unifiedDiff(
       "plans/prod/k1.yaml",
@@ -28,7 +28,7 @@ test("a changed line stands with three lines around it", () => {
 `);
 });
 
-test("changes that are far from each other stand apart, near ones together", () => {
+test("distant changes get separate hunks, and nearby changes share one", () => {
   const before = lines("a", "1", "2", "3", "4", "5", "6", "7", "b", "8", "9", "c");
   const after = lines("1", "2", "3", "4", "5", "6", "7", "B", "8", "9", "c", "d");
   expect(unifiedDiff("x", before, after)).toBe(`--- a/x
@@ -51,12 +51,12 @@ test("changes that are far from each other stand apart, near ones together", () 
 `);
 });
 
-test("a file that is new or gone is compared with nothing", () => {
+test("a new or deleted file is compared with /dev/null", () => {
   expect(unifiedDiff("x", undefined, "a\nb\n")).toBe("--- /dev/null\n+++ b/x\n@@ -0,0 +1,2 @@\n+a\n+b\n");
   expect(unifiedDiff("x", "a\n", undefined)).toBe("--- a/x\n+++ /dev/null\n@@ -1 +0,0 @@\n-a\n");
 });
 
-test("a missing end of the last line is a difference", () => {
+test("a missing final newline is a difference", () => {
   expect(unifiedDiff("x", "a", "a\n")).toBe(
     "--- a/x\n+++ b/x\n@@ -1 +1 @@\n-a\n\\ No newline at end of file\n+a\n",
   );

@@ -1,11 +1,11 @@
 import { type StructuredPatchHunk, structuredPatch } from "diff";
 
-/** Number of equal lines shown around a difference, as in `diff -u`. */
+/** Number of context lines, as in `diff -u`. */
 const context = 3;
 
 /**
- * The difference of two texts in the format of `diff -u`; empty when they are equal. An absent text is `undefined`.
- * @param path name in the head, as `a/<path>` and `b/<path>`
+ * Returns the `diff -u` of two texts; empty when they are equal. A missing file is `undefined`.
+ * @param path name in the header, as `a/<path>` and `b/<path>`
  */
 export function unifiedDiff(path: string, before: string | undefined, after: string | undefined): string {
   if (before === after) return "";
@@ -20,10 +20,7 @@ function linesOf({ oldStart, oldLines, newStart, newLines, lines }: StructuredPa
   return [`@@ -${range(oldStart, oldLines)} +${range(newStart, newLines)} @@`, ...lines];
 }
 
-/**
- * A range in the format of `diff -u`: a single line has no count, and a side without lines has the number of the line
- * before.
- */
+/** Formats a range as `diff -u` does: a single line has no count, and an empty range starts at the preceding line. */
 function range(start: number, lines: number): string {
   if (lines === 1) return `${start}`;
   return `${lines === 0 ? start - 1 : start},${lines}`;

@@ -28,7 +28,7 @@ async function findingsOf(file: string): Promise<Finding[]> {
   return JSON.parse((await validateFile(file, "json")).output) as Finding[];
 }
 
-test("every mistake of a file is shown at once, each at its place and by its rule", async () => {
+test("all findings of a file are reported at once, each with its path and rule", async () => {
   const found = await findingsOf(join(project, "test/stacks/bad.yaml"));
   expect(found.map(({ path, rule }) => `${path} ${rule}`)).toEqual([
     "accept[0] accept",
@@ -65,7 +65,7 @@ test("every mistake of a file is shown at once, each at its place and by its rul
   ]);
 });
 
-test("every finding says what is wrong and what to do, by a rule that the reference lists", async () => {
+test("every finding has a message, a remedy and a documented rule", async () => {
   const known = ruleGroups.flatMap(({ rules }) => rules.map(({ id }) => id));
   for (const { path, rule, message, remedy } of await findingsOf(join(project, "test/stacks/bad.yaml"))) {
     expect(known, path).toContain(rule);
@@ -74,7 +74,7 @@ test("every finding says what is wrong and what to do, by a rule that the refere
   }
 });
 
-test("for people the errors stand before the warnings", async () => {
+test("the text output lists errors before warnings", async () => {
   const { output } = await validateFile(join(project, "test/stacks/bad.yaml"), "text");
   const kinds = output.split("\n").flatMap((line) => /^(error|warning) /.exec(line)?.[1] ?? []);
   expect(kinds.lastIndexOf("error")).toBeLessThan(kinds.indexOf("warning"));
@@ -120,14 +120,14 @@ test.each([
       allowed: "at least 1 entry",
     },
   },
-])("one mistake in a good file is one error, with what a person needs: %j", async ({ change, finding }) => {
+])("one mistake in a valid file gives one actionable error: %j", async ({ change, finding }) => {
   const errors = (await findingsOf(stackFile(stackWith(change)))).filter(
     ({ severity }) => severity === "error",
   );
   expect(errors).toEqual([expect.objectContaining(finding)]);
 });
 
-test("a mistake in a service's server leaves the other servers' sizes judged", async () => {
+test("server sizes are still validated when a service references an unknown server", async () => {
   const stack = stackWith({ "fabric.ordering.orderers.orderer0": "o9", "servers.p1.cpus": 1 });
   const errors = (await findingsOf(stackFile(stack))).filter(({ severity }) => severity === "error");
   expect(errors.map(({ path }) => path)).toEqual([
@@ -136,7 +136,7 @@ test("a mistake in a service's server leaves the other servers' sizes judged", a
   ]);
 });
 
-test("a place in an inventory is named by its file", async () => {
+test("the path of a finding in an inventory includes the file name", async () => {
   const { servers, ...rest } = stackWith({ "servers.k1.cpus": 1, "servers.k2.address": "198.51.100.14" });
   writeFileSync(join(directory, "hosts.yaml"), stringify(servers));
   const errors = (await findingsOf(stackFile({ ...rest, inventory: "hosts.yaml" }))).filter(
@@ -145,10 +145,10 @@ test("a place in an inventory is named by its file", async () => {
   expect(errors.map(({ path }) => path)).toEqual(["hosts.yaml: k1.cpus", "hosts.yaml: k2.address"]);
 });
 
-/** A change that is warned of. */
+/** A change that causes a warning. */
 const plaintext = { "fabric.ordering.tls": false };
 
-test("a good file is judged good, with its warnings and what stands on each server", async () => {
+test("a valid file is reported with its warnings and each server's services", async () => {
   const { output, status } = await validateFile(stackFile(stackWith(plaintext)), "text");
   expect(status).toBe(0);
   expect(output).toMatch(/^warning fabric\.ordering\.tls: .* \[kafka-plaintext\]$/m);
@@ -156,7 +156,7 @@ test("a good file is judged good, with its warnings and what stands on each serv
   expect(output).toMatch(
     /^ {2}k1 +198\.51\.100\.14 +2 of 64 +6\.5 GiB of 256 GiB +200 GiB of 8 TiB +kafka1$/m,
   );
-  expect(output).toMatch(/Pulumi\.test\.yaml: good, 0 errors, 1 warning\n$/);
+  expect(output).toMatch(/Pulumi\.test\.yaml: valid, 0 errors, 1 warning\n$/);
 });
 
 test("an accepted warning is not shown again", async () => {
@@ -165,7 +165,7 @@ test("an accepted warning is not shown again", async () => {
   expect([output.includes("kafka-plaintext"), status]).toEqual([false, 0]);
 });
 
-test("what is accepted and does not occur is a warning, and no failure", async () => {
+test("an unused accept entry is a warning, not an error", async () => {
   const file = stackFile(stackWith({ accept: ["kafka-plaintext"] }));
   expect(await findingsOf(file)).toMatchObject([
     { path: "accept[0]", rule: "accept-unused", severity: "warning" },
@@ -178,6 +178,6 @@ test.each([
   { file: "Pulumi.prod.yaml", status: 0 },
   { file: "nowhere.yaml", status: 2 },
   { file: "package.json", status: 1 },
-])("$file ends with exit status $status", async ({ file, status }) => {
+])("validating $file exits with status $status", async ({ file, status }) => {
   expect((await validateFile(join(project, file), "text")).status).toBe(status);
 });

@@ -14,16 +14,16 @@ import { summaryOf } from "./summary.js";
 import type { ExitStatus, Finish, Verb } from "./verb.js";
 
 const details = `
-Judges a stack file by the schema and by every rule, offline: no server is reached, no secret is read, and the
-engine is not asked. With WeFe the vendor's package is read, too, and must be on this machine; its image archives are
-read by pulumi preview and up. All mistakes are shown at once, each with its path, what was found, what is allowed and
-what to do. Warnings do not fail; a stack accepts one that it has read by putting its id into consortium:accept.
+Contacts no server, reads no secrets and does not run Pulumi. A vendor package that the stack file references must be on
+this machine; its image archives are read only by pulumi preview and up. All findings are reported at once, each with
+its path, actual value, allowed values and remedy. Warnings do not fail validation; to suppress one, add its ID to
+consortium:accept.
 
 Examples:
   ./consortium validate Pulumi.prod.yaml
   ./consortium validate Pulumi.prod.yaml --json | jq -r '.[] | select(.severity == "error") | .path'
 
-Exit status: 0 no error, 1 errors, 2 the file cannot be read.`;
+Exit status: 0 valid, 1 errors, 2 the file cannot be read.`;
 
 /** The output and exit status of `validate`. */
 export interface Verdict {
@@ -32,8 +32,8 @@ export interface Verdict {
 }
 
 /**
- * Checks a stack file. Reads the file, its inventory and the vendor's package that it names. Writes only the package's
- * checksums, into `.cache/`.
+ * Validates a stack file with its inventory and the vendor's package that it references. Writes only the package's
+ * checksums, to `.cache/`.
  */
 export async function validateFile(file: string, format: "text" | "json"): Promise<Verdict> {
   const { checked, readable } = await check(file);
@@ -66,18 +66,18 @@ function validationText(file: string, { findings, good }: CheckedStack): string 
 
 function verdictOf(findings: readonly Finding[]): string {
   return findings.length === 0
-    ? "good"
-    : `${hasErrors(findings) ? "refused" : "good"}, ${countFindings(findings)}`;
+    ? "valid"
+    : `${hasErrors(findings) ? "invalid" : "valid"}, ${countFindings(findings)}`;
 }
 
 export const validate: Verb = {
   register(program: Command, finish: Finish): void {
     program
       .command("validate")
-      .summary("judge a stack file offline")
-      .description("Judge a stack file offline, by the schema and by every rule.")
+      .summary("Validate a stack file offline")
+      .description("Validate a stack file offline against the schema and all rules.")
       .argument("<file>", "a stack file, e.g. Pulumi.prod.yaml")
-      .option("--json", "findings as a JSON array of {path, rule, severity, message, found, allowed, remedy}")
+      .option("--json", "print the findings as JSON [{path, rule, severity, message, found, allowed, remedy}]")
       .addHelpText("after", details)
       .action(async (file: string, { json }: { json?: boolean }) => {
         const { output, status } = await validateFile(file, json ? "json" : "text");

@@ -24,7 +24,7 @@ import { validate } from "./validate.js";
 import type { Verb } from "./verb.js";
 import { wake } from "./wake.js";
 
-/** The verbs in the order in which `--help` lists them. */
+/** All commands, in the order of `--help`. */
 export const verbs: readonly Verb[] = [
   ...writingVerbs,
   validate,

@@ -15,26 +15,24 @@ import { type Paint, paintFor, plain, table } from "./table.js";
 import type { ExitStatus, Finish, Verb } from "./verb.js";
 
 const details = `
-Starts all containers in the order in which pulumi up makes them and waits for each phase by the same checks: ZooKeeper
-with one leader, Kafka with all copies in sync, orderers that take messages, peers; sealers that are connected and
-whose consensus moves, the console; of WeFe the data, the services, those that follow them, the websites. Then it
-compares every ledger with the height that ./consortium hibernate recorded. When all have it or more, the record is
-removed and the network is awake; else what is lower is named, and the record stays unless --force is given.
+Starts all containers in the same order and with the same readiness checks as pulumi up, then compares each ledger with
+the height that ./consortium hibernate recorded. If none is lower, the hibernation record is removed. Otherwise the
+lower ledgers are listed, and the record is retained unless you pass --force.
 Orderers that lack blocks of a peer are not started, even with --force: docs/guides/recover-quorum.md.
 
---json prints {stack, since, started, heights, awake, failed}. When it refuses there is no since, nothing is started,
-and failed says why.
+--json prints {stack, since, started, heights, awake, failed}. After a refusal, since is unset, started is empty and
+failed has the reason.
 
 Examples:
   ./consortium wake --stack prod
   ./consortium wake --stack prod --json
 
-Exit status: 0 awake, 1 not everything is up or (without --force) a height is lower, 2 a server could not be asked.`;
+Exit status: 0 awake, 1 a service is not ready or (without --force) a height is lower, 2 a server could not be queried.`;
 
-/** A ledger whose height does not rise for this long is not catching up. */
+/** A ledger whose height does not increase for this long is not catching up. */
 const catchUpSeconds = 30;
 
-/** Options of the verb as commander gives them. */
+/** Parsed command-line options. */
 interface WakeOptions {
   readonly stack?: string;
   readonly file?: string;
@@ -42,7 +40,7 @@ interface WakeOptions {
   readonly json?: true;
 }
 
-/** What was started and proved. */
+/** The result of `wake`. */
 export interface WakeReport {
   readonly stack: string;
   /** When the network was hibernated; undefined when it was not. */
@@ -57,12 +55,12 @@ export const wake: Verb = {
   register(program: Command, finish: Finish): void {
     program
       .command("wake")
-      .summary("start a hibernated network and prove its heights")
-      .description("Start a hibernated network in order, and prove that every ledger has its old height.")
-      .option("--stack <name>", "the stack (default: the selected one)")
-      .option("--file <file>", "its stack file (default: Pulumi.<stack>.yaml)")
+      .summary("Start a hibernated network and verify block heights")
+      .description("Start a hibernated network and verify that every ledger has reached its recorded height.")
+      .option("--stack <name>", "stack name (default: the selected stack)")
+      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
       .option("--force", "accept lower heights, e.g. after restoring a backup, and remove the record")
-      .option("--json", "what was started and every height as JSON; progress goes to stderr")
+      .option("--json", "print the result as JSON; progress goes to stderr")
       .addHelpText("after", details)
       .action(async (options: WakeOptions) => {
         const place = await placeOf(options);
@@ -75,7 +73,7 @@ export const wake: Verb = {
                 : wakeText(report, paintFor(process.stdout)),
             );
           if (!record) {
-            const failed = `stack ${place.stack} was not hibernated: no server holds a record. To start what is stopped: ./consortium start`;
+            const failed = `stack ${place.stack} is not hibernated: no server has a hibernation record. To start stopped services, run ./consortium start`;
             process.stderr.write(`${failed}\n`);
             if (options.json) print({ stack: place.stack, started: [], heights: [], awake: false, failed });
             return finish(1);
@@ -100,8 +98,8 @@ export const wake: Verb = {
 function absentText(absent: readonly PlannedService[]): string {
   const names = absent.map(({ name }) => name).join(", ");
   return (
-    `containers that are absent cannot be started: ${names}. The others are started. Then give the proof up for these ` +
-    "with ./consortium wake --force, and make them again from their data with pulumi up --refresh\n"
+    `cannot start missing containers: ${names}. Starting the other services. Afterwards, skip verification of the missing ones ` +
+    "with ./consortium wake --force, and recreate them from their data with pulumi up --refresh\n"
   );
 }
 
@@ -113,7 +111,7 @@ async function wakeUp(
 ): Promise<WakeReport> {
   const about = { stack: site.plan.stack, since };
   const waves = wavesOf(site.plan, services);
-  const again = "run ./consortium wake again; it goes on here";
+  const again = "run ./consortium wake again to resume";
   const started: Done[] = [];
   try {
     const say = (line: string) => process.stderr.write(`${line}\n`);
@@ -137,7 +135,7 @@ async function wakeUp(
     }).catch((error: unknown) => {
       if (!(error instanceof Waited)) throw error;
       throw new Error(
-        `Heights are lower than at hibernation and do not rise. If you restored a backup and accept losing the later blocks: ./consortium wake --force --stack ${about.stack}`,
+        `Heights are lower than at hibernation and are not increasing. If you restored a backup and accept losing the later blocks: ./consortium wake --force --stack ${about.stack}`,
       );
     });
     return { ...about, started, heights: proved, awake: true };
@@ -148,17 +146,17 @@ async function wakeUp(
 }
 
 function keptText(heights: number): string {
-  return heights === 0 ? "no height was recorded, so none is proved" : `all ${heights} heights are kept`;
+  return heights === 0 ? "no heights were recorded, so none were verified" : `all ${heights} heights are verified`;
 }
 
-/** The report for people. */
+/** Formats the report as text. */
 export function wakeText(report: WakeReport, paint: Paint = plain): string {
   const rows = report.heights.map(({ service, channel, before, now, kept }) => [
     service,
     channel,
     String(before),
     now === undefined ? "not read" : String(now),
-    kept ? ({ text: "kept", style: "good" } as const) : ({ text: "LOWER", style: "bad" } as const),
+    kept ? ({ text: "ok", style: "good" } as const) : ({ text: "LOWER", style: "bad" } as const),
   ]);
   const lower = report.heights.filter(({ kept }) => !kept);
   return [
@@ -166,7 +164,7 @@ export function wakeText(report: WakeReport, paint: Paint = plain): string {
     ...(rows.length === 0 ? [] : table([["LEDGER", "CHANNEL", "BEFORE", "NOW", ""], ...rows], { paint })),
     report.awake
       ? `stack ${report.stack} is awake: ${lower.length > 0 ? `${lower.length} lower heights were accepted` : keptText(report.heights.length)}`
-      : `stack ${report.stack} is not proved awake: ${lower.length} of ${report.heights.length} heights are not there`,
+      : `stack ${report.stack} failed verification: ${lower.length} of ${report.heights.length} heights are lower or unknown`,
     "",
   ].join("\n");
 }

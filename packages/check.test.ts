@@ -11,8 +11,8 @@ import { checkWithPackages } from "./check.js";
 import { writeManyImages } from "./images/testing/archives.js";
 
 /*
- * A stack with a vendor's package, judged as `validate`, `pulumi preview` and every verb judge it: package and archives
- * are files.
+ * Validates a stack with a vendor's package as `validate`, `pulumi preview` and the other commands do. The package
+ * and the archives are real files.
  */
 
 const directory = mkdtempSync(join(tmpdir(), "check-with-packages-"));
@@ -38,7 +38,7 @@ beforeAll(async () => {
   );
 }, 60_000);
 
-/** Judges a federation of a union on u1 and a member on m1 with these archives for amd64 and arm64. */
+/** Validates a federation (union on u1, member on m1) with the given archives for amd64 and arm64. */
 async function judge(amd64: readonly string[], arm64: readonly string[], memberArch = "amd64") {
   const list = (paths: readonly string[]) => paths.map((path) => ({ path }));
   const stack = wefeStack(
@@ -69,13 +69,13 @@ test.each([
   { amd64: ["x86.tar"], arm64: [], memberArch: "amd64" },
   { amd64: ["x86.tar"], arm64: ["arm.tar"], memberArch: "arm64-v8.2" },
 ])(
-  "archives $amd64 and $arm64 are right for a member on $memberArch",
+  "archives $amd64 and $arm64 are valid for a member on $memberArch",
   async ({ amd64, arm64, memberArch }) => {
     expect(await judge(amd64, arm64, memberArch)).toEqual({ planned: true, errors: [] });
   },
 );
 
-test("an archive for another architecture than it is listed under is refused by its name, once", async () => {
+test("an archive listed under the wrong architecture is rejected once, by name", async () => {
   const { planned, errors } = await judge(["arm.tar"], []);
   expect(planned).toBe(false);
   expect(errors).toMatchObject([
@@ -90,7 +90,7 @@ test("an archive for another architecture than it is listed under is refused by 
   expect(errors).toHaveLength(1);
 });
 
-test("one image of another architecture among right ones is refused where a service runs it", async () => {
+test("a single image of the wrong architecture is rejected if a service runs it", async () => {
   const { planned, errors } = await judge(["mixed.tar"], []);
   expect(planned).toBe(false);
   expect(errors).toMatchObject([
@@ -103,7 +103,7 @@ test("one image of another architecture among right ones is refused where a serv
   ]);
 });
 
-test("an architecture without archives is told, with the images that it lacks", async () => {
+test("an architecture without archives is reported with its missing images", async () => {
   const { planned, errors } = await judge(["x86.tar"], [], "arm64-v8.2");
   expect(planned).toBe(false);
   expect(new Set(errors.map(({ rule }) => rule))).toEqual(new Set(["package-image-missing"]));

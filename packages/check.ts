@@ -4,10 +4,10 @@ import type { PackageDepth, Packages } from "../topology/context.js";
 import { readers } from "./networks.js";
 
 /**
- * Judges a loaded stack as {@link checkStack} does, together with the vendors' packages that it names. Reads the
- * packages from this machine.
- * @param directory the project's directory, to which the packages' paths are relative
- * @param depth whether to read the image archives too: these are many gigabytes, and only their delivery needs them
+ * Validates a loaded stack like {@link checkStack}, including the vendor packages that it references. Reads the
+ * packages from the local machine.
+ * @param directory the project directory, to which package paths are relative
+ * @param depth whether to also read the image archives, which are many gigabytes and only needed for image delivery
  * @param imageIds from `readImageIds`. Default: none, for a plan that does not depend on local builds
  */
 export async function checkWithPackages(

@@ -8,13 +8,13 @@ export interface ReadPackages {
   readonly findings: readonly Finding[];
 }
 
-/** How the vendor's package of one kind of network is read. */
+/** Reader for the vendor's package of one network type. */
 export interface PackageReader {
-  /** The package's path as the settings name it. Undefined when they name none. */
+  /** Returns the configured package path, or undefined if there is none. */
   path(settings: LoadedSettings): string | undefined;
   /**
-   * Reads the package. The result is undefined when the settings name none.
-   * @param directory the project's directory, to which the package's path is relative
+   * Reads the package. Returns undefined if none is configured.
+   * @param directory the project directory, to which the package path is relative
    */
   read(settings: LoadedSettings, directory: string, depth: PackageDepth): Promise<ReadPackages | undefined>;
 }

@@ -6,39 +6,39 @@ import { build } from "esbuild";
 import { nodeBundle } from "../tools/bundle.js";
 import { languageLauncher, providerLauncher } from "./launcher.js";
 
-/** A built stand-in for one provider package. */
+/** A built fallback provider. */
 export interface BuiltProvider {
   readonly name: string;
-  /** The version of the SDK, which is what the stand-in reports. */
+  /** The SDK version, which the provider reports as its own. */
   readonly version: string;
-  /** Directory to be found as `plugins.providers[].path` of a Pulumi.yaml; it holds `pulumi-resource-<name>`. */
+  /** Directory of `pulumi-resource-<name>`, usable as `plugins.providers[].path` in Pulumi.yaml. */
   readonly directory: string;
 }
 
-/** What a build made. All paths are absolute. */
+/** Build outputs. All paths are absolute. */
 export interface BuiltPlugins {
   readonly providers: readonly BuiltProvider[];
   /** The launcher `pulumi-language-nodejs`. */
   readonly languageHost: string;
 }
 
-/** Packages that have a stand-in. */
+/** Packages that have a fallback provider. */
 export const packageNames = ["docker", "command", "random", "tls", "kubernetes"] as const;
 
 const here = dirname(fileURLToPath(import.meta.url));
 
-/** The version of a provider package's SDK, which its plugin reports. */
+/** Returns the version of a provider's SDK, which its plugin reports. */
 export function packageVersion(name: (typeof packageNames)[number]): Promise<string> {
   return installedVersion(`@pulumi/${name}`);
 }
 
-/** The version of an installed package. */
+/** Reads the version of an installed package. */
 async function installedVersion(name: string): Promise<string> {
   const path = createRequire(import.meta.url).resolve(`${name}/package.json`);
   return (JSON.parse(await readFile(path, "utf8")) as { version: string }).version;
 }
 
-/** Bundles the stand-ins and the language host into `outDir`, with a launcher for each plugin. */
+/** Bundles the fallback providers and the language host into `outDir`, with a launcher for each plugin. */
 export async function buildPlugins(outDir: string): Promise<BuiltPlugins> {
   const out = resolve(outDir);
   await mkdir(out, { recursive: true });
@@ -66,8 +66,8 @@ export async function buildPlugins(outDir: string): Promise<BuiltPlugins> {
 }
 
 /**
- * Puts built stand-ins where the Pulumi CLI looks for downloaded plugins, so that a Pulumi.yaml says nothing of them:
- * providers into `<pulumiHome>/plugins/resource-<name>-v<version>/`, the language host beside the `pulumi` program.
+ * Installs the built plugins where the Pulumi CLI finds them without any setting in Pulumi.yaml: providers in
+ * `<pulumiHome>/plugins/resource-<name>-v<version>/`, and the language host beside the `pulumi` binary.
  */
 export async function installPlugins(
   built: BuiltPlugins,

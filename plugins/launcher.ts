@@ -1,19 +1,19 @@
 import { quote } from "../hosts/ssh/quote.js";
 
 /**
- * The `sh` program that the engine runs as `pulumi-resource-<package>`. The first one of an engine starts the shared
- * process in a session of its own; every one asks it for a port, prints it and sleeps until the engine ends it.
- * The run directory is named after the engine's pid and start time and belongs to this user alone.
+ * Renders the shell script that the engine runs as `pulumi-resource-<package>`. An engine's first launcher starts the
+ * shared process in a new session. Each launcher requests a port, prints it and sleeps until the engine terminates it.
+ * The run directory is named after the engine's pid and start time, and is private to the user.
  */
 export function providerLauncher(packageName: string, bundle: string): string {
   return `#!/bin/sh
-# Stand-in for the ${packageName} provider plugin; see plugins/README.md.
+# Fallback ${packageName} provider; see plugins/README.md.
 bundle=${quote(bundle)}
 started=$(cut -d' ' -f22 "/proc/$PPID/stat" 2>/dev/null || ps -o lstart= -p "$PPID" | tr -dc '[:alnum:]')
 base="\${TMPDIR:-/tmp}/consortium-plugins-$(id -u)"
 mkdir -m 700 "$base" 2>/dev/null
 if [ ! -O "$base" ] || [ -L "$base" ]; then
-  echo "$base belongs to someone else: set TMPDIR to a directory of your own" >&2
+  echo "$base belongs to another user: set TMPDIR to a directory that you own" >&2
   exit 1
 fi
 run="$base/$PPID-$started"
@@ -30,7 +30,7 @@ tries=0
 while [ ! -s "$run/$$.port" ]; do
   tries=$((tries + 1))
   if [ $tries -gt 1200 ] || { [ -s "$run/pid" ] && ! kill -0 "$(cat "$run/pid")" 2>/dev/null; }; then
-    echo "the stand-in plugins did not start:" >&2
+    echo "the fallback providers did not start:" >&2
     cat "$run/log" >&2
     rm -rf "$run"
     exit 1
@@ -43,10 +43,10 @@ exec sleep 86400
 `;
 }
 
-/** The `sh` program that the engine runs as `pulumi-language-nodejs`. */
+/** Renders the shell script that the engine runs as `pulumi-language-nodejs`. */
 export function languageLauncher(bundle: string): string {
   return `#!/bin/sh
-# Stand-in for Pulumi's Node language host; see plugins/README.md.
+# Fallback Node language host; see plugins/README.md.
 exec node ${quote(bundle)} "$@"
 `;
 }

@@ -1,7 +1,7 @@
 /**
- * The process that serves all provider packages of one engine. Launchers (launcher.ts) start it with a run directory
- * and ask for a port by leaving a file `<package>.<launcher pid>.want` there; the port comes back as
- * `<launcher pid>.port`. Every request is one provider instance and gets a port of its own.
+ * The process that serves all providers of one engine. A launcher (launcher.ts) starts it with a run directory,
+ * requests a port by writing `<package>.<launcher pid>.want` there, and reads it from `<launcher pid>.port`. Each
+ * request is one provider instance with its own port.
  */
 import { existsSync, readdirSync, readFileSync, renameSync, rmSync, watch, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -17,7 +17,7 @@ import { tlsPackage } from "./tls/package.js";
 /** Replaced by the bundler: SDK versions by package. */
 declare const SDK_VERSIONS: Readonly<Record<string, string>>;
 
-/** How often the engine's life is looked at. */
+/** Interval for checking that the engine is still running. */
 const watchMs = 500;
 
 const [directory = "", engineProcess = ""] = process.argv.slice(2);
@@ -31,10 +31,10 @@ const packages: Readonly<Record<string, ProviderPackage>> = {
   random: randomPackage(version("random")),
   tls: tlsPackage(version("tls")),
 };
-/** What is served, by the process id of its launcher. */
+/** Served providers by launcher pid. */
 const served = new Map<number, ServedProvider>();
 
-// The engine interrupts the whole process tree at the end of a run; the work is ended by its Cancel call instead.
+// The engine sends SIGINT to the whole process tree after a run. Ignore it: its Cancel call stops the work.
 process.on("SIGINT", () => {});
 process.on("SIGTERM", () => void stop());
 process.on("unhandledRejection", (error) => process.stderr.write(`${String(error)}\n`));
@@ -43,7 +43,7 @@ watch(directory, () => void answer());
 setInterval(() => {
   void answer();
   if (!isAlive(Number(engineProcess))) void stop();
-  // The engine ends a launcher when it has done with that provider.
+  // The engine terminates a launcher when it no longer needs that provider.
   for (const [launcher, provider] of served) {
     if (isAlive(launcher)) continue;
     served.delete(launcher);
@@ -52,7 +52,7 @@ setInterval(() => {
 }, watchMs);
 await answer();
 
-/** Serves every request that lies in the run directory. Without the directory nobody can ask any more. */
+/** Serves all pending requests in the run directory. Stops the process if the directory was deleted. */
 async function answer(): Promise<void> {
   if (!existsSync(directory)) return stop();
   for (const name of readdirSync(directory)) {
@@ -70,7 +70,7 @@ async function answer(): Promise<void> {
   }
 }
 
-/** The text of a request, which is then gone; nothing when another turn took it. */
+/** Reads and deletes a request. Returns undefined if a concurrent call has already taken it. */
 function take(path: string): string | undefined {
   try {
     const text = readFileSync(path, "utf8");
@@ -94,7 +94,7 @@ let stopping = false;
 async function stop(): Promise<void> {
   if (stopping) return;
   stopping = true;
-  // Work that is under way is cancelled; it has a moment to stop what it started elsewhere.
+  // Cancel running operations, and give them time to stop their remote commands.
   for (const provider of served.values()) provider.close();
   setTimeout(() => process.exit(0), 3000).unref();
   await Promise.all([command.close(), pool.close()]).catch(() => {});
@@ -103,11 +103,11 @@ async function stop(): Promise<void> {
   process.exit(0);
 }
 
-/** A launcher of a killed engine still sleeps. Only a process that is one is ended. */
+/** Terminates the sleeping launcher of a killed engine, after checking that the pid is still a launcher. */
 function endLauncher(pid: number): void {
   try {
     if (readFileSync(`/proc/${pid}/cmdline`, "latin1").startsWith("sleep\0")) process.kill(pid);
   } catch {
-    // It is gone, or this system has no /proc.
+    // The process has exited, or this system has no /proc.
   }
 }

@@ -1,4 +1,4 @@
-/** Makes dist/, the package as other programs import it: `npm run build`. Types are checked by `npm run types` alone. */
+/** Builds dist/, the package that other programs import: `npm run build`. Only `npm run types` checks types. */
 import { execFileSync } from "node:child_process";
 import { cpSync, rmSync } from "node:fs";
 import { build } from "esbuild";
@@ -7,7 +7,7 @@ import { nodeBundle } from "../tools/bundle.js";
 
 rmSync(source("dist"), { recursive: true, force: true });
 execFileSync("npx", ["--no-install", "tsc", "-p", "tsconfig.build.json"], { cwd: root, stdio: "inherit" });
-// What the components, or Docker's client for them, start by its path.
+// Scripts that the components or the Docker client run by path.
 for (const script of ["dial.sh", "bin/ssh"])
   cpSync(source("components/server", script), source("dist/components/server", script));
 await build({

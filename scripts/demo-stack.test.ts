@@ -13,7 +13,7 @@ beforeEach(async () => {
 });
 afterEach(() => rm(checkout, { recursive: true }));
 
-/** Looks for stack dev with a `pulumi` whose state has these stacks. */
+/** Looks up stack dev with a stub `pulumi` that lists these stacks. */
 async function find({ stacks, file }: { readonly stacks: readonly string[]; readonly file: string }) {
   const listed = JSON.stringify(stacks.map((name) => ({ name, current: false })));
   await writeFile(join(checkout, "pulumi"), `#!/bin/sh\necho '${listed}'\n`, { mode: 0o755 });
@@ -27,7 +27,7 @@ test.each([
   { what: "at the end", file: edited + salt },
   { what: "in the middle", file: edited.replace("config:", `${salt}config:`) },
   { what: "nowhere", file: edited },
-])("a stack that is not in the state loses its salt and nothing else: salt $what", async ({ file }) => {
+])("only the salt is removed from a stack that is not in the state: salt $what", async ({ file }) => {
   expect(await find({ stacks: ["fisco4"], file })).toEqual({ found: false, file: edited });
 });
 

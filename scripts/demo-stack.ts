@@ -2,15 +2,15 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { run } from "../hosts/process.js";
 
-/** Where `pulumi` is run for a demo: the checkout with the stack files, and what lies over the environment. */
+/** The context for running `pulumi` in a demo: the checkout with the stack files, and environment overrides. */
 export interface Place {
   readonly checkout: string;
   readonly env: Readonly<Record<string, string>>;
 }
 
 /**
- * Looks whether the demo's state has a stack. If not, a salt in the stack's file is of a stack that went with the cache
- * and its passphrase, and Pulumi would refuse to make a new one with it: it is forgotten.
+ * Checks whether the demo's state has a stack. If not, removes the salt from the stack file: it belongs to a stack that
+ * was deleted with the cache and its passphrase, and Pulumi would refuse to create a new stack with it.
  */
 export async function findStack(stack: string, place: Place): Promise<boolean> {
   const stdout = await run(["pulumi", "stack", "ls", "--json"], { cwd: place.checkout, env: place.env });
@@ -19,7 +19,7 @@ export async function findStack(stack: string, place: Place): Promise<boolean> {
   return found;
 }
 
-/** Takes the line out of a stack's file by which Pulumi read the secrets of a stack that is gone. */
+/** Removes the encryption salt of a deleted stack from its stack file. */
 export async function forgetSalt(stack: string, { checkout }: Place): Promise<void> {
   const file = join(checkout, `Pulumi.${stack}.yaml`);
   const text = await readFile(file, "utf8");

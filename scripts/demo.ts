@@ -1,6 +1,6 @@
 /**
- * The main job on this machine: set-up, lab hosts, one `pulumi up`, and a proof that the network works.
- * `npm run demo -- down` takes everything down again.
+ * Runs a local demo: set-up, lab hosts, one `pulumi up`, and a check that the network works.
+ * `npm run demo -- down` removes everything again.
  */
 import { spawn } from "node:child_process";
 import { existsSync } from "node:fs";
@@ -23,7 +23,7 @@ interface Timed {
 const lab = currentLab();
 const done: Timed[] = [];
 
-/** Runs a program with our terminal; its failure ends the demo with its exit status. */
+/** Runs a program attached to the terminal. If it fails, the demo stops and reports its exit status. */
 function show(
   argv: readonly [string, ...string[]],
   env: Readonly<Record<string, string>> = {},
@@ -51,12 +51,12 @@ function report(): void {
   for (const { title, seconds } of done)
     console.log(`${title.padEnd(60)} ${seconds.toFixed(1).padStart(7)} s`);
   const total = done.reduce((sum, { seconds }) => sum + seconds, 0);
-  console.log(`${"together".padEnd(60)} ${total.toFixed(1).padStart(7)} s`);
+  console.log(`${"total".padEnd(60)} ${total.toFixed(1).padStart(7)} s`);
 }
 
 const node = [process.execPath, "--import", "tsx"] as const;
 
-/** Where `pulumi` is run; the lab must have been up once, because the agent holds its key. */
+/** Returns the context for `pulumi`. The lab must have been started once, because the agent holds its key. */
 async function here(): Promise<Place> {
   await mkdir(stateFolder, { recursive: true });
   return { checkout: source(), env: await labEnvironment() };
@@ -75,16 +75,16 @@ async function up(name: string): Promise<void> {
   );
   const place = await here();
   const { env } = place;
-  await timed("pulumi up: from nothing to a working network", async () => {
+  await timed("pulumi up: deploy the network", async () => {
     await findStack(stack, place);
     await show(["pulumi", "stack", "select", "--create", stack], env);
-    // The outputs, certificates among them, are for programs: pulumi stack output shows them.
+    // The outputs include certificates and are meant for programs. `pulumi stack output` shows them.
     await show(["pulumi", "up", "--yes", "--suppress-outputs", "--stack", stack], env);
   });
   await timed(proof.title, () => show(["./consortium", ...proof.args, "--stack", stack], env));
   report();
-  console.log(`\nLook at it:         eval "$(./consortium env)" && ./consortium status`);
-  console.log(`Take it down again: npm run demo -- down${name === usual ? "" : ` ${name}`}`);
+  console.log(`\nInspect it: eval "$(./consortium env)" && ./consortium status`);
+  console.log(`Remove it:  npm run demo -- down${name === usual ? "" : ` ${name}`}`);
 }
 
 async function down(name: string): Promise<void> {
@@ -108,7 +108,7 @@ async function down(name: string): Promise<void> {
   if (other && (await findStack(other.stack, place)))
     await show(["pulumi", "stack", "select", other.stack], env);
   const own = present.filter((host) => hosts.includes(host));
-  // Another demo may be up. Without one, the lab's network, ssh agent and engine go, too.
+  // If no other demo is running, also remove the lab's network, SSH agent and engine.
   const which = hasCluster || own.length < present.length ? own : ["--engine"];
   if (which.length > 0) await timed("lab down", () => show([...node, "lab/main.ts", "down", ...which]));
   report();
@@ -118,7 +118,7 @@ const usual = "fabric";
 
 function demoCalled(name: string): Demo {
   const demo = demos[name];
-  if (!demo) throw new Error(`no demo is called ${name}`);
+  if (!demo) throw new Error(`unknown demo ${name}`);
   return demo;
 }
 
@@ -126,17 +126,17 @@ const which = () => new Argument("[network]").choices(Object.keys(demos)).defaul
 const listed = Object.entries(demos).map(([name, { shows }]) => `  ${name.padEnd(10)} ${shows}`);
 
 const program = new Command("demo")
-  .description("Runs a demo network on lab hosts of this machine.")
+  .description("Run a demo network on local lab hosts.")
   .addHelpText("after", `\nNetworks:\n${listed.join("\n")}`)
   .showHelpAfterError();
 program
   .command("up", { isDefault: true })
-  .description("set up, make hosts, pulumi up, and a proof")
+  .description("Run the set-up, create hosts, run pulumi up, and verify the network")
   .addArgument(which())
   .action(up);
 program
   .command("down")
-  .description("pulumi destroy, then remove the hosts; the cache stays")
+  .description("Run pulumi destroy and remove the hosts, but keep the cache")
   .addArgument(which())
   .action(down);
 

@@ -1,30 +1,30 @@
 import type { ImageGroup } from "../lab/images/catalog.js";
 
-/** A network that the demo makes on lab hosts of this machine. */
+/** A network that the demo deploys on local lab hosts. */
 export interface Demo {
-  /** What it shows, for `--help`. */
+  /** The description in `--help`. */
   readonly shows: string;
   /** Its file is `Pulumi.<stack>.yaml`. */
   readonly stack: string;
   /**
-   * Names of its lab hosts. No other demo has a host of the same name, so they can run side by side.
-   * None: it runs on the lab's cluster.
+   * Names of its lab hosts, unique across demos so that they can run side by side.
+   * Empty if it runs on the lab's cluster.
    */
   readonly hosts: readonly string[];
-  /** More than this machine has, if the stack wants it: `npm run lab -- up --promise`. */
+  /** Capacity for the hosts to report, if the stack needs more than this machine has: `npm run lab -- up --promise`. */
   readonly promise?: string;
   /** Images that the set-up does not build, and the vendor's package where the stack names one. */
   readonly needs: readonly (readonly ["images", ImageGroup] | readonly ["wefe-package"])[];
-  /** What proves it afterwards: a title, and arguments of `./consortium`. */
+  /** The final check: a title, and arguments for `./consortium`. */
   readonly proof: { readonly title: string; readonly args: readonly string[] };
 }
 
 const transfer = {
-  title: "verify --write: a transfer, read at the other organisation",
+  title: "verify --write: transfer, then query the other organisation",
   args: ["verify", "--write"],
 } as const satisfies Demo["proof"];
 
-/** The demos by the name that `npm run demo` takes. */
+/** The demos, by their names in `npm run demo`. */
 export const demos: Readonly<Record<string, Demo>> = {
   fabric: {
     shows: "Fabric on Raft, 3 orderers and 3 peers on 4 hosts",
@@ -34,7 +34,7 @@ export const demos: Readonly<Record<string, Demo>> = {
     proof: transfer,
   },
   kafka: {
-    shows: "Fabric on Kafka, with 3 ZooKeeper servers and 4 brokers more, on 4 hosts",
+    shows: "Fabric on Kafka, adding 3 ZooKeeper servers and 4 brokers, on 4 hosts",
     stack: "kafka",
     hosts: ["b1", "b2", "b3", "b4"],
     needs: [],
@@ -48,7 +48,7 @@ export const demos: Readonly<Record<string, Demo>> = {
     proof: transfer,
   },
   fisco: {
-    shows: "a chain of FISCO BCOS 2.9, 4 nodes on 4 hosts (node and console are stand-ins)",
+    shows: "FISCO BCOS 2.9, 4 nodes on 4 hosts (node and console are stubs)",
     stack: "fisco4",
     hosts: ["f1", "f2", "f3", "f4"],
     promise: "disk=60GiB",
@@ -56,7 +56,7 @@ export const demos: Readonly<Record<string, Demo>> = {
     proof: { title: "status: the chain's sealers and their heights", args: ["status"] },
   },
   wefe: {
-    shows: "WeFe, a union with its chain and a member on 2 hosts (what is closed is stand-ins)",
+    shows: "WeFe, a union with its chain and a member on 2 hosts (closed-source services are stubs)",
     stack: "wefe-demo",
     hosts: ["u1", "m1"],
     promise: "cpus=9,memory=36GiB,disk=300GiB",

@@ -1,4 +1,4 @@
-/** Writes the committed files that follow from the schema: `npm run generate`. */
+/** Writes the committed files that are generated from the schema: `npm run generate`. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { generatedFiles } from "./generated.js";

@@ -13,7 +13,7 @@ import { rulesReference } from "../topology/rules/reference.js";
 import { alarms } from "../topology/status/statuses.js";
 import { composeKeysReference } from "../topology/wefe/package/compose/reference.js";
 
-/** Committed files that follow from the schema and the rules, with the text they should have. Paths are relative to the project. */
+/** Returns the expected content of the generated files, by path relative to the project. */
 export function generatedFiles(): Readonly<Record<string, string>> {
   return {
     "consortium.schema.json": `${JSON.stringify(stackFileJsonSchema(), null, 2)}\n`,
@@ -59,11 +59,11 @@ function alarmTable(): string {
   return markdownTable(["Alarm", "Cause", "Action"], rows).trimEnd();
 }
 
-/** A page of ours with one part of it generated. @throws Error when the page has no such part */
+/** Returns a docs page with one generated section replaced. @throws Error if the page has no such section */
 function withPart(page: string, name: string, text: string): string {
   const [begin, end] = [`<!-- generated: ${name} -->\n`, "<!-- end -->"];
   const [before, rest] = readFileSync(source(page), "utf8").split(begin);
   const after = rest?.split(end).slice(1).join(end);
-  if (after === undefined) throw new Error(`${page} has no part ${begin}`);
+  if (after === undefined) throw new Error(`${page} has no section ${begin}`);
   return `${before}${begin}${text}\n${end}${after}`;
 }

@@ -6,11 +6,11 @@ import { source } from "../ops/checkout.js";
 test("no package runs a script while it is installed", () =>
   expect(readFileSync(source(".npmrc"), "utf8")).toMatch(/^ignore-scripts=true$/m));
 
-test("none of our scripts counts on npm to run it before or after another", () => {
+test("no script relies on npm's pre and post hooks", () => {
   const { scripts } = z
     .object({ scripts: z.record(z.string(), z.string()) })
     .parse(JSON.parse(readFileSync(source("package.json"), "utf8")));
-  // `prepare` is for those who install this package from git: their npm runs it.
+  // npm runs `prepare` for users who install this package from git.
   const unasked = Object.keys(scripts).filter((name) => /^(pre|post)/.test(name) && name !== "prepare");
   expect(unasked).toEqual([]);
 });

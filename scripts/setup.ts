@@ -12,28 +12,28 @@ interface Options {
 }
 
 const program = new Command("setup")
-  .description("Finds or makes everything the demo, the lab and the tests need. A second run takes seconds.")
-  .option("--only <groups>", `some of ${groups.join(",")}`)
+  .description("Install or build everything that the demo, the lab and the tests need. A second run takes seconds.")
+  .option("--only <groups>", `any of ${groups.join(",")}`)
   .addOption(
-    new Option("--plugins <kind>", "whose provider plugins")
+    new Option("--plugins <kind>", "source of the provider plugins")
       .choices(["any", "official", "stand-in"])
       .default("any"),
   )
-  .option("--json", "the result as JSON on standard output, progress on standard error")
+  .option("--json", "print the result as JSON on standard output, and progress on standard error")
   .addHelpText(
     "after",
-    "\nExit status: 0 everything is there, 1 a step failed (its line names the remedy), 2 wrong usage.",
+    "\nExit status: 0 complete, 1 a step failed (its line shows the remedy), 2 usage error.",
   )
   .exitOverride((end) => process.exit(end.exitCode === 0 ? 0 : 2))
   .parse();
 
 async function main(options: Options): Promise<number> {
   const begun = Date.now();
-  // Go's own installer puts it there and leaves the PATH to the user.
+  // Go's installer uses this directory and does not add it to the PATH.
   process.env.PATH = `${process.env.PATH ?? ""}:/usr/local/go/bin`;
   const wanted = parseGroups(options.only);
   const write = options.json ? console.error : console.log;
-  // Packages are looked for on behalf of every step that will run, also of those that only others need.
+  // Check system packages for every step that will run, including dependencies.
   const touched = groupsOf(selectSteps(allSteps(wanted, options.plugins), wanted));
   const steps = selectSteps(allSteps(touched, options.plugins), wanted);
   const results = await alone(write, () => runSteps(steps, textReporter(write)));

@@ -7,21 +7,18 @@ import type { PreflightRow } from "./preflight/report.js";
 import type { PreflightSpec } from "./specs.js";
 import type { Step } from "./step.js";
 
-/**
- * What a kind of network adds to the steps. Programs and askers are loaded on demand, so that a step does not load
- * those of others.
- */
+/** The steps of a network type. Steps and probes are loaded on demand, so that a step loads only what it uses. */
 export interface KindSteps {
   /** Step programs, by the name that resources use. */
   readonly steps: Readonly<Record<string, () => Promise<Step<never, never>>>>;
-  /** Askers of its quorums by their kind. */
+  /** Probes by quorum type. */
   readonly quorums?: Readonly<Record<string, () => Promise<QuorumAsker>>>;
-  /** The preflight checks of this kind, besides those for every network. */
+  /** Runs this type's preflight checks, in addition to the common ones. */
   preflight?(spec: PreflightSpec, facts: Facts): readonly PreflightRow[];
   /**
    * Runs before a command starts services.
    * @param recorded heights at hibernation
-   * @throws Error when they would harm the network with the data that they have
+   * @throws Error when starting them with their current data would harm the network
    */
   checkStart?(plan: Plan, services: readonly PlannedService[], recorded: HeightsByService): Promise<void>;
   /** Like {@link checkStart}, but it may change servers, so it does not run in a dry run. */

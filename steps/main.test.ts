@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import { expect, test } from "vitest";
 import { source } from "../ops/checkout.js";
 
-test("what a step says of text from outside is shown, whoever prints it", () => {
+test("untrusted text in a step's output is escaped", () => {
   const name = "\u001b]52;c;cm0=\u0007\n::add-mask::x";
   const { status, stderr } = spawnSync(process.execPath, [source("steps/run.mjs"), name], {
     encoding: "utf8",

@@ -1,7 +1,6 @@
 /**
- * The steps by name. `node steps/run.mjs NAME` runs one. It reads its plain spec from CONSORTIUM_STEP and its secrets
- * as JSON from stdin. Exit status 0: the step has proved or created what it is for. 1: it failed, with the reason and
- * the remedy on stderr.
+ * The steps by name. `node steps/run.mjs NAME` runs one. A step reads its spec from CONSORTIUM_STEP and its secrets as
+ * JSON from stdin. It exits with status 0 on success, or 1 with the reason and the remedy on stderr.
  */
 import { text } from "node:stream/consumers";
 import { showText } from "../hosts/shown-output.js";
@@ -48,7 +47,7 @@ async function run(name: string | undefined): Promise<void> {
 }
 
 /**
- * Runs a step and ends this process.
+ * Runs a step and exits.
  * @param parent the process that started this one
  */
 export function runStep(name: string | undefined, parent: number): void {

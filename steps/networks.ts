@@ -10,28 +10,28 @@ import type { PreflightRow } from "./preflight/report.js";
 import type { PreflightSpec } from "./specs.js";
 import { wefeSteps } from "./wefe/index.js";
 
-/** The kinds of networks, and what each adds to the steps. */
+/** The steps of each network type. */
 const kinds: readonly KindSteps[] = [fabricSteps, fiscoSteps, wefeSteps];
 
-/** Programs of all kinds by name. */
+/** The steps of all network types, by name. */
 export const networkSteps: KindSteps["steps"] = Object.assign({}, ...kinds.map(({ steps }) => steps));
 
 const askers: NonNullable<KindSteps["quorums"]> = Object.assign({}, ...kinds.map(({ quorums }) => quorums));
 const checks: NonNullable<KindSteps["checks"]> = Object.assign({}, ...kinds.map((kind) => kind.checks));
 
-/** The preflight rows of all kinds of networks for a server. */
+/** Runs the preflight checks of all network types for a server. */
 export function checkedByKinds(spec: PreflightSpec, facts: Facts): PreflightRow[] {
   return kinds.flatMap((kind) => kind.preflight?.(spec, facts) ?? []);
 }
 
-/** The asker of a kind of quorum. @throws Error for an unknown kind */
+/** Loads the probe for a quorum type. @throws Error for an unknown type */
 export function askerOf(kind: string): Promise<QuorumAsker> {
   const load = askers[kind];
-  if (!load) throw new Error(`unknown kind of quorum "${kind}"; one of: ${Object.keys(askers).join(", ")}`);
+  if (!load) throw new Error(`unknown quorum type "${kind}"; one of: ${Object.keys(askers).join(", ")}`);
   return load();
 }
 
-/** Ready checks of a service outside a quorum, besides Docker's state; undefined when it has none. */
+/** Returns the ready checks of a service outside a quorum, beyond its container state; undefined when it has none. */
 export function askedOf(service: PlannedService): readonly ReadyCheck[] | undefined {
   return checks[service.role]?.(service) ?? service.ready;
 }

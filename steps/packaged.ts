@@ -1,6 +1,6 @@
-/** Starts a step like run.mjs does, in the package that other programs import. There all steps are one bundle. */
+/** The equivalent of run.mjs for the published package, in which all steps are one bundle. */
 
-// Read before anything is loaded: if the shell around a step is killed, this process gets another parent.
+// Read before anything is loaded: if the step's shell is killed, this process is reparented.
 const parent = process.ppid;
 
 const { runStep } = await import("./main.js");

@@ -5,9 +5,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 
-/** What `node ARG …` says when the shell around it is killed as soon as it has said the word. */
+/** Runs `node ARG …` in a shell, kills the shell once `word` is printed, and returns the output. */
 async function saidWithoutItsShell(word: string, ...args: readonly string[]) {
-  // What follows the program keeps the shell from becoming it.
+  // The trailing command prevents the shell from exec-ing node.
   const shell = spawn("sh", ["-c", `node "$@"; true`, "sh", ...args], {
     stdio: ["ignore", "pipe", "inherit"],
   });
@@ -21,7 +21,7 @@ async function saidWithoutItsShell(word: string, ...args: readonly string[]) {
   return { said, shell: shell.pid };
 }
 
-test("a step ends when the shell around it is killed, has time to tidy up, and lets go of its pipe", async () => {
+test("a step exits when its shell is killed, has time to clean up, and closes its pipe", async () => {
   const waits = `
     import { endWithParent } from "./steps/parent.ts";
     process.once("SIGTERM", () => {
@@ -41,7 +41,7 @@ test("a step ends when the shell around it is killed, has time to tidy up, and l
   expect(said).toBe("waiting\ntidied up\n");
 });
 
-test("a step knows the shell that started it, also when that is killed while the step is loaded", async () => {
+test("a step records its parent shell even if the shell is killed while the step is loading", async () => {
   const folder = await mkdtemp(join(tmpdir(), "consortium-steps-"));
   const bundle = join(folder, ".cache", "bundle");
   await mkdir(join(folder, "steps"));
@@ -59,7 +59,7 @@ test("a step knows the shell that started it, also when that is killed while the
   expect(said).toBe(`loading\nready of ${shell}\n`);
 });
 
-test("a step ends when the process that started it was gone before the first look", async () => {
+test("a step exits when its parent exited before the first check", async () => {
   const late = `
     import { endWithParent } from "./steps/parent.ts";
     process.once("SIGTERM", () => process.stdout.write("ended\\n", () => process.exit(1)));

@@ -1,10 +1,10 @@
-/** Interval of the checks of the parent process, in ms. */
+/** Polling interval for the parent process. */
 const lookMs = 200;
 
 /**
- * Ends this process with SIGTERM after its parent process has ended. A user who cancels a run may end only the shell
- * around a step. The step would then wait for nobody, and would keep the pipe open that the run waits for.
- * @param parent `process.ppid`, read at this process's first statement, so that a later end of the parent is noticed
+ * Sends SIGTERM to this process once its parent has exited. Cancelling a run may kill only the step's shell. The
+ * orphaned step would then keep running, and hold open the pipe that the run waits for.
+ * @param parent `process.ppid`, read in this process's first statement, so that a later exit of the parent is detected
  */
 export function endWithParent(parent: number): void {
   const look = setInterval(() => {

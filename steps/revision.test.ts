@@ -25,7 +25,7 @@ test.each([
   await expect(requireCurrent(spec, stores)).rejects.toThrow(StaleStateError);
 });
 
-test("the check fails closed when no server answers", async () => {
+test("the check fails closed when no server responds", async () => {
   await expect(requireCurrent(state, [down, down])).rejects.toThrow(
     "cannot check whether the state is current",
   );

@@ -1,6 +1,6 @@
 /**
- * Detects a stale Pulumi state. Every update raises a serial number, first in the state and then on the servers or in the
- * namespace. In that order a killed run can leave the servers behind the state, but never ahead of it.
+ * Detects a stale Pulumi state. Every update increments a serial number, first in the state and then on the servers or
+ * in the namespace. A killed run can therefore leave the servers behind the state, but never ahead of it.
  */
 import type { Host } from "../hosts/host.js";
 import { changeRecords, readRecords, recordIn } from "../hosts/kubernetes/records.js";
@@ -16,11 +16,11 @@ import type { Step } from "./step.js";
 export interface Revision {
   /** Counts from 1. */
   readonly serial: number;
-  /** Start time in ms since 1970. Tells apart two copies of a state that reached the same serial. */
+  /** Start time in ms since 1970. Distinguishes two copies of a state that reached the same serial. */
   readonly timeMs: number;
 }
 
-/** Where a network's revision is stored. */
+/** The location of a network's stored revision. */
 export interface RevisionSpec {
   readonly stack: string;
   readonly network: string;
@@ -88,7 +88,7 @@ function namespaceStore(cluster: ClusterTarget): RevisionStore {
   };
 }
 
-/** The results that succeeded, so that one server that is down blocks no update. @throws Error if all failed */
+/** Returns the successful results, so that one unreachable server blocks no update. @throws Error if all failed */
 async function atLeastOne<T>(what: string, attempts: readonly Promise<T>[]): Promise<T[]> {
   const results = await Promise.allSettled(attempts);
   const failures = results.flatMap((one) => (one.status === "rejected" ? [messageOf(one.reason)] : []));
@@ -101,8 +101,8 @@ const parse = (text: string | undefined) => (text ? (JSON.parse(text) as Revisio
 
 /**
  * Compares the state's revision with the stored ones.
- * @returns the stores that answered and belong to this network
- * @throws StaleStateError; Error if no store answers
+ * @returns the stores that responded and belong to this network
+ * @throws StaleStateError; Error if no store responds
  */
 export async function requireCurrent(
   { stack, network, revision }: Pick<RevisionSpec, "stack" | "network" | "revision">,
@@ -138,7 +138,7 @@ export const checkRevision: Step<RevisionSpec> = {
   },
 };
 
-/** Refuses a stale state, then prints the next revision, which the engine saves. */
+/** Rejects a stale state, then prints the next revision, which Pulumi stores. */
 export const nextRevision: Step<RevisionSpec> = {
   async run(spec): Promise<Revision> {
     const revision = process.env.PULUMI_COMMAND_STDOUT;

@@ -1,6 +1,6 @@
 /** Starts a step: `node steps/run.mjs NAME`. */
 
-// Read before anything is loaded: when the shell around a step is killed, the parent is another one from then on.
+// Read before anything is loaded: if the step's shell is killed, this process is reparented.
 const parent = process.ppid;
 
 const { load } = await import("../bundle.mjs");

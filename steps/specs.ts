@@ -2,16 +2,16 @@ import type { Host } from "../hosts/host.js";
 import type { HostOrPod } from "../hosts/pod.js";
 import type { EngineRange } from "../topology/engine-range.js";
 /**
- * The input of each step: plain data in `CONSORTIUM_STEP` (previews show it), secrets separately on stdin. A step is
- * our program, run by the engine as a local command. It reaches servers over pinned SSH only, and pods
- * through their cluster's API.
+ * The input of each step: plain data in `CONSORTIUM_STEP` (shown in previews), with secrets separately on stdin. A step
+ * is a program that Pulumi runs as a local command. It connects to servers only over SSH with pinned host keys, and to
+ * pods through the Kubernetes API.
  */
 
 import type { ArmLevel } from "../config/processor.js";
 import type { ReadyCheck } from "../topology/model/service.js";
 import type { TlsClient } from "./tls-over.js";
 
-/** A member of a quorum as a gate sees it. */
+/** A quorum member, as used by gates. */
 export interface GateMember {
   readonly name: string;
   readonly container: string;
@@ -20,13 +20,13 @@ export interface GateMember {
   readonly port: number;
   /** Operations endpoint (`/metrics`) of orderers and peers, JSON-RPC of sealers. */
   readonly operations?: { readonly host: string; readonly port: number };
-  /** The number by which other members know it; for a sealer, the id of its group. */
+  /** Its ID within the quorum; for a sealer, the ID of its group. */
   readonly id?: number;
   /** One of its keys was revoked. Until it is replaced, members that already have the CRL may reject it. */
   readonly rekeyed?: true;
-  /** Name by which others dial it (Kafka's advertised name). */
+  /** Host name used by other members (Kafka's advertised name). */
   readonly host: string;
-  /** The authority of the certificates that the client port requires. Undefined: the port uses plain text. */
+  /** The CA of the certificates that the client port requires. Undefined: the port uses plain text. */
   readonly authority?: string;
   /** The client certificate for that port. Never in a spec: a step fills it in from its secrets. */
   readonly client?: TlsClient;
@@ -42,74 +42,74 @@ export interface SpecifiedMember extends GateMember {
   readonly spec: string;
 }
 
-/** A quorum in the form that gates and verbs watch. */
+/** A quorum, as watched by gates and commands. */
 export interface WatchedQuorum<Member extends GateMember = GateMember> {
   readonly name: string;
   readonly kind: string;
   /** In the order in which they are replaced. */
   readonly members: readonly Member[];
-  /** Kafka: copies that must stay in sync. Default 1. */
+  /** Kafka: minimum number of in-sync replicas. Default 1. */
   readonly minInSync?: number;
-  /** How long a gate waits without any progress before it fails. */
+  /** Timeout of a gate without progress. */
   readonly deadlineSeconds: number;
 }
 
-/** A quorum for a gate of `pulumi up`, which also needs to know whether the quorum was formed before. */
+/** A quorum for a gate of `pulumi up`, which also needs to determine whether the quorum is bootstrapped. */
 export interface GateQuorum<Member extends GateMember = GateMember> extends WatchedQuorum<Member> {
   readonly stack: string;
-  /** Random id of the network. A formed stamp with another id is an error. */
+  /** Random ID of the network. A bootstrap marker with another ID is an error. */
   readonly network: string;
 }
 
 /**
  * Checks that the members may be replaced in order. Runs only when one will change. Passes while the quorum is new.
- * Refuses a formed quorum with an emptied volume. Its result has `order` when it chose the order of the members itself.
+ * Rejects a bootstrapped quorum with an emptied volume. Its result has `order` when it chose the rollout order itself.
  */
 export interface ReadySpec {
   readonly step: "ready";
   /**
-   * `creations`: from a hook. Leaves working members to their own quorum check, and stops the broken ones and lists them as `stopped`.
-   * Default: the whole rolling update.
+   * `creations`: used by a hook. Leaves working members to their own quorum check, stops the broken ones and lists them
+   * as `stopped`. Default: the whole rolling update.
    */
   readonly scope?: "creations";
   readonly quorum: GateQuorum<SpecifiedMember>;
 }
 
 /**
- * Checks that this member is back and that the next one may be replaced. Passes at once while the quorum is new, and
- * when the container is the same as in the last successful run.
+ * Checks that this member has recovered and that the next one may be replaced. Passes immediately while the quorum is
+ * new, or when the container is the same as in the last successful run.
  */
 export interface InSyncSpec {
   readonly step: "in-sync";
-  /** With the members' specifications where there is an `order`. */
+  /** Includes the members' spec hashes when `order` is set. */
   readonly quorum: GateQuorum<GateMember | SpecifiedMember>;
   readonly member: string;
-  /** The container's id: it binds the gate to that container. */
+  /** The container's ID, which binds the gate to that container. */
   readonly container: string;
   /** Names of all members, in the order that the ready gate chose. Default: the planned one. */
   readonly order?: readonly string[];
 }
 
 /**
- * Checks that the whole quorum is good. Writes the formed stamp on every member's server. Its result has `refilled` when
- * members ever lost their data: the date by member.
+ * Checks that the whole quorum is healthy, and writes the bootstrap marker on every member's server. If members ever
+ * lost their data, its result has `refilled`: the recovery date by member.
  */
 export interface FormedSpec {
   readonly step: "formed";
   readonly quorum: GateQuorum;
-  /** The containers' ids. They bind the gate to those containers; the step does not read them. */
+  /** The containers' IDs. They bind the gate to those containers; the step does not read them. */
   readonly containers: readonly string[];
 }
 
-/** Checks that the whole quorum is good. Runs after containers were updated in place, e.g. started again. */
+/** Checks that the whole quorum is healthy. Runs after containers were updated in place, e.g. restarted. */
 export interface WholeSpec {
   readonly step: "whole";
   readonly quorum: GateQuorum;
 }
 
 /**
- * Stops a member's container, if there is one. Runs before a companion of the member is created, such as the lost state
- * database of a peer that still runs.
+ * Stops a member's container, if there is one. Runs before a sidecar of the member is created, such as the lost state
+ * database of a peer that is still running.
  */
 export interface StopMemberSpec {
   readonly step: "stop-member";
@@ -125,15 +125,15 @@ export type GateSpec = ReadySpec | InSyncSpec | FormedSpec;
 /** Data volumes on one server of services outside a quorum. */
 export interface OwnData {
   readonly stack: string;
-  /** Random id of the network whose data it is. */
+  /** Random ID of the network that owns the data. */
   readonly network: string;
   /** By physical name. */
   readonly volumes: readonly string[];
 }
 
 /**
- * Checks that the services outside a quorum on a server still have the data that they last worked with. Runs before one
- * of their containers is created, because on an emptied volume the image would start with no data.
+ * Checks that a server's services outside a quorum still have their data. Runs before one of their containers is
+ * created, because the container would otherwise start on an emptied volume.
  */
 export interface DataKeptSpec {
   readonly step: "data-kept";
@@ -142,8 +142,8 @@ export interface DataKeptSpec {
 }
 
 /**
- * Checks that a service outside a quorum serves: its container runs, its Docker health check passes, and all checks
- * hold. Then its data volumes are stamped.
+ * Checks that a service outside a quorum is ready: its container is running, and its Docker health check and all other
+ * checks pass. Then writes the markers of its data volumes.
  */
 export interface ServiceReadySpec {
   readonly step: "service-ready";
@@ -151,12 +151,12 @@ export interface ServiceReadySpec {
   readonly container: string;
   readonly server: HostOrPod;
   readonly checks: readonly ReadyCheck[];
-  /** Volumes that are guarded; undefined for a service that can fill its volumes again. */
+  /** Volumes guarded against data loss; undefined for a service that can rebuild its data. */
   readonly data?: OwnData;
   readonly deadlineSeconds: number;
 }
 
-/** A service for preflight: what it will use on its server. */
+/** The resources that a service will use on its server. */
 export interface PreflightService {
   readonly name: string;
   readonly container: string;
@@ -170,17 +170,17 @@ export interface PreflightService {
 export interface PreflightSpec {
   readonly step: "preflight";
   readonly stack: string;
-  /** Random id of the network that claims the server; undefined until the first `up` has created it. */
+  /** Random ID of the network that claims the server; undefined until the first `up` has created it. */
   readonly network?: string;
   readonly server: Host;
-  /** What the stack says the server has. */
+  /** The server's hardware, as declared in the stack file. */
   readonly arch: "amd64" | "arm64";
   readonly cpus: number;
   readonly memoryMiB: number;
   readonly diskMiB: number;
-  /** Docker's data-root, used if we install the engine. */
+  /** Docker's data-root, used if the stack installs Docker Engine. */
   readonly dataRoot?: string;
-  /** Vendor's package whose manual demands more from a server than we do. */
+  /** A vendor's package with additional server requirements. */
   readonly vendorPackage?: string;
   /** The sum of its services' needs. */
   readonly needs: { readonly cpus: number; readonly memoryMiB: number; readonly diskMiB: number };
@@ -192,7 +192,7 @@ export interface PreflightSpec {
   /** Servers that its services dial. The check dials their address on their SSH port. */
   readonly dials: readonly { readonly name: string; readonly address: string; readonly sshPort: number }[];
   readonly engine: EngineRange;
-  /** Level of the 64-bit ARM architecture that the stack says the processor has. */
+  /** The 64-bit ARM level of the CPU, as declared in the stack file. */
   readonly armLevel?: ArmLevel;
   /** Bridge networks that its services will be in. */
   readonly bridges?: readonly { readonly name: string; readonly subnet: string }[];

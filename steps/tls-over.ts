@@ -2,23 +2,23 @@ import type { Duplex } from "node:stream";
 import { connect, type TLSSocket } from "node:tls";
 import { limits } from "../hosts/limits.js";
 
-/** Our own certificate and the authority that we trust, in PEM. */
+/** A client certificate and the trusted CA, in PEM. */
 export interface TlsClient {
-  /** The only authority that is trusted. */
+  /** The only trusted CA. */
   readonly ca: string;
-  /** Presented to a server that requires it. Its secret key is in `key`. */
+  /** Presented to a server that requires it. Its private key is in `key`. */
   readonly certificate?: string;
   readonly key?: string;
 }
 
-/** Seconds a handshake may take. A machine whose JVMs are all starting needs several seconds. */
+/** Handshake timeout. A machine whose JVMs are all starting needs several seconds. */
 const handshakeSeconds = 20;
 
 /**
- * Runs TLS inside a stream that the caller opened, e.g. a TCP connection made by a server.
+ * Runs TLS inside a stream that the caller opened, e.g. a TCP connection forwarded by a server.
  * @param host name or address that the server's certificate must name
- * @param protocol spoken inside, for servers that ask, e.g. `h2`
- * @throws Error when the handshake fails or does not end in time; the stream is destroyed then
+ * @param protocol the ALPN protocol, e.g. `h2`
+ * @throws Error when the handshake fails or times out; the stream is then destroyed
  */
 export function tlsOver(
   socket: Duplex,
@@ -39,9 +39,9 @@ export function tlsOver(
 }
 
 /**
- * Proves that a server answers TLS, and closes the connection. Anybody's certificate will do: nothing is sent to the
- * server, and nothing that it says is used.
- * @throws Error when the handshake fails or does not end in the time of an answer
+ * Checks that a server completes a TLS handshake, and closes the connection. Any certificate is accepted, because no
+ * application data is exchanged.
+ * @throws Error when the handshake fails or times out
  */
 export async function answersTls(socket: Duplex, protocol: string): Promise<void> {
   const secure = connect({ socket, rejectUnauthorized: false, ALPNProtocols: [protocol] });
@@ -49,7 +49,7 @@ export async function answersTls(socket: Duplex, protocol: string): Promise<void
 }
 
 /**
- * Returns when the certificate that a server presents expires, without verifying it, and closes the connection.
+ * Returns the expiry of the certificate that a server presents, without verifying it, and closes the connection.
  * @param client for a server that requires a client certificate
  * @throws Error when the handshake fails or times out
  */
@@ -64,7 +64,7 @@ export async function presentedExpiry(socket: Duplex, client: TlsClient | undefi
   return new Date(certificate.valid_to);
 }
 
-/** Waits for the end of a handshake on `socket`. The stream is destroyed when it fails. */
+/** Waits for the handshake on `socket` to complete. Destroys the stream on failure. */
 function shaken(socket: Duplex, secure: TLSSocket, seconds: number): Promise<TLSSocket> {
   return new Promise((resolve, reject) => {
     const failed = (error: Error) => {

@@ -43,7 +43,7 @@ describe("the stack file against the state", () => {
     { change: "user renamed", users: ["eve"], revoked: [], rules: ["user-not-revoked"] },
     { change: "user revoked and removed", users: [], revoked: [entry], rules: [] },
     {
-      change: "another's serial",
+      change: "another identity's serial",
       users: [],
       revoked: [{ ...entry, serials: [admin.serial] }],
       rules: ["revocation-mismatch"],
@@ -132,7 +132,7 @@ describe("certs revoke", () => {
   test.each([
     { key: "", serials: [eve.serial, renewed.serial, rekeyed.serial] },
     { key: entry.key.slice(0, 19), serials: [eve.serial, renewed.serial] },
-  ])("takes every certificate of the chosen keys (%#)", ({ key, serials }) => {
+  ])("revokes every certificate of the selected keys (%#)", ({ key, serials }) => {
     const { revoked, warnings } = planRevocation(inventory, identity, key, new Date());
     expect(revoked.flatMap((one) => one.serials).sort()).toEqual(serials.sort());
     expect(warnings).toEqual([]);
@@ -199,7 +199,7 @@ describe("certs revoke", () => {
   });
 });
 
-test("OpenSSL enforces the CRL, whose bytes never vary", () => {
+test("the CRL is deterministic, and OpenSSL enforces it", () => {
   const revoked = [{ ...entry, serials: [eve.serial, "ff01", "abc"] }];
   const crl = issueCrl(ca, revoked);
   expect(issueCrl(ca, revoked)).toBe(crl);

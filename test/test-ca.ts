@@ -40,7 +40,7 @@ export async function testCa() {
   return { certificate: ca.pem, key: pemOf(caKey), issue };
 }
 
-/** A resource of a CA in the state. */
+/** Returns a CA resource as stored in the state. */
 export function stored(name: string, outputs: StoredResource["outputs"]): StoredResource {
   const type = "tls:index:Resource";
   return {

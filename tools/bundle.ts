@@ -1,6 +1,6 @@
 import type { BuildOptions } from "esbuild";
 
-/** How programs of ours become bundles that Node 20 runs as ES modules. */
+/** esbuild options for ES module bundles that run on Node 20. */
 export const nodeBundle = {
   bundle: true,
   platform: "node",
@@ -8,7 +8,7 @@ export const nodeBundle = {
   target: "node20",
   // Optional native parts of ssh2, which works without them.
   external: ["cpu-features", "*.node"],
-  // CommonJS parts of a bundle look for these names of the module they were in.
+  // Bundled CommonJS modules expect these variables.
   banner: {
     js: `import { createRequire as consortiumCreateRequire } from "node:module";
 import { fileURLToPath as consortiumFileUrl } from "node:url";

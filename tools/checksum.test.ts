@@ -12,11 +12,11 @@ async function folder(): Promise<string> {
   return path;
 }
 
-test("the same files in another folder have the same checksum", async () => {
+test("the same files in another directory have the same checksum", async () => {
   expect(await checksumOf([await folder()])).toBe(await checksumOf([await folder()]));
 });
 
-test("a test or an explanation in a folder is no input", async () => {
+test("tests and Markdown files do not affect the checksum", async () => {
   const more = await folder();
   await writeFile(join(more, "a.test.ts"), "");
   await writeFile(join(more, "README.md"), "");

@@ -5,14 +5,14 @@ import { join, relative } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { sha256 } from "../topology/sha256.js";
 
-/** SHA-256 of a file of any size. */
+/** Computes the SHA-256 of a file by streaming it. */
 export async function sha256OfFile(path: string): Promise<string> {
   const hash = createHash("sha256");
   await pipeline(createReadStream(path), hash);
   return hash.digest("hex");
 }
 
-/** All files under `folder`, relative, sorted by name, so that the order is the same on every machine. */
+/** Lists all files under `folder` as relative paths, sorted so that the order is the same on every machine. */
 export async function filesUnder(folder: string): Promise<string[]> {
   const entries = await readdir(folder, { recursive: true, withFileTypes: true });
   return entries
@@ -21,12 +21,12 @@ export async function filesUnder(folder: string): Promise<string[]> {
     .sort();
 }
 
-/** Tests and explanations lie beside what is built and change nothing of it. */
+/** Excludes tests and Markdown files, which do not affect a build. */
 function isInput(file: string): boolean {
   return !file.endsWith(".test.ts") && !file.endsWith(".md");
 }
 
-/** One checksum over names, executable bits and contents of files and folders, plus free-form `facts`. */
+/** Computes one checksum over the names, executable bits and contents of these paths, plus free-form `facts`. */
 export async function checksumOf(paths: readonly string[], facts: readonly string[] = []): Promise<string> {
   const hash = createHash("sha256");
   for (const path of [...paths].sort()) {

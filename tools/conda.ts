@@ -5,19 +5,19 @@ import { run } from "../hosts/process.js";
 import { cached } from "../ops/checkout.js";
 import { readStamp, writeStamp } from "./stamp.js";
 
-/** Whether this machine can fetch programs from conda-forge. */
+/** Checks whether micromamba is installed. */
 export function hasMicromamba(): boolean {
   return spawnSync("micromamba", ["--version"]).status === 0;
 }
 
-/** Where {@link ensureCondaPackages} puts the packages of this name. */
+/** Returns the directory in which {@link ensureCondaPackages} installs this environment. */
 export const condaFolder = (name: string): string => cached("tools", "conda", name);
 
 /**
- * Installs packages of conda-forge, unless the same ones are there. micromamba verifies their checksums.
+ * Installs conda-forge packages, unless they are already installed. micromamba verifies their checksums.
  * @param packages each as `name=version` or `name=version=build`
- * @returns their folder, with `bin` and `lib`
- * @throws Error when there is no micromamba
+ * @returns their directory, with `bin` and `lib`
+ * @throws Error if micromamba is not installed
  */
 export async function ensureCondaPackages(
   name: string,
@@ -28,8 +28,8 @@ export async function ensureCondaPackages(
   const wanted = packages.join(" ");
   if (existsSync(prefix) && (await readStamp(`conda-${name}`)) === wanted) return prefix;
   if (!hasMicromamba())
-    throw new Error(`no micromamba, which fetches ${name} from conda-forge. Install it, then try again`);
-  onLine(`fetching ${name} from conda-forge; this is done once`);
+    throw new Error(`micromamba is required to fetch ${name} from conda-forge. Install it, then try again`);
+    onLine(`fetching ${name} from conda-forge (first run only)`);
   await rm(prefix, { recursive: true, force: true });
   const channel = ["--override-channels", "--channel", "conda-forge"];
   await run(["micromamba", "create", "--yes", "--quiet", "--prefix", prefix, ...channel, ...packages], {

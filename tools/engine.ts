@@ -7,7 +7,7 @@ import { cached } from "../ops/checkout.js";
 const pidFile = cached("engine", "dockerd.pid");
 const logFile = cached("engine", "dockerd.log");
 
-/** Keeps an engine that answers; else starts the installed one, by systemd or, where there is none, ourselves. */
+/** Uses a running Docker engine, or starts the installed one: with systemd if available, otherwise directly. */
 export async function ensureEngine(): Promise<{
   readonly outcome: "found" | "made";
   readonly detail: string;
@@ -15,7 +15,7 @@ export async function ensureEngine(): Promise<{
   if (await engineAnswers()) return { outcome: "found", detail: await engineVersion() };
   if (process.getuid?.() !== 0) {
     throw new Error(
-      "no Docker engine answers (or you are not in the docker group). Run: sudo npm run setup -- --only engine",
+      "no Docker engine responds (or you are not in the docker group). Run: sudo npm run setup -- --only engine",
     );
   }
   const systemd = await access("/run/systemd/system").then(
@@ -25,10 +25,10 @@ export async function ensureEngine(): Promise<{
   if (systemd) await run(["systemctl", "start", "docker"], { timeoutSeconds: 120 });
   else await startOurs();
   await waitForEngine();
-  return { outcome: "made", detail: `${await engineVersion()}${systemd ? "" : ", started by us"}` };
+  return { outcome: "made", detail: `${await engineVersion()}${systemd ? "" : ", started by the set-up"}` };
 }
 
-/** Whether a Docker engine answers to the command line as it is set up here. */
+/** Checks whether a Docker engine responds to the locally configured CLI. */
 export async function engineAnswers(): Promise<boolean> {
   const version = await attempt(["docker", "version", "--format", "{{.Server.Version}}"], {
     timeoutSeconds: 20,
@@ -38,7 +38,7 @@ export async function engineAnswers(): Promise<boolean> {
 
 async function startOurs(): Promise<void> {
   await mkdir(cached("engine"), { recursive: true });
-  // A stale file names a process that may be someone else's by now; dockerd refuses to start over it.
+  // A stale PID file may name an unrelated process, and dockerd then refuses to start.
   if (!(await ourEngine())) await rm(pidFile, { force: true });
   const log = openSync(logFile, "a");
   const engine = spawn("dockerd", ["--pidfile", pidFile], { detached: true, stdio: ["ignore", log, log] });
@@ -51,33 +51,33 @@ async function waitForEngine(): Promise<void> {
   while (!(await engineAnswers())) {
     if (Date.now() > deadline) {
       const log = await readFile(logFile, "utf8").catch(() => "");
-      throw new Error(`the Docker engine does not answer after 60 s; its last lines:\n${lastLines(log, 8)}`);
+      throw new Error(`the Docker engine did not respond within 60 s; last log lines:\n${lastLines(log, 8)}`);
     }
     await new Promise((resolve) => setTimeout(resolve, 300));
   }
 }
 
 /**
- * Stops the engine if this checkout started it, after its last container is gone. Returns what happened in words.
- * An engine that was there before, or one under systemd, is left as it is.
+ * Stops the engine if this checkout started it and no containers are running. Returns a status message.
+ * An engine that was already running, or is managed by systemd, is not stopped.
  */
 export async function stopEngine(): Promise<string> {
   const pid = await ourEngine();
-  if (pid === undefined) return "the Docker engine was not started by this checkout: left as it is";
+  if (pid === undefined) return "the Docker engine was not started by this checkout and was not stopped";
   const running = await attempt(["docker", "ps", "--format", "{{.Names}}"]);
   const names = running.stdout.split("\n").filter((name) => name !== "");
   if (names.length > 0) throw new Error(`the engine still runs ${names.join(", ")}: stop these first`);
   process.kill(pid, "SIGTERM");
   const deadline = Date.now() + 60_000;
   while ((await ourEngine()) !== undefined) {
-    if (Date.now() > deadline) throw new Error(`the Docker engine (process ${pid}) does not end after 60 s`);
+    if (Date.now() > deadline) throw new Error(`the Docker engine (process ${pid}) did not exit within 60 s`);
     await new Promise((resolve) => setTimeout(resolve, 200));
   }
   await rm(cached("engine"), { recursive: true, force: true });
   return "Docker engine stopped";
 }
 
-/** Process id of the engine this checkout started, while it runs. */
+/** Returns the process id of the engine that this checkout started, if it is running. */
 async function ourEngine(): Promise<number | undefined> {
   const text = await readFile(pidFile, "utf8").catch(() => "");
   const pid = Number(text.trim());

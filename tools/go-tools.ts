@@ -7,24 +7,24 @@ import { readStamp, writeStamp } from "./stamp.js";
 
 /** Pulumi CLI: the newest whose Go module verifies and whose SDK runs on Node 20. */
 export const pulumiVersion = "3.245.0";
-/** What the Fabric programs report: the pinned commit follows 2.5.0 on release-2.5. */
+/** The version that the Fabric binaries report. The pinned commit follows 2.5.0 on release-2.5. */
 export const fabricVersion = "2.5.0";
 /** CNCF distribution registry. */
 export const registryVersion = "3.0.0";
-/** Checker of GitHub workflow files. */
+/** Linter for GitHub workflow files. */
 export const actionlintVersion = "1.7.12";
 
 /** Programs built from one pinned go.mod under `tools/`. */
 export interface GoTools {
-  /** Folder under `tools/`. */
+  /** Directory under `tools/`. */
   readonly name: string;
   readonly packages: readonly string[];
   readonly ldflags: string;
-  /** Faults of the pinned version that a later one has mended. */
+  /** Bug fixes backported from later versions. */
   readonly mended?: readonly Mended[];
 }
 
-/** A line of a module's source, and what stands there since the fault was mended. */
+/** A patch: a line of a module's source, and its replacement. */
 export interface Mended {
   readonly module: string;
   /** Path in the module. */
@@ -34,8 +34,8 @@ export interface Mended {
 }
 
 /**
- * An orderer of Fabric 2.5.0 to 2.5.2 can stop for good when it reads a change of the consenters from its log: two of its
- * threads wait for each other. Since 2.5.3 the one that writes the log also syncs it (hyperledger/fabric#4201).
+ * An orderer of Fabric 2.5.0 to 2.5.2 can deadlock when it reads a consenter change from its log. Since 2.5.3, the
+ * goroutine that writes the log also syncs it (hyperledger/fabric#4201).
  */
 const raftLog: readonly Mended[] = [
   {
@@ -84,16 +84,16 @@ export const registryTool: GoTools = {
 export const actionlintTool: GoTools = {
   name: "actionlint",
   packages: ["github.com/rhysd/actionlint/cmd/actionlint"],
-  // It derives its version from the main module, which is ours here.
+  // By default, it reports the version of the main module, which here is the wrapper in tools/.
   ldflags: `-X github.com/rhysd/actionlint.version=v${actionlintVersion}`,
 };
 
-/** Where the programs are put. */
+/** The directory of the built binaries. */
 export const toolFolder: string = cached("tools", "bin");
 
 /**
  * Builds a group of programs (static, two compilers at a time) unless the same inputs were built before.
- * Returns whether they were there. The module checksums of go.sum are verified by Go itself.
+ * Returns whether they already existed. Go verifies the module checksums in go.sum.
  */
 export async function ensureGoTools(
   tools: GoTools,
@@ -111,7 +111,7 @@ export async function ensureGoTools(
   if (present.every((file) => file) && (await readStamp(`go-${tools.name}`)) === inputs) return "found";
   if ((await attempt(["go", "version"])).code !== 0) {
     throw new Error(
-      "no Go compiler: install Go 1.21 or later (its own download unpacked to /usr/local/go will do) and run: npm run setup -- --only tools",
+      "no Go compiler: install Go 1.21 or later (e.g. unpack the official download to /usr/local/go) and run: npm run setup -- --only tools",
     );
   }
   const partial = cached("tools", "partial");
@@ -141,7 +141,7 @@ export async function ensureGoTools(
 }
 
 /**
- * Copies the modules and mends the copies: Go never builds changed files of its module cache.
+ * Copies the modules and patches the copies, because Go does not build modified files in its module cache.
  * @returns the path of a go.mod that uses the copies
  */
 async function withMended(mended: readonly Mended[], folder: string, work: string): Promise<string> {
@@ -158,7 +158,7 @@ async function withMended(mended: readonly Mended[], folder: string, work: strin
     await run(["go", "mod", "edit", "-replace", `${module}=${copy}`, own]);
     for (const { file, line, by } of mended.filter((one) => one.module === module)) {
       const text = await readFile(join(copy, file), "utf8");
-      if (text.split(line).length !== 2) throw new Error(`${module}: not one line of ${file} is ${line}`);
+      if (text.split(line).length !== 2) throw new Error(`${module}: ${file} must contain exactly one occurrence of ${line}`);
       await writeFile(
         join(copy, file),
         text.replace(line, () => by),

@@ -22,12 +22,12 @@ afterEach(() => {
 test.each([
   { what: "a listed jar", listed: `${sumOfOne}  one.jar\n`, used: true },
   {
-    what: "a listed jar, though another is not there",
+    what: "a listed jar, with another listed jar missing,",
     listed: `${sumOfOne}  one.jar\n${sumOfOne}  two.jar\n`,
     used: true,
   },
-  { what: "a jar with another checksum", listed: `${"a".repeat(64)}  one.jar\n`, used: false },
-  { what: "a jar that nobody listed", listed: `${sumOfOne}  two.jar\n`, used: false },
+  { what: "a jar with a different checksum", listed: `${"a".repeat(64)}  one.jar\n`, used: false },
+  { what: "an unlisted jar", listed: `${sumOfOne}  two.jar\n`, used: false },
 ])("$what is used: $used", async ({ listed, used }) => {
   writeFileSync(list, listed);
   if (used) await requireListed(folder, list);

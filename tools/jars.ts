@@ -7,8 +7,8 @@ import { sha256OfFile } from "./checksum.js";
 const copyDependencies = "org.apache.maven.plugins:maven-dependency-plugin:3.6.0:copy-dependencies";
 
 /**
- * Fetches the run-time jars of a committed pom.xml into a folder, unless it is there.
- * @param properties of the pom that are to have another value
+ * Fetches the runtime jars of a committed pom.xml into a directory, unless the directory exists.
+ * @param properties overrides for the pom's properties
  * @throws Error if a jar is not in the `jars.sha256` beside the pom
  */
 export async function fetchJars(
@@ -40,9 +40,9 @@ export async function fetchJars(
 }
 
 /**
- * Maven compares a jar only with a checksum from the place that it came from. So ours are committed.
- * @param list as `sha256sum *` writes it
- * @throws Error that names every file of the folder that the list has not, or has with another checksum
+ * Verifies jars against committed checksums. Maven only compares a jar with a checksum from the same repository.
+ * @param list a file in `sha256sum` format
+ * @throws Error that names every file that is unlisted or has a different checksum
  */
 export async function requireListed(folder: string, list: string): Promise<void> {
   const listed = new Set((await readFile(list, "utf8")).split("\n"));
@@ -52,6 +52,6 @@ export async function requireListed(folder: string, list: string): Promise<void>
   const others = found.filter((line) => !listed.has(line));
   if (others.length > 0)
     throw new Error(
-      `not the files that ${list} lists, so they are not used:\n${others.join("\n")}\nAfter a change of a version, compare these with another source and put them into the list. Otherwise find out who answered in the place of Maven's repository.`,
+      `these files do not match ${list} and are not used:\n${others.join("\n")}\nIf you changed a version, verify them against another source and add them to the list. Otherwise, check whether the Maven repository was impersonated.`,
     );
 }

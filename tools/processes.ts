@@ -1,22 +1,22 @@
 import { readdir, readFile } from "node:fs/promises";
 
-/** What all processes below one used. */
+/** The resource usage of a process's descendants. */
 export interface Usage {
-  /** Highest sum of resident memory seen, MiB; pages that processes share count for each. */
+  /** Peak total resident memory, MiB. Shared pages count once per process. */
   readonly peakMiB: number;
   /** Highest number of processes at once. */
   readonly processes: number;
-  /** Processor time, seconds: of the living, and of those that ended and were waited for by their parent. */
+  /** CPU time in seconds, of running processes and of exited ones that their parent waited for. */
   readonly cpuSeconds: number;
 }
 
-/** Between two looks. The looking itself must cost nothing that shows: it reads the whole process table. */
+/** The sampling interval. Each sample reads the whole process table, and must not distort the measurement. */
 const milliseconds = 500;
-/** Linux counts processor time in these (sysconf _SC_CLK_TCK), on every architecture that Docker runs on. */
+/** The unit of CPU time on Linux (sysconf _SC_CLK_TCK), on every architecture that Docker supports. */
 const ticksPerSecond = 100;
 const pageMiB = 4096 / 1024 ** 2;
 
-/** Watches all processes below one until it is stopped; that one itself does not count. */
+/** Samples the descendants of a process until it is stopped. The root process is not counted. */
 export class TreeWatch {
   readonly #root: number;
   readonly #timer: NodeJS.Timeout;
@@ -34,14 +34,14 @@ export class TreeWatch {
     this.#timer = setInterval(() => void this.#look(), milliseconds);
   }
 
-  /** Looks a last time and ends the watch. */
+  /** Takes a last sample and stops. */
   async stop(): Promise<void> {
     clearInterval(this.#timer);
     await this.#first;
     await this.#look();
   }
 
-  /** What was seen so far. */
+  /** The usage so far. */
   get usage(): Usage {
     return {
       peakMiB: this.#peakMiB,
@@ -55,7 +55,7 @@ export class TreeWatch {
     const all = (await Promise.all(pids.map(readProcess))).filter((one) => one !== undefined);
     const tree = below(this.#root, all);
     const children = tree.filter(({ pid }) => pid !== this.#root);
-    // What has left the tree, a process whose parent ended first, is still in the highest sum.
+    // The maximum retains the time of orphaned processes that have left the tree.
     this.#ticks = Math.max(this.#ticks, ticksBelow(this.#root, tree));
     this.#peakMiB = Math.max(
       this.#peakMiB,
@@ -65,7 +65,7 @@ export class TreeWatch {
   }
 }
 
-/** Processor time of everything below a process: of the living, and of the ended that a member of the tree waited for. */
+/** Returns the CPU time of a process's descendants, including exited ones that a process in the tree waited for. */
 export function ticksBelow(root: number, tree: readonly Process[]): number {
   return tree.reduce((sum, { pid, ticks, waitedTicks }) => sum + (pid === root ? 0 : ticks) + waitedTicks, 0);
 }
@@ -74,14 +74,14 @@ export function ticksBelow(root: number, tree: readonly Process[]): number {
 export interface Process {
   readonly pid: number;
   readonly parent: number;
-  /** Own processor time. */
+  /** Its own CPU time. */
   readonly ticks: number;
-  /** That of its ended children, and theirs, that it waited for. */
+  /** The CPU time of the exited descendants that it waited for. */
   readonly waitedTicks: number;
   readonly pages: number;
 }
 
-/** A process and all its descendants. */
+/** Returns a process and all its descendants. */
 export function below(root: number, all: readonly Process[]): Process[] {
   const found = new Set([root]);
   for (let before = 0; before !== found.size; ) {

@@ -6,7 +6,7 @@ import { decimalCpus, nanoseconds } from "../plugins/docker/units.js";
 import { capabilityNames, cpusText } from "./as-read.js";
 import { goDuration } from "./go-duration.js";
 
-describe("processors", () => {
+describe("CPUs", () => {
   test.each([
     { cpus: 1, text: "1.0" },
     { cpus: 0.5, text: "0.5" },
@@ -18,18 +18,18 @@ describe("processors", () => {
     { cpus: 0.05, text: "0.051" },
     { cpus: 10.05, text: "10.051" },
     { cpus: 0.001, text: "0.011" },
-  ])("$cpus are written $text", ({ cpus, text }) => {
+  ])("$cpus is formatted as $text", ({ cpus, text }) => {
     expect(cpusText(cpus)).toBe(text);
   });
 
-  // decimalCpus is the model of the plugin's own formatting; its source is named there.
+  // decimalCpus models the plugin's formatting; its doc comment names the source.
   const readsBack = (cpus: number) => {
     const text = cpusText(cpus);
     expect(decimalCpus(Math.round(Number(text) * 1e9))).toBe(text);
     return Number(text);
   };
 
-  test("any figure is read back as it was written, and is never less than was asked for", () => {
+  test("every value round-trips and is never less than requested", () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 1_000_000 }), (thousandths) => {
         const written = readsBack(thousandths / 1000);
@@ -40,7 +40,7 @@ describe("processors", () => {
     );
   });
 
-  test("a figure of any precision is read back as it was written", () => {
+  test("a value of any precision round-trips", () => {
     fc.assert(
       fc.property(fc.double({ min: 1e-9, max: 1024, noNaN: true }), (cpus) => {
         readsBack(cpus);
@@ -48,19 +48,19 @@ describe("processors", () => {
     );
   });
 
-  test("every figure of the tiers stays exactly what it is", () => {
+  test("every tier value is preserved exactly", () => {
     for (const tier of tiers.options)
       for (const role of roles)
         expect(readsBack(limitsFor(tier, role).cpus)).toBe(limitsFor(tier, role).cpus);
   });
 
-  test("quarters below 100 processors stay exactly what they are", () => {
+  test("multiples of 0.25 below 100 CPUs are preserved exactly", () => {
     for (let quarters = 1; quarters < 4 * 100; quarters += 1)
       expect(readsBack(quarters / 4)).toBe(quarters / 4);
   });
 });
 
-test("capabilities have Docker's full names, each once", () => {
+test("capabilities use Docker's full names, without duplicates", () => {
   expect(capabilityNames(["SYS_NICE", "CAP_NET_ADMIN", "sys_nice", "ALL"])).toEqual([
     "CAP_SYS_NICE",
     "CAP_NET_ADMIN",
@@ -75,11 +75,11 @@ describe("durations", () => {
     { seconds: 60, text: "1m0s" },
     { seconds: 90, text: "1m30s" },
     { seconds: 3605, text: "1h0m5s" },
-  ])("$seconds s are written $text, as Go does", ({ seconds, text }) => {
+  ])("$seconds s is formatted as $text, as in Go", ({ seconds, text }) => {
     expect(goDuration(seconds * 1000)).toBe(text);
   });
 
-  test("every duration is read back as it was meant", () => {
+  test("every duration round-trips", () => {
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 1_000_000 }), (seconds) => {
         expect(nanoseconds(goDuration(seconds * 1000))).toBe(seconds * 1e9);

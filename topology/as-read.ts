@@ -1,18 +1,18 @@
 /**
- * Values in the form in which the official docker plugin reads them back from Docker. It compares text: a value in any
- * other form looks changed, and the container would be replaced by every `up`.
+ * Formats values the way the official Docker provider reads them back. The provider compares strings, so any other
+ * format would show a diff and replace the container on every `up`.
  */
 
 const nano = 1e9;
 
-/** How many next thousandths of a processor are tried before giving up. 20 are enough for every figure. */
+/** Number of 0.001 CPU increments to try. 20 are enough for every value. */
 const triedThousandths = 100;
 
 /**
- * Processors as text: `1.0`, `0.25`, `10.`. The plugin reads some figures back as other ones (0.05 as `0.1`). For such
- * a figure, returns the next thousandth that the plugin reads back unchanged.
+ * Formats a CPU count: `1.0`, `0.25`, `10.`. The provider reads some values back differently (0.05 as `0.1`). For
+ * those, returns the next multiple of 0.001 that round-trips.
  * Source: terraform-provider-docker v4.5.0, internal/provider/helpers.go, nanoInt64ToDecimalString.
- * @param cpus more than 0
+ * @param cpus greater than 0
  */
 export function cpusText(cpus: number): string {
   const first = Math.round(cpus * nano);
@@ -22,13 +22,13 @@ export function cpusText(cpus: number): string {
     (figure) => figure >= first && Math.round(Number(readBack(figure)) * nano) === figure,
   );
   if (stable === undefined)
-    throw new Error(`${cpus} processors cannot be written so that Docker's plugin reads them back`);
+    throw new Error(`${cpus} CPUs cannot be formatted so that the Docker provider reads the value back unchanged`);
   return readBack(stable);
 }
 
 /**
- * What the plugin reads back: nine decimals, without zeros at the end. With exactly nine zeros among all digits, one
- * decimal.
+ * Returns the value that the provider reads back: nine decimals without trailing zeros, or one decimal if the digits
+ * contain exactly nine zeros.
  */
 function readBack(nanoCpus: number): string {
   const text = (nanoCpus / nano).toFixed(9);
@@ -36,7 +36,7 @@ function readBack(nanoCpus: number): string {
   return zeros === 9 ? (nanoCpus / nano).toFixed(1) : text.replace(/0+$/, "");
 }
 
-/** Names of capabilities as Docker reports them: with `CAP_` in front, except for `ALL`. */
+/** Returns capability names as Docker reports them: prefixed with `CAP_`, except for `ALL`. */
 export function capabilityNames(names: readonly string[]): string[] {
   const full = names
     .map((name) => name.toUpperCase())

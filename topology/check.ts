@@ -10,9 +10,9 @@ import { type PlanOptions, planStack } from "./plan.js";
 import { settleAccepted } from "./rules/accept.js";
 import { checkPlan, checkSettings } from "./rules/index.js";
 
-/** A stack after all checks that need no server. */
+/** A stack after all offline checks. */
 export interface CheckedStack {
-  /** All findings, of the schema and of every rule, sorted by path. */
+  /** All schema and rule findings, sorted by path. */
   readonly findings: readonly Finding[];
   /** Settings and plan, when no finding is an error. */
   readonly good:
@@ -26,10 +26,10 @@ export interface CheckedStack {
 }
 
 /**
- * Judges a loaded stack by all rules at once. Where mistakes prevent a full plan, judges the part that can be planned.
- * Contacts no server.
- * @param packages what was read of vendors' packages. A network whose package is missing here is judged by its settings
- * only, and is not in the plan.
+ * Validates a loaded stack against all rules, offline. If errors prevent a full plan, validates the part that can be
+ * planned.
+ * @param packages the vendor packages that were read. A network whose package is missing is validated by its settings
+ * only and is omitted from the plan.
  */
 export function checkStack(
   { stack, settings, findings, assumed }: LoadedStack,
@@ -47,7 +47,7 @@ export function checkStack(
   return { findings: all, good };
 }
 
-/** The plan of the services on known servers: ports and sizes are judged even though something else is wrong. */
+/** Plans the services on known servers, so that ports and sizes are validated despite other errors. */
 function planOfTheRest(
   settings: LoadedSettings,
   options: PlanOptions,
@@ -69,7 +69,7 @@ function planOfTheRest(
   try {
     return planStack(rest, options);
   } catch {
-    // The planner failed because of mistakes that were already found.
+    // The planner failed on errors that are already reported.
     return undefined;
   }
 }

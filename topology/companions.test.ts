@@ -8,7 +8,7 @@ const peer = "peer0.org1.example.com";
 const database = `couchdb-${peer}`;
 const alone = "bar.org5.example.com";
 
-test("a peer changes together with its state database, and without its chaincode", () => {
+test("a peer's state database is its sidecar, but its chaincode is not", () => {
   const companions = services.flatMap((service) =>
     companionsOf(service, services).map(({ name }) => [service.name, name]),
   );
@@ -19,7 +19,7 @@ test.each([
   { chosen: [database], stop: [database, peer], start: [database] },
   { chosen: [peer], stop: [peer], start: [database, peer] },
   { chosen: [alone], stop: [alone], start: [alone] },
-])("of $chosen, $stop stop together and $start start together", ({ chosen, stop, start }) => {
+])("selecting $chosen stops $stop and starts $start", ({ chosen, stop, start }) => {
   const selected = services.filter(({ name }) => chosen.includes(name));
   expect(withMembers(selected, services).map(({ name }) => name)).toEqual(stop);
   expect(withCompanions(selected, services).map(({ name }) => name)).toEqual(start);

@@ -1,8 +1,9 @@
 import type { PlannedService } from "./model/service.js";
 
 /**
- * Services that work for this one alone and that it needs to run, such as the state database of a peer. They change as
- * one: it stops before them and starts after them. A chaincode also belongs to a peer, but the peer runs without it.
+ * Returns the sidecars of a service: dedicated services that it needs to run, such as a peer's state database. They are
+ * updated as a unit: the service stops before them and starts after them. A chaincode is not a sidecar, because the
+ * peer runs without it.
  */
 export function companionsOf<Service extends PlannedService>(
   { name, after = [] }: Pick<PlannedService, "name" | "after">,
@@ -11,7 +12,7 @@ export function companionsOf<Service extends PlannedService>(
   return services.filter((other) => other.belongsTo === name && after.includes(other.name));
 }
 
-/** The chosen services, and the members whose companions are among them: a companion never stops without its member. */
+/** Adds the members whose sidecars are selected: a sidecar never stops without its member. */
 export function withMembers(
   chosen: readonly PlannedService[],
   services: readonly PlannedService[],
@@ -19,7 +20,7 @@ export function withMembers(
   return services.filter((service) => chosen.includes(service) || companionsOf(service, chosen).length > 0);
 }
 
-/** The chosen services, and the companions that they need to run: a member never starts without them. */
+/** Adds the sidecars of the selected services: a member never starts without them. */
 export function withCompanions(
   chosen: readonly PlannedService[],
   services: readonly PlannedService[],

@@ -7,7 +7,7 @@ import { sha256 } from "./sha256.js";
 import { bridgedService } from "./testing/bridged.js";
 import { manualStack, settingsOf } from "./testing/stack.js";
 
-/** What the example stacks (test/pins) do not have: CouchDB, and TLS between orderers, brokers and ZooKeeper. */
+/** Plans features that the example stacks (test/pins) lack: CouchDB, and TLS for Kafka and ZooKeeper. */
 function otherStack(): readonly PlannedService[] {
   const stack = manualStack();
   if (!stack.fabric) throw new Error("no Fabric network");
@@ -31,20 +31,20 @@ function otherStack(): readonly PlannedService[] {
 
 const pin = (service: PlannedService) => sha256(containerSpecV1(service)).slice(0, 16);
 
-// A text that changes makes every running container anew: never renew these, add a version 2.
+// A changed hash recreates every running container. Never update these hashes; add a version 2 instead.
 test.each([
   { name: "couchdb-bar.org5.example.com", hash: "0b0537f2ec284294" },
   { name: "zookeeper1", hash: "b59d03a488be0320" },
   { name: "kafka1", hash: "cd9bcd7b8235b537" },
   { name: "orderer0.example.com", hash: "5b97152aa5df4bbc" },
   { name: "bar.org5.example.com", hash: "b2d88f70f09fd223" },
-])("the specification of $name is what it was, with CouchDB and TLS in the messaging", ({ name, hash }) => {
+])("the spec of $name is stable with CouchDB and Kafka TLS", ({ name, hash }) => {
   const service = otherStack().find((one) => one.name === name);
   if (!service) throw new Error(`no ${name}`);
   expect(pin(service)).toBe(hash);
 });
 
-test("every field of a service of a vendor's package counts, in a fixed order", () => {
+test("every field of a vendor service is hashed, in a fixed order", () => {
   const [volume] = bridgedService.volumes;
   if (!volume) throw new Error("no volume");
   const service: PlannedService = {
@@ -77,13 +77,13 @@ test("every field of a service of a vendor's package counts, in a fixed order", 
   expect(pin(service)).toBe("4c373c3ae0d230be");
 });
 
-test("what the plan holds beside the list makes no other container", () => {
+test("plan fields outside the list do not change the spec", () => {
   const { ready: _, ...without } = bridgedService;
   const more = { ...bridgedService, ready: [], owner: "Org1", belongsTo: "peer0" };
   expect(containerSpecV1(more)).toBe(containerSpecV1(without));
 });
 
-test("log options and ulimits, which the provider is told to ignore, change the specification", () => {
+test("log options and ulimits, which the provider ignores, change the spec", () => {
   const { limits, options } = bridgedService;
   const before = pin(bridgedService);
   expect(pin({ ...bridgedService, limits: { ...limits, openFiles: 777 } })).not.toBe(before);

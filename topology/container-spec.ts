@@ -1,7 +1,7 @@
 import { everyContainer } from "./container.js";
 import type { PlannedService } from "./model/service.js";
 
-/** A planned service with the fields that only some kinds have and that the first specifications contained. */
+/** A planned service with the role-specific fields that version 1 of the spec includes. */
 export interface SpecifiedService extends PlannedService {
   readonly clientPort?: number;
   readonly organization?: string;
@@ -12,8 +12,8 @@ export interface SpecifiedService extends PlannedService {
 }
 
 /**
- * Everything that is planned for a service, in the form that preflight hashes since version 1. Unlike
- * {@link containerSpecV1}, it includes the sources of the files and the ready checks. It is frozen in the same way.
+ * Returns the planned service in the form that preflight hashes (version 1). Unlike {@link containerSpecV1}, it
+ * includes file sources and readiness checks. Its format must not change either.
  */
 export function plannedV1(service: SpecifiedService): object {
   const files = service.files.map(({ path, mode, source }) => ({ path, mode, source }));
@@ -21,26 +21,26 @@ export function plannedV1(service: SpecifiedService): object {
 }
 
 /**
- * Version 1 of the text that is hashed into a container's label `consortium.spec`: what makes the container what it is.
+ * Returns version 1 of the text that is hashed into the container label `consortium.spec`.
  *
- * Frozen: the fields, their order and the order within `env`, `hosts` and other maps all count. A different text
- * replaces every running container. The plan may change around it. If a container gets something that is not in this
- * list, add it in a version 2, used only for the services that have it.
+ * Do not change the format: the fields, their order and the key order of `env`, `hosts` and other maps all affect the
+ * hash, and a different hash replaces every running container. Add new container settings in a version 2, used only for
+ * the services that have them.
  */
 export function containerSpecV1(service: SpecifiedService): string {
-  // A change of the ready checks must not replace the container, and the content of files is hashed separately.
+  // Changing readiness checks must not replace the container. File contents are hashed separately.
   const files = service.files.map(({ path, mode }) => ({ path, mode }));
   return JSON.stringify(listV1(service, files, undefined));
 }
 
-/** The log options that version 1 implies. Others must change the text, because the provider does not compare them. */
+/** The log options implied by version 1. Other options must change the text, because the provider ignores them. */
 const logOptsV1 = '{"max-file":"5","max-size":"50m"}';
 
-/** The frozen list. JSON leaves out what is undefined. */
+/** Returns the fixed field list. JSON omits undefined values. */
 function listV1(service: SpecifiedService, files: readonly object[], ready: PlannedService["ready"]): object {
   const { name, container, role, phase, server, image, command, env, hosts, stopSeconds } = service;
   const { volumes, ports, limits, bridge, healthcheck, options, binds, secrets } = service;
-  // A sealer's number is in its files.
+  // A sealer's ID is stored in its files.
   const id = role === "fisco-node" ? undefined : service.memberId;
   const { clientPort, organization, grpcPort, operationsPort, chaincodeHost, httpPort } = service;
   const { placed, placedMaterial } = service;
@@ -70,8 +70,8 @@ function listV1(service: SpecifiedService, files: readonly object[], ready: Plan
       retries: healthcheck.retries,
       startSeconds: healthcheck.startSeconds,
     },
-    // The position of `ready` is frozen too: version 1 had it before the options for the console, after them for the
-    // others.
+    // The position of `ready` is fixed too: version 1 has it before the options for the console, and after them for all
+    // other roles.
     ...(role === "fisco-console" ? { ready } : {}),
     options: options && {
       entrypoint: options.entrypoint,

@@ -1,11 +1,11 @@
 /**
- * What is the same for every container of ours, whatever its role. The components set it and the plan's text shows it.
- * It sets no user: a container starts as its image's user unless its service names another.
+ * Settings shared by all managed containers. The components apply them and the plan output shows them. A container runs
+ * as its image's user unless its service specifies another.
  */
 export const everyContainer = {
-  /** The server's own network: no address translation between what a node advertises and what others dial. */
+  /** Host networking: no address translation between advertised and dialled addresses. */
   networkMode: "host",
-  /** Starts again after a restart of the engine or the server, but not after a stop by hand. */
+  /** Restarts after a Docker or server restart, but not after a manual stop. */
   restart: "unless-stopped",
   logDriver: "json-file",
   /** At most 250 MB of log per container. */

@@ -6,20 +6,20 @@ import { containerName, volumeName } from "./names.js";
 import type { Placement } from "./placement/placement.js";
 import type { PortPlan } from "./ports.js";
 
-/** Vendors' packages that were read from this machine. Each kind of network that needs a package declares it here. */
+/** Vendor packages read from the local machine. Each network type that needs a package declares it here. */
 export interface Packages {
   /** Short IDs (12 hex digits) of archived images whose content identifies a service, by image name. */
   readonly imageIds?: Readonly<Record<string, string>>;
 }
 
-/** A source file that a service is given. */
+/** A source file provided to a service. */
 export interface SourceText {
-  /** Relative to the folder that it is looked for in, e.g. `Table.sol`. */
+  /** Path relative to the search directory, e.g. `Table.sol`. */
   readonly path: string;
   readonly text: string;
 }
 
-/** A service on a server whose resources another network may divide as a whole. */
+/** A service on a server whose resources another network may allocate entirely. */
 export interface Shared {
   readonly server: string;
   readonly role: string;
@@ -27,10 +27,10 @@ export interface Shared {
   readonly beside: number;
 }
 
-/** What planning starts from, before the kinds of networks have added their part. */
+/** The planning context before the network types extend it. */
 export type StackBase = Omit<StackContext, "contracts" | "share">;
 
-/** What every planner needs to know, whatever network it plans. */
+/** The context shared by all network planners. */
 export interface StackContext {
   readonly stack: string;
   readonly tier: Tier;
@@ -40,13 +40,13 @@ export interface StackContext {
   readonly packages: Packages;
   /** Sources of contracts that one network of the stack deploys on another. */
   readonly contracts: readonly SourceText[];
-  /** The limits that remain for a service when another network divides its server as a whole. */
+  /** Returns the limits left for a service when another network allocates its entire server. */
   readonly share: (limits: Limits, place: Shared) => Limits;
 }
 
 /**
- * Open files by tier. Kafka's operations guide asks for 100000 on a broker; a trial network holds a few hundred, and its
- * hosts (containers, small VMs) often may not raise their own limit that far.
+ * Open file limit by tier. Kafka's operations guide recommends 100000 for a broker. A trial network uses a few hundred,
+ * and its hosts (containers, small VMs) often cannot raise the limit that far.
  */
 export const openFiles: Readonly<Record<Tier, number>> = {
   trial: 16_384,
@@ -56,7 +56,7 @@ export const openFiles: Readonly<Record<Tier, number>> = {
   enterprise: 100_000,
 };
 
-/** Limits of a role in the stack's tier. */
+/** Returns the limits of a role in the stack's tier. */
 export function limitsOf({ tier }: Pick<StackContext, "tier">, role: string): Limits {
   const { memoryMiB, cpus, heapMiB } = limitsFor(tier, role);
   return {
@@ -67,7 +67,7 @@ export function limitsOf({ tier }: Pick<StackContext, "tier">, role: string): Li
   };
 }
 
-/** A service's data volume with the values that are frozen in it. */
+/** Returns a service's data volume with its immutable settings. */
 export function dataVolume(
   { stack }: Pick<StackContext, "stack">,
   service: string,
@@ -78,10 +78,10 @@ export function dataVolume(
   return { name: volumeName(stack, service, purpose), path, frozen };
 }
 
-/** Physical container name of a service in this stack. */
+/** Returns the physical container name of a service in this stack. */
 export function containerOf({ stack }: Pick<StackContext, "stack">, service: string): string {
   return containerName(stack, service);
 }
 
-/** How much of a package is read: without its image archives, or with them. */
+/** Whether a package is read with or without its image archives. */
 export type PackageDepth = "package" | "package and images";

@@ -10,7 +10,7 @@ import { fixturePackage, wefeStack } from "./wefe/testing/stack.js";
 
 const packages = { wefe: await fixturePackage() };
 
-/** A stack's settings and plan after a text replacement in its JSON. */
+/** Returns a stack's settings and plan after a text replacement in its JSON. */
 function edited(stack: object, from: string, to: string) {
   expect(JSON.stringify(stack)).toContain(from);
   const raw = JSON.parse(JSON.stringify(stack).replaceAll(from, to));
@@ -80,7 +80,7 @@ describe.each(Object.entries({ ...onServers, cluster }))("%s", (_name, stack) =>
     [':"p1"', ':{"server":"p1","port":8051}', "fabric.organizations.Org1.peers.peer0.port"],
     ['"foo27":"p2",', "", ""],
     ['"foo27":"p2"', '"foo27":"p2","new":"spare"', ""],
-  ])("%s → %s is refused at: %j", (from, to, path) => expect(refused(stack, from, to)).toBe(path));
+  ])("%s → %s is rejected at: %j", (from, to, path) => expect(refused(stack, from, to)).toBe(path));
 });
 
 describe.each(Object.entries(onServers))("%s on servers", (_name, stack) => {
@@ -90,7 +90,7 @@ describe.each(Object.entries(onServers))("%s on servers", (_name, stack) => {
     ['"o1"', '"o9"', "servers.o9"],
     ['"foo27":"p2"', '"foo27":"spare"', "fabric.organizations.Org5.peers.foo27.server"],
     ['"foo27":"p2"', '"new":"spare"', ""],
-  ])("%s → %s is refused at: %j", (from, to, path) => expect(refused(stack, from, to)).toBe(path));
+  ])("%s → %s is rejected at: %j", (from, to, path) => expect(refused(stack, from, to)).toBe(path));
 });
 
 const agencies = { a: { nodes: { n0: "o1", n1: "o2" } }, bank: { nodes: { n2: "o3", n3: "o4" } } };
@@ -106,7 +106,7 @@ test.each([
   ["100.91", "100.99", "servers.o1.address", fisco],
   ["alpha", "alfa", "wefe.members.alfa", wefe],
   [':"m1"', ':"m2"', "wefe.members.alpha.server", wefe],
-])("%s → %s is refused at: %j", (from, to, path, stack) => expect(refused(stack, from, to)).toBe(path));
+])("%s → %s is rejected at: %j", (from, to, path, stack) => expect(refused(stack, from, to)).toBe(path));
 
 test("a WeFe member may leave a forgotten server, but an orderer keeps its address", () => {
   const state = stateOf(raft).filter(({ name }) => name !== "o1");
@@ -142,7 +142,7 @@ test.each([
   ['"mycc":', '"mycx":', ["fabric.channels.mychannel.chaincodes.mycx"]],
   ['"mychannel":', '"second":{"organizations":["Org1"]},"mychannel":', []],
   ['"mycc":', '"second":{"image":"mycc","version":"1","policy":"OR(\'Org1MSP.peer\')"},"mycc":', []],
-])("%s → %s in a deployed channel is refused at: %j", (from, to, paths) => {
+])("%s → %s in a deployed channel is rejected at: %j", (from, to, paths) => {
   const state = [
     stored("join", { channel: "mychannel" }),
     stored("commit-chaincode", { channel: "mychannel", chaincode: { name: "mycc" } }),
@@ -152,7 +152,7 @@ test.each([
   expect(fabricKind.unsafeChanges?.(plan, [])).toEqual([]);
 });
 
-describe("of exactly four BFT orderers", () => {
+describe("with exactly four BFT orderers", () => {
   const four = fabric({ "fabric.ordering.type": "BFT", "fabric.version": "3.1" });
   const inPods = { ...four, servers: undefined, cluster: cluster.cluster };
 
@@ -160,19 +160,19 @@ describe("of exactly four BFT orderers", () => {
     ['"orderer4":{"server":"o4","port":8050}', ""],
     ['"orderer4":"spare"', ""],
     ['"orderer4":"o4"', "fabric.ordering.orderers.orderer4"],
-  ])("one may be swapped for %s unless refused at: %j", (to, path) =>
+  ])("one may be swapped for %s unless rejected at: %j", (to, path) =>
     expect(refused(four, '"orderer3":"o4"', to)).toBe(path),
   );
 
   test("one pod may be swapped", () => expect(refused(inPods, "orderer3", "orderer4")).toBe(""));
 
-  test.each([four, inPods])("not all may be renamed", (stack) => {
+  test.each([four, inPods])("renaming all of them is rejected", (stack) => {
     const renamed = JSON.parse(JSON.stringify(stack).replaceAll(/"orderer(\d)"/g, '"ordrer$1"'));
     expect(refused(renamed, "", "", stateOf(stack)).split(", ")).toHaveLength(4);
   });
 });
 
-test("a state without a record knows the p2p ports from its preflight", () => {
+test("a state without a record takes the P2P ports from its preflight", () => {
   const members = [{ name: "n0", port: 20200, server: { name: "o1", address: "198.51.100.91" } }];
   const state = [
     server("o1"),
@@ -197,7 +197,7 @@ test("a build from an older release keeps its containers, also after a failed up
   expect([upgraded, failed, reverted].map(({ imageIds }) => imageIds.cc)).toEqual(["", "bbb", ""]);
 });
 
-test("commands address the approved build, whatever the archive holds", () => {
+test("commands use the approved build, regardless of the archive", () => {
   const state = [
     stored("revision", { imageIds: { cc: "bad" } }),
     stored("approve-chaincode", { imageIds: { cc: "good" } }),

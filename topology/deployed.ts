@@ -5,12 +5,12 @@ import { storedSteps } from "./model/state.js";
 import type { StoredResource } from "./model/stored-resource.js";
 import { kinds } from "./networks.js";
 
-/** What the state records about the last update that passed the preflight. */
+/** The record, stored in the state, of the last update that passed preflight. */
 export interface DeploymentRecord {
   /** Digest of the plan and its images. */
   readonly digest: string;
   readonly identities: readonly Identity[];
-  /** The IDs that the plan was made with. Empty for one of the `legacyBuilds`. */
+  /** The image IDs used for planning. The ID is empty for `legacyBuilds`. */
   readonly imageIds: ImageIds;
   /** Builds that were deployed before image IDs identified services. They keep their containers. */
   readonly legacyBuilds?: readonly string[];
@@ -19,7 +19,7 @@ export interface DeploymentRecord {
 /** Short image IDs by image name. */
 type ImageIds = Readonly<Record<string, string>>;
 
-/** The image IDs to plan an update with. @param archived the IDs in the archives */
+/** Returns the image IDs for planning an update. @param archived the IDs in the archives */
 export function plannedBuilds(
   archived: ImageIds,
   state: readonly StoredResource[],
@@ -35,7 +35,7 @@ export function plannedBuilds(
   return { imageIds: Object.fromEntries(ids), ...(legacyBuilds.length > 0 ? { legacyBuilds } : {}) };
 }
 
-/** The image IDs of the services that serve now. The archives may already hold other builds, or be missing. */
+/** Returns the image IDs of the running services. The archives may be missing or contain other builds. */
 export function servingBuilds(archived: ImageIds, state: readonly Partial<StoredResource>[]): ImageIds {
   const [last] = storedSteps<DeploymentRecord>(state, "revision");
   if (!last) return storedSteps(state, "formed").length > 0 ? {} : archived;
@@ -45,12 +45,15 @@ export function servingBuilds(archived: ImageIds, state: readonly Partial<Stored
   );
 }
 
-/** All identities of a stack file. */
+/** Returns all identities defined by a stack file. */
 export function plannedIdentities(settings: LoadedSettings, plan: Plan): PlannedIdentity[] {
   return [...targetIdentities(plan), ...kinds.flatMap((kind) => kind.identities?.(settings, plan) ?? [])];
 }
 
-/** All identities of a state. Its resources fill in what the record lacks: in older states, and after a failed removal. */
+/**
+ * Returns all identities in a state. Resources supply those missing from the record, as in older states or after a
+ * failed removal.
+ */
 export function deployedIdentities(state: readonly StoredResource[]): Identity[] {
   const members = formedMembers(state);
   const all = [

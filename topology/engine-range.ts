@@ -1,17 +1,17 @@
-/** Docker engine versions that a network runs on. */
+/** The Docker Engine versions that a network supports. */
 export interface EngineRange {
   /** Oldest version, e.g. `20.10`. */
   readonly minimum: string;
-  /** First version that is too new. Absent: there is none. */
+  /** First unsupported version. Absent if there is no upper bound. */
   readonly below?: string;
-  /** Why, for the message. */
+  /** The rationale, for error messages. */
   readonly reason: string;
 }
 
-/** The engine of Debian 11 and 12: the oldest on which our networks were run. */
+/** The oldest tested Docker Engine version, as shipped by Debian 11 and 12. */
 export const oldestEngine = "20.10";
 
-/** Compares dotted versions number by number. Missing parts count as 0; suffixes such as `+dfsg1` are cut off. */
+/** Compares dotted versions numerically. Missing parts count as 0; suffixes such as `+dfsg1` are ignored. */
 export function compareVersions(a: string, b: string): number {
   const parts = (version: string) => (/^[\d.]+/.exec(version)?.[0] ?? "0").split(".").map(Number);
   const [left, right] = [parts(a), parts(b)];

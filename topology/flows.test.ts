@@ -5,7 +5,7 @@ import { flowsOutput } from "./flows.js";
 import { planNetwork } from "./plan.js";
 import { manualStack, settingsOf, thirteenServers } from "./testing/stack.js";
 
-/** The manual's stack with another name for one of its servers. */
+/** Returns the reference stack with one server renamed. */
 function renamed(server: string, name: string): StackInput {
   const stack = JSON.stringify(manualStack()).replaceAll(`"${server}"`, `"${name}"`);
   return JSON.parse(stack) as StackInput;
@@ -13,7 +13,7 @@ function renamed(server: string, name: string): StackInput {
 
 const outside = { operator: ["203.0.113.7"], clients: [] };
 
-/** Ports open to anybody, by the address of their server. */
+/** Returns the ports that are open to any source, as `address:port`. */
 function openToAny(stack: StackInput): string[] {
   return firewallsOf(planNetwork(settingsOf(stack), { stack: "test" }), outside)
     .flatMap(({ address, ssh, services }) =>
@@ -23,7 +23,7 @@ function openToAny(stack: StackInput): string[] {
 }
 
 test.each(["clients", "operator", "everyone", "any", "peer", "kafka"])(
-  "a server called %s opens no port to anybody",
+  "a server named %s opens no additional port to any source",
   (name) => {
     const expected = openToAny(manualStack());
     for (const server of Object.keys(thirteenServers()))
@@ -31,7 +31,7 @@ test.each(["clients", "operator", "everyone", "any", "peer", "kafka"])(
   },
 );
 
-test("the output tells a server called clients from the applications", () => {
+test("the output distinguishes a server named clients from the applications", () => {
   const { flows } = planNetwork(settingsOf(renamed("p1", "clients")), { stack: "test" });
   const from = (service: string) => flowsOutput(flows).find((flow) => flow.service === service)?.from;
   expect(from("orderer0.example.com grpc")).toEqual(["clients", "p2", "p3", "server clients"]);

@@ -4,7 +4,7 @@ import type { PlannedPort, PlannedService } from "./model/service.js";
 import { byName } from "./names.js";
 import { rolesThatDial, traitsOf } from "./networks.js";
 
-/** The roles that dial a port of a role from other servers. */
+/** Returns the roles that connect to a role's port from other servers. */
 export function callersOf(
   role: string,
   { name, callers = [] }: Pick<PlannedPort, "name" | "callers">,
@@ -13,15 +13,15 @@ export function callersOf(
   return [...(traitsOf(role).callers?.[name] ?? []), ...others, ...callers];
 }
 
-/** Callers that are no servers of the stack. In texts and outputs, these words never mean a server. */
+/** Callers that are not servers of the stack. In output, these names never denote a server. */
 const outsiders: readonly string[] = ["operator", "clients"];
 
-/** A server in a list of callers: one that is called like an outsider is `server clients`. */
+/** Returns a server's name for caller lists. A name that clashes with an external caller becomes `server clients`. */
 export function callerName(server: string): string {
   return outsiders.includes(server) ? `server ${server}` : server;
 }
 
-/** The connections each server's firewall must let in, besides SSH from the operator. */
+/** Returns the connections that each server's firewall must allow, excluding SSH from the operator. */
 export function planFlows(services: readonly PlannedService[], servers: readonly string[]): Flow[] {
   const known = new Map<string, Callers>();
   return services.flatMap((service) =>
@@ -42,10 +42,10 @@ export function planFlows(services: readonly PlannedService[], servers: readonly
   );
 }
 
-/** A flow for other programs. Among the callers, `clients` stands for applications. */
+/** A flow in machine-readable output. The caller `clients` means applications. */
 export type FlowOutput = Omit<Flow, "clients">;
 
-/** The flows as the stack's output has them. */
+/** Converts flows to the stack output format. */
 export function flowsOutput(flows: readonly Flow[]): FlowOutput[] {
   return flows.map(({ to, from, clients, port, service }) => ({
     to,
@@ -55,7 +55,7 @@ export function flowsOutput(flows: readonly Flow[]): FlowOutput[] {
   }));
 }
 
-/** Who dials a port of a role in one stack. The servers are sorted. */
+/** The callers of a role's port in one stack. The servers are sorted. */
 interface Callers {
   readonly servers: readonly string[];
   readonly clients: boolean;
@@ -75,7 +75,7 @@ function callersIn(
   return { servers: [...new Set(names)].sort(byName), clients: callers.includes("clients") };
 }
 
-/** A role of another network dials a port only if its host entries contain the name that it dials there. */
+/** Checks whether a caller connects to a port. A role of another network does so only if it has the host entry. */
 function mayDial(caller: PlannedService, role: string, port: string): boolean {
   const as = rolesThatDial(role, port).find((one) => one.role === caller.role);
   return as === undefined || Object.hasOwn(caller.hosts, as.host);

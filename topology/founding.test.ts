@@ -30,16 +30,16 @@ const toBft: Transition<Values> = {
   to: { ordering: "bft" },
 };
 
-describe("the founding values that hold now", () => {
+describe("the current genesis settings", () => {
   test.each<{ after: string; transitions: Transition<Values>[]; hold: Values }>([
-    { after: "the first day", transitions: [], hold: firstDay },
+    { after: "bootstrap", transitions: [], hold: firstDay },
     {
       after: "one transition",
       transitions: [toRaft],
       hold: { ordering: "raft", brokers: {}, consenters: { orderer0: "on o1" } },
     },
     {
-      after: "two, which follow each other",
+      after: "two consecutive transitions",
       transitions: [toRaft, toBft],
       hold: { ordering: "bft", brokers: {}, consenters: { orderer0: "on o1" } },
     },
@@ -48,41 +48,41 @@ describe("the founding values that hold now", () => {
   });
 
   test.each<{ what: string; transitions: Transition<Values>[] }>([
-    { what: "a transition without the one before it", transitions: [toBft] },
+    { what: "a transition without its predecessor", transitions: [toBft] },
     { what: "the same transition twice", transitions: [toRaft, toRaft] },
   ])("$what is an error", ({ transitions }) => {
     expect(() => valuesNow({ firstDay, transitions })).toThrow(
-      /^transition \S+ of \S+ does not follow what the state holds before it: it began from another ordering$/,
+      /^transition \S+ of \S+ does not match the preceding state: it starts from a different ordering$/,
     );
   });
 });
 
-describe("a transition as its step printed it", () => {
-  test("is read", () => {
+describe("a transition record", () => {
+  test("is parsed", () => {
     expect(readTransition(JSON.stringify(toRaft))).toEqual(toRaft);
   });
 
-  test("is refused in a form of a later release", () => {
+  test("is rejected if its format is from a later release", () => {
     expect(() => readTransition(JSON.stringify({ ...toRaft, version: 2 }))).toThrow(
-      "the state holds transition kafka-to-raft in form 2, and this release reads form 1: use the release that made it, or a later one",
+      "the state holds transition kafka-to-raft in format version 2, but this release reads only version 1: use the release that wrote it, or a later one",
     );
   });
 });
 
-describe("the founding values of every kind that has some", () => {
+describe("genesis settings", () => {
   const servers = { ...thirteenServers(), ...serversLike("u1", "u2", "b1", "b2") };
   const both = planNetwork(settingsOf({ ...manualStack(), servers, fisco: fourNodes }), { stack: "prod" });
   const founded = kinds.flatMap(({ key, founding }) => (founding ? [{ key, founding }] : []));
 
-  test("are Fabric's and FISCO BCOS's", () => {
+  test("exist for Fabric and FISCO BCOS", () => {
     expect(founded.map(({ key }) => key)).toEqual(["fabric", "fisco"]);
   });
 
-  test.each(founded)("$key: none without such a network", ({ founding }) => {
+  test.each(founded)("$key: are undefined without such a network", ({ founding }) => {
     expect(founding.of(planWithoutFabric())).toBeUndefined();
   });
 
-  test.each(founded)("$key: what a state gives back is what was recorded", ({ founding }) => {
+  test.each(founded)("$key: survive a round trip through the state", ({ founding }) => {
     const values = founding.of(both);
     expect(values).toBeDefined();
     expect(JSON.parse(JSON.stringify(values))).toEqual(values);
@@ -91,6 +91,6 @@ describe("the founding values of every kind that has some", () => {
 
 function serversLike(...names: readonly string[]) {
   const { zk1 } = thirteenServers();
-  if (!zk1) throw new Error("the manual has a server zk1");
+  if (!zk1) throw new Error("the reference stack has no server zk1");
   return Object.fromEntries(names.map((name, index) => [name, { ...zk1, address: `10.0.1.${index + 1}` }]));
 }

@@ -2,38 +2,38 @@ import { isDeepStrictEqual } from "node:util";
 import type { Finding } from "../config/findings.js";
 import type { Plan } from "./model/plan.js";
 
-/** A change of founding values after the first day, as the step that made the change printed it. */
+/** A change to the genesis settings after bootstrap, as printed by the step that applied it. */
 export interface Transition<Values> {
   /** Version of this record's format. */
   readonly version: 1;
-  /** What was done, e.g. `kafka-to-raft`. */
+  /** The type of change, e.g. `kafka-to-raft`. */
   readonly kind: string;
-  /** When it was done, ISO 8601. */
+  /** Time of the change, ISO 8601. */
   readonly at: string;
-  /** The founding values that it changed, as they were before. A value that was not recorded before is left out. */
+  /** The previous values of the changed settings. Settings that were not recorded before are omitted. */
   readonly from: Partial<Values>;
-  /** The same values as they are since then. */
+  /** The new values. */
   readonly to: Partial<Values>;
 }
 
-/** The values that a network was founded with, and the changes since then. */
+/** The genesis settings of a network, and later changes to them. */
 export interface Founding<Values> {
   readonly firstDay: Values;
-  /** In the order in which they were made. */
+  /** In chronological order. */
   readonly transitions: readonly Transition<Values>[];
 }
 
-/** How a kind of network reads and compares founding values. */
+/** Reads and compares the genesis settings of a network type. */
 export interface KindFounding<Values extends Wanted, Wanted = Values> {
-  /** The founding values of a plan, as far as they are known before any key is generated. */
+  /** Returns the genesis settings of a plan that are known before any key is generated. */
   of(plan: Plan): Wanted | undefined;
-  /** Findings for every difference between the wanted network and the recorded one that cannot be applied. */
+  /** Returns a finding for each difference between the desired and recorded settings that cannot be applied. */
   compare(recorded: Founding<Values>, wanted: Wanted): Finding[];
 }
 
 /**
- * The founding values that hold now: those of the first day with every transition applied.
- * @throws Error when a transition starts from a value other than the one that held
+ * Returns the current genesis settings: the initial values with all transitions applied.
+ * @throws Error if a transition does not start from the preceding value
  */
 export function valuesNow<Values>({ firstDay, transitions }: Founding<Values>): Values {
   let values = firstDay;
@@ -41,20 +41,20 @@ export function valuesNow<Values>({ firstDay, transitions }: Founding<Values>): 
     for (const field of Object.keys(from) as (keyof Values)[])
       if (!isDeepStrictEqual(values[field], from[field]))
         throw new Error(
-          `transition ${kind} of ${at} does not follow what the state holds before it: it began from another ${String(field)}`,
+          `transition ${kind} of ${at} does not match the preceding state: it starts from a different ${String(field)}`,
         );
     values = { ...values, ...to };
   }
   return values;
 }
 
-/** A transition, read from what its step printed. @throws Error for a version that this release does not know */
+/** Parses a transition from its step's output. @throws Error for an unknown format version */
 export function readTransition<Values>(printed: string): Transition<Values> {
   const record = JSON.parse(printed) as Omit<Transition<Values>, "version"> & { readonly version: number };
   const { version, kind } = record;
   if (version !== 1)
     throw new Error(
-      `the state holds transition ${kind} in form ${version}, and this release reads form 1: use the release that made it, or a later one`,
+      `the state holds transition ${kind} in format version ${version}, but this release reads only version 1: use the release that wrote it, or a later one`,
     );
   return { ...record, version };
 }

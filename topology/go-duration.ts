@@ -1,4 +1,4 @@
-/** A duration as Go, Fabric and Docker write it: `0s`, `500ms`, `10s`, `1m30s`, `1h0m0s`. Whole milliseconds. */
+/** Formats whole milliseconds as a Go duration: `0s`, `500ms`, `10s`, `1m30s`, `1h0m0s`. */
 export function goDuration(milliseconds: number): string {
   if (milliseconds > 0 && milliseconds < 1000) return `${milliseconds}ms`;
   const seconds = milliseconds / 1000;

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { heightsKept, higherOf } from "./heights.js";
 
-test("the higher of two records counts, and nothing of either is lost", () => {
+test("merging two records keeps all ledgers, each at the greater height", () => {
   expect(higherOf({ p1: { ch: 5, sys: 2 }, p2: { ch: 7 } }, { p1: { ch: 6 }, p3: { ch: 1 } })).toEqual({
     p1: { ch: 6, sys: 2 },
     p2: { ch: 7 },
@@ -9,7 +9,7 @@ test("the higher of two records counts, and nothing of either is lost", () => {
   });
 });
 
-test("a height is kept when the ledger has it or more; one that cannot be read is not", () => {
+test("a height is retained if the ledger has reached it, and not if it is unreadable", () => {
   const before = { p10: { ch: 5 }, p2: { ch: 5, sys: 3 }, p3: { ch: 9 } };
   expect(heightsKept(before, { p2: { ch: 4, sys: 3 }, p10: { ch: 8 } })).toEqual([
     { service: "p2", channel: "ch", before: 5, now: 4, kept: false },

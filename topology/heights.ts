@@ -5,13 +5,13 @@ import type { Heights } from "./quorum/rules.js";
 /** Block heights by service and channel. */
 export type HeightsByService = Readonly<Record<string, Heights>>;
 
-/** For every service and channel the higher of both heights. */
+/** Merges two records, keeping the greater height for each service and channel. */
 export function higherOf(one: HeightsByService, other: HeightsByService): HeightsByService {
   const services = [...new Set([...Object.keys(one), ...Object.keys(other)])];
   return Object.fromEntries(services.map((name) => [name, highest(one[name] ?? {}, other[name] ?? {})]));
 }
 
-/** The height of one ledger before and now. */
+/** The recorded and current height of one ledger. */
 export interface HeightKept {
   readonly service: string;
   readonly channel: string;
@@ -21,7 +21,7 @@ export interface HeightKept {
   readonly kept: boolean;
 }
 
-/** Every recorded height with the height now, in order of service and channel. */
+/** Compares each recorded height with the current one, ordered by service and channel. */
 export function heightsKept(before: HeightsByService, now: HeightsByService): HeightKept[] {
   return Object.entries(before)
     .sort(([a], [b]) => byName(a, b))

@@ -2,26 +2,26 @@ import type { Finding, RuleDescription } from "../config/findings.js";
 import type { Plan } from "./model/plan.js";
 import { groundOf } from "./placement/addresses.js";
 
-/** Something deployed whose keys, data or channel entries are bound to its name. Stored in the state. */
+/** A deployed entity whose keys, data or channel entries are bound to its name. Stored in the state. */
 export interface Identity {
   /** Type and name, e.g. `node peer0.org1.example.com`. */
   readonly id: string;
-  /** Values that cannot change while it exists, by setting. */
+  /** Immutable values, by setting. */
   readonly fixed: Readonly<Record<string, string>>;
-  /** What a rename leaves as it is. A removed and an added identity that share one of these are a rename. */
+  /** Properties that survive a rename. A removed and an added identity that share one are treated as a rename. */
   readonly traits: readonly string[];
 }
 
 /** An identity in the stack file. */
 export interface PlannedIdentity extends Identity {
   readonly path: string;
-  /** IDs of the identities that it is part of. Their errors hide its own. */
+  /** IDs of its parent identities. Their errors suppress its own. */
   readonly within: readonly string[];
-  /** Why it cannot change. */
+  /** The reason it is immutable. */
   readonly reason: string;
-  /** The supported way to the same goal. */
+  /** The supported alternative. */
   readonly instead: string;
-  /** If it is the only such identity that an update adds, it may take a removed one's place at another endpoint. */
+  /** If it is the only swappable identity that an update adds, it may replace a removed one at another endpoint. */
   readonly swappable?: true;
 }
 
@@ -30,12 +30,12 @@ export const identityRule = {
   severity: "error",
   holds:
     "deployed organisations, nodes, servers, channels and chaincodes keep their names, and nodes keep their addresses",
-  source: "own: keys and volumes are stored by name, and the other members dial the old address",
+  source: "own: keys and volumes are stored by name, and other members keep connecting to the old address",
 } as const satisfies RuleDescription;
 
 const target = "deployment target";
 
-/** The deployment target and the servers. */
+/** Returns the identities of the deployment target and the servers. */
 export function targetIdentities(plan: Plan): PlannedIdentity[] {
   return [
     {
@@ -44,8 +44,8 @@ export function targetIdentities(plan: Plan): PlannedIdentity[] {
       fixed: { namespace: groundOf(plan) ?? "servers" },
       traits: [],
       within: [],
-      reason: "a running network cannot move",
-      instead: "deploy the other network in a stack of its own",
+      reason: "a running network cannot be moved",
+      instead: "deploy the new network in a separate stack",
     },
     ...plan.servers.map(({ name, address }) => ({
       id: `server ${name}`,
@@ -53,13 +53,13 @@ export function targetIdentities(plan: Plan): PlannedIdentity[] {
       fixed: {},
       traits: [`address ${address}`],
       within: [],
-      reason: "the state holds its containers and volumes under its name",
+      reason: "its containers and volumes are stored in the state under its name",
       instead: "the name need not match the machine's host name",
     })),
   ];
 }
 
-/** The trait of a quorum member. @param server undefined on a cluster */
+/** Returns the trait of a quorum member. @param server undefined on a cluster */
 export function memberTrait(
   quorum: { readonly name: string; readonly kind: string },
   server: string | undefined,
@@ -68,8 +68,8 @@ export function memberTrait(
 }
 
 /**
- * The identity of a quorum member.
- * @param ports the ports that cannot change, as setting → planned port name
+ * Returns the identity of a quorum member.
+ * @param ports the immutable ports, as setting → planned port name
  */
 export function memberIdentity(
   plan: Plan,

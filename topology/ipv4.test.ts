@@ -2,17 +2,17 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { addressText, type Network, overlaps, parseNetwork } from "./ipv4.js";
 
-test.each(["", "10.0.0", "10.0.0.256", "10.0.0.0/33", "fd00::/8"])("%j is no IPv4 network", (text) => {
+test.each(["", "10.0.0", "10.0.0.256", "10.0.0.0/33", "fd00::/8"])("%j is not an IPv4 network", (text) => {
   expect(parseNetwork(text)).toBeUndefined();
 });
 
-test("neighbours do not overlap, a part and its whole do", () => {
+test("adjacent networks do not overlap, but a subnet overlaps its parent", () => {
   const network = (text: string) => parseNetwork(text) ?? { first: 0, bits: 0 };
   expect(overlaps(network("10.231.0.0/24"), network("10.231.1.0/24"))).toBe(false);
   expect(overlaps(network("10.231.0.0/24"), network("10.231.0.128/25"))).toBe(true);
 });
 
-test("a bare address is a network of one", () => {
+test("a bare address is a /32 network", () => {
   expect(parseNetwork("10.0.0.7")).toEqual({ first: 10 * 2 ** 24 + 7, bits: 32 });
 });
 
@@ -23,7 +23,7 @@ const networks = fc
     return { first: Math.floor(address / size) * size, bits };
   });
 
-test("what is written is read back", () => {
+test("a formatted network round-trips", () => {
   fc.assert(
     fc.property(networks, (network) => {
       expect(parseNetwork(`${addressText(network.first)}/${network.bits}`)).toEqual(network);
@@ -31,7 +31,7 @@ test("what is written is read back", () => {
   );
 });
 
-test("networks overlap exactly when the longer prefix lies in the shorter", () => {
+test("networks overlap exactly when one contains the other", () => {
   fc.assert(
     fc.property(networks, networks, (one, other) => {
       const [wide, narrow] = one.bits <= other.bits ? [one, other] : [other, one];

@@ -16,18 +16,18 @@ export function parseNetwork(text: string): Network | undefined {
   return { first: Math.floor(address / size) * size, bits };
 }
 
-/** Whether two networks share an address. */
+/** Checks whether two networks share an address. */
 export function overlaps(one: Network, other: Network): boolean {
   const end = ({ first, bits }: Network) => first + 2 ** (32 - bits);
   return one.first < end(other) && other.first < end(one);
 }
 
-/** An address in dotted notation. */
+/** Formats an address in dotted notation. */
 export function addressText(address: number): string {
   return [24, 16, 8, 0].map((shift) => Math.floor(address / 2 ** shift) % 256).join(".");
 }
 
-/** The first address of a network, which Docker gives to the bridge. @throws Error for anything that is not IPv4 */
+/** Returns the first host address of a network, which Docker assigns to the bridge. @throws Error if not IPv4 */
 export function gatewayOf(subnet: string): string {
   const network = parseNetwork(subnet);
   if (!network) throw new Error(`${subnet}: not an IPv4 network`);

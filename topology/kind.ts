@@ -22,104 +22,104 @@ import type { QuorumRules } from "./quorum/rules.js";
 import type { Named, Needed, RuleGroup } from "./rules/rule.js";
 import type { KindStatus } from "./status/kind.js";
 
-/** What a network adds to the plan of its stack: services, quorums, bridge networks, and a part of its own. */
+/** A network's contribution to the plan: services, quorums, bridge networks and its type-specific part. */
 export interface NetworkPart {
   readonly services: readonly PlannedService[];
   readonly quorums: readonly PlannedQuorum[];
   readonly bridges: readonly PlannedBridge[];
   readonly own: Networks;
-  /** Servers that dial each other although no host entry shows it. Each pair: who dials, who is dialled. */
+  /** Connections between servers that no host entry implies. */
   readonly dials?: readonly (readonly [from: string, to: string])[];
-  /** Passwords in the files that were read from this machine, by their names in the plan. */
+  /** Passwords from locally read files, by their names in the plan. */
   readonly secrets?: PackageSecrets;
-  /** What is wrong with the files that were read besides the settings, such as a vendor's package. */
+  /** Findings for files other than the stack file, such as a vendor package. */
   readonly findings?: readonly Finding[];
 }
 
-/** A network of a stack before it is planned. */
+/** The planner of one network. */
 export interface NetworkPlanner {
-  /** Claims the ports that the user wrote. */
+  /** Claims the explicitly configured ports. */
   readonly claimPorts: () => void;
-  /** @param before the own parts of the networks that were planned earlier; the registry gives the order */
+  /** @param before the type-specific parts of the networks planned earlier, in registry order */
   readonly plan: (before: Networks) => NetworkPart;
 }
 
-/** A place where the settings put one service on a server, with the server's name. */
+/** A server reference in the settings, with its path. */
 export interface ServerNamed {
   readonly server: string;
   readonly path: Path;
 }
 
-/** Rules of one kind of network. */
+/** The validation rules of one network type. */
 export interface KindRules {
-  /** By title, for the reference page. Includes the rules that run elsewhere, e.g. while a package is read. */
+  /** Rule groups for the reference page, including rules that run elsewhere, e.g. while a package is read. */
   readonly groups: readonly RuleGroup[];
-  /** Runs the rules about the settings. */
+  /** Validates the settings. */
   settings(settings: LoadedSettings): Finding[];
-  /** Runs the rules about the plan. */
+  /** Validates the plan. */
   plan?(plan: Plan): Finding[];
 }
 
 /**
- * A kind of network, as the plan needs to know it. Everything else about the kind is in its own folder. Hooks that take
- * settings or a plan return undefined or an empty list when the stack has no such network.
+ * The planning interface of a network type. Hooks that take settings or a plan return undefined or an empty list if the
+ * stack has no such network.
  */
 export interface NetworkKind {
   /** Key of its settings, and of its part of the plan. */
   readonly key: NetworkKey;
   readonly rules: KindRules;
-  /** Every place where the settings name a server for one service. */
+  /** Returns all server references in the settings. */
   servers(settings: LoadedSettings): readonly ServerNamed[];
-  /** Groups of names. The names of one group must differ in more than upper and lower case. */
+  /** Returns groups of names that must be unique, ignoring case. */
   names?(settings: LoadedSettings): readonly (readonly Named[])[];
-  /** The images it needs, by name in the catalogue, without those that come with a vendor's package. */
+  /** Returns the required images by catalogue name, excluding those from a vendor package. */
   images(settings: LoadedSettings): readonly Needed[];
-  /** Whether a vendor's package brings image archives for its own services. */
+  /** Checks whether a vendor package includes image archives for its services. */
   hasOwnArchives?(settings: LoadedSettings): boolean;
-  /** Those archives, as they were read. */
+  /** Returns the vendor archives that were read. */
   archives?(packages: Packages): readonly VendorArchive[];
-  /** Its settings without the services on unknown servers. Empty when too little is left to be planned. */
+  /** Returns its settings without the services on unknown servers. Empty if the rest cannot be planned. */
   placed(settings: LoadedSettings): Partial<LoadedSettings>;
   /**
-   * Its settings with each service on another server. Absent: it runs only where the user has put it, so on no cluster.
-   * @param serverOf gives the server by the service's name
+   * Returns its settings with each service reassigned to another server. Absent if it cannot run on a cluster.
+   * @param serverOf maps a service name to its server
    */
   moved?(settings: StackSettings, serverOf: (service: string) => string): Partial<StackSettings>;
-  /** Its planner. Undefined also when a package that it needs was not read. */
+  /** Returns its planner. Also undefined if a required package was not read. */
   planner(context: StackContext): NetworkPlanner | undefined;
-  /** Sources of the contracts that it deploys on another network of the stack. */
+  /** Returns the sources of the contracts that it deploys on another network of the stack. */
   contracts?(context: Pick<StackContext, "settings" | "packages">): readonly SourceText[];
-  /** The limits that remain for another network's service on a server that this kind divides as a whole. */
+  /** Returns the limits left for another network's service on a server that this type allocates entirely. */
   share?(limits: Limits, settings: StackSettings, place: Shared): Limits;
   readonly roles: Readonly<Record<string, RoleTraits>>;
   /** Its phases, in order. Services of one phase may start together. */
   readonly phases: readonly string[];
   readonly quorums: readonly QuorumRules[];
-  /** For a kind whose data depends on the values that the network was founded with. */
+  /** Set if the network's data depends on its genesis settings. */
   readonly founding?: KindFounding<unknown>;
-  /** What cannot be renamed or moved once it is deployed. */
+  /** Returns the identities that cannot be renamed or moved after deployment. */
   identities?(settings: LoadedSettings, plan: Plan): readonly PlannedIdentity[];
-  /** The identities whose keys a state holds. */
+  /** Returns the identities whose keys are stored in a state. */
   storedIdentities?(state: readonly StoredResource[]): readonly Identity[];
-  /** Short image IDs of the builds that were put into service, by image name. */
+  /** Returns the short image IDs of the active builds, by image name. */
   servingBuilds?(state: readonly Partial<StoredResource>[]): Readonly<Record<string, string>>;
-  /** Errors and warnings for other changes that the deployed network cannot follow safely. */
+  /** Returns findings for other changes that cannot be applied safely to the deployed network. */
   unsafeChanges?(plan: Plan, state: readonly StoredResource[]): readonly Finding[];
-  /** The needs that it states for one server as a whole, when its services have no rows of their own. */
+  /** Returns its total requirements for a server, if its services have no tier rows. */
   needs?(plan: Pick<Plan, "networks" | "services">, server: string): OwnNeeds | undefined;
-  /** What preflight gets to know about a server, besides what is the same for all networks. */
+  /** Returns type-specific preflight input for a server. */
   preflight?(plan: Plan, server: string): Readonly<Record<string, unknown>>;
-  /** Docker engines that it runs on. Default: every engine that our networks were run on. */
+  /** Returns the supported Docker Engine versions. Default: all tested versions. */
   engines?(plan: Plan): EngineRange | undefined;
   readonly status?: KindStatus;
-  /** Why its programs end, where their own words mislead. */
+  /** Known exit causes whose log messages are misleading. */
   readonly reasons?: readonly KnownReason[];
-  /** Name, in the stack's outputs, of the certificate in this material. Undefined for other networks' material. */
+  /** Returns the stack output name of the certificate in this material. Undefined for other networks. */
   certificate?(material: string): string | undefined;
-  /** Validity of the leaf certificates that `pulumi up` renews, if its settings choose one. */
+  /** Returns the configured validity of the leaf certificates that `pulumi up` renews. */
   lifetime?(plan: Plan): Lifetime | undefined;
-  /** How a new end date is given to one of its certificates. Undefined for other networks' certificates. */
+  /** Returns the instructions for renewing a certificate. Undefined for other networks. */
   renewal?(certificate: string): string | undefined;
-  /** What the page about the stack says about this network. */
+  /** Returns this network's sections of the plan overview page. */
   text(plan: Plan): NetworkText | undefined;
 }

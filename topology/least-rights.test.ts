@@ -4,7 +4,7 @@ import { manualStack, settingsOf } from "./testing/stack.js";
 
 const plan = planNetwork(settingsOf(manualStack()), { stack: "prod" });
 
-test("no container of ours has a capability that its role does not need, or can gain one", () => {
+test("no managed container has or can gain a capability that its role does not need", () => {
   const entrypointSwitchesUser = ["CHOWN", "DAC_OVERRIDE", "FOWNER", "SETGID", "SETUID"];
   for (const { name, role, options } of plan.services)
     expect(options, name).toMatchObject({
@@ -16,7 +16,7 @@ test("no container of ours has a capability that its role does not need, or can 
     });
 });
 
-test("the members of quorums are the services that are started", () => {
+test("quorum members are identical to the planned services", () => {
   for (const { members } of plan.quorums)
     for (const member of members)
       expect(plan.services.find(({ name }) => name === member.name)).toEqual(member);

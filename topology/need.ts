@@ -1,19 +1,19 @@
-/** Something that a server must have room for. */
+/** A resource requirement on a server. */
 export interface NeedRow {
-  /** How messages call it, e.g. `production/kafka`. */
+  /** Display name, e.g. `production/kafka`. */
   readonly name: string;
-  /** How many of it there are. The figures below are for one. */
+  /** Number of instances. The values below are per instance. */
   readonly count: number;
   readonly cpus: number;
   readonly memoryMiB: number;
   readonly diskMiB: number;
 }
 
-/** The needs that a network states for one server as a whole, when its services have no rows of their own. */
+/** A network's total requirements for one server, used if its services have no tier rows. */
 export interface OwnNeeds {
   readonly rows: readonly NeedRow[];
-  /** Roles of other networks whose needs the rows already include. */
+  /** Roles of other networks whose requirements the rows already include. */
   readonly covers: readonly string[];
-  /** Docker's data-root when the settings name none. */
+  /** Default Docker data-root. */
   readonly dataRoot: string;
 }

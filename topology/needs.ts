@@ -4,19 +4,17 @@ import type { NeedRow } from "./need.js";
 import { kinds } from "./networks.js";
 import { groupedBy, servicesOn } from "./services-on.js";
 
-/** What a server needs, row by row. */
+/** The itemised requirements of a server. */
 export interface ServerNeeds {
   readonly rows: readonly NeedRow[];
-  /** `included`: a row already has room for the system and Docker. */
+  /** `included` if a row already covers the system and Docker. */
   readonly system: "included" | "besides";
   readonly dataRoot?: string;
 }
 
 type Planned = Pick<Plan, "tier" | "services" | "networks">;
 
-/**
- * The rows that a server must have room for: those of its services' roles, and those that a network states as a whole.
- */
+/** Returns a server's requirements: the tier rows of its services, plus any totals that a network declares. */
 export function needsOf(plan: Planned, server: string): ServerNeeds {
   const own = kinds.map((kind) => kind.needs?.(plan, server)).find((needs) => needs !== undefined);
   const covered = new Set(own?.covers ?? []);
@@ -31,7 +29,7 @@ export function needsOf(plan: Planned, server: string): ServerNeeds {
     return [
       {
         ...{ name: rowName(plan.tier, role), count: 1 + more.length, cpus, diskMiB },
-        // A chaincode may be given more than its row.
+        // A chaincode's memory limit may exceed its tier row.
         memoryMiB: Math.max(memoryMiB, limits.memoryMiB),
       },
     ];
@@ -41,7 +39,7 @@ export function needsOf(plan: Planned, server: string): ServerNeeds {
     : { rows, system: "besides" };
 }
 
-/** The figures of all rows together. */
+/** Returns the sum of all rows. */
 export function sumOfRows(rows: readonly NeedRow[]): Pick<NeedRow, "cpus" | "memoryMiB" | "diskMiB"> {
   return rows.reduce(
     (sum, row) => ({

@@ -9,7 +9,7 @@ import type { RoleTraits } from "./model/role-traits.js";
 import type { QuorumRules } from "./quorum/rules.js";
 import { wefeKind } from "./wefe/kind.js";
 
-/** The registry of this folder: the kinds of networks, in the order in which they are planned. */
+/** The registry of network types, in planning order. */
 export const kinds: readonly NetworkKind[] = [fabricKind, fiscoKind, wefeKind];
 
 /** The phases of a first `up`. Services of one phase may start together; the next starts when all of them are ready. */
@@ -23,14 +23,14 @@ const traits = new Map<string, RoleTraits>([
 /** Every role that a service of a plan may have. */
 export const knownRoles: ReadonlySet<string> = new Set(traits.keys());
 
-/** What is the same for every service of a role. @throws Error for a role that no kind of network defines */
+/** Returns the traits of a role. @throws Error for an unknown role */
 export function traitsOf(role: string): RoleTraits {
   const found = traits.get(role);
-  if (!found) throw new Error(`no kind of network has the role ${role}`);
+  if (!found) throw new Error(`no network type defines the role ${role}`);
   return found;
 }
 
-/** Roles of other networks that dial a role's port, each with the host entry that it dials. */
+/** Returns the roles of other networks that connect to a role's port, each with the host entry it uses. */
 export function rolesThatDial(
   role: string,
   port: string,
@@ -42,25 +42,26 @@ export function rolesThatDial(
   );
 }
 
-/** The rules by which a kind of quorum is judged. @throws Error for a kind that no network defines */
+/** Returns the rules of a quorum type. @throws Error for an unknown type */
 export function quorumRulesOf(kind: string): QuorumRules {
   const found = kinds.flatMap(({ quorums }) => quorums).find((rules) => rules.kind === kind);
-  if (!found) throw new Error(`no kind of network has quorums of ${kind}`);
+  if (!found) throw new Error(`no network type defines the quorum type ${kind}`);
   return found;
 }
 
-/** Docker engines that a stack runs on: those of the first kind that restricts them. Today only one kind does. */
+/** Returns the supported Docker Engine versions, from the first network type that restricts them. */
 export function enginesOf(plan: Plan): EngineRange {
   const own = kinds.map((kind) => kind.engines?.(plan)).find((range) => range !== undefined);
+  // `reason` is part of the preflight step's input. Changing it reruns the step.
   return own ?? { minimum: oldestEngine, reason: "the oldest that networks were run on" };
 }
 
-/** What the lines of a log mean, where one of our programs has ended for a reason that we know. */
+/** Returns the explanation for a log that matches a known exit cause. */
 export function meaningOf(log: string): string | undefined {
   return kinds.flatMap(({ reasons = [] }) => reasons).find(({ said }) => said.test(log))?.means;
 }
 
-/** Validity of the leaf certificates that `pulumi up` renews. */
+/** Returns the validity of the leaf certificates that `pulumi up` renews. */
 export function leafLifetime(plan: Plan): Lifetime {
   return kinds.flatMap((kind) => kind.lifetime?.(plan) ?? [])[0] ?? defaultLifetime;
 }

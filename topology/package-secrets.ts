@@ -1,10 +1,10 @@
 /**
- * Parts of a vendor's package that hold credentials, by the names under which the plan knows them. A map, because JSON
- * writes a map as an empty object: nothing leaks if it is serialised by mistake.
+ * The parts of a vendor package that contain credentials, by their names in the plan. A Map serialises to an empty JSON
+ * object, so accidental serialisation leaks nothing.
  */
 export type PackageSecrets = ReadonlyMap<string, string>;
 
-/** All of them under their names. */
+/** Merges the secrets of several packages. */
 export function mergedSecrets(all: readonly PackageSecrets[]): PackageSecrets {
   return new Map(all.flatMap((secrets) => [...secrets]));
 }

@@ -1,6 +1,6 @@
 import type { LoadedSettings } from "../config/load.js";
 
-/** The entries of a map that are on servers known to the settings. */
+/** Returns the entries of a map whose servers are defined in the settings. */
 export function placedOn<T extends { readonly server: string }>(
   servers: LoadedSettings["servers"],
   map: Readonly<Record<string, T>>,

@@ -6,7 +6,7 @@ import type { PlannedService } from "./model/service.js";
 import { kinds } from "./networks.js";
 import { mergedSecrets } from "./package-secrets.js";
 
-/** Plans every network of a stack. All ports that the user wrote are claimed before any other port is allocated. */
+/** Plans every network of a stack. Explicit ports are claimed before any port is allocated. */
 export function planNetworks(stack: StackBase): Required<NetworkPart> {
   const context: StackContext = {
     ...stack,

@@ -12,11 +12,11 @@ const serviceOf = (plan: Plan, name: string): PlannedService => {
   return service;
 };
 
-/** The manual's network on one server. */
+/** Returns the reference network on one server. */
 function oneServer(): StackInput {
   const input = manualStack();
   const { servers, fabric } = input;
-  if (!servers || !fabric) throw new Error("the manual's stack has servers and a network");
+  if (!servers || !fabric) throw new Error("the reference stack has no servers or no network");
   for (const member of [
     ...Object.values(fabric.ordering.zookeeper ?? {}),
     ...Object.values(fabric.ordering.kafka ?? {}),
@@ -30,10 +30,10 @@ function oneServer(): StackInput {
   return input;
 }
 
-describe("the manual's network on thirteen servers", () => {
+describe("the reference network on thirteen servers", () => {
   const plan = planOf(manualStack());
 
-  test("one role stands on each server, and a chaincode beside each peer", () => {
+  test("each server runs one role, and each peer has a chaincode next to it", () => {
     const placed = plan.services.map((s) => `${s.server} ${s.name}`);
     expect(placed).toEqual([
       "zk1 zookeeper1",
@@ -99,12 +99,12 @@ describe("the manual's network on thirteen servers", () => {
     ]);
   });
 
-  test("a peer introduces itself to its organisation's anchor by address", () => {
+  test("a peer bootstraps gossip from its organisation's anchor peer by address", () => {
     expect(serviceOf(plan, "foo27.org5.example.com").env.CORE_PEER_GOSSIP_BOOTSTRAP).toBe("10.0.0.23:7051");
     expect(serviceOf(plan, "bar.org5.example.com").env.CORE_PEER_GOSSIP_BOOTSTRAP).toBe("10.0.0.23:7051");
   });
 
-  test("the firewall of a broker's server lets in the other brokers and the orderers", () => {
+  test("a broker's firewall allows the other brokers and the orderers", () => {
     expect(plan.flows.find((flow) => flow.service === "kafka1 client")).toEqual({
       to: "k1",
       from: ["k2", "k3", "k4", "o1", "o2", "o3"],
@@ -136,7 +136,7 @@ describe("a change of the settings", () => {
       .map((s) => s.name);
   };
 
-  test("a peer's log level touches that peer only", () => {
+  test("a peer's log level affects only that peer", () => {
     expect(
       changed((input) => {
         const peers = input.fabric?.organizations.Org5?.peers;
@@ -145,7 +145,7 @@ describe("a change of the settings", () => {
     ).toEqual(["foo27.org5.example.com"]);
   });
 
-  test("a Kafka property touches the brokers only", () => {
+  test("a Kafka property affects only the brokers", () => {
     expect(
       changed((input) => {
         input.fabric.ordering.kafkaProperties = { "num.io.threads": 4 };
@@ -153,7 +153,7 @@ describe("a change of the settings", () => {
     ).toEqual(["kafka1", "kafka2", "kafka3", "kafka4"]);
   });
 
-  test("a new peer touches no service that was there", () => {
+  test("a new peer affects no existing service", () => {
     expect(
       changed((input) => {
         const peers = input.fabric?.organizations.Org1?.peers;
@@ -166,7 +166,7 @@ describe("a change of the settings", () => {
 describe("everything on one server", () => {
   const plan = planOf(oneServer());
 
-  test("brokers keep their ids and get ports of their own", () => {
+  test("brokers keep their IDs and get separate ports", () => {
     const brokers = plan.services.filter((s) => s.role === "kafka");
     expect(brokers.map((s) => [s.properties?.["broker.id"], s.properties?.listeners])).toEqual([
       ["1", "PLAINTEXT://10.0.0.11:9092"],
@@ -181,7 +181,7 @@ describe("everything on one server", () => {
     expect(bound.length).toBe(new Set(bound).size);
   });
 
-  test("chaincodes of several peers share a port on loopback addresses of their own", () => {
+  test("chaincodes of several peers share a port on separate loopback addresses", () => {
     const chaincodes = plan.services.filter((s) => s.role === "chaincode");
     expect(chaincodes.flatMap((s) => s.ports.map((p) => `${p.address}:${p.port}`)).sort()).toEqual([
       "127.0.0.1:9999",

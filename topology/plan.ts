@@ -22,7 +22,7 @@ import { servicesOn } from "./services-on.js";
 
 const mebibyte = 1024 ** 2;
 
-/** How a server of the settings is logged in to. @throws Error for a name that they do not have */
+/** Returns the SSH target of a server. @throws Error for an unknown server */
 export function sshTarget(settings: StackSettings, name: string): SshTarget {
   const server = settings.servers?.[name];
   if (!server) throw new Error(`server ${name} is not in the settings`);
@@ -41,7 +41,7 @@ type Parts = Pick<Required<NetworkPart>, "services" | "own" | "dials">;
 
 type NamedSettings = readonly [name: string, settings: ServerSettings];
 
-/** Servers that the services on server `name` dial: the owners of addresses in their host entries, and the registry. */
+/** Returns the servers that server `name` connects to: those in its services' host entries, and the registry. */
 function dialsOf(
   settings: StackSettings,
   servers: readonly NamedSettings[],
@@ -61,7 +61,7 @@ function dialsOf(
     .map(([other]) => other);
 }
 
-/** The servers that run something. Spare servers in an inventory are left out. */
+/** Plans the servers that run services. Spare servers in an inventory are omitted. */
 function planServers(settings: StackSettings, parts: Parts): PlannedServer[] {
   const { services, own } = parts;
   const used = new Set(services.map((service) => service.server));
@@ -86,22 +86,22 @@ function planServers(settings: StackSettings, parts: Parts): PlannedServer[] {
   });
 }
 
-/** What planning needs besides the settings. */
+/** Planning inputs other than the settings. */
 export interface PlanOptions {
   readonly stack: string;
-  /** What was read of vendors' packages. A network whose package is missing here is left out of the plan. */
+  /** The vendor packages that were read. A network whose package is missing is omitted from the plan. */
   readonly packages?: Packages;
 }
 
 /**
- * Plans the networks of a stack from its checked settings. Pure: the same settings give the same plan on every machine.
- * @throws Error when the settings name something that does not exist; `checkSettings` finds that first, with a path.
+ * Plans the networks of a stack from validated settings. The function is pure and deterministic.
+ * @throws Error for an unresolved reference; `checkSettings` reports those first, with a path
  */
 export function planNetwork(settings: StackSettings, options: PlanOptions): Plan {
   return planStack(settings, options).plan;
 }
 
-/** A plan, the secrets that it does not show, and what is wrong with the packages that it was made from. */
+/** A plan with its secrets and the findings for its packages. */
 export interface StackPlan {
   readonly plan: Plan;
   /** Passwords in the packages, by their names in the plan. */
@@ -109,7 +109,7 @@ export interface StackPlan {
   readonly findings: readonly Finding[];
 }
 
-/** The plan, and what is wrong with the packages that it was made from. */
+/** Returns the plan with its secrets and package findings. */
 export function planStack(settings: StackSettings, { stack, packages = {} }: PlanOptions): StackPlan {
   const { cluster } = settings;
   const context = {

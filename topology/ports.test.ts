@@ -4,7 +4,7 @@ import { besideWritten, PortPlan } from "./ports.js";
 import { manualStack, settingsOf } from "./testing/stack.js";
 
 describe("ports of a server", () => {
-  test("the first instance of a role gets the role's own port", () => {
+  test("the first instance of a role gets the role's default port", () => {
     expect(new PortPlan().allocate("s1", 9092)).toBe(9092);
   });
 
@@ -20,14 +20,14 @@ describe("ports of a server", () => {
     expect(ports.allocate("s2", 9092)).toBe(9092);
   });
 
-  test("a port the user wrote is left alone", () => {
+  test("an explicit port is not allocated again", () => {
     const ports = new PortPlan();
     ports.claim("s1", 7051);
     expect(ports.allocate("s1", 7051)).toBe(8051);
   });
 });
 
-describe("a service's further ports", () => {
+describe("a service's secondary ports", () => {
   test.each([
     { written: undefined, main: 7051, other: 9443, port: 9443 },
     { written: 7051, main: 7051, other: 9443, port: 9443 },
@@ -35,15 +35,15 @@ describe("a service's further ports", () => {
     { written: 7151, main: 7051, other: 9443, port: 9543 },
     { written: 65_000, main: 2181, other: 3888, port: 3888 },
     { written: 1100, main: 9092, other: 9000, port: 9000 },
-    // A FISCO BCOS node starts with a port above 1024 only.
+    // A FISCO BCOS node requires ports above 1024.
     { written: 22_779, main: 30_300, other: 8545, port: 8545 },
     { written: 22_780, main: 30_300, other: 8545, port: 1025 },
-  ])("keep their distance to the written one: %j", ({ written, main, other, port }) => {
+  ])("keep their offset from the explicit port: %j", ({ written, main, other, port }) => {
     expect(besideWritten(written, main, other)).toBe(port);
   });
 });
 
-test("with written ports a further peer with an earlier name moves no port of the one that is there", () => {
+test("with explicit ports, adding a peer that sorts first does not change existing ports", () => {
   const portsOfPeer1 = (peers: Record<string, { server: string; port: number }>) => {
     const stack = manualStack();
     if (stack.fabric) stack.fabric.organizations.Org1 = { domain: "org1.example.com", peers };

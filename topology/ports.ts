@@ -1,33 +1,31 @@
-/**
- * The lowest port that is allocated: one kind of node refuses 1024 (FISCO BCOS, libinitializer/Common.h: isValidPort).
- */
+/** The lowest port to allocate. FISCO BCOS rejects 1024 (libinitializer/Common.h: isValidPort). */
 const leastPort = 1025;
 
-/** The next instance of a role on a server listens this much higher, as in Fabric's own samples. */
+/** Port offset between instances of a role on one server, as in Fabric's samples. */
 const step = 1000;
 
 /**
- * Where the search for a service's further port starts: as far from the role's default as the written main port is from
- * the main default. So writing one port fixes all ports of a service.
+ * Returns the preferred secondary port: its default, shifted by the offset of the explicit main port. Setting one port
+ * therefore pins all ports of a service.
  * @param main the role's default main port
- * @param other the role's default further port
+ * @param other the role's default secondary port
  */
 export function besideWritten(written: number | undefined, main: number, other: number): number {
   const port = other + ((written ?? main) - main);
   return port >= leastPort && port <= 65_535 ? port : other;
 }
 
-/** The ports of each server, each given out once. What the user wrote is claimed before anything is allocated. */
+/** Allocates unique ports per server. Explicit ports must be claimed before any allocation. */
 export class PortPlan {
   readonly #taken = new Map<string, Set<number>>();
 
-  /** Takes a port that the user wrote. The rule `port-twice` finds two claims of one port; this method does not. */
+  /** Claims an explicit port. Duplicate claims are detected by the `port-twice` rule, not here. */
   claim(server: string, port: number): number {
     this.#of(server).add(port);
     return port;
   }
 
-  /** The preferred port, or the next free one in steps of 1000. */
+  /** Allocates the preferred port, or the next free one in steps of 1000. */
   allocate(server: string, preferred: number): number {
     const taken = this.#of(server);
     let port: number = preferred;

@@ -1,16 +1,16 @@
 import type { PlannedService } from "./model/service.js";
 
-/** Looked up once for every server: in a large network, a search through all services each time would take minutes. */
+/** Cached index by server. In a large network, scanning all services for each server would take minutes. */
 const known = new WeakMap<readonly PlannedService[], Map<string, PlannedService[]>>();
 
-/** The services of a plan that stand on a server, in the plan's order. */
+/** Returns the services on a server, in plan order. */
 export function servicesOn(services: readonly PlannedService[], server: string): readonly PlannedService[] {
   const byServer = known.get(services) ?? groupedBy(services, (service) => service.server);
   known.set(services, byServer);
   return byServer.get(server) ?? [];
 }
 
-/** Items by their key, in the order given. */
+/** Groups items by key, in input order. */
 export function groupedBy<T>(items: readonly T[], keyOf: (item: T) => string): Map<string, T[]> {
   const groups = new Map<string, T[]>();
   for (const item of items) {

@@ -2,8 +2,9 @@
 export const blockBytes = 512;
 
 /**
- * The ustar header of a regular file, without time or owner. Of a path over 100 bytes, the folder stands apart.
- * @throws Error on a name over 100 bytes, or a folder over 155
+ * Returns the ustar header of a regular file, without time or owner. For a path over 100 bytes, the directory goes in
+ * the prefix field.
+ * @throws Error for a name over 100 bytes or a directory over 155
  */
 export function fileHeader(path: string, size: number): Buffer {
   const header = Buffer.alloc(blockBytes);
@@ -11,7 +12,7 @@ export function fileHeader(path: string, size: number): Buffer {
   const name = path.slice(cut + 1);
   const folder = path.slice(0, Math.max(cut, 0));
   if (Buffer.byteLength(name) > 100 || Buffer.byteLength(folder) > 155)
-    throw new Error(`too long for an archive: ${path}`);
+    throw new Error(`path too long for a tar archive: ${path}`);
   header.write(name, 0, 100);
   header.write(folder, 345, 155);
   header.write("0000644\0", 100);

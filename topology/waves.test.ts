@@ -15,7 +15,7 @@ function waves(...names: string[]) {
   ]);
 }
 
-test("the whole network starts ZooKeeper first and chaincode last; peers roll by organisation", () => {
+test("ZooKeeper starts first and chaincodes last, and peers are grouped by organisation", () => {
   expect(waves(...plan.services.map(({ name }) => name))).toEqual([
     ["zookeeper", "zookeeper: zookeeper1 zookeeper2 zookeeper3"],
     ["kafka", "kafka: kafka1 kafka2 kafka3 kafka4"],
@@ -30,7 +30,7 @@ test("the whole network starts ZooKeeper first and chaincode last; peers roll by
   ]);
 });
 
-test("what was not chosen is left out", () => {
+test("unselected services are omitted", () => {
   expect(waves("mycc-mychannel-peer0.org1.example.com", "foo27.org5.example.com", "kafka3")).toEqual([
     ["kafka", "kafka: kafka3"],
     ["peer", "peers-Org5: foo27.org5.example.com"],
@@ -38,7 +38,7 @@ test("what was not chosen is left out", () => {
   ]);
 });
 
-test("within a phase a federation's services follow those that they ask, also by way of one not chosen", async () => {
+test("within a phase, services follow their dependencies, including those through unselected services", async () => {
   const { plan: federation } = await planOf(wefeStack());
   const wavesWith = (after: Readonly<Record<string, readonly string[]>>, ...names: string[]) =>
     wavesOf(

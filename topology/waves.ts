@@ -3,29 +3,23 @@ import type { PlannedQuorum } from "./model/quorum.js";
 import type { PlannedService } from "./model/service.js";
 import { phases } from "./networks.js";
 
-/**
- * Services of one phase that may be started or stopped together: the whole phase, or those that wait for the same
- * services.
- */
+/** Services of one phase that may start or stop together: the whole phase, or those with the same dependencies. */
 export interface Wave {
   readonly phase: PlannedService["phase"];
   readonly services: readonly PlannedService[];
-  /** Quorums that some of these services are members of, each with its chosen members. */
+  /** The quorums of these services, each with its selected members. */
   readonly quorums: readonly ChosenMembers[];
   /** Services that belong to no quorum, such as chaincode. */
   readonly singles: readonly PlannedService[];
 }
 
-/** Members of a quorum that were chosen, in the planned order. */
+/** The selected members of a quorum, in planned order. */
 export interface ChosenMembers {
   readonly quorum: PlannedQuorum;
   readonly members: readonly string[];
 }
 
-/**
- * The chosen services in the order in which they start: by phase, and within a phase by `after`. A stop goes through
- * the waves in reverse.
- */
+/** Groups the selected services in start order: by phase, then by `after`. Stopping uses the reverse order. */
 export function wavesOf(
   { quorums: all, services: planned }: Pick<Plan, "quorums" | "services">,
   chosen: readonly PlannedService[],
@@ -53,9 +47,7 @@ function waveOf(
 
 type After = Readonly<Record<string, readonly string[]>>;
 
-/**
- * Services in layers. Each comes after all services that it waits for, even if only through one that was not chosen.
- */
+/** Sorts services into layers, each after its dependencies, including those through unselected services. */
 function layersOf(services: readonly PlannedService[], after: After): PlannedService[][] {
   const layers: PlannedService[][] = [];
   for (let left = [...services]; left.length > 0; ) {
@@ -64,7 +56,7 @@ function layersOf(services: readonly PlannedService[], after: After): PlannedSer
       const before = allBefore(name, after);
       return !names.some((other) => other !== name && before.has(other));
     });
-    // Services that wait for each other are left in one layer.
+    // Services with circular dependencies share one layer.
     const layer = free.length > 0 ? free : left;
     layers.push(layer);
     left = left.filter((service) => !layer.includes(service));

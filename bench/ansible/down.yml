@@ -1,9 +1,9 @@
-# Removes what up.yml made. Wants the variable `stack`.
-- name: Everything of the benchmark
+# Removes everything that up.yml created. Requires the variable `stack`.
+- name: Clean up
   hosts: all
   strategy: free
   tasks:
-    - name: Removed
+    - name: Remove containers, volumes and networks
       ansible.builtin.shell:
         cmd: bash -s remove {{ stack | quote }}
         stdin: "{{ lookup('ansible.builtin.file', playbook_dir ~ '/../common/on-server.sh') }}"

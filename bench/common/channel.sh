@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
-# What every contender makes on the operator's side: the channel's creation and anchors, beside the admins' identities
+# Generates the channel creation and anchor peer transactions on the operator's machine, beside the admin identities
 # in RECIPE/admin. Usage: channel.sh RECIPE
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
 recipe=$1
 cp "$here/configtx.yaml" "$here/admin.sh" "$recipe/admin/"
-configtxgen() { # ARGUMENT…: speaks only when it fails
+configtxgen() { # ARGUMENT…: prints output only on failure
   local said
   said=$(FABRIC_CFG_PATH=$recipe/admin "$recipe/configtxgen" -profile Channel -channelID mychannel "$@" 2>&1) ||
     { echo "$said" >&2; return 1; }

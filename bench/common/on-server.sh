@@ -1,7 +1,7 @@
-# What every contender runs on a server: bash on-server.sh FUNCTION ARGUMENT…
+# Functions that the contenders run on a server: bash on-server.sh FUNCTION ARGUMENT…
 set -euo pipefail
 
-make() { # stdin: a folder a container: create.args (a word a line), recipe.sha256, perhaps network.args and files.tar
+make() { # stdin: a tar with one directory per container: create.args, recipe.sha256, optional network.args and files.tar
   local work container id
   work=$(mktemp -d -p /dev/shm)
   tar -x -C "$work"
@@ -18,12 +18,12 @@ make() { # stdin: a folder a container: create.args (a word a line), recipe.sha2
   rm -rf "$work"
 }
 
-replace() { # CONTAINER…, stdin as make: for those who run it again; containers of these names go first, volumes stay
+replace() { # CONTAINER…, stdin as for make: deletes these containers first, but keeps their volumes
   docker rm -fv "$@" > /dev/null 2>&1 || true
   make
 }
 
-running() { # a line a container of a recipe that runs: its name and the recipe's checksum
+running() { # prints the name and recipe checksum of each running recipe container
   docker ps --filter label=bench.recipe --format '{{.Names}} {{.Label "bench.recipe"}}'
 }
 
@@ -44,7 +44,7 @@ wait_until() { # CONDITION ARGUMENT…: five times a second, for two minutes
   local tries=600
   until "$@"; do
     tries=$((tries - 1))
-    [ $tries -gt 0 ] || { echo "$(hostname): not so after 120 s: $*" >&2; return 1; }
+    [ $tries -gt 0 ] || { echo "$(hostname): timed out after 120 s: $*" >&2; return 1; }
     sleep 0.2
   done
 }
@@ -54,19 +54,19 @@ brokers_answer() { # ADDRESS…
   for address in "$@"; do wait_until connects "$address" 9092; done
 }
 
-receive_admin() { # stdin: the recipe's folder admin
+receive_admin() { # stdin: a tar of the recipe's admin directory
   docker exec -i "$(of_role peer)" sh -c 'mkdir -p /tmp/admin && tar -x -C /tmp/admin'
 }
 
 admin() { docker exec "$(of_role peer)" sh /tmp/admin/admin.sh "$@"; }
 
-channel_state() { # what the peer has of: joined installed approved committed initialised; nothing without a peer
+channel_state() { # prints the peer's completed stages: joined installed approved committed initialised
   local peer
   peer=$(of_role peer)
   [ -z "$peer" ] || docker exec "$peer" sh -c '[ ! -f /tmp/admin/admin.sh ] || sh /tmp/admin/admin.sh state'
 }
 
-remove() { # STACK: everything of the benchmark: containers, volumes, networks
+remove() { # STACK: deletes the benchmark's containers, volumes and networks
   local found
   found=$(docker ps -aq --filter label=consortium.stack="$1")
   [ -z "$found" ] || docker rm -fv $found > /dev/null

@@ -1,4 +1,4 @@
-"""Removes what up.py made. The environment variable BENCH_STACK names the stack."""
+"""Removes everything that up.py created. The environment variable BENCH_STACK names the stack."""
 
 import os
 import shlex
@@ -7,7 +7,7 @@ from pyinfra.operations import server
 from recipe import SCRIPT
 
 server.shell(
-    name="everything of the benchmark is removed",
+    name="remove containers, volumes and networks",
     commands=[f"bash -s remove {shlex.quote(os.environ['BENCH_STACK'])}"],
     _stdin=SCRIPT,
 )

@@ -1,4 +1,4 @@
-"""The hosts of the recipe, a group a role. pyinfra takes every public list of this file for a group."""
+"""The recipe's hosts, with one group per role. pyinfra treats every public list in this file as a group."""
 
 import recipe as _recipe
 

@@ -1,4 +1,4 @@
-"""The recipe's folder as the deploys need it. The environment variable BENCH_RECIPE names it."""
+"""Reads the recipe directory, which the environment variable BENCH_RECIPE names."""
 
 import base64
 import io
@@ -16,7 +16,7 @@ ADDRESSES = dict(line.split() for line in (RECIPE / "hosts").read_text().splitli
 
 
 def containers(host, role):
-    """Name and checksum of each container of a role on a host."""
+    """Returns the name and checksum of each container of a role on a host."""
     return {
         folder.name: (folder / "recipe.sha256").read_text().strip()
         for folder in sorted((RECIPE / host / role).glob("*"))
@@ -24,7 +24,7 @@ def containers(host, role):
 
 
 def archive(folder):
-    """A folder as a tar in base64, for standard input."""
+    """Returns a directory as a base64-encoded tar archive, for standard input."""
     buffer = io.BytesIO()
     with tarfile.open(fileobj=buffer, mode="w") as tar:
         tar.add(folder, arcname=".")
@@ -36,7 +36,7 @@ _admin = []
 
 
 def admin_archive():
-    """What the admins need, the channel's creation with it: made once, whichever host asks first."""
+    """Returns the admin files, including the channel transactions. They are generated once, on first use."""
     with _once:
         if not _admin:
             subprocess.run(["bash", COMMON / "channel.sh", RECIPE], check=True)

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Removes what up.sh made. Usage: down.sh RECIPE STACK
+# Removes everything that up.sh created. Usage: down.sh RECIPE STACK
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
 recipe=$(cd "$1" && pwd)

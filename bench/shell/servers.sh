@@ -1,4 +1,4 @@
-# How the script reaches the servers: one multiplexed connection each. Sourced; wants $recipe and $here.
+# Opens one multiplexed SSH connection per server. Source this file with $recipe and $here set.
 declare -A address
 hosts=()
 while read -r name ip; do
@@ -20,7 +20,7 @@ install_script() { ssh "${options[@]}" "${address[$1]}" 'cat > /dev/shm/bench.sh
 
 on() { ssh "${options[@]}" "${address[$1]}" bash /dev/shm/bench.sh "${@:2}"; } # HOST FUNCTION ARGUMENT…
 
-everyone() { # waits for all background jobs; one failure fails the whole
+everyone() { # waits for all background jobs, and fails if any of them failed
   local job failed=0
   for job in $(jobs -p); do wait "$job" || failed=1; done
   return $failed

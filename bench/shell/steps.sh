@@ -1,6 +1,6 @@
-# What the scripts do on servers that are reached. Sourced after servers.sh.
+# Deployment steps shared by the scripts. Source this file after servers.sh.
 
-phase() { # ROLE: makes the role's containers on all their servers at once
+phase() { # ROLE: creates the role's containers on all their servers in parallel
   local host
   for host in "${hosts[@]}"; do
     [ -d "$recipe/$host/$1" ] || continue
@@ -9,7 +9,7 @@ phase() { # ROLE: makes the role's containers on all their servers at once
   everyone
 }
 
-gate() { # CONDITION HOST…: the same condition on several servers at once
+gate() { # CONDITION HOST…: waits for a condition on several servers in parallel
   local condition=$1 host
   shift
   for host in "$@"; do on "$host" wait_until "$condition" "${address[$host]}" &
@@ -19,13 +19,13 @@ gate() { # CONDITION HOST…: the same condition on several servers at once
 
 admin() { on "$1" admin "$2" "${@:3}"; } # HOST OPERATION ARGUMENT…: as the organisation's admin, in its peer's container
 
-send_admin() { # HOST…: what the channel's operations need
+send_admin() { # HOST…: uploads the files for channel operations
   local host
   for host in "$@"; do tar -C "$recipe/admin" -cf - . | on "$host" receive_admin & done
   everyone
 }
 
-use_channel() { # HOST…: peers, Org1's first, then Org5's: they join, and the chaincode starts
+use_channel() { # HOST…: joins these peers (Org1's first, then Org5's) and deploys the chaincode
   local host
   for host in "$@"; do admin "$host" join & done
   everyone

@@ -1,13 +1,13 @@
 #!/usr/bin/env bash
-# As up.sh, the network of stack-6.yaml: orderers on Raft, which join the channel through their admin ports. It is given
-# the channel's first block and the anchors' updates, too. Usage: up-raft.sh RECIPE
+# Like up.sh, for the network of stack-6.yaml: Raft orderers, which join the channel via their admin ports. The recipe
+# also provides the channel's genesis block and the anchor peer updates. Usage: up-raft.sh RECIPE
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
 recipe=$(cd "$1" && pwd)
 . "$here/servers.sh"
 . "$here/steps.sh"
 
-join_orderer() { # HOST: its admin port is on loopback, so curl goes through the connection that is open
+join_orderer() { # HOST: its admin port is on loopback, so curl goes through the open SSH connection
   local container name
   container=$(basename "$recipe/$1"/orderer/*)
   name=${container#*-} # without the stack's name

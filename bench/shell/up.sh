@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# The same network by hand: every container of the recipe, servers side by side, each phase behind the same gate as
-# ours, then channel and chaincode. It is given keys, certificates and the genesis block, and checks no server first.
-# Usage: up.sh RECIPE   (the folder that recipe.ts writes)
+# Deploys the recipe's containers on all servers in parallel, with the same gates as consortium, then the channel and
+# chaincode. The recipe provides keys, certificates and the genesis block. The servers are not checked first.
+# Usage: up.sh RECIPE   (the directory that recipe.ts writes)
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
 recipe=$(cd "$1" && pwd)

@@ -34,7 +34,7 @@ import { containerMembers } from "./member.js";
 const plainName = "network";
 
 /**
- * Servers with Docker, reached by SSH. Not a component resource: its resources were first created under the Fabric
+ * Docker servers, accessed over SSH. Not a component resource: its resources were first created under the Fabric
  * network's component, and moving them would change their URNs.
  */
 export class DockerGround implements Ground {
@@ -198,7 +198,7 @@ export class DockerGround implements Ground {
     });
   }
 
-  /** Creates a described service that is no member of a quorum, with its data volumes. */
+  /** Creates a service that is not a quorum member, with its data volumes. */
   #create(
     service: PlannedService,
     described: DescribedContainer,
@@ -247,7 +247,7 @@ export class DockerGround implements Ground {
   }
 }
 
-/** Pulumi options of a resource that belongs to the whole stack, with an alias for its earlier parent. */
+/** Returns the options of a stack-wide resource, with an alias for its previous parent. */
 function standing({ parent, before }: StateParent, plain: string): pulumi.CustomResourceOptions {
   return {
     ...(parent ? { parent } : {}),

@@ -7,7 +7,7 @@ import type { Server } from "../server/server.js";
 import type { Material } from "../service/material.js";
 import { createContainer, dataVolume, describeContainer } from "../service/service.js";
 
-/** What members on servers are made of. */
+/** Inputs for quorum members that run as containers. */
 export interface ContainerMembersArgs {
   readonly network: NetworkIdentity;
   readonly serverOf: (service: PlannedService) => Server;
@@ -22,7 +22,7 @@ export interface ContainerMembersArgs {
   readonly companions?: readonly Companion[];
 }
 
-/** Members of a quorum as containers on servers. */
+/** Describes quorum members as containers on servers. */
 export function containerMembers(args: ContainerMembersArgs): DescribeMember {
   const { network, material, keep } = args;
   return (service, parent, hooks) => {

@@ -8,7 +8,7 @@ import type { OrganizationPki } from "./pki/organization-pki.js";
 import type { PublicBundle } from "./pki/public-bundle.js";
 import type { DescribedPlace } from "./places.js";
 
-/** The public part of a channel's organisation: what the other organisations know. */
+/** The public data of a channel's organisation. */
 export interface ChannelMember {
   readonly pki: PublicBundle;
   /** Its peers as planned. */
@@ -20,7 +20,7 @@ export interface ChannelOrganization extends ChannelMember {
   readonly organization: PlannedOrganization;
   readonly pki: OrganizationPki;
   readonly place: DescribedPlace;
-  /** What proves that its peers are up, and which of them had to begin with an empty ledger. */
+  /** The readiness gate of its peers, and the peers that restarted with an empty ledger. */
   readonly running: ReturnType<Ground["quorum"]>;
 }
 
@@ -35,8 +35,8 @@ export type Act = (
 ) => command.local.Command;
 
 /**
- * Returns a function that adds operations on a channel. Each operation checks first and does only what is missing, with
- * the keys of one organisation.
+ * Returns a function that registers channel operations. Each operation is idempotent and uses the keys of one
+ * organisation.
  */
 export function actingOn(channel: string, parent: pulumi.Resource): Act {
   return (name, kind, { pki, place }, spec, dependsOn, hooks) =>
@@ -47,9 +47,9 @@ export function actingOn(channel: string, parent: pulumi.Resource): Act {
     );
 }
 
-/** The secrets of a step that acts as an organisation's admin. */
+/** Returns the secrets for a step that runs as an organisation's admin. */
 export function adminOf(pki: OrganizationPki) {
   const admin = pki.people.get("Admin");
-  if (!admin) throw new Error("an organisation of ours has an admin");
+  if (!admin) throw new Error("a managed organisation must have an admin");
   return { adminCert: admin.certificatePem, adminKey: admin.keyPem };
 }

@@ -5,28 +5,27 @@ import type { Act, ChannelMember, ChannelOrganization } from "./act.js";
 import { definitionPreview } from "./definition-preview.js";
 import { fabricNode } from "./places.js";
 
-/** An organisation of a channel, with the resource that proves that its peers have joined. */
+/** A channel's organisation, with the step that joins its peers. */
 export interface JoinedOrganization extends ChannelOrganization {
   readonly joined: pulumi.Resource;
 }
 
 /** One of a chaincode's servers. */
 export interface ServedChaincode {
-  /** The organisation whose peer it serves. */
+  /** The organisation of the peer that it serves. */
   readonly owner: string | undefined;
-  /** The resource that proves that it listens. */
+  /** Its readiness gate. */
   readonly ready: pulumi.Resource;
 }
 
 /**
- * Deploys a chaincode on a channel: every organisation installs and approves it, then the first one commits it. If the
- * program is another one than before, the servers of both run until all of this is done; the engine deletes what is no
- * longer in the program at the end.
+ * Deploys a chaincode on a channel: every organisation installs and approves it, then the first one commits it. During
+ * an upgrade, the old and new chaincode servers both run, because Pulumi deletes the old ones at the end of the update.
  *
- * An organisation approves when its own servers listen: if the definition is committed already, its peers use the new
- * package at once.
+ * An organisation approves only after its own servers are listening: if the definition is already committed, its peers
+ * use the new package immediately.
  * @param served the chaincode's servers, one for each peer
- * @returns the resource that proves that the definition is committed
+ * @returns the step that commits the definition
  */
 export function commitChaincode(
   { channel, ...chaincode }: PlannedChaincode,
@@ -63,7 +62,7 @@ export function commitChaincode(
         port: chaincode.port,
         build: chaincode.build,
         imageIds: chaincode.imageIds,
-        // An interrupted approval may have reached the ledger but not the state. After a rollback, only this input differs.
+        // An interrupted approval may be in the ledger but not in the state. After a rollback, only this input differs.
         installedAt: installed.stdout.apply((result) => (JSON.parse(result || "{}") as { at?: string }).at),
       },
       [
@@ -83,7 +82,7 @@ export function commitChaincode(
   );
 }
 
-/** An organisation's peers, with what an operation needs to dial them. */
+/** Returns the connection details of an organisation's peers. */
 export function peersOf({ pki, peers }: ChannelMember) {
   return { mspId: pki.mspId, tlsCaCertificate: pki.tlsCaPem, peers: peers.map(fabricNode) };
 }

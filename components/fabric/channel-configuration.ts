@@ -23,15 +23,15 @@ import type { OrganizationPki } from "./pki/organization-pki.js";
 import type { PublicBundle } from "./pki/public-bundle.js";
 import { adminDeadlineSeconds } from "./places.js";
 
-/** The orderers, as a channel needs them. */
+/** The ordering service of a channel. */
 export interface OrderingService {
-  /** The organisations that run them. */
+  /** The organisations that run the orderers. */
   readonly organizations: readonly Organization[];
-  /** Proves that they are up. */
+  /** The orderers' readiness gate. */
   readonly formed: pulumi.Resource;
-  /** Whether all of them are created in this run. */
+  /** Whether all orderers are created in this run. */
   readonly isNew: Promise<boolean>;
-  /** Whether the network was founded on Kafka and has left it. */
+  /** Whether the network was migrated from Kafka. */
   readonly migrated: pulumi.Output<boolean>;
   /** The state before this run. */
   readonly previous: readonly StoredResource[];
@@ -40,7 +40,7 @@ export interface OrderingService {
 export interface ChannelConfigurationArgs {
   readonly plan: PlanWithFabric;
   readonly channel: string;
-  /** The ordering service's own channel, or one of organisations. */
+  /** The system channel or an application channel. */
   readonly kind: "system" | "application";
   /** The channel's organisations. */
   readonly members: readonly PublicBundle[];
@@ -52,15 +52,15 @@ export interface ChannelConfigurationArgs {
   readonly created?: pulumi.Output<string> | undefined;
   /** Recorded before the anchor peers change. */
   readonly anchors?: AnchorRevisions;
-  /** What must be done before. */
+  /** Resources that must complete first. */
   readonly after: Promise<readonly pulumi.Resource[]>;
 }
 
 /**
- * Keeps a channel as the stack says: its organisations, consenters, batches and policies. Without a system channel it also
- * makes the channel: its first block is made once and kept in the state, and the orderers join with it.
- * @returns the resource that proves that the orderers serve the channel and that its configuration is the stack's, and the
- * hash of the channel's block 0
+ * Reconciles a channel's organisations, consenters, batch settings and policies with the stack file. Without a system
+ * channel, also creates the channel: the genesis block that orderers join with is generated once and stored.
+ * @returns the step that verifies that the orderers serve the channel with the desired configuration, and the hash of
+ * block 0
  */
 export function channelConfiguration(
   args: ChannelConfigurationArgs,
@@ -69,7 +69,7 @@ export function channelConfiguration(
   const { plan, channel, kind, members, ordering, signers, ground, after } = args;
   const wanted = genesisOf(plan, channel, ordering.organizations, members);
   const [owner] = ordering.organizations;
-  if (!owner) throw new Error("nobody runs an orderer");
+  if (!owner) throw new Error("no organisation runs an orderer");
   const orderers = dialledOrderers(plan, ordering.organizations, ground);
   const frozen = { parent, protect: plan.data === "keep", ignoreChanges: ["create", "environment"] };
   const onKafka = plan.networks.fabric.ordering.consensus.type === "kafka";
@@ -84,7 +84,7 @@ export function channelConfiguration(
                 spec: { genesis: wanted, orderers, deadlineSeconds: adminDeadlineSeconds },
                 secrets: { sender: administrators(owner, signers).sender },
               },
-              // Not protected: `destroy --exclude-protected` would leave the orderers, which give the block again anyway.
+              // Not protected: `destroy --exclude-protected` would retain the orderers, and the block can be refetched.
               { parent, dependsOn: [ordering.formed], ignoreChanges: [...frozen.ignoreChanges, "stdin"] },
             )
           : step(
@@ -158,7 +158,7 @@ export function channelConfiguration(
   return { configured, genesisHash };
 }
 
-/** Undefined once the step `genesis-hash` exists: it then runs only with `--replace`, which accepts another block. */
+/** Returns undefined once the `genesis-hash` step exists. It then runs only with `--replace`, to accept a new block. */
 function hashToKeep({ channel, kind, ordering: { previous } }: ChannelConfigurationArgs): string | undefined {
   if (hashPrintedBy(previous, `${channel}-genesis-hash`) !== undefined) return undefined;
   return kind === "system"
@@ -177,7 +177,7 @@ function nodeIdentities({ planned, pki }: Organization) {
   }));
 }
 
-/** The spec and result of a step's last successful run. */
+/** Returns the spec and result of a step's last successful run. */
 export function lastRun<Spec, Result>(previous: readonly StoredResource[], step: string) {
   const stored = previous.find(({ type, name }) => type === "command:local:Command" && name === step);
   const { environment, stdout } = (stored?.outputs ?? {}) as {
@@ -189,11 +189,11 @@ export function lastRun<Spec, Result>(previous: readonly StoredResource[], step:
     : undefined;
 }
 
-/** What the state holds about the channel's updates. */
+/** Reads the channel's update history from the state. */
 function earlierUpdates({ channel, kind, ordering: { previous } }: ChannelConfigurationArgs) {
   const config = lastRun<ConfigureChannelSpec, Applied>(previous, `${channel}-config`);
   const managed = lastRun<ManagedSpec, Partial<Managed>>(previous, `${channel}-managed`);
-  // Kept after the upgrade, so that the next run shows no change.
+  // Retained after the upgrade, so that the next run shows no change.
   const baseline =
     config && !config.result.revisions
       ? baselineRevisions(settingsOf(channelRoot(config.spec.wanted, kind)))
@@ -202,7 +202,7 @@ function earlierUpdates({ channel, kind, ordering: { previous } }: ChannelConfig
   return { baseline, history: config && { wanted: config.spec.wanted, applied: config.result, revisions } };
 }
 
-/** The orderers, and the peers of the channel's organisations. */
+/** Returns the orderers and the peers of the channel's organisations. */
 function nodesOf({ plan, members, ordering, ground }: ChannelConfigurationArgs) {
   const names = [
     ...ordering.organizations.flatMap(({ planned }) => planned.orderers),
@@ -215,10 +215,10 @@ function nodesOf({ plan, members, ordering, ground }: ChannelConfigurationArgs) 
     .map((service) => gateMember(service, ground.server(service.server).forSteps));
 }
 
-/** A step's orderer in which the certificate is a Pulumi input. */
+/** A `ChannelOrderer` whose certificate is a Pulumi input. */
 type Dialled = Omit<ChannelOrderer, "tlsCaCertificate"> & { readonly tlsCaCertificate: pulumi.Input<string> };
 
-/** The orderers of these organisations, as steps dial them. */
+/** Returns the connection details of these organisations' orderers. */
 export function dialledOrderers(
   plan: PlanWithFabric,
   organizations: readonly Organization[],
@@ -232,7 +232,7 @@ export function dialledOrderers(
   );
 }
 
-/** The clients for the admin ports of their orderers, by organisation. */
+/** Returns the TLS clients for the orderers' admin ports, by organisation. */
 export function ordererAdmins(organizations: readonly Organization[]) {
   return Object.fromEntries(
     organizations.flatMap(({ planned, pki }) => (pki.ordererAdmin ? [[planned.name, pki.ordererAdmin]] : [])),
@@ -262,15 +262,15 @@ function dialledOrderer(
 }
 
 /**
- * Who changes channels.
- * @param owner an organisation that runs orderers: its administrator reads and sends
+ * Returns the identities that update channels.
+ * @param owner an organisation that runs orderers; its admin reads the configuration and submits updates
  * @param signers every organisation whose keys the stack holds
  */
 export function administrators(owner: Organization, signers: readonly Organization[]) {
   return { sender: adminOf(owner.pki), admins: signers.map(({ pki }) => adminOf(pki)) };
 }
 
-/** An organisation's administrator, as a step signs for it. */
+/** Returns the signing identity of an organisation's admin. */
 function adminOf({ mspId, people }: OrganizationPki) {
   const admin = people.get("Admin");
   if (!admin) throw new Error(`${mspId} has no admin`);

@@ -24,9 +24,9 @@ export interface ChannelPreviewArgs extends Pick<ConfigureChannelSpec, "channel"
 }
 
 /**
- * Hooks that list, in the preview and again in the update, the settings of a channel that will change. They refuse a change
- * that the stack could not sign, and a version of Fabric that the channel cannot have. They do not contact the orderers,
- * which may be down or have expired certificates until this very update.
+ * Returns hooks that list a channel's changed settings during preview and update. They reject changes that the stack
+ * cannot sign and Fabric versions that the channel cannot use. They do not contact the orderers, which may be down
+ * or have expired certificates until this update completes.
  */
 export function channelPreview(args: ChannelPreviewArgs): pulumi.ResourceHookBinding {
   const { channel, kind, history, signers } = args;
@@ -46,7 +46,7 @@ export function channelPreview(args: ChannelPreviewArgs): pulumi.ResourceHookBin
     await changes();
     if (!(await args.isNew))
       await say(
-        "every setting that the stack manages is set as in the stack file, also one that was changed by hand",
+        "all managed settings are reset to the values in the stack file, including any that were changed manually",
       );
   };
   return {
@@ -55,7 +55,7 @@ export function channelPreview(args: ChannelPreviewArgs): pulumi.ResourceHookBin
   };
 }
 
-/** Returns a getter for the value with placeholders where it is unknown. Pulumi would make the whole of it unknown. */
+/** Returns a getter for the value, with placeholders for unknown parts. Pulumi would mark the whole value unknown. */
 function knownPart(value: unknown, key: string): () => unknown {
   if (pulumi.Output.isInstance(value)) {
     let known: unknown = key === "crls" ? [unknownCertificate] : unknownCertificate;

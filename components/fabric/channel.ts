@@ -19,8 +19,8 @@ export interface ChannelArgs {
   readonly plan: PlanWithFabric;
   readonly channel: PlannedChannel;
   /**
-   * Its organisations in order of name, each with its peers there. The first one creates the channel and commits
-   * chaincodes.
+   * The channel's organisations, sorted by name, each with its peers in the channel. The first one creates the channel
+   * and commits chaincodes.
    */
   readonly organizations: readonly ChannelOrganization[];
   readonly ordering: OrderingService;
@@ -31,7 +31,7 @@ export interface ChannelArgs {
 
 /** A channel that is ready for use: created, joined by every peer, with anchor peers and chaincodes. */
 export class Channel extends pulumi.ComponentResource {
-  /** Proves that the peers of every organisation give the same answers. */
+  /** Verifies that the peers of all organisations return the same results. */
   readonly smoke: command.local.Command;
   /** Hash of its block 0, in hex: the trust anchor for its configuration. */
   readonly genesisHash: pulumi.Output<string>;
@@ -65,7 +65,7 @@ export class Channel extends pulumi.ComponentResource {
         anchors: revisions,
         created: created[0]?.stdout,
         members: organizations.map(({ pki }) => pki),
-        // Capabilities rise after the peers that must know them. New orderers have none to raise.
+        // Upgrade the peers before raising capabilities. With new orderers, there are no capabilities to raise.
         after: args.ordering.isNew.then((isNew) => [
           ...created,
           ...(isNew ? [] : organizations.map(({ running }) => running.formed)),
@@ -138,8 +138,8 @@ export class Channel extends pulumi.ComponentResource {
 }
 
 /**
- * A chaincode's containers with their ready gates. New ones start in parallel. One that has been ready before changes only
- * after its organisation's earlier ones are ready. The order is by server, like that of their Docker networks.
+ * Creates a chaincode's containers and readiness gates. New containers start in parallel. Existing ones are updated one
+ * at a time per organisation, ordered by server like their Docker networks.
  */
 function chaincodeContainers(
   chaincode: PlannedChaincode,
@@ -165,7 +165,7 @@ function chaincodeContainers(
     });
 }
 
-/** Those of an organisation's anchor peers that join the channel. */
+/** Returns the organisation's anchor peers that join the channel. */
 function anchorsOf({ organization, peers }: ChannelOrganization) {
   const nodes = peers.map(fabricNode);
   return organization.anchors.filter(({ host, port }) =>
@@ -180,7 +180,7 @@ function anchorRevisions(
   channel: string,
   { organizations, ordering: { previous } }: ChannelArgs,
 ): AnchorRevisions {
-  // Earlier releases have only the anchors' own steps.
+  // States from earlier releases record anchor peers only in the anchor steps.
   const applied = organizations.flatMap(({ organization: { name } }) => {
     const spec = lastRun<AnchorsSpec, unknown>(previous, `${channel}-anchors-${name}`)?.spec;
     return spec ? [[name, { peers: addressList(spec.anchors), revision: spec.revision ?? 0 }] as const] : [];

@@ -6,13 +6,13 @@ import type { PreparedServer } from "../ground.js";
 import type { Running } from "../quorum/member.js";
 import { step } from "../step.js";
 
-/** Seconds a CouchDB may take to answer. */
+/** Timeout for CouchDB to respond. */
 const deadlineSeconds = 180;
 
 /**
- * Proves that a peer's CouchDB serves, and that the peer can start on it. The gate is bound to its container, so it waits again for
- * a new container.
- * @param password with which the peer will log in. Secret
+ * Creates the gate that verifies that a peer's CouchDB is ready for the peer. It runs again when the container is
+ * replaced.
+ * @param password the peer's CouchDB password. Secret
  */
 export function couchdbReady(
   service: PlannedService,

@@ -8,8 +8,8 @@ import {
 } from "../../topology/fabric/definition.js";
 
 /**
- * Tells in the preview what a new definition changes, and refuses one that cannot follow the committed one: the state
- * holds that one since its commit. Without this, the organisations would refuse it in the middle of an update.
+ * Returns a hook that previews the changes of a chaincode definition and rejects one that cannot follow the committed
+ * definition in the state. Otherwise, the organisations would reject it in the middle of an update.
  */
 export function definitionPreview(channel: string, now: DefinedChaincode): pulumi.ResourceHook {
   return new pulumi.ResourceHook(
@@ -24,7 +24,7 @@ export function definitionPreview(channel: string, now: DefinedChaincode): pulum
       if (refused !== undefined)
         throw new Error(
           `fabric.channels.${channel}.chaincodes.${now.name}: ${refused}. ` +
-            "This is what the last complete run knows; if the channel is further, run pulumi up with its definition first",
+            "This check uses the last completed update. If the channel has a newer definition, run pulumi up with that definition first",
         );
       for (const line of definitionChanges(before, now))
         await pulumi.log.info(`channel ${channel}: chaincode ${now.name}: ${line}`);

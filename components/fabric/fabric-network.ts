@@ -31,8 +31,8 @@ import { adminPlace, peerServices } from "./places.js";
 import { publishCrls } from "./revocations.js";
 
 /**
- * A Fabric network. The constructor creates its keys and its founding record. `makeOn` creates the rest on a prepared
- * ground, up to a chaincode that answers:
+ * A Fabric network. The constructor creates its keys and genesis record. `makeOn` creates the rest on a prepared
+ * deployment target, in this order:
  *
  * (ZooKeeper → Kafka →) orderers → CouchDB → peers → channel → join → anchors → chaincode → smoke test
  */
@@ -91,15 +91,15 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
   }
 
   /**
-   * Returns the value only when the configuration agrees with the founding record. Resources that use it wait for that
-   * check.
+   * Returns the value once the configuration is validated against the genesis record. Resources that use the value wait
+   * for that check.
    */
   founded<T>(value: pulumi.Output<T>): pulumi.Output<T> {
     // No certificate or CRL reaches a server before the state has recorded it.
     return this.#founding.checked(this.#caDatabase.urn.apply(() => value));
   }
 
-  /** Creates everything that runs and returns its outputs. Call it once. */
+  /** Creates the network's services and returns its outputs. Call it once. */
   makeOn(ground: Ground): MadeNetwork {
     const plan = this.#plan;
     const messaging = this.#messaging;
@@ -239,7 +239,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
     );
   }
 
-  /** The step of the first day. On Kafka it makes the block from which the orderers start. */
+  /** Returns the bootstrap step. On Kafka, it generates the orderers' genesis block. */
   #firstStep(): { readonly step: string; readonly spec: Readonly<Record<string, unknown>> } {
     const { ordering, organizations } = this.#plan.networks.fabric;
     if (ordering.consensus.type !== "kafka") return { step: "founding", spec: {} };
@@ -252,7 +252,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
     return { step: "genesis", spec: { genesis } };
   }
 
-  /** These organisations with their keys. @throws Error for one whose keys this stack does not hold */
+  /** Returns these organisations with their keys. @throws Error if the stack does not hold an organisation's keys */
   #of(planned: readonly PlannedOrganization[]): Organization[] {
     return planned.map(({ name }) => {
       const found = this.#organizations.get(name);
@@ -262,7 +262,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
   }
 }
 
-/** Certificates in one text, as programs read a list of authorities. One certificate stays as it is. */
+/** Concatenates certificates into a CA bundle. A single certificate is returned unchanged. */
 function joined(certificates: readonly pulumi.Input<string>[]): pulumi.Output<string> {
   return pulumi.all([...certificates]).apply((known) => known.join(""));
 }

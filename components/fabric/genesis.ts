@@ -6,7 +6,7 @@ import type { Organization } from "./organization.js";
 import type { OrganizationPki } from "./pki/organization-pki.js";
 import { describedBundle, type PublicBundle } from "./pki/public-bundle.js";
 
-/** The input of the step `genesis`: the content of a channel's first block. */
+/** Returns the input of the `genesis` step: the content of a channel's genesis block. */
 export function genesisOf(
   plan: PlanWithFabric,
   channel: string,
@@ -31,12 +31,12 @@ export function genesisOf(
   };
 }
 
-/** The block that the step created, in base64. */
+/** Returns the block that the step created, in base64. */
 export function genesisBlockIn(result: pulumi.Output<string>): pulumi.Output<string> {
   return result.apply((printed) => (JSON.parse(printed) as { readonly block: string }).block);
 }
 
-/** A certificate that the organisation's authorities issued, by its name in the plan's files. */
+/** Returns a certificate issued by the organisation's CAs, by its name in the plan's files. */
 function issued({ material: known }: OrganizationPki, name: string): pulumi.Output<string> {
   const found = known.get(name);
   if (!found) throw new Error(`no certificate ${name}`);

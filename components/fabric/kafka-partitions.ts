@@ -7,8 +7,8 @@ import type { Plan } from "../../topology/model/plan.js";
 import { step } from "../step.js";
 
 /**
- * Gives brokers that came after the first day their share of the partitions. Registers nothing for any other network.
- * @param client the operator's certificate, where the brokers ask for one. Secret
+ * Reassigns partitions to brokers that were added after bootstrap. Registers nothing if no broker was added.
+ * @param client the operator's certificate, if the brokers require one. Secret
  * @param opts must depend on the orderers: only their new containers can resolve a new broker's name
  */
 export function kafkaPartitions(

@@ -6,7 +6,7 @@ import type { Ground } from "../ground.js";
 import { step } from "../step.js";
 
 /**
- * Limits what holders of a certificate may do at the brokers. Orderers wait for it.
+ * Sets the brokers' ACLs for certificate holders. The orderers depend on this step.
  * @param client the operator's certificate. Secret
  */
 export function kafkaRights(

@@ -5,7 +5,7 @@ import type { PlanWithFabric } from "../../topology/fabric/with-fabric.js";
 import type { Plan } from "../../topology/model/plan.js";
 import { MessagingPki } from "./pki/messaging-pki.js";
 
-/** Authorities and certificates of the ZooKeeper and Kafka clusters, if these use TLS. */
+/** Creates the CAs and certificates of the ZooKeeper and Kafka clusters, if they use TLS. */
 export function messagingPki(
   plan: PlanWithFabric,
   keep: boolean,
@@ -26,7 +26,7 @@ export function messagingPki(
   );
 }
 
-/** Passwords of the peers' CouchDBs, in the form that the planned files need. */
+/** Generates the peers' CouchDB passwords, in the formats that the planned files use. */
 export function couchdbMaterial(plan: Plan, parent: pulumi.Resource): [string, pulumi.Output<string>][] {
   const peers = plan.services.filter(
     (s) => s.role === "peer" && s.env.CORE_LEDGER_STATE_STATEDATABASE === "CouchDB",

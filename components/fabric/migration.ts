@@ -17,12 +17,12 @@ import {
 import type { Organization } from "./organization.js";
 import { adminDeadlineSeconds } from "./places.js";
 
-/** The ways to another consensus, which `./consortium migrate` has gone before. */
+/** Returns the possible consensus migrations. `./consortium migrate` performs them before the update. */
 export function migrations(plan: PlanWithFabric): PossibleTransition<FabricFounding>[] {
   const { stack, servers } = plan;
   const ways = { "to raft": kafkaToRaft, "to bft": raftToBft } as const satisfies Record<WayThere, unknown>;
   return Object.entries(ways).map(([way, changed]) => ({
-    // The step knows the time.
+    // The step fills in the time.
     foreseen: (now, wanted) => changed(now, wanted, ""),
     proof: (transition) => ({
       step: "migrated",
@@ -32,8 +32,8 @@ export function migrations(plan: PlanWithFabric): PossibleTransition<FabricFound
 }
 
 /**
- * Removes the system channel that a network still has from its time on Kafka. For any other network nothing is
- * registered. Channels do not wait for it: one that is new tries to begin until it is gone.
+ * Removes the system channel of a network that was migrated from Kafka. Registers nothing for other networks.
+ * Channels do not depend on this step: creating a channel is retried until the system channel is removed.
  */
 export function removeSystemChannel(
   plan: PlanWithFabric,
@@ -44,7 +44,7 @@ export function removeSystemChannel(
 ): void {
   const [owner] = organizations;
   const quorum = plan.quorums.find(({ name }) => name === ordererQuorum);
-  if (!owner || !quorum) throw new Error("nobody runs an orderer");
+  if (!owner || !quorum) throw new Error("no organisation runs an orderer");
   migrated.apply((was) => {
     if (!was) return;
     step(

@@ -16,15 +16,15 @@ import { peerServices } from "./places.js";
 export interface OrganizationArgs {
   readonly plan: PlanWithFabric;
   readonly organization: PlannedOrganization;
-  /** Keeps every key when the rest is destroyed. */
+  /** Protects all keys from deletion. */
   readonly keep: boolean;
   /** The keys of all identities in the state before this run. */
   readonly keys: readonly IdentityKey[];
 }
 
 /**
- * An organisation whose keys this stack holds: its identities, and its peers with their state databases. The orderers of
- * all organisations are one quorum, which the network makes.
+ * An organisation whose keys this stack holds: its identities, peers and state databases. The orderers of all
+ * organisations form one quorum, which the network component creates.
  */
 export class Organization extends pulumi.ComponentResource {
   readonly planned: PlannedOrganization;
@@ -69,7 +69,7 @@ export class Organization extends pulumi.ComponentResource {
     this.registerOutputs({ caPem: this.pki.caPem, tlsCaPem: this.pki.tlsCaPem });
   }
 
-  /** Creates its state databases and peers. @returns what proves that the peers are up */
+  /** Creates its state databases and peers. @returns the peers' readiness gate */
   run(ground: Ground, gates: Gates, files: Material): ReturnType<Ground["quorum"]> {
     const place = { material: files, parent: this, movedFrom: this.#network };
     const peers = peerServices(this.#plan, this.planned).map(({ name }) => name);
@@ -97,7 +97,7 @@ export class Organization extends pulumi.ComponentResource {
   }
 }
 
-/** An organisation's orderers and peers, in the plan's order. */
+/** Returns an organisation's orderers and peers, in plan order. */
 function nodesOf(
   { services }: PlanWithFabric,
   { orderers, peers }: PlannedOrganization,

@@ -21,7 +21,7 @@ declare module "../kind.js" {
   }
 }
 
-/** The outputs of a network, from its plan and its keys. */
+/** Builds a network's outputs from its plan and keys. */
 export function fabricOutputs(
   plan: PlanWithFabric,
   {
@@ -31,7 +31,7 @@ export function fabricOutputs(
     messaging,
     outside,
   }: {
-    /** Certificates of the authorities that vouch for the orderers. */
+    /** The orderers' TLS CA certificates. */
     readonly ordererTlsCa: pulumi.Output<string>;
     /** Hashes of block 0, by channel. */
     readonly genesisHashes: ReadonlyMap<string, pulumi.Output<string>>;
@@ -107,7 +107,7 @@ export function fabricOutputs(
   };
 }
 
-/** `name → address:port` of the services that clients dial. */
+/** Returns `name → address:port` for the services that clients connect to. */
 function endpointsOf(plan: Plan): Record<string, string> {
   return Object.fromEntries(
     plan.services

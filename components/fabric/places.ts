@@ -6,12 +6,10 @@ import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import { describedBundle, type PublicBundle } from "./pki/public-bundle.js";
 
-/**
- * Time limit of an admin operation in seconds, waiting included. The first start on a slow machine needs most of it.
- */
+/** Timeout of an admin operation, including waits. The first start on a slow machine needs most of it. */
 export const adminDeadlineSeconds = 600;
 
-/** A step's spec in which some texts are Pulumi inputs that are not known yet. */
+/** A step spec whose strings may be unresolved Pulumi inputs. */
 type Described<T> = {
   readonly [K in keyof T]: T[K] extends string
     ? pulumi.Input<T[K]>
@@ -20,27 +18,27 @@ type Described<T> = {
       : Described<T[K]>;
 };
 
-/** Where an admin operation works. The certificates are Pulumi inputs. */
+/** The location of an admin operation. The certificates are Pulumi inputs. */
 export type DescribedPlace = Described<AdminPlace>;
 
-/** A peer or an orderer, with what others need to dial it. */
+/** Returns the connection details of a peer or an orderer. */
 export function fabricNode(service: PlannedService): FabricNode {
   const grpc = service.ports.find((port) => port.name === "grpc");
   if (!grpc) throw new Error(`${service.name} has no grpc port`);
   return { name: service.name, port: grpc.port, address: grpc.address, server: service.server };
 }
 
-/** The orderers, with what others need to dial them. */
+/** Returns the connection details of all orderers. */
 export function ordererNodes(plan: Plan): FabricNode[] {
   return plan.services.filter((s) => s.role === "orderer").map((service) => fabricNode(service));
 }
 
-/** Services of an organisation's peers, in the plan's order. */
+/** Returns the services of an organisation's peers, in plan order. */
 export function peerServices(plan: Plan, organization: PlannedOrganization): PlannedService[] {
   return plan.services.filter((service) => organization.peers.includes(service.name));
 }
 
-/** Where an organisation's admin works: in a container on the server of its first peer. */
+/** Returns the location of an organisation's admin operations: a container on its first peer's server. */
 export function adminPlace(
   plan: Plan,
   organization: PlannedOrganization,
@@ -49,7 +47,7 @@ export function adminPlace(
   imageFor: (service: PlannedService) => pulumi.Input<string>,
 ): DescribedPlace {
   const [peer] = peerServices(plan, organization);
-  if (!peer) throw new Error(`organisation ${organization.name} has no peer to work at`);
+  if (!peer) throw new Error(`organisation ${organization.name} has no peer for admin operations`);
   return {
     stack: plan.stack,
     organization: { name: organization.name, ...describedBundle(bundle) },

@@ -9,7 +9,7 @@ import type { Organization } from "./organization.js";
 import { describedBundle } from "./pki/public-bundle.js";
 import { adminDeadlineSeconds } from "./places.js";
 
-/** Registers the last step of a revocation, if there is any. It must depend on all nodes and channels. */
+/** Registers the step that publishes CRLs, if any key is revoked. It must depend on all nodes and channels. */
 export function publishCrls(
   plan: PlanWithFabric,
   organizations: readonly Organization[],

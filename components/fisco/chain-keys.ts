@@ -9,13 +9,13 @@ import type { Material } from "../service/material.js";
 
 export interface ChainKeysArgs {
   readonly plan: FiscoPlan;
-  /** Keeps the keys of identities when the rest is destroyed. */
+  /** Protects identity keys from deletion. */
   readonly protect: boolean;
 }
 
-/** The source keys of a chain. They live in the encrypted state, and keys of authorities never leave it. */
+/** The source keys of a chain. They are stored in the encrypted state, and CA keys never leave it. */
 export class ChainKeys extends pulumi.ComponentResource {
-  /** Node ids by node: the public halves. */
+  /** Node ids (public keys) by node. */
   readonly nodeIds: pulumi.Output<Readonly<Record<string, string>>>;
   readonly #plan: FiscoPlan;
   readonly #sources: pulumi.Output<KeySources>;
@@ -54,8 +54,8 @@ export class ChainKeys extends pulumi.ComponentResource {
   }
 
   /**
-   * Certificates, keys, node ids and the genesis file, under the names that planned files use. Keys are secret.
-   * @param timestampMs when the chain was founded, milliseconds since 1970
+   * Returns certificates, keys, node ids and the genesis file, by the names that planned files use. Keys are secret.
+   * @param timestampMs the chain's creation time, in milliseconds since 1970
    */
   material(timestampMs: pulumi.Output<number>): Material {
     const made = pulumi

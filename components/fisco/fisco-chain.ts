@@ -29,14 +29,14 @@ declare module "../kind.js" {
   interface OwnOutputs {
     /** Node ids. A node's id is its public key. */
     readonly nodeIds: pulumi.Output<Readonly<Record<string, string>>>;
-    /** What an application needs to connect, for each agency. Secret. */
+    /** SDK connection details for each agency. Secret. */
     readonly sdks: pulumi.Output<unknown>;
   }
 }
 
 /**
- * A chain of FISCO BCOS 2.9. The constructor creates its keys, its founding record and block 0. `makeOn` creates the
- * rest on a prepared ground:
+ * A FISCO BCOS 2.9 chain. The constructor creates its keys, genesis record and block 0. `makeOn` creates the rest on a
+ * prepared deployment target:
  *
  * sealers → console
  */
@@ -82,14 +82,14 @@ export class FiscoChain extends pulumi.ComponentResource implements NetworkCompo
   }
 
   /**
-   * Returns the value only when the configuration agrees with the founding record. Resources that use it wait for that
-   * check.
+   * Returns the value once the configuration is validated against the genesis record. Resources that use the value wait
+   * for that check.
    */
   founded<T>(value: pulumi.Output<T>): pulumi.Output<T> {
     return this.#founding.checked(value);
   }
 
-  /** Creates everything that runs and returns its outputs. Call it once. */
+  /** Creates the chain's services and returns its outputs. Call it once. */
   makeOn(ground: Ground): MadeNetwork {
     const plan = this.#plan;
     const around = (...after: readonly pulumi.Resource[]) => ({
@@ -98,7 +98,7 @@ export class FiscoChain extends pulumi.ComponentResource implements NetworkCompo
       after,
     });
     const quorum = plan.quorums.find(({ kind }) => kind === "sealer");
-    if (!quorum) throw new Error("the plan has a chain and no sealers");
+    if (!quorum) throw new Error("the plan has a chain without sealers");
     const gates = new Gates();
     const { formed } = ground.quorum("consortium:fisco:Sealers", quorum, {
       ...around(),
@@ -140,7 +140,7 @@ export class FiscoChain extends pulumi.ComponentResource implements NetworkCompo
     };
   }
 
-  /** A node may have data and no container, so the check gets its image and files. */
+  /** Returns the start check. It includes each node's image and files, as a node may have data but no container. */
   #startCheck(ground: Ground, quorum: PlannedQuorum): StepArgs {
     const { version, chainId, sdkCertificate, nodes } = this.#plan.networks.fisco;
     const sources = quorum.members.map((service) => {

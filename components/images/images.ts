@@ -11,7 +11,7 @@ import { createContainer, dataVolume, describeContainer } from "../service/servi
 import { step } from "../step.js";
 import type { RegistryAccess } from "./registry.js";
 
-/** The stack's own registry as planned, and who may use it. */
+/** The stack's own registry and its credentials. */
 export interface OwnRegistry {
   readonly service: PlannedService;
   readonly access: RegistryAccess;
@@ -27,12 +27,12 @@ export interface ImagesArgs {
   readonly registry?: OwnRegistry;
 }
 
-/** Seconds the registry may take to answer; it starts in less than one. */
+/** Timeout for the registry to respond. It normally starts in under a second. */
 const registryDeadlineSeconds = 120;
 
 /**
- * Brings every image to the servers that run it: from the user's registry, from our own (each archive leaves the
- * operator's machine once and the servers pull side by side), or loaded directly.
+ * Delivers each image to the servers that run it: from the user's registry, from the stack's own registry (each archive
+ * is uploaded once and the servers pull in parallel), or by loading it directly.
  */
 export class Images extends pulumi.ComponentResource {
   /** By server, then by the image's full name. */
@@ -68,7 +68,7 @@ export class Images extends pulumi.ComponentResource {
     this.registerOutputs({});
   }
 
-  /** Id of a service's image on the service's server. */
+  /** Returns the id of a service's image on its server. */
   idFor(service: PlannedService): pulumi.Output<string> {
     const image = this.#present.get(service.server)?.get(service.image);
     if (!image) throw new Error(`image ${service.image} is not delivered to ${service.server}`);
@@ -135,7 +135,7 @@ export class Images extends pulumi.ComponentResource {
           registry,
           container: service.container,
           deadlineSeconds: registryDeadlineSeconds,
-          // Binds the gate to the container: the gate waits again for a new container.
+          // Reruns the gate when the container is replaced.
           id: container.id,
         },
         secrets,
@@ -148,7 +148,7 @@ export class Images extends pulumi.ComponentResource {
         `${name}-push`,
         {
           step: "push-images",
-          // With the volumes in the spec, a registry with a new, empty volume is filled again.
+          // Including the volume ids pushes the images again when a volume is replaced.
           spec: { ...push, volumes: volumes.map((volume) => volume.id) },
           secrets,
         },

@@ -16,7 +16,7 @@ export interface RegistryAccessArgs {
   readonly lifetime: Lifetime;
 }
 
-/** Access to the stack's own registry: an authority, a certificate and one password. */
+/** Credentials of the stack's own registry: a CA, a certificate and a password. */
 export class RegistryAccess extends pulumi.ComponentResource {
   readonly caPem: pulumi.Output<string>;
   /** Secret. */

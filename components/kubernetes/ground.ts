@@ -31,7 +31,7 @@ import { Namespace } from "./namespace.js";
 import { openToOutside } from "./outside.js";
 import { describePod, type PodSurroundings } from "./pod.js";
 
-/** A namespace of a Kubernetes cluster. Plain objects only: no operator, no custom resource of ours. */
+/** A Kubernetes namespace as deployment target. Needs no operator and defines no custom resources. */
 export class KubernetesGround implements Ground {
   readonly network: NetworkIdentity;
   readonly end: pulumi.Resource;
@@ -101,7 +101,7 @@ export class KubernetesGround implements Ground {
     const { plan, namespace, images } = this.#around;
     const pod = podOf(plan, service.server);
     const { hash, equip } = describePod(this.#around, pod, material, { parent });
-    // It goes to the node of the member that it works for.
+    // A sidecar is scheduled on its member's node.
     const served = service.belongsTo === undefined ? [] : [this.#formed.of(service.belongsTo)];
     const resource = new k8s.apps.v1.Deployment(
       pod.name,
@@ -140,7 +140,7 @@ export class KubernetesGround implements Ground {
       { parent },
     );
     for (const { name } of quorum.members) this.#formed.set(name, made.formed);
-    // A budget for a single member would stop every drain for ever.
+    // A budget for a single member would block every drain.
     if (quorum.members.length > 1)
       new k8s.policy.v1.PodDisruptionBudget(
         quorum.name,

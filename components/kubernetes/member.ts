@@ -9,7 +9,7 @@ import type { DescribeMember } from "../quorum/member.js";
 import { step } from "../step.js";
 import { describePod, type PodSurroundings } from "./pod.js";
 
-/** Members of a quorum as StatefulSets. In a member's turn: its files → its StatefulSet → its old pod is deleted. */
+/** Describes quorum members as StatefulSets. Update order per member: files, StatefulSet, deletion of the old pod. */
 export function podMembers(
   around: PodSurroundings,
   { material, companions = [] }: QuorumSurroundings,
@@ -24,7 +24,7 @@ export function podMembers(
       spec: hash,
       volumes: claims,
       create({ after, held, guard, asking }) {
-        // The hash alone would not do. After a change that failed and was taken back, the gates would see their old input.
+        // The hash is not enough: after a failed change is reverted, the gates would see their old input and not run.
         const revision = new random.RandomId(
           `${pod.name}-revision`,
           { byteLength: 4, keepers: { hash } },

@@ -9,13 +9,13 @@ import type { NetworkIdentity } from "../network-identity.js";
 import { onlyAfter } from "../revision.js";
 import { stepCommand } from "../step.js";
 
-/** The stack file wins over changes by hand. The manager's name is fixed: only it can remove the fields that it set. */
+/** The stack file overrides manual changes. The field manager's name is fixed, as only it can remove its fields. */
 const applying = { "pulumi.com/patchForce": "true", "pulumi.com/patchFieldManager": "consortium" };
 
-/** Our gates know better what ready means, and say why not. */
+/** Gates check readiness instead of the provider, because they are more precise and report the cause of a failure. */
 const notAwaited = { "pulumi.com/skipAwait": "true" };
 
-/** A namespace that a network has claimed, and what all objects in it have in common. */
+/** A namespace claimed by a network, with the metadata and options that its objects share. */
 export class Namespace extends pulumi.ComponentResource {
   /** The claim. Every object depends on it, so it is deleted last; with `data: delete` that removes the data. */
   readonly claim: command.local.Command;
@@ -47,18 +47,18 @@ export class Namespace extends pulumi.ComponentResource {
       "cluster",
       {
         context: target.context,
-        // Else the SDK makes this machine's KUBECONFIG an input, and other operators see a change.
+        // Otherwise the SDK records the local KUBECONFIG as an input, which causes a diff for other operators.
         kubeconfig: pulumi.output(undefined as unknown as string),
-        // Another name of the context must not replace everything. Preflight sees to it that the cluster is the same.
+        // Renaming the context must not replace all resources. The preflight verifies that the cluster is the same.
         clusterIdentifier: "consortium",
         enableSecretMutable: true,
-        // Takes over kept claims, and what a killed run has left. Preflight refuses objects of others.
+        // Adopts retained PVCs and objects left by a killed run. The preflight rejects objects with other owners.
         upsertExistingObjects: true,
       },
       { parent: this, dependsOn: [checked, recorded] },
     );
     const labels = { ...this.#labels, "pod-security.kubernetes.io/enforce": "restricted" };
-    // Retained: no change of the stack file may delete it, with the ledgers in it.
+    // Retained, so that no change to the stack file can delete the namespace and its ledgers.
     const created = createNamespace
       ? [
           new k8s.core.v1.Namespace(
@@ -81,7 +81,7 @@ export class Namespace extends pulumi.ComponentResource {
       "namespace-claim",
       {
         create: stepCommand("claim-namespace"),
-        // Records that were lost must not be made anew as a side effect.
+        // An update must not recreate lost records as a side effect.
         update: "true",
         delete: stepCommand("leave-namespace"),
         environment: { CONSORTIUM_STEP: pulumi.jsonStringify(spec) },
@@ -101,7 +101,7 @@ export class Namespace extends pulumi.ComponentResource {
     this.registerOutputs({});
   }
 
-  /** Metadata of an object. @param annotations default: the provider does not wait for it */
+  /** Returns an object's metadata. @param annotations by default, the provider does not wait for the object */
   metadata(
     name: string,
     labels: Readonly<Record<string, string>> = {},
@@ -115,7 +115,7 @@ export class Namespace extends pulumi.ComponentResource {
     };
   }
 
-  /** Options of an object. */
+  /** Returns an object's resource options. */
   options(opts: pulumi.CustomResourceOptions): pulumi.CustomResourceOptions {
     return pulumi.mergeOptions({ provider: this.#provider, dependsOn: this.#before }, opts);
   }

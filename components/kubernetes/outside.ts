@@ -7,9 +7,9 @@ import { clientPort, routeSpec, serviceSpec } from "../../topology/kubernetes/tr
 import type { PodSurroundings } from "./pod.js";
 
 /**
- * Opens a pod to applications outside the cluster, if it serves any and the stack wants that. When the way changes, the
- * old one stays until the end of the run.
- * @returns `host:port` that they dial
+ * Exposes a pod outside the cluster, if it has a client port and the stack configures external access. When the access
+ * type changes, the old object remains until the end of the update.
+ * @returns the external `host:port`
  */
 export function openToOutside(
   { plan, namespace }: PodSurroundings,
@@ -47,7 +47,7 @@ export function openToOutside(
         { metadata: namespace.metadata(name, pod.labels, annotations), spec },
         options,
       );
-      // A preview knows no address yet.
+      // The address is unknown during preview.
       return status.apply((known) => {
         const [ingress] = known?.loadBalancer?.ingress ?? [];
         return endpoint(ingress?.hostname ?? ingress?.ip ?? "pending", port.port);

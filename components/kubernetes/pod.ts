@@ -12,25 +12,25 @@ import type { Material } from "../service/material.js";
 import { contentOf } from "../service/service.js";
 import type { Namespace } from "./namespace.js";
 
-/** What all pods of a stack share. */
+/** Context shared by all pods of a stack. */
 export interface PodSurroundings {
   readonly plan: ClusterPlan;
   readonly namespace: Namespace;
   readonly images: PodImages;
-  /** The Secret with the registry's login, if there is one. */
+  /** The image pull Secret, if any. */
   readonly login: readonly pulumi.Resource[];
 }
 
-/** A pod whose claims are registered, and nothing else yet. */
+/** A pod for which only the PersistentVolumeClaims are registered so far. */
 export interface DescribedPod {
   readonly claims: readonly pulumi.Resource[];
   /** Hash of everything that defines it. */
   readonly hash: pulumi.Output<string>;
-  /** Creates what it needs to run. @param after its files change after these @returns what its workload waits for */
+  /** Creates its supporting objects after the resources in `after`. @returns the dependencies of its workload */
   equip(after: pulumi.Input<pulumi.Input<pulumi.Resource>[]>): pulumi.Resource[];
 }
 
-/** Describes a pod. @param options of its claims */
+/** Describes a pod. @param options resource options of its claims */
 export function describePod(
   { plan, namespace, images, login }: PodSurroundings,
   pod: PlannedPod,
@@ -70,7 +70,7 @@ export function describePod(
       ),
     ]),
   );
-  // A new claim is a change too, so the quorum's gate gets to refuse it. A digest of high-entropy keys may be shown.
+  // Includes the claims, so that the quorum's gate can reject a new one. A digest of high-entropy keys is not secret.
   const hash = pulumi.unsecret(
     pulumi
       .all([...Object.values(data), ...claims.map(({ metadata }) => metadata.uid)])

@@ -5,13 +5,13 @@ import { caHours, type LeafProfile } from "./profiles.js";
 
 const p256 = { algorithm: "ECDSA", ecdsaCurve: "P256" };
 
-/** The subject of an authority, and whether its key is protected. */
+/** The subject and settings of a CA. */
 export interface AuthorityArgs {
   /** Common name, e.g. `ca.org1.example.com`. */
   readonly commonName: string;
-  /** Organisation in the subject: the domain, as Fabric's own tool writes it. */
+  /** Organisation in the subject: the domain, as in Fabric's cryptogen. */
   readonly organization: string;
-  /** Keeps the key in state when the rest is destroyed. */
+  /** Protects the key from deletion. */
   readonly protect: boolean;
   /** Validity of the leaf certificates. */
   readonly lifetime: Lifetime;
@@ -27,23 +27,23 @@ export interface KeyPair {
   readonly notAfter: pulumi.Output<string>;
 }
 
-/** What a certificate says about its holder. */
+/** The subject and extensions of a leaf certificate. */
 export interface LeafArgs {
   readonly commonName: string;
-  /** Exactly one role, or none for TLS (Fabric accepts no identity with two). */
+  /** Exactly one role, or none for TLS. Fabric rejects identities with two roles. */
   readonly organizationalUnit?: string;
   readonly organization: string;
   /** Allowed uses. */
   readonly profile: LeafProfile;
   readonly dnsNames?: readonly string[];
   readonly ipAddresses?: readonly string[];
-  /** A higher number gives a new key. Default 1. */
+  /** Increase it to generate a new key. Default 1. */
   readonly generation?: number;
 }
 
-/** A certificate authority of our own. Its key lives in the encrypted state and never reaches a server. */
+/** A CA managed by the stack. Its key is stored in the encrypted state and never sent to a server. */
 export class Authority extends pulumi.ComponentResource {
-  /** The authority's own certificate (PEM). */
+  /** The CA certificate (PEM). */
   readonly certificatePem: pulumi.Output<string>;
   readonly notAfter: pulumi.Output<string>;
   readonly #keyPem: pulumi.Output<string>;
@@ -74,7 +74,7 @@ export class Authority extends pulumi.ComponentResource {
     this.registerOutputs({ certificatePem: this.certificatePem, notAfter: this.notAfter });
   }
 
-  /** Keeps a key in the state that is no longer used. Deleting it would fail the run while it is protected. */
+  /** Retains an unused key in the state. Deleting it while it is protected would fail the run. */
   retire(resource: string): void {
     new tls.PrivateKey(resource, p256, { parent: this, protect: false });
   }
@@ -88,7 +88,7 @@ export class Authority extends pulumi.ComponentResource {
     );
   }
 
-  /** Issues a certificate. On renewal the key stays, so that no channel needs an update. */
+  /** Issues a certificate. Renewal reuses the key, so that no channel needs an update. */
   issue(name: string, args: LeafArgs): KeyPair {
     const { generation = 1 } = args;
     const key = new tls.PrivateKey(generation === 1 ? `${name}-key` : `${name}-key-${generation}`, p256, {
@@ -132,7 +132,7 @@ export class Authority extends pulumi.ComponentResource {
   }
 }
 
-/** The official provider takes whole hours. A certificate whose validity it rounded down to nothing must reach no node. */
+/** Rejects a certificate whose validity the official provider rounded down to zero hours. */
 function unlessRounded({
   certPem,
   validityStartTime,
@@ -141,7 +141,7 @@ function unlessRounded({
   return pulumi.all([certPem, validityStartTime, validityEndTime]).apply(([pem, start, end]) => {
     if (Date.parse(end) - Date.parse(start) < 2000)
       throw new pulumi.RunError(
-        "certificates.duration: this TLS provider takes whole hours; write 1h or more",
+        "certificates.duration: this TLS provider supports only whole hours; use 1h or more",
       );
     return pem;
   });

@@ -2,13 +2,13 @@
 export const caHours = 131_400;
 
 /**
- * Uses of a certificate. An identity carries no extended use at all: Fabric's MSP refuses one that names any without
- * server authentication (Go's verify defaults).
+ * Key usages by certificate type. Identities have no extended key usage: Fabric's MSP uses Go's default verification,
+ * which rejects extended key usages that do not include server authentication.
  */
 export const profiles = {
   identity: ["digital_signature"],
   tls: ["digital_signature", "key_encipherment", "server_auth", "client_auth"],
-  /** For a holder that only dials: no client accepts it as a server's certificate. */
+  /** For clients only: it is not accepted as a server certificate. */
   tlsClient: ["digital_signature", "client_auth"],
 } satisfies Record<string, string[]>;
 

@@ -1,8 +1,8 @@
 import * as pulumi from "@pulumi/pulumi";
 
 /**
- * Records which resources were created in this run. If all volumes of a quorum were created in this run, the quorum is
- * new and its members start in parallel. In every other quorum one member changes at a time.
+ * Records which resources were created in this run. If all volumes of a quorum are new, its members start in parallel.
+ * Otherwise, they are updated one at a time.
  */
 export class Births {
   readonly #born = new Set<string>();
@@ -15,12 +15,12 @@ export class Births {
     });
   }
 
-  /** Hooks of a resource, which record its creation. */
+  /** Hooks that record a resource's creation. */
   get hooks(): pulumi.ResourceHookBinding {
     return { afterCreate: [this.#hook] };
   }
 
-  /** Whether all of these were created in this run. Never waits for values that a preview does not know. */
+  /** Checks whether all these resources were created in this run. Never waits for values unknown during preview. */
   async allBorn(resources: readonly pulumi.Resource[]): Promise<boolean> {
     const urns = await Promise.all(
       resources.map((resource) => new Promise<string>((resolve) => resource.urn.apply(resolve))),

@@ -5,25 +5,24 @@ import type { Server } from "../server/server.js";
 import type { DescribedContainer } from "../service/service.js";
 import { runStep } from "./run-step.js";
 
-/** A companion of a member, ready to be created in that member's turn. */
+/** A member's sidecar, which is created when that member is updated. */
 export interface Companion {
   readonly service: PlannedService;
   /** Hash of its container's specification. */
   readonly spec: pulumi.Input<string>;
-  /** Creates it with its volumes, and the gate that proves that it serves. */
+  /** Creates the sidecar with its volumes and readiness gate. */
   create(turn: Pick<ServiceSurroundings, "after" | "hooks">): CreatedCompanion;
 }
 
-/** A companion's container, and the gate after it. */
+/** A sidecar's container and readiness gate. */
 export interface CreatedCompanion {
   readonly container: pulumi.CustomResource;
   readonly proof: pulumi.Resource;
 }
 
 /**
- * The container of a member, bound to those of its companions by a label. When the engine replaces a companion, it
- * deletes the member first, because the member takes a property of it as input. When a companion was lost and is created
- * again, it has another id, and the member is replaced after it.
+ * Adds the ids of a member's sidecars to its container as labels. Because of this input dependency, the engine deletes
+ * the member before it replaces a sidecar. When a lost sidecar is recreated, its new id also replaces the member.
  */
 export function boundTo(
   companions: readonly CreatedCompanion[],
@@ -36,11 +35,10 @@ export function boundTo(
 }
 
 /**
- * Hooks of a companion's container. The engine stops a member before it replaces a companion, but not before it creates
- * one that was lost. The member would go on with the empty one: a peer then leaves half a state database there, with
- * which it never starts again.
- * @param mayBeMade asks whether the quorum may change now, and throws when it may not
- * @param isNew whether the quorum is created in this run: there is nothing to ask or to stop then
+ * Returns hooks that stop a member before its sidecar is created. The engine does this for a replaced sidecar, but not
+ * for a lost one. A running peer would write a partial state database to the empty sidecar and then fail to start.
+ * @param mayBeMade throws if the quorum cannot be changed now
+ * @param isNew whether the quorum is created in this run, in which case the hooks do nothing
  */
 export function memberStopsFirst(
   companion: Companion,

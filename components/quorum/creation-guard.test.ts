@@ -1,7 +1,7 @@
 import { expect, test, vi } from "vitest";
 import { CreationGuard } from "./creation-guard.js";
 
-// Hooks are the engine's; what they call is tested here.
+// The engine runs the hooks, so these tests call their callbacks directly.
 vi.mock("@pulumi/pulumi", () => ({ ResourceHook: class {} }));
 
 function guardWith(ask: () => Promise<void>) {
@@ -9,13 +9,13 @@ function guardWith(ask: () => Promise<void>) {
   return { asked, guard: new CreationGuard("kafka", asked) };
 }
 
-test("a member that has to be made although nothing changed is asked for, once for all of them", async () => {
+test("the check runs once for all members that are recreated without a spec change", async () => {
   const { asked, guard } = guardWith(async () => {});
   await Promise.all([guard.mayBeMade(), guard.mayBeMade()]);
   expect(asked).toHaveBeenCalledTimes(1);
 });
 
-test("no member is made when the answer is no", async () => {
+test("no member is created when the check fails", async () => {
   const { guard } = guardWith(async () => {
     throw new Error("kafka is formed, and data of its members is gone");
   });
@@ -23,7 +23,7 @@ test("no member is made when the answer is no", async () => {
   await expect(guard.mayBeMade()).rejects.toThrow("data of its members is gone");
 });
 
-test("nothing is asked when the gate has run in this run", async () => {
+test("the check is skipped when the gate has already run", async () => {
   const { asked, guard } = guardWith(async () => {
     throw new Error("asked twice");
   });
@@ -32,6 +32,6 @@ test("nothing is asked when the gate has run in this run", async () => {
   expect(asked).not.toHaveBeenCalled();
 });
 
-test("nothing is asked in a run that makes no member", () => {
+test("the check is skipped in a run that creates no member", () => {
   expect(guardWith(async () => {}).asked).not.toHaveBeenCalled();
 });

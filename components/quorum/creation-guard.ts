@@ -1,8 +1,8 @@
 import * as pulumi from "@pulumi/pulumi";
 
 /**
- * Makes a check before a run creates the first container of a quorum, unless the quorum's gate has made the same check
- * in this run. A run that creates no container makes no check.
+ * Runs a check before the first container of a quorum is created, unless the quorum's gate already ran it in this run.
+ * A run that creates no container skips the check.
  */
 export class CreationGuard {
   readonly #ask: () => Promise<void>;
@@ -15,8 +15,8 @@ export class CreationGuard {
 
   /**
    * @param name unique in the program, because all hooks share one registry.
-   * @param ask throws when no container may be created; the engine then creates none.
-   * @param checkStart throws when no member may start. Runs once, before the first of the gate, a creation or an update.
+   * @param ask throws to prevent the engine from creating any container.
+   * @param checkStart throws to prevent any member from starting. Runs once, before the gate or any creation or update.
    */
   constructor(name: string, ask: () => Promise<void>, checkStart?: () => Promise<void>) {
     this.#checkStart = checkStart;
@@ -46,12 +46,12 @@ export class CreationGuard {
     return { ...this.startHooks, beforeUpdate: [this.#member] };
   }
 
-  /** The gate has found the quorum good in this run. */
+  /** Records that the quorum's gate passed in this run. */
   gateRan(): void {
     this.#asked = Promise.resolve();
   }
 
-  /** Makes the check once; members that are created at the same time share its result. @throws what `ask` throws */
+  /** Runs the check once. Members that are created concurrently share its result. @throws the error of `ask` */
   async mayBeMade(): Promise<void> {
     await this.#mayStart();
     this.#asked ??= this.#ask();

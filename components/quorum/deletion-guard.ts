@@ -12,15 +12,15 @@ import { stepCommand } from "../step.js";
 import type { Running, Turn } from "./member.js";
 import { known } from "./run-step.js";
 
-/** Throws unless the member, given as it was last applied, may be deleted now. */
+/** Throws unless the member can be deleted now. Receives the member as last applied. */
 type Check = (member: GateMember) => Promise<void>;
 
 /**
- * Runs a check before the engine deletes a member of a quorum, whatever the cause: a changed input, `--replace`, a diff that
- * only the provider sees, or removal from the stack.
+ * Runs a check before the engine deletes a quorum member for any reason: a changed input, `--replace`, a provider diff,
+ * or removal from the stack.
  *
- * A `beforeDelete` hook would break plain `pulumi destroy`. Instead each member has a command that depends on its id. The engine
- * deletes that command first, and its delete step calls back into this program.
+ * A `beforeDelete` hook would break plain `pulumi destroy`. Instead, each member has a command that depends on its id.
+ * The engine deletes that command first, and its delete step calls back into this program.
  */
 export class DeletionGuard {
   readonly #quorum: string;
@@ -47,8 +47,8 @@ export class DeletionGuard {
 
   /**
    * Creates a member with its guard.
-   * @param args.after the gates that precede the member's turn
-   * @param args.firstCheck runs in its turn. For a member of an older release, which has no guard in the state yet
+   * @param args.after the gates that must pass before the member is updated
+   * @param args.firstCheck runs before the update of a member from an older release, which has no guard in the state
    */
   protect(
     member: GateMember,
@@ -95,10 +95,10 @@ export class DeletionGuard {
   }
 }
 
-/** The checks by quorum, for each network that this process has a socket for. */
+/** Checks by quorum, for each network on whose socket this process listens. */
 const listeners = new Map<string, Promise<Map<string, Check>>>();
 
-/** Answers deletion requests for a quorum. Those for a quorum that was removed as a whole are allowed. */
+/** Serves deletion requests for a quorum. Requests for a quorum that was removed entirely are allowed. */
 export async function serveDeletions(network: string, quorum: string, check: Check): Promise<void> {
   const listener = listeners.get(network) ?? listen(network);
   listeners.set(network, listener);

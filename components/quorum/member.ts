@@ -5,37 +5,37 @@ import type { StepArgs } from "../step.js";
 import type { CreationGuard } from "./creation-guard.js";
 import type { Updates } from "./updates.js";
 
-/** What runs a service. Its id is another one after each change, which binds gates to it. */
+/** The resource that runs a service. Its id changes with every update, which reruns the gates that use it. */
 export interface Running {
   readonly resource: pulumi.Resource;
   readonly id: pulumi.Output<string>;
 }
 
-/** A member's turn to be created or changed. */
+/** The context for creating or updating one member. */
 export interface Turn {
   /** Whether the quorum is created in this run. */
   readonly isNew: Promise<boolean>;
   /** The gates after which the member may change. */
   readonly after: Promise<pulumi.Input<pulumi.Resource>[]>;
-  /** Its pending changes wait for the next update. */
+  /** Whether its pending changes are deferred to the next update. */
   readonly held: boolean;
   readonly guard: CreationGuard;
   readonly updates: Updates;
-  /** The input of a step that asks the quorum: this spec with the quorum, and the secrets. */
+  /** Builds the input of a step that queries the quorum, by adding the quorum and secrets to this spec. */
   asking(step: string, spec: object): StepArgs;
 }
 
-/** A member of a quorum whose volumes are registered, and nothing else yet. */
+/** A quorum member for which only the volumes are registered so far. */
 export interface DescribedMember {
   readonly server: HostOrPod;
-  /** Hash of everything that defines it and its companions. */
+  /** Hash of everything that defines it and its sidecars. */
   readonly spec: pulumi.Output<string>;
   readonly volumes: readonly pulumi.Resource[];
-  /** Creates it with its companions. */
+  /** Creates the member and its sidecars. */
   create(turn: Turn): Running;
 }
 
-/** Describes a member on some ground. @param hooks of its volumes */
+/** Describes a member on a deployment target. @param hooks hooks for its volumes */
 export type DescribeMember = (
   service: PlannedService,
   parent: pulumi.Resource,

@@ -24,45 +24,45 @@ export interface QuorumArgs {
   readonly previous: readonly StoredResource[];
   readonly describe: DescribeMember;
   /**
-   * What must be good before a member runs. The volumes do not wait for it, because volumes that already hold data must
-   * not wait for containers.
+   * Gates that must pass before a member starts. Volumes do not depend on them, because volumes that hold data must not
+   * depend on containers.
    */
   readonly after: readonly pulumi.Resource[];
   /** Certificate and key that the gates present to members that require a client certificate. Secret. */
   readonly client?: pulumi.Input<TlsClient>;
-  /** A step that must pass before a run starts any member. It is no resource, so it leaves no state. */
+  /** A step that must pass before any member starts. It is not a resource, so it leaves no state. */
   readonly startCheck?: StepArgs | undefined;
 }
 
 /**
  * The members of a quorum: ZooKeeper servers, brokers, orderers, the peers of an organisation. Members of a new quorum
- * start in parallel. Later they are replaced one at a time ({@link Turns}); each one must be in sync before the
- * next one goes:
+ * start in parallel. Later, they are replaced one at a time ({@link Turns}), and each must be in sync before the next
+ * one is stopped:
  *
  * volumes → ready gate → member 1 → in-sync gate 1 → member 2 → … → formed gate
  *
- * The ready gate runs when a specification changes. A container may also be created for another reason: it or its
- * volume was lost. Then the same check runs before the container is created, so a volume that lost its data is refused
- * and not filled again. A container that was only started again is proved with the whole quorum at the end.
+ * The ready gate runs when a specification changes. The same check runs before a lost container or volume is recreated,
+ * so a volume that lost its data is rejected instead of being rebuilt. After a container is only restarted, the whole
+ * quorum is verified at the end.
  *
  * Immediately before a member is deleted, the quorum is checked again ({@link DeletionGuard}).
  *
  * No member takes a property of another member as input: the engine would then delete the dependants of a replaced
  * container first, that is the whole quorum at once. Order comes from `dependsOn` alone.
  *
- * A companion changes in its member's turn. Its specification is part of the member's, so the ready gate runs for it too.
+ * A sidecar is updated with its member. Its specification is part of the member's, so it also triggers the ready gate.
  */
 export class Quorum extends pulumi.ComponentResource {
-  /** Proves that the whole quorum is good; later resources wait for it. */
+  /** Verifies that the whole quorum is healthy. Later resources depend on it. */
   readonly formed: command.local.Command;
-  /** When members lost their data and were filled again, by member. Undefined when none ever did. */
+  /** The date on which each member was rebuilt after data loss. Undefined if none was. */
   readonly refilled: Refilled;
   /** Whether it is created in this run. */
   readonly isNew: Promise<boolean>;
 
   /**
-   * @param type the component's type as users of Pulumi see it, e.g. `consortium:fabric:Kafka`
-   * @param movedFrom its earlier parent in the state, if that was another one
+   * @param type the component's Pulumi type, e.g. `consortium:fabric:Kafka`
+   * @param movedFrom its previous parent in the state, if different
    */
   constructor(
     type: string,
@@ -120,7 +120,7 @@ export class Quorum extends pulumi.ComponentResource {
       ...secrets,
     });
     const deletions = new DeletionGuard(name, network, async (member) => {
-      // Whatever would refuse the new container must refuse before the old one is deleted.
+      // Run all checks that could reject the new container before the old one is deleted.
       await requireCurrentState();
       if (quorum.members.some((one) => one.name === member.name)) await guard.mayBeMade();
       await runStep(asking("quorum-check", { member }));
@@ -149,9 +149,9 @@ export class Quorum extends pulumi.ComponentResource {
         `${service.name}-in-sync`,
         {
           step: "in-sync",
-          // The container's id binds the gate to it: the gate waits again for every new container, whatever the reason.
-          // In the planned order the other members' specs are left out, so that a change of one of them does not run this
-          // gate. With a chosen order it runs anyway, and the specs tell it who is still to go.
+          // The container id reruns the gate for every new container. With the planned order, the members' specs are
+          // omitted, so that a change to another member does not rerun this gate. With a custom order, the gate reruns
+          // anyway, and the specs identify the members that are still pending.
           spec: {
             step: "in-sync",
             quorum: turns.order.apply((order) => quorumWith(order ? "specs" : "no specs")),
@@ -182,7 +182,7 @@ export class Quorum extends pulumi.ComponentResource {
   }
 }
 
-/** Hooks of the in-sync gates, which warn in the preview if the quorum is too small for a rolling update. */
+/** Returns hooks for the in-sync gates that warn during preview if the quorum is too small for a rolling update. */
 function announceOutage(quorum: PlannedQuorum): pulumi.ResourceHookBinding {
   const outage = unavoidableOutage(quorum, quorumRulesOf(quorum.kind));
   if (outage === undefined) return {};
@@ -192,7 +192,7 @@ function announceOutage(quorum: PlannedQuorum): pulumi.ResourceHookBinding {
   return { beforeUpdate: [new pulumi.ResourceHook(`${quorum.name}-outage`, warn, { onDryRun: true })] };
 }
 
-/** From the result of the formed gate. Mocks give none. */
+/** Parses the rebuild dates from the output of the `formed` gate. Mocks have no output. */
 function refilledOf(result: string | undefined): Readonly<Record<string, string>> | undefined {
   const { refilled } = JSON.parse(result || "{}") as { readonly refilled?: Readonly<Record<string, string>> };
   return refilled;

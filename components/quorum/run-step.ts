@@ -4,9 +4,9 @@ import * as pulumi from "@pulumi/pulumi";
 import { type StepArgs, stepCommand } from "../step.js";
 
 /**
- * Runs a step now, from a hook. It is the same program with the same input as when the engine runs it as a resource.
+ * Runs a step immediately, from a hook. It uses the same program and input as a step resource.
  * @returns its standard output
- * @throws Error with what the step wrote about its failure
+ * @throws Error with the step's error output
  */
 export async function stepOutput({ step, spec, secrets }: Omit<StepArgs, "previousResult">): Promise<string> {
   const [told, hidden] = await known(
@@ -26,7 +26,7 @@ export async function stepOutput({ step, spec, secrets }: Omit<StepArgs, "previo
     });
     let said = "";
     createInterface({ input: child.stderr }).on("line", (line) => {
-      // The engine shows a resource's progress by itself, but not a hook's.
+      // The engine shows the progress of resources, but not of hooks.
       if (line.startsWith("waiting ")) void pulumi.log.info(line, undefined, undefined, true);
       else if (line.startsWith("warning: ")) void pulumi.log.warn(line.slice("warning: ".length));
       else said += `${line}\n`;
@@ -36,7 +36,7 @@ export async function stepOutput({ step, spec, secrets }: Omit<StepArgs, "previo
     child.on("error", reject);
     child.on("close", (code) => {
       if (code === 0) resolve(printed);
-      else reject(new Error(said.trim() || `step ${step} ended with status ${code}`));
+      else reject(new Error(said.trim() || `step ${step} exited with status ${code}`));
     });
   });
 }
@@ -46,7 +46,7 @@ export async function runStep(args: Omit<StepArgs, "previousResult">): Promise<v
   await stepOutput(args);
 }
 
-/** The value of an output that is already known: hooks run in updates only, after everything they depend on. */
+/** Returns the value of a resolved output. Safe in hooks, which run during updates after all their dependencies. */
 export function known<T>(output: pulumi.Output<T>): Promise<T> {
   return new Promise((resolve) => {
     output.apply((value) => resolve(value as T));

@@ -6,13 +6,13 @@ import { Gates } from "../gates.js";
 import { known } from "./run-step.js";
 
 /**
- * Which gate each member of a quorum waits for. The ready gate chooses the order. Its result stays in the state, so a resumed
- * update keeps that order, except for members that have stopped since.
+ * The order of a quorum's rolling update. The ready gate chooses the order and stores it in the state, so a resumed
+ * update uses the same order, except for members that have stopped since.
  */
 export class Turns {
-  /** The order that the ready gate chose. Undefined: the planned one. */
+  /** The order that the ready gate chose. Undefined means the planned order. */
   readonly order: pulumi.Output<readonly string[] | undefined>;
-  /** The members' in-sync gates. Set them all before the program goes on. */
+  /** The members' in-sync gates. Set them all synchronously. */
   readonly inSync: Gates = new Gates();
   readonly #names: pulumi.Output<string[]>;
   readonly #ready: pulumi.Resource;
@@ -24,7 +24,7 @@ export class Turns {
     this.#names = this.order.apply((order) => inTurn(members, order));
   }
 
-  /** The gate after which this member may change. */
+  /** Returns the gate that must pass before this member is updated. */
   before(member: string): pulumi.Output<pulumi.Resource> {
     const advanced = new Promise<pulumi.Resource>((resolve) => {
       this.#advance.set(member, () => resolve(this.#ready));
@@ -34,12 +34,12 @@ export class Turns {
     );
   }
 
-  /** Lets a stopped member change at once: those before it cannot be spared until it is back. */
+  /** Moves a stopped member to the front, because no other member can be stopped until it has recovered. */
   advance(member: string): void {
     this.#advance.get(member)?.();
   }
 
-  /** The gate that passes last. */
+  /** Returns the gate that passes last. */
   last(): pulumi.Output<pulumi.Resource> {
     return this.#names.apply((names) => this.#lastOf(names));
   }

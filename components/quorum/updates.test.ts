@@ -2,7 +2,7 @@ import type * as pulumi from "@pulumi/pulumi";
 import { beforeEach, expect, test, vi } from "vitest";
 import { Updates } from "./updates.js";
 
-/** What the engine would call, in the order in which they were registered. */
+/** The hook callbacks, in registration order. */
 const hooks: (() => void)[] = [];
 vi.mock("@pulumi/pulumi", () => ({
   ResourceHook: class {
@@ -18,7 +18,7 @@ const container = {
   urn: { apply: (told: (urn: string) => void) => told("urn") },
 } as unknown as pulumi.Resource;
 
-test("a container that was only started again is proved, and a failure ends the run", async () => {
+test("a restarted container is verified, and a failure stops the run", async () => {
   const updates = new Updates("peers-Org1");
   hooks[0]?.();
   const check = vi.fn(async () => {
@@ -28,7 +28,7 @@ test("a container that was only started again is proved, and a failure ends the 
   expect(check).toHaveBeenCalledTimes(1);
 });
 
-test("a run that updates no container asks nobody", async () => {
+test("a run that updates no container skips the check", async () => {
   const check = vi.fn(async () => {});
   await new Updates("peers-Org1").proved([container], check);
   expect(check).not.toHaveBeenCalled();

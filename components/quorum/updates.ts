@@ -1,8 +1,8 @@
 import * as pulumi from "@pulumi/pulumi";
 
 /**
- * Records whether a run updates containers in place, e.g. starts one again that had stopped. Such a container keeps its
- * id and its specification, so no gate would run for it, and the run would be a success while it ends again and again.
+ * Records whether a run updates containers in place, e.g. restarts a stopped one. The id and specification do not
+ * change, so no gate would rerun, and the run would succeed even with the container in a crash loop.
  */
 export class Updates {
   readonly #hook: pulumi.ResourceHook;
@@ -22,7 +22,7 @@ export class Updates {
 
   /**
    * Runs a check after all these containers are done, if one of them was updated.
-   * @throws RunError with the check's message; nothing that waits for it is created then
+   * @throws RunError with the check's message; dependent resources are then not created
    */
   async proved(containers: readonly pulumi.Resource[], check: () => Promise<void>): Promise<void> {
     await Promise.all(containers.map(({ urn }) => new Promise((resolve) => urn.apply(resolve))));

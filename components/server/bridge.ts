@@ -8,16 +8,15 @@ import type { Server } from "./server.js";
 
 const resourceName = ({ name, server }: PlannedBridge) => `${name}-on-${server}`;
 
-/** Whether the state has this Docker network with another subnet. */
+/** Checks whether the state has this Docker network with a different subnet. */
 export function changesSubnet(planned: PlannedBridge, state: readonly StoredResource[]): boolean {
   const stored = state.find(({ name }) => name === resourceName(planned));
   return stored !== undefined && !JSON.stringify(stored.outputs).includes(`"${planned.subnet}"`);
 }
 
 /**
- * A Docker bridge network on one server. None of its settings can change in place, and Docker does not remove a network
- * that has containers. So when its subnet changes, the engine removes its services first, then the network, and creates
- * all again.
+ * Creates a Docker bridge network on one server. Its settings are immutable, and Docker cannot remove a network with
+ * containers. So when the subnet changes, the engine deletes the services, then the network, and recreates them all.
  */
 export function bridge(
   planned: PlannedBridge,
@@ -30,10 +29,10 @@ export function bridge(
     {
       name: planned.name,
       driver: "bridge",
-      // Only some versions of Docker report a gateway that was not set. An explicit gateway never looks like a change.
+      // Only some Docker versions report a default gateway. An explicit gateway avoids a spurious diff.
       ipamConfigs: [{ subnet: planned.subnet, gateway: gatewayOf(planned.subnet) }],
       options: {
-        // A daemon that enables IPv6 by default would add a subnet, which the provider takes for a change.
+        // A daemon that enables IPv6 by default would add a subnet, which the provider reports as a diff.
         "com.docker.network.enable_ipv6": "false",
         ...(planned.apart ? { "com.docker.network.bridge.enable_icc": "false" } : {}),
       },
@@ -42,7 +41,7 @@ export function bridge(
         { label: "consortium.stack", value: network.stack },
       ],
     },
-    // Docker merges `default-network-opts` of daemon.json into the options. Ours never change for a given name.
+    // Docker merges `default-network-opts` from daemon.json into the options. The stack's options are fixed per name.
     {
       ...opts,
       parent: server,

@@ -5,10 +5,10 @@ import { endpoint } from "../../hosts/endpoint.js";
 import { quote } from "../../hosts/ssh/quote.js";
 import type { SshTarget } from "../../hosts/ssh/target.js";
 
-/** Dials before a server counts as down: 10, which the provider spreads over 11 s. */
+/** Connection attempts before a server is considered down. The provider spreads 10 attempts over 11 s. */
 const dialAttempts = 10;
 
-/** The login of the command provider on a server. The key comes from the ssh agent and is never an input. */
+/** Returns the command provider's connection to a server. The key comes from the SSH agent and is never an input. */
 export function connection(target: SshTarget): command.types.input.remote.ConnectionArgs {
   return {
     host: target.host,
@@ -29,12 +29,12 @@ export function connection(target: SshTarget): command.types.input.remote.Connec
   };
 }
 
-/** Docker's address of a server: its API through SSH. A login such as `CORP\\ann` is encoded, as in any URL. */
+/** Returns the `ssh://` URL of a server's Docker API. A user name such as `CORP\\ann` is URL-encoded. */
 export function dockerHost({ user, host, port }: SshTarget): string {
   return `ssh://${encodeURIComponent(user)}@${endpoint(host, port)}`;
 }
 
-// KnownHostsCommand pins the host key without a file on this machine. The comment of the key is left out.
+// KnownHostsCommand pins the host key without a local file. The key's comment is omitted.
 function pinned(target: SshTarget): string[] {
   const [type, key] = target.hostKey.split(" ");
   return [
@@ -46,12 +46,12 @@ function pinned(target: SshTarget): string[] {
   ];
 }
 
-// Relative, so that another checkout gives the same input. The plugin runs in the program's folder.
+// Relative, so that another checkout gives the same input. The plugin runs in the program's directory.
 const dialScript = relative(process.cwd(), fileURLToPath(new URL("dial.sh", import.meta.url)));
 
 /**
- * Options for the `ssh` that Docker's client starts. It pins the same host keys as all our connections, the jump host's
- * key included. It dials through dial.sh, since all Docker resources of a server may log in at the same moment.
+ * Returns options for the Docker client's `ssh`. They pin the host keys of the server and its jump host. It connects
+ * through dial.sh, because all Docker resources of a server may log in at the same time.
  */
 export function dockerSshOptions(target: SshTarget): string[] {
   const way = target.jump ? `through ${throughJump(target.jump, target.host)}` : "tcp %h %p";
@@ -59,7 +59,7 @@ export function dockerSshOptions(target: SshTarget): string[] {
 }
 
 function throughJump(jump: SshTarget, host: string): string {
-  // Of two percent signs the outer ssh passes one to the inner ssh.
+  // The outer ssh turns `%%` into `%` for the inner ssh.
   const options = [...pinned(jump), `ProxyCommand=bash ${dialScript} tcp %h %p`].map(
     (option) => `-o '${option.replaceAll("%", "%%")}'`,
   );

@@ -9,7 +9,7 @@ const script = fileURLToPath(new URL("dial.sh", import.meta.url));
 let server: Server | undefined;
 afterEach(() => server?.close());
 
-/** A server that treats its connections one after the other as told, the last way for all that follow. */
+/** Starts a server that uses one handler per connection, in order. The last handler serves all further connections. */
 async function listen(...ways: ((socket: Socket) => void)[]): Promise<string> {
   let count = 0;
   server = createServer((socket) => {
@@ -23,7 +23,7 @@ async function listen(...ways: ((socket: Socket) => void)[]): Promise<string> {
   return String(at.port);
 }
 
-/** Connections that the server has open. */
+/** Returns the number of open connections. */
 function connections(): Promise<number> {
   return new Promise((resolve, reject) => {
     server?.getConnections((error, count) => (error ? reject(error) : resolve(count)));
@@ -32,13 +32,13 @@ function connections(): Promise<number> {
 
 const hangUp = (socket: Socket) => socket.end();
 const refuse = (socket: Socket) => socket.end("Exceeded MaxStartups\r\n");
-/** Greets, and sends back whatever comes. */
+/** Sends the SSH banner and echoes all input. */
 const serve = (socket: Socket) => {
   socket.write("SSH-2.0-OpenSSH_9.2\r\n");
   socket.pipe(socket);
 };
 
-/** What `ssh` would see of it: what it reads, the error text, and how it ended. Like ssh it writes until nothing comes. */
+/** Runs the script and returns its stdout, stderr and exit code. Like ssh, it closes stdin only after stdout ends. */
 async function dial(words: readonly string[]) {
   const child = spawn("bash", [script, ...words]);
   child.stdin.on("error", () => {});
@@ -50,7 +50,7 @@ async function dial(words: readonly string[]) {
   return { read, said, code };
 }
 
-test("bytes go both ways, whatever they are", async () => {
+test("arbitrary bytes are relayed in both directions", async () => {
   const port = await listen((socket) => {
     serve(socket);
     socket.on("end", () => socket.end());
@@ -60,7 +60,7 @@ test("bytes go both ways, whatever they are", async () => {
   let read = "";
   child.stdout.on("data", (chunk) => {
     read += String(chunk);
-    // As ssh does: it ends when it has what it wants.
+    // Like ssh, close stdin after the expected data has arrived.
     if (read.endsWith("no line end")) child.stdin.end();
   });
   child.stdin.write(bytes);
@@ -68,25 +68,25 @@ test("bytes go both ways, whatever they are", async () => {
   expect({ read, code }).toEqual({ read: `SSH-2.0-OpenSSH_9.2\r\n${bytes}`, code: 0 });
 });
 
-test("a server that hangs up before its first line is dialled again", async () => {
+test("the connection is retried when the server closes it before the banner", async () => {
   const last = (socket: Socket) => socket.end("SSH-2.0-x\r\nbye");
   const port = await listen(hangUp, refuse, hangUp, last);
   expect(await dial(["tcp", "127.0.0.1", port])).toEqual({ read: "SSH-2.0-x\r\nbye", said: "", code: 0 });
 });
 
-test("the end of the connection reaches ssh while it still could write", async () => {
+test("ssh sees the connection close while its input is still open", async () => {
   const port = await listen((socket) => socket.end("SSH-2.0-x\r\n"));
   const child = spawn("bash", [script, "tcp", "127.0.0.1", port]);
-  // Nothing is written and standard input stays open: only the server's end can end the output.
+  // Standard input stays open and idle, so only the server can end the output.
   expect(await text(child.stdout)).toBe("SSH-2.0-x\r\n");
   child.stdin.end();
   await once(child, "close");
 });
 
-test("when ssh gives up at a refused login, neither a process nor the connection stays", async () => {
+test("no process or connection remains after ssh exits on a rejected login", async () => {
   const port = await listen(serve);
   const child = spawn("bash", [script, "tcp", "127.0.0.1", port], { detached: true });
-  // Once every process that could write to ssh is gone.
+  // Fires once every process that could write to ssh has exited.
   const closed = once(child, "close", { signal: AbortSignal.timeout(5000) });
   await once(child.stdout, "data");
   child.kill("SIGHUP");
@@ -100,7 +100,7 @@ test("when ssh gives up at a refused login, neither a process nor the connection
   await vi.waitFor(async () => expect(await connections()).toBe(0));
 });
 
-test("a server that is not there is said at once, and not dialled again", async () => {
+test("a refused connection is reported immediately and not retried", async () => {
   const port = await listen(serve);
   server?.close();
   expect(await dial(["tcp", "127.0.0.1", port])).toEqual({
@@ -110,21 +110,21 @@ test("a server that is not there is said at once, and not dialled again", async 
   });
 });
 
-test("a name that cannot be resolved is said so", async () => {
-  // No DNS server is asked for a name that is none. The resolver's own words differ from machine to machine.
+test("a name resolution failure is reported", async () => {
+  // An invalid name causes no DNS query. The resolver's message differs between machines.
   const { said, code } = await dial(["tcp", "no..name", "22"]);
   expect(said).toMatch(/^no connection to no\.\.name port 22: .*[Nn]ame.*\n$/);
   expect(code).toBe(255);
 });
 
-test("through a command it dials again while that ends well, as ssh -W does when the server hung up", async () => {
+test("a proxy command is retried while it exits with 0, as ssh -W does when the server disconnects", async () => {
   const last = (socket: Socket) => socket.end("SSH-2.0-x\r\nbye");
   const port = await listen(hangUp, hangUp, last);
   const command = ["bash", "-c", 'exec 5<>"/dev/tcp/127.0.0.1/$0"; cat <&5', port];
   expect(await dial(["through", ...command])).toEqual({ read: "SSH-2.0-x\r\nbye", said: "", code: 0 });
 });
 
-test("a refused login at the jump host is said once, and not tried again", async () => {
+test("a rejected login at the jump host is reported once and not retried", async () => {
   const command = ["sh", "-c", "echo 'ops@jump: Permission denied (publickey).' >&2; exit 255"];
   expect(await dial(["through", ...command])).toEqual({
     read: "",

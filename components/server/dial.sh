@@ -1,22 +1,22 @@
 #!/usr/bin/env bash
-# Opens the connection that ssh speaks over (its ProxyCommand). A server that has too many logins under way hangs up
-# before its first line (sshd's MaxStartups, 10:30:100 by default). Docker's client gives up then, so we dial again.
+# ProxyCommand for ssh. A server with too many pending logins disconnects before it sends its banner (sshd's
+# MaxStartups, 10:30:100 by default). The Docker client does not retry, so this script does.
 #
-#   dial.sh tcp HOST PORT           straight to the server
-#   dial.sh through COMMAND ARG …   over a command such as `ssh -W`, which ends with 0 when the server hung up
+#   dial.sh tcp HOST PORT           connect directly
+#   dial.sh through COMMAND ARG …   use a command such as `ssh -W`, which exits with 0 when the server disconnects
 #
-# Exit status: 0 the connection has ended, 255 it could not be made. Needs bash, 4.0 or later for `through`.
+# Exit status: 0 if the connection was closed, 255 if it failed. `through` requires bash 4.0 or later.
 set -u
 export LC_ALL=C
 
-# Docker's client gives ssh 30 s (ConnectTimeout); a burst of 40 logins is over sooner.
+# The Docker client allows ssh 30 s (ConnectTimeout). A burst of 40 logins takes less.
 deadline=$((SECONDS + 28))
 way=$1
 shift
-# The jump host's `ssh` heeds none of the operator's own settings either.
+# The jump host's `ssh` must also ignore the operator's settings.
 PATH=${0%/*}/bin:$PATH
 
-# Says why there is no connection to $1 port $2. Of what bash itself says, the first line ends with the reason.
+# Prints why the connection to $1 port $2 failed. The first line of bash's error message ends with the reason.
 explain() {
   local line reason=
   while IFS= read -r line; do : "${reason:=${line##*: }}"; done
@@ -26,25 +26,25 @@ explain() {
 # Opens descriptor 3 to read from the server and 4 to write to it.
 connect() {
   if [ "$way" = tcp ]; then
-    # The reason is said before the script ends, where bash can wait for it (4.4 or later).
+    # Wait for the reason to be printed before exiting (works in bash 4.4 or later).
     { exec 3<>"/dev/tcp/$1/$2"; } 2> >(explain "$@" >&2) || { wait; exit 255; }
     exec 4>&3
   else
-    # Its standard error is ours: what it says of a refused login is shown.
+    # It inherits standard error, so a rejected login is shown.
     coproc "$@"
     command=$!
-    # Bash forgets the pipes of a command that has ended already.
+    # Bash unsets the pipes of a coprocess that has already exited.
     { exec 3<&"${COPROC[0]:-}" 4>&"${COPROC[1]:-}"; } 2>/dev/null || exec 3</dev/null 4>/dev/null
   fi
 }
 
-# Closes both. Ends the script unless it was the server that hung up.
+# Closes both descriptors. Exits unless it was the server that disconnected.
 disconnect() {
   exec 3<&- 4>&-
   [ "$way" = tcp ] || wait "$command" || exit 255
 }
 
-# The first line of an SSH server; what may stand before it is skipped.
+# Reads the SSH banner, skipping any lines before it.
 greeting() {
   while IFS= read -r -t 30 line <&3; do
     case $line in SSH-*) return 0 ;; esac
@@ -56,21 +56,21 @@ connect "$@"
 until greeting; do
   disconnect
   if [ "$SECONDS" -ge "$deadline" ]; then
-    echo "the server hung up on every login for 28 s: look at its sshd's MaxStartups and its log" >&2
+    echo "the server closed every connection for 28 s: check sshd's MaxStartups setting and its log" >&2
     exit 255
   fi
-  # Not all at the same moment again.
+  # Add jitter between retries.
   sleep "0.$((RANDOM % 9 + 1))"
   connect "$@"
 done
 
 printf '%s\n' "$line"
-# After a refused login ssh sends HUP and goes. The reader would stay behind, and its connection hold one of the
-# server's MaxStartups until LoginGraceTime: so go on to the end of what ssh writes, and end the reader then.
+# After a rejected login, ssh sends HUP and exits. An orphaned reader would hold one of the server's MaxStartups slots
+# until LoginGraceTime. So ignore HUP, relay the rest of ssh's output, and then kill the reader.
 trap : HUP
 cat <&3 &
 reader=$!
-# Only the reader holds ssh's end now, so ssh sees when the server hangs up.
+# Only the reader now holds the pipe to ssh, so ssh notices when the server disconnects.
 exec >&4 3<&- 4>&-
 cat
 kill "$reader" 2>/dev/null

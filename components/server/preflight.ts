@@ -6,8 +6,8 @@ import type { NetworkIdentity } from "../network-identity.js";
 import { step } from "../step.js";
 
 /**
- * The check before any change: it checks every server that is about to change and shows all findings in one table. It
- * remembers what passed last time, so a change of one server checks only that server.
+ * Creates the preflight, which checks the servers before any change and shows all findings in one table. It records
+ * which servers passed, so a change to one server checks only that server.
  */
 export function preflight(
   plan: Plan,

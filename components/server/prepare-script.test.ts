@@ -28,20 +28,20 @@ afterEach(() => {
   rmSync(root, { recursive: true });
 });
 
-/** Puts a command of this name first on the PATH; every call is noted in `calls`. */
+/** Puts a stub command first on the PATH. It records every call in `calls`. */
 function stub(name: string, body: string): void {
   writeFileSync(join(root, name), `#!/bin/sh\necho "${name} $*" >>${root}/calls\n${body}\n`);
   chmodSync(join(root, name), 0o755);
 }
 
-/** A server with a running engine. */
+/** Simulates a running Docker Engine. */
 function withEngine(): void {
   stub("dockerd", "");
   stub("docker", "echo 20.10.24");
 }
 
 function run(script: string): { code: number | null; out: string; error: string } {
-  // Only the stubs and the shell's own tools: a Docker of the machine must not be found.
+  // Expose only the stubs and basic tools, so that a locally installed Docker is not found.
   const tools = join(root, "tools");
   execFileSync("sh", [
     "-c",
@@ -76,7 +76,7 @@ describe("preparing a server", () => {
     expect([statSync(ca).ino, statSync(join(root, "var/lib/consortium/prod/owner")).ino]).toEqual(before);
   });
 
-  test("stamps the script and the files that it wrote, and no engine that it found", () => {
+  test("records checksums of the script and its files, but not of an existing Docker installation", () => {
     withEngine();
     const registry = "10.0.1.11:5000";
     const script = prepareScript({ ...args, registry, registryCaPem: "PEM\n" }, root);
@@ -94,13 +94,13 @@ describe("preparing a server", () => {
     expect(statSync(stamps).mode & 0o777).toBe(0o700);
   });
 
-  test("another certificate is another script", () => {
+  test("a different certificate changes the script's checksum", () => {
     const withCa = (registryCaPem: string) =>
       stampOf(prepareScript({ ...args, registry: "10.0.1.11:5000", registryCaPem }, root), "prepare");
     expect(withCa("a")).not.toBe(withCa("b"));
   });
 
-  test("refuses a server that another state has claimed, and leaves the claim", () => {
+  test("rejects a server that another state has claimed, and keeps that claim", () => {
     withEngine();
     run(prepareScript({ ...args, networkId: "first" }, root));
     const second = run(prepareScript(args, root));
@@ -117,7 +117,7 @@ describe("preparing a server", () => {
     expect(readFileSync(join(root, `etc/docker/certs.d/${registry}/ca.crt`), "utf8")).toBe("new's\n");
   });
 
-  test("forgets the certificate of a registry that has another address now, and no other's", () => {
+  test("removes only the old certificate when the registry's address changes", () => {
     withEngine();
     const certificateOf = (registry: string) => join(root, "etc/docker/certs.d", registry, "ca.crt");
     mkdirSync(join(root, "etc/docker/certs.d/theirs:5000"), { recursive: true });
@@ -129,7 +129,7 @@ describe("preparing a server", () => {
     expect(existsSync(certificateOf("10.0.1.99:5000"))).toBe(true);
   });
 
-  test("an engine that is there is neither installed nor configured again", () => {
+  test("an existing Docker Engine is not reinstalled or reconfigured", () => {
     withEngine();
     stub("apt-get", "");
     run(prepareScript({ ...args, dataRoot: "/data/docker" }, root));
@@ -164,7 +164,7 @@ describe("preparing a server", () => {
     ]);
   });
 
-  test("a failed installation ends it before anything is claimed", () => {
+  test("a failed installation exits before the server is claimed", () => {
     stub("docker", "exit 1");
     stub("apt-get", "exit 100");
     expect(run(prepareScript(args, root)).code).toBe(100);
@@ -173,7 +173,7 @@ describe("preparing a server", () => {
 });
 
 describe("removing", () => {
-  test("takes back what was made and says that the engine stays", () => {
+  test("deletes the created files and reports that Docker stays installed", () => {
     withEngine();
     const registry = "10.0.1.11:5000";
     run(prepareScript({ ...args, registry, registryCaPem: "PEM\n" }, root));
@@ -198,12 +198,12 @@ describe("removing", () => {
     expect(existsSync(join(root, "etc/docker/certs.d/other:5000/ca.crt"))).toBe(true);
   });
 
-  // `pulumi up --replace` makes the new one first and then removes the old one, with the same script.
+  // `pulumi up --replace` creates the new resource before it deletes the old one, with the same script.
   test.each([
     { left: "a container", docker: '[ "$1" != ps ] || echo 4f1c' },
     { left: "a stopped container", docker: '[ "$1 $2" != "ps --all" ] || echo 4f1c' },
     { left: "a volume without a container", docker: '[ "$1" != volume ] || echo prod-kafka1-data' },
-  ])("after a replacement, with $left of the stack there, takes nothing away", ({ docker }) => {
+  ])("after a replacement, deletes nothing while the stack still has $left", ({ docker }) => {
     withEngine();
     const registry = "10.0.1.11:5000";
     const script = prepareScript({ ...args, registry, registryCaPem: "PEM\n" }, root);
@@ -222,7 +222,7 @@ describe("removing", () => {
     expect(existsSync(join(root, `etc/docker/certs.d/${registry}/ca.crt`))).toBe(true);
   });
 
-  test("asks for its own stack's containers and volumes only", () => {
+  test("lists only its own stack's containers and volumes", () => {
     withEngine();
     run(prepareScript(args, root));
     stub("docker", "");
@@ -235,7 +235,7 @@ describe("removing", () => {
     expect(existsSync(join(root, "var/lib/consortium"))).toBe(false);
   });
 
-  test("an engine that does not answer is asked again by the next run; nothing is removed", () => {
+  test("fails and removes nothing when Docker does not respond", () => {
     withEngine();
     run(prepareScript(args, root));
     stub("docker", "echo 'Cannot connect to the Docker daemon' >&2; exit 1");
@@ -244,7 +244,7 @@ describe("removing", () => {
     expect(existsSync(join(root, "var/lib/consortium/prod/owner"))).toBe(true);
   });
 
-  test("a server whose engine was taken away has nothing left that needs it", () => {
+  test("succeeds when Docker was uninstalled", () => {
     withEngine();
     run(prepareScript(args, root));
     rmSync(join(root, "docker"));
@@ -252,7 +252,7 @@ describe("removing", () => {
     expect(existsSync(join(root, "var/lib/consortium"))).toBe(false);
   });
 
-  test("a login that is not root goes through sudo", () => {
+  test("uses sudo for a non-root user", () => {
     expect(removeScript({ stack: "prod" }, { ...target, user: "deploy" })).toMatch(/\| sudo -n sh -s$/);
   });
 });

@@ -6,18 +6,18 @@ import { sha256 } from "../../topology/sha256.js";
 export interface PrepareArgs extends RemoveArgs {
   /** Random id of the network that claims the server for this stack. */
   readonly networkId: string;
-  /** Certificate authority of our own registry, PEM. Given together with `registry`. */
+  /** CA certificate of the stack's own registry, PEM. Set together with `registry`. */
   readonly registryCaPem?: string;
 }
 
-/** Seconds a started engine has to answer before the script gives up. */
+/** Timeout for Docker to respond after it is started. */
 const engineStartSeconds = 60;
 
 /**
- * POSIX shell for `sh -s` as root that makes a server ready for containers. A second run changes nothing. It installs
- * Docker's engine if there is none; it only starts an existing one. Then it creates the stack's directory, claims the
- * server for the network, and puts our registry's certificate where Docker looks for it (no restart needed). At the end
- * it writes a stamp of what it did, so that drift can be found.
+ * Returns an idempotent POSIX script, for `sh -s` as root, that prepares a server for containers. It installs Docker
+ * Engine if it is missing, and starts it. It then creates the stack's directory, claims the server for the network, and
+ * installs the CA certificate of the stack's registry (no restart needed). Finally, it records checksums for drift
+ * detection.
  * @param root prefix of every path: "" on a server, a temporary directory in tests.
  */
 export function prepareScript(args: PrepareArgs, root = ""): string {
@@ -31,7 +31,7 @@ export function prepareScript(args: PrepareArgs, root = ""): string {
   const body = [
     "set -eu",
     "umask 022",
-    // needrestart, which comes with docker.io, must not restart other people's services.
+    // needrestart, which comes with docker.io, must not restart unrelated services.
     "export DEBIAN_FRONTEND=noninteractive NEEDRESTART_MODE=l",
     `fail() { echo "$1" >&2; exit 1; }`,
     installEngine(args, root),
@@ -55,7 +55,7 @@ export function prepareScript(args: PrepareArgs, root = ""): string {
   ].join("\n");
 }
 
-/** Configuration of an engine that we install; an existing engine does not get it. */
+/** Returns the configuration files for a new Docker installation. An existing installation is not changed. */
 function engineFiles({ dataRoot }: PrepareArgs, root: string): Record<string, string> {
   if (dataRoot === undefined) return {};
   return { [`${root}/etc/docker/daemon.json`]: `${JSON.stringify({ "data-root": dataRoot })}\n` };
@@ -94,7 +94,7 @@ const startEngine = [
   "fi",
 ].join("\n");
 
-/** The claim is written to a temporary file and then linked into place, so another run never sees half of it. */
+/** The claim is written to a temporary file and then linked into place, so another run never reads a partial one. */
 function claim(directory: string, { stack, networkId }: PrepareArgs): string {
   const owner = quote(`${directory}/owner`);
   return [

@@ -10,7 +10,7 @@ import type { NetworkIdentity } from "../network-identity.js";
 import { connection, dockerHost, dockerSshOptions } from "./connection.js";
 import { prepareScript } from "./prepare-script.js";
 
-/** Login for a registry, as Docker's client wants it. */
+/** Registry credentials in the Docker client's format. */
 export interface RegistryLogin {
   /** `host:port` as written in image references. */
   readonly address: string;
@@ -22,11 +22,11 @@ export interface ServerArgs {
   readonly server: PlannedServer;
   readonly network: NetworkIdentity;
   readonly registries: readonly RegistryLogin[];
-  /** Our own registry, whose certificate Docker on this server has to trust. */
+  /** The stack's own registry, whose certificate Docker on this server must trust. */
   readonly ownRegistry?: { readonly address: string; readonly caPem: pulumi.Input<string> };
 }
 
-/** A server that is ready for containers: prepared over SSH, its Docker reached through SSH. */
+/** A server that is prepared for containers, with a Docker provider that connects over SSH. */
 export class Server extends pulumi.ComponentResource {
   readonly provider: docker.Provider;
   readonly plan: PlannedServer;
@@ -60,7 +60,7 @@ export class Server extends pulumi.ComponentResource {
         delete: removeScript(scriptArgs, server.ssh),
         addPreviousOutputInEnv: false,
       },
-      // A changed connection is no reason to run the script again.
+      // A changed connection must not rerun the script.
       { parent: this, ignoreChanges: ["connection"] },
     );
     this.provider = new docker.Provider(

@@ -38,8 +38,8 @@ afterEach(() => {
 });
 
 /**
- * Makes `settings` what the operator has in ~/.ssh/config, for the `ssh` on the PATH. (OpenSSH finds the real file by the
- * user's id, not by HOME.)
+ * Simulates `settings` in the operator's ~/.ssh/config with an `ssh` wrapper on the PATH. OpenSSH locates the real file
+ * by user id, not by HOME.
  */
 async function operatorHas(...settings: string[]): Promise<void> {
   const config = join(folder, "config");
@@ -52,7 +52,7 @@ async function operatorHas(...settings: string[]): Promise<void> {
 
 const oursFirst = () => vi.stubEnv("PATH", [ours, process.env.PATH].join(delimiter));
 
-/** What Docker's client does to reach a server; it would run `docker system dial-stdio`. */
+/** Connects like the Docker client, which would run `docker system dial-stdio`. */
 function asDocker(target: SshTarget, ...words: string[]): Promise<Finished> {
   const login = ["-l", target.user, "-p", String(target.port), "--", target.host];
   return attempt(["ssh", ...dockerSshOptions(target), ...words, ...login, "echo reached"]);
@@ -60,7 +60,7 @@ function asDocker(target: SshTarget, ...words: string[]): Promise<Finished> {
 
 const otherKey = (target: SshTarget): SshTarget => ({ ...target, hostKey: newKey().public });
 
-describe("the operator's own settings", () => {
+describe("the operator's SSH settings", () => {
   test.each([
     { setting: "ControlPath /tmp/%C", found: /^controlpath \/tmp\/[0-9a-f]+$/ },
     { setting: "VerifyHostKeyDNS yes", found: /^verifyhostkeydns true$/ },
@@ -74,7 +74,7 @@ describe("the operator's own settings", () => {
     { setting: "DynamicForward 1080", found: /^dynamicforward 1080$/ },
     { setting: "Tunnel yes", found: /^tunnel point-to-point$/ },
     { setting: "PermitLocalCommand yes", found: /^permitlocalcommand yes$/ },
-  ])("$setting is found, and out of force with our ssh first on the PATH", async ({ setting, found }) => {
+  ])("$setting is detected, and disabled by the ssh wrapper", async ({ setting, found }) => {
     await operatorHas(setting);
     expect(harmfulSettings((await asDocker(server.target, "-G")).stdout)).toEqual([
       expect.stringMatching(found),
@@ -83,7 +83,7 @@ describe("the operator's own settings", () => {
     expect(harmfulSettings((await asDocker(server.target, "-G")).stdout)).toEqual([]);
   });
 
-  test("those that systems come with harm nothing", async () => {
+  test("are accepted if they are distribution defaults", async () => {
     await operatorHas(
       "SendEnv LANG LC_*",
       "HashKnownHosts yes",
@@ -93,7 +93,7 @@ describe("the operator's own settings", () => {
     await expect(refuseHarmfulSettings([{ name: "k1", ssh: server.target }])).resolves.toBeUndefined();
   });
 
-  test("are refused before any server is reached, each once, with the remedy", async () => {
+  test("are rejected before any login, and listed once each with the remedy", async () => {
     await operatorHas("ForwardAgent yes", "ControlPath /tmp/%C");
     const logins = server.logins();
     const servers = [
@@ -102,10 +102,10 @@ describe("the operator's own settings", () => {
     ];
     await expect(refuseHarmfulSettings(servers)).rejects.toThrow(
       [
-        "Your own ssh settings (~/.ssh/config or /etc/ssh/ssh_config) would count for Docker's logins:",
-        "  controlpath: would use a session that is open already, whatever host key it was opened with (k1, k2)",
+        "These SSH settings (~/.ssh/config or /etc/ssh/ssh_config) would apply to Docker's connections:",
+        "  controlpath: would reuse an open session without verifying the pinned host key (k1, k2)",
         "  forwardagent yes: would let the servers log in elsewhere with your keys (k1, k2)",
-        "Put our ssh first on the PATH. It leaves them out for these logins, and changes no other use of ssh:",
+        "Put consortium's ssh wrapper first on the PATH. It ignores these settings for Docker's connections only:",
         `  export PATH="${ours}:$PATH"`,
       ].join("\n"),
     );
@@ -115,7 +115,7 @@ describe("the operator's own settings", () => {
   });
 });
 
-describe("with our ssh first on the PATH", () => {
+describe("with the ssh wrapper first on the PATH", () => {
   test("the ssh agent is not offered to the server", async () => {
     await operatorHas("ForwardAgent yes");
     expect(await asDocker(server.target)).toMatchObject({ code: 0, stdout: "reached\n" });
@@ -125,7 +125,7 @@ describe("with our ssh first on the PATH", () => {
     expect(server.agentsOffered()).toBe(1);
   });
 
-  test("only keys of the agent are tried", async () => {
+  test("only the agent's keys are tried", async () => {
     await operatorHas("IdentityFile ~/.ssh/other");
     oursFirst();
     expect((await asDocker(server.target, "-G")).stdout.match(/^identityfile .*/gm)).toEqual([
@@ -141,7 +141,7 @@ describe("with our ssh first on the PATH", () => {
     expect(stdout).toMatch(/^forwardagent yes$/m);
   });
 
-  test("the next ssh on the PATH is found, also behind the `ssh` of another checkout", async () => {
+  test("the real ssh is found, even behind the wrapper of another checkout", async () => {
     const other = join(folder, "other");
     mkdirSync(other);
     await run(["cp", join(ours, "ssh"), other]);
@@ -149,7 +149,7 @@ describe("with our ssh first on the PATH", () => {
     expect(await asDocker(server.target)).toMatchObject({ code: 0, stdout: "reached\n" });
   });
 
-  test("a machine without OpenSSH is told so", async () => {
+  test("a missing OpenSSH client is reported", async () => {
     const { code, stderr } = await attempt([join(ours, "ssh"), "-V"], { env: { PATH: ours } });
     expect({ code, stderr }).toEqual({
       code: 127,
@@ -159,7 +159,7 @@ describe("with our ssh first on the PATH", () => {
   });
 });
 
-test("of a server with several host keys, Docker's client and our own ask for the pinned one", async () => {
+test("the Docker client and the built-in client request the pinned key of a server with several", async () => {
   const secondHostKey = ssh2.utils.generateKeyPairSync("rsa", { bits: 2048 });
   const { target, close } = await startServer({ authorized: key.public, secondHostKey });
   oursFirst();
@@ -173,8 +173,8 @@ test.each([
   { user: "CORP\\ann", host: "2001:db8::11" },
   { user: "ops@corp.example", host: "10.0.1.11" },
   { user: "svc$", host: "my_host" },
-])("OpenSSH reads the login $user at $host as it was meant, on the jump host too", async ({ user, host }) => {
-  // In place of dialling, the jump host's ssh says what it understood.
+])("OpenSSH parses the login $user at $host correctly, including on the jump host", async ({ user, host }) => {
+  // With -G, the jump host's ssh prints its configuration instead of connecting.
   const jump = { ...server.target, user, host: "2001:db8::1", port: 24 };
   const options = dockerSshOptions({ ...server.target, user, host, jump });
   const proxy = options.find((option) => option.startsWith("ProxyCommand="))?.split(" through ", 2)[1] ?? "";
@@ -185,7 +185,7 @@ test.each([
   );
 });
 
-describe("a session that the operator left open without looking at the host key", () => {
+describe("an open session whose host key was not verified", () => {
   let master: ChildProcess;
   beforeEach(async () => {
     const socket = join(folder, "open");
@@ -200,7 +200,7 @@ describe("a session that the operator left open without looking at the host key"
     if (master.kill()) await exit;
   });
 
-  test("leads to a server with another key than the pinned one, but not with our ssh", async () => {
+  test("bypasses the pinned host key, except with the ssh wrapper", async () => {
     const wrong = otherKey(server.target);
     expect(await asDocker(wrong)).toMatchObject({ code: 0, stdout: "reached\n" });
     oursFirst();
@@ -209,9 +209,9 @@ describe("a session that the operator left open without looking at the host key"
     expect(refused.stderr).toContain("Host key verification failed.");
   });
 
-  test("leads through no jump host with another key, whatever ssh is first on the PATH", async () => {
+  test("never bypasses the jump host's pinned key, with or without the wrapper", async () => {
     const behind = { ...server.target, jump: otherKey(server.target) };
-    // The outer login must not find the open session itself.
+    // The outer login must not reuse the open session.
     const refused = await asDocker(behind, "-o", "ControlPath=none");
     expect(refused).toMatchObject({ code: 255, stdout: "" });
     expect(refused.stderr).toContain("Host key verification failed.");

@@ -5,25 +5,25 @@ import type { SshTarget } from "../../hosts/ssh/target.js";
 import { dockerSshOptions } from "./connection.js";
 
 /**
- * Settings of OpenSSH that must be off on the way to a server, by their names in `ssh -G`, and what each would do.
- * Docker's client starts `ssh`, which heeds /etc/ssh/ssh_config and ~/.ssh/config unless our own `ssh` is first on the
- * PATH. We cannot switch them off by `sshOpts`: another input of the providers would be a change in every state.
+ * OpenSSH settings that must be off for connections to servers, by their names in `ssh -G`, with their effects.
+ * The Docker client starts `ssh`, which reads /etc/ssh/ssh_config and ~/.ssh/config unless the wrapper in bin/ is first
+ * on the PATH. Disabling them in `sshOpts` would change the providers' inputs in every existing state.
  */
 const harmful: Readonly<Record<string, string>> = {
-  controlpath: "would use a session that is open already, whatever host key it was opened with",
-  verifyhostkeydns: "would trust a host key that DNS names, in place of the pinned one",
-  nohostauthenticationforlocalhost: "would not compare the host key of a server behind a loopback address",
+  controlpath: "would reuse an open session without verifying the pinned host key",
+  verifyhostkeydns: "would trust a host key from DNS instead of the pinned one",
+  nohostauthenticationforlocalhost: "would not verify the host key of a server at a loopback address",
   forwardagent: "would let the servers log in elsewhere with your keys",
-  gssapidelegatecredentials: "would hand your Kerberos ticket to the servers",
-  forwardx11: "would open your screen to the servers",
+  gssapidelegatecredentials: "would forward your Kerberos ticket to the servers",
+  forwardx11: "would give the servers access to your X11 display",
   localforward: "would forward a port",
   remoteforward: "would forward a port",
   dynamicforward: "would forward a port",
-  tunnel: "would join networks",
+  tunnel: "would open a network tunnel",
   permitlocalcommand: "would mix the output of another command into Docker's",
 };
 
-/** The harmful settings in what `ssh -G` printed, each as `name value`. */
+/** Returns the unsafe settings in the output of `ssh -G`, each as `name value`. */
 export function harmfulSettings(printed: string): string[] {
   return printed.split("\n").filter((line) => {
     const [name = "", value = ""] = line.split(" ", 2);
@@ -32,7 +32,7 @@ export function harmfulSettings(printed: string): string[] {
 }
 
 /**
- * Makes sure that the operator's own ssh settings change nothing about Docker's logins. Reaches no server.
+ * Checks that the operator's SSH settings do not affect Docker's connections. Contacts no server.
  * @throws pulumi.RunError that names the settings, the servers and the remedy.
  */
 export async function refuseHarmfulSettings(
@@ -40,7 +40,7 @@ export async function refuseHarmfulSettings(
 ): Promise<void> {
   const asked = await Promise.all(
     servers.map(async ({ name, ssh }) => {
-      // The words of Docker's client. Without an `ssh` that knows them it has its own error, and our plugins need none.
+      // The Docker client's arguments. Ignore failures: it reports them itself, and fallback providers need no `ssh`.
       const login = ["-l", ssh.user, "-p", String(ssh.port), "--", ssh.host];
       const { code, stdout } = await attempt(["ssh", ...dockerSshOptions(ssh), "-G", ...login]);
       return { name, settings: code === 0 ? harmfulSettings(stdout) : [] };
@@ -49,7 +49,7 @@ export async function refuseHarmfulSettings(
   const found = new Map<string, string[]>();
   for (const { name, settings } of asked)
     for (const setting of settings) {
-      // The path of a session differs from server to server.
+      // The control path differs for each server.
       const key = setting.startsWith("controlpath ") ? "controlpath" : setting;
       found.set(key, [...(found.get(key) ?? []), name]);
     }
@@ -63,9 +63,9 @@ function refusal(found: ReadonlyMap<string, readonly string[]>): string {
   );
   const bin = fileURLToPath(new URL("bin", import.meta.url));
   return [
-    "Your own ssh settings (~/.ssh/config or /etc/ssh/ssh_config) would count for Docker's logins:",
+    "These SSH settings (~/.ssh/config or /etc/ssh/ssh_config) would apply to Docker's connections:",
     ...lines.sort(),
-    "Put our ssh first on the PATH. It leaves them out for these logins, and changes no other use of ssh:",
+    "Put consortium's ssh wrapper first on the PATH. It ignores these settings for Docker's connections only:",
     `  export PATH="${bin}:$PATH"`,
   ].join("\n");
 }

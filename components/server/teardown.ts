@@ -13,9 +13,9 @@ export interface TeardownArgs {
 }
 
 /**
- * A resource that does nothing until it is deleted. Then, with `data: delete`, it removes the volumes (which outlive their
- * own resources) and our files from all servers. It must not depend on a server or a key: `destroy --target-dependents` of
- * that one would delete all data. It exists with `data: keep` too, so switching only changes an input.
+ * Creates a resource that acts only on deletion. With `data: delete`, it then removes the retained volumes and the
+ * stack's files from all servers. It must not depend on a server or a key, or `destroy --target-dependents` on that
+ * resource would delete all data. It also exists with `data: keep`, so switching changes only an input.
  */
 export function teardown(
   name: string,

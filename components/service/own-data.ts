@@ -4,17 +4,14 @@ import type { PreparedServer } from "../ground.js";
 import type { NetworkIdentity } from "../network-identity.js";
 import { runStep } from "../quorum/run-step.js";
 
-/**
- * Data volumes on one server, of services that belong to no quorum. Such a service cannot fill its volume again from
- * others.
- */
+/** One server's data volumes of services outside any quorum. They have no replicas to be rebuilt from. */
 export interface GuardedData {
   readonly stack: string;
   readonly network: pulumi.Input<string>;
   readonly volumes: readonly string[];
 }
 
-/** The data volumes of services; undefined when they have none. */
+/** Returns the services' data volumes, or undefined if they have none. */
 export function guardedData(
   services: readonly PlannedService[],
   { stack, id }: NetworkIdentity,
@@ -24,9 +21,9 @@ export function guardedData(
 }
 
 /**
- * Hooks that check, before a run creates the first container of a server, that the data which its services last worked
- * with is still there. The engine creates a lost volume again, and the image would start with no data on the empty one.
- * A run that creates no container makes no check.
+ * Returns hooks that check, before the first container on a server is created, that its services' data still exists.
+ * Otherwise, the engine would recreate a lost volume and the service would start with no data. A run that creates no
+ * container skips the check.
  * @param name unique in the program, because all hooks share one registry.
  */
 export function dataGuard(

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { bridgedService, plainService } from "../../topology/testing/bridged.js";
 import { bindArgs, furtherUlimits, packageArgs } from "./package-args.js";
 
-test("a service that asks for nothing adds nothing to its container", () => {
+test("a service without package options adds no container arguments", () => {
   expect(packageArgs(plainService, undefined)).toEqual({});
   expect(bindArgs(plainService)).toEqual([]);
   expect(furtherUlimits(plainService)).toEqual([]);

@@ -10,7 +10,7 @@ import type {
 } from "../../topology/model/service.js";
 import { byName, sortedEntries } from "../../topology/names.js";
 
-/** Container arguments of a service from a vendor's package, besides those that all our containers have. */
+/** Returns the additional container arguments of a service from a vendor's package. */
 export function packageArgs(
   { bridge, ports, healthcheck, options = {} }: PlannedService,
   network: pulumi.Input<string> | undefined,
@@ -29,14 +29,14 @@ export function packageArgs(
   };
 }
 
-/** In the order in which the provider reads them back: by the container's port, sorted as text. */
+/** Returns ports in the order in which the provider reads them back: by container port, sorted as text. */
 function published(ports: readonly PlannedPort[]): docker.types.input.ContainerPort[] {
   return ports
     .map(({ address, port, target = port }) => ({ internal: target, external: port, ip: address }))
     .sort((a, b) => byName(String(a.internal), String(b.internal)) || a.external - b.external);
 }
 
-/** A health check in the form in which the provider reads it back. */
+/** Returns a health check in the form in which the provider reads it back. */
 export function healthcheckArgs({
   test,
   intervalSeconds,
@@ -86,12 +86,12 @@ function optionArgs(options: ContainerOptions): Partial<docker.ContainerArgs> {
   });
 }
 
-/** Limits from the package, except the one for open files. */
+/** Returns the package's ulimits, except the one for open files. */
 export function furtherUlimits({ options }: PlannedService): docker.types.input.ContainerUlimit[] {
   return sortedEntries(options?.ulimits ?? {}).map(([name, { soft, hard }]) => ({ name, soft, hard }));
 }
 
-/** Bind mounts. They come after the data volumes, because Docker's provider has both in one list. */
+/** Returns the bind mounts. They follow the data volumes, because the Docker provider has both in one list. */
 export function bindArgs({ binds = [] }: PlannedService): docker.types.input.ContainerVolume[] {
   return binds.map(({ from, path, access }) => ({
     hostPath: from,
@@ -102,7 +102,7 @@ export function bindArgs({ binds = [] }: PlannedService): docker.types.input.Con
 
 type Present<T> = { [K in keyof T]?: Exclude<T[K], undefined> };
 
-/** Leaves out fields without a value: for the engine an absent field and an undefined one are not the same. */
+/** Omits undefined fields, because the engine distinguishes them from absent ones. */
 function present<T extends object>(values: T): Present<T> {
   return Object.fromEntries(Object.entries(values).filter(([, value]) => value !== undefined)) as Present<T>;
 }

@@ -8,9 +8,8 @@ import { step } from "../step.js";
 import type { GuardedData } from "./own-data.js";
 
 /**
- * Proves that a service outside a quorum serves. The gate is bound to its container, so it waits again for a new
- * container.
- * @param data its guarded volumes, if any: they are stamped when it serves.
+ * Creates the readiness gate of a service outside any quorum. It runs again when the container is replaced.
+ * @param data its guarded volumes, if any. A marker is written for them once the service is ready.
  */
 export function serviceReady(
   { name, container: physical, ready = [] }: PlannedService,

@@ -4,10 +4,10 @@ import type { Healthcheck, PlannedService } from "../../topology/model/service.j
 import type { Material } from "./material.js";
 import { healthcheckArgs } from "./package-args.js";
 
-/** The fields of a container that may hold a password of a vendor's package. Each field is secret as a whole. */
+/** Container fields that may hold a password from a vendor's package. Each field is secret as a whole. */
 export const secretFields = ["envs", "command", "entrypoints", "healthcheck"] as const;
 
-/** Container fields with passwords filled in. They replace the planned fields, which do not show passwords. */
+/** Returns container fields with passwords filled in. They replace the planned fields, which omit passwords. */
 export function secretArgs(service: PlannedService, material: Material): Partial<docker.ContainerArgs> {
   const { secrets, env, healthcheck } = service;
   if (!secrets) return {};
@@ -38,7 +38,7 @@ function checkOf(healthcheck: Healthcheck, test: readonly string[]) {
   return healthcheckArgs({ ...healthcheck, test });
 }
 
-/** `KEY=value` of each variable. */
+/** Formats each variable as `KEY=value`. */
 export function plainEnv(env: PlannedService["env"]): string[] {
   return Object.entries(env).map(([key, value]) => `${key}=${value}`);
 }

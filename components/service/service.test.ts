@@ -9,8 +9,8 @@ import { describeContainer } from "./service.js";
 const network = { stack: "prod", id: pulumi.output("3f9a") };
 const resolved = <T>(output: pulumi.Output<T>) => new Promise<T>((resolve) => void output.apply(resolve));
 
-// A container whose hash changes is made anew: all networks that run would roll.
-test("the specification of a service is hashed as it always was", async () => {
+// A changed hash recreates the container, which would cause a rolling update of every running network.
+test("the hash of a service's specification is stable across releases", async () => {
   const plan = planNetwork(settingsOf(manualStack()), { stack: "prod" });
   const service = plan.services.find(({ name }) => name === "kafka1");
   if (!service) throw new Error("no kafka1");
@@ -18,7 +18,7 @@ test("the specification of a service is hashed as it always was", async () => {
   expect(await resolved(spec)).toBe("0fdcf3f812adb164");
 });
 
-test("a member's specification changes with that of its companion", async () => {
+test("a member's specification changes with that of its sidecar", async () => {
   const specWith = (companions: readonly string[]) =>
     resolved(
       describeContainer({
@@ -32,7 +32,7 @@ test("a member's specification changes with that of its companion", async () => 
   expect(await specWith(["couchdb 3.3"])).not.toBe(await specWith([]));
 });
 
-test("another way to ask whether a service serves makes no other container", async () => {
+test("a changed readiness probe does not replace the container", async () => {
   const specOf = (service: PlannedService) =>
     resolved(
       describeContainer({
@@ -53,7 +53,7 @@ test("another way to ask whether a service serves makes no other container", asy
   expect(await specOf({ ...without, stopSeconds: 61 })).not.toBe(await specOf(without));
 });
 
-describe("what is placed on the server for a service", () => {
+describe("the label for a service's uploaded files", () => {
   const filesLabel = async (content: string, placedMaterial?: readonly string[]) => {
     const { args } = describeContainer({
       service: { ...bridgedService, ...(placedMaterial ? { placedMaterial } : {}) },
@@ -66,11 +66,11 @@ describe("what is placed on the server for a service", () => {
     return labels?.find(({ label }) => label === "consortium.files")?.value;
   };
 
-  test("is told by its planned digest", async () => {
+  test("is the planned digest", async () => {
     expect(await filesLabel("OLD")).toBe("5eed");
   });
 
-  test("is another when a certificate among it is renewed", async () => {
+  test("changes when one of the certificates is renewed", async () => {
     const certificate = ["fisco/sdk/union/certificate"];
     const [old, renewed] = [await filesLabel("OLD", certificate), await filesLabel("NEW", certificate)];
     expect(old).toMatch(/^[0-9a-f]{16}$/);
@@ -120,5 +120,5 @@ test("data that a service only reads is mounted read-only", async () => {
 test("a service in a Docker network needs the network", () => {
   expect(() =>
     describeContainer({ service: bridgedService, network, imageId: "sha256:aaa", material: new Map() }),
-  ).toThrow("mysql: its Docker network is not made");
+  ).toThrow("mysql: its Docker network was not created");
 });

@@ -14,7 +14,7 @@ import type { Material } from "./material.js";
 import { bindArgs, furtherUlimits, packageArgs } from "./package-args.js";
 import { plainEnv, secretArgs, secretFields } from "./secret-args.js";
 
-/** What a service needs besides its plan. */
+/** The inputs for describing a service's container. */
 export interface ServiceArgs {
   readonly service: PlannedService;
   readonly network: NetworkIdentity;
@@ -27,11 +27,11 @@ export interface ServiceArgs {
    * first.
    */
   readonly bridge?: pulumi.Input<string>;
-  /** Specifications of its companions. They are part of its own, because it changes together with them. */
+  /** Specifications of its sidecars. They are part of its own, because they are updated together. */
   readonly companions?: readonly pulumi.Input<string>[];
 }
 
-/** Labels by which `ops` finds our resources and tells them apart from another network's data. */
+/** Returns the labels that `ops` uses to find the stack's resources and distinguish them from another network's. */
 function labels(network: NetworkIdentity, service: PlannedService): docker.types.input.ContainerLabel[] {
   return [
     { label: "consortium.network", value: network.id },
@@ -41,7 +41,7 @@ function labels(network: NetworkIdentity, service: PlannedService): docker.types
   ];
 }
 
-/** Content of a planned file, secret where it is a key. */
+/** Returns the content of a planned file. Keys are secret. */
 export function contentOf(file: PlannedFile, material: Material): pulumi.Output<string> {
   if (file.source.kind === "text") return pulumi.output(file.source.text);
   const content = material.get(file.source.name);
@@ -50,8 +50,8 @@ export function contentOf(file: PlannedFile, material: Material): pulumi.Output<
 }
 
 /**
- * One of a service's data volumes. It is never deleted with its resource. Removing a service from the configuration or
- * replacing a resource keeps the data; only an explicit teardown or purge deletes it.
+ * Creates a data volume that is retained when its resource is deleted. Removing a service from the configuration or
+ * replacing a resource keeps the data. Only an explicit teardown or purge deletes it.
  */
 export function dataVolume(
   service: PlannedService,
@@ -67,7 +67,7 @@ export function dataVolume(
   return new docker.Volume(
     volume.name,
     { name: volume.name, driver: "local", labels: [...frozen, ...labels(network, service)] },
-    // A label cannot change in place. The preflight and the founding record compare the frozen values instead.
+    // Labels are immutable. The preflight and the genesis record validate the frozen values instead.
     { ...rest, protect: keep, retainOnDelete: true, ignoreChanges: ["labels"] },
   );
 }
@@ -76,13 +76,13 @@ export function dataVolume(
 const replacedByHand = ["healthcheck", "tmpfs", "init", "cpuPeriod", "cpuQuota"];
 
 /**
- * Docker merges `log-opts` and `default-ulimits` of daemon.json into these, and the provider takes that for a change.
- * An intended change still arrives: it changes the label `consortium.spec`, and Pulumi creates a replacement from the
- * program's inputs, ignored ones included.
+ * Docker merges `log-opts` and `default-ulimits` from daemon.json into these fields, and the provider reports a diff.
+ * Intended changes still apply: they change the `consortium.spec` label, and Pulumi creates the replacement from the
+ * program's inputs, including the ignored ones.
  */
 const mergedWithDaemonDefaults = ["logOpts", "ulimits"];
 
-/** A service's container as it should run, before it is made. */
+/** The desired state of a service's container. */
 export interface DescribedContainer {
   readonly args: docker.ContainerArgs;
   /** Hash of everything that defines the container. The running container carries it as the label `consortium.spec`. */
@@ -93,7 +93,7 @@ export interface DescribedContainer {
 export function describeContainer(args: ServiceArgs): DescribedContainer {
   const { service, network, bridge, companions = [] } = args;
   if (service.bridge && bridge === undefined)
-    throw new Error(`${service.name}: its Docker network is not made`);
+    throw new Error(`${service.name}: its Docker network was not created`);
   const uploads = pulumi.all(
     service.files.map((file) =>
       contentOf(file, args.material).apply((content) => ({
@@ -160,7 +160,7 @@ export function describeContainer(args: ServiceArgs): DescribedContainer {
   };
 }
 
-/** Digest of the files that are placed for a service on its server, including the content of the material. */
+/** Returns the digest of the files uploaded for a service, including the content of the material. */
 function placedDigest(
   { name, placed, placedMaterial }: PlannedService,
   material: Material,
@@ -171,7 +171,7 @@ function placedDigest(
     if (!content) throw new Error(`${name}: no material named ${one}`);
     return content;
   });
-  // Certificates and high-entropy keys: their digest may be shown.
+  // A digest of certificates and high-entropy keys is not secret.
   return pulumi.unsecret(
     pulumi.all(contents).apply((known) => sha256(JSON.stringify([placed, ...known])).slice(0, 16)),
   );
@@ -188,7 +188,7 @@ export function createContainer(
     ...opts,
     provider: server.provider,
     hooks: withStateCheck(opts.hooks),
-    // Docker returns these fields in plain text, and the provider stores its answer in the state too.
+    // Docker returns these fields in plain text, and the provider stores the response in the state.
     ...(service.secrets ? { additionalSecretOutputs: [...secretFields] } : {}),
     deleteBeforeReplace: true,
     replaceOnChanges: replacedByHand,

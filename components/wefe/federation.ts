@@ -24,7 +24,7 @@ export function hasWefe(plan: Plan): plan is PlanWithWefe {
 
 declare module "../kind.js" {
   interface OwnOutputs {
-    /** The tasks left for a person in a federation's web pages, in order. */
+    /** The remaining manual tasks in the federation's web UI, in order. */
     readonly byHand: WefePlan["byHand"];
   }
 }
@@ -34,8 +34,8 @@ type Offers = NonNullable<MadeNetwork["offers"]>;
 /**
  * A WeFe federation from the vendor's package: a union, its members, or both.
  *
- * files → data services → services that use them → services that follow others → websites; services that need the chain
- * wait for its contracts
+ * Start order: files → data services → their clients → dependent services → websites. Services that use the chain wait
+ * for its contracts.
  */
 export class WefeFederation extends pulumi.ComponentResource implements NetworkComponent {
   readonly #plan: PlanWithWefe;
@@ -45,7 +45,7 @@ export class WefeFederation extends pulumi.ComponentResource implements NetworkC
     this.#plan = plan;
   }
 
-  /** Creates everything that runs and returns its outputs. Call it once. */
+  /** Creates the federation's services and returns its outputs. Call it once. */
   makeOn(ground: Ground, { secrets, made }: Surroundings): MadeNetwork {
     const plan = this.#plan;
     // The chain to which a union in this stack writes.
@@ -112,7 +112,7 @@ export class WefeFederation extends pulumi.ComponentResource implements NetworkC
     };
   }
 
-  /** Guards of the services' data, by server: one check per server and run. */
+  /** Returns the data guards by server. Each runs once per update. */
   #dataGuards(ground: Ground, services: readonly PlannedService[]) {
     return new Map(
       [...new Set(services.map(({ server }) => server))].flatMap((name) => {
@@ -123,7 +123,7 @@ export class WefeFederation extends pulumi.ComponentResource implements NetworkC
     );
   }
 
-  /** The contracts that union and manager look up. The chain's console deploys those that are missing. */
+  /** Deploys missing contracts for the union and manager services through the chain's console. */
   #contracts(ground: Ground, { ready }: Offers): command.local.Command {
     const plan = this.#plan;
     const console = plan.services.find(({ role }) => role === "fisco-console");
@@ -144,7 +144,7 @@ export class WefeFederation extends pulumi.ComponentResource implements NetworkC
     );
   }
 
-  /** Sets the name of a member's IAM root organisation once IAM works (manual 7.5). */
+  /** Sets the name of a member's IAM root organisation once IAM is ready (WeFe deployment manual, 7.5). */
   #nameRoot(
     ground: Ground,
     { member, name, mysql, after }: WefeRootOrganization,

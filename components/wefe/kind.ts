@@ -1,7 +1,7 @@
 import type { KindComponents } from "../kind.js";
 import { hasWefe, WefeFederation } from "./federation.js";
 
-/** WeFe. */
+/** The components of a WeFe federation. */
 export const wefeComponents: KindComponents = {
   key: "wefe",
   make: (plan, parent) =>

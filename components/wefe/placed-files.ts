@@ -19,9 +19,9 @@ export interface PlacedFilesArgs {
 }
 
 /**
- * The files of a vendor's package that one server's services mount, with our files over them. A change sends only the
- * files that differ. Which services are replaced depends on the digest that each service carries. The files are removed
- * with this resource, which may be replaced while services still use them.
+ * Uploads the package files that one server's services mount, overlaid with generated files. An update sends only the
+ * files that differ. Each service's digest determines whether it is replaced. The files are deleted with this resource,
+ * which may be replaced while services still use them.
  */
 export function placedFiles(
   name: string,
@@ -73,7 +73,7 @@ export function placedFiles(
               }),
             ),
           }),
-      // The removal of a replaced resource must not delete the files that its successor has placed.
+      // Deleting a replaced resource must not remove the files that its replacement uploaded.
       addPreviousOutputInEnv: true,
       logging: command.local.Logging.Stderr,
     },

@@ -4,7 +4,7 @@ import { milliseconds } from "../server-schema.js";
 /** Validity of leaf certificates. */
 export const certificates = z.strictObject({
   duration: milliseconds.prefault("8760h").meta({
-    description: "Validity in whole hours. A change reissues all leaf certificates and restarts all nodes.",
+    description: "Validity period in whole hours. Changing it reissues all leaf certificates and restarts all nodes.",
     examples: ["2160h"],
   }),
   renewBefore: milliseconds.optional().meta({
@@ -38,7 +38,7 @@ export const revocation = z.strictObject({
       z.string().regex(/^[1-9a-f][0-9a-f]{0,39}$/, "lower-case hexadecimal digits without leading zeros"),
     )
     .min(1)
-    .meta({ description: "Serial numbers of the key's certificates that were known on that date." }),
+    .meta({ description: "Serial numbers of the key's certificates known at the time of revocation." }),
 });
 
 export type Revocation = z.output<typeof revocation>;

@@ -8,7 +8,7 @@ test.each([
   { requiredPeerCount: 0, maxPeerCount: 3, blockToLive: 100, memberOnlyRead: true, memberOnlyWrite: false },
   { endorsementPolicy: { signaturePolicy: "OR('Org1MSP.peer')" } },
   { endorsementPolicy: { channelConfigPolicy: "/Channel/Application/Endorsement" } },
-])("a collection as the peer reads it: %j", (more) => {
+])("accepts a valid collection: %j", (more) => {
   expect(collection.parse({ ...base, ...more })).toEqual({ ...base, ...more });
 });
 
@@ -23,6 +23,6 @@ test.each([
   { policy: "" },
   { endorsementPolicy: "OR('Org1MSP.peer')" },
   { endorsementPolicy: {} },
-])("what the peer would refuse, or ignore: %j", (more) => {
+])("rejects a collection that the peer would reject or ignore: %j", (more) => {
   expect(collection.safeParse({ ...base, ...more }).success).toBe(false);
 });

@@ -1,21 +1,21 @@
 import { z } from "zod";
 
-/** Largest value of the collections file's 32-bit numbers. */
+/** Maximum of the 32-bit integers in the collections file. */
 const int32 = 2_147_483_647;
 
 const policy = z.string().min(1);
 
 /**
- * A private data collection with the keys of Fabric's collections file (internal/peer/chaincode/common.go). The peer's
- * command ignores a misspelt one. Keys stand in the order in which Pulumi's engine hands them over, so that the text of
- * a definition is the same wherever it is made.
+ * A private data collection with the keys of Fabric's collections file (internal/peer/chaincode/common.go). The peer
+ * CLI ignores misspelt keys. The key order matches that of the Pulumi engine, so that a definition always serialises to
+ * the same text.
  */
 export const collection = z.strictObject({
   blockToLive: z
     .int()
     .min(0)
     .optional()
-    .meta({ description: "Blocks after which the data is purged. Default: 0, never." }),
+    .meta({ description: "Number of blocks after which the data is purged. Default: 0 (never)." }),
   endorsementPolicy: z
     .union(
       [
@@ -27,7 +27,7 @@ export const collection = z.strictObject({
     .optional()
     .meta({
       description:
-        "Who must endorse a write: `signaturePolicy` or `channelConfigPolicy`. Default: the chaincode's.",
+        "Endorsement policy for writes: `signaturePolicy` or `channelConfigPolicy`. Default: the chaincode's policy.",
       examples: [{ signaturePolicy: "OR('Org1MSP.peer')" }],
     }),
   maxPeerCount: z
@@ -35,15 +35,15 @@ export const collection = z.strictObject({
     .min(0)
     .max(int32)
     .optional()
-    .meta({ description: "Most other peers that an endorser sends the data to. Default: 1." }),
-  memberOnlyRead: z.boolean().optional().meta({ description: "Only clients of its members may read." }),
-  memberOnlyWrite: z.boolean().optional().meta({ description: "Only clients of its members may write." }),
+    .meta({ description: "Maximum number of other peers to which an endorser distributes the data. Default: 1." }),
+  memberOnlyRead: z.boolean().optional().meta({ description: "Allow only clients of member organisations to read." }),
+  memberOnlyWrite: z.boolean().optional().meta({ description: "Allow only clients of member organisations to write." }),
   name: z
     .string()
-    .regex(/^[A-Za-z0-9-][A-Za-z0-9_-]*$/, "letters, digits, - and _, no _ first")
+    .regex(/^[A-Za-z0-9-][A-Za-z0-9_-]*$/, "letters, digits, - and _, not starting with _")
     .meta({ description: "Name of the collection.", examples: ["prices"] }),
   policy: policy.meta({
-    description: "Its members, e.g. OR('Org1MSP.member').",
+    description: "Policy that defines the member organisations, e.g. OR('Org1MSP.member').",
     examples: ["OR('Org1MSP.member')"],
   }),
   requiredPeerCount: z
@@ -51,5 +51,5 @@ export const collection = z.strictObject({
     .min(0)
     .max(int32)
     .optional()
-    .meta({ description: "Other peers that must have the data before an endorser signs. Default: 0." }),
+    .meta({ description: "Minimum number of other peers that must receive the data before an endorser signs. Default: 0." }),
 });

@@ -15,6 +15,6 @@ test.each([
   { text: "gossip..state=info", ok: false },
   { text: "gossip=warn=info", ok: false },
   { text: "info:", ok: false },
-])("Fabric starts with the log level $text: $ok", ({ text, ok }) => {
+])("the log level $text is valid: $ok", ({ text, ok }) => {
   expect(logLevel.safeParse(text).success).toBe(ok);
 });

@@ -2,33 +2,33 @@ import { z } from "zod";
 import { bytes, domain, milliseconds, name } from "../server-schema.js";
 import { mspId, numbered, placed } from "./words.js";
 
-/** Largest value of a 32-bit field without sign: the counts in a channel's configuration. */
+/** Maximum of an unsigned 32-bit field, the type of the counts in a channel configuration. */
 const uint32 = 4_294_967_295;
 
-/** Brokers have ids from 1 to 255, so a topic has no more copies. */
+/** Broker IDs range from 1 to 255, which limits the replication factor. */
 const mostCopies = 255;
 
 const batch = z
   .strictObject({
-    timeout: milliseconds.prefault("2s").meta({ description: "Longest wait before a block is cut." }),
+    timeout: milliseconds.prefault("2s").meta({ description: "Maximum time to wait before cutting a block." }),
     maxMessageCount: z
       .int()
       .min(1)
       .max(uint32)
       .default(10)
-      .meta({ description: "Most transactions in a block." }),
-    absoluteMaxBytes: bytes.prefault("10MiB").meta({ description: "Largest block." }),
+      .meta({ description: "Maximum number of transactions in a block." }),
+    absoluteMaxBytes: bytes.prefault("10MiB").meta({ description: "Maximum block size." }),
     preferredMaxBytes: bytes.prefault("512KiB").meta({ description: "Size at which a block is cut." }),
   })
   .prefault({})
-  .meta({ description: "When a block is cut. A change is an update of every channel." });
+  .meta({ description: "Block cutting parameters. Changing them updates every channel." });
 
 const organization = z
   .strictObject({
     name: name.default("OrdererOrg").meta({ description: "Name of the ordering organisation." }),
     mspId: mspId.default("OrdererMSP"),
     domain: domain.meta({
-      description: "Domain of the orderers: orderer0 is dialled as orderer0.<domain>.",
+      description: "Domain of the orderers. The host name of orderer0 is orderer0.<domain>.",
     }),
   })
   .meta({ description: "The organisation that runs the orderers." });
@@ -36,7 +36,7 @@ const organization = z
 const orderers = z.record(name, placed);
 
 const kafka = z.strictObject({
-  type: z.literal("kafka").meta({ description: "Consensus: the orderers write to Kafka." }),
+  type: z.literal("kafka").meta({ description: "Kafka-based ordering." }),
   organization,
   zookeeper: z
     .record(name, numbered)
@@ -50,79 +50,78 @@ const kafka = z.strictObject({
     .min(1)
     .max(mostCopies)
     .default(3)
-    .meta({ description: "Copies of each channel's topic (N of M < N < K)." }),
+    .meta({ description: "Replication factor of each channel's topic (N in M < N < K)." }),
   minInSync: z
     .int()
     .min(1)
     .max(mostCopies)
     .default(2)
-    .meta({ description: "Copies that must acknowledge a block (M of M < N < K)." }),
+    .meta({ description: "Minimum number of in-sync replicas that must acknowledge a block (M in M < N < K)." }),
   kafkaProperties: z
     .record(
       z.string().regex(/^[a-z][a-z0-9.]*$/, "a Kafka broker property, e.g. num.io.threads"),
       z.union([z.string().regex(/^\S+$/), z.number(), z.boolean()], {
-        error: "a text without spaces, a number, or true or false",
+        error: "a string without spaces, a number or a boolean",
       }),
     )
     .default({})
     .meta({
       description:
-        "Further Kafka broker properties, e.g. `num.io.threads: 8`. Those we set ourselves are refused.",
+        "Additional Kafka broker properties, e.g. `num.io.threads: 8`. Properties managed by consortium are rejected.",
     }),
   tls: z.boolean().optional().meta({
     description:
-      "Mutual TLS between orderers, brokers and ZooKeeper, and among each. Default: `false` in trial, else `true`; frozen.",
+      "Mutual TLS for all connections among orderers, brokers and ZooKeeper. Default: `false` in the trial tier, otherwise `true`. Immutable.",
   }),
   systemChannel: z
     .string()
     .regex(/^[a-z][a-z0-9.-]{0,248}$/, "lower-case letters, digits, dots and hyphens")
     .default("system-channel")
-    .meta({ description: "Name of the ordering service's own channel; frozen." }),
+    .meta({ description: "Name of the orderer system channel. Immutable." }),
 });
 
 /**
- * Settings of orderers that agree among themselves. They need no ordering organisation when all of them belong to
- * organisations that run peers too.
+ * Settings shared by Raft and BFT. The ordering organisation is optional if all orderers belong to peer organisations.
  */
 const amongOrderers = {
   organization: organization.optional().meta({
     description:
-      "An organisation that runs orderers and no peers. Organisations with peers name their own `orderers`.",
+      "Organisation that runs only orderers. Peer organisations declare their own `orderers`.",
   }),
-  orderers: orderers.default({}).meta({ description: "That organisation's orderers by name." }),
+  orderers: orderers.default({}).meta({ description: "Orderers of the ordering organisation, by name." }),
   batch,
 };
 
 /** Defaults and limits as in Fabric's own configtx.yaml and `orderer/consensus/etcdraft`. */
 const raftOptions = z
   .strictObject({
-    tickInterval: milliseconds.prefault("500ms").meta({ description: "The unit of the two ticks below." }),
+    tickInterval: milliseconds.prefault("500ms").meta({ description: "Duration of a tick, the unit of `electionTick` and `heartbeatTick`." }),
     electionTick: z.int().min(2).max(uint32).default(10).meta({
       description:
-        "Ticks without a word from the leader until a new one is elected. More than `heartbeatTick`, best 10 times as many.",
+        "Ticks without a message from the leader before an election starts. Must exceed `heartbeatTick`; 10 times its value is recommended.",
     }),
     heartbeatTick: z
       .int()
       .min(1)
       .max(uint32)
       .default(1)
-      .meta({ description: "Ticks between two signs of life of the leader." }),
+      .meta({ description: "Ticks between leader heartbeats." }),
     maxInflightBlocks: z
       .int()
       .min(1)
       .max(uint32)
       .default(5)
-      .meta({ description: "Blocks that are proposed before the first of them is agreed on." }),
+      .meta({ description: "Maximum number of proposed blocks awaiting consensus." }),
     snapshotIntervalSize: bytes.prefault("16MiB").meta({
       description:
-        "Amount of blocks after which an orderer writes a snapshot. Its log on disk grows to a few times this size.",
+        "Amount of block data after which an orderer takes a snapshot. The write-ahead log grows to a few times this size.",
     }),
   })
   .prefault({})
-  .meta({ description: "Timing of Raft. The defaults suit networks within a continent." });
+  .meta({ description: "Raft options. The defaults suit networks within one continent." });
 
 const raft = z.strictObject({
-  type: z.literal("etcdraft").meta({ description: "Consensus: Raft among the orderers." }),
+  type: z.literal("etcdraft").meta({ description: "Raft-based ordering." }),
   ...amongOrderers,
   options: raftOptions,
 });
@@ -132,66 +131,66 @@ const bftOptions = z
   .strictObject({
     requestForwardTimeout: milliseconds
       .prefault("5s")
-      .meta({ description: "How long an orderer keeps a transaction before it hands it to the leader." }),
+      .meta({ description: "Time before an orderer forwards a pending transaction to the leader." }),
     requestComplainTimeout: milliseconds
       .prefault("20s")
-      .meta({ description: "How long it then waits for a block before it asks for another leader." }),
+      .meta({ description: "Time after forwarding before the orderer requests a view change." }),
     requestAutoRemoveTimeout: milliseconds
       .prefault("3m")
-      .meta({ description: "How long after that it drops the transaction." }),
+      .meta({ description: "Time after the view change request before the orderer drops the transaction." }),
     requestPoolSize: z.int().min(1).max(uint32).default(100_000).meta({
-      description: "Most transactions that an orderer keeps waiting. At least twice `batch.maxMessageCount`.",
+      description: "Maximum number of pending transactions per orderer. At least twice `batch.maxMessageCount`.",
     }),
     viewChangeResendInterval: milliseconds
       .prefault("5s")
-      .meta({ description: "Time between two votes for another leader." }),
+      .meta({ description: "Interval at which a view change message is resent." }),
     viewChangeTimeout: milliseconds
       .prefault("20s")
-      .meta({ description: "Time after which the next orderer is tried as leader." }),
-    // Fabric's default is a minute. A client gives up after 30 s.
+      .meta({ description: "Time before a view change times out and the next orderer is tried as leader." }),
+    // Fabric's default is one minute, but clients time out after 30 s.
     leaderHeartbeatTimeout: milliseconds
       .prefault("10s")
-      .meta({ description: "Time without a word from the leader until another one is asked for." }),
+      .meta({ description: "Time without a message from the leader before a view change is requested." }),
     leaderHeartbeatCount: z
       .int()
       .min(1)
       .max(uint32)
       .default(10)
-      .meta({ description: "Signs of life of the leader within `leaderHeartbeatTimeout`." }),
+      .meta({ description: "Number of leader heartbeats per `leaderHeartbeatTimeout`." }),
     collectTimeout: milliseconds.prefault("1s").meta({
-      description: "How long an orderer that comes back collects what the others tell of the state.",
+      description: "Time that a recovering orderer waits for state responses from the other orderers.",
     }),
     incomingMessageBufferSize: z
       .int()
       .min(1)
       .max(uint32)
       .default(200)
-      .meta({ description: "Messages of other orderers that may wait to be read." }),
+      .meta({ description: "Size of the buffer for incoming consensus messages." }),
   })
   .prefault({})
-  .meta({ description: "Timing of BFT. The defaults suit networks within a continent." });
+  .meta({ description: "BFT options. The defaults suit networks within one continent." });
 
 const bft = z.strictObject({
   type: z.literal("BFT").meta({
     description:
-      "Consensus among orderers some of which may lie: fewer than a third. Needs Fabric 3.1. Blocks are cut after `batch.timeout`, by `maxMessageCount` or `absoluteMaxBytes`; `preferredMaxBytes` has no effect.",
+      "Byzantine fault tolerant ordering: fewer than a third of the orderers may be faulty. Requires Fabric 3.1. Blocks are cut by `batch.timeout`, `maxMessageCount` or `absoluteMaxBytes`; `preferredMaxBytes` has no effect.",
   }),
   ...amongOrderers,
   options: bftOptions,
 });
 
-/** The ordering service, by its consensus. */
+/** The ordering service, discriminated by consensus type. */
 export const ordering = z
   .discriminatedUnion("type", [kafka, raft, bft])
   .meta({ description: "The ordering service." });
 
-/** An ordering service with every default filled in. */
+/** Ordering service settings with defaults applied. */
 export type OrderingSettings = z.output<typeof ordering>;
-/** Settings of an ordering service on Kafka. */
+/** Kafka ordering settings. */
 export type KafkaOrderingSettings = z.output<typeof kafka>;
-/** Settings of orderers on Raft. */
+/** Raft ordering settings. */
 export type RaftOrderingSettings = z.output<typeof raft>;
-/** Settings of orderers on BFT. */
+/** BFT ordering settings. */
 export type BftOrderingSettings = z.output<typeof bft>;
-/** Settings of an ordering service on Kafka as the user writes them. */
+/** Kafka ordering settings as written in the stack file. */
 export type KafkaOrderingInput = z.input<typeof kafka>;

@@ -11,31 +11,31 @@ import { mspId, placed } from "./words.js";
 export const organization = z.strictObject({
   mspId: mspId
     .optional()
-    .meta({ description: "Membership service id. Default: the organisation's name + MSP." }),
-  domain: domain.meta({ description: "Domain of its peers: peer0 is dialled as peer0.<domain>." }),
+    .meta({ description: "Membership service provider (MSP) ID. Default: the organisation name followed by MSP." }),
+  domain: domain.meta({ description: "Domain of the peers. The host name of peer0 is peer0.<domain>." }),
   peers: z.record(name, placed).default({}).meta({ description: "Peers by name." }),
   orderers: z
     .record(name, placed)
     .default({})
-    .meta({ description: "Orderers that it runs, by name, beside those of the ordering organisation." }),
+    .meta({ description: "Orderers run by this organisation, by name, in addition to those of the ordering organisation." }),
   anchors: z
     .array(name)
     .default([])
-    .meta({ description: "Peers that other organisations' gossip dials first." }),
+    .meta({ description: "Anchor peers, which other organisations use for gossip discovery." }),
   stateDatabase: z.enum(["goleveldb", "couchdb"]).default("goleveldb").meta({
-    description: "State database of its peers. When it changes, each peer fills the new one from its blocks.",
+    description: "State database of the peers. After a change, each peer rebuilds its state from its blocks.",
   }),
   users: z
     .array(name)
     .default(["User1"])
-    .meta({ description: "Client identities besides Admin. Revoke a user before you remove or rename it." }),
+    .meta({ description: "Client identities in addition to Admin. Revoke a user before you remove or rename it." }),
   foreign: z
     .strictObject({
-      bundle: z.string().min(1).meta({ description: "File with its MSP certificates and endpoints." }),
+      bundle: z.string().min(1).meta({ description: "File with the organisation's MSP certificates and endpoints." }),
     })
     .optional()
     .meta({
-      description: "An organisation run by someone else, known by its public bundle only. Not built yet.",
+      description: "An externally operated organisation, defined only by its public bundle. Not implemented yet.",
     }),
 });
 
@@ -43,14 +43,14 @@ const call = z.strictObject({
   function: z
     .string()
     .min(1)
-    .meta({ description: "Function of the chaincode.", examples: ["query"] }),
+    .meta({ description: "Chaincode function to call.", examples: ["query"] }),
   args: z
     .array(z.string())
     .default([])
-    .meta({ description: "Its arguments, all of them text: write numbers in quotes." }),
+    .meta({ description: "Arguments, as strings. Quote numbers." }),
 });
 
-/** A chaincode that runs as a service beside each peer of the channel's organisations. */
+/** A chaincode that runs as a service next to each peer of the channel's organisations. */
 export const chaincode = z.strictObject({
   image: z
     .union([name, imageReference], { error: "a name in `images`, or registry/name@sha256:digest" })
@@ -58,12 +58,12 @@ export const chaincode = z.strictObject({
   version: z
     .string()
     .regex(/^[A-Za-z0-9_.+-]+$/, "letters, digits and _.+-")
-    .meta({ description: "Version shown in the channel.", examples: ["1.0"] }),
+    .meta({ description: "Version in the chaincode definition.", examples: ["1.0"] }),
   sequence: z
     .int()
     .min(1)
     .default(1)
-    .meta({ description: "Definition number; raise it by one for each new definition." }),
+    .meta({ description: "Sequence number of the chaincode definition. Increment it for each new definition." }),
   policy: z
     .string()
     .min(1)
@@ -74,28 +74,28 @@ export const chaincode = z.strictObject({
     }),
   init: call
     .optional()
-    .meta({ description: "Called once after the first commit (the manual's A=10, B=20)." }),
+    .meta({ description: "Function invoked once after the first commit, e.g. to set initial values." }),
   check: call
     .optional()
-    .meta({ description: "A read-only call that every organisation's peers must answer alike after `up`." }),
+    .meta({ description: "Read-only query that must return the same result on every organisation's peers after `up`." }),
   collections: z.array(collection).default([]).meta({
-    description: "Private data collections as Fabric's collections file has them.",
+    description: "Private data collections, in the format of Fabric's collections file.",
   }),
   indexes: z
     .record(
-      z.string().regex(/^[A-Za-z][A-Za-z0-9_-]{0,59}$/, "letters, digits, - and _, a letter first"),
+      z.string().regex(/^[A-Za-z][A-Za-z0-9_-]{0,59}$/, "letters, digits, - and _, starting with a letter"),
       index,
     )
     .default({})
     .meta({
-      description: "Indexes for its rich queries by name, where the state database is CouchDB.",
+      description: "CouchDB indexes for rich queries, by name. Applied on peers that use CouchDB.",
       examples: [{ byOwner: { fields: ["docType", "owner"] } }],
     }),
   env: z
-    .record(z.string().regex(/^[A-Za-z_][A-Za-z0-9_]*$/, "letters, digits and _, no digit first"), z.string())
+    .record(z.string().regex(/^[A-Za-z_][A-Za-z0-9_]*$/, "letters, digits and _, not starting with a digit"), z.string())
     .default({})
     .meta({
-      description: "Environment of the program, all of it text. Plans show it: no passwords here.",
+      description: "Environment variables, as strings. They appear in plans, so do not include secrets.",
       examples: [{ CORE_CHAINCODE_LOGGING_LEVEL: "info" }],
     }),
   memory: bytes
@@ -103,12 +103,12 @@ export const chaincode = z.strictObject({
     .optional()
     .meta({
       description:
-        "Memory of each of its containers. Default: the tier's, which is for Go. Java needs 512MiB.",
+        "Memory limit of each chaincode container. Default: set by the tier and sized for Go. Java needs 512MiB.",
       examples: ["512MiB"],
     }),
   port: port.max(65_534).optional().meta({
     description:
-      "Loopback port on each peer's server, with the next one for each second `sequence`. Default: a port of its own for each version, image and environment.",
+      "Loopback port on each peer's server. Successive `sequence` values alternate between this port and the next. Default: a separate port for each version, image and environment.",
   }),
 });
 
@@ -119,7 +119,7 @@ export const channel = z.strictObject({
     .record(name, z.array(name).min(1))
     .default({})
     .meta({
-      description: "Peers that join, by organisation. Default: all peers of each.",
+      description: "Peers that join the channel, by organisation. Default: all peers.",
       examples: [{ Org1: ["peer0"] }],
     }),
   policies: z
@@ -127,7 +127,7 @@ export const channel = z.strictObject({
     .default({})
     .meta({
       description:
-        "Who must agree, where not as by default: `ANY`, `ALL` or `MAJORITY` of the organisations' policies, or a signature policy. Default: `MAJORITY Admins`, `MAJORITY Endorsement`, `MAJORITY Endorsement` for `LifecycleEndorsement`, `ANY Readers`, `ANY Writers`.",
+        "Overrides for the channel policies: `ANY`, `ALL` or `MAJORITY` of the organisations' policies, or a signature policy. Default: `MAJORITY Admins`, `MAJORITY Endorsement` (also for `LifecycleEndorsement`), `ANY Readers`, `ANY Writers`.",
       examples: [{ Endorsement: "ANY Endorsement" }],
     }),
   acls: z
@@ -135,7 +135,7 @@ export const channel = z.strictObject({
     .optional()
     .meta({
       description:
-        "Which policy guards a resource of the peers. Default: Fabric's own, or what somebody has set by hand; `{}` goes back to Fabric's own.",
+        "ACLs that map peer resources to policies. If omitted, Fabric's defaults or manually set ACLs stay in effect. `{}` restores Fabric's defaults.",
       examples: [{ "event/Block": "Writers" }],
     }),
   chaincodes: z
@@ -150,7 +150,7 @@ export const channel = z.strictObject({
 export const fabric = z.strictObject({
   version: z
     .enum(["1.4", "2.2", "2.4", "2.5", "3.0", "3.1"])
-    .meta({ description: "Fabric's minor version. 2.4, 2.5 and 3.1 are built." }),
+    .meta({ description: "Fabric minor version. 2.4, 2.5 and 3.1 are supported." }),
   ordering,
   organizations: z.record(name, organization).meta({ description: "Peer organisations by name." }),
   certificates: certificates.prefault({}).meta({
@@ -159,28 +159,28 @@ export const fabric = z.strictObject({
   }),
   revoked: z.array(revocation).default([]).meta({
     description:
-      "Revoked keys, written by `./consortium certs revoke`. Once applied, deleting an entry does not undo it.",
+      "Revoked keys, written by `./consortium certs revoke`. Deleting an applied entry does not undo the revocation.",
   }),
   chaincodeSubnet: z
     .cidrv4()
     .default("172.29.255.0/24")
     .meta({
       description:
-        "Subnet of the Docker network for chaincodes on each server. A change makes the chaincodes' containers anew.",
+        "Subnet of the Docker network for chaincodes on each server. Changing it recreates the chaincode containers.",
       examples: ["172.29.255.0/24"],
     }),
   channels: z
     .record(
       z
         .string()
-        .regex(/^[a-z][a-z0-9.-]{0,248}$/, "lower-case letters, digits, dots and hyphens, a letter first"),
+        .regex(/^[a-z][a-z0-9.-]{0,248}$/, "lower-case letters, digits, dots and hyphens, starting with a letter"),
       channel,
     )
     .default({})
     .meta({ description: "Application channels by name." }),
 });
 
-/** A Fabric network with every default filled in. */
+/** Fabric network settings with defaults applied. */
 export type FabricSettings = z.output<typeof fabric>;
 export type OrganizationSettings = z.output<typeof organization>;
 export type ChannelSettings = z.output<typeof channel>;

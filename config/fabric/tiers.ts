@@ -6,16 +6,16 @@ const GiB = 1024;
  * Sources:
  * - deployment guide: Fabric docs, deployment_guide_overview.rst: orderer about 1 CPU and 2 GB, peer about 3 times an orderer.
  * - BCS: Huawei BCS user guide: 4 vCPUs and 8 GB for each peer in commercial use.
- * - kafka.rst: Fabric docs 1.4, kafka.rst: keep blocks for ever (log.retention.ms=-1), messages of 10 MiB in our default.
+ * - kafka.rst: Fabric docs 1.4, kafka.rst: unlimited retention (log.retention.ms=-1); messages default to 10 MiB here.
  * - measured: resident memory of an idle service of the demo network (ZooKeeper 64 MB, Kafka 350 MB at -Xmx512m,
  *   orderer 35 MB, peer 71 MB, Go chaincode 13 MB).
- * - a year at 1 tx/s: 5 KiB a transaction make 150 GiB, and a quarter of the disk stays free.
+ * - a year at 1 tx/s: 150 GiB at 5 KiB per transaction, with a quarter of the disk left free.
  */
 
-const professional = "BCS tables 1-1 and 2-4: 3 orderers and 4 peers on 4 vCPUs, 8 GB and 510 GB of disk";
-const enterprise = "BCS tables 1-1 and 2-4: 4 orderers and 10 peers on 8 vCPUs, 16 GB and 510 GB of disk";
+const professional = "Huawei BCS user guide, tables 1-1 and 2-4: 3 orderers and 4 peers on 4 vCPUs, 8 GB and 510 GB of disk";
+const enterprise = "Huawei BCS user guide, tables 1-1 and 2-4: 4 orderers and 10 peers on 8 vCPUs, 16 GB and 510 GB of disk";
 
-/** Rows of Fabric's roles. */
+/** Resource limits of the Fabric roles by tier. */
 export const fabricTiers = {
   trial: {
     zookeeper: {
@@ -37,7 +37,7 @@ export const fabricTiers = {
       cpus: 0.25,
       memoryMiB: 512,
       diskMiB: 1 * GiB,
-      source: "own: as the peer it belongs to",
+      source: "estimate: same as its peer",
     },
     peer: { cpus: 0.5, memoryMiB: 512, diskMiB: 1 * GiB, source: "measured 71 MB" },
     chaincode: { cpus: 0.25, memoryMiB: 128, diskMiB: 128, source: "measured 13 MB (Go)" },
@@ -56,27 +56,27 @@ export const fabricTiers = {
       heapMiB: 1 * GiB,
       diskMiB: 50 * GiB,
       source:
-        "kafka.rst: -Xmx1G for 10 MiB messages; as much again for page cache; a quarter of production's disk",
+        "Fabric kafka.rst: -Xmx1G for 10 MiB messages; the same for page cache; a quarter of the production disk",
     },
     orderer: {
       cpus: 0.5,
       memoryMiB: 1 * GiB,
       diskMiB: 50 * GiB,
-      source: "half of the deployment guide; a quarter of production's disk",
+      source: "half the size in Fabric's deployment guide; a quarter of the production disk",
     },
     couchdb: {
       cpus: 0.5,
       memoryMiB: 768,
       diskMiB: 25 * GiB,
-      source: "own: with the peer and its chaincode half a BCS peer (2 vCPUs, 4 GB)",
+      source: "estimate: with the peer and its chaincode, half a Huawei BCS peer (2 vCPUs, 4 GB)",
     },
     peer: {
       cpus: 1.5,
       memoryMiB: 3 * GiB,
       diskMiB: 50 * GiB,
-      source: "three times the orderer (deployment guide); a quarter of production's disk",
+      source: "Fabric deployment guide: three times an orderer; a quarter of the production disk",
     },
-    chaincode: { cpus: 0.25, memoryMiB: 256, diskMiB: 1 * GiB, source: "own: 20 times the measured 13 MB" },
+    chaincode: { cpus: 0.25, memoryMiB: 256, diskMiB: 1 * GiB, source: "estimate: 20 times the measured 13 MB" },
   },
   production: {
     zookeeper: {
@@ -91,31 +91,31 @@ export const fabricTiers = {
       memoryMiB: 6 * GiB,
       heapMiB: 2 * GiB,
       diskMiB: 200 * GiB,
-      source: "kafka.rst: -Xmx1G and up for 10 MiB messages; twice the heap for page cache; a year at 1 tx/s",
+      source: "Fabric kafka.rst: -Xmx1G or more for 10 MiB messages; twice the heap for page cache; a year at 1 tx/s",
     },
     orderer: {
       cpus: 1,
       memoryMiB: 2 * GiB,
       diskMiB: 200 * GiB,
-      source: "deployment guide: 1 CPU, 2 GB; a year at 1 tx/s",
+      source: "Fabric deployment guide: 1 CPU, 2 GB; a year at 1 tx/s",
     },
     couchdb: {
       cpus: 0.5,
       memoryMiB: 1 * GiB,
       diskMiB: 100 * GiB,
-      source: "BCS: what 4 vCPUs and 8 GB leave beside peer, chaincode and system; half the ledger's disk",
+      source: "Huawei BCS: 4 vCPUs and 8 GB minus peer, chaincode and system; half the ledger disk",
     },
     peer: {
       cpus: 3,
       memoryMiB: 6 * GiB,
       diskMiB: 200 * GiB,
-      source: "deployment guide: three times an orderer; a year at 1 tx/s",
+      source: "Fabric deployment guide: three times an orderer; a year at 1 tx/s",
     },
     chaincode: {
       cpus: 0.5,
       memoryMiB: 512,
       diskMiB: 1 * GiB,
-      source: "BCS: what 4 vCPUs and 8 GB leave beside peer, CouchDB and system",
+      source: "Huawei BCS: 4 vCPUs and 8 GB minus peer, CouchDB and system",
     },
   },
   professional: {

@@ -2,25 +2,25 @@ import { z } from "zod";
 import { name, port } from "../server-schema.js";
 import { logLevel } from "./log-level.js";
 
-/** Membership service id. */
+/** Membership service provider ID. */
 export const mspId = z
   .string()
   .regex(/^[A-Za-z0-9.-]+$/, "letters, digits, dots and hyphens")
   .meta({
-    description: "Membership service id; frozen once the network exists.",
+    description: "Membership service provider (MSP) ID. Immutable once the network exists.",
   });
 
-/** A service that other services know by a number. */
+/** A service with a numeric member ID. */
 export const numbered = z.strictObject({
-  server: name.meta({ description: "Server it runs on." }),
+  server: name.meta({ description: "Server that runs the service." }),
   id: z
     .int()
     .min(1)
     .max(255)
-    .meta({ description: "Its id (ZooKeeper `myid`, Kafka `broker.id`); frozen with its data." }),
+    .meta({ description: "Member ID (ZooKeeper `myid`, Kafka `broker.id`). Immutable once the service has data." }),
   port: port
     .optional()
-    .meta({ description: "Client port. Default: the role's port, or the next free one on that server." }),
+    .meta({ description: "Client port. Default: the role's standard port, or the next free port on the server." }),
 });
 
 /** `orderer0: o1` is short for `orderer0: { server: o1 }`. */
@@ -28,10 +28,10 @@ export const placed = z
   .preprocess(
     (value) => (typeof value === "string" ? { server: value } : value),
     z.strictObject({
-      server: name.meta({ description: "Server it runs on." }),
+      server: name.meta({ description: "Server that runs the node." }),
       port: port
         .optional()
-        .meta({ description: "Port. Default: the role's port, or the next free one on that server." }),
+        .meta({ description: "Listen port. Default: the role's standard port, or the next free port on the server." }),
       logLevel: logLevel.default("info"),
     }),
   )

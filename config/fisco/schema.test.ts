@@ -6,7 +6,7 @@ const chain = { version: "2.9.1", agencies: { union: { nodes: { node0: "u1" } } 
 const load = (fisco: Readonly<Record<string, unknown>>) =>
   loadStack({ servers: {}, fisco }, { stack: "test", directory: "/" });
 
-test("what a chain says least, with every default", () => {
+test("a minimal chain gets all defaults", () => {
   const { settings, findings } = load(chain);
   expect(findings).toEqual([]);
   expect(settings?.fisco).toEqual({
@@ -22,14 +22,14 @@ test("what a chain says least, with every default", () => {
   });
 });
 
-test("a node with everything written", () => {
+test("a fully specified node is unchanged", () => {
   const node1 = { server: "u2", p2pPort: 30_300, channelPort: 20_200, rpcPort: 8545, logLevel: "warning" };
   const { settings, findings } = load({ ...chain, agencies: { union: { nodes: { node1 } } } });
   expect(findings).toEqual([]);
   expect(settings?.fisco?.agencies.union?.nodes.node1).toEqual(node1);
 });
 
-describe("refused by the schema", () => {
+describe("the schema rejects", () => {
   test.each([
     { change: { version: "2.9" }, path: "fisco.version" },
     { change: { version: 2.9 }, path: "fisco.version" },

@@ -8,7 +8,7 @@ const logLevel = z.enum(["trace", "debug", "info", "warning", "error", "fatal"])
 
 const nodePort = (what: string, first: number) =>
   port.optional().meta({
-    description: `${what} Default: ${first}, as far from it as a written \`p2pPort\` is from 30300, or the next free one on that server.`,
+    description: `${what} Default: ${first} plus the offset of an explicit \`p2pPort\` from 30300, or the next free port on the server.`,
   });
 
 /** `node0: SERVER` is short for `node0: { server: SERVER }`. */
@@ -16,9 +16,9 @@ const node = z
   .preprocess(
     (value) => (typeof value === "string" ? { server: value } : value),
     z.strictObject({
-      server: name.meta({ description: "Server it runs on; frozen with its data." }),
+      server: name.meta({ description: "Server that runs the node. Immutable once the node has data." }),
       p2pPort: port.optional().meta({
-        description: "Port for the other nodes. Default: 30300, or the next free one on that server.",
+        description: "P2P port for connections between nodes. Default: 30300, or the next free port on the server.",
       }),
       channelPort: nodePort("TLS port for SDKs and the console.", 20200),
       rpcPort: nodePort("JSON-RPC port on loopback.", 8545),
@@ -29,63 +29,63 @@ const node = z
 
 /** An institution that runs nodes of the chain. */
 const agency = z.strictObject({
-  nodes: z.record(name, node).meta({ description: "Its nodes by name; no two of the chain have one name." }),
+  nodes: z.record(name, node).meta({ description: "Nodes by name. Names must be unique across the chain." }),
 });
 
 const logs = z
   .strictObject({
-    level: logLevel.default("info").meta({ description: "Log level of every node that names none." }),
+    level: logLevel.default("info").meta({ description: "Default log level of all nodes." }),
     keep: milliseconds
       .refine((time) => time >= 3_600_000, "1h or more: log files are deleted once an hour")
       .prefault("168h")
-      .meta({ description: "Age at which a log file is deleted. The node itself deletes none." }),
+      .meta({ description: "Retention period of log files. The node does not delete them itself." }),
     maxFileSize: bytes
       .refine((size) => size >= mebibyte && size % mebibyte === 0, "whole MiB, e.g. 200MiB")
       .prefault("200MiB")
-      .meta({ description: "Size at which a log file is closed and the next begun." }),
+      .meta({ description: "Size at which a log file is rotated." }),
   })
   .prefault({})
   .meta({ description: "Log files of the nodes." });
 
 const genesis = z
   .strictObject({
-    maxTransactions: z.int().min(1).default(1000).meta({ description: "Most transactions in a block." }),
+    maxTransactions: z.int().min(1).default(1000).meta({ description: "Maximum number of transactions in a block." }),
     gasLimit: z
       .int()
       .min(100_000)
       .default(300_000_000)
-      .meta({ description: "Most gas that a transaction may use." }),
+      .meta({ description: "Gas limit per transaction." }),
     timeout: milliseconds
       .refine((time) => time >= 3000 && time % 1000 === 0, "whole seconds, 3s or more")
       .prefault("3s")
-      .meta({ description: "Time in which a block must be executed, before another node proposes." }),
+      .meta({ description: "Time limit for executing a block before another node proposes one." }),
   })
   .prefault({})
-  .meta({ description: "What block 0 is made of; frozen once the chain exists." });
+  .meta({ description: "Genesis block settings. Immutable once the chain exists." });
 
-/** A chain of FISCO BCOS with one group. */
+/** A FISCO BCOS chain with one group. */
 export const fisco = z.strictObject({
   version: z
     .string()
-    .regex(/^\d+\.\d+\.\d+$/, 'a version of three numbers, e.g. "2.9.1"')
-    .meta({ description: "Version of the nodes. 2.9.0 and 2.9.1 are built.", examples: ["2.9.1"] }),
-  chainId: z.int().min(1).max(2_147_483_647).default(1).meta({ description: "Id of the chain; frozen." }),
-  groupId: z.int().min(1).max(32_767).default(1).meta({ description: "Id of its one group; frozen." }),
+    .regex(/^\d+\.\d+\.\d+$/, 'a three-part version, e.g. "2.9.1"')
+    .meta({ description: "Node version. 2.9.0 and 2.9.1 are supported.", examples: ["2.9.1"] }),
+  chainId: z.int().min(1).max(2_147_483_647).default(1).meta({ description: "Chain ID. Immutable." }),
+  groupId: z.int().min(1).max(32_767).default(1).meta({ description: "ID of the chain's only group. Immutable." }),
   agencies: z.record(name, agency).meta({ description: "Agencies by name, each with its nodes." }),
   console: z
     .strictObject({
-      server: name.meta({ description: "Server it runs on." }),
-      agency: name.meta({ description: "Agency whose SDK certificate it has and whose nodes it dials." }),
+      server: name.meta({ description: "Server that runs the console." }),
+      agency: name.meta({ description: "Agency that issues the console's SDK certificate and whose nodes it connects to." }),
     })
     .optional()
-    .meta({ description: "The console, for people who log in to its server." }),
+    .meta({ description: "The FISCO BCOS console, available to users logged in to its server." }),
   acceptNoFaultTolerance: z.boolean().default(false).meta({
     description:
-      "Accept that one failing node, server or zone stops the chain, as with the 2 nodes on one server of WeFe's manual.",
+      "Allow a topology in which the failure of one node, server or zone halts the chain, such as WeFe's default of 2 nodes on one server.",
   }),
   sdkCertificate: z.enum(["rsa", "ec"]).default("rsa").meta({
     description:
-      "Keys of the SDK channel: `rsa`, or `ec` on secp256k1 as before 2.9, which newer Java no longer speaks.",
+      "Key type of the SDK channel: `rsa`, or `ec` (secp256k1, as before 2.9), which recent Java versions do not support.",
   }),
   certificates: z
     .strictObject({
@@ -94,7 +94,7 @@ export const fisco = z.strictObject({
         .min(1)
         .max(36_500)
         .default(3650)
-        .meta({ description: "Days for which a certificate is valid." }),
+        .meta({ description: "Certificate validity in days." }),
     })
     .prefault({})
     .meta({ description: "Certificates of the chain." }),
@@ -102,5 +102,5 @@ export const fisco = z.strictObject({
   genesis,
 });
 
-/** A chain with every default filled in. */
+/** Chain settings with defaults applied. */
 export type FiscoSettings = z.output<typeof fisco>;

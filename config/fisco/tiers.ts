@@ -6,24 +6,24 @@ const GiB = 1024;
  * Sources:
  * - hardware_requirements.md: FISCO BCOS 2.x docs, for one node with one group: at least 1 core, 1 GB; recommended 8
  *   cores, 8 GB. It gives no figure for disk growth.
- * - WeFe manual: hosts of its central services, including the 2 nodes: 4 cores, 16 GB, 300 GB (trial); 8 cores, 16 GB,
+ * - WeFe's deployment defaults: union hosts, including the 2 nodes: 4 cores, 16 GB, 300 GB (trial); 8 cores, 16 GB,
  *   500 GB (economy); 16 cores, 32 GB, 500 GB (production).
  */
 
-/** Rows of a chain's roles. */
+/** Resource limits of the FISCO BCOS roles by tier. */
 export const fiscoTiers = {
   trial: {
     "fisco-node": {
       cpus: 1,
       memoryMiB: 1 * GiB,
       diskMiB: 20 * GiB,
-      source: "hardware_requirements.md: the least a node needs; own figure of disk",
+      source: "FISCO BCOS hardware_requirements.md: the minimum for a node; disk is an estimate",
     },
     "fisco-console": {
       cpus: 0.25,
       memoryMiB: 512,
       diskMiB: 1 * GiB,
-      source: "own: a JVM that works while somebody types",
+      source: "estimate: a JVM used only interactively",
     },
   },
   economy: {
@@ -32,13 +32,13 @@ export const fiscoTiers = {
       memoryMiB: 4 * GiB,
       diskMiB: 50 * GiB,
       source:
-        "hardware_requirements.md: half the recommended memory; processors and disk so that 2 nodes leave half of WeFe's economy host, where they have less memory (wefe.md)",
+        "FISCO BCOS hardware_requirements.md: half the recommended memory; CPUs and disk sized so that 2 nodes use half of WeFe's economy host, where they get less memory (wefe.md)",
     },
     "fisco-console": {
       cpus: 0.25,
       memoryMiB: 512,
       diskMiB: 1 * GiB,
-      source: "own: a JVM that works while somebody types",
+      source: "estimate: a JVM used only interactively",
     },
   },
   production: {
@@ -47,13 +47,13 @@ export const fiscoTiers = {
       memoryMiB: 8 * GiB,
       diskMiB: 100 * GiB,
       source:
-        "hardware_requirements.md: the recommended memory and half the cores, so that 2 nodes leave half of WeFe's production host, where they have less memory (wefe.md)",
+        "FISCO BCOS hardware_requirements.md: the recommended memory and half the cores, so that 2 nodes use half of WeFe's production host, where they get less memory (wefe.md)",
     },
     "fisco-console": {
       cpus: 0.5,
       memoryMiB: 1 * GiB,
       diskMiB: 1 * GiB,
-      source: "own: a JVM that works while somebody types",
+      source: "estimate: a JVM used only interactively",
     },
   },
 } as const satisfies TierRows;

@@ -16,7 +16,7 @@ const load = (member: Readonly<Record<string, unknown>>) =>
 
 describe("the root organisation's name", () => {
   test.each(["Gamma", "G", "天冕科技", "O'Hara & Sons", "back\\slash", "Gamma  Ltd."])(
-    "%j is taken",
+    "%j is accepted",
     (name) => {
       const { settings, findings } = load({ rootOrganization: name });
       expect(findings).toEqual([]);
@@ -24,7 +24,7 @@ describe("the root organisation's name", () => {
     },
   );
 
-  // MySQL's answer could not be told from another name, or would be more than one line.
+  // These names would be ambiguous in MySQL's output or span several lines.
   test.each([
     "",
     " ",
@@ -36,13 +36,13 @@ describe("the root organisation's name", () => {
     "Gam\tma",
     "Gam\u0000ma",
     "G".repeat(65),
-  ])("%j is refused", (name) => {
+  ])("%j is rejected", (name) => {
     const { findings } = load({ rootOrganization: name });
     expect([...new Set(findings.map(({ path }) => path))]).toEqual(["wefe.members.gamma.rootOrganization"]);
   });
 
-  test("is refused with what is allowed", () => {
+  test("a rejection states what is allowed", () => {
     const [finding] = load({ rootOrganization: "Gamma " }).findings;
-    expect(JSON.stringify(finding)).toContain("without control characters, and without blanks around it");
+    expect(JSON.stringify(finding)).toContain("without control characters or surrounding whitespace");
   });
 });

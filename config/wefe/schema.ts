@@ -1,8 +1,7 @@
 import { z } from "zod";
 import { host, name } from "../server-schema.js";
 
-/** Hardware of one side, as in the manual's table (section 1). Default: the stack's own tier. */
-/** The tiers of WeFe's manual. */
+/** The hardware tiers of WeFe's deployment defaults (section 1). */
 export const sideTier = z.enum(["trial", "economy", "production"]);
 
 const sha256 = z
@@ -15,16 +14,16 @@ const archive = z.strictObject({
     .string()
     .min(1)
     .meta({
-      description: "A `docker save` archive of one or many images, relative to the project.",
+      description: "Path of a `docker save` archive with one or more images, relative to the project directory.",
       examples: ["vendor/allImages.tar"],
     }),
   sha256: sha256.optional().meta({
     ...sha256.meta(),
-    description: "Its SHA-256: another file is refused. Default: its line in `checksums`.",
+    description: "SHA-256 checksum of the archive. A mismatch is an error. Default: its entry in `checksums`.",
   }),
 });
 
-/** Keys of a compose file by which a container can take its server. */
+/** Compose keys that can give a container control of its host. */
 export const rightsKeys = [
   "privileged",
   "cap_add",
@@ -35,19 +34,19 @@ export const rightsKeys = [
   "volumes",
 ] as const;
 
-/** The vendor's closed package, which the user brings. */
+/** The vendor's closed-source package, supplied by the user. */
 export const wefePackage = z.strictObject({
   path: z
     .string()
     .min(1)
     .meta({
-      description: "The vendor's deployment package, a tar or a directory, relative to the project.",
+      description: "Path of the vendor's deployment package (a tar file or directory), relative to the project directory.",
       examples: ["vendor/wefe-deploy-v3.8.6.tar"],
     }),
   sha256: sha256.optional().meta({
     ...sha256.meta(),
     description:
-      "SHA-256 of the tar, or of the directory's listing; `./consortium wefe-package PATH` prints it. Another package is refused. Default: its line in `checksums`.",
+      "SHA-256 checksum of the tar file or directory listing, as printed by `./consortium wefe-package PATH`. A mismatch is an error. Default: its entry in `checksums`.",
   }),
   checksums: z
     .string()
@@ -55,7 +54,7 @@ export const wefePackage = z.strictObject({
     .optional()
     .meta({
       description:
-        "File as `sha256sum` writes it, relative to the project, its paths relative to its own folder: it pins the package and the archives that have no `sha256`.",
+        "Checksum file in `sha256sum` format, relative to the project directory. Its entries are relative to its own directory and pin the package and archives that have no `sha256`.",
       examples: ["vendor/SHA256SUMS"],
     }),
   images: z
@@ -70,63 +69,63 @@ export const wefePackage = z.strictObject({
     .default({})
     .meta({
       description:
-        "Services of the package that may have rights over their server: a key of the compose file, then the services. Every other service that asks for some is refused.",
+        "Services allowed to have host privileges, listed by Compose key. Any other service that requests such privileges is rejected.",
       examples: [{ privileged: ["wefe-fusion-service"] }],
     }),
 });
 
-/** Middleware that already exists and is not created, as `init compose --mysql ADDRESS` names it (manual 6.1). */
+/** External middleware, as in `init compose --mysql ADDRESS` (WeFe deployment manual, 6.1). */
 const existing = (what: string) =>
-  host.optional().meta({ description: `Address of ${what} that is there already. Default: one is made.` });
+  host.optional().meta({ description: `Address of an existing ${what}. Default: a new one is deployed.` });
 
 const tier = sideTier.optional().meta({
-  description: "Its row of the manual's hardware table. Default: the stack's tier.",
+  description: "WeFe hardware tier. Default: the stack's tier.",
 });
 
-/** The union: placed here, or already existing elsewhere. */
+/** The union, either deployed by this stack or external. */
 export const union = z
   .strictObject({
-    server: name.optional().meta({ description: "Server that runs the union. Either this or `url`." }),
+    server: name.optional().meta({ description: "Server that runs the union. Set either `server` or `url`." }),
     url: z
       .string()
       .regex(/^https?:\/\/[A-Za-z0-9.:[\]-]+(\/[A-Za-z0-9._~/-]*)?\/$/, "http://host:port/union-service/")
       .optional()
       .meta({
-        description: "A union that is there already: what `wefe.union.base-url` says.",
+        description: "URL of an existing union, as in `wefe.union.base-url`.",
         examples: ["http://10.0.0.9:8086/union-service/"],
       }),
     tier,
     existing: z
-      .strictObject({ mongodb: existing("a MongoDB"), fisco: existing("a FISCO BCOS node") })
+      .strictObject({ mongodb: existing("MongoDB instance"), fisco: existing("FISCO BCOS node") })
       .prefault({})
-      .meta({ description: "Middleware that is used and not made." }),
+      .meta({ description: "Existing middleware to use instead of deploying it." }),
   })
-  .meta({ description: "The union: its server, or the address of one that is there already." });
+  .meta({ description: "The union: either its server or the URL of an existing union." });
 
 /** One member. */
 export const member = z.strictObject({
-  server: name.meta({ description: "Server that runs the member; no other member may be on it." }),
+  server: name.meta({ description: "Server that runs the member. Members cannot share a server." }),
   tier,
   optional: z
     .array(z.enum(["serving", "fusion", "flsql", "visualfl"]))
     .default([])
-    .meta({ description: "Optional parts: serving, fusion, flsql (x86 only), visualfl (x86 only)." }),
+    .meta({ description: "Optional components: serving, fusion, flsql (x86 only), visualfl (x86 only)." }),
   existing: z
     .strictObject({
-      mysql: existing("a MySQL"),
-      redis: existing("a Redis"),
-      clickhouse: existing("a ClickHouse"),
+      mysql: existing("MySQL instance"),
+      redis: existing("Redis instance"),
+      clickhouse: existing("ClickHouse instance"),
     })
     .prefault({})
-    .meta({ description: "Middleware that is used and not made." }),
+    .meta({ description: "Existing middleware to use instead of deploying it." }),
   rootOrganization: z
     .string()
     .min(1)
     .max(64)
-    .regex(/^(?!\s)\P{Cc}*(?<!\s)$/u, "a name without control characters, and without blanks around it")
+    .regex(/^(?!\s)\P{Cc}*(?<!\s)$/u, "a name without control characters or surrounding whitespace")
     .optional()
     .meta({
-      description: "Name of IAM's root organisation (manual 7.5). Default: the one the package comes with.",
+      description: "Name of the IAM root organisation. Default: the name in the package.",
     }),
 });
 
@@ -138,16 +137,16 @@ export const wefe = z.strictObject({
     .optional()
     .meta({
       description:
-        "Subnet of the bridge network on each server (manual 7.12); a change makes all services anew. Default: as in the package.",
+        "Subnet of the bridge network on each server. Changing it recreates all services. Default: the subnet in the package.",
       examples: ["172.30.0.0/16"],
     }),
   chain: z
     .enum(["fisco", "huawei"])
     .default("fisco")
-    .meta({ description: "Blockchain of the union. `huawei` (manual 7.7) is refused with its reason." }),
+    .meta({ description: "Blockchain used by the union. `huawei` is not supported and fails validation." }),
   union,
   members: z.record(name, member).default({}).meta({ description: "Members by name." }),
 });
 
-/** A federation with every default filled in. */
+/** Federation settings with defaults applied. */
 export type WefeSettings = z.output<typeof wefe>;

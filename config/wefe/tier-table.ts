@@ -6,9 +6,7 @@ import { chainNodeMiB, sharedServices, type WefeSide, wefeHardware, wefeLimits }
 const sides = ["union", "member"] as const satisfies readonly WefeSide[];
 const mebibyte = 1024 ** 2;
 
-/**
- * How a side's row is divided among its services, as a Markdown table: memory limit by tier, weight, and the reason.
- */
+/** Renders each service's share of its side as a Markdown table: memory limit by tier, CPU weight and rationale. */
 export function wefeTierTable(): string {
   const rows = sides.flatMap((side) =>
     [...sharedServices(side), ...(side === "member" ? ["each optional service"] : [])].map((service) => {
@@ -18,25 +16,25 @@ export function wefeTierTable(): string {
       return [side, service, ...memory, String(cpuWeight), why];
     }),
   );
-  // The nodes divide the chain's share, but no node gets more than it has elsewhere.
+  // The nodes split the chain's share, capped at the standard limit of a node.
   const nodes = [1, 2].map((count) => [
     "union",
-    count === 1 ? "a node of the chain beside it" : "each of two nodes beside it",
+    count === 1 ? "a single co-located chain node" : "each of two co-located chain nodes",
     ...sideTier.options.map((name) => {
       const memoryMiB = Math.min(limitsFor(name, "fisco-node").memoryMiB, chainNodeMiB(name, count));
       return formatSize(memoryMiB * mebibyte);
     }),
     "-",
-    "own: the manual has two nodes in this row and gives the sum",
+    "estimate: WeFe's total includes two nodes",
   ]);
   const given = sides.map((side) => [
     side,
-    "**the row**",
+    "**total**",
     ...sideTier.options.map((name) => formatSize(wefeHardware(name, side).memoryMiB * mebibyte)),
     "1024",
-    "manual, section 1; a sixteenth of the memory is the system's",
+    "WeFe's deployment defaults; 1/16 of the memory is reserved for the system",
   ]);
-  const head = ["side", "service", ...sideTier.options, "weight", "why"];
+  const head = ["side", "service", ...sideTier.options, "weight", "rationale"];
   return [head, head.map(() => "-"), ...given, ...rows, ...nodes]
     .map((cells) => `| ${cells.join(" | ")} |`)
     .join("\n");

@@ -13,7 +13,7 @@ test.each([
   ["production", "union", 16, 32, 500],
   ["production", "member", 64, 128, 500],
 ] as const)(
-  "%s %s has the manual's row: %i processors, %i GiB, %i GiB of disk",
+  "%s %s matches WeFe's hardware table: %i CPUs, %i GiB, %i GiB of disk",
   (tier, side, cpus, memory, disk) => {
     expect(wefeHardware(tier, side)).toMatchObject({ cpus, memoryMiB: memory * GiB, diskMiB: disk * GiB });
   },
@@ -22,12 +22,12 @@ test.each([
 test.each([
   ["economy", 10],
   ["production", 100],
-] as const)("%s asks for %i Mbit/s, trial for none", (tier, bandwidthMbit) => {
+] as const)("%s requires %i Mbit/s and trial has no bandwidth requirement", (tier, bandwidthMbit) => {
   expect(wefeHardware(tier, "union").bandwidthMbit).toBe(bandwidthMbit);
   expect(wefeHardware("trial", "union").bandwidthMbit).toBeUndefined();
 });
 
-test("one side needs its row", () => {
+test("a single side requires its tier's hardware", () => {
   expect(wefeNeeds([{ side: "union", tier: "trial" }])).toEqual({
     cpus: 4,
     memoryMiB: 16 * GiB,
@@ -35,7 +35,7 @@ test("one side needs its row", () => {
   });
 });
 
-test("both sides on one server do not add up: the larger row, and at least 32 GiB", () => {
+test("both sides on one server require the larger row and at least 32 GiB, not the sum", () => {
   const both = [
     { side: "union", tier: "trial" },
     { side: "member", tier: "trial" },
@@ -44,24 +44,24 @@ test("both sides on one server do not add up: the larger row, and at least 32 Gi
 });
 
 test.each(tiers.flatMap((tier) => sides.map((side) => [tier, side] as const)))(
-  "%s %s: a sixteenth of the memory stays for the system",
+  "%s %s reserves 1/16 of the memory for the system",
   (tier, side) => {
     const given = sharedServices(side).reduce(
       (sum, service) => sum + wefeLimits(tier, side, service).memoryMiB,
       0,
     );
     const { memoryMiB } = wefeHardware(tier, side);
-    // The union's chain has rows of its own, which come out of its share.
+    // The union's chain has separate rows, which count against the union's share.
     expect(given).toBeLessThanOrEqual((memoryMiB * 15) / 16);
   },
 );
 
-test.each(sides)("the shares of a %s are the whole at most, in memory and in processors", (side) => {
+test.each(sides)("the CPU weights of a %s do not exceed the whole server", (side) => {
   const weights = sharedServices(side).map((service) => wefeLimits("trial", side, service).cpuWeight);
   expect(weights.reduce((sum, weight) => sum + weight, 0)).toBeLessThanOrEqual(1024);
 });
 
-test("what computes the models has the largest part of a member", () => {
+test("wefe-flow has the largest share of a member", () => {
   expect(wefeLimits("economy", "member", "wefe-flow")).toMatchObject({
     memoryMiB: 12288,
     cpus: 10,

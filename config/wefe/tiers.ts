@@ -1,20 +1,20 @@
 import type { CommonTier } from "../words.js";
 
-/** One side of a federation. The manual's hardware table has a row for each. */
+/** One side of a federation. WeFe's hardware table has a row for each. */
 export type WefeSide = "union" | "member";
 
-/** The least hardware of a server for one side (manual, section 1). */
+/** The minimum server hardware for one side (WeFe deployment manual, section 1). */
 export interface WefeHardware {
   readonly cpus: number;
   readonly memoryMiB: number;
   readonly diskMiB: number;
-  /** Network bandwidth, Mbit/s. It is shown but not checked. The manual gives none for trial. */
+  /** Network bandwidth in Mbit/s. Displayed but not checked. Unspecified for trial. */
   readonly bandwidthMbit?: number;
 }
 
 const GiB = 1024;
 
-/** The manual's hardware table, section 1, row by row. */
+/** The hardware table from the WeFe deployment manual, section 1. */
 const hardware = {
   trial: {
     union: { cpus: 4, memoryMiB: 16 * GiB, diskMiB: 300 * GiB },
@@ -30,17 +30,17 @@ const hardware = {
   },
 } as const satisfies Record<CommonTier, Record<WefeSide, WefeHardware>>;
 
-/** The server memory on which the manual runs both sides (`upstart --all`, 7.1). */
+/** Server memory required to run both sides (`upstart --all`; WeFe deployment manual, 7.1). */
 const bothSidesMiB = 32 * GiB;
 
-/** The manual's row for a side in a tier. */
+/** Returns the minimum hardware for a side in a tier. */
 export function wefeHardware(tier: CommonTier, side: WefeSide): WefeHardware {
   return hardware[tier][side];
 }
 
 /**
- * What one server needs for its sides. Two sides on one server are the only case where the minima are not added: the
- * manual runs everything on a server with 32 GiB (7.1), the minimum of the larger row.
+ * Returns the hardware that one server needs for its sides. Unlike other requirements, those of two sides are not
+ * added: WeFe runs both on a server with 32 GiB (deployment manual, 7.1), the minimum of the larger row.
  */
 export function wefeNeeds(
   sides: readonly { readonly side: WefeSide; readonly tier: CommonTier }[],
@@ -55,7 +55,7 @@ export function wefeNeeds(
   };
 }
 
-/** Sixteenths of a side's memory and processors for one service, and the reason. */
+/** A service's share of its side's memory and CPUs, in sixteenths, with the rationale. */
 interface Share {
   readonly memory: number;
   readonly cpus: number;
@@ -63,67 +63,64 @@ interface Share {
 }
 
 /*
- * The manual gives sums only, and these shares divide them. One sixteenth of the memory stays for the system, Docker
- * and the page cache; the rest is divided by what a service holds in memory. Processors are weights, not limits: a
- * service may use all that are idle, as in the vendor's own installation, and gets its share when several services want
- * more than there are.
+ * WeFe specifies only totals, which these shares divide. One sixteenth of the memory is reserved for the system, Docker
+ * and the page cache; the rest is divided by each service's working set. CPU shares are weights, not limits: as in the
+ * vendor's installation, a service may use all idle CPUs and gets its share under contention.
  */
-/** Sixteenths of a row's memory that no service gets: for the system, Docker and the page cache. */
+/** Sixteenths of a row's memory reserved for the system, Docker and the page cache. */
 const systemShare = 1;
 
 const shares: Readonly<Record<WefeSide, Readonly<Record<string, Share>>>> = {
   union: {
-    mongo: { memory: 4, cpus: 4, why: "its cache takes half of what it may have: MongoDB's own rule" },
-    "wefe-union-service": { memory: 3, cpus: 4, why: "the JVM that every member asks" },
-    "wefe-blockchain-data-sync": { memory: 2, cpus: 2, why: "a JVM that follows blocks" },
-    "wefe-manager-service": { memory: 2, cpus: 2, why: "a JVM with few users" },
+    mongo: { memory: 4, cpus: 4, why: "MongoDB uses half of its memory limit for cache" },
+    "wefe-union-service": { memory: 3, cpus: 4, why: "JVM that serves all members" },
+    "JVM that syncs blocks": { memory: 2, cpus: 2, why: "a JVM that follows blocks" },
+    "JVM with few users": { memory: 2, cpus: 2, why: "a JVM with few users" },
     "wefe-manager-website": { memory: 0.25, cpus: 0.25, why: "nginx with static files" },
   },
   member: {
-    mysql: { memory: 2, cpus: 1, why: "rows of jobs and settings, no bulk data" },
-    clickhouse: { memory: 3, cpus: 2.75, why: "the data sets: columns are read in bulk" },
-    nacos: { memory: 1, cpus: 0.5, why: "a JVM that holds configuration" },
+    mysql: { memory: 2, cpus: 1, why: "job and settings records, no bulk data" },
+    clickhouse: { memory: 3, cpus: 2.75, why: "data sets, read in bulk by column" },
+    nacos: { memory: 1, cpus: 0.5, why: "JVM that stores configuration" },
     redis: { memory: 0.5, cpus: 0.25, why: "sessions" },
-    "welab-gateway": { memory: 0.75, cpus: 0.75, why: "a JVM that forwards" },
-    "welab-iam": { memory: 1, cpus: 0.75, why: "a JVM with few users" },
+    "welab-gateway": { memory: 0.75, cpus: 0.75, why: "JVM that forwards requests" },
+    "welab-iam": { memory: 1, cpus: 0.75, why: "JVM with few users" },
     "iam-web": { memory: 0.125, cpus: 0.25, why: "static files" },
     "iam-portal-web": { memory: 0.125, cpus: 0.25, why: "nginx with static files" },
     "wefe-board-website": { memory: 0.125, cpus: 0.25, why: "static files" },
-    "wefe-board-service": { memory: 2, cpus: 3, why: "the JVM that reads and writes data sets" },
+    "wefe-board-service": { memory: 2, cpus: 3, why: "JVM that reads and writes data sets" },
     "wefe-gateway": {
       memory: 1.375,
       cpus: 1.25,
-      why: "a JVM; the 2.x kit has -Xmx3072m in its start line, commented out",
+      why: "JVM; the 2.x package has -Xmx3072m commented out in its start command",
     },
-    "wefe-flow": { memory: 3, cpus: 5, why: "Python that computes the models, with Spark beside it" },
+    "wefe-flow": { memory: 3, cpus: 5, why: "Python model training, with Spark" },
   },
 };
 
-/** Share of an optional service. The manual gives no figures for these, so they are added to the member's row. */
+/** Share of an optional service. WeFe specifies none, so it is added to the member's row. */
 const optionalShare: Share = {
   memory: 1,
   cpus: 1,
-  why: "own: the manual has no figure for optional services",
+  why: "estimate: WeFe specifies no size for optional services",
 };
 
 /** Sixteenths of the union's memory for all nodes of its chain together, if they are on the union's server. */
 const chainShare = 2.5;
 
-/** The least memory of a node (hardware_requirements.md of FISCO BCOS 2.x), MiB. */
+/** Minimum memory of a node in MiB (hardware_requirements.md of FISCO BCOS 2.x). */
 const leastNodeMiB = GiB;
 
-/**
- * Memory in the union's row beyond its services and the system, in MiB: for the chain's nodes, its console and the
- * registry.
- */
+/** Returns the union's memory in MiB that is left for the chain nodes, the console and the registry. */
 export function roomBesideUnion(tier: CommonTier): number {
   const taken = Object.values(shares.union).reduce((sum, { memory }) => sum + memory, systemShare);
   return (hardware[tier].union.memoryMiB * (16 - taken)) / 16;
 }
 
 /**
- * Memory limit of each of several nodes on the union's server, in MiB, rounded down to 64. The manual's row includes
- * the chain with its two nodes (section 3). The result is never less than a node needs, so more nodes may not fit.
+ * Returns the memory limit in MiB of each node on the union's server, rounded down to a multiple of 64. WeFe's total
+ * includes two nodes (deployment manual, section 3). The result is never below a node's minimum, so additional nodes
+ * may not fit.
  */
 export function chainNodeMiB(tier: CommonTier, nodes: number): number {
   const each = (hardware[tier].union.memoryMiB * chainShare) / 16 / nodes;
@@ -134,21 +131,21 @@ export function chainNodeMiB(tier: CommonTier, nodes: number): number {
 export interface WefeLimits {
   /** Memory limit. */
   readonly memoryMiB: number;
-  /** Planned processors. */
+  /** Planned CPUs. */
   readonly cpus: number;
-  /** As Docker's `--cpu-shares`: its share when processors are short. 1024 is the whole server. */
+  /** Share under CPU contention, as in Docker's `--cpu-shares`. 1024 is the whole server. */
   readonly cpuWeight: number;
   readonly why: string;
 }
 
-/** Services of a side that have a share of their own. */
+/** Returns the services of a side that have a dedicated share. */
 export function sharedServices(side: WefeSide): readonly string[] {
   return Object.keys(shares[side]);
 }
 
 /**
- * Limits of a service in a side's row. Memory is rounded down to 64 MiB. A service without its own share is an optional
- * one.
+ * Returns the limits of a service, with memory rounded down to a multiple of 64 MiB. A service without a dedicated
+ * share is treated as optional.
  */
 export function wefeLimits(tier: CommonTier, side: WefeSide, service: string): WefeLimits {
   const row = wefeHardware(tier, side);

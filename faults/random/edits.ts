@@ -5,11 +5,11 @@ import { type Edit, mychannelOf, organizationOf, otherLogLevel } from "../edits.
 export interface ReversibleEdit {
   /** The quorum whose members it replaces. */
   readonly rolls?: string;
-  /** @param id differs for each use: a removed node's volume stays, so its name is not used again */
+  /** @param id unique per use: a removed node's volume is retained, so its name is not reused */
   edit(id: number): Edit;
 }
 
-/** The valid edits of a network on these four hosts. */
+/** Returns the valid edits for a network on these four hosts. */
 export function validEdits(consensus: string, hosts: readonly string[]): Record<string, ReversibleEdit> {
   const [first = "", , third = "", fourth = ""] = hosts;
   const brokers: ReversibleEdit = {
@@ -54,7 +54,7 @@ export function validEdits(consensus: string, hosts: readonly string[]): Record<
         config["consortium:fabric"].certificates = { duration: "4380h" };
       },
     },
-    // With the brokers, no host has the CPUs for another peer.
+    // With the brokers running, no host has enough CPUs for another peer.
     ...(consensus === "kafka"
       ? { "brokers' properties": brokers }
       : { "another peer": peer, "another orderer": consenter }),

@@ -7,7 +7,7 @@ import type { Bed } from "../bed.js";
 import { atEachOrderer, given } from "../orderers.js";
 import { quorumLosses, type RequiredMembers } from "./quorum-history.js";
 
-/** How many members must run in each quorum that has a spare one. */
+/** Returns the minimum number of running members for each quorum that has a spare member. */
 export function requiredMembers({ quorums }: Plan): RequiredMembers[] {
   return quorums
     .map(({ name, kind, members, minInSync }) => ({
@@ -48,7 +48,7 @@ export async function keepingQuorums(
   if (losses.length > 0) throw new Error(`a working quorum was taken down: ${losses.join("; ")}`);
 }
 
-/** A user of an organisation with the present key. */
+/** Returns an organisation's user with its current key. */
 export function userOf({ organizations }: Operations, organization: string, user: string): Person {
   const found = organizations.find(({ name }) => name === organization);
   const identity = found?.identities[user];
@@ -56,7 +56,7 @@ export function userOf({ organizations }: Operations, organization: string, user
   return { mspId: found.mspId, ...identity };
 }
 
-/** Reads a block at every peer. @returns by peer, `hash HASH` or why it failed */
+/** Reads a block from every peer. @returns `hash HASH` or the error, by peer */
 function blockAtPeers(
   { organizations }: Operations,
   user: Person,
@@ -86,7 +86,7 @@ export async function requireRevoked(operations: Operations, users: readonly Per
         throw new Error(`${peer} does not reject a revoked user of ${user.mspId}: ${result}`);
 }
 
-/** The newest block that every orderer has. */
+/** Returns the number of the newest block that every orderer has. */
 export async function commonBlock(bed: Bed): Promise<number> {
   const newest = await atEachOrderer(
     bed,

@@ -13,7 +13,7 @@ export interface RequiredMembers {
 }
 
 /**
- * Replays Docker's events and returns each stop that took a working quorum down. It shares no code with the product's checks.
+ * Replays Docker events and returns each stop that took a working quorum down. Shares no code with the product.
  * @param before members that were running before the first event
  */
 export function quorumLosses(

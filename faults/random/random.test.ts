@@ -40,7 +40,7 @@ test.each([
   { before: "bc", events: "kill a", losses: 0 },
   { before: "bc", events: "die b", losses: 0 },
   { before: "abc", events: "die a, kill b", losses: 1 },
-])("$before run, then $events: $losses quorum losses are ours", ({ before, events, losses }) => {
+])("with $before running, $events causes $losses quorum losses by a command", ({ before, events, losses }) => {
   const history = events.split(", ").map((event, timeMs) => {
     const [action = "", member = ""] = event.split(" ");
     return { timeMs, action, member };

@@ -32,20 +32,20 @@ import { drawSteps, type Interruption, type Step, stepText } from "./schedule.js
 
 type Fault = Extract<Step, { op: "fault" }>["fault"];
 
-/** How long a gate has waited, from its progress line. NaN for other lines. */
+/** Parses a gate's wait time from its progress line. Returns NaN for other lines. */
 const waitedSeconds = (line: string) => Number(/waiting.*since (\d+) s/.exec(line)?.[1]);
 
-/** Carries out steps on a network and checks the invariants after each. */
+/** Runs steps on a network and checks the invariants after each. */
 class Run {
   readonly #bed: Bed;
   readonly #load: Load;
   readonly #quorums: readonly RequiredMembers[];
   readonly #edits: Readonly<Record<string, ReversibleEdit>>;
   readonly #applied = new Map<string, Edit>();
-  /** Lasting faults by member. */
+  /** Persistent faults by member. */
   readonly #faults = new Map<string, Fault>();
   readonly #revoked: Person[];
-  /** Leaves the stack file once it is applied, which must not undo it. */
+  /** Removed from the stack file once applied. The removal must not undo the revocation. */
   #revocation: Revocation[] | undefined;
   #converged = true;
 
@@ -61,7 +61,7 @@ class Run {
     this.#revoked = [network.revoked];
   }
 
-  /** @returns its outcome in a few words. @throws Error when an invariant does not hold */
+  /** @returns a short description of the outcome. @throws Error if an invariant is violated */
   async take(step: Step, id: number): Promise<string> {
     if (step.op === "fault") return this.#inject(step.fault, step.member);
     if (step.op === "heal") await this.#undoFaults();
@@ -112,7 +112,7 @@ class Run {
     });
   }
 
-  /** On a healthy network an update must succeed. With a fault it may fail, and a gate that keeps waiting gets Ctrl-C. */
+  /** On a healthy network an update must succeed. With a fault it may fail, and a blocked gate gets Ctrl-C. */
   async #up(interruption?: Interruption, ...args: string[]): Promise<string> {
     await this.#write();
     const { how = "ctrl-c", delayMs = 0, at } = interruption ?? {};
@@ -252,7 +252,7 @@ class Run {
   }
 }
 
-/** Revokes Eve of Org1 in the channel only, so that the stack does not know of it. */
+/** Revokes Eve of Org1 in the channel only, without recording it in the stack. */
 async function revokeByHand(bed: Bed): Promise<Person> {
   const user = userOf(await bed.operations(), "Org1", "Eve");
   const { stdout } = await bed.stack.silently("stack", "export", "--show-secrets", "--stack", bed.stack.name);
@@ -320,5 +320,5 @@ function randomised(on: BedName): Trial {
   };
 }
 
-/** Randomised fault tests in the manner of Jepsen. */
+/** Jepsen-style randomised fault tests. */
 export const randomisedScenarios: readonly Trial[] = [randomised("raft"), randomised("kafka")];

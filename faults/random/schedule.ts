@@ -1,6 +1,6 @@
 import { type Chance, oneOf } from "../chance.js";
 
-/** How `pulumi up` is interrupted. */
+/** An interruption of `pulumi up`. */
 export interface Interruption {
   readonly how: "kill" | "ctrl-c";
   /** After the first member of a rolling update, or at the nth resource operation. */
@@ -20,7 +20,7 @@ export type Step =
   | { readonly op: "revoke" | "resume" | "heal" }
   | { readonly op: "lose quorum" };
 
-/** What steps are drawn from. */
+/** The options that steps are drawn from. */
 export interface Choices {
   /** Member names by quorum. */
   readonly quorums: Readonly<Record<string, readonly string[]>>;
@@ -32,16 +32,16 @@ export interface Choices {
 }
 
 /**
- * Draws `count` steps, of which the last is `heal`. They depend on the seed alone, and a shorter run is a prefix of a longer one.
- * Until the next `heal`, each quorum gets at most one lasting fault and the network loses at most one disk. `lose quorum`
- * includes its recovery.
+ * Draws `count` steps, ending with `heal`. They depend only on the seed, and a shorter run is a prefix of a longer one.
+ * Until the next `heal`, each quorum gets at most one persistent fault and the network loses at most one disk.
+ * `lose quorum` includes its recovery.
  */
 export function drawSteps(chance: Chance, count: number, choices: Choices): Step[] {
   const { quorums, edits, mistakes, recoverable } = choices;
   const applied = new Set<string>();
   const faulty = new Map<string, string>();
   let interrupted = false;
-  // Defects need several things to happen to the same quorum, so most steps stay with the last one.
+  // Most bugs need several events on the same quorum, so most steps target the previous quorum.
   let focus = oneOf(chance, Object.keys(quorums));
 
   const edit = (): Step => {
@@ -104,7 +104,7 @@ export function drawSteps(chance: Chance, count: number, choices: Choices): Step
   return [...Array.from({ length: count - 1 }, next), { op: "heal" }];
 }
 
-/** A step as one line. */
+/** Formats a step as one line. */
 export function stepText(step: Step): string {
   if (step.op === "fault") return `fault: ${step.fault} ${step.member}`;
   if (step.op === "command") return `command: ${step.command} ${step.member}`;

@@ -12,18 +12,18 @@ import { atEachOrderer, given, leadingOrderer } from "../orderers.js";
 import type { Trial } from "../trial.js";
 
 const leaderStopped: Episode = {
-  title: "the leader is stopped, and three of four go on",
+  title: "the leader is stopped, and three of four orderers continue",
   interrupts: true,
   run: async ({ bed }) => bed.stack.consortium("stop", await leadingOrderer(bed), "--yes"),
 };
 
 const startedAgain: Episode = {
-  title: "it is started again",
+  title: "the stopped orderer is started",
   run: ({ bed }) => bed.stack.consortium("start", "role:orderer"),
 };
 
 const withoutBlockValidation: Episode = {
-  title: "an update that takes a consenter out and leaves BlockValidation is refused",
+  title: "an update that removes a consenter without changing BlockValidation is rejected",
   async run({ bed, findings }) {
     const answers = await atEachOrderer(bed, async (client, admins) => {
       const update = oneConsenterLess(given(await client.configBlock("mychannel")));
@@ -32,7 +32,7 @@ const withoutBlockValidation: Episode = {
     });
     for (const answer of new Set(answers.values())) {
       findings.expectSaid(answer, "block validation policy");
-      findings.note(`the orderers say: ${answer.slice(0, 200)}`);
+      findings.note(`orderer response: ${answer.slice(0, 200)}`);
     }
   },
 };
@@ -45,15 +45,15 @@ function oneConsenterLess(configBlock: Uint8Array): common.ConfigUpdate {
   orderers.setConsenterMappingList(orderers.getConsenterMappingList().slice(0, -1));
   value?.setValue(orderers.serializeBinary());
   const update = present && to && configUpdate("mychannel", present, to);
-  if (!update) throw new Error("mychannel has no consenters of BFT");
+  if (!update) throw new Error("mychannel has no BFT consenters");
   return update;
 }
 
-/** Needs the programs of Fabric 3.1. */
+/** Requires the Fabric 3.1 binaries. */
 export const bftChanged: Trial = inEpisodes(
   {
     name: "bft-changed",
-    title: "on BFT the leader is stopped, a consenter and a peer are added under load",
+    title: "the BFT leader is stopped, then a consenter and a peer are added under load",
     holds: "nothing is lost, and the new peer accepts every block from block 0",
     bed: "bft",
   },

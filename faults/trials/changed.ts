@@ -24,8 +24,8 @@ const batchAtOrderersOnly: Episode = {
     const before = await logins(bed.hosts);
     await applied(batchChanged).run(stage);
     const reached = Object.keys(newLogins(before, await logins(bed.hosts))).join(", ");
-    findings.expect(!reached.includes("s4"), "the batch changed with a login at s4, which has no orderer");
-    findings.note(`the batch changed with logins at ${reached}`);
+    findings.expect(!reached.includes("s4"), "the batch size change logged in to s4, which has no orderer");
+    findings.note(`the batch size change logged in to ${reached}`);
   },
 };
 
@@ -42,7 +42,7 @@ const notWhileOneIsDown: Episode = {
 };
 
 const leaderLast: Episode = {
-  title: "all orderers get new containers, the leader last",
+  title: "all orderer containers are replaced, the leader last",
   interrupts: true,
   async run({ bed, findings }) {
     const leader = await leadingOrderer(bed);
@@ -52,13 +52,13 @@ const leaderLast: Episode = {
       .filter(([name]) => name.startsWith("orderer"))
       .sort(([, one], [, other]) => one.created - other.created)
       .map(([name]) => name);
-    findings.note(`${leader} led; replaced were ${order.join(", ")}`);
-    findings.expect(order.at(-1) === leader, "the leader was not the last");
+    findings.note(`leader: ${leader}; replacement order: ${order.join(", ")}`);
+    findings.expect(order.at(-1) === leader, "the leader was not replaced last");
   },
 };
 
 const toJava: Episode = {
-  title: "a Java program takes over, and one organisation is enough again",
+  title: "the chaincode switches to Java, and one organisation's endorsement is enough again",
   async run({ bed, findings }) {
     const archives = await fabricImagesWith("java", [myccJava], findings.say);
     await bed.change((config) => {
@@ -73,12 +73,12 @@ const toJava: Episode = {
   },
 };
 
-/** What a consortium changes in its life, each by one `pulumi up`. */
+/** Typical day-2 changes, each applied by one `pulumi up`. */
 export const raftChanged: Trial = inEpisodes(
   {
     name: "raft-changed",
-    title: "organisations, consenters, peers, channels, batch and chaincode change under load",
-    holds: "nothing is lost, every orderer shows each change, and no call fails unless an orderer goes",
+    title: "organisations, consenters, peers, channels, batch size and chaincode change under load",
+    holds: "nothing is lost, every orderer shows each change, and no call fails unless an orderer stops",
     bed: "raft",
   },
   [
@@ -93,6 +93,6 @@ export const raftChanged: Trial = inEpisodes(
     applied(channelAdded),
     applied(chaincodeUpgraded),
     toJava,
-    applied({ ...chaincodeUpgraded, title: "the Java program is upgraded, and both must endorse" }),
+    applied({ ...chaincodeUpgraded, title: "the Java chaincode is upgraded, and both organisations must endorse" }),
   ],
 );

@@ -16,10 +16,10 @@ import { runEpisodes } from "../episodes.js";
 import type { Stage, Trial } from "../trial.js";
 
 const cuts = 20;
-/** A cut comes up to so many milliseconds after a resource's beginning. */
+/** Maximum delay between the start of a resource operation and the interruption. */
 const longestDelayMs = 600;
 
-/** Long changes come last: they take the cuts that a short one was too quick for. */
+/** Long changes come last, to absorb the interruptions that short ones finished too quickly for. */
 const changes: readonly Change[] = [
   batchChanged,
   organizationAdded,
@@ -27,16 +27,16 @@ const changes: readonly Change[] = [
   consenterAdded(4),
   consenterRemoved(3),
   channelAdded,
-  { title: "all orderers get new containers", edit: otherLogLevel, interrupts: true },
+  { title: "all orderer containers are replaced", edit: otherLogLevel, interrupts: true },
   peerAdded,
   chaincodeUpgraded,
 ];
 
-/** Each change is cut off two or three times, at moments drawn over its whole length, before a run may finish it. */
+/** Interrupts each change two or three times, at random points across its duration, before letting it finish. */
 export const raftChangesCut: Trial = {
   name: "raft-changes-cut",
-  title: `\`kill -9\` or Ctrl-C at ${cuts} moments of these changes, under load`,
-  holds: "the next run goes on, after a kill with `./consortium repair --yes` before it; nothing is lost",
+  title: `\`kill -9\` or Ctrl-C at ${cuts} points during configuration changes, under load`,
+  holds: "the next update resumes (after `./consortium repair --yes` if it was killed); nothing is lost",
   starts: "network",
   bed: "raft",
   async run(stage) {
@@ -56,15 +56,15 @@ export const raftChangesCut: Trial = {
       }),
     );
     await runEpisodes("raft-changes-cut", stage, episodes);
-    findings.expect(rows.length === cuts, `only ${rows.length} cuts`);
-    findings.detail({ title: "The cuts", header: ["change", "how", "during"], rows });
+    findings.expect(rows.length === cuts, `only ${rows.length} interruptions`);
+    findings.detail({ title: "Interruptions", header: ["change", "method", "during"], rows });
   },
 };
 
 /**
- * Cuts a run off when it has begun so many resources.
- * @returns the last of them; undefined when the run was done before
- * @throws Error when the run fails by itself
+ * Interrupts an update once it has started the given number of resource operations.
+ * @returns the last resource, or undefined if the update finished earlier
+ * @throws Error if the update fails without being interrupted
  */
 async function cutAt(
   { bed, chance }: Stage,

@@ -6,7 +6,7 @@ import { batchChanged } from "../changes.js";
 import { configurations, updateByHand } from "../orderers.js";
 import type { Trial } from "../trial.js";
 
-/** Sets the batch timeout to 1s and adds a foreign root CA to Org1, past the stack. */
+/** Sets the batch timeout to 1s and adds a foreign root CA to Org1, bypassing the stack. */
 function changeByHand(bed: Bed): Promise<unknown> {
   return updateByHand(bed, (to) => {
     const timeout = new orderer.BatchTimeout();
@@ -19,7 +19,7 @@ function changeByHand(bed: Bed): Promise<unknown> {
 export const channelChangedByHand: Trial = {
   name: "channel-changed-by-hand",
   title:
-    "a channel's batch timeout and root CAs are changed by hand, then the stack file changes another setting",
+    "a channel's batch timeout and root CAs are changed manually, then the stack file changes another setting",
   holds: "up changes only what the preview listed, drift reports the rest, and its remedy resets the timeout",
   starts: "network",
   bed: "small",
@@ -39,7 +39,7 @@ export const channelChangedByHand: Trial = {
     await expectBatch("20 messages, 1s");
 
     const { code, stdout } = await bed.stack.verb("drift", ...bed.stack.chosen);
-    findings.expect(code === 1, `drift ended with status ${code}`);
+    findings.expect(code === 1, `drift exited with status ${code}`);
     findings.expectSaid(stdout, "foreign CA");
     const [, urn = ""] = /pulumi up --replace '(.+?-config)'/.exec(stdout) ?? [];
     const { text } = await bed.up("--replace", urn, "--replace", "**::mychannel-genesis-hash");

@@ -8,8 +8,8 @@ import { underLoad } from "../under-load.js";
 function containersRemoved(name: string, on: BedName, services: readonly string[], words: string): Trial {
   return {
     name,
-    title: `the containers of ${words} are removed by hand under load`,
-    holds: "drift names them; up --refresh makes those two anew, with their data: no join, no install",
+    title: `the containers of ${words} are removed manually under load`,
+    holds: "drift reports them; up --refresh recreates both with their data, without a join or install",
     starts: "network",
     bed: on,
     async run(stage) {
@@ -26,22 +26,22 @@ function containersRemoved(name: string, on: BedName, services: readonly string[
           for (const { container } of removed)
             findings.expect(
               drift.some((one) => one.kind === "container" && one.name === container),
-              `drift does not name ${container}`,
+              `drift does not report ${container}`,
             );
           const told = drift.map(
             ({ server, kind, name: what, found }) => `${server} ${kind} ${what}: ${found}`,
           );
-          findings.note(`drift says: ${told.join("; ")}`);
+          findings.note(`drift reports: ${told.join("; ")}`);
         }
         await load.commits(1, 120);
         const { text } = await bed.up("--refresh");
         const made = changed(before, await bed.containers());
-        findings.expect(made.join() === services.toSorted().join(), `made anew: ${made.join(", ")}`);
+        findings.expect(made.join() === services.toSorted().join(), `recreated: ${made.join(", ")}`);
         findings.expect(
           !/mychannel-(join|channel|mycc-install)\S* (creating|updating)/.test(text),
           "a peer was joined or a chaincode installed again",
         );
-        findings.rerun(`${summaryText(text)}; made anew: ${made.join(", ")}`);
+        findings.rerun(`${summaryText(text)}; recreated: ${made.join(", ")}`);
         await bed.whole();
         const after = await bed.stack.ask("drift");
         findings.expect(after.code === 0, `drift afterwards: ${after.stdout.slice(0, 800)}`);
@@ -55,11 +55,11 @@ export const containerRemoved: Trial = containersRemoved(
   "container-removed",
   "kafka",
   ["kafka3", "bar.org5.example.com"],
-  "a broker and of a peer",
+  "a broker and a peer",
 );
 export const raftContainerRemoved: Trial = containersRemoved(
   "raft-container-removed",
   "raft",
   ["orderer1.example.com", "bar.org5.example.com"],
-  "an orderer on Raft and of a peer",
+  "a Raft orderer and a peer",
 );

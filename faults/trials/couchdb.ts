@@ -7,11 +7,11 @@ import { organizationOf, redefine, useArchives } from "../edits.js";
 import { type Episode, inEpisodes } from "../episodes.js";
 import type { Trial } from "../trial.js";
 
-/** A peer of the organisation that has two, and its CouchDB. */
+/** A peer of the organisation with two peers, and its CouchDB. */
 const peer = "bar.org5.example.com";
 const database = `couchdb-${peer}`;
 
-/** Asks that CouchDB with its peer's login, which does not leave the host. */
+/** Queries that CouchDB with its peer's credentials, which stay on the host. */
 async function ask(bed: Bed, method: "GET" | "PUT" | "DELETE", path: string): Promise<string> {
   const { server, container } = await bed.service(peer);
   const login = `docker cp ${container}:/etc/hyperledger/peer/couchdb-password - | tar -xO | sed 's/^/user=fabric:/'`;
@@ -22,18 +22,18 @@ async function ask(bed: Bed, method: "GET" | "PUT" | "DELETE", path: string): Pr
 }
 
 const closed: Episode = {
-  title: "CouchDB listens on loopback only, and asks for a password",
+  title: "CouchDB listens on loopback only and requires a password",
   async run({ bed, findings }) {
     const { server } = await bed.service(database);
     const listens = await onHost(server, "ss -Hltnp | awk '/beam|epmd/ { print $4 }'");
-    findings.expect(listens.trim() === "127.0.0.1:5984", `it listens on ${listens}`);
+    findings.expect(listens.trim() === "127.0.0.1:5984", `CouchDB listens on ${listens}`);
     findings.expectSaid(await onHost(server, "curl --silent 127.0.0.1:5984/mychannel_mycc"), "unauthorized");
-    findings.expect((await bed.stack.ask("drift")).code === 0, "drift finds something on a new network");
+    findings.expect((await bed.stack.ask("drift")).code === 0, "a new network has drift");
   },
 };
 
 const upgraded: Episode = {
-  title: "another image: CouchDB 3.2.2 becomes 3.3.1",
+  title: "CouchDB is upgraded from 3.2.2 to 3.3.1",
   async run({ bed, findings }) {
     const archives = await fabricImagesWith("couchdb-3.3", [couchdbImage("3.3.1")], findings.say);
     await bed.change((config) => useArchives(config, archives));
@@ -43,7 +43,7 @@ const upgraded: Episode = {
 };
 
 const indexed: Episode = {
-  title: "the chaincode gets an index",
+  title: "an index is added to the chaincode",
   async run({ bed, findings }) {
     await bed.change((config) => redefine(config, { indexes: { byOwner: { fields: ["owner"] } } }));
     await bed.up();
@@ -56,9 +56,9 @@ const restarted: Episode = {
   run: ({ bed }) => bed.stack.consortium("restart", "role:couchdb", "--yes"),
 };
 
-/** A peer that fills its state database listens before it serves, so a call to it may run into its time limit. */
+/** A peer that is rebuilding its state database accepts connections before it is ready, so calls may time out. */
 const rebuilt: Episode = {
-  title: "a state database is made again from the blocks",
+  title: "a state database is rebuilt from the blocks",
   interrupts: true,
   run: ({ bed }) => bed.stack.consortium("restart", peer, "--rebuild-state", "--yes"),
 };
@@ -68,13 +68,13 @@ const volumeLost: Episode = {
   interrupts: true,
   async run({ bed, findings }) {
     await bed.loseDisk(database);
-    findings.expect((await bed.stack.ask("status")).code === 1, "status does not find it");
+    findings.expect((await bed.stack.ask("status")).code === 1, "status does not report the lost volume");
     await bed.up("--refresh");
   },
 };
 
 const foreign: Episode = {
-  title: "a CouchDB with a foreign database is refused, and emptied as the message says",
+  title: "a CouchDB with an unknown database is rejected, then emptied as the error advises",
   async run({ bed, findings }) {
     const { server, container } = await bed.service(database);
     await bed.stack.consortium("stop", peer, "--yes");
@@ -88,12 +88,12 @@ const foreign: Episode = {
   },
 };
 
-/** Needs micromamba. */
+/** Requires micromamba. */
 export const couchdbChanged: Trial = inEpisodes(
   {
     name: "couchdb-changed",
-    title: "real CouchDBs are upgraded, restarted, rebuilt, lost and added under load",
-    holds: "nothing is lost, and no call fails unless a running peer loses or refills its database",
+    title: "real CouchDB instances are upgraded, restarted, rebuilt, lost and added under load",
+    holds: "nothing is lost, and no call fails unless a running peer loses or rebuilds its database",
     bed: "couchdb",
   },
   [
@@ -105,7 +105,7 @@ export const couchdbChanged: Trial = inEpisodes(
     volumeLost,
     foreign,
     applied({
-      title: "an organisation goes from LevelDB to CouchDB",
+      title: "an organisation switches from LevelDB to CouchDB",
       interrupts: true,
       edit(config) {
         organizationOf(config, "Org1").stateDatabase = "couchdb";

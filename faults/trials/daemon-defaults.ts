@@ -7,7 +7,7 @@ import type { Trial } from "../trial.js";
 export const daemonDefaults: Trial = {
   name: "daemon-defaults",
   title: "a server's daemon.json sets default log options and ulimits",
-  holds: "they replace no container, with or without --refresh; a replacement gets the planned values",
+  holds: "no container is replaced, with or without --refresh; a replacement gets the planned values",
   starts: "network",
   bed: "raft",
   async run({ bed, findings }) {

@@ -7,11 +7,11 @@ import { inEpisodes } from "../episodes.js";
 import type { Trial } from "../trial.js";
 import { underLoad } from "../under-load.js";
 
-/** Every orderer loses its container and its volume, so the leader's is among them. */
+/** Every orderer loses its container and volume, so the leader is included. */
 export const raftDisksLost: Trial = {
   name: "raft-disks-lost",
-  title: "each orderer on Raft loses its disk under load and is replaced, one after the other",
-  holds: "up refuses to start it empty and names the command that lets it in; nothing is lost",
+  title: "each Raft orderer in turn loses its disk under load and is replaced",
+  holds: "up refuses to start it with an empty volume and recommends the replace command; nothing is lost",
   starts: "network",
   bed: "raft",
   async run(stage) {
@@ -28,7 +28,7 @@ export const raftDisksLost: Trial = {
           );
         const begun = Date.now();
         const { done } = await bed.stack.consortium<ReplaceReport>("replace", name, "--yes");
-        findings.expect(done, `${name} is not back`);
+        findings.expect(done, `${name} did not recover`);
         took.push(`${name} ${Math.round((Date.now() - begun) / 1000)} s`);
         await load.commits(2, 120);
       }
@@ -38,12 +38,12 @@ export const raftDisksLost: Trial = {
   },
 };
 
-/** With these two brokers gone, no partition has enough in-sync replicas to take messages. */
+/** Without these two brokers, no partition has enough in-sync replicas to accept messages. */
 export const brokerDisksLost: Trial = inEpisodes(
   {
     name: "broker-disks-lost",
     title: "two of four brokers lose their disks under load",
-    holds: "up names the commands that rebuild them; nothing is lost",
+    holds: "up recommends the commands that rebuild them; nothing is lost",
     bed: "kafka",
   },
   [
@@ -63,17 +63,17 @@ export const brokerDisksLost: Trial = inEpisodes(
   ],
 );
 
-/** The last orderer in the planned order: the gates of the others must not wait for it. */
+/** Uses the last orderer in the planned order: the other orderers' gates must not wait for it. */
 export const raftMachineLost: Trial = inEpisodes(
   {
     name: "raft-machine-lost",
-    title: "the machine of an orderer on Raft is gone for good under load, and a new one takes over",
-    holds: "`./consortium forget` and `replace` bring it back; nothing is lost",
+    title: "a Raft orderer's machine is lost permanently under load, and a new machine replaces it",
+    holds: "`./consortium forget` and `replace` restore the orderer; nothing is lost",
     bed: "raft",
   },
   [
     applied({
-      title: "the peer on that machine leaves the stack",
+      title: "the peer on that machine is removed from the stack",
       edit(config) {
         organizationOf(config, "Org5").peers = { bar: "s4" };
       },

@@ -35,7 +35,7 @@ async function shortLived(
 
 const until = (time: number) => pause(Math.max(0, time - Date.now()));
 
-/** Restarts the last member of each quorum. With an expired identity, an orderer or a peer then stays in a crash loop. */
+/** Restarts the last member of each quorum. With an expired identity, an orderer or peer enters a crash loop. */
 async function restartOneOfEach(bed: Bed): Promise<void> {
   const plan = await bed.plan();
   for (const service of plan.quorums.flatMap(({ members }) => members.slice(1).slice(-1))) {
@@ -63,7 +63,7 @@ function expired(name: string, on: BedName, duration: string): Trial {
   return {
     name,
     title: "all leaf certificates expire under load, and one member of each quorum restarts",
-    holds: "one pulumi up brings the network back; nothing is lost",
+    holds: "one pulumi up restores the network; nothing is lost",
     starts: "nothing",
     bed: on,
     async run(stage) {
@@ -91,7 +91,7 @@ export const podsExpired = expired("pods-expired", "kubernetes", "5m");
 export const expiredInHibernation: Trial = {
   name: "expired-in-hibernation",
   title: "all leaf certificates expire while the network is hibernated",
-  holds: "wake --force and pulumi up --refresh bring it back; nothing is lost",
+  holds: "wake --force and pulumi up --refresh restore the network; nothing is lost",
   starts: "nothing",
   bed: "raftKept",
   async run(stage) {
@@ -112,7 +112,7 @@ export const expiredInHibernation: Trial = {
 export const expiredWithLostDisk: Trial = {
   name: "expired-with-lost-disk",
   title: "all leaf certificates expire, and an orderer loses its disk",
-  holds: "replace brings the network back; nothing is lost",
+  holds: "replace restores the network; nothing is lost",
   starts: "nothing",
   bed: "raftKept",
   async run(stage) {

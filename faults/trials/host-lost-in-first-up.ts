@@ -6,13 +6,13 @@ import { beginning } from "../cut-run.js";
 import type { Trial } from "../trial.js";
 
 const host = "b3";
-/** The resource at whose beginning the host goes down: ZooKeeper stands, the brokers are being born. */
+/** The host stops when this resource's creation starts: ZooKeeper is running and the brokers are bootstrapping. */
 const moment = "docker:index:Container faults-kafka";
 
 export const hostLostInFirstUp: Trial = {
   name: "host-lost-in-first-up",
-  title: "a host goes down in the middle of a first up",
-  holds: "the up ends with an error that names the host; with the host back a re-run completes the network",
+  title: "a host goes down during the initial deployment",
+  holds: "the update fails with an error that names the host; once it is back, a re-run completes the network",
   starts: "nothing",
   bed: "kafka",
   async run({ bed, findings }) {
@@ -35,19 +35,19 @@ export const hostLostInFirstUp: Trial = {
     child.stderr.on("data", read);
     const code = await new Promise<number | null>((resolve) => child.on("close", resolve));
     await down;
-    findings.note(`the up ended ${((Date.now() - begun) / 1000).toFixed(0)} s after its beginning`);
-    findings.expect(down !== undefined, "the moment did not come");
-    findings.expect(code !== 0, "the up succeeded without the host");
+    findings.note(`the update exited after ${((Date.now() - begun) / 1000).toFixed(0)} s`);
+    findings.expect(down !== undefined, "the fault was never triggered");
+    findings.expect(code !== 0, "the update succeeded without the host");
     await writeFile(join(recordFolder, "host-lost-in-first-up.log"), text);
     const told = text.split("\n").find((line) => new RegExp(`\\b${host}\\b.*does not answer`).test(line));
-    findings.expect(told !== undefined, `nothing says that ${host} does not answer`);
-    findings.note(`it says: ${told?.trim().slice(0, 200) ?? "-"}`);
+    findings.expect(told !== undefined, `the output does not report ${host} as unreachable`);
+    findings.note(`error: ${told?.trim().slice(0, 200) ?? "-"}`);
     await healFaults(bed.lab, [host]);
     const done = await bed.up("--refresh");
     findings.rerun(summaryText(done.text));
     await bed.whole();
     await bed.stack.consortium("verify", "--write");
     await bed.up("--expect-no-changes");
-    findings.note("transfer read at all peers; a further up had nothing to do");
+    findings.note("the transfer was read on all peers; the next update had no changes");
   },
 };

@@ -9,8 +9,8 @@ const cutSeconds = 60;
 function cut(name: string, on: BedName, host: string, words: string): Trial {
   return {
     name,
-    title: `a host with ${words} is cut from the network for ${cutSeconds} s under load`,
-    holds: "nothing is lost, the applications go on with the others, and a re-run has nothing to do",
+    title: `a host with ${words} is partitioned for ${cutSeconds} s under load`,
+    holds: "nothing is lost, the applications fail over to the other hosts, and a re-run has no changes",
     starts: "network",
     bed: on,
     async run(stage) {
@@ -19,12 +19,12 @@ function cut(name: string, on: BedName, host: string, words: string): Trial {
         await makeFault(bed.lab, "network-cut", [host], {});
         const begun = Date.now();
         await load.commits(2, cutSeconds).then(
-          () => findings.note(`both applications committed again ${seconds(begun)} s after the cut`),
-          () => findings.note("no commits while the host was cut off"),
+          () => findings.note(`both applications committed again ${seconds(begun)} s after the partition`),
+          () => findings.note("no commits during the partition"),
         );
         await pause(Math.max(0, cutSeconds * 1000 - (Date.now() - begun)));
         await healFaults(bed.lab, [host]);
-        findings.note(`whole ${(await bed.whole()).toFixed(0)} s after the network was back`);
+        findings.note(`healthy ${(await bed.whole()).toFixed(0)} s after connectivity was restored`);
       });
       findings.rerun(await bed.rerun());
     },
@@ -38,13 +38,13 @@ export const hostCut: Trial = cut(
   "b2",
   "a ZooKeeper server, a broker, an orderer and a peer",
 );
-export const raftHostCut: Trial = cut("raft-host-cut", "raft", "s2", "an orderer on Raft and a peer");
+export const raftHostCut: Trial = cut("raft-host-cut", "raft", "s2", "a Raft orderer and a peer");
 
 function allHosts(name: string, on: BedName, fault: "reboot" | "power-cut", title: string): Trial {
   return {
     name,
     title: `${title} under load`,
-    holds: "nothing is lost, everything comes back by itself, and a re-run has nothing to do",
+    holds: "nothing is lost, all services recover automatically, and a re-run has no changes",
     starts: "network",
     bed: on,
     async run(stage) {
@@ -52,9 +52,9 @@ function allHosts(name: string, on: BedName, fault: "reboot" | "power-cut", titl
       await underLoad(name, stage, async (load) => {
         const begun = Date.now();
         await makeFault(bed.lab, fault, bed.hosts, {});
-        findings.note(`hosts take logins again after ${seconds(begun)} s`);
+        findings.note(`hosts accept logins again after ${seconds(begun)} s`);
         await bed.whole();
-        findings.note(`network whole after ${seconds(begun)} s`);
+        findings.note(`network healthy after ${seconds(begun)} s`);
         await load.commits(1, 180);
         findings.note(`both applications committed again after ${seconds(begun)} s`);
       });
@@ -80,7 +80,7 @@ export const raftHostsPowerCut: Trial = allHosts(
   "raft-all-hosts-power-cut",
   "raft",
   "power-cut",
-  "all hosts of a network on Raft lose power at the same time",
+  "all hosts of a Raft network lose power at the same time",
 );
 
 function seconds(since: number): string {

@@ -7,22 +7,22 @@ import type { Findings } from "../result.js";
 import type { Trial } from "../trial.js";
 
 const kills = 20;
-/** The kills are spread over so many first ups, each taking every second moment. */
+/** Number of initial deployments that the kills are spread over. Each takes every second kill point. */
 const rounds = 2;
-/** A kill comes up to so many milliseconds after the resource's beginning: in the middle of what it does. */
+/** Maximum delay between the start of a resource operation and the kill, so that the kill lands mid-operation. */
 const longestDelayMs = 2_500;
-/** What the operator needs to notice. */
+/** The operator's reaction time. */
 const noticeMs = 1_000;
 
 /**
- * A first up is killed, repaired and continued again and again: each time when it has got further by a twentieth of all
- * that it does on servers, at a moment drawn within that twentieth.
+ * Repeatedly kills, repairs and resumes an initial deployment, at one random point in each twentieth of its server
+ * resources.
  */
 export const killFirstUp: Trial = {
   name: "kill-first-up",
-  title: `\`kill -9\` of pulumi at ${kills} moments of a first up, each then \`./consortium repair --yes\` and re-run`,
+  title: `\`kill -9\` of pulumi at ${kills} points of the initial deployment, each followed by \`./consortium repair --yes\` and a re-run`,
   holds:
-    "every repair succeeds; the last run completes the network; nothing twice, nothing unknown to the state",
+    "every repair succeeds; the last run completes the network; no resource is duplicated or orphaned",
   starts: "nothing",
   bed: "kafka",
   async run({ bed, chance, findings }) {
@@ -39,18 +39,18 @@ export const killFirstUp: Trial = {
       const begun = Date.now();
       const { text } = await bed.up();
       const seconds = ((Date.now() - begun) / 1000).toFixed(0);
-      lastRuns.push(`first up ${round + 1}: the last run made the rest in ${seconds} s`);
+      lastRuns.push(`deployment ${round + 1}: the last run created the rest in ${seconds} s`);
       await complete(bed, text, findings);
     }
     findings.rerun(lastRuns.join("; "));
     findings.expect(rows.length === kills, `only ${rows.length} kills`);
     findings.detail({
-      title: "The kills",
+      title: "Kills",
       header: [
         "kill",
-        "first up",
-        "begun on servers",
-        "killed while making",
+        "deployment",
+        "resources started",
+        "killed while creating",
         "pending",
         "removed",
         "repair, s",
@@ -60,14 +60,14 @@ export const killFirstUp: Trial = {
   },
 };
 
-/** How many of the resources begun so far make the moments of a round, ascending. */
+/** Returns a round's kill points as counts of started resources, ascending. */
 export function momentsOf(round: number, total: number, chance: Chance): number[] {
   return Array.from({ length: kills }, (_, index) => index)
     .filter((index) => index % rounds === round)
     .map((index) => Math.max(1, Math.floor((total * (index + chance())) / kills)));
 }
 
-/** Kills an up when so many resources on servers have been begun since the network's beginning, and repairs. */
+/** Kills the update once `moment` server resources have been started in total, then runs `repair`. */
 async function killAt(
   bed: Bed,
   moment: number,
@@ -76,7 +76,7 @@ async function killAt(
   findings: Findings,
 ): Promise<readonly string[]> {
   const before = await madeSoFar(bed);
-  // A gate's line is printed again with what it waits for.
+  // A gate reprints its line with the pending condition.
   const begun = new Set<string>();
   const run = await cutUp(
     bed.stack,
@@ -93,7 +93,7 @@ async function killAt(
   );
   if (run.at === undefined)
     findings.problem(
-      `an up ended before it could be killed, exit status ${run.code}: ${run.text.slice(-800)}`,
+      `an update exited before it could be killed, exit status ${run.code}: ${run.text.slice(-800)}`,
     );
   await pause(noticeMs);
   const pending = ((await bed.state()).deployment?.pending_operations ?? []).map(({ resource }) =>
@@ -114,27 +114,27 @@ async function killAt(
   ];
 }
 
-/** The network is what its plan says, once, and a further up has nothing to do. */
+/** Checks that the network matches its plan without duplicates, and that the next update has no changes. */
 async function complete(bed: Bed, text: string, findings: Findings): Promise<void> {
-  findings.expect(!/errored|error:/.test(text), "the last run tells of an error");
+  findings.expect(!/errored|error:/.test(text), "the last run reported an error");
   const plan = await bed.plan();
   const everywhere = async (script: string) =>
     Object.values(await onHosts(script, bed.hosts)).flatMap((told) =>
       told.split("\n").filter((line) => line !== ""),
     );
   const containers = await everywhere("docker ps -a --format '{{.Names}}'");
-  // Those without a name come from the images' VOLUME lines, and are their containers' own.
+  // Anonymous volumes come from the images' VOLUME instructions and belong to their containers.
   const volumes = await everywhere("docker volume ls -q | grep -vxE '[0-9a-f]{64}' || true");
   const left = await everywhere("docker volume ls -q --filter dangling=true");
-  findings.expect(left.length === 0, `volumes of no container: ${left.join(", ")}`);
+  findings.expect(left.length === 0, `dangling volumes: ${left.join(", ")}`);
   const same = (found: readonly string[], planned: readonly string[], what: string) => {
     const extra = found.filter((name) => !planned.includes(name));
     const missing = planned.filter((name) => !found.includes(name));
-    findings.expect(extra.length === 0, `${what} that are not planned: ${extra.join(", ")}`);
-    findings.expect(missing.length === 0, `${what} that are missing: ${missing.join(", ")}`);
+    findings.expect(extra.length === 0, `unplanned ${what}: ${extra.join(", ")}`);
+    findings.expect(missing.length === 0, `missing ${what}: ${missing.join(", ")}`);
     findings.expect(
       found.length === planned.length,
-      `${found.length} ${what}, planned are ${planned.length}`,
+      `${found.length} ${what}, expected ${planned.length}`,
     );
   };
   same(
@@ -152,12 +152,12 @@ async function complete(bed: Bed, text: string, findings: Findings): Promise<voi
     readings: { peer: string; height: number; values: Record<string, string> }[];
   }>("verify");
   for (const { peer, values } of readings)
-    findings.expect(values.A === "10" && values.B === "20", `${peer} answers ${JSON.stringify(values)}`);
+    findings.expect(values.A === "10" && values.B === "20", `${peer} returns ${JSON.stringify(values)}`);
   findings.note(
     `${containers.length} containers and ${volumes.length} volumes, as planned; A=10, B=20 at ${readings.length} peers; height ${readings[0]?.height}`,
   );
   await bed.up("--expect-no-changes");
-  findings.note("a further up had nothing to do");
+  findings.note("the next update had no changes");
 }
 
 async function madeSoFar(bed: Bed): Promise<number> {

@@ -13,7 +13,7 @@ import type { Stage, Trial } from "../trial.js";
 const kills = 10;
 const migrate = ["migrate", "raft", "--yes"];
 
-/** The phases in their order, each with the milliseconds after its beginning in which a kill falls into it on the lab. */
+/** The phases in order, each with the time window (ms from its start) in which a kill hits it on the lab. */
 const phases = Object.entries({
   maintenance: 600,
   copy: 12_000,
@@ -35,7 +35,7 @@ const brokerAdded: Change = {
 };
 
 const brokerStays: Episode = {
-  title: "it holds a copy, and may not leave again",
+  title: "the new broker holds a replica and cannot be removed",
   async run({ bed, findings }) {
     const partitions = await bed.atSite(async (site) => {
       const quorum = watched(quorumOf(site.plan, kafkaQuorum), site);
@@ -46,7 +46,7 @@ const brokerStays: Episode = {
     );
     findings.expect(
       partitions.some(({ isr }) => isr.includes(5)),
-      "broker 5 holds no copy",
+      "broker 5 holds no replica",
     );
     await bed.configure((config) => delete config["consortium:fabric"].ordering.kafka?.kafka5);
     findings.expectSaid(await bed.refusal("preview"), "keep each of them with its id");
@@ -57,24 +57,24 @@ const brokerStays: Episode = {
 };
 
 const takenBack = keepingBlocks(
-  "a migration is killed after the change of type, and taken back",
+  "a migration is killed after the consensus type change and rolled back",
   async ({ bed, findings }) => {
     const when = (line: string) => line === "phase switch";
     const { at, text } = await cutVerb(bed.stack, { how: "kill", when, delayMs: 0 }, ...migrate);
-    findings.expect(at !== undefined, `it ended before: ${text.slice(-800)}`);
+    findings.expect(at !== undefined, `the migration exited before the kill: ${text.slice(-800)}`);
     await bed.stack.consortium(...migrate, "--back");
   },
 );
 
 const killedOnItsWay = keepingBlocks(
-  `a migration is killed at ${kills} moments, and goes on each time`,
+  `a migration is killed at ${kills} points and resumes each time`,
   async ({ bed, chance, findings }) => {
     const drawn = Array.from({ length: kills }, () => oneOf(chance, phases)).sort(
       (one, other) => phases.indexOf(one) - phases.indexOf(other),
     );
     const hit: string[] = [];
     for (const phase of drawn) {
-      // The run before may have got further than this phase. Then the kill falls into the phase that goes on.
+      // The previous run may have passed this phase. In that case the kill hits the resumed phase.
       const from = Math.max(
         phases.indexOf(phase),
         phases.findIndex(([name]) => name === hit.at(-1)),
@@ -84,7 +84,7 @@ const killedOnItsWay = keepingBlocks(
       const delayMs = hit.at(-1) === "deliver" ? 0 : chance() * (phases[from]?.[1] ?? 0);
       const { at, text } = await cutVerb(bed.stack, { how: "kill", when, delayMs }, ...migrate);
       if (at === undefined)
-        throw new Error(`the migration ended before kill ${hit.length + 1}: ${text.slice(-800)}`);
+        throw new Error(`the migration exited before kill ${hit.length + 1}: ${text.slice(-800)}`);
       hit.push([...text.matchAll(/^phase (\w+)$/gm)].at(-1)?.[1] ?? "");
     }
     findings.note(`killed in: ${hit.join(", ")}`);
@@ -93,7 +93,7 @@ const killedOnItsWay = keepingBlocks(
 );
 
 const fileSaysRaft: Change = {
-  title: "the stack file says Raft: Kafka, ZooKeeper and the system channel leave",
+  title: "the stack file switches to Raft, which removes Kafka, ZooKeeper and the system channel",
   interrupts: true,
   edit({ "consortium:fabric": fabric }) {
     Object.assign(fabric, { ordering: orderingAfter("to raft", fabric.ordering) });
@@ -101,12 +101,12 @@ const fileSaysRaft: Change = {
   shows: ({ ordering }) => ordering.type === "etcdraft",
 };
 
-/** The late life of a network on Kafka. */
+/** Scale-out of a Kafka network, followed by its migration to Raft. */
 export const kafkaMigrated: Trial = {
   name: "kafka-migrated",
-  title: `a broker is added, then the network goes to Raft under load: once back, then with ${kills} kills`,
+  title: `a broker is added, then the network migrates to Raft under load: once with a rollback, then with ${kills} kills`,
   holds:
-    "nothing is lost, every orderer has the blocks that it had before, by hash, and a purge leaves nothing",
+    "nothing is lost, every orderer retains its blocks (compared by hash), and purge leaves nothing",
   starts: "network",
   bed: "kafkaTls",
   async run(stage) {
@@ -118,11 +118,11 @@ export const kafkaMigrated: Trial = {
       applied(fileSaysRaft),
     ]);
     await stage.bed.nothing();
-    stage.findings.note("purged: nothing is left, nor on the server that only a broker had used");
+    stage.findings.note("purged: nothing is left, including on the server that ran only a broker");
   },
 };
 
-/** An episode after which every orderer must have the blocks of before, and the same later ones as the others. */
+/** Returns an episode after which every orderer must retain its earlier blocks and agree on the later ones. */
 function keepingBlocks(title: string, work: (stage: Stage) => Promise<void>): Episode {
   return {
     title,
@@ -136,7 +136,7 @@ function keepingBlocks(title: string, work: (stage: Stage) => Promise<void>): Ep
         const has = after.get(orderer) ?? [];
         const equal = had.filter((hash, number) => has[number] === hash).length;
         findings.note(`${orderer}: ${equal} of ${had.length} blocks equal by hash; height now ${has.length}`);
-        findings.expect(equal === had.length, `${orderer} has other blocks than before`);
+        findings.expect(equal === had.length, `the earlier blocks of ${orderer} changed`);
       }
       const common = Math.min(...[...after.values()].map(({ length }) => length));
       const chains = new Set([...after.values()].map((hashes) => hashes.slice(0, common).join()));

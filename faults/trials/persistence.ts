@@ -30,7 +30,7 @@ const episodes: readonly Episode[] = [
     },
   },
   {
-    title: "the containers of the first and the last orderer are removed by hand",
+    title: "the containers of the first and the last orderer are removed manually",
     interrupts: true,
     async run({ bed }) {
       await onHosts("docker ps -q --filter label=consortium.role=orderer | xargs docker rm -fv", [
@@ -41,7 +41,7 @@ const episodes: readonly Episode[] = [
     },
   },
   {
-    title: "all containers are removed by hand",
+    title: "all containers are removed manually",
     interrupts: true,
     async run({ bed }) {
       await onHosts("docker ps -aq | xargs docker rm -fv", bed.hosts);
@@ -57,22 +57,22 @@ const episodes: readonly Episode[] = [
     },
   },
   {
-    title: "the network is taken down with its data kept, and made again",
+    title: "the network is destroyed with its data retained, then recreated",
     interrupts: true,
     async run({ bed, findings }) {
       await bed.down();
       const left = Object.keys(await bed.containers());
-      findings.expect(left.length === 0, `containers are left: ${left.join(", ")}`);
+      findings.expect(left.length === 0, `remaining containers: ${left.join(", ")}`);
       await bed.up();
     },
   },
 ];
 
-/** The rows of docs/guides/persistence.md that are not about CouchDB alone. */
+/** Covers the rows of docs/guides/persistence.md that are not specific to CouchDB. */
 export const persistence: Trial = {
   name: "persistence",
   title:
-    "a network with `data: keep` is stopped, restarted, bereft of its containers and taken down under load",
+    "a network with `data: keep` is stopped, is restarted, loses its containers and is destroyed under load",
   holds: "nothing is lost until `./consortium purge`, which leaves nothing",
   starts: "nothing",
   bed: "couchdb",

@@ -54,7 +54,7 @@ export const quorumCheck: Trial = {
 
       await docker("rm -fv", last);
       await bed.up("--refresh");
-      findings.note("a resumed update creates a lost container before its turn");
+      findings.note("a resumed update recreates a lost container first");
 
       await docker("kill", first);
       const urn = `**::${(await bed.service(second)).container}`;
@@ -159,7 +159,7 @@ export const peerRemoved: Trial = inEpisodes(
 
         await bed.configure();
         await bed.up();
-        findings.expect(kept === (await onHost("s3", volumes)), "the peer came back with another volume");
+        findings.expect(kept === (await onHost("s3", volumes)), "the re-added peer has a different volume");
       },
     },
   ],

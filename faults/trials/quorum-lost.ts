@@ -27,7 +27,7 @@ function inVolumes(bed: Bed, nodes: readonly string[], script: string): Promise<
   );
 }
 
-/** Runs a command that must fail with these words. @returns its output */
+/** Runs a command that must fail with `words` in its output. @returns the output */
 export async function expectFailure(
   { bed, findings }: Stage,
   command: string,
@@ -44,7 +44,7 @@ export async function expectFailure(
   return output;
 }
 
-/** The arguments of the command that an error recommends. */
+/** Returns the arguments of the command that an error recommends. */
 function recommended(output: string, command: string): string[] {
   const [, line] = new RegExp(`\\./consortium (${command}[\\w .-]*)`).exec(output) ?? [];
   if (!line) throw new Error(`${command} is not recommended in: ${output.slice(-2500)}`);
@@ -104,7 +104,7 @@ export const disksLost = (lose: (bed: Bed, orderer: string) => Promise<unknown>)
       if (output.match(/^copying/gm)?.length === 2 && child.pid) process.kill(-child.pid, "SIGKILL");
     });
     const [, signal] = await once(child, "exit");
-    if (signal !== "SIGKILL") throw new Error(`recover-quorum ended before the second copy:\n${output}`);
+    if (signal !== "SIGKILL") throw new Error(`recover-quorum exited before the second copy:\n${output}`);
     await expectFailure(stage, `start ${survivor}`, "is incomplete");
     const begun = Date.now();
     await bed.stack.consortium(...command);
@@ -112,7 +112,7 @@ export const disksLost = (lose: (bed: Bed, orderer: string) => Promise<unknown>)
   },
 });
 
-/** Two orderers get back older copies of their volumes. */
+/** Restores two orderers' volumes from older backups. */
 export const majorityRestored: Episode = {
   title: "two orderers are restored from backups: no command starts them, and recover-quorum rebuilds them",
   interrupts: true,
@@ -128,7 +128,7 @@ export const majorityRestored: Episode = {
     await stop(...restored);
     await inVolumes(bed, restored, restore);
     await expectFailure(stage, `restart ${restored[0]} --yes`, wouldFork);
-    // On a cluster `up` leaves a stopped StatefulSet alone.
+    // On a cluster, `up` does not start a stopped StatefulSet.
     if (bed.hosts.length > 0) await expectFailure(stage, "pulumi up --refresh", wouldFork);
     const refusal = await expectFailure(stage, "start", wouldFork);
     await bed.stack.consortium(...recommended(refusal, "recover-quorum"), "--yes");
@@ -149,12 +149,12 @@ export const raftQuorumLost: Trial = inEpisodes(
   [membershipChanged, laggingSurvivor, disksLost((bed, name) => bed.loseDisk(name)), majorityRestored],
 );
 
-/** Backups that lose blocks on purpose, so the load runs only between them. */
+/** These restores lose blocks on purpose, so the load runs only between them. */
 export const raftRestored: Trial = {
   name: "raft-restored",
-  title: "all volumes are restored from a backup; then only the orderers', which are started by hand",
+  title: "all volumes are restored from a backup; then only the orderers are restored and started manually",
   holds:
-    "wake refuses at once and wake --force goes on; status reports the fork; the only peer can be replaced",
+    "wake refuses immediately and wake --force continues; status reports the fork; the only peer can be replaced",
   starts: "network",
   bed: "onePeer",
   async run(stage) {
@@ -187,7 +187,7 @@ export const raftRestored: Trial = {
     await bed.loseDisk(peer);
     await stack.consortium("start", "role:orderer");
     await stack.consortium("replace", peer, "--yes");
-    // The organisation's approval was private data of that peer. A new sequence needs none of it.
+    // The organisation's approval was private data on that peer. A new sequence does not need it.
     await bed.change((config) => redefine(config, {}));
     await bed.up();
     await expectOneChain(stage);

@@ -3,13 +3,13 @@ import { changed, logins, newLogins } from "../../test/e2e/support/hosts.js";
 import { summaryText } from "../bed.js";
 import type { Stage, Trial } from "../trial.js";
 
-/** Where Org1's peer runs: the server that the change would touch. */
+/** The server of Org1's peer, which the change affects. */
 const host = "b2";
 const peer = "peer0.org1.example.com";
 
 /**
- * A change of one peer while something is wrong with its server: refused with `message`, nothing changed; without the
- * fault the same change goes through.
+ * Changes one peer while its server has a fault. The update must fail with `message` and change nothing, then succeed
+ * once the fault is removed.
  */
 async function refused(
   { bed, findings }: Stage,
@@ -29,19 +29,19 @@ async function refused(
   );
   const text = stdout + stderr;
   findings.note(`refused after ${((Date.now() - begun) / 1000).toFixed(0)} s`);
-  findings.expect(code !== 0, "the up was not refused");
+  findings.expect(code !== 0, "the update was not refused");
   const told = text.split("\n").find((line) => message.test(line));
-  findings.expect(told !== undefined, `no line says ${message}`);
-  findings.note(`it says: ${told?.trim().replaceAll(/\s+/g, " ").slice(0, 240) ?? "-"}`);
-  findings.expect(/Nothing was changed on any server/.test(text), "it does not say that nothing was changed");
+  findings.expect(told !== undefined, `no line matches ${message}`);
+  findings.note(`error: ${told?.trim().replaceAll(/\s+/g, " ").slice(0, 240) ?? "-"}`);
+  findings.expect(/Nothing was changed on any server/.test(text), "the error does not state that nothing changed");
   const touched = changed(before, await bed.containers());
   findings.expect(touched.length === 0, `containers changed: ${touched.join(", ")}`);
   const loggedIn = newLogins(countedBefore, await logins(bed.hosts));
   await healFaults(bed.lab, [host]);
   const { text: after } = await bed.up();
   const made = changed(before, await bed.containers());
-  findings.expect(made.join() === peer, `the re-run made anew: ${made.join(", ")}`);
-  findings.rerun(`${summaryText(after)}; made anew: ${made.join(", ")}`);
+  findings.expect(made.join() === peer, `the re-run recreated: ${made.join(", ")}`);
+  findings.rerun(`${summaryText(after)}; recreated: ${made.join(", ")}`);
   await bed.configure();
   await bed.up();
   return { loggedIn };
@@ -49,8 +49,8 @@ async function refused(
 
 export const wrongHostKey: Trial = {
   name: "wrong-host-key",
-  title: "a server shows another host key",
-  holds: "up is refused before anything; nobody logs in to the server",
+  title: "a server presents a different host key",
+  holds: "up is refused before any change, without a login to the server",
   starts: "network",
   bed: "kafka",
   async run(stage) {

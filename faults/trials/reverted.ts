@@ -22,7 +22,7 @@ async function revert({ bed, findings }: Stage): Promise<void> {
   findings.expect(code === 0, `status after the rollback: ${stdout}`);
 }
 
-/** An image of this name that exits at start. */
+/** Returns an image with this name that exits at startup. */
 export const crashingImage = (name: string): LabImage => ({
   ...fabricOrderer,
   name,

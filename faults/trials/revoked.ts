@@ -87,7 +87,7 @@ export const revoked: Trial = {
 export const kafkaRevoked: Trial = {
   name: "kafka-revoked",
   title:
-    "two admins and a peer are revoked, and a channel is added; then a user is revoked while that channel leaves the stack file",
+    "two admins and a peer are revoked, and a channel is added; then a user is revoked while that channel is removed from the stack file",
   holds: "the stolen certificates are rejected by both channels and the local MSPs",
   starts: "network",
   bed: "kafkaTls",
@@ -115,7 +115,7 @@ export const kafkaRevoked: Trial = {
 
 type Credentials = Person & { readonly name: string };
 
-/** The present certificates and keys of identities of Org5, by the prefix of their resources' names. */
+/** Reads the current certificates and keys of Org5 identities, by resource name prefix. */
 async function steal({ stack }: Bed, names: readonly string[]): Promise<Credentials[]> {
   const { stdout } = await stack.silently("stack", "export", "--show-secrets", "--stack", stack.name);
   const resources = (JSON.parse(stdout) as StateExport).deployment?.resources ?? [];
@@ -128,7 +128,7 @@ async function steal({ stack }: Bed, names: readonly string[]): Promise<Credenti
   }));
 }
 
-/** Queries every peer in each channel, and the organisation's own peers without a channel, where the local MSP decides. */
+/** Queries every peer on each channel, and Org5's peers without a channel, which tests the local MSP. */
 async function expectAccess(
   { bed, findings }: Stage,
   identities: readonly Credentials[],

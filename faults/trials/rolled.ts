@@ -6,27 +6,27 @@ import { type Edit, otherLogLevel } from "../edits.js";
 import type { Trial } from "../trial.js";
 import { underLoad } from "../under-load.js";
 
-/** A change of configuration that replaces the containers of one role and no other. */
+/** Returns a scenario whose configuration change replaces the containers of exactly one role. */
 function rolled(name: string, on: BedName, role: string, words: string, edit: Edit): Trial {
   return {
     name,
-    title: `a change of configuration replaces all ${words} under load`,
-    holds: "nothing is lost, one is replaced after the other, and the next run has nothing to do",
+    title: `a configuration change replaces all ${words} under load`,
+    holds: "nothing is lost, members are replaced one at a time, and the next update has no changes",
     starts: "network",
     bed: on,
     async run(stage) {
       const { bed, findings } = stage;
       const members = (await bed.plan()).services.filter((one) => one.role === role).map((one) => one.name);
       const before = await bed.containers();
-      findings.note(`first made side by side: ${creations(before, members)}`);
+      findings.note(`initially created in parallel: ${creations(before, members)}`);
       await underLoad(name, stage, async () => {
         await bed.configure(edit);
         const begun = Date.now();
         const { text } = await bed.up();
         const after = await bed.containers();
-        findings.note(`replaced one after the other: ${creations(after, members)}`);
-        findings.note(`the whole run took ${Math.round((Date.now() - begun) / 1000)} s`);
-        findings.rerun(`${summaryText(text)}; made anew: ${changed(before, after).join(", ") || "none"}`);
+        findings.note(`replaced one at a time: ${creations(after, members)}`);
+        findings.note(`the update took ${Math.round((Date.now() - begun) / 1000)} s`);
+        findings.rerun(`${summaryText(text)}; recreated: ${changed(before, after).join(", ") || "none"}`);
         findings.expect(
           changed(before, after).join() === members.toSorted().join(),
           `replaced: ${changed(before, after).join(", ") || "none"}`,
@@ -55,14 +55,14 @@ export const raftOrderersRolled: Trial = rolled(
   "raft-orderers-rolled",
   "raft",
   "orderer",
-  "orderers on Raft",
+  "Raft orderers",
   otherLogLevel,
 );
 
 export const restartedByVerb: Trial = {
   name: "restarted-by-verb",
   title: "`./consortium restart` of every service under load",
-  holds: "nothing is lost, the leader of each quorum comes last, and a run has nothing to do",
+  holds: "nothing is lost, each quorum's leader restarts last, and the next update has no changes",
   starts: "network",
   bed: "kafka13",
   async run(stage) {
@@ -80,7 +80,7 @@ export const restartedByVerb: Trial = {
       for (const { service, quorum } of order.filter(({ reason }) => /leader|controller/.test(reason)))
         findings.expect(
           service === order.findLast((one) => one.quorum === quorum)?.service,
-          `${service} leads ${quorum} and was not the last`,
+          `${service} leads ${quorum} and was not restarted last`,
         );
     });
     const { text } = await bed.up("--expect-no-changes");
@@ -88,7 +88,7 @@ export const restartedByVerb: Trial = {
   },
 };
 
-/** When containers were made, in seconds after the first of them, in that order. */
+/** Formats the containers' creation times in order, as seconds after the first. */
 function creations(seen: Record<string, Seen>, names: readonly string[]): string {
   const times = names
     .flatMap((name) => {

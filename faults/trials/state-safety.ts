@@ -8,7 +8,7 @@ import { type Edit, mychannelOf, organizationOf } from "../edits.js";
 import { type Episode, inEpisodes } from "../episodes.js";
 import type { Stage, Trial } from "../trial.js";
 
-/** Expects `work` to leave every container and every resource in the state as it is. */
+/** Expects `work` to leave all containers and all resources in the state unchanged. */
 async function withoutChanges({ bed, findings }: Stage, work: () => Promise<void>): Promise<void> {
   const resources = async () =>
     (await bed.state()).deployment?.resources
@@ -101,7 +101,7 @@ async function refusesReplacements({ bed, findings }: Stage): Promise<void> {
 
 const staleState: Episode = {
   title: "an organisation is added; then typos, an older state, and both recoveries",
-  // A gateway may still choose the added organisation's peer when that is removed.
+  // A gateway may still choose the added organisation's peer while it is being removed.
   interrupts: true,
   async run(stage) {
     const { bed } = stage;
@@ -163,7 +163,7 @@ const stale = {
 };
 const targeted = {
   title: "a part of the stack is destroyed with its dependents",
-  holds: "every volume stays, and the next update restores the network",
+  holds: "every volume is retained, and the next update restores the network",
 };
 
 export const stateScenarios: readonly Trial[] = [
@@ -174,7 +174,7 @@ export const stateScenarios: readonly Trial[] = [
     name: "kubernetes-targeted-destroy",
     bed: "kubernetesSmall",
     starts: "network",
-    // Without load: the load balancers come back with other addresses.
+    // Runs without load, because the recreated load balancers get new addresses.
     run: (stage) => targetedDestroy("**::cluster").run(stage),
   },
   inEpisodes({ ...stale, name: "kubernetes-stale-state", bed: "kubernetesSmall" }, [staleState]),

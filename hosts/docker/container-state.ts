@@ -1,31 +1,31 @@
 /** The state of a container. */
 export interface ContainerState {
   /**
-   * Docker's status (`running`, `exited`, `restarting`, …), `absent`, or `unknown` when the server was not reached.
-   * In a pod also `waiting`.
+   * Docker's status (`running`, `exited`, `restarting`, …), `absent`, or `unknown` if the server is unreachable.
+   * A container in a pod can also be `waiting`.
    */
   readonly status: string;
   /** How often Docker has restarted it since it was created. */
   readonly restarts: number;
   readonly exitCode?: number;
-  /** Its memory limit was reached, and the kernel ended its program. Docker may have started it again since. */
+  /** Whether its process was OOM-killed. Docker may have restarted it since. */
   readonly outOfMemory?: true;
   /** Result of its Docker health check, if it has one: `healthy`, `starting`, `unhealthy`. */
   readonly health?: string;
-  /** Why a container in a pod does not run. */
+  /** The reason why a container in a pod is not running. */
   readonly obstacle?: Obstacle;
   /** Its label `consortium.spec`. */
   readonly spec?: string;
 }
 
-/** What keeps a pod's container from running. */
+/** The reason why a pod's container cannot run. */
 export interface Obstacle {
   readonly kind: "scheduling" | "image-pull" | "create-failed" | "volume-emptied" | "node-down";
-  /** In the cluster's own words. */
+  /** The cluster's original message. */
   readonly says: string;
 }
 
-/** A container of its own that works for one service, such as a peer's chaincode. */
+/** A separate container that serves one service, such as a peer's chaincode. */
 export interface Guest {
   /** Whether it runs and passes its readiness probe, if it has one. */
   readonly ready: boolean;

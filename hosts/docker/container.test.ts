@@ -21,7 +21,7 @@ test.each([
     checks: [{ ExitCode: 1, Output: "nc: invalid option -- 'z'\nBusyBox\n\nUsage: nc\n\t-l\tListen\n" }],
     shows: "nc: invalid option -- 'z'\nBusyBox\n",
   },
-])("of a health check the last failure is shown, its first lines: $shows", ({ checks, shows }) => {
+])("the first lines of a health check's last failure are shown: $shows", ({ checks, shows }) => {
   expect(lastFailure(checks)).toBe(shows);
 });
 
@@ -41,7 +41,7 @@ test.each([
   expect(checkCommand(config)).toEqual(command);
 });
 
-// As a peer ends on a CouchDB with databases of others.
+// The panic of a peer whose CouchDB contains unknown databases.
 const panic = [
   "panic: Error in instantiating ledger provider: unexpected format. db info = [CouchDB for state database]",
   "github.com/hyperledger/fabric/core/ledger/kvledger.(*Provider).initStateDBProvider",
@@ -59,6 +59,6 @@ test.each([
   { log: [...starts, ...panic], shows: [...starts.slice(-13), panic[0], ""] },
   { log: [...panic, ...starts], shows: [panic[0], ...starts.slice(-15)] },
   { log: starts, shows: starts.slice(-15) },
-])("a log shows why a program ended, and no stack", ({ log, shows }) => {
+])("a log excerpt shows why the process exited and omits stack traces", ({ log, shows }) => {
   expect(withoutStacks(`${log.join("\n")}\n`).split("\n")).toEqual(shows);
 });

@@ -9,10 +9,10 @@ export const dockerSocket = "/var/run/docker.sock";
 /** Log lines of a failing service that its gate shows. */
 const logLines = 15;
 
-/** Log lines that are read for them: a Go program that panics ends with a long stack. */
+/** Log lines to read for that excerpt. A Go panic ends with a long stack trace. */
 export const readLines = 400;
 
-/** Lines of a failed health check that its gate shows. A program that is called wrongly prints its whole help text. */
+/** Lines of a failed health check that its gate shows. A usage error can print a whole help text. */
 const healthLines = 3;
 
 interface Inspected {
@@ -36,9 +36,9 @@ interface Inspected {
 }
 
 /**
- * State of a container, from Docker's API. It is queried several times a second; a client program for each query would
- * cost more than the container that it watches.
- * @throws Error when Docker does not answer.
+ * Returns a container's state from the Docker API. It is polled several times a second, so starting the CLI for each
+ * query would cost more than the container itself.
+ * @throws Error if Docker does not respond.
  */
 export async function containerState(link: Link, name: string): Promise<ContainerState> {
   const inspected = await inspect(link, name);
@@ -52,11 +52,11 @@ async function inspect(link: Link, name: string): Promise<Inspected | undefined>
     `/containers/${encodeURIComponent(name)}/json`,
   );
   if (status === 404) return undefined;
-  if (status !== 200) throw new Error(`Docker answered ${status}: ${body.trim()}`);
+  if (status !== 200) throw new Error(`Docker returned ${status}: ${body.trim()}`);
   return JSON.parse(body) as Inspected;
 }
 
-/** The containers of a role whose service is named after this container's. @throws Error when Docker does not answer */
+/** Returns the containers of a role that serve this container's service. @throws Error if Docker does not respond */
 export async function guestsOf(link: Link, name: string, role: string): Promise<Guest[]> {
   const own = (await inspect(link, name))?.Config.Labels ?? {};
   const filters = JSON.stringify({
@@ -64,7 +64,7 @@ export async function guestsOf(link: Link, name: string, role: string): Promise<
   });
   const path = `/containers/json?${new URLSearchParams({ all: "1", filters })}`;
   const { status, body } = await httpGet(await link.connectUnix(dockerSocket), "docker", path);
-  if (status !== 200) throw new Error(`Docker answered ${status}: ${body.trim()}`);
+  if (status !== 200) throw new Error(`Docker returned ${status}: ${body.trim()}`);
   const listed = JSON.parse(body) as { readonly Id: string; readonly Labels: typeof own }[];
   const guests = await Promise.all(
     listed
@@ -76,7 +76,7 @@ export async function guestsOf(link: Link, name: string, role: string): Promise<
   );
 }
 
-/** The part of Docker's answer that gates use. */
+/** Extracts the fields that gates use from Docker's inspect response. */
 export function describeInspected({ State, RestartCount, Config }: Inspected): ContainerState {
   const spec = Config.Labels?.["consortium.spec"];
   return {
@@ -89,16 +89,16 @@ export function describeInspected({ State, RestartCount, Config }: Inspected): C
   };
 }
 
-/** Output of a container's own health check when it last failed; undefined when it passes or there is none. */
+/** Returns the output of a container's last health check if it failed, otherwise undefined. */
 export async function failedHealthCheck(link: Link, name: string): Promise<string | undefined> {
   return lastFailure((await inspect(link, name))?.State.Health?.Log ?? []);
 }
 
 /**
- * Runs a container's own health check now. Docker itself runs it only after its first interval, often 15 s or more
- * after the program serves. It runs through Docker's API, as Docker itself does: the command may hold a password, and
- * on the server's command line everybody there could read it.
- * @returns whether it passed within a gate's time limit for an answer; false when there is no health check
+ * Runs a container's health check immediately. Docker runs it only after the first interval, often 15 s or more after
+ * the service is ready. Uses the Docker API, because the command may hold a password that a command line would expose
+ * to all users of the server.
+ * @returns whether it passed within the gate's response timeout; false if there is no health check
  */
 export async function ownCheckPasses(link: Link, name: string): Promise<boolean> {
   const command = checkCommand((await inspect(link, name))?.Config);
@@ -111,14 +111,14 @@ export async function ownCheckPasses(link: Link, name: string): Promise<boolean>
   });
   if (made.status !== 201) return false;
   const { Id } = JSON.parse(made.body) as { readonly Id: string };
-  // The answer ends when the command ends.
+  // The response ends when the command exits.
   await post(`/exec/${Id}/start`, { Detach: false });
   const { body } = await httpGet(await link.connectUnix(dockerSocket), "docker", `/exec/${Id}/json`);
   const { Running, ExitCode } = JSON.parse(body) as { readonly Running: boolean; readonly ExitCode: number };
   return !Running && ExitCode === 0;
 }
 
-/** The command that Docker runs for a health check. */
+/** Returns the command that Docker runs for a health check. */
 export function checkCommand(config: Inspected["Config"] | undefined): readonly string[] | undefined {
   const [kind, ...words] = config?.Healthcheck?.Test ?? [];
   if (kind === "CMD") return words;
@@ -126,7 +126,7 @@ export function checkCommand(config: Inspected["Config"] | undefined): readonly 
   return undefined;
 }
 
-/** The first lines of the last check, if it failed. */
+/** Returns the first lines of the last check, if it failed. */
 export function lastFailure(
   checks: readonly { readonly ExitCode: number; readonly Output: string }[],
 ): string | undefined {
@@ -136,7 +136,7 @@ export function lastFailure(
   return lines === "" ? `exit status ${last.ExitCode}` : lines;
 }
 
-/** The last lines of a container's log that say something, or why they cannot be read. */
+/** Returns the last relevant lines of a container's log, or the error from reading it. */
 export async function lastLogLines(link: Link, name: string): Promise<string> {
   const command = commandLine(["docker", "logs", "--tail", String(readLines), name]);
   const { stdout, stderr } = await link.exec(`${command} 2>&1`, { timeoutSeconds: limits.logSeconds });
@@ -144,13 +144,13 @@ export async function lastLogLines(link: Link, name: string): Promise<string> {
 }
 
 /**
- * The last lines of a log without the stacks of Go programs. The line in which the program says why it ended stays first,
- * also when the next start has logged much since.
+ * Returns the last lines of a log without Go stack traces. The last panic message is always included, even if the
+ * restarted process has logged many lines since.
  */
 export function withoutStacks(log: string): string {
   const frame = /^\t\S+\.(go|s):\d+/;
   const all = log.trimEnd().split("\n");
-  // A frame is the name of a function and, on the next line, its place in a file.
+  // A frame is a function name followed by a line with its source location.
   const lines = all.filter(
     (line, i) => !frame.test(line) && !frame.test(all[i + 1] ?? "") && !/^goroutine \d+ .*\[/.test(line),
   );

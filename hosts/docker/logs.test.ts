@@ -29,12 +29,12 @@ describe("a container's log", () => {
     { time: "2025-06-01T10:00:01.500000000Z", stream: "stderr", text: "a\u00e9b" },
   ];
 
-  test("is read in one piece", () => {
+  test("is parsed from a single chunk", () => {
     const reader = new LogReader();
     expect([...reader.push(answer), ...reader.end()]).toEqual(lines);
   });
 
-  test.each([1, 2, 7, 50])("is read in pieces of %d bytes", (size) => {
+  test.each([1, 2, 7, 50])("is parsed from chunks of %d bytes", (size) => {
     const reader = new LogReader();
     const seen = [];
     for (let at = 0; at < answer.length; at += size)
@@ -42,7 +42,7 @@ describe("a container's log", () => {
     expect([...seen, ...reader.end()]).toEqual(lines);
   });
 
-  test("a line that comes in two frames is one line, and the last one needs no line end", () => {
+  test("joins a line that spans two frames, and accepts a last line without a newline", () => {
     const reader = new LogReader();
     const seen = reader.push(
       Buffer.concat([Buffer.from(head), frame(1, "2025-06-01T10:00:00.000000000Z ha"), frame(1, "lf")]),
@@ -53,24 +53,24 @@ describe("a container's log", () => {
     ]);
   });
 
-  test("an empty line is a line", () => {
+  test("preserves empty lines", () => {
     const reader = new LogReader();
     expect(
       reader.push(Buffer.concat([Buffer.from(head), frame(1, "2025-06-01T10:00:00.000000000Z \n")])),
     ).toEqual([{ time: "2025-06-01T10:00:00.000000000Z", stream: "stdout", text: "" }]);
   });
 
-  test("Docker's refusal is said in its own words", () => {
+  test("reports Docker's error message", () => {
     const reader = new LogReader();
     reader.push(Buffer.from('HTTP/1.0 404 Not Found\r\n\r\n{"message":"No such container: dev-kafka1"}\n'));
-    expect(() => reader.end()).toThrow("Docker answered 404: No such container: dev-kafka1");
+    expect(() => reader.end()).toThrow("Docker returned 404: No such container: dev-kafka1");
   });
 
   test("a connection that closes at once is an error", () => {
-    expect(() => new LogReader().end()).toThrow("without an answer");
+    expect(() => new LogReader().end()).toThrow("without a response");
   });
 
-  test("the output of a container with a terminal is refused", () => {
+  test("the output of a container with a terminal is rejected", () => {
     expect(() => new LogReader().push(Buffer.from(`${head}2025-06-01T10:00:00Z plain text`))).toThrow(
       "terminal",
     );
@@ -88,7 +88,7 @@ test.each([
     mode: "follow" as const,
     path: "/containers/dev-kafka1/logs?stdout=1&stderr=1&timestamps=1&follow=1&since=1748772001.500000007&tail=5",
   },
-])("the request for $range in mode $mode", ({ range, mode, path }) => {
+])("the request path encodes $range in mode $mode", ({ range, mode, path }) => {
   expect(logPath("dev-kafka1", range, mode)).toBe(path);
 });
 
@@ -99,11 +99,11 @@ describe("a server that misbehaves", () => {
     for await (const _ of dockerLogs({ connectUnix: async () => socket }, "x", {}, "read"));
   };
 
-  test("costs one error when it never answers", async () => {
-    await expect(read(new PassThrough())).rejects.toThrow("Docker said nothing for 0.2 s");
+  test("causes an error when it never responds", async () => {
+    await expect(read(new PassThrough())).rejects.toThrow("Docker sent no data for 0.2 s");
   });
 
-  test("costs one error when its log never ends", async () => {
+  test("causes an error when its log never ends", async () => {
     const endless = function* () {
       yield Buffer.from(head);
       for (;;) yield frame(1, first.repeat(1000));
@@ -111,16 +111,16 @@ describe("a server that misbehaves", () => {
     await expect(read(Readable.from(endless()))).rejects.toThrow("the log is longer than 1 MiB");
   });
 
-  test("costs one error when a frame never ends", async () => {
+  test("causes an error when a frame never ends", async () => {
     const endless = function* () {
       yield Buffer.from([...Buffer.from(head), 1, 0, 0, 0, 255, 255, 255, 255]);
       for (;;) yield Buffer.alloc(64 * 1024);
     };
-    await expect(read(Readable.from(endless()))).rejects.toThrow("Docker's answer is no log");
+    await expect(read(Readable.from(endless()))).rejects.toThrow("Docker's response is not a log stream");
   });
 });
 
-test("a followed log ends quietly when it is stopped, and leaves no connection", async () => {
+test("aborting a followed log closes the connection without an error", async () => {
   const folder = mkdtempSync(join(tmpdir(), "docker-logs-"));
   let asked = "";
   const server = createServer((request, response) => {

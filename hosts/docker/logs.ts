@@ -7,9 +7,7 @@ import { dockerSocket } from "./container.js";
 
 /** One line that a container wrote. */
 export interface LogLine {
-  /**
-   * When Docker received it, RFC 3339 with nanoseconds in UTC. Lines of several servers can be sorted by it as text.
-   */
+  /** When Docker received it: RFC 3339 in UTC with nanoseconds, so lines from several servers sort as text. */
   readonly time: string;
   readonly stream: "stdout" | "stderr";
   readonly text: string;
@@ -17,16 +15,16 @@ export interface LogLine {
 
 /** The range of lines to read from a container's log. */
 export interface LogRange {
-  /** From this time on, RFC 3339. Default: from the beginning. */
+  /** Start time, RFC 3339. Default: the start of the log. */
   readonly since?: string;
-  /** Only this number of last lines. Default: all. */
+  /** Number of lines from the end. Default: all. */
   readonly tail?: number;
 }
 
 /**
- * A container's log from Docker's API, over a channel of its own: nothing is left running on the server when we stop.
- * Without following it ends with the log; with following it ends when the container stops.
- * @throws SshError when the connection breaks, Error when Docker refuses.
+ * Streams a container's log from the Docker API over a dedicated channel, so nothing is left running on the server.
+ * In `read` mode, it ends at the end of the log. In `follow` mode, it ends when the container stops.
+ * @throws SshError if the connection is lost, Error if Docker rejects the request.
  */
 export async function* dockerLogs(
   link: Pick<Link, "connectUnix">,
@@ -49,7 +47,7 @@ export async function* dockerLogs(
   }
 }
 
-/** The request's path. Docker reads times as seconds, with nanoseconds after the point. */
+/** Returns the request path. Docker expects times in seconds, with nanoseconds as decimals. */
 export function logPath(container: string, { since, tail }: LogRange, mode: "read" | "follow"): string {
   const query = new URLSearchParams({
     stdout: "1",
@@ -70,8 +68,8 @@ function secondsOf(time: string): string {
 async function* linesOf(socket: Duplex, mode: "read" | "follow"): AsyncGenerator<LogLine> {
   const reader = new LogReader();
   const seconds = limits.lookSeconds;
-  const silent = () => socket.destroy(new Error(`Docker said nothing for ${seconds} s`));
-  // A log that is followed may be silent for days, and has no end.
+  const silent = () => socket.destroy(new Error(`Docker sent no data for ${seconds} s`));
+  // A followed log can be idle for days, and has no size limit.
   const timer = mode === "follow" ? undefined : setTimeout(silent, seconds * 1000);
   let left: number = mode === "follow" ? noLimit : limits.logBytes;
   try {
@@ -92,36 +90,36 @@ async function* linesOf(socket: Duplex, mode: "read" | "follow"): AsyncGenerator
 
 const streams = { 1: "stdout", 2: "stderr" } as const;
 
-/** The longest HTTP head. Docker's has a few hundred bytes. */
+/** Maximum size of the HTTP header. Docker's is a few hundred bytes. */
 const headBytes = 16 * 1024;
 
-/** The longest refusal or frame that is waited for. Docker's frames have up to 32 KiB. */
+/** Maximum size of an error response or frame. Docker's frames are at most 32 KiB. */
 const mostBytes = 1024 * 1024;
 
 /**
- * Reads Docker's answer piece by piece: the HTTP head, then frames of 8 bytes (stream, three zeros, length) followed by
- * output, with Docker's time before each line.
+ * Parses Docker's response incrementally: the HTTP header, then frames. Each frame has an 8-byte header (stream, three
+ * zeros, length) followed by output, with a timestamp before each line.
  */
 export class LogReader {
   readonly #bytes = new Bytes();
   #status: number | undefined;
   readonly #open = { stdout: new Lines(), stderr: new Lines() };
 
-  /** @throws Error when Docker refuses, or when the answer is not a multiplexed log. */
+  /** @throws Error if Docker rejects the request, or if the response is not a multiplexed log. */
   push(chunk: Buffer): LogLine[] {
     this.#bytes.push(chunk);
     if (this.#status === undefined) this.#readHead();
     const lines = this.#status === 200 ? this.#frames() : [];
-    if (this.#bytes.length > mostBytes) throw new Error("Docker's answer is no log");
+    if (this.#bytes.length > mostBytes) throw new Error("Docker's response is not a log stream");
     return lines;
   }
 
   /**
-   * Returns the remaining lines when the answer has ended.
-   * @throws Error with Docker's own message when it was a refusal.
+   * Returns the remaining lines at the end of the response.
+   * @throws Error with Docker's message if it rejected the request.
    */
   end(): LogLine[] {
-    if (this.#status === undefined) throw new Error("Docker closed the connection without an answer");
+    if (this.#status === undefined) throw new Error("Docker closed the connection without a response");
     if (this.#status !== 200)
       throw new Error(refusalIn(this.#status, this.#bytes.first(mostBytes).toString()));
     return (["stdout", "stderr"] as const).flatMap((stream) => {
@@ -144,7 +142,7 @@ export class LogReader {
       const head = this.#bytes.first(8);
       const stream = streams[head.readUInt8(0) as 1 | 2];
       if (stream === undefined)
-        throw new Error("Docker's answer is no log in frames; does the container have a terminal?");
+        throw new Error("Docker's response is not a multiplexed log; does the container have a terminal?");
       const frame = this.#bytes.take(8 + head.readUInt32BE(4));
       if (frame === undefined) break;
       for (const text of this.#open[stream].push(frame.toString("utf8", 8))) lines.push(lineOf(stream, text));
@@ -164,5 +162,5 @@ function lineOf(stream: "stdout" | "stderr", text: string): LogLine {
 
 function refusalIn(status: number, body: string): string {
   const said = /"message":\s*"((?:[^"\\]|\\.)*)"/.exec(body)?.[1] ?? body.trim();
-  return `Docker answered ${status}: ${said}`;
+  return `Docker returned ${status}: ${said}`;
 }

@@ -9,7 +9,7 @@ import { quote } from "../ssh/quote.js";
 import { containerState, failedHealthCheck, guestsOf, lastLogLines, ownCheckPasses } from "./container.js";
 import type { ContainerState, Guest } from "./container-state.js";
 
-/** Reaches services on servers by SSH and Docker. */
+/** Returns the runtime for Docker containers, accessed over SSH. */
 export function dockerReach(links: Pick<Links, "to">): Reach {
   return {
     async to({ container, server }) {
@@ -51,7 +51,7 @@ class DockerService implements ReachedService {
   }
 
   dialInside(host: string, port: number): Promise<ExecResult> {
-    // The container itself may have no program for this.
+    // Use the server's tools, because the container may have none.
     const script = [
       "set -eu",
       `pid=$(docker inspect --format '{{.State.Pid}}' ${quote(this.#container)})`,

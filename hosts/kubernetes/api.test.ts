@@ -20,19 +20,19 @@ const withUser = (name: string, user: object) =>
     "current-context": name,
   });
 
-test("the current context never stands in for a missing one", async () => {
+test("a missing context never falls back to the current one", async () => {
   useKubeconfig(withUser("prod", {}));
   await expect(apiOf({ context: "staging" })).rejects.toThrow(/no context staging in .*, which has prod/);
 });
 
-test("a damaged kubeconfig is not quoted", async () => {
+test("the error for an invalid kubeconfig does not quote its content", async () => {
   useKubeconfig("users:\n- token: s3cret\n bad: [");
   const said = await apiOf({ context: "damaged" }).then(String, String);
   expect(said).toContain("cannot be read");
   expect(said).not.toContain("s3cret");
 });
 
-test("requests at the same time start one credential plugin, and name the server that is away", async () => {
+test("concurrent requests start one credential plugin, and their errors name the unreachable server", async () => {
   const credential = JSON.stringify({ status: { token: "t", expirationTimestamp: "2999-01-01T00:00:00Z" } });
   useKubeconfig(
     withUser("cloud", {
@@ -42,7 +42,7 @@ test("requests at the same time start one credential plugin, and name the server
   const api = await apiOf({ context: "cloud" });
   await Promise.all(
     [1, 2, 3].map(() =>
-      expect(api.get("/version")).rejects.toThrow("cloud: https://127.0.0.1:1 cannot be asked"),
+      expect(api.get("/version")).rejects.toThrow("cloud: https://127.0.0.1:1 is unreachable"),
     ),
   );
   expect(readFileSync(join(folder, "starts"), "utf8")).toBe("started\n");

@@ -17,7 +17,7 @@ const contentTypes = {
 
 const connected = new Map<string, Promise<Api>>();
 
-/** The API server of a context in the operator's kubeconfig. @throws ClusterError when there is no such context */
+/** Returns the API client for a kubeconfig context. @throws ClusterError if the context does not exist */
 export function apiOf({ context }: Pick<ClusterTarget, "context">): Promise<Api> {
   const api = connected.get(context) ?? loadConfig(context).then((config) => new Api(config));
   connected.set(context, api);
@@ -30,10 +30,10 @@ async function loadConfig(context: string): Promise<KubeConfig> {
   try {
     config.loadFromDefault();
   } catch (error) {
-    // The further lines of a YAML error quote the file, with its keys.
+    // The remaining lines of a YAML error quote the file, which contains credentials.
     throw new ClusterError(`${file} cannot be read: ${messageOf(error).split("\n")[0]}`);
   }
-  // The SDK makes up "loaded-context" when it finds no file.
+  // The SDK generates a "loaded-context" when it finds no file.
   const known = config.contexts.map(({ name }) => name).filter((name) => name !== "loaded-context");
   if (!known.includes(context))
     throw new ClusterError(
@@ -44,8 +44,8 @@ async function loadConfig(context: string): Promise<KubeConfig> {
 }
 
 /**
- * Requests to one API server, with the SDK's credentials. Not through the SDK's typed clients: they have no time limit,
- * and open a connection for each request. All methods throw ClusterError.
+ * A client for one API server that uses the SDK's credentials. The SDK's typed clients are not used, because they have
+ * no timeout and open a connection for each request. All methods throw ClusterError.
  */
 export class Api {
   readonly config: KubeConfig;
@@ -56,12 +56,12 @@ export class Api {
     this.config = config;
   }
 
-  /** An object; undefined when there is none. */
+  /** Returns an object, or undefined if it does not exist. */
   get<T>(path: string): Promise<T | undefined> {
     return this.#json<T>(path, {}).catch(ignoring(404));
   }
 
-  /** The objects under a path that have all these labels. */
+  /** Lists the objects under a path that have all these labels. */
   async list<T>(path: string, labels: Readonly<Record<string, string>> = {}): Promise<T[]> {
     const labelSelector = Object.entries(labels)
       .map((pair) => pair.join("="))
@@ -69,24 +69,24 @@ export class Api {
     return (await this.get<{ items: T[] }>(`${path}?${new URLSearchParams({ labelSelector })}`))?.items ?? [];
   }
 
-  /** Changes something. `PATCH` merges; `APPLY` is server-side apply. */
+  /** Sends a write request. `PATCH` is a merge patch; `APPLY` is server-side apply. */
   send<T>(verb: keyof typeof contentTypes, path: string, body: object): Promise<T> {
     const sent = JSON.stringify(body);
     const headers = { "content-type": contentTypes[verb], "content-length": Buffer.byteLength(sent) };
     return this.#json(path, { method: verb === "APPLY" ? "PATCH" : verb, headers }, sent);
   }
 
-  /** Asks for an object's removal, after what it owns. One that is gone is no error. */
+  /** Requests foreground deletion of an object. A missing object is not an error. */
   async remove(path: string): Promise<void> {
     await this.send("DELETE", path, { propagationPolicy: "Foreground" }).catch(ignoring(404));
   }
 
-  /** An answer as a stream. It ends with `options.signal`. */
+  /** Returns a response as a stream. The signal in the options aborts it. */
   async open(path: string, given: RequestOptions, body?: string): Promise<IncomingMessage> {
     const server = this.config.getCurrentCluster()?.server.replace(/\/$/, "");
     const options = { ...given };
     try {
-      // One after the other: each that finds no token would start a credential plugin of its own.
+      // Serialised, because each request without a token would start its own credential plugin.
       this.#login = this.#login.catch(() => {}).then(() => this.config.applyToHTTPSOptions(options));
       await this.#login;
       this.#agent ??= Object.assign(options.agent as Agent, { keepAlive: true });
@@ -100,8 +100,8 @@ export class Api {
       throw new ClusterError(`${this.config.currentContext}: ${refusalIn(await text(response))}`, statusCode);
     } catch (error) {
       if (error instanceof ClusterError) throw error;
-      const reason = given.signal?.aborted ? "no answer in time" : messageOf(error);
-      throw new ClusterError(`${this.config.currentContext}: ${server} cannot be asked (${reason})`);
+      const reason = given.signal?.aborted ? "timed out" : messageOf(error);
+      throw new ClusterError(`${this.config.currentContext}: ${server} is unreachable (${reason})`);
     }
   }
 

@@ -6,7 +6,7 @@ import { ClusterError } from "./errors.js";
 import { label } from "./names.js";
 import { pathOf } from "./paths.js";
 
-/** A deleted PersistentVolumeClaim that only its pod keeps in existence. */
+/** A deleted PersistentVolumeClaim that remains only because its pod uses it. */
 export interface TerminatingClaim {
   readonly name: string;
   /** Name of the workload. */
@@ -15,7 +15,7 @@ export interface TerminatingClaim {
   readonly remedy: string;
 }
 
-/** The claims of these workloads that are being deleted. */
+/** Returns these workloads' claims that are being deleted. */
 export function terminatingAmong(
   claims: readonly V1PersistentVolumeClaim[],
   cluster: ClusterTarget,
@@ -50,12 +50,12 @@ export async function terminatingClaims(
   return terminatingAmong(await api.list(pathOf(cluster.namespace, "PersistentVolumeClaim")), cluster, pods);
 }
 
-/** The problem and its remedy, on one line. */
+/** Describes the problem and its remedy on one line. */
 export function describeTerminating({ name, pod, remedy }: TerminatingClaim): string {
-  return `PersistentVolumeClaim ${name} is being deleted, and its data goes when pod ${pod}-0 ends. To keep the data: ${remedy}`;
+  return `PersistentVolumeClaim ${name} is being deleted, and its data will be lost when pod ${pod}-0 terminates. To keep the data: ${remedy}`;
 }
 
-/** @throws ClusterError with the remedy when ending one of these workloads' pods would complete the deletion of a claim */
+/** @throws ClusterError with the remedy if deleting one of these workloads' pods would also delete a claim */
 export async function refuseTerminatingClaims(
   cluster: ClusterTarget,
   pods: readonly string[],

@@ -1,2 +1,2 @@
-/** What we use of Kubernetes' SDK. Import it on demand: it takes half a second to load, and servers do not need it. */
+/** The parts of the Kubernetes SDK in use. Import lazily: it takes 0.5 s to load, and Docker stacks do not need it. */
 export { Exec, KubeConfig, PortForward } from "@kubernetes/client-node";

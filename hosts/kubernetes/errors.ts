@@ -1,6 +1,6 @@
-/** A cluster did not do what it was asked. The message names the context and, where there is one, a remedy. */
+/** A failed cluster request. The message names the context and, if there is one, a remedy. */
 export class ClusterError extends Error {
-  /** HTTP status of the API server's refusal. Undefined when it was not reached. */
+  /** HTTP status from the API server. Undefined if it was unreachable. */
   readonly status: number | undefined;
 
   constructor(message: string, status?: number) {
@@ -10,7 +10,7 @@ export class ClusterError extends Error {
   }
 }
 
-/** For `catch`: gives undefined for refusals with one of these statuses, and throws everything else again. */
+/** Returns a `catch` handler that ignores errors with these statuses and rethrows all others. */
 export function ignoring(...statuses: readonly number[]): (error: unknown) => undefined {
   return (error) => {
     if (error instanceof ClusterError && statuses.includes(error.status ?? 0)) return undefined;

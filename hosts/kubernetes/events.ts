@@ -5,8 +5,8 @@ import { pathOf } from "./paths.js";
 import type { FoundPod } from "./pod-state.js";
 
 /**
- * What the cluster last said about a pod that does not begin. A refused pod and a volume that is not made or mounted
- * show only in events.
+ * Returns the cluster's last message about a pod that does not start. Rejected pods and volumes that fail to provision
+ * or mount are reported only in events.
  */
 export async function lastComplaint(
   cluster: ClusterTarget,

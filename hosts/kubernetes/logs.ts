@@ -7,7 +7,7 @@ import { pathOf } from "./paths.js";
 import { liveName } from "./pods.js";
 
 /**
- * The log of a container in a pod, since its last start. Kubernetes does not tell the two streams apart.
+ * Streams the log of a pod's container since its last start. Kubernetes does not separate stdout from stderr.
  * @throws ClusterError
  */
 export async function* podLogs(
@@ -32,7 +32,7 @@ export async function* podLogs(
   if (rest !== "") yield lineOf(rest);
 }
 
-/** The same as one text, without times. */
+/** Returns the log as one string, without timestamps. */
 export async function podLogText(
   pod: Pick<Pod, "name" | "cluster">,
   container: string,
@@ -43,7 +43,7 @@ export async function podLogText(
   return all;
 }
 
-/** Reads a line. Its time is in the node's zone, and lines of several nodes are sorted as text. */
+/** Parses a log line. Converts its time from the node's zone to UTC, so that lines from several nodes sort as text. */
 export function lineOf(line: string): LogLine {
   const [, seconds = "1970-01-01T00:00:00", fraction = "", zone = "Z", text = line] =
     /^(\d{4}-[\dT:-]{14})\.(\d+)(\S+) (.*)$/s.exec(line) ?? [];

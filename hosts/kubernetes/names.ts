@@ -1,13 +1,13 @@
-/** What the objects in a cluster and the programs that read them agree on. */
+/** Names shared by the Kubernetes objects and the code that reads them. */
 
-/** Labels of our objects. */
+/** Labels of the stack's objects. */
 export const label = {
   stack: "consortium.stack",
   /** Random id of the network. */
   network: "consortium.network",
   /** Name of the workload that a pod belongs to. */
   pod: "consortium.pod",
-  /** Name of the only workload that a pod works for. */
+  /** Name of the only workload that a pod serves. */
   serves: "consortium.serves",
   role: "consortium.role",
   quorum: "consortium.quorum",
@@ -16,13 +16,13 @@ export const label = {
 /** Annotation of a pod: the hash of everything that defines it. */
 export const specAnnotation = "consortium.spec";
 
-/** The ConfigMap that holds what servers keep in files: claim, stamps, leases. Pulumi does not manage it. */
+/** The ConfigMap for the claim, markers and leases, which servers store in files. Pulumi does not manage it. */
 export const recordsName = "consortium-records";
 
-/** Key of the record which says that a volume has held data. */
+/** Returns the key of the record that marks a volume as having held data. */
 export const filledKey = (claim: string): string => `filled.${claim}`;
 
-/** The init container that prepares a container's folders. */
+/** Returns the name of the init container that prepares a container's directories. */
 export const preparerOf = (container: string): string => `prepare-${container}`;
 
 /** Its exit status when a volume that has held data is empty. */

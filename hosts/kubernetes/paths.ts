@@ -1,4 +1,4 @@
-/** The kinds of objects in a namespace that we work with: API version, and name in paths and roles. */
+/** The namespaced kinds in use, each with its API version and resource name. */
 export const resources = {
   ConfigMap: ["v1", "configmaps"],
   Event: ["v1", "events"],
@@ -16,26 +16,25 @@ export const resources = {
   TLSRoute: ["gateway.networking.k8s.io/v1", "tlsroutes"],
 } as const;
 
-/** One of them. */
 export type ObjectKind = keyof typeof resources;
 
-/** Path of an object in the API; without a name, of all objects of that kind in the namespace. */
+/** Returns an object's API path or, without a name, the collection's path. */
 export function pathOf(namespace: string, kind: ObjectKind, name?: string): string {
   const [version, plural] = resources[kind];
   const all = `/${version === "v1" ? "api" : "apis"}/${version}/namespaces/${namespace}/${plural}`;
   return name === undefined ? all : `${all}/${name}`;
 }
 
-/** Path of a namespace. */
+/** Returns a namespace's API path. */
 export const namespacePath = (name: string): string => `/api/v1/namespaces/${name}`;
 
-/** What tells an object from all others. */
+/** The fields that identify an object. */
 export interface ObjectHead {
   readonly kind: ObjectKind | "Namespace";
   readonly metadata: { readonly name: string; readonly namespace?: string };
 }
 
-/** Path of the object that a manifest describes. */
+/** Returns the API path of the object that a manifest describes. */
 export function pathOfObject({ kind, metadata: { name, namespace = "default" } }: ObjectHead): string {
   return kind === "Namespace" ? namespacePath(name) : pathOf(namespace, kind, name);
 }

@@ -29,18 +29,18 @@ const unready = (containers: string) => ({
 test.each<[string, V1Pod | undefined, string]>([
   ["runs", podWith(running), "running"],
   ["fails its probe", podWith(running, unready("False")), "running"],
-  ["is not made yet", undefined, "waiting"],
-  ["is ending", podWith(running, {}, { deletionTimestamp: "now" }), "waiting"],
-  ["is on a silent node", podWith(running, unready("True")), "unknown node-down"],
+  ["is not created yet", undefined, "waiting"],
+  ["is terminating", podWith(running, {}, { deletionTimestamp: "now" }), "waiting"],
+  ["is on an unreachable node", podWith(running, unready("True")), "unknown node-down"],
   [
-    "finds no node",
+    "cannot be scheduled",
     podWith({}, { conditions: [{ type: "PodScheduled", status: "False" }] }),
     "waiting scheduling",
   ],
   ["crashes", podWith(waiting("CrashLoopBackOff", { exitCode: 2 })), "restarting"],
   ["has no image", podWith({}, prepared(waiting("ImagePullBackOff"))), "waiting image-pull"],
   [
-    "has no such program",
+    "has a missing executable",
     podWith(waiting("CrashLoopBackOff", { reason: "StartError" })),
     "waiting create-failed",
   ],
@@ -50,19 +50,19 @@ test.each<[string, V1Pod | undefined, string]>([
     "waiting volume-emptied",
   ],
   [
-    "has got it back",
+    "has had its data restored",
     podWith(
       running,
       prepared({ state: { terminated: { exitCode: 0 } }, lastState: { terminated: { exitCode: 3 } } }),
     ),
     "running",
   ],
-])("a pod that %s", (_, pod, expected) => {
+])("the state is correct for a pod that %s", (_, pod, expected) => {
   const { status, obstacle } = stateIn({ workload, pod }, "peer");
   expect([status, obstacle?.kind].join(" ").trim()).toBe(expected);
 });
 
-test("a StatefulSet's old pod runs with its old hash; a Deployment's is not the one that is waited for", () => {
+test("an outdated pod counts as running with its old hash in a StatefulSet, and as waiting in a Deployment", () => {
   const pod = podWith(running);
   expect(stateIn({ workload, pod }, "peer")).toMatchObject({ status: "running", spec: "old" });
   expect(stateIn({ workload: workloadOf("Deployment"), pod }, "peer").status).toBe("waiting");
@@ -76,7 +76,7 @@ test("a stopped member has the hash that it would start with, and one without a 
   expect(stateIn({}, "peer").status).toBe("absent");
 });
 
-test("the newest pod counts, unless it is ending", () => {
+test("the newest pod is selected, unless it is terminating", () => {
   const pods = [
     { creationTimestamp: "2026-01-01" },
     { creationTimestamp: "2026-01-02" },
@@ -85,7 +85,7 @@ test("the newest pod counts, unless it is ending", () => {
   expect(newestOf(pods)).toBe(pods[1]);
 });
 
-test("a log line's time is brought to UTC with nanoseconds", () => {
+test("a log line's time is converted to UTC with nanoseconds", () => {
   expect(lineOf("2026-01-01T08:00:00.5+08:00 two words")).toMatchObject({
     time: "2026-01-01T00:00:00.500000000Z",
     text: "two words",

@@ -2,25 +2,25 @@ import type { V1ContainerStatus, V1Deployment, V1Pod, V1StatefulSet } from "@kub
 import type { ContainerState, Obstacle } from "../docker/container-state.js";
 import { emptiedStatus, preparerOf, specAnnotation } from "./names.js";
 
-/** A workload and its pod, as far as they exist. */
+/** A workload and its pod, if they exist. */
 export interface FoundPod {
   readonly workload?: V1StatefulSet | V1Deployment | undefined;
   readonly pod?: V1Pod | undefined;
 }
 
-/** Of a workload's pods the one that counts: the newest that is not ending. */
+/** Returns a workload's newest pod, preferring pods that are not terminating. */
 export function newestOf(pods: readonly V1Pod[]): V1Pod | undefined {
   const rank = ({ metadata }: V1Pod) =>
     metadata?.deletionTimestamp ? 0 : new Date(metadata?.creationTimestamp ?? 0).getTime();
   return [...pods].sort((one, other) => rank(other) - rank(one))[0];
 }
 
-/** What the kubelet last said of a container, a sidecar or an init container. */
+/** Returns the last reported status of a container, sidecar or init container. */
 export function statusIn(pod: V1Pod | undefined, container: string): V1ContainerStatus | undefined {
   return statusesOf(pod).find(({ name }) => name === container);
 }
 
-/** The state of a container in a pod, in the words that gates use for containers on servers. */
+/** Returns the state of a pod's container, mapped to the Docker states that gates use. */
 export function stateIn({ workload, pod }: FoundPod, container: string): ContainerState {
   if (!workload) return { status: "absent", restarts: 0 };
   const spec = (pod ?? workload.spec?.template)?.metadata?.annotations?.[specAnnotation];
@@ -42,13 +42,13 @@ export function stateIn({ workload, pod }: FoundPod, container: string): Contain
     : { ...known, status: "waiting" };
 }
 
-/** What keeps a pod from running, if the cluster knows of something. */
+/** Returns the reason why a pod cannot run, if the cluster reports one. */
 export function obstacleOf(pod: V1Pod): Obstacle | undefined {
   const condition = (wanted: string) => pod.status?.conditions?.find(({ type }) => type === wanted);
   const scheduled = condition("PodScheduled");
   if (scheduled?.status === "False")
     return { kind: "scheduling", says: scheduled.message?.split(" preemption:")[0] ?? "" };
-  // The control plane takes `Ready` from the pods of a silent node. All else stays as its kubelet last said.
+  // On an unreachable node, the control plane sets only `Ready` to false. The rest of the status is stale.
   if (
     condition("Ready")?.status === "False" &&
     !condition("Ready")?.reason &&
@@ -69,8 +69,8 @@ function obstacleOfContainer({ name, state, lastState }: V1ContainerStatus): Obs
   if (ended?.reason === "StartError") return { kind: "create-failed", says: `${name}: ${ended.message}` };
   if (!name.startsWith(preparerOf("")) || !ended?.exitCode) return undefined;
   return ended.exitCode === emptiedStatus
-    ? { kind: "volume-emptied", says: "its volume has held data and is empty; see ./consortium replace" }
-    : { kind: "create-failed", says: `${name} ended with exit status ${ended.exitCode}` };
+    ? { kind: "volume-emptied", says: "its volume previously held data and is now empty; see ./consortium replace" }
+    : { kind: "create-failed", says: `${name} exited with status ${ended.exitCode}` };
 }
 
 function statusesOf(pod: V1Pod | undefined): V1ContainerStatus[] {

@@ -11,7 +11,7 @@ import { stateIn, statusIn } from "./pod-state.js";
 import { findPod, livePod } from "./pods.js";
 import { forwardPort, runInPod } from "./streams.js";
 
-/** Reaches a container in a pod through the API server. The operator needs no route into the cluster. */
+/** Returns a handle for a pod's container. It uses the API server, so the operator needs no route into the cluster. */
 export function inPod(pod: Pod, container: string): ReachedService {
   const isReady = async () => statusIn(await livePod(pod), container)?.ready === true;
   const suffix = pod.address.slice(pod.name.length);
@@ -19,11 +19,11 @@ export function inPod(pod: Pod, container: string): ReachedService {
     state: async () => stateIn(await findPod(pod), container),
     checkPasses: isReady,
     failedCheck: async () => undefined,
-    // A forwarded port leads into one pod only, so another pod's address is dialled at that pod.
+    // A port forward targets one pod, so another pod's address needs a forward to that pod.
     dial: (host, port) =>
       forwardPort(host.endsWith(suffix) ? { ...pod, name: host.slice(0, -suffix.length) } : pod, port),
     listens: isReady,
-    dialInside: () => Promise.reject(new Error("only containers on servers can be dialled from")),
+    dialInside: () => Promise.reject(new Error("connecting from inside a container is supported only on servers")),
     run: (words, options) => runInPod(pod, container, words, options),
     async guests(role) {
       const api = await apiOf(pod.cluster);

@@ -5,15 +5,15 @@ import { ClusterError, ignoring } from "./errors.js";
 import { recordsName } from "./names.js";
 import { pathOf } from "./paths.js";
 
-/** What a namespace keeps about its network, by key. `network` is the id of the network that has claimed it. */
+/** A namespace's records about its network, by key. `network` is the id of the network that claimed it. */
 export type Records = Readonly<Record<string, string | undefined>>;
 
-/** What it means that a namespace has no records of our network. */
+/** Returns the error message for a namespace without records of this network. */
 export function noRecords({ namespace, context }: ClusterTarget): string {
-  return `namespace ${namespace} of ${context} has no ConfigMap ${recordsName} of this network. The first pulumi up makes it; if it was deleted, see "Lost records" in docs/networks/kubernetes.md`;
+  return `namespace ${namespace} of ${context} has no ConfigMap ${recordsName} for this network. The first pulumi up creates it; if it was deleted, see "Lost records" in docs/networks/kubernetes.md`;
 }
 
-/** The records; undefined in a namespace that no network has claimed. @throws ClusterError */
+/** Returns the records, or undefined if no network has claimed the namespace. @throws ClusterError */
 export async function readRecords(cluster: ClusterTarget): Promise<Records | undefined> {
   return (await (await apiOf(cluster)).get<V1ConfigMap>(pathOf(cluster.namespace, "ConfigMap", recordsName)))
     ?.data;
@@ -21,8 +21,8 @@ export async function readRecords(cluster: ClusterTarget): Promise<Records | und
 
 /**
  * Changes the records atomically.
- * @param change gives the keys to set; undefined removes one. Called again when somebody else was faster
- * @throws ClusterError, also when there are none
+ * @param change returns the keys to set; an undefined value removes its key. Called again after a write conflict
+ * @throws ClusterError, including when the records do not exist
  */
 export async function changeRecords(
   cluster: ClusterTarget,
@@ -38,7 +38,7 @@ export async function changeRecords(
   }
 }
 
-/** A record that holds JSON; undefined when there is none. */
+/** Parses a JSON record. Returns undefined if it does not exist. */
 export function recordIn<T>(records: Records | undefined, key: string): T | undefined {
   const found = records?.[key];
   return found === undefined ? undefined : (JSON.parse(found) as T);

@@ -12,8 +12,8 @@ import { liveName } from "./pods.js";
 type WebSocket = EventEmitter & { terminate(): void };
 
 /**
- * A connection to a port on a pod's loopback address, through the API server. That nothing listens there shows only
- * later, as an error of the stream.
+ * Connects to a port on a pod's loopback address, through the API server. A refused connection is reported later, as a
+ * stream error.
  */
 export async function forwardPort(to: Pick<Pod, "name" | "cluster">, port: number): Promise<Duplex> {
   const [{ PortForward }, { config }, name] = await Promise.all([
@@ -23,7 +23,7 @@ export async function forwardPort(to: Pick<Pod, "name" | "cluster">, port: numbe
   ]);
   const sent = new PassThrough();
   const stream = new Duplex({ read() {}, write: (chunk, _encoding, done) => sent.write(chunk, done) });
-  // It may fail before its user listens.
+  // It may fail before the caller adds a listener.
   stream.on("error", () => {});
   const received = sink((chunk) => stream.push(chunk));
   const failed = sink((said) =>
@@ -38,7 +38,7 @@ export async function forwardPort(to: Pick<Pod, "name" | "cluster">, port: numbe
   return stream;
 }
 
-/** Runs a program in a container of a pod. A status other than 0 is a result. @throws ClusterError */
+/** Runs a command in a pod's container. A non-zero status is returned, not thrown. @throws ClusterError */
 export async function runInPod(
   pod: Pod,
   container: string,
@@ -61,7 +61,7 @@ export async function runInPod(
   let bytes = 0;
   const into = (chunks: Buffer[]) => (chunk: Buffer) => {
     bytes += chunk.length;
-    if (bytes > limits.outputBytes) stop.abort("it wrote too much");
+    if (bytes > limits.outputBytes) stop.abort("its output exceeded the limit");
     else chunks.push(chunk);
   };
   const input =
@@ -88,7 +88,7 @@ export async function runInPod(
   socket.once("close", () => stop.abort("the connection was closed"));
   const unwatch = onAbort(signal, () => stop.abort("it was interrupted"));
   const timer = Number.isFinite(timeoutSeconds)
-    ? setTimeout(() => stop.abort(`it did not end within ${timeoutSeconds} s`), timeoutSeconds * 1000)
+    ? setTimeout(() => stop.abort(`it did not finish within ${timeoutSeconds} s`), timeoutSeconds * 1000)
     : undefined;
   await new Promise<void>((resolve) => onAbort(stop.signal, resolve));
   clearTimeout(timer);
@@ -115,11 +115,11 @@ function sink(take: (chunk: Buffer) => unknown): Writable {
   });
 }
 
-/** The API server waits long for a node that is down. */
+/** Adds a timeout to opening a WebSocket, because the API server waits a long time for a node that is down. */
 function opened(pod: string, opening: Promise<WebSocket>): Promise<WebSocket> {
   return new Promise((resolve, reject) => {
     const timer = setTimeout(() => {
-      reject(new ClusterError(`the node of ${pod} does not answer`));
+      reject(new ClusterError(`the node of ${pod} does not respond`));
       opening.then((late) => late.terminate()).catch(() => {});
     }, limits.openSeconds * 1000);
     opening

@@ -103,7 +103,7 @@ export async function openClaim(
   }
 }
 
-/** For a claim whose StatefulSet is gone: the template of another one, preferably of the same role. */
+/** Returns another StatefulSet's template, preferably of the same role, for a claim whose own one is missing. */
 async function siblingTemplate({ server, container }: MountedClaim): Promise<PodTemplate> {
   const api = await apiOf(server.cluster);
   const ours = (await api.list<V1StatefulSet>(pathOf(server.cluster.namespace, "StatefulSet"))).flatMap(
@@ -112,5 +112,5 @@ async function siblingTemplate({ server, container }: MountedClaim): Promise<Pod
   const sibling = ours.find(({ spec }) => spec?.containers[0]?.name === container);
   if (sibling) return sibling;
   if (ours[0]?.spec) return { spec: { ...ours[0].spec, affinity: {} } };
-  throw new ClusterError(`StatefulSet ${server.name} is gone. Run pulumi up --refresh`);
+  throw new ClusterError(`StatefulSet ${server.name} is missing. Run pulumi up --refresh`);
 }

@@ -17,7 +17,7 @@ afterEach(() => {
   rmSync(folder, { recursive: true });
 });
 
-test("a certificate in the agent is named, since we log in with the plain key only", async () => {
+test("a certificate in the agent is reported as unsupported", async () => {
   const [authority, key] = [join(folder, "authority"), join(folder, "key")];
   for (const file of [authority, key]) await run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", file]);
   const agent = await startSshAgent(readFileSync(key, "utf8"));
@@ -30,7 +30,7 @@ test("a certificate in the agent is named, since we log in with the plain key on
   await agent.close();
 });
 
-test("an agent with nothing but a security key does not count as empty", async () => {
+test("an agent that holds only a security key is not reported as empty", async () => {
   const agent = await startSshAgent();
   // A security key cannot be added without the device.
   const list = "#!/bin/sh\necho 'sk-ssh-ed25519@openssh.com AAAA ann'\n";
@@ -38,7 +38,7 @@ test("an agent with nothing but a security key does not count as empty", async (
   vi.stubEnv("PATH", `${folder}:${process.env.PATH}`);
   const target = { host: "127.0.0.1", port: 1, user: "root", hostKey: newKey().public };
   await expect(connect(target, { credentials: { agentSocket: agent.socket } })).rejects.toThrow(
-    /holds no key that we can use \(not sk-ssh-ed25519@openssh\.com: .*\)\. Add one: ssh-add <key file>$/,
+    /holds no usable key \(not sk-ssh-ed25519@openssh\.com: .*\)\. Add one: ssh-add <key file>$/,
   );
   await agent.close();
 });

@@ -1,7 +1,7 @@
 import type { ParsedKey } from "ssh2";
 import { attempt } from "../process.js";
 
-/** The public keys of an ssh agent that our client can log in with. */
+/** Returns the SSH agent's public keys that the client can log in with. */
 export async function agentKeys(socket: string): Promise<ParsedKey[]> {
   const { default: ssh2 } = await import("ssh2");
   return new Promise((resolve, reject) => {
@@ -13,8 +13,8 @@ export async function agentKeys(socket: string): Promise<ParsedKey[]> {
 }
 
 /**
- * What our client passes over in an agent without a word, for error messages: ` (not …)`. Empty when that is nothing, or
- * when there is no `ssh-add` to ask with.
+ * Describes the agent's keys that the client silently skips, for error messages: ` (not …)`. Returns an empty string if
+ * there are none, or if `ssh-add` is unavailable.
  */
 export async function passedOver(socket: string): Promise<string> {
   const { stdout } = await attempt(["ssh-add", "-L"], { env: { SSH_AUTH_SOCK: socket }, timeoutSeconds: 5 });

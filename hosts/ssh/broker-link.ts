@@ -9,7 +9,7 @@ import { onAbort } from "./on-abort.js";
 import { CollectedOutput, type Sinks, sinksOf } from "./output.js";
 import { describeTarget, type SshTarget } from "./target.js";
 
-/** A link through a broker's socket. It checks that the server can be reached before it returns. @throws SshError */
+/** Connects through a broker's socket, and checks that the server is reachable. @throws SshError */
 export async function brokerLink(path: string, target: SshTarget): Promise<Link> {
   (await ask(path, { kind: "connect", target })).destroy();
   return {
@@ -20,7 +20,7 @@ export async function brokerLink(path: string, target: SshTarget): Promise<Link>
   };
 }
 
-/** Sends the request. Returns the socket, paused after the line of the answer. */
+/** Sends the request. Returns the socket, paused after the response line. */
 async function ask(path: string, request: BrokerRequest): Promise<Socket> {
   const server = describeTarget(request.target);
   const socket = connect({ path, allowHalfOpen: true });
@@ -35,7 +35,7 @@ async function ask(path: string, request: BrokerRequest): Promise<Socket> {
     if (error instanceof SshError) throw error;
     throw new SshError(
       "lost",
-      `${server}: the SSH broker at ${path} does not answer (${messageOf(error)}). ` +
+      `${server}: the SSH broker at ${path} does not respond (${messageOf(error)}). ` +
         `Unset CONSORTIUM_SSH_BROKER to connect directly`,
     );
   }
@@ -59,7 +59,7 @@ async function exec(
   });
   const collected = new CollectedOutput(server);
   let unwatch = () => {};
-  // The broker ends the command when we leave.
+  // The broker stops the command when this client disconnects.
   const cancelled = new Promise<never>((_, reject) => {
     unwatch = onAbort(options.signal, () => reject(aborted(server)));
   });
@@ -67,7 +67,7 @@ async function exec(
   try {
     const code = await Promise.race([deliver(socket, sinksOf(options, collected)), cancelled]);
     if (code === undefined)
-      throw new SshError("lost", `${server}: the SSH broker went away while a command ran`);
+      throw new SshError("lost", `${server}: the SSH broker disconnected while a command was running`);
     return { code, ...collected.text() };
   } finally {
     unwatch();
@@ -79,10 +79,7 @@ function aborted(server: string): SshError {
   return new SshError("aborted", `${server}: the command was cancelled`);
 }
 
-/**
- * Hands on the output, each piece when the one before was taken. Returns the exit status; undefined when the broker went
- * away before it.
- */
+/** Forwards the output with backpressure. Returns the exit status, or undefined if the broker disconnected first. */
 async function deliver(socket: Socket, sinks: Sinks): Promise<number | undefined> {
   const reader = new FrameReader();
   const pieces = socket[Symbol.asyncIterator]();
@@ -101,7 +98,7 @@ async function deliver(socket: Socket, sinks: Sinks): Promise<number | undefined
   }
 }
 
-/** The largest piece of standard input in one frame. */
+/** Maximum size of standard input per frame. */
 const pieceBytes = 64 * 1024;
 
 function feed(socket: Duplex, stdin: ExecOptions["stdin"]): void {

@@ -23,7 +23,7 @@ export type BrokerRequest = { readonly target: SshTarget } & (
   | { readonly kind: "unix"; readonly path: string }
 );
 
-/** The line that answers it. After `ok` come frames (exec) or the raw stream (tcp, unix). */
+/** The response line. `ok` is followed by frames (exec) or the raw stream (tcp, unix). */
 export type BrokerAnswer =
   | { readonly ok: true }
   | { readonly ok: false; readonly failure: SshFailure; readonly message: string };
@@ -35,8 +35,8 @@ export interface BrokerServer {
 }
 
 /**
- * Lets other programs of the same user use a pool's connections. Logins use the pool's agent. A client names the server
- * together with its pinned key, as for its own connection.
+ * Shares a pool's connections with other processes of the same user. Logins use the pool's agent. A client names the
+ * server and its pinned key, as for a direct connection.
  */
 export async function serveBroker(pool: SshPool): Promise<BrokerServer> {
   const directory = await mkdtemp(join(tmpdir(), "consortium-ssh-"));
@@ -83,7 +83,7 @@ async function serve(pool: SshPool, socket: Socket): Promise<void> {
     case "exec":
       break;
     default:
-      throw new SshError("target", `the broker does not know the request ${JSON.stringify(request)}`);
+      throw new SshError("target", `the broker does not support the request ${JSON.stringify(request)}`);
   }
   socket.write(answer({ ok: true }));
   const stdin = new PassThrough();
@@ -99,7 +99,7 @@ async function serve(pool: SshPool, socket: Socket): Promise<void> {
   });
   socket.once("close", () => abort.abort());
   socket.once("end", () => abort.abort());
-  // The client may have disconnected while the server was dialled.
+  // The client may have disconnected during the connection attempt.
   if (socket.destroyed) abort.abort();
   socket.resume();
   try {
@@ -119,7 +119,7 @@ async function serve(pool: SshPool, socket: Socket): Promise<void> {
   socket.end();
 }
 
-/** Returns a promise when the client is slower than the server: the command then has to wait for it. */
+/** Sends a frame. Returns a promise for backpressure if the client is slower than the server. */
 function sendFrame(socket: Socket, kind: number, chunk: Buffer): Promise<void> | undefined {
   if (writeFrame(socket, kind, chunk) || socket.destroyed) return undefined;
   return new Promise((resolve) => {
@@ -133,7 +133,7 @@ function sendFrame(socket: Socket, kind: number, chunk: Buffer): Promise<void> |
   });
 }
 
-/** Joins the client and a socket behind the server. Each side waits for the other, and what one has sent still arrives. */
+/** Pipes the client and a forwarded socket in both directions, with backpressure and without dropping sent data. */
 function splice(socket: Socket, channel: Duplex): void {
   socket.write(answer({ ok: true }));
   const ended = () => {};

@@ -2,14 +2,14 @@ import { Duplex } from "node:stream";
 import type { ClientChannel } from "ssh2";
 
 /**
- * A channel to a socket behind the server, as a stream that behaves like a socket of our own: destroyed, it is closed at
- * once. ssh2's own stream closes when the server agrees, and a stuck server never does.
+ * A forwarding channel that behaves like a local socket: destroying it closes it immediately. ssh2's stream closes only
+ * when the server confirms, which a hung server never does.
  */
 export class ChannelStream extends Duplex {
   readonly #channel: ClientChannel;
   #closed = false;
   #silence: NodeJS.Timeout | undefined;
-  /** Reports the write, or the end of all writing, that is under way. */
+  /** Completes the pending write or `end` call. */
   #written: () => void = () => {};
 
   constructor(channel: ClientChannel) {
@@ -23,13 +23,13 @@ export class ChannelStream extends Duplex {
     channel.on("error", (error: Error) => this.destroy(error));
     channel.once("close", () => {
       this.#closed = true;
-      // The server takes no more: what is still being written will never be reported.
+      // The channel is closed, so the pending write would never complete.
       this.#written();
       this.end();
     });
   }
 
-  /** As a socket's: emits "timeout" after this time without a byte in either direction. 0: never. */
+  /** Emits "timeout" after this period of inactivity, like a socket. 0 disables it. */
   setTimeout(milliseconds: number): this {
     clearTimeout(this.#silence);
     this.#silence =
@@ -57,7 +57,7 @@ export class ChannelStream extends Duplex {
   override _destroy(error: Error | null, done: (error: Error | null) => void): void {
     clearTimeout(this.#silence);
     this.#channel.destroy();
-    // What still comes is thrown away, so that the channel can end.
+    // Discard the remaining data, so that the channel can close.
     this.#channel.removeAllListeners("data").resume();
     done(error);
   }

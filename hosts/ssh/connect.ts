@@ -12,16 +12,16 @@ export interface ConnectOptions {
   readonly credentials?: SshCredentials;
   /** Time for TCP, handshake and login together. Default: `limits.dialSeconds`. */
   readonly timeoutSeconds?: number;
-  /** An open stream to the server's SSH port (through a jump host), used instead of our own TCP connection. */
+  /** An open stream to the server's SSH port (through a jump host), used instead of a new TCP connection. */
   readonly sock?: Duplex;
   readonly signal?: AbortSignal;
 }
 
-/** A server that answers no keepalive for 4 × 15 s is lost. */
+/** The connection is considered lost after 4 unanswered keepalives, 15 s apart. */
 const keepalive = { keepaliveInterval: 15_000, keepaliveCountMax: 4 };
 
 /**
- * Makes one connection, with a pinned host key and Nagle's algorithm off.
+ * Opens one connection, with a pinned host key and Nagle's algorithm off.
  * @throws SshError that names the server, what was tried and a remedy.
  */
 export async function connect(target: SshTarget, options: ConnectOptions = {}): Promise<Client> {
@@ -36,7 +36,7 @@ export async function connect(target: SshTarget, options: ConnectOptions = {}): 
   let unwatch = () => {};
   const attempt = new Promise<void>((resolve, reject) => {
     client.once("ready", resolve);
-    // A failed client may report several errors, and one without a listener would end this process.
+    // A failed client may emit several errors, and one without a listener would crash this process.
     client.on("error", reject);
     client.once("close", () => reject(new Error("the connection was closed during the handshake")));
     unwatch = onAbort(options.signal, () => reject(new Error("aborted")));
@@ -91,20 +91,20 @@ async function loginMethods(target: SshTarget, credentials: SshCredentials): Pro
   const keys = await agentKeys(agent).catch((error: unknown) => {
     throw new SshError(
       "authentication",
-      `${describeTarget(target)}: the ssh agent at ${agent} does not answer (${messageOf(error)}). ` +
+      `${describeTarget(target)}: the ssh agent at ${agent} does not respond (${messageOf(error)}). ` +
         `Start one and add the key: eval "$(ssh-agent)" && ssh-add <key file>   For a demo: eval "$(./consortium env)"`,
     );
   });
   if (keys.length === 0)
     throw new SshError(
       "authentication",
-      `${describeTarget(target)}: the ssh agent at ${agent} holds no key that we can use${await passedOver(agent)}. ` +
+      `${describeTarget(target)}: the ssh agent at ${agent} holds no usable key${await passedOver(agent)}. ` +
         "Add one: ssh-add <key file>",
     );
   return { agent };
 }
 
-/** The logins that a server refused, for its error message. */
+/** Describes the credentials that a server rejected, for the error message. */
 async function triedLogins(credentials: SshCredentials): Promise<string> {
   if (credentials.privateKey !== undefined) return "the given private key";
   if (credentials.password !== undefined) return "the given password";

@@ -12,35 +12,35 @@ import { quote } from "./quote.js";
 import { Slots } from "./slots.js";
 import { attach, type Streams } from "./streams.js";
 
-/** Sessions at the same time on one connection. sshd allows 10 (MaxSessions) and frees them with a short delay. */
+/** Concurrent sessions per connection. sshd allows 10 (MaxSessions) and frees them with a short delay. */
 export const execChannels = 8;
 
-/** Sessions of sshd that are left for ending commands. */
+/** Sessions reserved for killing commands. */
 const killChannels = 2;
 
-/** How a channel is asked for. */
+/** A function that requests a channel. */
 type Open = (done: (error: Error | undefined, channel: ClientChannel) => void) => void;
 
 /**
- * One live SSH connection to one server. A call fails at its deadline, whatever the server does; what it leaves on the
- * server is ended afterwards.
+ * One live SSH connection to one server. A call always fails at its deadline, and any processes that it leaves on the
+ * server are killed afterwards.
  */
 export class Connection {
   readonly server: string;
   readonly #client: Client;
   readonly #slots = new Slots(execChannels);
   readonly #killers = new Slots(killChannels);
-  /** Aborted when the connection has ended, for any reason. */
+  /** Aborted when the connection closes for any reason. */
   readonly #lost = new AbortController();
-  /** Failed commands that are still being ended on the server. */
+  /** Failed commands that are still being killed on the server. */
   readonly #ending = new Set<Promise<unknown>>();
 
-  /** `closed` is called once, when the connection has ended for any reason. */
+  /** `closed` is called once, when the connection closes for any reason. */
   constructor(client: Client, server: string, closed: () => void) {
     this.#client = client;
     this.server = server;
     client.on("error", () => {});
-    // Everything that waits for the server listens for the connection's end; there may be many.
+    // Every pending operation listens for the connection to close, and there may be many.
     setMaxListeners(0, this.#lost.signal);
     onAbort(this.#lost.signal, closed);
     client.once("close", () => this.#lost.abort());
@@ -53,7 +53,7 @@ export class Connection {
   async exec(command: string, options: ExecOptions = {}): Promise<ExecResult> {
     const seconds = options.timeoutSeconds ?? limits.commandSeconds;
     const stop = new AbortController();
-    const late = () => stop.abort(this.#late(`the command did not end within ${seconds} s and was stopped`));
+    const late = () => stop.abort(this.#late(`the command did not finish within ${seconds} s and was stopped`));
     const timer = seconds === noLimit ? undefined : setTimeout(late, seconds * 1000);
     const unwatch = onAbort(options.signal, () =>
       stop.abort(new SshError("aborted", `${this.server}: the command was cancelled`)),
@@ -86,7 +86,7 @@ export class Connection {
     );
   }
 
-  /** Ends failed commands on the server, then the connection. Takes a few seconds at most. */
+  /** Waits for failed commands to be killed, then closes the connection. Takes a few seconds at most. */
   async close(): Promise<void> {
     await Promise.all(this.#ending);
     if (!this.open) return;
@@ -97,7 +97,7 @@ export class Connection {
     clearTimeout(force);
   }
 
-  /** Ends the connection without waiting for the server. Behind a jump host ssh2 itself would wait for that one. */
+  /** Closes the connection without waiting for the server. Behind a jump host, ssh2 would wait for the jump host. */
   #drop(): void {
     this.#client.destroy();
     this.#lost.abort();
@@ -110,11 +110,11 @@ export class Connection {
   #broken(error?: unknown): SshError {
     return new SshError(
       "lost",
-      `${this.server}: the connection broke${error === undefined ? "" : ` (${messageOf(error)})`}; what was running there may have finished or not`,
+      `${this.server}: the connection was lost${error === undefined ? "" : ` (${messageOf(error)})`}; running commands may or may not have completed`,
     );
   }
 
-  /** Runs a command as soon as there is a free session. Ends after the command on the server, also when stopped. */
+  /** Runs a command as soon as a session is free. Settles only after the remote command exits, even if aborted. */
   async #inSlot(command: string, options: ExecOptions, stop: AbortController): Promise<ExecResult> {
     const release = await this.#slots.take();
     const mark = `CONSORTIUM_EXEC=${randomUUID()}`;
@@ -140,7 +140,7 @@ export class Connection {
         opened.once("close", end);
         streams = attach(opened, options, stop, this.server);
       });
-      // The end may be known before the start: a short command's whole life comes in one packet.
+      // The exit may be seen before the start, because all events of a short command can arrive in one packet.
       await Promise.race([starting, ended]);
       await ended;
       stop.signal.throwIfAborted();
@@ -154,9 +154,7 @@ export class Connection {
     }
   }
 
-  /**
-   * Starts a command. `started` runs in the same event loop turn, since output and end may arrive in the same packet.
-   */
+  /** Starts a command. `started` runs in the same tick, because output and exit may arrive in the same packet. */
   async #session<T>(
     command: string,
     env: Readonly<Record<string, string>>,
@@ -176,7 +174,7 @@ export class Connection {
         if (Date.now() > deadline)
           throw new SshError(
             "channel",
-            `${this.server}: the server opens no more sessions (${text}). Raise MaxSessions in its sshd_config or close other logins that share this connection`,
+            `${this.server}: the server refuses more sessions (${text}). Raise MaxSessions in its sshd_config or close other logins that share this connection`,
           );
       }
       await sleep(waitMs);
@@ -186,7 +184,7 @@ export class Connection {
   async #channel(what: string, option: string, open: Open): Promise<Duplex> {
     let late = () => {};
     const silence = new Promise<never>((_, reject) => {
-      late = () => reject(this.#late(`cannot open ${what}: no answer within ${limits.openSeconds} s`));
+      late = () => reject(this.#late(`cannot open ${what}: no response within ${limits.openSeconds} s`));
     });
     const timer = setTimeout(late, limits.openSeconds * 1000);
     const opening = this.#openWith(open, (channel) => new ChannelStream(channel));
@@ -205,7 +203,7 @@ export class Connection {
     }
   }
 
-  /** Asks for a channel; fails when the connection breaks before the answer comes. */
+  /** Requests a channel. Fails if the connection is lost before the response. */
   #openWith<T>(open: Open, opened: (channel: ClientChannel) => T): Promise<T> {
     return new Promise<T>((resolve, reject) => {
       if (!this.open) return reject(this.#broken());
@@ -224,8 +222,8 @@ export class Connection {
   }
 
   /**
-   * Ends a command on the server: TERM, then KILL. sshd passes no signals for root's sessions, so the processes are found
-   * by a mark in their environment. A server that does not do that in time is stuck, and the connection is dropped.
+   * Kills a remote command: TERM, then KILL. sshd forwards no signals for root's sessions, so the processes are found
+   * by a marker in their environment. If that times out, the server is considered hung and the connection is dropped.
    */
   async #terminate(mark: string, ended: Promise<unknown>): Promise<void> {
     const gone = ended.then(() => true);
@@ -249,7 +247,7 @@ export class Connection {
         }).catch(reject);
       });
     } catch {
-      // The server refuses it; the command's channel is closed at the end anyway.
+      // The server refused the session. The command's channel is closed afterwards anyway.
     } finally {
       clearTimeout(timer);
       release();

@@ -8,11 +8,10 @@ import type { SshTarget } from "./target.js";
 export const brokerVariable = "CONSORTIUM_SSH_BROKER";
 
 /**
- * A link to a server: through the broker if `CONSORTIUM_SSH_BROKER` names its socket, else by our own pinned SSH
- * connection, logged in with the keys of the agent behind `SSH_AUTH_SOCK`. The server has answered when this returns.
- * The policy applies to our own connection; a broker has its own policy. Close the link when done, or the process stays
- * alive.
- * @param signal ends the connection, also while it is being made
+ * Connects to a server: through the broker if `CONSORTIUM_SSH_BROKER` is set, or else directly, with a pinned host key
+ * and the keys of the agent at `SSH_AUTH_SOCK`. Resolves once the server has responded. The policy applies only to
+ * direct connections. Close the connection when done, or the process stays alive.
+ * @param signal closes the connection, or cancels the attempt
  * @throws SshError that names the server and the remedy.
  */
 export async function dial(target: SshTarget, policy: DialPolicy = {}, signal?: AbortSignal): Promise<Link> {

@@ -1,24 +1,24 @@
-/** Why a connection could not be made or used. */
+/** The reason why a connection failed. */
 export type SshFailure =
-  /** Nothing answers at the address, or not in time. */
+  /** The address did not respond in time. */
   | "unreachable"
-  /** The server showed another key than the pinned one. */
+  /** The server's host key differs from the pinned one. */
   | "host-key"
-  /** The server accepted none of our keys, or there is no agent. */
+  /** The server rejected all keys, or there is no agent. */
   | "authentication"
-  /** The connection broke while it was being made (often sshd's MaxStartups). */
+  /** The connection was lost during the handshake (often sshd's MaxStartups). */
   | "handshake"
-  /** The connection broke while it was in use. */
+  /** The connection was lost while in use. */
   | "lost"
   /** The server refused a channel (session, TCP or socket forwarding). */
   | "channel"
-  /** The server did not answer, or a command did not end, within its time limit. */
+  /** A request or command timed out. */
   | "timeout"
-  /** A command wrote more than is collected. */
+  /** A command's output exceeded the limit. */
   | "output"
-  /** The caller gave up. */
+  /** The caller cancelled the operation. */
   | "aborted"
-  /** The target itself is wrong, e.g. its host key cannot be read. */
+  /** The target is invalid, e.g. its host key cannot be parsed. */
   | "target";
 
 /** A failure of the SSH transport. The message names the server, what was tried and a remedy. */
@@ -31,13 +31,13 @@ export class SshError extends Error {
   }
 }
 
-/** Whether a new try soon can help. A wrong key or a refused login never repairs itself. */
+/** Checks whether a retry can succeed. A wrong host key or a rejected login is never transient. */
 export function worthRetrying(error: unknown): boolean {
   return error instanceof SshError && (error.failure === "unreachable" || error.failure === "handshake");
 }
 
-/** The message of any thrown value. That of a JSON parser quotes the text, which may be a secret, so it is not repeated. */
+/** Returns the message of any thrown value. JSON parse errors are replaced, because they can quote a secret. */
 export function messageOf(error: unknown): string {
-  if (error instanceof SyntaxError && error.message.includes("JSON")) return "a text that is no valid JSON";
+  if (error instanceof SyntaxError && error.message.includes("JSON")) return "invalid JSON";
   return error instanceof Error ? error.message : String(error);
 }

@@ -1,18 +1,15 @@
 import { messageOf, SshError } from "./errors.js";
 import { describeTarget, type SshTarget } from "./target.js";
 
-/** The server hangs up after MaxAuthTries keys, with these words; else it lets us try all. */
+/** The message with which the server disconnects after MaxAuthTries keys. */
 const tooMany = /too many authentication failures/i;
 
-/** Whether a connection failed because the server takes none of our logins. */
+/** Checks whether a connection failed because the server rejected all credentials. */
 export function loginRefused(error: unknown): boolean {
   return tooMany.test(messageOf(error)) || /authentication methods failed/i.test(messageOf(error));
 }
 
-/**
- * Why a connection could not be made, with the remedy, from what ssh2 or the system said. `tried` names the logins that
- * were refused.
- */
+/** Converts an ssh2 or system error to an SshError with a remedy. `tried` describes the rejected credentials. */
 export function explain(
   target: SshTarget,
   error: unknown,
@@ -26,32 +23,32 @@ export function explain(
   if (tooMany.test(text))
     return because(
       "authentication",
-      `the server hung up after the first few keys (MaxAuthTries, 6 by default; there are: ${tried}). ` +
-        `Use an agent with this login's key alone: eval "$(ssh-agent)" && ssh-add <key file>`,
+      `the server disconnected after the first few keys (MaxAuthTries, 6 by default; available: ${tried}). ` +
+      `Use an agent that holds only this login's key: eval "$(ssh-agent)" && ssh-add <key file>`,
     );
   if (loginRefused(error))
     return because(
       "authentication",
-      `the server accepted none of our logins (tried ${tried}). ` +
-        `Add the public key to ~${target.user}/.ssh/authorized_keys there`,
+      `the server rejected all credentials (tried ${tried}). ` +
+      `Add the public key to ~${target.user}/.ssh/authorized_keys on the server`,
     );
   if (level === "client-timeout" || /timed out while waiting for handshake/i.test(text))
     return because(
       "unreachable",
-      `no SSH session within ${timeoutSeconds} s. Check that the server runs, that the address and port are right and that no firewall drops the packets`,
+      `no SSH session within ${timeoutSeconds} s. Check that the server is running, the address and port are correct, and no firewall drops the packets`,
     );
   if (code === "ENOTFOUND" || code === "EAI_AGAIN")
     return because(
       "unreachable",
-      `there is no address for the name ${target.host} (${code}). ~/.ssh/config is not read: if the name is an alias there, write its HostName, Port and User into the stack`,
+      `cannot resolve the name ${target.host} (${code}). ~/.ssh/config is not read: if the name is an alias there, copy its HostName, Port and User to the stack file`,
     );
   if (/^(ECONNREFUSED|EHOSTUNREACH|ENETUNREACH|ETIMEDOUT)$/.test(String(code)))
     return because(
       "unreachable",
-      `cannot be reached (${code}). Check that the server runs, that sshd listens on port ${target.port} and that the address is right`,
+      `cannot be reached (${code}). Check that the server is running, sshd listens on port ${target.port}, and the address is correct`,
     );
   return because(
     "handshake",
-    `the SSH handshake failed (${text}). If this comes and goes, the server refuses many logins at once: raise MaxStartups in its sshd_config`,
+    `the SSH handshake failed (${text}). If this is intermittent, the server is limiting concurrent logins: raise MaxStartups in its sshd_config`,
   );
 }

@@ -40,7 +40,7 @@ function newPool(): SshPool {
 describe.each<{ fault: Fault }>([{ fault: "frozen" }, { fault: "no-channel" }, { fault: "stuck" }])(
   "a server that is $fault",
   ({ fault }) => {
-    test("fails a command at its time limit, though nothing can be ended there", async () => {
+    test("fails a command at its timeout, although the command cannot be killed", async () => {
       const link = newPool().link((await serverWith(fault)).target);
       await expect(link.exec("true", { timeoutSeconds: 0.2 })).rejects.toMatchObject({ failure: "timeout" });
     });
@@ -52,7 +52,7 @@ describe.each<{ fault: Fault }>([{ fault: "frozen" }, { fault: "no-channel" }, {
       expect(new Set(failures)).toEqual(new Set(["rejected"]));
     });
 
-    test("is left: the connection is dropped, and the next command dials again", async () => {
+    test("has its connection dropped, and the next command reconnects", async () => {
       const server = await serverWith(fault);
       const pool = newPool();
       const connection = await pool.connection(server.target);
@@ -62,7 +62,7 @@ describe.each<{ fault: Fault }>([{ fault: "frozen" }, { fault: "no-channel" }, {
       expect(server.logins()).toBe(2);
     });
 
-    test("fails a command that is cancelled, at once", async () => {
+    test("fails a cancelled command immediately", async () => {
       const link = newPool().link((await serverWith(fault)).target);
       const stop = new AbortController();
       const running = link.exec("true", { signal: stop.signal, timeoutSeconds: 3600 });
@@ -81,13 +81,13 @@ describe("connections to sockets behind a server", () => {
       const link = newPool().link((await serverWith(fault)).target);
       await expect(link.connectTcp("127.0.0.1", 2181)).rejects.toMatchObject({ failure: "timeout" });
       await expect(link.connectUnix("/var/run/docker.sock")).rejects.toThrow(
-        /cannot open the socket \/var\/run\/docker\.sock: no answer within/,
+        /cannot open the socket \/var\/run\/docker\.sock: no response within/,
       );
     },
   );
 });
 
-test("a connection to a socket that says nothing closes as soon as it is given up", async () => {
+test("a connection to an unresponsive socket closes as soon as it is destroyed", async () => {
   const link = newPool().link((await serverWith("stuck")).target);
   const socket = await link.connectUnix("/var/run/docker.sock");
   const reading = socket.toArray();
@@ -105,7 +105,7 @@ describe("a server that floods", () => {
     });
   });
 
-  test("also through a broker", async () => {
+  test("fails the command through a broker, too", async () => {
     const { target } = await serverWith("flood");
     const broker = await serveBroker(newPool());
     ends.push(() => broker.close());
@@ -114,7 +114,7 @@ describe("a server that floods", () => {
     });
   });
 
-  test("has to wait for a reader that is busy", async () => {
+  test("is throttled by a busy reader", async () => {
     const { target } = await serverWith("flood");
     const broker = await serveBroker(newPool());
     ends.push(() => broker.close());
@@ -130,12 +130,12 @@ describe("a server that floods", () => {
     await expect.poll(() => taken, { timeout: 20_000 }).toBeGreaterThan(0);
     stop.abort();
     await expect(running).rejects.toMatchObject({ failure: "aborted" });
-    // One frame: nothing more came while the reader was busy with it.
+    // One frame: nothing more arrived while the reader was busy.
     expect(taken).toBeLessThanOrEqual(64 * 1024);
   });
 });
 
-test("a server behind a stuck jump host is left, too", async () => {
+test("a connection through a stuck jump host times out", async () => {
   const jump = await serverWith("stuck");
   const link = newPool().link(
     { ...(await serverWith()).target, jump: jump.target },

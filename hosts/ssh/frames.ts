@@ -35,11 +35,11 @@ export function writeFrame(to: Writable, kind: number, payload: Uint8Array = new
   return to.write(Buffer.concat([head, payload]));
 }
 
-/** Splits a byte stream into frames, whatever the sizes of its pieces. */
+/** Splits a byte stream into frames, regardless of chunk boundaries. */
 export class FrameReader {
   readonly #bytes = new Bytes();
 
-  /** The frames that are complete with this piece. */
+  /** Returns the frames that this chunk completes. */
   push(piece: Buffer): Frame[] {
     this.#bytes.push(piece);
     const frames: Frame[] = [];
@@ -57,7 +57,7 @@ export class FrameReader {
 /**
  * Waits for the first line of a stream and leaves everything after it unread. Afterwards the stream is in its initial
  * state, neither flowing nor paused: an HTTP client starts to read only such a stream.
- * @throws Error when the stream ends before.
+ * @throws Error if the stream ends first.
  */
 export function readLine(from: import("node:net").Socket): Promise<string> {
   return new Promise((resolve, reject) => {

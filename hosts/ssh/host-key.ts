@@ -35,7 +35,7 @@ export function parseHostKey(text: string): HostKey {
   return { type, blob };
 }
 
-/** Whether a blob is made of fields with their lengths before them, up to its end (RFC 4253, 6.6). */
+/** Checks whether a blob consists entirely of length-prefixed fields (RFC 4253, 6.6). */
 function isWhole(blob: Buffer): boolean {
   let at = 0;
   while (at + 4 <= blob.length) at += 4 + blob.readUInt32BE(at);
@@ -43,10 +43,10 @@ function isWhole(blob: Buffer): boolean {
 }
 
 /**
- * The host key in what people paste: a `.pub` file, a line of `known_hosts`, or all that `ssh-keyscan` prints. Of several
- * types the first in the order Ed25519, RSA, ECDSA is taken.
+ * Extracts the host key from pasted text: a `.pub` file, a `known_hosts` line, or the output of `ssh-keyscan`. If there
+ * are several types, the order of preference is Ed25519, RSA, ECDSA.
  * @returns `type base64`, without names and comments
- * @throws Error that says what is allowed in place of it
+ * @throws Error that describes the expected input
  */
 export function readPastedKey(text: string): string {
   const lines = text.split("\n").filter((line) => !/^\s*#/.test(line));
@@ -56,14 +56,14 @@ export function readPastedKey(text: string): string {
   const [key, ...others] = [...keys].filter((one) => one.startsWith(`${type} `));
   if (key === undefined) throw new Error(withoutKey(text));
   if (others.length > 0)
-    throw new Error(`the key of one server; here are ${others.length + 1} of type ${type}`);
+    throw new Error(`the key of one server; found ${others.length + 1} of type ${type}`);
   return key;
 }
 
-/** The key in one line: `[names] type base64 [comment]`. None where it has a type that we cannot pin. */
+/** Extracts the key from a line: `[names] type base64 [comment]`. Returns undefined for unsupported types. */
 function keyIn(line: string): string | undefined {
   const words = line.trim().split(/\s+/);
-  // A marked line names an authority or a revoked key.
+  // A line with a marker holds a CA or a revoked key.
   if (words[0]?.startsWith("@")) return undefined;
   const at = words.findIndex((word) => Object.hasOwn(signatureAlgorithms, word));
   if (at < 0) return undefined;
@@ -78,23 +78,23 @@ function keyIn(line: string): string | undefined {
 
 function withoutKey(text: string): string {
   if (/PRIVATE KEY/.test(text))
-    return "the public key; this is a private one, which never leaves its machine";
+    return "the public key; this is a private key, which must never leave its machine";
   if (/SHA256:|MD5:|^\s*[0-9a-f]{2}(:[0-9a-f]{2}){15}/.test(text))
-    return "the whole key; a fingerprint is only good for comparing";
+    return "the whole key; a fingerprint is not sufficient";
   return "the server's public host key as ssh-keyscan prints it, e.g. ssh-ed25519 AAAA…";
 }
 
-/** The host key signature algorithms to offer, so that the server shows the pinned key and no other. */
+/** Returns the host key algorithms to offer, so that the server presents the pinned key. */
 export function algorithmsFor(key: HostKey): string[] {
   return [...(signatureAlgorithms[key.type] ?? [])];
 }
 
-/** `SHA256:…` as printed by `ssh-keygen -l`. */
+/** Returns `SHA256:…`, as printed by `ssh-keygen -l`. */
 export function fingerprint(blob: Uint8Array): string {
   return `SHA256:${createHash("sha256").update(blob).digest("base64").replace(/=+$/, "")}`;
 }
 
-/** The type name inside a key blob. */
+/** Returns the type name inside a key blob. */
 export function typeOf(blob: Buffer): string {
   if (blob.length < 4) return "unknown";
   return blob.subarray(4, 4 + blob.readUInt32BE(0)).toString("latin1");
@@ -113,13 +113,13 @@ export function pinnedKey(target: SshTarget): HostKey {
   }
 }
 
-/** The error for a server that shows another key than the pinned one. */
+/** Returns the error for a host key that differs from the pinned one. */
 export function mismatch(target: SshTarget, expected: HostKey, seen: Buffer | undefined): SshError {
   const shown = seen === undefined ? "no key of that type" : `${typeOf(seen)} ${fingerprint(seen)}`;
   return new SshError(
     "host-key",
-    `${describeTarget(target)}: host key mismatch: expected ${expected.type} ${fingerprint(expected.blob)}, seen ${shown}. ` +
-      `Either the server was reinstalled (then set its new hostKey in the stack, read on the server's console) ` +
-      `or someone answers in its place; nothing was sent.`,
+    `${describeTarget(target)}: host key mismatch: expected ${expected.type} ${fingerprint(expected.blob)}, received ${shown}. ` +
+    `Either the server was reinstalled (read its new key on the server's console and update hostKey in the stack file) ` +
+    `or another host is impersonating it. No data was sent.`,
   );
 }

@@ -2,7 +2,7 @@ import type { Duplex, Readable } from "node:stream";
 
 /** The result of a remote command. */
 export interface ExecResult {
-  /** Exit status; 128 + signal number when a signal ended the command. */
+  /** Exit status; 128 + signal number if a signal terminated the command. */
   readonly code: number;
   /** All of standard output, decoded as UTF-8; empty when `onStdout` was given. */
   readonly stdout: string;
@@ -18,16 +18,13 @@ export interface ExecOptions {
    */
   readonly env?: Readonly<Record<string, string>>;
   /**
-   * The call fails after this time, whatever the server does; the command is then ended (TERM, then KILL). Waiting for a
-   * free session counts. Default: `limits.commandSeconds`; `noLimit` for a command that lasts as long as its user wants.
+   * The call always fails after this time, and the command is killed (TERM, then KILL). Includes the wait for a free
+   * session. Default: `limits.commandSeconds`. Use `noLimit` to disable it.
    */
   readonly timeoutSeconds?: number;
-  /** Ends the command (TERM, then KILL) when aborted. */
+  /** Kills the command (TERM, then KILL) when aborted. */
   readonly signal?: AbortSignal;
-  /**
-   * Receives standard output when it arrives, instead of collecting it. As long as a promise that it returned is pending,
-   * the server has to wait with more.
-   */
+  /** Receives standard output as it arrives, instead of buffering it. Return a promise to apply backpressure. */
   readonly onStdout?: (chunk: Buffer) => unknown;
   /** Receives standard error in the same way. */
   readonly onStderr?: (chunk: Buffer) => unknown;
@@ -37,14 +34,14 @@ export interface ExecOptions {
 export interface Link {
   /**
    * Runs a command line with the login shell of the user. A non-zero exit status is a result, not an error.
-   * @throws SshError when the command could not be started, reached its time limit, wrote more than
-   * `limits.outputBytes`, or the connection broke.
+   * @throws SshError if the command cannot be started, times out or writes more than `limits.outputBytes`, or if the
+   * connection is lost.
    */
   exec(command: string, options?: ExecOptions): Promise<ExecResult>;
   /** Opens TCP from the server to host:port (direct-tcpip), within `limits.openSeconds`. @throws SshError */
   connectTcp(host: string, port: number): Promise<Duplex>;
   /** Opens a Unix socket on the server (direct-streamlocal), within `limits.openSeconds`. @throws SshError */
   connectUnix(path: string): Promise<Duplex>;
-  /** Releases the link. A connection that nobody else uses is closed. */
+  /** Releases the connection, and closes it unless it is shared. */
   close(): Promise<void>;
 }

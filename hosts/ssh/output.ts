@@ -9,12 +9,12 @@ export class CollectedOutput {
   readonly #server: string;
   #bytes = 0;
 
-  /** @param server how messages name the server */
+  /** @param server the server's name in messages */
   constructor(server: string) {
     this.#server = server;
   }
 
-  /** @throws SshError when the command has written more than is collected */
+  /** @throws SshError if the output exceeds the limit */
   stdout(chunk: Buffer): void {
     this.#stdout.push(this.#counted(chunk));
   }
@@ -24,7 +24,7 @@ export class CollectedOutput {
     this.#stderr.push(this.#counted(chunk));
   }
 
-  /** What was collected, decoded as UTF-8. */
+  /** Returns the collected output, decoded as UTF-8. */
   text(): Pick<ExecResult, "stdout" | "stderr"> {
     return { stdout: Buffer.concat(this.#stdout).toString(), stderr: Buffer.concat(this.#stderr).toString() };
   }
@@ -36,15 +36,15 @@ export class CollectedOutput {
     this.#stderr.length = 0;
     throw new SshError(
       "output",
-      `${this.#server}: the command wrote more than ${limits.outputBytes / 1024 / 1024} MiB and was stopped. No command of ours writes that much: look at what runs on that server`,
+      `${this.#server}: the command wrote more than ${limits.outputBytes / 1024 / 1024} MiB and was stopped. This much output is unexpected: check what is running on that server`,
     );
   }
 }
 
-/** What takes the output of a command; a promise means that it is busy. */
+/** The receivers of a command's output. A returned promise applies backpressure. */
 export type Sinks = Readonly<Record<"stdout" | "stderr", (chunk: Buffer) => unknown>>;
 
-/** Where each stream goes: to the caller's function, else into the collection. */
+/** Routes each stream to the caller's callback, or otherwise to the buffer. */
 export function sinksOf({ onStdout, onStderr }: ExecOptions, collected: CollectedOutput): Sinks {
   return {
     stdout: onStdout ?? ((chunk) => collected.stdout(chunk)),

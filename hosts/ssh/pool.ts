@@ -7,16 +7,13 @@ import { SshError, worthRetrying } from "./errors.js";
 import type { ExecOptions, ExecResult, Link } from "./link.js";
 import { describeTarget, type SshCredentials, type SshTarget } from "./target.js";
 
-/** How long and how often a server is dialled before giving up. */
+/** The retry policy for connecting to a server. */
 export interface DialPolicy {
-  /**
-   * Number of dials before giving up; -1 for no limit. Default 10, with waits of 0.1 s × 1.5ⁿ up to 5 s (≈ 11 s in
-   * all).
-   */
+  /** Number of attempts; -1 for no limit. Default 10, with a backoff of 0.1 s × 1.5ⁿ up to 5 s (≈ 11 s in total). */
   readonly attempts?: number;
-  /** Time limit of one dial. Default: `limits.dialSeconds`. */
+  /** Timeout of one attempt. Default: `limits.dialSeconds`. */
   readonly perDialSeconds?: number;
-  /** No new dial after this time. Default 60 s. */
+  /** No new attempt starts after this time. Default 60 s. */
   readonly deadlineSeconds?: number;
 }
 
@@ -28,8 +25,8 @@ export interface LinkOptions extends DialPolicy {
 }
 
 /**
- * One SSH connection for each server, shared by all users of the pool. A broken connection is made again at its next
- * use. Commands are never repeated.
+ * One SSH connection for each server, shared by all users of the pool. A lost connection is reopened on its next use.
+ * Commands are never retried.
  */
 export class SshPool {
   readonly #connections = new Map<string, Promise<Connection>>();
@@ -41,7 +38,7 @@ export class SshPool {
     return this.#handshakes;
   }
 
-  /** A link that lasts as long as the pool: closing it changes nothing. Connects at first use. */
+  /** Returns a handle that connects on first use. It lasts as long as the pool, so closing it has no effect. */
   link(target: SshTarget, options: LinkOptions = {}): Link {
     const now = () => this.connection(target, options);
     return {
@@ -53,7 +50,7 @@ export class SshPool {
     };
   }
 
-  /** The live connection to a server; made if there is none. @throws SshError */
+  /** Returns the live connection to a server, opening it if needed. @throws SshError */
   async connection(target: SshTarget, options: LinkOptions = {}): Promise<Connection> {
     const key = keyOf(target, options);
     const known = this.#connections.get(key);
@@ -73,7 +70,7 @@ export class SshPool {
     return made;
   }
 
-  /** Closes every connection. Dials in progress fail with "aborted". */
+  /** Closes every connection. Pending attempts fail with "aborted". */
   async close(): Promise<void> {
     this.#stop.abort();
     const all = [...this.#connections.values()];
@@ -84,7 +81,7 @@ export class SshPool {
   async #dial(target: SshTarget, options: LinkOptions, closed: () => void): Promise<Connection> {
     const attempts = options.attempts ?? 10;
     const deadline = Date.now() + (options.deadlineSeconds ?? 60) * 1000;
-    // The jump host has its own attempts; each of ours would repeat them all.
+    // Connect to the jump host first, or every attempt here would repeat all of its attempts.
     if (target.jump !== undefined) await this.connection(target.jump, jumpOptions(options));
     for (let attempt = 1, waitMs = 100; ; attempt += 1, waitMs = Math.min(waitMs * 1.5, 5000)) {
       if (this.#stop.signal.aborted)
@@ -122,7 +119,7 @@ export class SshPool {
   }
 }
 
-/** The parts of the options that a jump host shares. */
+/** Returns the options that apply to a jump host. */
 function jumpOptions({ credentials, jumpCredentials, ...policy }: LinkOptions): LinkOptions {
   const login = jumpCredentials ?? credentials;
   return login === undefined ? policy : { ...policy, credentials: login };
@@ -140,8 +137,8 @@ function viaJump(target: SshTarget): (error: unknown) => never {
 }
 
 /**
- * The key of a connection: same server, user, host key and login use the same connection. The comment of a host key is
- * ignored.
+ * Returns a connection's cache key: the same server, user, host key and credentials share a connection. The host key's
+ * comment is ignored.
  */
 function keyOf(target: SshTarget, { credentials, jumpCredentials }: LinkOptions): string {
   const logins = [credentials ?? {}, target.jump === undefined ? {} : (jumpCredentials ?? {})];

@@ -3,7 +3,7 @@ export function quote(word: string): string {
   return /^[A-Za-z0-9_/.:=@%+,-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`;
 }
 
-/** A command line of quoted words. */
+/** Joins quoted words into a command line. */
 export function commandLine(words: readonly string[]): string {
   return words.map(quote).join(" ");
 }

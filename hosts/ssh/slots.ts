@@ -1,4 +1,4 @@
-/** Hands out a fixed number of places, first come first served. */
+/** A first-in, first-out counting semaphore. */
 export class Slots {
   #free: number;
   readonly #waiting: (() => void)[] = [];
@@ -7,7 +7,7 @@ export class Slots {
     this.#free = count;
   }
 
-  /** Waits for a place. Call the returned function once to give it back. */
+  /** Waits for a slot. Call the returned function to release it. */
   async take(): Promise<() => void> {
     if (this.#free > 0) this.#free -= 1;
     else await new Promise<void>((resolve) => this.#waiting.push(resolve));

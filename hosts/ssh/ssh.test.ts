@@ -57,14 +57,14 @@ describe.each(servers)("on $server", ({ start }) => {
     { way: "broker", open: () => brokerLink(broker.path, server.target) },
   ];
 
-  describe.each(links)("through a $way link", ({ open }) => {
+  describe.each(links)("through a $way connection", ({ open }) => {
     let link: Link;
     beforeAll(async () => {
       process.env.SSH_AUTH_SOCK = agent.socket;
       link = await open();
     });
 
-    test("standard output, standard error and exit status come apart", async () => {
+    test("standard output, standard error and exit status are returned separately", async () => {
       expect(await link.exec("echo out; echo err >&2; exit 7")).toEqual({
         code: 7,
         stdout: "out\n",
@@ -86,20 +86,20 @@ describe.each(servers)("on $server", ({ start }) => {
       expect(stdout.slice(-16)).toBe("0123456789abcdef");
     });
 
-    test("a command ended by a signal has status 128 + signal", async () => {
+    test("a command killed by a signal has status 128 + signal", async () => {
       expect((await link.exec("kill -9 $$")).code).toBe(137);
     });
 
-    test("a command beyond its limit is stopped on the server and fails naming server and limit", async () => {
+    test("a command that times out is stopped on the server, and the error names the server and timeout", async () => {
       const pids = (await link.exec("echo $$")).stdout;
       expect(pids.trim()).toMatch(/^\d+$/);
       await expect(link.exec("sleep 61", { timeoutSeconds: 0.3 })).rejects.toThrow(
-        `${server.target.user}@127.0.0.1:${server.target.port}: the command did not end within 0.3 s and was stopped`,
+        `${server.target.user}@127.0.0.1:${server.target.port}: the command did not finish within 0.3 s and was stopped`,
       );
       await nothingRuns(link, "slee[p] 61");
     });
 
-    test("a command that is aborted is stopped, at whatever moment: asked for, being started, running", async () => {
+    test("an aborted command is stopped, whether it is requested, starting or running", async () => {
       const ends = [0, 1, 2, 4, 8, 16, 200].map(async (milliseconds) => {
         const abort = new AbortController();
         setTimeout(() => abort.abort(), milliseconds);
@@ -111,7 +111,7 @@ describe.each(servers)("on $server", ({ start }) => {
       await nothingRuns(link, "slee[p] 62");
     });
 
-    test("TCP of the server can be reached", async () => {
+    test("a TCP port on the server can be reached", async () => {
       const echo = createServer((socket) => socket.pipe(socket));
       const port = await listening(echo, { host: "127.0.0.1", port: 0 });
       const stream = await link.connectTcp("127.0.0.1", port);
@@ -138,27 +138,27 @@ describe.each(servers)("on $server", ({ start }) => {
       await rm(directory, { recursive: true });
     });
 
-    test("30 commands at once all run, though the server opens 10 sessions", async () => {
+    test("30 concurrent commands all run, although the server allows 10 sessions", async () => {
       const all = await Promise.all(Array.from({ length: 30 }, (_, i) => link.exec(`sleep 0.05; echo ${i}`)));
       expect(all.map((result) => Number(result.stdout))).toEqual(Array.from({ length: 30 }, (_, i) => i));
     });
   });
 
-  test("everything above used one login for the direct links and one for the broker's", () => {
+  test("the tests above used one login for direct connections and one for the broker", () => {
     expect(server.logins()).toBe(2);
   });
 
-  test("a connection that broke is made again at the next use; the running command fails", async () => {
+  test("a lost connection fails the running command and is reopened on the next use", async () => {
     const link = pool.link(server.target, { credentials: { agentSocket: agent.socket } });
     const running = link.exec("sleep 3");
     await link.exec("true");
-    const failed = expect(running).rejects.toThrow(/the connection broke/);
+    const failed = expect(running).rejects.toThrow(/the connection was lost/);
     server.breakConnections();
     await failed;
     expect((await link.exec("echo again")).stdout).toBe("again\n");
   });
 
-  test("through a jump host, each server shows its own pinned key", async () => {
+  test("through a jump host, both host keys are verified", async () => {
     const jump = await startServer({ authorized: agent.publicKey });
     const link = pool.link(
       { ...server.target, jump: jump.target },
@@ -177,7 +177,7 @@ describe.each(servers)("on $server", ({ start }) => {
     await jump.close();
   });
 
-  test("another host key of the same type is refused before any login, with both fingerprints", async () => {
+  test("a different host key of the same type is rejected before login, with both fingerprints", async () => {
     const before = server.logins();
     const wrong = {
       ...server.target,
@@ -185,7 +185,7 @@ describe.each(servers)("on $server", ({ start }) => {
     };
     process.env.SSH_AUTH_SOCK = agent.socket;
     await expect(dial(wrong)).rejects.toThrow(
-      /host key mismatch: expected ssh-ed25519 SHA256:\+DiY3wvvV6TuJJhbpZisF\/zLDA0zPMSvHdkr4UvCOqU, seen ssh-ed25519 SHA256:[A-Za-z0-9+/]{43}\. /,
+      /host key mismatch: expected ssh-ed25519 SHA256:\+DiY3wvvV6TuJJhbpZisF\/zLDA0zPMSvHdkr4UvCOqU, received ssh-ed25519 SHA256:[A-Za-z0-9+/]{43}\. /,
     );
     expect(server.logins()).toBe(before);
   });
@@ -195,15 +195,15 @@ describe.each(servers)("on $server", ({ start }) => {
       "ecdsa-sha2-nistp256 AAAAE2VjZHNhLXNoYTItbmlzdHAyNTYAAAAIbmlzdHAyNTYAAABBBEmKSENjQEezOmxkZMy7opKgwFB9nkt5YRrYMjNuG5N87uRgg6CLrbo5wAdT/y6v0mKV0U2w0WZ2YB/++Tpockg=";
     process.env.SSH_AUTH_SOCK = agent.socket;
     await expect(dial({ ...server.target, hostKey: ecdsa })).rejects.toThrow(
-      /host key mismatch: expected ecdsa-sha2-nistp256 SHA256:p2QAMXNIC1TJYWeIOttrVc98\/R1BUFWu3\/LiyKgUfQM, seen no key of that type/,
+      /host key mismatch: expected ecdsa-sha2-nistp256 SHA256:p2QAMXNIC1TJYWeIOttrVc98\/R1BUFWu3\/LiyKgUfQM, received no key of that type/,
     );
   });
 
-  test("a key the server does not know is an error that names the tried key", async () => {
+  test("the error for an unauthorised key names that key", async () => {
     const stranger = await startAgent();
     process.env.SSH_AUTH_SOCK = stranger.socket;
     await expect(dial(server.target)).rejects.toThrow(
-      /the server accepted none of our logins \(tried agent key SHA256:[A-Za-z0-9+/]{43}\)/,
+      /the server rejected all credentials \(tried agent key SHA256:[A-Za-z0-9+/]{43}\)/,
     );
     await stranger.close();
   });
@@ -221,14 +221,14 @@ describe.each(servers)("on $server", ({ start }) => {
     expect(server.logins()).toBe(before);
   });
 
-  test("the broker's socket is for its user alone", async () => {
+  test("only the owner can access the broker's socket", async () => {
     expect((await stat(broker.path)).mode & 0o777).toBe(0o600);
     expect((await stat(dirname(broker.path))).mode & 0o777).toBe(0o700);
   });
 });
 
-describe("a server that lets only 3 sessions in", () => {
-  test("refused sessions are tried again until they fit", async () => {
+describe("a server that allows only 3 sessions", () => {
+  test("refused sessions are retried until they succeed", async () => {
     const server = await startServer({ authorized: agent.publicKey, maxSessions: 3 });
     const pool = new SshPool();
     const link = pool.link(server.target, { credentials: { agentSocket: agent.socket } });
@@ -239,29 +239,29 @@ describe("a server that lets only 3 sessions in", () => {
   });
 });
 
-describe("what cannot work says why", () => {
+describe("the error explains the cause", () => {
   const nowhere: SshTarget = { host: "127.0.0.1", port: 1, user: "root", hostKey: newKey().public };
 
-  test("no agent", async () => {
+  test("when there is no agent", async () => {
     delete process.env.SSH_AUTH_SOCK;
     await expect(dial(nowhere)).rejects.toThrow(
       /^root@127\.0\.0\.1:1: there is no ssh agent \(SSH_AUTH_SOCK is not set\)\. Start one/,
     );
   });
 
-  test("an agent that is gone", async () => {
+  test("when the agent's socket is missing", async () => {
     process.env.SSH_AUTH_SOCK = "/nonexistent/agent";
-    await expect(dial(nowhere)).rejects.toThrow(/the ssh agent at \/nonexistent\/agent does not answer/);
+    await expect(dial(nowhere)).rejects.toThrow(/the ssh agent at \/nonexistent\/agent does not respond/);
   });
 
-  test("a closed port, after the number of dials that was asked for", async () => {
+  test("when the port is closed, after the configured number of attempts", async () => {
     const pool = new SshPool();
     await expect(
       pool.connection(nowhere, { attempts: 3, credentials: { agentSocket: agent.socket } }),
     ).rejects.toThrow(/^root@127\.0\.0\.1:1: cannot be reached \(ECONNREFUSED\)\. .* \(tried 3 times\)$/);
   });
 
-  test("a host key that cannot be read", async () => {
+  test("when the host key is invalid", async () => {
     await expect(new SshPool().connection({ ...nowhere, hostKey: "ssh-ed25519" })).rejects.toThrow(
       /^root@127\.0\.0\.1:1: the host key is not a public key of the form/,
     );
@@ -270,7 +270,7 @@ describe("what cannot work says why", () => {
     );
   });
 
-  test("a listener that says nothing, after the time for one dial", async () => {
+  test("when the server sends nothing, after the timeout of one attempt", async () => {
     const silent = createServer(() => {});
     const port = await listening(silent, { host: "127.0.0.1", port: 0 });
     await expect(
@@ -282,13 +282,13 @@ describe("what cannot work says why", () => {
     silent.close();
   });
 
-  test("a broker that is gone", async () => {
+  test("when the broker's socket is missing", async () => {
     process.env.CONSORTIUM_SSH_BROKER = "/nonexistent/broker";
-    await expect(dial(nowhere)).rejects.toThrow(/the SSH broker at \/nonexistent\/broker does not answer/);
+    await expect(dial(nowhere)).rejects.toThrow(/the SSH broker at \/nonexistent\/broker does not respond/);
   });
 });
 
-/** The caller hears of a stopped command at once; on the server it ends a moment later. */
+/** Waits until no process matches. A stopped command fails immediately, but exits on the server a moment later. */
 async function nothingRuns(link: Link, pattern: string): Promise<void> {
   const count = async () => (await link.exec(`ps ax -o args= | grep -c '^${pattern}$'`)).stdout.trim();
   await expect.poll(count, { timeout: 20_000 }).toBe("0");

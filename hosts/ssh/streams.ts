@@ -4,15 +4,15 @@ import type { ClientChannel } from "ssh2";
 import type { ExecOptions, ExecResult } from "./link.js";
 import { CollectedOutput, sinksOf } from "./output.js";
 
-/** What a started command has said so far. */
+/** The output and status of a started command. */
 export interface Streams {
-  /** Its exit status; undefined as long as the server has not told it. */
+  /** Returns its exit status, or undefined until the server reports it. */
   code(): number | undefined;
-  /** The output that was collected. */
+  /** Returns the collected output. */
   text(): Pick<ExecResult, "stdout" | "stderr">;
 }
 
-/** Connects the streams of a started command. It is stopped when its output cannot be taken. */
+/** Connects the streams of a started command. Stops the command if a receiver fails. */
 export function attach(
   channel: ClientChannel,
   options: ExecOptions,
@@ -32,7 +32,7 @@ export function attach(
   return { code: () => code, text: () => collected.text() };
 }
 
-/** Hands on what arrives. Nothing more is read while the receiver is busy, so the server has to wait. */
+/** Forwards incoming data, and pauses the stream while the receiver is busy. */
 function deliver(from: Readable, to: (chunk: Buffer) => unknown, stop: AbortController): void {
   from.on("data", (chunk: Buffer) => {
     if (stop.signal.aborted) return;

@@ -1,6 +1,6 @@
 import { endpoint } from "../endpoint.js";
 
-/** Where to log in, and as which user. Everything here is stack data; nothing comes from the operator's machine. */
+/** An SSH endpoint and user. All fields are stack data; none comes from the operator's machine. */
 export interface SshTarget {
   /** Name or address of the machine's SSH server. */
   readonly host: string;
@@ -23,7 +23,7 @@ export interface SshCredentials {
   readonly password?: string;
 }
 
-/** `user@host:port`, followed by ` via user@jump:port` for each jump. For messages and as a key. */
+/** Formats `user@host:port`, followed by ` via user@jump:port` for each jump. Used in messages and as a key. */
 export function describeTarget(target: SshTarget): string {
   const own = `${target.user}@${endpoint(target.host, target.port)}`;
   return target.jump === undefined ? own : `${own} via ${describeTarget(target.jump)}`;

@@ -27,7 +27,7 @@ export interface TestAgent {
   close(): Promise<void>;
 }
 
-/** A new Ed25519 key pair in OpenSSH formats. ssh2 1.17 writes one private key in 256 in a form it cannot read itself. */
+/** Generates an Ed25519 key pair in OpenSSH formats. Retries, because ssh2 1.17 cannot parse 1 in 256 of its keys. */
 export function newKey(): { readonly private: string; readonly public: string } {
   for (;;) {
     const pair = ssh2.utils.generateKeyPairSync("ed25519");
@@ -67,35 +67,35 @@ export async function startAgent(): Promise<TestAgent> {
   };
 }
 
-/** An SSH server in this process, which sees more of its clients. */
+/** An in-process SSH server that records more about its clients. */
 export interface WatchingServer extends TestServer {
   /** Sessions so far that offered the client's ssh agent. */
   readonly agentsOffered: () => number;
 }
 
-/** What is wrong with a server, for tests of what it may cost. Except for `silent` its login works. */
+/** A fault that a test server simulates. Login works with all faults except `silent`. */
 export type Fault =
-  /** Accepts TCP and says nothing. */
+  /** Accepts TCP and sends nothing. */
   | "silent"
-  /** Reads nothing any more after the login, as behind a cut network: the connection stays open. */
+  /** Stops reading after the login but keeps the connection open, as in a network partition. */
   | "frozen"
-  /** Answers no request for a channel, whether for a command or for a socket. */
+  /** Ignores all channel requests, for both commands and sockets. */
   | "no-channel"
-  /** Takes every command and every connection to a socket, and never says anything there. */
+  /** Accepts all commands and socket connections, and never sends data on them. */
   | "stuck"
-  /** Writes without end, whatever it is asked. */
+  /** Sends endless output on every channel. */
   | "flood";
 
 export interface TestServerOptions {
   /** Default: none. */
   readonly fault?: Fault;
-  /** The socket behind every path of a socket on this server. Default: the path itself. */
+  /** The socket to which all socket paths are forwarded. Default: the requested path. */
   readonly socket?: string;
   /** The public key that may log in. */
   readonly authorized: string;
-  /** A host key to pin, which it has after its own Ed25519 key. */
+  /** A host key to pin, offered after the server's own Ed25519 key. */
   readonly secondHostKey?: { readonly private: string; readonly public: string };
-  /** Sessions at the same time on one connection, like sshd's MaxSessions. Default: no limit. */
+  /** Concurrent sessions per connection, like sshd's MaxSessions. Default: no limit. */
   readonly maxSessions?: number;
 }
 
@@ -199,7 +199,7 @@ function misbehave(client: Connection, fault: Fault): void {
   if (fault === "frozen") (client as unknown as { _sock: Socket })._sock.pause();
 }
 
-/** What the flood consists of: frames of a Docker log as well as text without a line end. */
+/** One chunk of the flood. It stands for both Docker log frames and text without a line break. */
 const wave = Buffer.alloc(64 * 1024, "x");
 
 function flood(channel: Duplex): void {

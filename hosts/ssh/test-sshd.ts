@@ -16,10 +16,7 @@ const sshd = "/usr/sbin/sshd";
 /** Whether a real OpenSSH server can be started here. */
 export const haveSshd: boolean = existsSync(sshd);
 
-/**
- * Configuration of an OpenSSH server on loopback with its default limits, from its port, key file and file of allowed
- * keys.
- */
+/** Returns the configuration of an OpenSSH server on loopback with default limits. */
 export function sshdConfig(options: {
   readonly port: number;
   readonly hostKey: string;
@@ -90,11 +87,11 @@ function signal(pid: number): void {
   try {
     process.kill(pid, "SIGKILL");
   } catch {
-    // It ended by itself.
+    // The process has already exited.
   }
 }
 
-/** Starts OpenSSH's own agent with these private keys, since that is what its client understands in full. */
+/** Starts OpenSSH's agent with these private keys. The OpenSSH client is fully compatible only with that agent. */
 export async function startSshAgent(
   ...keys: readonly string[]
 ): Promise<{ readonly socket: string; close(): Promise<void> }> {
@@ -117,7 +114,7 @@ export async function startSshAgent(
   };
 }
 
-/** A free port on loopback. */
+/** Returns a free port on loopback. */
 export function freePort(): Promise<number> {
   return new Promise((resolve, reject) => {
     const server = createServer();

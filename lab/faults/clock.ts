@@ -2,16 +2,16 @@ import { inside } from "../docker.js";
 import { containerOf } from "../lab.js";
 import type { Fault } from "./fault.js";
 
-/** Lines of the login environment that shift the time, and nothing else of it. */
+/** Removes only the clock offset lines from the login environment. */
 const withoutShift = "sed -i '/^\\(LD_PRELOAD\\|FAKETIME\\|DONT_FAKE_MONOTONIC\\)=/d' /etc/environment";
 
 /**
- * Hosts share this machine's clock, so it cannot be changed for one of them. What SSH logins see is shifted instead
- * (libfaketime in the login environment): `date` in a preflight script is off, containers and certificates are not.
+ * Hosts share this machine's clock, so the fault offsets the time in SSH sessions only (libfaketime in the login
+ * environment). `date` in a preflight script is affected; containers and certificates are not.
  */
 export const clock: Fault = {
   name: "clock",
-  summary: "shift the time that SSH logins see by --offset seconds (not the time of containers)",
+  summary: "shift the time in SSH sessions by --offset seconds (containers are not affected)",
   async apply(lab, hosts, { offsetSeconds = 30 }) {
     const offset = `${offsetSeconds < 0 ? "" : "+"}${offsetSeconds}s`;
     const script = `

@@ -10,7 +10,7 @@ kill -TERM "$(cat /run/docker.pid)"
 for _ in $(seq 1 200); do [ -s /run/docker.pid ] || exit 0; sleep 0.1; done
 exit 1`;
 
-/** The host's Docker engine is stopped with its containers and stays so until healed or rebooted. */
+/** Stops the host's Docker engine and its containers until the host is healed or rebooted. */
 export const engineStop: Fault = {
   name: "engine-stop",
   summary: "stop the hosts' Docker engine",

@@ -1,24 +1,24 @@
 import type { Lab } from "../lab.js";
 
-/** Settings some faults take, as given on the command line. */
+/** Fault-specific command-line options. */
 export interface FaultOptions {
-  /** Name of the program to kill, as the kernel shows it (at most 15 letters), e.g. `java`. */
+  /** Name of the process to kill, as the kernel reports it (at most 15 characters), e.g. `java`. */
   readonly process?: string;
-  /** Outgoing rate in tc's words, e.g. `1mbit`. */
+  /** Outgoing rate in tc syntax, e.g. `1mbit`. */
   readonly rate?: string;
-  /** Delay of outgoing packets in tc's words, e.g. `100ms`. */
+  /** Delay of outgoing packets in tc syntax, e.g. `100ms`. */
   readonly delay?: string;
-  /** Seconds the clock is off: positive runs ahead. */
+  /** Clock offset in seconds; positive is ahead. */
   readonly offsetSeconds?: number;
 }
 
-/** Something that goes wrong with servers, made on purpose on hosts of the lab. */
+/** A server failure that can be injected into lab hosts. */
 export interface Fault {
   readonly name: string;
   /** One line for the help text. */
   readonly summary: string;
-  /** Makes it happen on all hosts at once. Throws with the reason where this machine or host cannot. */
+  /** Injects the fault into all hosts at once. Throws if this machine or a host does not support it. */
   apply(lab: Lab, hosts: readonly string[], options: FaultOptions): Promise<void>;
-  /** Undoes it; harmless where it was not made. Absent: it passes by itself. */
+  /** Reverts the fault; a no-op if it was not injected. Undefined for transient faults. */
   heal?(lab: Lab, host: string): Promise<void>;
 }

@@ -17,10 +17,10 @@ mv -f ssh_host_ed25519_key.right ssh_host_ed25519_key
 mv -f ssh_host_ed25519_key.pub.right ssh_host_ed25519_key.pub
 kill -HUP "$(cat /run/sshd.pid)"`;
 
-/** The host shows another key than the inventory says, as a machine in the middle would. */
+/** Replaces the host key so that it differs from the inventory, as in a man-in-the-middle attack. */
 export const hostKey: Fault = {
   name: "host-key",
-  summary: "show another ed25519 host key than the inventory names",
+  summary: "present an ed25519 host key that differs from the inventory",
   async apply(lab, hosts) {
     await Promise.all(hosts.map((host) => inside(containerOf(lab, host), change)));
   },

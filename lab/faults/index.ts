@@ -11,7 +11,7 @@ import { networkCut } from "./network-cut.js";
 import { powerCut, reboot, stop } from "./power.js";
 import { slowLink } from "./slow-link.js";
 
-/** Every fault; a stopped host is healed first, the others need it running. */
+/** All faults. `stop` comes first, because healing the others requires a running host. */
 export const faults: readonly Fault[] = [
   stop,
   reboot,
@@ -25,7 +25,7 @@ export const faults: readonly Fault[] = [
   kill,
 ];
 
-/** Makes a fault on the named hosts, or on all. Throws on unknown names before anything happens. */
+/** Injects a fault into the named hosts, or into all. Rejects unknown names before changing anything. */
 export async function makeFault(
   lab: Lab,
   name: string,
@@ -40,7 +40,7 @@ export async function makeFault(
   return chosen;
 }
 
-/** Undoes every fault on the named hosts, or on all; harmless where there is none. */
+/** Reverts all faults on the named hosts, or on all. Idempotent. */
 export async function healFaults(lab: Lab, hosts: readonly string[]): Promise<readonly string[]> {
   const chosen = await chooseHosts(lab, hosts);
   await inParallel(4, chosen, async (host) => {
@@ -51,7 +51,7 @@ export async function healFaults(lab: Lab, hosts: readonly string[]): Promise<re
 
 async function chooseHosts(lab: Lab, wanted: readonly string[]): Promise<readonly string[]> {
   const present = (await presentHosts(lab)).map((host) => host.name);
-  if (present.length === 0) throw new Error("the lab has no hosts. Make some: npm run lab -- up --hosts 4");
+  if (present.length === 0) throw new Error("the lab has no hosts. Run: npm run lab -- up --hosts 4");
   const unknown = wanted.find((name) => !present.includes(name));
   if (unknown !== undefined) throw new Error(`no host ${unknown}: the lab has ${present.join(", ")}`);
   return wanted.length === 0 ? present : wanted;

@@ -3,15 +3,15 @@ import { containerOf } from "../lab.js";
 import type { Fault } from "./fault.js";
 
 /**
- * SIGKILL to a program inside the host, past Docker: unlike `docker kill`, which counts as stopped by hand, the
- * restart policy then applies.
+ * Sends SIGKILL to a process in the host, bypassing Docker. The restart policy applies, unlike after `docker kill`,
+ * which counts as a manual stop.
  */
 export const kill: Fault = {
   name: "kill",
-  summary: "SIGKILL every process called --process NAME inside hosts; restart policies apply",
+  summary: "SIGKILL every process named --process NAME in hosts; restart policies apply",
   async apply(lab, hosts, { process: name }) {
     if (name === undefined || !/^[A-Za-z0-9._-]{1,15}$/.test(name)) {
-      throw new Error("kill needs --process NAME, the program's name of at most 15 letters, e.g. java");
+      throw new Error("kill needs --process NAME, a process name of at most 15 characters, e.g. java");
     }
     await Promise.all(
       hosts.map(async (host) => {

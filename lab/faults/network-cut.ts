@@ -13,10 +13,10 @@ const join = `
 iptables -D INPUT -m comment --comment lab-network-cut ! -i lo -j DROP 2> /dev/null || true
 iptables -D OUTPUT -m comment --comment lab-network-cut ! -o lo -j DROP 2> /dev/null || true`;
 
-/** Packets in and out are dropped; the host itself goes on and connections hang, as with a pulled cable. */
+/** Drops all incoming and outgoing packets. The host keeps running and connections hang. */
 export const networkCut: Fault = {
   name: "network-cut",
-  summary: "drop every packet in and out; the host itself goes on",
+  summary: "drop all incoming and outgoing packets; the host keeps running",
   async apply(lab, hosts) {
     await Promise.all(hosts.map((host) => inside(containerOf(lab, host), cut)));
   },

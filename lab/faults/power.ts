@@ -4,11 +4,11 @@ import { waitReady } from "../hosts.js";
 import { containerOf } from "../lab.js";
 import type { Fault } from "./fault.js";
 
-/** All at once: the order of a list must not soften a fault. */
+/** Runs on all hosts concurrently: a sequential fault would be less severe. */
 const atOnce = <T>(hosts: readonly string[], work: (host: string) => Promise<T>) =>
   inParallel(Math.max(1, hosts.length), hosts, work);
 
-/** Shut down in order and left off. */
+/** Shuts hosts down gracefully and leaves them off. */
 export const stop: Fault = {
   name: "stop",
   summary: "shut hosts down and leave them off",
@@ -23,17 +23,17 @@ export const stop: Fault = {
   },
 };
 
-/** Shut down in order and started again, all hosts at the same time. */
+/** Restarts all hosts gracefully at the same time. */
 export const reboot: Fault = {
   name: "reboot",
-  summary: "restart hosts in order, all at the same time",
+  summary: "restart hosts gracefully, all at the same time",
   async apply(lab, hosts) {
     await atOnce(hosts, (host) => docker(["restart", containerOf(lab, host)]));
     await inParallel(4, hosts, (host) => waitReady(lab, host, 180));
   },
 };
 
-/** Every process of the hosts killed at the same time, then power again. */
+/** Kills all processes of the hosts at the same time, then starts the hosts. */
 export const powerCut: Fault = {
   name: "power-cut",
   summary: "kill everything on hosts at the same time, then start them",

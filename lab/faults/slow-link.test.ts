@@ -12,10 +12,10 @@ test.each([
     options: { delay: "50ms", rate: "10mbit" },
     command: "tc qdisc replace dev eth0 root netem delay 50ms rate 10mbit",
   },
-])("$options is: $command", ({ options, command }) => {
+])("$options produces: $command", ({ options, command }) => {
   expect(slowLinkCommand(options)).toBe(command);
 });
 
-test("a setting that is more than a number and a unit is refused", () => {
-  expect(() => slowLinkCommand({ rate: "1mbit; reboot" })).toThrow("give e.g. 1mbit or 100ms");
+test("a value other than a number with a unit is rejected", () => {
+  expect(() => slowLinkCommand({ rate: "1mbit; reboot" })).toThrow("use e.g. 1mbit or 100ms");
 });

@@ -4,10 +4,10 @@ import type { Fault, FaultOptions } from "./fault.js";
 
 const word = /^[0-9]+(\.[0-9]+)?[a-z]{1,5}$/;
 
-/** The tc command for a slow link; throws on settings tc would not understand. */
+/** Returns the tc command for a slow link. Throws on invalid values. */
 export function slowLinkCommand({ rate, delay }: FaultOptions): string {
   for (const setting of [rate, delay]) {
-    if (setting !== undefined && !word.test(setting)) throw new Error(`${setting}: give e.g. 1mbit or 100ms`);
+    if (setting !== undefined && !word.test(setting)) throw new Error(`${setting}: use e.g. 1mbit or 100ms`);
   }
   if (delay !== undefined) {
     return `tc qdisc replace dev eth0 root netem delay ${delay}${rate === undefined ? "" : ` rate ${rate}`}`;
@@ -15,10 +15,10 @@ export function slowLinkCommand({ rate, delay }: FaultOptions): string {
   return `tc qdisc replace dev eth0 root tbf rate ${rate ?? "1mbit"} burst 32kb latency 400ms`;
 }
 
-/** What leaves the hosts is slowed down: to a rate, or by a delay where this machine's kernel has netem. */
+/** Limits the rate of outgoing traffic, or delays it if the kernel has netem. */
 export const slowLink: Fault = {
   name: "slow-link",
-  summary: "slow down what leaves hosts (--rate 1mbit, or --delay 100ms where the kernel has netem)",
+  summary: "throttle outgoing traffic (--rate 1mbit, or --delay 100ms if the kernel has netem)",
   async apply(lab, hosts, options) {
     const command = slowLinkCommand(options);
     await Promise.all(

@@ -1,10 +1,10 @@
 #!/bin/bash
-# First process of a lab host: what an init system does for a server, and nothing more.
+# Minimal init process of a lab host.
 # LAB_AUTHORIZED_KEY  public key that may log in as root and as deploy
-# LAB_CGROUP_PARENT   cgroup under which this host's containers are accounted
-# LAB_DISK            disk image to mount under /var/lib/docker, made when absent (optional)
+# LAB_CGROUP_PARENT   parent cgroup of this host's containers
+# LAB_DISK            disk image to mount at /var/lib/docker, created if missing (optional)
 # LAB_DISK_SIZE       its size, e.g. 4G
-# LAB_PROMISE_…       what the host says it has, see promise.sh (optional)
+# LAB_PROMISE_…       simulated capacity, see promise.sh (optional)
 set -u
 
 say() { echo "lab-init: $*"; }
@@ -13,7 +13,7 @@ say() { echo "lab-init: $*"; }
 mount -o remount,rw /proc/sys 2>/dev/null
 mount -o remount,rw /sys 2>/dev/null
 
-# cgroup v2: processes must leave the root group before controllers can be handed on.
+# cgroup v2: processes must leave the root cgroup before controllers can be delegated.
 if [ -f /sys/fs/cgroup/cgroup.controllers ]; then
   mkdir -p /sys/fs/cgroup/init
   xargs -rn1 < /sys/fs/cgroup/cgroup.procs > /sys/fs/cgroup/init/cgroup.procs 2>/dev/null
@@ -39,24 +39,24 @@ if [ -n "${LAB_DISK:-}" ]; then
   mount -o loop "$LAB_DISK" /var/lib/docker || { say "cannot mount $LAB_DISK"; exit 1; }
 fi
 
-# Keeps a service up as systemd would, except while /run/lab/NAME.off exists.
+# Restarts a service when it exits, unless /run/lab/NAME.off exists.
 keep() {
   local name=$1
   shift
   while :; do
     if [ ! -e "/run/lab/$name.off" ] && [ ! -e /run/lab/stopping ]; then
       "$@" >> "/var/log/$name.log" 2>&1
-      say "$name ended with status $?"
+      say "$name exited with status $?"
     fi
     sleep 1
   done
 }
 
-# Before anyone can log in.
-sh /usr/local/sbin/lab-promise || say "promise.sh ended with status $?"
+# Must run before sshd accepts logins.
+sh /usr/local/sbin/lab-promise || say "promise.sh exited with status $?"
 
 keep dockerd dockerd --cgroup-parent "$LAB_CGROUP_PARENT" &
-# Logins are counted in this file; limits are the distribution's own.
+# Logins are counted from this log. Limits are the distribution's defaults.
 keep sshd /usr/sbin/sshd -D -E /var/log/sshd-auth.log &
 
 shut_down() {

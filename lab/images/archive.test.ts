@@ -10,7 +10,7 @@ const config = {
 };
 const layer = () => layerTar([{ kind: "file", path: "/bin/tool", mode: 0o755, content: "x" }]);
 
-test("the same content gives the same bytes and the id that engines will show", async () => {
+test("the same content produces the same bytes and the id that engines report", async () => {
   const first = await imageArchive("tool:1.0", "amd64", config, [await layer()]);
   await new Promise((resolve) => setTimeout(resolve, 1100));
   const second = await imageArchive("tool:1.0", "amd64", config, [await layer()]);
@@ -18,7 +18,7 @@ test("the same content gives the same bytes and the id that engines will show", 
   expect(first.id).toBe("sha256:bc3bd86da03e29252cdab671202606a1104948ec0b5fa0ee8902fa6a03396517");
 });
 
-test("another command, label or processor is another image", async () => {
+test("a different command, label or architecture changes the id", async () => {
   const layers = [await layer()];
   const ids = await Promise.all([
     imageArchive("tool:1.0", "amd64", config, layers),

@@ -2,7 +2,7 @@ import { pack } from "tar-stream";
 import { sha256 } from "../../topology/sha256.js";
 import { collect } from "./layer.js";
 
-/** How a container of the image starts: the `config` part of an OCI image. */
+/** The `config` section of an OCI image. */
 export interface ImageConfig {
   readonly env: readonly string[];
   readonly entrypoint?: readonly string[];
@@ -14,14 +14,14 @@ export interface ImageConfig {
   readonly labels: Readonly<Record<string, string>>;
 }
 
-/** An image archive as `docker save` writes it, and the id the engine will give the image. */
+/** An image archive in `docker save` format, with its image id. */
 export interface ImageArchive {
-  /** `sha256:` and the checksum of the configuration: equal on every engine that loads it. */
+  /** `sha256:` followed by the checksum of the configuration. Identical on every engine. */
   readonly id: string;
   readonly tar: Buffer;
 }
 
-/** Packs layers and configuration. The same input gives the same bytes: no time, no machine in it. */
+/** Packs layers and configuration reproducibly: the archive contains no build time or machine data. */
 export async function imageArchive(
   tag: string,
   arch: "amd64" | "arm64",

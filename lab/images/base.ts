@@ -2,8 +2,8 @@ import { readFile } from "node:fs/promises";
 import type { Entry } from "./layer.js";
 
 /**
- * Programs every Ubuntu or Debian based image has (coreutils, grep, sed, findutils, tar, gzip). Network clients,
- * editors and the like are left out on purpose: the official images do not have them.
+ * Programs in every Ubuntu or Debian based image (coreutils, grep, sed, findutils, tar, gzip). Network clients and
+ * editors are omitted because the official images lack them.
  */
 const applets =
   "[ ash awk base64 basename cat chgrp chmod chown chroot cmp cp cut date dd df diff dirname du echo egrep env " +
@@ -12,10 +12,10 @@ const applets =
   "sha1sum sha256sum sha512sum shuf sleep sort split stat stty su sum sync tac tail tar tee test timeout touch tr true " +
   "truncate tty uname unexpand uniq unlink wc which who whoami xargs yes zcat";
 
-/** Users of an image beyond root: name → id. */
+/** Non-root users of an image: name → id. */
 export type Users = Readonly<Record<string, number>>;
 
-/** A root file system with a shell and the usual small programs: Debian's static busybox under their names. */
+/** Returns a root file system with a shell and basic utilities, all links to Debian's static busybox. */
 export async function baseEntries(users: Users = {}, more: readonly string[] = []): Promise<Entry[]> {
   const busybox = await readFile("/bin/busybox").catch(() => undefined);
   if (!busybox) throw new Error("no /bin/busybox. Run: apt-get install busybox-static");

@@ -12,29 +12,28 @@ import { layerTar } from "./layer.js";
 
 const indexed = z.strictObject({
   name: z.string(),
-  /** As loaded into an engine, e.g. `fabric-peer:2.5`. */
+  /** Tag after loading into an engine, e.g. `fabric-peer:2.5`. */
   tag: z.string(),
-  /** `sha256:…`: what `docker image inspect` shows on every engine. */
+  /** Image id (`sha256:…`), as `docker image inspect` reports it on every engine. */
   id: z.string(),
-  /** Of the archive, in bytes. */
+  /** Archive size in bytes. */
   size: z.int(),
-  /** The archive, relative to the index. */
+  /** Archive path, relative to the index. */
   file: z.string(),
 });
-/** One line of `.cache/images/index.json`. */
+/** One entry of `.cache/images/index.json`. */
 export type IndexedImage = z.infer<typeof indexed>;
 
 const indexFile = cached("images", "index.json");
 
-/** Images built so far; empty before the first build. */
+/** Lists the images built so far. */
 export async function imageIndex(): Promise<IndexedImage[]> {
   const text = await readFile(indexFile, "utf8").catch(() => undefined);
   return text === undefined ? [] : z.array(indexed).parse(JSON.parse(text));
 }
 
 /**
- * Builds the images of a group whose inputs changed; those of other groups stay as they are. Returns the names that were
- * built; no Docker engine is needed.
+ * Builds the images of a group whose inputs changed, and returns their names. Does not require a Docker engine.
  */
 export async function ensureImages(group: ImageGroup, onLine: (line: string) => void): Promise<string[]> {
   await mkdir(cached("images"), { recursive: true });
@@ -55,9 +54,9 @@ export async function ensureImages(group: ImageGroup, onLine: (line: string) => 
 }
 
 /**
- * Makes images in a folder of their own. The lab's other images for Fabric lie beside them, because a stack takes all its
- * archives from one folder.
- * @returns the folder, relative to the checkout, as `images.archives` names it
+ * Builds images into a separate directory and links the lab's other Fabric images into it, because a stack loads all
+ * archives from one directory.
+ * @returns the directory relative to the checkout, for use as `images.archives`
  */
 export async function fabricImagesWith(
   folderName: string,
@@ -83,7 +82,7 @@ async function inputsOf(image: LabImage): Promise<string> {
   return checksumOf([...image.inputs, ...common], [image.version, process.arch]);
 }
 
-/** Writes an image's archive into a folder. A reader of the folder finds the old archive or the new one. */
+/** Writes an image archive into a directory atomically. */
 async function writeImage(
   folder: string,
   image: LabImage,

@@ -15,28 +15,28 @@ import { registry } from "./registry/image.js";
 import { wefeStandIn } from "./wefe-stand-in/image.js";
 
 /**
- * Images in groups. A group is built when something needs it; the set-up builds only `fabric`. Each network's group has the
- * registry, which all stacks use.
+ * Image groups, built on demand; setup builds only `fabric`. Each network's group includes the registry, which all
+ * stacks use.
  */
 export const imageGroups = {
-  /** What Fabric's demo runs. */
+  /** Images of the Fabric demo. */
   fabric: [registry, mycc, fabricZookeeper, fabricKafka, fabricOrderer, fabricPeer, fabricTools],
-  /** A chain of FISCO BCOS stand-ins. */
+  /** FISCO BCOS stubs. */
   fisco: [registry, fiscoBcos, fiscoConsole],
-  /** What the fixture of WeFe's package is made of, and its chain. */
+  /** Images of the WeFe package fixture and its chain. */
   wefe: [registry, mariadb, redis, nginx, wefeStandIn, fiscoBcos, fiscoConsole],
-  /** What the nodes of the lab's Kubernetes cluster hold: Fabric, and what every pod begins with. */
+  /** Images preloaded on the lab's Kubernetes nodes: Fabric and the pod sandbox. */
   kubernetes: [pause, mycc, fabricZookeeper, fabricKafka, fabricOrderer, fabricPeer],
 } as const satisfies Readonly<Record<string, readonly LabImage[]>>;
 export type ImageGroup = keyof typeof imageGroups;
 
-/** Every image of the lab, each once. */
+/** All lab images, without duplicates. */
 export const images: readonly LabImage[] = [...new Set<LabImage>(Object.values(imageGroups).flat())];
 
-/** Reads a group's name. @throws Error naming the groups there are */
+/** Parses a group name. @throws Error that lists the valid groups */
 export function imageGroupOf(name: string): ImageGroup {
   if (isGroup(name)) return name;
-  throw new Error(`no group of images is called ${name}. There are: ${Object.keys(imageGroups).join(", ")}`);
+  throw new Error(`unknown image group ${name}. Valid groups: ${Object.keys(imageGroups).join(", ")}`);
 }
 
 function isGroup(name: string): name is ImageGroup {

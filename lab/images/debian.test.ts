@@ -12,7 +12,7 @@ Package: libc6
 Version: 2.36-9
 `;
 
-test("packages, versions and the first of alternatives are read", () => {
+test("packages, versions and the first of each set of alternatives are parsed", () => {
   expect(parsePackages(answer)).toEqual([
     {
       name: "redis-tools",
@@ -27,16 +27,16 @@ const offered: Record<string, readonly string[]> = { a: ["b", "adduser"], b: ["c
 const show = async (names: readonly string[]): Promise<Package[]> =>
   names.flatMap((name) => (offered[name] ? [{ name, version: "1", depends: offered[name] }] : []));
 
-test("dependencies are followed, in circles too, without what only a whole system needs", async () => {
+test("dependencies are resolved, including cycles, and system packages are omitted", async () => {
   expect((await closure(["a"], show)).map(({ name }) => name)).toEqual(["a", "b", "c"]);
 });
 
-test("a package that is not offered is named", async () => {
-  await expect(closure(["x"], show)).rejects.toThrow("apt offers no package x");
+test("the error names an unavailable package", async () => {
+  await expect(closure(["x"], show)).rejects.toThrow("apt has no package x");
 });
 
-test("another line of a program is refused, an epoch is not looked at", () => {
+test("a different release series is rejected, and the epoch is ignored", () => {
   const versions = new Map([["redis-tools", "5:7.0.15-1"]]);
   expect(() => requireLine(versions, "redis-tools", "7.0")).not.toThrow();
-  expect(() => requireLine(versions, "redis-tools", "7.2")).toThrow("the lab's image is made for 7.2");
+  expect(() => requireLine(versions, "redis-tools", "7.2")).toThrow("the lab image requires 7.2");
 });

@@ -5,17 +5,16 @@ import { cached } from "../../ops/checkout.js";
 import { sha256 } from "../../topology/sha256.js";
 import { type Entry, folderEntries } from "./layer.js";
 
-/** One package as apt offers it. */
+/** A package available from apt. */
 export interface Package {
   readonly name: string;
   readonly version: string;
-  /** Packages it cannot be without; of alternatives the first. */
+  /** Required packages; the first of each set of alternatives. */
   readonly depends: readonly string[];
 }
 
 /**
- * Packages that a small image goes without: set-up of a whole system (users, questions, accounts) and small programs
- * that busybox brings.
+ * Packages omitted from images: system administration tools (users, debconf, init) and utilities that busybox provides.
  */
 const unneeded = new Set([
   "adduser",
@@ -33,11 +32,11 @@ const unneeded = new Set([
   "tar",
 ]);
 
-/** Parts of packages that no program loads at run time here. */
+/** Paths in packages that are not needed at run time. */
 const dropped =
   /^\/(usr\/share\/(doc|doc-base|man|locale|lintian|bug|info|perl5|apport|readline|ufw)|etc\/(init\.d|logrotate\.d|logcheck|ufw|default|apparmor\.d)|(usr\/)?lib\/systemd|(usr\/)?lib\/[^/]+\/(gconv|audit))(\/|$)/;
 
-/** Reads the answer of `apt-cache show --no-all-versions`. */
+/** Parses the output of `apt-cache show --no-all-versions`. */
 export function parsePackages(text: string): Package[] {
   return text
     .split(/\n\n+/)
@@ -52,7 +51,7 @@ export function parsePackages(text: string): Package[] {
     .filter(({ name }) => name !== "");
 }
 
-/** The wanted packages and what they depend on, without what a small image does not need; sorted by name. */
+/** Returns the packages and their transitive dependencies, except `unneeded` ones, sorted by name. */
 export async function closure(
   wanted: readonly string[],
   show: (names: readonly string[]) => Promise<readonly Package[]>,
@@ -62,7 +61,7 @@ export async function closure(
     const packages = await show(next);
     for (const entry of packages) found.set(entry.name, entry);
     const missing = next.find((name) => !found.has(name));
-    if (missing !== undefined) throw new Error(`apt offers no package ${missing}`);
+    if (missing !== undefined) throw new Error(`apt has no package ${missing}`);
     next = [...new Set(packages.flatMap(({ depends }) => depends))].filter(
       (name) => !found.has(name) && !unneeded.has(name),
     );
@@ -78,9 +77,8 @@ export interface DebianParts {
 }
 
 /**
- * Unpacks packages of this machine's release with all they depend on. Nothing is installed on this machine and no script of
- * a package runs.
- * @param alone packages whose own dependencies are left out
+ * Unpacks packages of this machine's release with their dependencies. Installs nothing and runs no package scripts.
+ * @param alone packages to unpack without their dependencies
  */
 export async function debianParts(
   wanted: readonly string[],
@@ -95,7 +93,7 @@ export async function debianParts(
   });
 }
 
-/** A folder with the files of packages whose programs this machine runs without having them installed. */
+/** Unpacks packages into a directory, so that their programs can run on this machine without installation. */
 export async function debianFolder(
   names: readonly string[],
   onLine: (line: string) => void,
@@ -103,26 +101,26 @@ export async function debianFolder(
   return withLists(onLine, async () => unpacked(await offered(names), onLine));
 }
 
-/** Where apt's lists are old or missing they are renewed once. */
+/** Retries once after `apt-get update`, in case the package lists are stale or missing. */
 async function withLists<T>(onLine: (line: string) => void, work: () => Promise<T>): Promise<T> {
   try {
     return await work();
   } catch (error) {
-    onLine(`${error instanceof Error ? error.message : String(error)}; trying again with new lists`);
+    onLine(`${error instanceof Error ? error.message : String(error)}; retrying after apt-get update`);
     await run(["apt-get", "update"], { onLine, timeoutSeconds: 300 });
     return await work();
   }
 }
 
 /**
- * The upstream part of a package's version.
- * @throws Error unless it begins with `line`, the line the image is made for
+ * Checks that a package belongs to the release series that the image requires.
+ * @throws Error unless the upstream version starts with `line`
  */
 export function requireLine(versions: ReadonlyMap<string, string>, name: string, line: string): void {
   const version = versions.get(name) ?? "none";
   if (!version.replace(/^\d+:/, "").startsWith(`${line}.`))
     throw new Error(
-      `this machine's release has ${name} ${version}; the lab's image is made for ${line} (Debian 12)`,
+      `this machine's release has ${name} ${version}; the lab image requires ${line} (Debian 12)`,
     );
 }
 
@@ -134,11 +132,11 @@ async function show(names: readonly string[]): Promise<Package[]> {
 async function offered(names: readonly string[]): Promise<Package[]> {
   const packages = names.length === 0 ? [] : await show(names);
   const missing = names.find((name) => !packages.some((one) => one.name === name));
-  if (missing !== undefined) throw new Error(`apt offers no package ${missing}`);
+  if (missing !== undefined) throw new Error(`apt has no package ${missing}`);
   return packages;
 }
 
-/** The folder with the packages' files; apt checks what it downloads. */
+/** Returns the directory with the unpacked packages. apt verifies the downloads. */
 async function unpacked(packages: readonly Package[], onLine: (line: string) => void): Promise<string> {
   const ids = packages.map(({ name, version }) => `${name}=${version}`);
   const folder = cached("images", "parts", `debian-${sha256(ids.join("\n")).slice(0, 12)}`);
@@ -153,7 +151,7 @@ async function unpack(ids: readonly string[], folder: string, onLine: (line: str
     await rm(path, { recursive: true, force: true });
     await mkdir(path, { recursive: true });
   }
-  // Its own user may not write here; without one it says so and goes on.
+  // apt's sandbox user cannot write here, which would cause a warning.
   await run(["apt-get", "--option", "APT::Sandbox::User=root", "download", ...ids], {
     cwd: archives,
     onLine,

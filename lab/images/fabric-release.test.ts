@@ -21,29 +21,29 @@ async function write(path: string, text: string): Promise<string> {
   return at;
 }
 
-/** A program that prints this text, whatever it is asked. */
+/** Writes a script that prints this text for any arguments. */
 const program = async (path: string, says: string) =>
   chmod(await write(path, `#!/bin/sh\ncat <<'END'\n${says}\nEND\n`), 0o755);
 
-test("a release is what its programs say", async () => {
+test("the release version is read from the binaries", async () => {
   expect(await readRelease(folder)).toMatchObject({ version: "3.1.5", programs: join(folder, "bin") });
 });
 
 test.each([
   {
-    title: "no programs",
+    title: "missing binaries",
     harm: () => rm(join(folder, "bin"), { recursive: true }),
-    says: "has no bin/orderer, bin/peer. Give the folder of an unpacked release archive of Fabric",
+    says: "has no bin/orderer, bin/peer. Specify the directory of an unpacked Fabric release archive",
   },
   {
-    title: "two releases",
+    title: "mixed releases",
     harm: () => program("bin/peer", "peer:\n Version: v2.5.12"),
-    says: "its orderer is 3.1.5, its peer 2.5.12. Take both of one release",
+    says: "orderer is 3.1.5, but peer is 2.5.12. Use both from the same release",
   },
   {
-    title: "a program of another system",
+    title: "a binary for another platform",
     harm: () => program("bin/orderer", "not for this machine"),
-    says: "bin/orderer version does not tell a version (not for this machine)",
+    says: "bin/orderer version did not print a version (not for this machine)",
   },
   {
     title: "a release without chaincode as a service",
@@ -51,9 +51,9 @@ test.each([
       await program("bin/orderer", " Version: 2.2.15");
       await program("bin/peer", " Version: 2.2.15");
     },
-    says: "Fabric 2.2.15 has no chaincode as a service. Take 2.4.1 or later",
+    says: "Fabric 2.2.15 has no chaincode as a service. Use 2.4.1 or later",
   },
-])("$title: the message says what to do", async ({ harm, says }) => {
+])("$title: the error explains the problem", async ({ harm, says }) => {
   await harm();
   await expect(readRelease(folder)).rejects.toThrow(says);
 });

@@ -7,24 +7,24 @@ import { baseEntries } from "./base.js";
 import { originLabels, searchPath } from "./image.js";
 import { type Entry, fileEntry, folderEntries } from "./layer.js";
 
-/** Where Fabric's images keep their configuration; also a volume. */
+/** Configuration directory of Fabric images; also a volume. */
 export const fabricConfig = "/etc/hyperledger/fabric";
 
-/** One version of Fabric, as its images are made of it. */
+/** A Fabric release to build images from. */
 export interface FabricRelease {
-  /** As its programs report it, e.g. `2.5.0`. */
+  /** Version that the binaries report, e.g. `2.5.0`. */
   readonly version: string;
-  /** Where the programs come from, for the images' labels. */
+  /** Origin of the binaries, for image labels. */
   readonly origin: string;
-  /** Folder of the programs. */
+  /** Directory of the binaries. */
   readonly programs: string;
-  /** Folder of the sample configuration. */
+  /** Directory of the sample configuration. */
   readonly config: () => Promise<string>;
-  /** Folder of the peer's builder for chaincode as a service. */
+  /** Directory of the peer's chaincode-as-a-service builder. */
   readonly chaincodeBuilder: string;
 }
 
-/** The version that the set-up builds, from the pinned Go module. */
+/** The release that setup builds from the pinned Go module. */
 export const pinnedRelease: FabricRelease = {
   version: fabricVersion,
   origin: "Go module github.com/hyperledger/fabric (release-2.5 after 2.5.0)",
@@ -38,33 +38,33 @@ export const pinnedRelease: FabricRelease = {
   chaincodeBuilder: source("lab", "images", "fabric-peer", "builder"),
 };
 
-/** `inputs` of every Fabric image: the pinned module, hence programs and sample configuration. */
+/** `inputs` of every Fabric image. The pinned module determines the binaries and the sample configuration. */
 export const fabricInputs: readonly string[] = [
   source("tools", "fabric", "go.mod"),
-  // What is mended in it.
+  // Contains the patches to the module.
   source("tools", "go-tools.ts"),
   source("lab", "images", "base.ts"),
   source("lab", "images", "fabric.ts"),
 ];
 
-/** A release's minor version, as the official images' short tags have it: `2.5`. */
+/** Returns the minor version, as in the official images' short tags: `2.5`. */
 export function minorOf({ version }: Pick<FabricRelease, "version">): string {
   return version.split(".").slice(0, 2).join(".");
 }
 
-/** Programs of Fabric under /usr/local/bin. */
+/** Returns entries for Fabric binaries in /usr/local/bin. */
 export function fabricPrograms({ programs }: FabricRelease, names: readonly string[]): Promise<Entry[]> {
   return Promise.all(names.map((name) => fileEntry(`/usr/local/bin/${name}`, join(programs, name))));
 }
 
-/** Files of the sample configuration, as the official images carry them; `.` for all. */
+/** Returns sample configuration files, laid out as in the official images. `.` selects all. */
 export async function sampleConfig(release: FabricRelease, names: readonly string[]): Promise<Entry[]> {
   const folder = await release.config();
   const nested = await Promise.all(
     names.map(async (name): Promise<Entry[]> => {
       const from = join(folder, name);
       if (name === ".") return folderEntries(fabricConfig, from);
-      // Fabric's release archives come without the sample MSP. Nodes of ours have their own.
+      // Fabric's release archives lack the sample MSP. Deployed nodes have their own MSP.
       if (name === "msp") return existsSync(from) ? folderEntries(`${fabricConfig}/msp`, from) : [];
       return [await fileEntry(`${fabricConfig}/${name}`, from)];
     }),
@@ -72,12 +72,12 @@ export async function sampleConfig(release: FabricRelease, names: readonly strin
   return nested.flat();
 }
 
-/** Lowest layer of every Fabric image: what the official ones take from Ubuntu. */
+/** Returns the base layer of every Fabric image, which replaces the official images' Ubuntu layer. */
 export function fabricBase(): Promise<Entry[]> {
   return baseEntries();
 }
 
-/** What all Fabric images set. */
+/** Returns the settings common to all Fabric images. */
 export function fabricSettings(name: string, { version, origin }: FabricRelease) {
   return {
     env: [searchPath, `FABRIC_CFG_PATH=${fabricConfig}`, `FABRIC_VER=${version}`],

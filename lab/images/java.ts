@@ -5,14 +5,14 @@ import { checksumOf } from "../../tools/checksum.js";
 import { fetchJars } from "../../tools/jars.js";
 import { type Entry, fileEntry } from "./layer.js";
 
-/** A folder with the run-time jars of a committed pom.xml; fetched once per content of the pom. */
+/** Returns a directory with the runtime jars of a pom.xml. Downloads them once per pom checksum. */
 export async function jarFolder(pom: string, onLine: (line: string) => void): Promise<string> {
   const folder = cached("images", "parts", `jars-${(await checksumOf([pom])).slice(0, 12)}`);
   await fetchJars(pom, folder, onLine);
   return folder;
 }
 
-/** These jars, placed under `path`. */
+/** Returns entries for the jars of a pom.xml under `path`. */
 export async function jarEntries(
   pom: string,
   path: string,
@@ -23,8 +23,8 @@ export async function jarEntries(
   return Promise.all(jars.map((jar) => fileEntry(`${path}/${jar}`, join(folder, jar))));
 }
 
-/** Makes slf4j-simple log as the published images' loggers do: to standard output, with the time. */
+/** Configures slf4j-simple to log like the published images: to standard output, with timestamps. */
 export const loggingVariable = `JAVA_TOOL_OPTIONS=${["logFile=System.out", "showDateTime=true", "dateTimeFormat='yyyy-MM-dd HH:mm:ss,SSS'", "log.kafka.request.logger=warn"].map((setting) => `-Dorg.slf4j.simpleLogger.${setting}`).join(" ")}`;
 
-/** Default command of an image whose published counterpart has a start script that a stack must not rely on. */
+/** Failing default command for images whose official start script stacks must not rely on. */
 export const noStartScript = ["sh", "-c", "echo this lab image has no start script >&2; exit 1"];

@@ -27,7 +27,7 @@ const modules = [
   "jdk.zipfs",
 ];
 
-/** A small Java runtime under /opt/java with the C libraries it loads. Made by jlink once per JDK version. */
+/** Returns a minimal Java runtime in /opt/java with its C libraries. Runs jlink once per JDK version. */
 export async function jreEntries(onLine: (line: string) => void): Promise<Entry[]> {
   const version = await attempt(["jlink", "--version"]);
   if (version.code !== 0) throw new Error("no jlink. Run: apt-get install openjdk-17-jdk-headless");
@@ -47,7 +47,7 @@ export async function jreEntries(onLine: (line: string) => void): Promise<Entry[
   return [...(await folderEntries("/opt/java", folder)), ...(await libraryEntries(folder))];
 }
 
-/** The shared libraries the runtime and Kafka's native parts need, at the places the loader looks. */
+/** Returns the shared libraries that the runtime and Kafka's native code need, at the loader's paths. */
 async function libraryEntries(folder: string): Promise<Entry[]> {
   const objects = (await filesUnder(folder)).filter((file) => file.endsWith(".so") || file === "bin/java");
   const listing = await run(["ldd", ...objects.map((file) => join(folder, file))]);
@@ -57,7 +57,7 @@ async function libraryEntries(folder: string): Promise<Entry[]> {
   for (const path of [...needed].filter((candidate) => candidate.startsWith(folder))) needed.delete(path);
   const c = [...needed].find((path) => path.endsWith("/libc.so.6"));
   if (c === undefined)
-    throw new Error("ldd names no libc for the Java runtime: lab images need a glibc system");
+    throw new Error("ldd lists no libc for the Java runtime: lab images need a glibc system");
   // Loaded by name at run time: name service modules, and libstdc++ for the native parts of jars.
   for (const name of [
     "libnss_files.so.2",

@@ -34,20 +34,20 @@ test("entries are sorted, dated at the epoch, owned by root, and parents are add
   ]);
 });
 
-test("the order in which entries are given does not matter", async () => {
+test("the order of entries does not affect the layer", async () => {
   expect((await layerTar(entries)).equals(await layerTar([...entries].reverse()))).toBe(true);
 });
 
-test("a path with a name of more than 100 letters survives", async () => {
+test("a file name longer than 100 characters is preserved", async () => {
   const path = `/opt/${"long-".repeat(30)}name.jar`;
   expect((await listing(await layerTar([{ kind: "file", path, content: "" }]))).at(-1)).toBe(
     `644 0 0 ${path.slice(1)}`,
   );
 });
 
-test("a file given twice and a relative path are refused", async () => {
+test("duplicate files and relative paths are rejected", async () => {
   const file: Entry = { kind: "file", path: "/a", content: "" };
-  await expect(layerTar([file, file])).rejects.toThrow("/a: given twice");
+  await expect(layerTar([file, file])).rejects.toThrow("/a: duplicate path");
   await expect(layerTar([{ kind: "file", path: "a", content: "" }])).rejects.toThrow(
     "a: not an absolute path",
   );

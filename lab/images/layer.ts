@@ -2,7 +2,7 @@ import { readdir, readFile, readlink, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { type Pack, pack } from "tar-stream";
 
-/** One thing in an image's file system. Paths are absolute, owners are root unless said otherwise. */
+/** An entry in an image's file system. Paths are absolute, and the owner defaults to root. */
 export type Entry =
   | { readonly kind: "directory"; readonly path: string; readonly mode?: number; readonly owner?: number }
   | {
@@ -14,8 +14,8 @@ export type Entry =
   | { readonly kind: "link"; readonly path: string; readonly target: string };
 
 /**
- * A layer as an uncompressed tar. The same entries give the same bytes on every machine and in any order: sorted by
- * path, all times at the epoch, missing parent directories added (root, 0755).
+ * Packs a layer as a reproducible, uncompressed tar: entries are sorted by path, timestamps are the epoch, and
+ * missing parent directories are added (root, 0755).
  */
 export async function layerTar(entries: readonly Entry[]): Promise<Buffer> {
   const archive = pack();
@@ -37,7 +37,7 @@ export async function layerTar(entries: readonly Entry[]): Promise<Buffer> {
   return collected;
 }
 
-/** All bytes a tar writer puts out; begin before the first entry, or the writer stalls when its buffer is full. */
+/** Collects a tar writer's output. Call it before adding entries, or the writer stalls on a full buffer. */
 export function collect(archive: Pack): Promise<Buffer> {
   const chunks: Buffer[] = [];
   return new Promise((resolve, reject) => {
@@ -59,19 +59,19 @@ function withParents(entries: readonly Entry[]): Entry[] {
       const path = `/${parts.slice(0, depth).join("/")}`;
       if (!all.has(path)) all.set(path, { kind: "directory", path });
     }
-    if (all.get(entry.path)?.kind === "file") throw new Error(`${entry.path}: given twice`);
+    if (all.get(entry.path)?.kind === "file") throw new Error(`${entry.path}: duplicate path`);
     all.set(entry.path, entry);
   }
   return [...all.values()].sort((one, other) => (one.path < other.path ? -1 : 1));
 }
 
-/** A file of this machine as an entry, executable where it is executable here. */
+/** Reads a local file as an entry, preserving the executable bit. */
 export async function fileEntry(path: string, from: string): Promise<Entry> {
   const { mode } = await stat(from);
   return { kind: "file", path, mode: mode & 0o111 ? 0o755 : 0o644, content: await readFile(from) };
 }
 
-/** Everything under a folder of this machine, placed under `path`; symbolic links stay links. */
+/** Reads a local directory recursively as entries under `path`, preserving symbolic links. */
 export async function folderEntries(path: string, from: string): Promise<Entry[]> {
   const entries = await readdir(from, { withFileTypes: true });
   const nested = await Promise.all(

@@ -4,8 +4,8 @@ import { nodeBundle } from "../../tools/bundle.js";
 import type { Entry } from "./layer.js";
 
 /**
- * A program of ours as one file that Node runs, under `path`.
- * @param main its first module, relative to the checkout
+ * Bundles a program into a single Node script at `path`.
+ * @param main the entry point, relative to the checkout
  */
 export async function programEntry(path: string, main: string): Promise<Entry> {
   const { outputFiles } = await build({

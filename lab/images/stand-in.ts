@@ -1,4 +1,4 @@
-/** Labels of an image that plays a program we cannot have: nobody may take it for that program. */
+/** Returns labels that mark an image as a stub for software that is unavailable in the lab. */
 export function standInLabels(
   name: string,
   plays: string,

@@ -14,15 +14,15 @@ import { powerOn, up } from "./up.js";
 /** `npm run lab -- kubernetes …` */
 export function kubernetesCommand(say: (line: string) => void): Command {
   const command = new Command("kubernetes")
-    .description("a Kubernetes cluster on this machine: a real control plane and real nodes")
-    // What follows `kubectl` is its own.
+    .description("manage a local Kubernetes cluster with a real control plane and nodes")
+    // Options after `kubectl` are passed to kubectl.
     .enablePositionalOptions();
 
   command
     .command("up")
-    .description("make or start the cluster; what runs stays as it is. Needs micromamba")
-    .option("--nodes <count>", "at least so many: n1 … nN", "3")
-    .option("--json", "the machines and the kubeconfig as JSON")
+    .description("create or start the cluster; running machines are unchanged. Requires micromamba")
+    .option("--nodes <count>", "minimum number of nodes, named n1 … nN", "3")
+    .option("--json", "print the machines and the kubeconfig path as JSON")
     .action(async (options: { nodes: string; json?: true }) => {
       const begun = Date.now();
       await up(nodeCount(options.nodes), say);
@@ -37,19 +37,19 @@ export KUBECONFIG=${kubeconfigFile}`);
 
   command
     .command("status")
-    .description("the cluster's machines; exit status 1 unless all of them are ready")
-    .option("--json", "as JSON")
+    .description("show the cluster's machines; exits with 1 unless all are ready")
+    .option("--json", "print JSON")
     .action(async (options: { json?: true }) => {
       const machines = await status();
       if (options.json) console.log(JSON.stringify(machines, undefined, 2));
-      else if (machines.length === 0) console.log("no cluster. Make one: npm run lab -- kubernetes up");
+      else if (machines.length === 0) console.log("no cluster. Create one: npm run lab -- kubernetes up");
       else show(machines);
       if (machines.length === 0 || machines.some(({ state }) => state !== "ready")) process.exitCode = 1;
     });
 
   command
     .command("power-off")
-    .description("cut the power of machines: everything on them is killed at once, their disks stay")
+    .description("power off machines: kills all their processes at once and keeps their disks")
     .argument("<machines...>", `n1 … nN, or ${controlPlane}`)
     .action(async (names: string[]) => {
       for (const { name } of await chosen(names)) await cutPower(name);
@@ -68,7 +68,7 @@ export KUBECONFIG=${kubeconfigFile}`);
 
   command
     .command("kubectl")
-    .description("Kubernetes' own command line, as the cluster's administrator")
+    .description("run kubectl as the cluster administrator")
     .argument("[arguments...]")
     .helpOption(false)
     .allowUnknownOption()
@@ -81,7 +81,7 @@ export KUBECONFIG=${kubeconfigFile}`);
 
   command
     .command("down")
-    .description("remove the cluster with everything on it")
+    .description("remove the cluster and all its data")
     .action(() => down(say));
 
   return command;

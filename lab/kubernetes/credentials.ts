@@ -5,12 +5,12 @@ import { stringify } from "yaml";
 import { run } from "../../hosts/process.js";
 import { clusterFolder, kubeconfigFile } from "./folder.js";
 
-/** Where pods dial the control plane: the first address of Services. */
+/** The API server's address for pods: the first address of the Service range. */
 const serviceAddress = "10.96.0.1";
 
 /**
- * The cluster's one key with its certificate, and the administrator's token, which every part of the cluster uses. The
- * kubeconfig is written last: it says that all is there.
+ * Generates the cluster's key, certificate and administrator token, which all components share. The kubeconfig is
+ * written last and marks completion.
  */
 export async function ensureCredentials(address: string): Promise<void> {
   if (await stat(kubeconfigFile).catch(() => undefined)) return;
@@ -36,7 +36,7 @@ export async function ensureCredentials(address: string): Promise<void> {
   await writeFile(kubeconfigFile, kubeconfig(address, await readFile(certificate, "utf8"), token), secret);
 }
 
-/** A kubeconfig with all it needs in itself. */
+/** Renders a self-contained kubeconfig. */
 export function kubeconfig(address: string, certificate: string, token: string): string {
   const name = "consortium-lab";
   const authority = Buffer.from(certificate).toString("base64");

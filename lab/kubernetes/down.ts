@@ -6,12 +6,12 @@ import { theSwitch } from "./network.js";
 import { cutPower } from "./power.js";
 import { machinesOf } from "./status.js";
 
-/** Removes the cluster with everything on it. Harmless when repeated. */
+/** Removes the cluster and all its data. Idempotent. */
 export async function down(say: (line: string) => void): Promise<void> {
   const names = (await machinesOf()).map(({ name }) => name);
   for (const name of [...names, theSwitch]) await cutPower(name);
   await removeCgroups(cluster, names);
-  // The kernel removes it too, some time after the switch's end.
+  // The kernel also removes the link, but only some time after the switch exits.
   await attempt(["ip", "link", "delete", cluster.name]);
   await rm(clusterFolder, { recursive: true, force: true });
   if (names.length > 0) say("Kubernetes cluster removed");

@@ -2,15 +2,15 @@ import { join } from "node:path";
 import { sha256 } from "../../topology/sha256.js";
 import { type Lab, labFolder } from "../lab.js";
 
-/** Everything of the lab's cluster: credentials, and a folder for each machine, which is its disk. */
+/** The cluster's directory: credentials, and one subdirectory per machine that serves as its disk. */
 export const clusterFolder: string = join(labFolder, "kubernetes");
-/** The administrator's way into the cluster. */
+/** The administrator's kubeconfig. */
 export const kubeconfigFile: string = join(clusterFolder, "kubeconfig");
 
-/** Names what the cluster has outside its folder, a network link and control groups. Other checkouts have clusters too. */
+/** Prefix of the cluster's network link and cgroups, unique per checkout. */
 export const cluster: Lab = { name: `k8s-${sha256(clusterFolder).slice(0, 8)}` };
 
-/** A machine's disk. Its processes carry this path in their command lines, which is how they are found. */
+/** Returns a machine's disk directory. Its processes are identified by this path in their command lines. */
 export function diskOf(machine: string): string {
   return join(clusterFolder, machine);
 }

@@ -8,13 +8,13 @@ import { kubectl } from "./kubectl.js";
 import { controlPlane } from "./machines.js";
 import { onMachine } from "./on-machine.js";
 
-/** Gateway API's definitions come with its Go module. */
+/** The Go module that contains the Gateway API CRDs. */
 const gatewayApi = {
   module: "sigs.k8s.io/gateway-api@v1.5.1",
   sum: "h1:RqVRIlkhLhUO8wOHKTLnTJA6o/1un4po4/6M1nRzdd0=",
 };
 
-/** Gives the cluster the Gateway `default/front`: Traefik, on port 443 of the control plane's machine until that is off. */
+/** Starts Traefik as the Gateway `default/front` on port 443 of the control plane. It runs until power-off. */
 export async function startGateway(say: (line: string) => void): Promise<void> {
   const traefik = join(await ensureCondaPackages("traefik", ["traefik=3.7.1"], say), "bin", "traefik");
   const downloaded = await run(["go", "mod", "download", "-json", gatewayApi.module], { cwd: tmpdir() });

@@ -8,7 +8,7 @@ import { imageGroups } from "../images/catalog.js";
 import { diskOf } from "./folder.js";
 import { processesOf } from "./power.js";
 
-/** Gives a node the lab's images for Kubernetes that it does not have yet. */
+/** Imports the lab's Kubernetes images that a node is missing. */
 export async function importImages(node: string): Promise<void> {
   const record = `${diskOf(node)}.images.json`;
   const there = z
@@ -22,14 +22,14 @@ export async function importImages(node: string): Promise<void> {
   }
 }
 
-/** Gives a node the image in an archive. Waits until its containerd answers. */
+/** Imports an image archive into a node. Retries until its containerd responds. */
 export async function importArchive(node: string, archive: string): Promise<void> {
   await until(new Deadline(120), `${archive} on ${node}`, async () => {
     const [process] = await processesOf(node);
     if (process === undefined) return { instead: "the node is off" };
-    // Its containerd listens in its own file system.
+    // The containerd socket is in the node's mount namespace.
     const socket = `--address=/proc/${process}/root/run/containerd/containerd.sock`;
-    // Unpacked when first used: most nodes run few of them.
+    // Unpack on first use, because most nodes run only a few of the images.
     const line = ["ctr", socket, "--namespace=k8s.io", "images", "import", "--no-unpack", archive] as const;
     const { code, stderr } = await attempt(line, { timeoutSeconds: 120 });
     return code === 0 ? { done: undefined } : { instead: stderr.trim() };

@@ -5,16 +5,16 @@ import { kubeconfigFile } from "./folder.js";
 
 const program = join(condaFolder("kubernetes"), "bin", "kubectl");
 
-/** The command line of `kubectl` as the cluster's administrator. */
+/** Returns the `kubectl` command line for the cluster administrator. */
 export const kubectlLine = (args: readonly string[]) =>
   [program, `--kubeconfig=${kubeconfigFile}`, ...args] as const;
 
-/** Kubernetes' own command line as the cluster's administrator. Returns standard output. */
+/** Runs `kubectl` as the cluster administrator and returns its standard output. */
 export function kubectl(args: readonly string[], options: RunOptions = {}): Promise<string> {
   return run(kubectlLine(args), options);
 }
 
-/** Like {@link kubectl}, with its exit status. */
+/** Like {@link kubectl}, but returns the exit status instead of throwing. */
 export function tryKubectl(args: readonly string[], options: RunOptions = {}): Promise<Finished> {
   return attempt(kubectlLine(args), options);
 }

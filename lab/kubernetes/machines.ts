@@ -1,24 +1,24 @@
 import { zoneOf } from "../names.js";
 import { hostAddress } from "../subnet.js";
 
-/** A machine of the cluster as planned. */
+/** A planned cluster machine. */
 export interface Machine {
   readonly name: string;
   readonly address: string;
-  /** What its first process reads, see machine/boot.sh. */
+  /** Environment of its init process; see machine/boot.sh. */
   readonly environment: Readonly<Record<string, string>>;
 }
 
-/** The one machine of the control plane. */
+/** Name of the control plane machine. */
 export const controlPlane = "control";
 
-/** The control plane's machine on the cluster's /24. */
+/** Plans the control plane machine on the cluster's /24. */
 export function controlMachine(subnet: string): Machine {
   const address = hostAddress(subnet, 0);
   return { name: controlPlane, address, environment: { ROLE: "control", ADDRESS: address } };
 }
 
-/** Node `n1`, `n2` …: address, range of its pods and zone follow from its number. */
+/** Plans node `n1`, `n2` …. The number determines its address, pod range and zone. */
 export function node(subnet: string, number: number): Machine {
   const name = `n${number}`;
   const address = hostAddress(subnet, number);
@@ -29,10 +29,10 @@ export function node(subnet: string, number: number): Machine {
   };
 }
 
-/** Reads the number of nodes. @throws Error unless it is a whole number from 1 to 20 */
+/** Parses the node count. @throws Error unless it is an integer from 1 to 20 */
 export function nodeCount(text: string): number {
   const count = Number(text);
   if (!Number.isInteger(count) || count < 1 || count > 20)
-    throw new Error(`--nodes ${text}: give a whole number from 1 to 20`);
+    throw new Error(`--nodes ${text}: must be an integer from 1 to 20`);
   return count;
 }

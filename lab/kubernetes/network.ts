@@ -9,39 +9,39 @@ import { cutPower, processesOf, start } from "./power.js";
 
 const subnetFile = join(clusterFolder, "subnet");
 
-/** Name of the switch among the machines. */
+/** Machine name of the switch. */
 export const theSwitch = "switch";
 
-/** The switch, as machines need it to plug in. */
+/** The running switch that machines connect to. */
 export interface Switch {
   /** The /24 of the cluster's machines. */
   readonly subnet: string;
   readonly process: number;
 }
 
-/** The /24 that the cluster got at its first start; undefined where there is none. */
+/** Reads the /24 assigned at the cluster's first start. Returns undefined if there is no cluster. */
 export async function subnetOf(): Promise<string | undefined> {
   return readFile(subnetFile, "utf8").catch(() => undefined);
 }
 
-/** The switch if it runs. */
+/** Returns the switch if it is running. */
 export async function findSwitch(): Promise<Switch | undefined> {
   const [process] = await processesOf(theSwitch);
   const subnet = await subnetOf();
   if (process === undefined || subnet === undefined) return undefined;
-  // It takes this name when all is set up.
+  // The process takes this name once its setup is complete.
   const line = await readFile(`/proc/${process}/cmdline`, "utf8").catch(() => "");
   return line.startsWith(diskOf(theSwitch)) ? { subnet, process } : undefined;
 }
 
-/** Starts the switch, with this machine plugged in. Every machine of the cluster must be off. */
+/** Starts the switch and connects this machine. All cluster machines must be off. */
 export async function startSwitch(): Promise<Switch> {
   await cutPower(theSwitch);
   const subnet = await ensureSubnet();
   await start("switch.sh", theSwitch, [subnet.replace(/\.0\/24$/, ""), cluster.name], {});
   return until(new Deadline(30), "the cluster's switch", async () => {
     const found = await findSwitch();
-    return found ? { done: found } : { instead: `nothing yet, see ${diskOf(theSwitch)}.log` };
+    return found ? { done: found } : { instead: `not started yet, see ${diskOf(theSwitch)}.log` };
   });
 }
 
@@ -58,7 +58,7 @@ async function ensureSubnet(): Promise<string> {
   const networks = taken.map(parseNetwork);
   if (networks.some((other) => own && other && other.bits > 0 && overlaps(own, other)))
     throw new Error(
-      `${before}, the cluster's network, is now used by something else on this machine. Make a new cluster: npm run lab -- kubernetes down, then up`,
+      `the cluster's network ${before} overlaps another network on this machine. Recreate the cluster: npm run lab -- kubernetes down, then up`,
     );
   return before;
 }

@@ -2,11 +2,11 @@ import { readFile } from "node:fs/promises";
 import { run } from "../../hosts/process.js";
 import { processesOf } from "./power.js";
 
-/** The beginning of a command line that runs a program on a machine of the cluster. @throws Error when it is off */
+/** Returns the nsenter prefix that runs a command on a cluster machine. @throws Error if the machine is off */
 async function entering(name: string): Promise<[string, ...string[]]> {
   for (const pid of await processesOf(name)) {
     const status = await readFile(`/proc/${pid}/status`, "utf8").catch(() => "");
-    // The machine's first process.
+    // The machine's init process.
     if (/^NSpid:.*\t1$/m.test(status)) return ["nsenter", `--target=${pid}`, "--net", "--mount", "--pid"];
   }
   throw new Error(`${name} is off`);

@@ -8,7 +8,7 @@ import { diskOf } from "./folder.js";
 
 const scripts = source("lab", "kubernetes", "machine");
 
-/** Processes that hold a machine, or the switch: when they are killed, all that runs there is. */
+/** Finds the root processes of a machine or the switch. Killing them kills everything that runs there. */
 export async function processesOf(name: string): Promise<number[]> {
   const disk = diskOf(name);
   const pids = (await readdir("/proc")).filter((entry) => /^\d+$/.test(entry));
@@ -20,7 +20,7 @@ export async function processesOf(name: string): Promise<number[]> {
   return pids.filter((_, index) => isOurs(lines[index]?.split("\0") ?? [])).map(Number);
 }
 
-/** Starts a machine, or the switch, in a network of its own. It outlives us; what it says is kept beside its disk. */
+/** Starts a machine or the switch, detached, in its own network namespace. Output is logged beside its disk. */
 export async function start(
   script: "plug.sh" | "switch.sh",
   name: string,
@@ -32,7 +32,7 @@ export async function start(
   const machine = spawn("unshare", ["--net", "bash", join(scripts, script), diskOf(name), ...args], {
     detached: true,
     stdio: ["ignore", log.fd, log.fd],
-    // Nothing else of ours: it may hold secrets, and this process stays.
+    // Do not pass the rest of the environment to this long-lived process: it may contain secrets.
     env: { PATH: process.env.PATH, ...environment },
   });
   await once(machine, "spawn");
@@ -40,14 +40,14 @@ export async function start(
   machine.unref();
 }
 
-/** Kills everything that runs on a machine at once, as a power cut does. Its disk stays. */
+/** Kills all processes of a machine at once, simulating a power cut. Keeps its disk. */
 export async function cutPower(name: string): Promise<void> {
   for (let pids = await processesOf(name); pids.length > 0; pids = await processesOf(name)) {
     for (const pid of pids) {
       try {
         process.kill(pid, "SIGKILL");
       } catch {
-        // It ended with another one.
+        // The process has already exited.
       }
     }
     await sleep(50);

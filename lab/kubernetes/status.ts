@@ -6,7 +6,7 @@ import { controlMachine, controlPlane, type Machine, node } from "./machines.js"
 import { subnetOf } from "./network.js";
 import { processesOf } from "./power.js";
 
-/** A machine of the cluster as it is now. */
+/** The current state of a cluster machine. */
 export interface MachineStatus {
   readonly name: string;
   readonly address: string;
@@ -26,7 +26,7 @@ const nodeList = z.object({
   ),
 });
 
-/** The machines that were made, running or not: control plane first. */
+/** Lists the existing machines, including stopped ones, with the control plane first. */
 export async function machinesOf(): Promise<Machine[]> {
   const subnet = await subnetOf();
   if (subnet === undefined) return [];
@@ -37,7 +37,7 @@ export async function machinesOf(): Promise<Machine[]> {
   return [...control, ...nodes.map((number) => node(subnet, number))];
 }
 
-/** Every machine of the cluster with its state; empty where there is no cluster. */
+/** Returns the state of every machine, or an empty list if there is no cluster. */
 export async function status(): Promise<MachineStatus[]> {
   const machines = await machinesOf();
   if (machines.length === 0) return [];

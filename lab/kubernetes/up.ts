@@ -15,8 +15,8 @@ import { ensurePrograms, type Programs } from "./programs.js";
 import { machinesOf } from "./status.js";
 
 /**
- * Brings the cluster up with at least so many nodes. What runs stays as it is, what is off starts with its data; no node
- * is removed.
+ * Brings the cluster up with at least `count` nodes. Stopped machines start with their data. Running machines are
+ * unchanged, and no node is removed.
  */
 export async function up(count: number, say: (line: string) => void): Promise<void> {
   if (process.getuid?.() !== 0) throw new Error("the cluster's machines need root: use sudo");
@@ -24,7 +24,7 @@ export async function up(count: number, say: (line: string) => void): Promise<vo
   await ensureImages("kubernetes", say);
   const before = await machinesOf();
   const found = await findSwitch();
-  // Cables into a switch that is gone lead nowhere.
+  // Machines that were connected to a stopped switch must be restarted.
   if (!found) for (const { name } of before) await cutPower(name);
   const { subnet } = found ?? (await startSwitch());
   const control = controlMachine(subnet);
@@ -33,18 +33,18 @@ export async function up(count: number, say: (line: string) => void): Promise<vo
   const numbers = Array.from({ length: Math.max(count, present) }, (_, index) => index + 1);
   await powerOn([control, ...numbers.map((number) => node(subnet, number))], programs, say);
   await kubectl(["apply", `--filename=${source("lab", "kubernetes", "storage-class.yaml")}`]);
-  // Without it no pod is admitted.
+  // Pods are not admitted until the default service account exists.
   await kubectl(["wait", "--for=create", "serviceaccount/default", "--timeout=120s"]);
 }
 
-/** Starts those of the machines that are off and waits until all of them serve. */
+/** Starts the machines that are off and waits until all are ready. */
 export async function powerOn(
   machines: readonly Machine[],
   programs: Programs,
   say: (line: string) => void,
 ): Promise<void> {
   const found = await findSwitch();
-  if (!found) throw new Error("no cluster runs here. Start it: npm run lab -- kubernetes up");
+  if (!found) throw new Error("the cluster is not running. Start it: npm run lab -- kubernetes up");
   const plug = { SWITCH: String(found.process), GATEWAY: found.subnet.replace(/\.0\/24$/, ".1") };
   for (const { name, environment } of machines) {
     if ((await processesOf(name)).length > 0) continue;
@@ -57,7 +57,7 @@ export async function powerOn(
   const nodes = machines.map(({ name }) => name).filter((name) => name !== controlPlane);
   await inParallel(nodes.length, nodes, async (name) => {
     await importImages(name);
-    // Until it is missed, a node that was off is still called ready.
+    // A node that was off keeps its Ready condition until its heartbeat times out.
     await answers(`kubelet of ${name}`, name, ["get", `--raw=/api/v1/nodes/${name}/proxy/healthz`]);
     await kubectl(["wait", "--for=condition=Ready", `node/${name}`, "--timeout=120s"]);
   });

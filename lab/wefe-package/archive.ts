@@ -7,15 +7,14 @@ const manifest = z.array(
   z.object({ Config: z.string(), RepoTags: z.array(z.string()), Layers: z.array(z.string()) }),
 );
 
-/** An image archive of the lab, and the names it gets in the common one. */
+/** A lab image archive and its tags in the combined archive. */
 export interface Part {
   readonly file: string;
   readonly tags: readonly string[];
 }
 
 /**
- * Writes one archive of many images, as `docker save A B C` does: a layer that several have is there once. The same
- * parts give the same bytes.
+ * Writes a reproducible multi-image archive, like `docker save A B C`. Shared layers are stored once.
  */
 export async function writeImages(target: string, parts: readonly Part[]): Promise<void> {
   const archive = pack();
@@ -32,11 +31,11 @@ export async function writeImages(target: string, parts: readonly Part[]): Promi
     const [image, ...more] = manifest.parse(
       JSON.parse(entries.get("manifest.json")?.toString("utf8") ?? "[]"),
     );
-    if (!image || more.length > 0) throw new Error(`${file}: not an archive of one image`);
+    if (!image || more.length > 0) throw new Error(`${file}: not a single-image archive`);
     images.push({ ...image, RepoTags: [...tags] });
     for (const name of [...image.Layers, image.Config]) {
       const content = entries.get(name);
-      if (!content) throw new Error(`${file}: ${name} is missing in it`);
+      if (!content) throw new Error(`${file}: ${name} is missing from the archive`);
       if (seen.has(name)) continue;
       seen.add(name);
       await add(name, content);

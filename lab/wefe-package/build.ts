@@ -17,18 +17,18 @@ interface PackageFile {
   readonly sha256: string;
 }
 
-/** The fixture as a stack file names it: `consortium:wefe` `package`. */
+/** The fixture's files, for `package` in `consortium:wefe`. */
 export interface WefePackage {
-  /** The tar. */
+  /** The deployment tar. */
   readonly deploy: string;
   readonly arch: "amd64" | "arm64";
-  /** The archive of its images. */
+  /** The image archive. */
   readonly images: string;
-  /** File that pins both, as `sha256sum` writes it. */
+  /** Checksums of both, in `sha256sum` format. */
   readonly checksums: string;
 }
 
-/** Bytes of the tar that the vendor's manual unpacks into /opt/wefe. */
+/** Packs the deployment tar. The vendor's equivalent is unpacked into /opt/wefe. */
 export async function deployTar(): Promise<Buffer> {
   const files = await folderEntries("", source("lab", "wefe-package", "files"));
   return layerTar([...files, ...contractEntries()]);
@@ -38,8 +38,8 @@ const deploy = cached("wefe-package", "wefe-deploy-v3.8.6-fixture.tar");
 const checksums = cached("wefe-package", "SHA256SUMS");
 
 /**
- * Builds the fixture's tar and, where there is none, the file that pins it: enough to plan with. Its images are built by
- * {@link ensureWefePackage}. Returns whether anything was missing.
+ * Builds the deployment tar and its checksum file, which is enough for planning. {@link ensureWefePackage} also builds
+ * the images. Returns whether anything was missing.
  */
 export async function ensureDeployTar(): Promise<boolean> {
   await mkdir(dirname(deploy), { recursive: true });
@@ -55,15 +55,14 @@ export async function ensureDeployTar(): Promise<boolean> {
 }
 
 async function replaceFile(file: string, content: string | Buffer): Promise<void> {
-  // Several may do it at one time.
+  // Several processes may write this file concurrently.
   const partial = `${file}.${process.pid}.partial`;
   await writeFile(partial, content);
   await rename(partial, file);
 }
 
 /**
- * Builds the fixture under `.cache/wefe-package` unless it is there from the same inputs, its images first. No Docker
- * engine is needed.
+ * Builds the fixture and its images in `.cache/wefe-package`, unless it is up to date. Needs no Docker engine.
  */
 export async function ensureWefePackage(onLine: (line: string) => void): Promise<WefePackage> {
   await ensureImages("wefe", onLine);
@@ -96,7 +95,7 @@ export async function ensureWefePackage(onLine: (line: string) => void): Promise
   return { deploy, arch, images, checksums };
 }
 
-/** Lines as `sha256sum` writes them in a folder, which their paths are relative to. */
+/** Renders `sha256sum` lines, with paths relative to `folder`. */
 export function checksumLines(folder: string, files: readonly PackageFile[]): string {
   return files.map(({ path, sha256 }) => `${sha256}  ${relative(folder, path)}\n`).join("");
 }

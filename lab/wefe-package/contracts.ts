@@ -1,15 +1,15 @@
 import type { Entry } from "../images/layer.js";
 import { allContracts } from "../stand-ins/wefe/contracts.js";
 
-/** Version under which the package's file deploys its contracts (seen in the manual's picture of `queryCNS`). */
+/** The contract version that the package deploys (from the `queryCNS` screenshot in WeFe's deployment manual). */
 export const contractVersion = "v3.8.0";
 
-/** A contract of one of WeFe's names: enough for the console's stand-in, and for a compiler. */
+/** Returns an empty contract that both the console stub and a compiler accept. */
 function source(name: string): string {
   return `// Fixture of the lab, not WeFe's contract.\npragma solidity >=0.4.24 <0.6.11;\n\ncontract ${name} {\n}\n`;
 }
 
-/** Contracts, their command file, and what the data synchronisation reads of them, at their places in the package. */
+/** Returns the package entries for the contracts, their deployment commands and the data sync service's copies. */
 export function contractEntries(): Entry[] {
   return [
     {

@@ -33,13 +33,13 @@ async function composeServices() {
   return read.flatMap(({ services }) => Object.entries(services));
 }
 
-test("every image that a compose file names is in the archive, and no other but the chain's", async () => {
+test("the archive contains exactly the images of the Compose files and the chain", async () => {
   const named = new Set((await composeServices()).map(([, { image }]) => image));
   const chain = [...(packageTags["fisco-bcos"] ?? []), ...(packageTags["fisco-console"] ?? [])];
   expect([...named, ...chain].sort()).toEqual(Object.values(packageTags).flat().sort());
 });
 
-test("the services of the manual's lists are there, each published port once", async () => {
+test("the package has all services that WeFe documents, with unique published ports", async () => {
   const found = await composeServices();
   expect(found.map(([name]) => name).sort()).toEqual(
     [
@@ -57,7 +57,7 @@ test("the services of the manual's lists are there, each published port once", a
   expect(new Set(ports).size).toBe(ports.length);
 });
 
-test("each closed service's file has the keys that its stand-in asks for", async () => {
+test("each closed-source service's properties have the keys that its stub requires", async () => {
   for (const [name, { keys }] of Object.entries(services)) {
     const text = await readFile(join(folder, name, "config", "application.properties"), "utf8");
     expect([name, missing(parseProperties(text), keys)]).toEqual([name, []]);
@@ -65,7 +65,7 @@ test("each closed service's file has the keys that its stand-in asks for", async
   expect(Object.keys(stores)).toEqual(["mongo", "clickhouse", "nacos"]);
 });
 
-test("the package's tar is the same each time and has the manual's files at its top", async () => {
+test("the deployment tar is reproducible and has the documented files at its root", async () => {
   const tar = await deployTar();
   expect(tar.equals(await deployTar())).toBe(true);
   const names = await namesIn(tar);
@@ -81,7 +81,7 @@ test("the package's tar is the same each time and has the manual's files at its 
     expect(names).toContain(name);
 });
 
-test("the file of checksums has a line for each file, by its path beside it", () => {
+test("the checksum file lists each file by its relative path", () => {
   const [a, b] = ["a".repeat(64), "b".repeat(64)];
   const files = [
     { path: "/cache/wefe-package/deploy.tar", sha256: a },
@@ -90,7 +90,7 @@ test("the file of checksums has a line for each file, by its path beside it", ()
   expect(checksumLines("/cache/wefe-package", files)).toBe(`${a}  deploy.tar\n${b}  x86_64/allImages.tar\n`);
 });
 
-test("an archive of many images has a layer that two share once, and all names", async () => {
+test("a multi-image archive stores shared layers once and keeps all tags", async () => {
   const place = await mkdtemp(join(tmpdir(), "wefe-images-"));
   const shared = await layerTar([{ kind: "file", path: "/shared", content: "x" }]);
   const files = await Promise.all(

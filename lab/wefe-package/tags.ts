@@ -1,6 +1,6 @@
 import { services } from "../stand-ins/wefe/services.js";
 
-/** Which names the package's images carry, by the lab image that is behind them. */
+/** Image tags in the package, by lab image. */
 export const packageTags: Readonly<Record<string, readonly string[]>> = {
   mariadb: ["wefe-fixture/mariadb:10.11"],
   redis: ["wefe-fixture/redis:7.0"],

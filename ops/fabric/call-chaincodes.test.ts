@@ -6,7 +6,7 @@ import { calledChaincodes, callThrough } from "./call-chaincodes.js";
 const plan = planNetwork(settingsOf(manualStack()), { stack: "test" });
 const place = { stack: "test", label: "test", folder: "/nowhere", file: "/nowhere/Pulumi.test.yaml" };
 
-test("each chaincode is called at each peer of its channel, by its check", () => {
+test("each chaincode's check is called on each peer of its channel", () => {
   const check = { function: "query", args: ["A"] };
   expect(calledChaincodes(plan)).toEqual(
     ["bar.org5.example.com", "foo27.org5.example.com", "peer0.org1.example.com"].map((peer) => ({
@@ -18,11 +18,11 @@ test("each chaincode is called at each peer of its channel, by its check", () =>
 test.each([
   {
     running: plan.services,
-    notShown: ["whether chaincodes answer: the stack's secret outputs could not be read"],
+    notShown: ["chaincode health: the stack's secret outputs could not be read"],
   },
   { running: [], notShown: [] },
 ])(
-  "without the stack's outputs the report says what was not asked: $notShown",
+  "without the stack outputs the report lists the skipped checks: $notShown",
   async ({ running, notShown }) => {
     const called = await callThrough(plan, place, calledChaincodes(plan), Promise.resolve(running));
     expect(called).toEqual({ answered: [], unanswered: {}, notShown });

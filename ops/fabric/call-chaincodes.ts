@@ -6,10 +6,10 @@ import type { PlannedService } from "../../topology/model/service.js";
 import type { Called } from "../kind.js";
 import type { StackPlace } from "../place.js";
 
-/** Time limit for reading the stack's outputs, in seconds. */
+/** Timeout for reading the stack outputs. */
 const outputSeconds = 60;
 
-/** The plan's chaincodes beside each peer, with the call that each must answer. */
+/** Returns the planned chaincodes per peer, each with its health check call. */
 export function calledChaincodes({ networks: { fabric }, services }: Plan): CalledChaincode[] {
   return (fabric?.channels ?? []).flatMap(({ name: channel, chaincodes }) =>
     chaincodes.flatMap(({ name, check, services: own }) =>
@@ -22,7 +22,7 @@ export function calledChaincodes({ networks: { fabric }, services }: Plan): Call
   );
 }
 
-/** Calls the chaincodes that run, as a user of each organisation, all at the same time. */
+/** Calls the running chaincodes in parallel, as a user of each organisation. */
 export async function callThrough(
   plan: Plan,
   place: StackPlace,
@@ -44,7 +44,7 @@ export async function callThrough(
     return {
       answered: [],
       unanswered: {},
-      notShown: ["whether chaincodes answer: the stack's secret outputs could not be read"],
+      notShown: ["chaincode health: the stack's secret outputs could not be read"],
     };
   const all = await Promise.all(
     told.organizations.map(async (organization) => {
@@ -58,7 +58,7 @@ export async function callThrough(
         const reason = messageOf(error).replaceAll(/\s*\n\s*/g, ": ");
         return {
           seen: new Map<string, string | undefined>(),
-          notShown: [`whether chaincodes of ${organization.name} answer: ${reason}`],
+          notShown: [`chaincode health of ${organization.name}: ${reason}`],
         };
       }
     }),

@@ -22,7 +22,7 @@ import { UsageError } from "../verb.js";
 export interface CertificateInventory {
   readonly fabric: FabricPlan;
   readonly issued: Issued;
-  /** Certificates in use, including those of CAs and for TLS. */
+  /** Certificates in use, including CA and TLS certificates. */
   readonly current: readonly CertificateSummary[];
   /** Every known certificate of a user, an admin or a node. */
   readonly identities: readonly CertificateSummary[];
@@ -31,9 +31,9 @@ export interface CertificateInventory {
 }
 
 /**
- * Reads a stack's certificates. Releases without a CA database forgot a certificate when they renewed or removed it, so the
- * history of a local backend is searched too.
- * @param from further files or directories to search
+ * Reads a stack's certificates. Releases without a CA database kept no record of renewed or removed certificates, so
+ * the history of a local backend is searched too.
+ * @param from additional files or directories to search
  * @throws UsageError when the state or a path cannot be read, or the stack has no Fabric network
  */
 export async function readInventory(
@@ -74,7 +74,7 @@ export async function readInventory(
   const given = from.flatMap((path) => {
     const found = existsSync(path) ? search(path) : [];
     if (found.length === 0)
-      throw new UsageError(`--from ${path}: no certificate of this stack's identity CAs is there`);
+      throw new UsageError(`--from ${path}: contains no certificate issued by this stack's identity CAs`);
     return found;
   });
   const history = (await historyFolders(place, state[0]?.urn.split("::")[1] ?? "")).flatMap(search);
@@ -101,7 +101,7 @@ async function historyFolders({ folder, label }: StackPlace, project: string): P
     .filter(existsSync);
 }
 
-/** The PEM certificates in a file or below a directory, also inside JSON strings and gzip files. */
+/** Finds PEM certificates in a file or directory tree, including inside JSON strings and gzip files. */
 function certificatesAt(path: string): X509Certificate[] {
   const files = statSync(path).isDirectory()
     ? readdirSync(path, { recursive: true, encoding: "utf8" }).map((name) => join(path, name))

@@ -28,9 +28,9 @@ export interface RevokeOptions {
   readonly json?: true;
 }
 
-/** What revoking an identity would do. */
+/** The planned effect of revoking an identity. */
 export interface RevocationPlan {
-  /** Why nothing is revoked. */
+  /** The reason if the revocation is refused. */
   readonly refused?: string;
   readonly organization?: string;
   /** The identity's entries for `fabric.revoked`. */
@@ -38,7 +38,7 @@ export interface RevocationPlan {
   readonly warnings: readonly string[];
 }
 
-/** Records a revocation in the stack file. It touches no server, so it takes no lease. */
+/** Records a revocation in the stack file. Contacts no server, so no lease is needed. */
 export async function revoke(identity: string, options: RevokeOptions): Promise<ExitStatus> {
   const place = await placeOf(options);
   const inventory = await readInventory(place, options.from ?? []);
@@ -93,7 +93,7 @@ export async function revoke(identity: string, options: RevokeOptions): Promise<
 /** A key's first certificate is issued within seconds. After a longer gap, the oldest known one may be a renewal. */
 const issuingMs = 5 * 60_000;
 
-/** @param keyPrefix selects the keys whose fingerprint starts with it; empty for all */
+/** Plans a revocation. @param keyPrefix fingerprint prefix of the key to revoke; empty for all keys */
 export function planRevocation(
   { fabric, issued, identities, created }: CertificateInventory,
   identity: string,
@@ -148,7 +148,7 @@ export function planRevocation(
   return { organization: organization.name, revoked, warnings };
 }
 
-/** Sets `fabric.revoked` in the text of a stack file. All other lines stay as they are. */
+/** Sets `fabric.revoked` in the text of a stack file and preserves all other lines. */
 export function withRevoked(text: string, revoked: readonly Revocation[]): string {
   const document = parseDocument(text);
   const node = document.getIn(["config", "consortium:fabric"], true);

@@ -13,7 +13,7 @@ Reads the state and contacts no server. Status:
 
   valid        in use
   superseded   renewed or removed from the stack, but still accepted by the network
-  expired      past its end date
+  expired      past its expiry date
   pending      recorded as revoked, but may still be accepted; run pulumi up
   revoked      in the CRL of every channel and local MSP
 
@@ -21,7 +21,7 @@ Examples:
   ./consortium certs list --stack prod
   ./consortium certs list --stack prod --json
 
-Exit status: 0 listed, 2 the state could not be read.`;
+Exit status: 0 success, 2 the state could not be read.`;
 
 const revokeDetails = `
 Adds the identity's keys to fabric.revoked in the stack file. The next pulumi up puts every certificate of these keys into
@@ -41,7 +41,7 @@ export const certs: Verb = {
   register(program: Command, finish: Finish): void {
     const parent = program
       .command("certs")
-      .summary("list and revoke certificates")
+      .summary("List and revoke certificates")
       .description("List and revoke the certificates of a Fabric network.")
       .helpCommand(false)
       .addHelpText(
@@ -52,11 +52,11 @@ export const certs: Verb = {
       parent
         .command(name)
         .description(description)
-        .option("--stack <name>", "the stack (default: the selected one)")
-        .option("--file <file>", "its stack file (default: Pulumi.<stack>.yaml)")
+        .option("--stack <name>", "stack name (default: the selected stack)")
+        .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
         .option(
           "--from <paths...>",
-          "files or directories with earlier certificates: PEM files or copies of the state",
+          "files or directories with earlier certificates: PEM files or state backups",
         )
         .option("--json", "print the result as JSON")
         .addHelpText("after", details);
@@ -81,15 +81,15 @@ export const certs: Verb = {
       .argument("<identity>", "USER@DOMAIN, or the name of a peer or an orderer")
       .option(
         "--key <fingerprint>",
-        "only this key, as certs list shows it (default: all keys of the identity)",
+        "revoke only this key, as shown by certs list (default: all keys of the identity)",
       )
       .option("--dry-run", "show what would be revoked")
-      .option("--yes", "do not ask for confirmation")
+      .option("--yes", "skip the confirmation prompt")
       .action(async (identity: string, options: RevokeOptions) => finish(await revoke(identity, options)));
   },
 };
 
-/** Every certificate with its status, by issuer and name. */
+/** Returns every certificate with its status, sorted by issuer and name. */
 export function listed({ fabric, issued, current, identities }: CertificateInventory, now: Date) {
   const pending = mergeRevocations(
     [...issued.revoked, ...fabric.revoked],

@@ -4,8 +4,8 @@ import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedQuorum } from "../../topology/model/quorum.js";
 
 /**
- * The orderers in the plan's order, with what is needed to dial them.
- * @param tlsCaCertificate certificates of the authorities that vouch for them, PEM
+ * Returns the orderers in plan order, with their connection details.
+ * @param tlsCaCertificate certificates of their TLS CAs, PEM
  */
 export function dialledOrderers(
   { members }: PlannedQuorum,

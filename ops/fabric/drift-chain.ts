@@ -3,15 +3,15 @@ import type { Drift } from "../../topology/drift/types.js";
 import { channelDrift, type DesiredChannel, type SeenChannel } from "../../topology/fabric/drift/channel.js";
 import { type NotAsked, reasonOf } from "../drift-read.js";
 
-/** What differs in the channels, and which organisations could not be asked. */
+/** Channel drift, and the organisations that could not be queried. */
 export interface ChainDrift {
   readonly drift: readonly Drift[];
   readonly notAsked: readonly NotAsked[];
 }
 
 /**
- * Asks every organisation whose keys this stack holds about its channels, all at the same time. Peers that do not run
- * are left out: the report already says that they are down.
+ * Queries the channels of every organisation whose keys this stack holds, in parallel. Stopped peers are skipped,
+ * because the report already lists them.
  */
 export async function chainDrift(
   operations: Operations,

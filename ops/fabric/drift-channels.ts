@@ -3,7 +3,7 @@ import { wantedDefinition } from "../../topology/fabric/definition.js";
 import type { DesiredChannel } from "../../topology/fabric/drift/channel.js";
 import { type StateExport, stepsOf } from "../state.js";
 
-/** The applied channels, from the specs of their steps. Only orderers on Kafka can be told to make one again. */
+/** Returns the applied channels from their step specs. A channel can be recreated only with Kafka ordering. */
 export function desiredChannels(state: StateExport): DesiredChannel[] {
   const steps = stepsOf(state);
   const specs = <Spec>(step: string) =>

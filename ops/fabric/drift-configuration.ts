@@ -10,7 +10,7 @@ import { reasonOf } from "../drift-read.js";
 import { type StateExport, stepsOf } from "../state.js";
 import type { ChainDrift } from "./drift-chain.js";
 
-/** Compares each channel's verified configuration, the system channel's included, with the last applied one. */
+/** Compares the verified configuration of each channel, including the system channel, with the last applied one. */
 export function configurationDrift(
   { administrators }: Operations,
   state: StateExport,
@@ -23,13 +23,13 @@ export function configurationDrift(
       specs.map(async (spec): Promise<ChainDrift> => {
         const { channel, kind, wanted, managed, orderers } = spec;
         try {
-          if (!administrators) throw new Error("the stack's outputs name no orderer admin; run pulumi up");
+          if (!administrators) throw new Error("the stack outputs contain no orderer admin; run pulumi up");
           const clients = orderers.map(
             (one) => new OrdererClient(one, administrators.sender, reachOver(links)),
           );
           const block = await new ChannelReader(spec, clients, new Deadline(60)).configBlock();
           // A missing application channel is reported with its peers.
-          if (!block && kind === "system") throw new Error("it is not on the orderers");
+          if (!block && kind === "system") throw new Error("not found on the orderers");
           const found = block
             ? configDrift(channel, configOf(block).root, channelRoot(wanted, kind), managed)
             : [];

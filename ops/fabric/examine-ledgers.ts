@@ -5,7 +5,7 @@ import { readNodes } from "../../steps/fabric/stored-nodes.js";
 import type { StatusFinding } from "../../topology/status/report.js";
 import { findForks } from "../forks.js";
 
-/** Compares the block hashes of the selected peers and orderers. It reads block files, because a forked node crashes. */
+/** Compares the block hashes of the selected peers and orderers. Reads block files, because a forked node crashes. */
 export async function examineLedgers(
   volumes: LedgerVolumes,
   selected: readonly string[],
@@ -29,11 +29,11 @@ export async function examineLedgers(
   );
   const unread = [...volumes.orderers, ...volumes.peers].map((volume) => {
     const problem = nodes.find(({ name }) => name === volume.name)?.problem;
-    // An unreachable node has a finding already.
+    // An unreachable node already has a finding.
     return problem ? examineUnread(volume, problem, reach).catch(() => []) : [];
   });
   const found = (await Promise.all([...forks, ...unread])).flat();
-  // Orderers on Kafka catch up from the topic. Others have only each other.
+  // Kafka-based orderers catch up from the topic. Other orderers can only replicate from each other.
   if (found.length > 0 || volumes.brokers.length > 0) return found;
   return peers.flatMap(({ name, ledgers }) =>
     [...ledgers].flatMap(([channel, { height }]): StatusFinding[] => {

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { databaseFailureIn, dialledPorts } from "./examine-peers.js";
 
-test("only established connections of the process itself count: on a server others share its network", () => {
+test("only the process's own established connections count, because the host network is shared", () => {
   const socket = (port: string, state: string, inode: number) =>
     `   1: 0401F40A:D2F0 EE3C600A:${port} ${state} 00000000:00000000 02:000004B4 00000000  1000        0 ${inode} 2 0000 20 4`;
   const printed = [

@@ -5,14 +5,14 @@ import type { PlanWithFabric } from "../../topology/fabric/with-fabric.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import type { StatusFinding } from "../../topology/status/report.js";
 
-/** Whether the peers among these services reach an orderer and their state database. */
+/** Checks that each selected peer is connected to an orderer and to its state database. */
 export async function examinePeers(
   plan: PlanWithFabric,
   services: readonly PlannedService[],
   reach: Reach,
 ): Promise<StatusFinding[]> {
   const peers = services.filter(({ role }) => role === "peer");
-  // A peer that cannot be asked has a finding already.
+  // An unreachable peer already has a finding.
   const found = await Promise.all(peers.map((peer) => examine(plan, peer, reach).catch(() => [])));
   return found.flat();
 }
@@ -28,14 +28,14 @@ async function examine(plan: PlanWithFabric, peer: PlannedService, reach: Reach)
   if (says) return [{ level: "bad", subject, says, alarm: "state-database" }];
   const { channels, ordering } = plan.networks.fabric;
   if (status !== "running" || !channels.some(({ peers }) => peers.includes(subject))) return [];
-  // A peer has no metric for this, and what it logs depends on its version and log level.
+  // Peers expose no metric for this, and their log output depends on the version and log level.
   const { code, stdout } = await service.run(["sh", "-c", "ls -l /proc/1/fd && cat /proc/1/net/tcp*"]);
   const dialled = dialledPorts(stdout);
   if (code !== 0 || Object.values(ordering.endpoints).some(({ port }) => dialled.includes(port))) return [];
   return [{ level: "warn", subject, says: "has no connection to an orderer", alarm: "orderer-unreachable" }];
 }
 
-/** Remote ports of a process's connections, from the list of its open files followed by the kernel's tables of sockets. */
+/** Parses the remote ports of a process's connections from its open files followed by the kernel's socket tables. */
 export function dialledPorts(printed: string): number[] {
   const established = printed.matchAll(/^ *\d+: \S+ \w+:(\w{4}) 01(?: +\S+){5} +(\d+) /gm);
   return [...established]
@@ -43,7 +43,7 @@ export function dialledPorts(printed: string): number[] {
     .map(([, port]) => Number(`0x${port}`));
 }
 
-/** The line in which a peer has ended because of its databases. */
+/** Returns the log line that shows that a peer exited with a database error. */
 export function databaseFailureIn(log: string): string | undefined {
   return /^(panic|Error): .*(leveldb|couchdb).*/im.exec(log)?.[0].slice(0, 200);
 }
@@ -55,9 +55,9 @@ async function couchdbFailure(
   const operations = ports.find(({ name }) => name === "operations");
   if (!operations || env.CORE_LEDGER_STATE_STATEDATABASE !== "CouchDB") return undefined;
   const socket = await service.dial(operations.address, operations.port);
-  // The peer answers only when its CouchDB has, or after 30 s.
+  // The peer responds only after its CouchDB has responded, or after 30 s.
   const answer = await httpGet(socket, operations.address, "/healthz").catch(() => undefined);
   return answer && !answer.body.includes('"component":"couchdb"')
     ? undefined
-    : "its check of its CouchDB does not pass";
+    : "its CouchDB health check fails";
 }

@@ -14,7 +14,7 @@ import {
 import { dialogue } from "../dialogue.js";
 import { UsageError } from "../verb.js";
 
-/** Answers that options of `init` give. Missing answers are asked on a terminal. */
+/** Options of `init`. Missing values are prompted for on a terminal. */
 export interface InitOptions {
   /** Default: Raft. */
   readonly topology?: Answers["topology"];
@@ -29,7 +29,7 @@ export interface InitOptions {
   readonly force?: true;
 }
 
-/** Asks one question and returns the typed text; empty for the default. */
+/** Prompts the user and returns the input; empty selects the default. */
 export type Ask = (question: string) => Promise<string>;
 
 /** One question of `init`. */
@@ -37,9 +37,9 @@ interface Question<T> {
   readonly text: string;
   readonly option: string;
   readonly given: string | undefined;
-  /** The default, for an empty answer and when nobody can be asked. Undefined: the answer is required. */
+  /** The default for empty input and non-interactive use. Undefined if the answer is required. */
   readonly assumed: string | undefined;
-  /** @throws AnswerError when the answer makes no sense */
+  /** @throws AnswerError when the answer is invalid */
   read(answer: string): T;
 }
 
@@ -53,13 +53,13 @@ export interface Told {
 }
 
 /**
- * Takes the answers from the options and asks for the rest, if there is a terminal.
- * @throws UsageError for an invalid option, or for a missing one when nobody can be asked
+ * Takes the answers from the options and prompts for the rest if there is a terminal.
+ * @throws UsageError for an invalid option, or for a missing one without a terminal
  */
 export async function tell(options: InitOptions, ask: Ask | undefined): Promise<Told> {
   const settle = <T>(question: Question<T>) => settled(question, ask);
   const out = await settle({
-    text: "File to write, Pulumi.<stack>.yaml",
+    text: "Output file (Pulumi.<stack>.yaml)",
     option: "--out",
     given: options.out,
     assumed: undefined,
@@ -87,14 +87,14 @@ export async function tell(options: InitOptions, ask: Ask | undefined): Promise<
     read: parseDomain,
   });
   const organizations = await settle({
-    text: "Organisations, NAME or NAME=DOMAIN:PEERS, with commas between",
+    text: "Organisations (comma-separated NAME or NAME=DOMAIN:PEERS)",
     option: "--organizations",
     given: options.organizations,
     assumed: "Org1,Org2",
     read: (answer) => parseOrganizations(answer, domain),
   });
   const servers = await settle({
-    text: "Servers: how many, their addresses with commas between, or a file with a map of servers",
+    text: "Servers (a count, comma-separated addresses or an inventory file)",
     option: "--servers",
     given: options.servers,
     assumed: undefined,
@@ -105,7 +105,7 @@ export async function tell(options: InitOptions, ask: Ask | undefined): Promise<
   return { out, answers: user === undefined || user === "root" ? answers : { ...answers, user } };
 }
 
-/** Asks on this terminal; questions go to standard error. The caller must close the result. */
+/** Opens a prompt on the terminal that writes to stderr. The caller must close it. */
 export function terminal(): { readonly ask: Ask; close(): void } {
   const lines = dialogue();
   const ended = new AbortController();
@@ -125,7 +125,7 @@ async function settled<T>(question: Question<T>, ask: Ask | undefined): Promise<
   if (!ask) {
     if (assumed === undefined)
       throw new UsageError(
-        `${option} is missing, and there is no terminal to ask on; see ./consortium init --help`,
+        `${option} is required in non-interactive mode; see ./consortium init --help`,
       );
     return read(assumed);
   }
@@ -150,17 +150,17 @@ function understood<T>(work: () => T, option: string): T {
 
 function stackFile(answer: string): string {
   if (!/(^|\/)Pulumi\.[A-Za-z0-9][A-Za-z0-9_.-]*\.yaml$/.test(answer))
-    throw new AnswerError(`${answer}: Pulumi finds a stack's file by its name, e.g. Pulumi.demo.yaml`);
+    throw new AnswerError(`${answer}: the file name must be Pulumi.<stack>.yaml, e.g. Pulumi.demo.yaml`);
   const folder = dirname(resolve(answer));
   if (!existsSync(folder) || !statSync(folder).isDirectory())
-    throw new AnswerError(`${folder}: there is no such folder`);
+    throw new AnswerError(`${folder}: no such directory`);
   return answer;
 }
 
-/** Refuses an existing file before any other question. The writer checks again. */
+/** Rejects an existing file before any other prompt. The file is checked again when it is written. */
 function newFile(file: string, existing: "keep" | "replace"): string {
   if (existing === "keep" && existsSync(file))
-    throw new AnswerError(`${file} is there already; name another file, or write over it with --force`);
+    throw new AnswerError(`${file} already exists; choose another file or overwrite it with --force`);
   return file;
 }
 
@@ -172,17 +172,17 @@ function oneOf<const T extends string>(allowed: readonly T[]): (answer: string) 
   };
 }
 
-/** Reads the servers: a number, addresses, or a file with a map of servers, which must be valid by itself. */
+/** Reads the servers from a count, a list of addresses or an inventory file, which must be valid by itself. */
 function serversOf(answer: string, out: string): StarterServers {
   const listed = parseServers(answer);
   if (listed) return { kind: "listed", servers: listed };
   if (!existsSync(answer))
-    throw new AnswerError(`${answer}: neither a number nor addresses, and there is no such file`);
-  // The program reads the path relative to the project's folder.
+    throw new AnswerError(`${answer}: not a number, a list of addresses or an existing file`);
+    // The Pulumi program resolves the path against the project directory.
   const { directory } = readStackFile(out);
   const path = relative(directory, resolve(answer));
   const { value, findings } = readServers({ inventory: path }, directory);
-  if (findings.length > 0) throw new AnswerError(`the inventory has mistakes\n${renderFindings(findings)}`);
+  if (findings.length > 0) throw new AnswerError(`the inventory has errors\n${renderFindings(findings)}`);
   const memory = Object.entries(value ?? {}).map(([name, server]) => [
     name,
     Math.floor(server.memory / 1024 ** 2),

@@ -51,7 +51,7 @@ test.each([
   },
   { servers: "6", organizations: "123,Null=1.2,On", domain: "3.4", keys: 6 },
   { servers: "60", tier: "production", organizations: "A:20,B:20,C:20", keys: 60 },
-] as const)("what it writes lacks the host keys and nothing else: %j", async ({ keys, ...options }) => {
+] as const)("the generated file lacks only the host keys: %j", async ({ keys, ...options }) => {
   await written(options);
   const errors = await errorsOf(out);
   expect(errors).toHaveLength(keys);
@@ -61,12 +61,12 @@ test.each([
 test.each([
   { options: {}, says: ["type: etcdraft", "Each orderer is a consenter", "Of 3 one may be away"] },
   { options: { topology: "kafka" }, says: ["type: kafka", "zookeeper3: {", "kafka4: {"] },
-] as const)("the ordering is by Raft unless Kafka is asked for: $options", async ({ options, says }) => {
+] as const)("ordering uses Raft unless Kafka is requested: $options", async ({ options, says }) => {
   const text = await written({ servers: "4", ...options });
   for (const part of says) expect(text).toContain(part);
 });
 
-test("with the host keys in it the file is good", async () => {
+test("the file is valid once it has the host keys", async () => {
   const { answers } = await tell({ out, servers: "10.0.1.11,10.0.1.12,10.0.1.13,10.0.1.14" }, undefined);
   const seen = ["11", "12", "13", "14"].map((last) => ({
     address: `10.0.1.${last}`,
@@ -81,22 +81,22 @@ test("with the host keys in it the file is good", async () => {
   expect(text).toContain("  10.0.1.12  SHA256:of-12\n");
 });
 
-test("a server that showed no key is named, and the file is not complete", async () => {
+test("a server that returned no host key is reported, and the file is incomplete", async () => {
   const { answers } = await tell({ out, servers: "10.0.1.11,10.0.1.12" }, undefined);
   const seen = [{ address: "10.0.1.11", hostKey: newKey().public.trim(), fingerprint: "SHA256:x" }];
   writeStarter(withHostKeys(answers, seen), out, "keep");
   const { text, complete } = reportOf(out, answers, seen, "asked");
   expect(complete).toBe(false);
-  expect(text).toContain("10.0.1.12 showed no host key; write it into the file yourself");
+  expect(text).toContain("10.0.1.12 returned no host key; add it to the stack file manually");
   expect(await errorsOf(out)).toEqual(["servers.s2.hostKey missing"]);
 });
 
-test("each missing key is told with the command that shows it", async () => {
+test("each missing host key has a comment with the command that prints it", async () => {
   const text = await written({ servers: "10.0.1.11" });
   expect(text).toContain("# hostKey: ssh-ed25519 AAAA…   from: ssh-keyscan -t ed25519 10.0.1.11");
 });
 
-test("an inventory is named, not copied, and needs nothing more", async () => {
+test("an inventory is referenced, not copied, and gives a valid file", async () => {
   const hosts = join(directory, "hosts.yaml");
   writeFileSync(join(directory, "Pulumi.yaml"), "name: x\n");
   const key = newKey().public.trim();
@@ -111,35 +111,35 @@ test("an inventory is named, not copied, and needs nothing more", async () => {
   expect(await errorsOf(out)).toEqual([]);
 });
 
-test("a file that is there is kept unless it is to be replaced", async () => {
+test("an existing file is overwritten only with --force", async () => {
   writeFileSync(out, "mine");
   const servers = "4";
-  await expect(tell({ out, servers }, undefined)).rejects.toThrow(`--out: ${out} is there already`);
+  await expect(tell({ out, servers }, undefined)).rejects.toThrow(`--out: ${out} already exists`);
   const { answers } = await tell({ out, servers, force: true }, undefined);
-  expect(() => writeStarter(answers, out, "keep")).toThrow("over it with --force");
+  expect(() => writeStarter(answers, out, "keep")).toThrow("overwrite it with --force");
   expect(readFileSync(out, "utf8")).toBe("mine");
   writeStarter(answers, out, "replace");
   expect(await errorsOf(out)).toHaveLength(4);
 });
 
 test.each([
-  { options: {}, says: "--out is missing, and there is no terminal to ask on" },
-  { options: { out: "Pulumi.new.yaml" }, says: "--servers is missing, and there is no terminal" },
-  { options: { out: "stack.yaml" }, says: "--out: stack.yaml: Pulumi finds a stack's file by its name" },
-  { options: { out: "/nowhere/Pulumi.a.yaml" }, says: "--out: /nowhere: there is no such folder" },
+  { options: {}, says: "--out is required in non-interactive mode" },
+  { options: { out: "Pulumi.new.yaml" }, says: "--servers is required in non-interactive mode" },
+  { options: { out: "stack.yaml" }, says: "--out: stack.yaml: the file name must be Pulumi.<stack>.yaml" },
+  { options: { out: "/nowhere/Pulumi.a.yaml" }, says: "--out: /nowhere: no such directory" },
   {
     options: { out: "Pulumi.new.yaml", servers: "hosts.none" },
-    says: "--servers: hosts.none: neither a number nor addresses, and there is no such file",
+    says: "--servers: hosts.none: not a number, a list of addresses or an existing file",
   },
   {
     options: { out: "Pulumi.new.yaml", servers: "package.json" },
-    says: "--servers: the inventory has mistakes",
+    says: "--servers: the inventory has errors",
   },
-] as const)("without a terminal $says", async ({ options, says }) => {
+] as const)("without a terminal, init fails with: $says", async ({ options, says }) => {
   await expect(tell(options, undefined)).rejects.toThrow(says);
 });
 
-test("a person is asked for what no option says; an empty answer takes the default, a wrong one is asked again", async () => {
+test("missing options are prompted for; empty input selects the default, invalid input repeats the prompt", async () => {
   const asked: string[] = [];
   const replies = ["production", "", "dlt.example", "Org1:two", "Org1:2", "4"];
   const { answers } = await tell({ out }, async (question) => {
@@ -150,9 +150,9 @@ test("a person is asked for what no option says; an empty answer takes the defau
     "Tier (trial, economy, production) [trial]: ",
     "Data on pulumi destroy (keep, delete) [keep]: ",
     "Domain of the ordering service [example.com]: ",
-    "Organisations, NAME or NAME=DOMAIN:PEERS, with commas between [Org1,Org2]: ",
-    "Organisations, NAME or NAME=DOMAIN:PEERS, with commas between [Org1,Org2]: ",
-    "Servers: how many, their addresses with commas between, or a file with a map of servers: ",
+    "Organisations (comma-separated NAME or NAME=DOMAIN:PEERS) [Org1,Org2]: ",
+    "Organisations (comma-separated NAME or NAME=DOMAIN:PEERS) [Org1,Org2]: ",
+    "Servers (a count, comma-separated addresses or an inventory file): ",
   ]);
   expect(answers).toMatchObject({
     tier: "production",

@@ -14,49 +14,48 @@ import { type Finish, UsageError, type Verb } from "../verb.js";
 import { type InitOptions, tell, terminal } from "./init-answers.js";
 
 const details = `
-Writes a commented stack file for a Fabric network on Raft: services spread over the servers, and for each server what
-it must at least have. It has 3 orderers, in tier production 5 where there are 5 servers. What the options do not say is
-asked on a terminal; without one the defaults in brackets count. No server is reached, except with --scan.
+Distributes the services of a Fabric network over the servers and states each server's minimum size. The default is
+Raft with 3 orderers, or 5 in the production tier with at least 5 servers. Missing options are prompted for; without a
+terminal the defaults in brackets apply. No server is contacted unless you pass --scan.
 
-  --topology kafka                  ordering by Kafka, which Fabric 3 no longer has: 3 ZooKeeper servers and 4 brokers more
+  --topology kafka                  Kafka ordering (removed in Fabric 3); adds 3 ZooKeeper servers and 4 brokers
 
-  --servers 4                       addresses to be filled in (those written are of the range for documentation)
-  --servers 10.0.1.11,10.0.1.12     these addresses
+  --servers 4                       4 servers with placeholder addresses from the documentation range
+  --servers 10.0.1.11,10.0.1.12     servers with these addresses
   --servers hosts.yaml              an inventory: a map of servers with host keys and sizes, e.g. the lab's
 
-Host keys are left out, and the file is refused until they are in it. --scan asks the servers for them (ssh-keyscan)
-and writes them down; what a network says has to be compared: the fingerprints are printed, and on each server
-ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub must show the same.
+The stack file is invalid until it has each server's host key. --scan fetches the keys with ssh-keyscan and prints
+their fingerprints. Verify each one on its server: ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub
 
 Examples:
   ./consortium init
   ./consortium init --out Pulumi.demo.yaml --servers 10.0.1.11,10.0.1.12,10.0.1.13,10.0.1.14 --scan
   ./consortium init --out Pulumi.prod.yaml --tier production --organizations Org1:2,Org5=org5.example.org --servers 8
 
-Exit status: 0 written, 1 written but something is wrong with it (an inventory too small, a server that showed no
-host key to --scan), 2 nothing was written.`;
+Exit status: 0 written, 1 written with errors (inventory too small, or --scan got no host key from a server),
+2 nothing was written.`;
 
 export const init: Verb = {
   register(program: Command, finish: Finish): void {
     program
       .command("init")
-      .summary("write a commented starter stack file")
-      .description("Write a commented starter stack file from a few answers.")
+      .summary("Create a stack file")
+      .description("Create a commented stack file for a Fabric network.")
       .addOption(
-        new Option("--topology <kind>", "how the orderers agree").choices(starterTopologies).default("raft"),
+        new Option("--topology <kind>", "consensus type of the ordering service").choices(starterTopologies).default("raft"),
       )
-      .option("--out <file>", "the file to write, Pulumi.<stack>.yaml")
+      .option("--out <file>", "output file, named Pulumi.<stack>.yaml")
       .option("--tier <tier>", "trial, economy or production [trial]")
       .option("--data <policy>", "keep or delete the data on destroy [delete in trial, else keep]")
       .option("--domain <domain>", "domain of the ordering service [example.com]")
       .option(
         "--organizations <list>",
-        "NAME, NAME:PEERS or NAME=DOMAIN:PEERS, with commas between [Org1,Org2]",
+        "comma-separated NAME, NAME:PEERS or NAME=DOMAIN:PEERS [Org1,Org2]",
       )
-      .option("--servers <servers>", "how many, addresses with commas between, or an inventory file")
+      .option("--servers <servers>", "a count, comma-separated addresses or an inventory file")
       .option("--user <name>", "login user [root]")
-      .option("--scan", "ask the servers for their host keys; compare the fingerprints")
-      .option("--force", "write over a file that is there")
+      .option("--scan", "fetch the servers' host keys and print their fingerprints")
+      .option("--force", "overwrite an existing file")
       .addHelpText("after", details)
       .action(async (options: InitOptions) => {
         const input = process.stdin.isTTY ? terminal() : undefined;
@@ -89,7 +88,7 @@ export function writeStarter(answers: Answers, out: string, existing: "keep" | "
     writeFileSync(out, text, { flag: existing === "keep" ? "wx" : "w" });
   } catch (error) {
     if (!(error instanceof Error && "code" in error && error.code === "EEXIST")) throw error;
-    throw new UsageError(`${out} is there already; write to another file, or over it with --force`);
+    throw new UsageError(`${out} already exists; choose another file or overwrite it with --force`);
   }
 }
 
@@ -101,7 +100,7 @@ function placed(answers: Answers) {
   }
 }
 
-/** Adds the host keys that the servers showed to the answers. */
+/** Adds the scanned host keys to the answers. */
 export function withHostKeys(answers: Answers, seen: readonly SeenHostKey[]): Answers {
   if (answers.servers.kind !== "listed") return answers;
   const servers = answers.servers.servers.map((server) => {
@@ -111,19 +110,16 @@ export function withHostKeys(answers: Answers, seen: readonly SeenHostKey[]): An
   return { ...answers, servers: { kind: "listed", servers } };
 }
 
-/** Addresses of the servers whose host keys are scanned. @throws UsageError when there are none */
+/** Returns the addresses to scan for host keys. @throws UsageError when there are none */
 function addressesOf({ servers }: Answers): string[] {
   if (servers.kind === "inventory")
-    throw new UsageError("--scan is for addresses; an inventory has its host keys already");
+    throw new UsageError("--scan cannot be used with an inventory, which already contains the host keys");
   if (servers.servers.some(({ address }) => address.startsWith("198.51.100.")))
     throw new UsageError("--scan needs the servers' addresses: --servers 10.0.1.11,10.0.1.12,…");
   return servers.servers.map(({ address }) => address);
 }
 
-/**
- * The report: what was written, the result of `validate`, and the next steps. `complete` is true unless something went
- * wrong.
- */
+/** Builds the report: the written file, its validation result and the next steps. `complete` is false on errors. */
 export function reportOf(
   out: string,
   { servers }: Answers,
@@ -139,7 +135,7 @@ export function reportOf(
       ? servers.servers.filter(({ address }) => !seen.some((one) => one.address === address))
       : [];
   const lines = [
-    `${out} is written`,
+    `Created ${out}`,
     "",
     ...(seen.length === 0
       ? []
@@ -151,12 +147,12 @@ export function reportOf(
           ),
           "",
         ]),
-    ...silent.map(({ address }) => `${address} showed no host key; write it into the file yourself`),
+    ...silent.map(({ address }) => `${address} returned no host key; add it to the stack file manually`),
     ...(others.length > 0 ? [renderFindings(others)] : []),
     ...(missing.length > 0 && keys === "not asked"
-      ? [`To be filled in: the host keys of ${missing.length} servers, and the addresses that are not yours`]
+      ? [`Add the host keys of ${missing.length} servers and replace any placeholder addresses`]
       : []),
-    `Next: ./consortium validate ${out}${hasErrors(findings) ? "" : ` (now: ${countFindings(findings)})`}; the way on is in docs/guides/getting-started.md`,
+    `Next: ./consortium validate ${out}${hasErrors(findings) ? "" : ` (currently ${countFindings(findings)})`}, then follow docs/guides/getting-started.md`,
     "",
   ];
   return { text: lines.join("\n"), complete: silent.length === 0 && !hasErrors(others) };

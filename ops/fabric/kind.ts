@@ -10,7 +10,7 @@ import { examinePeers } from "./examine-peers.js";
 import { type ToldByStack, tellsOfFabric } from "./operations.js";
 import { dropCommand, dropDatabases } from "./rebuild-state.js";
 
-/** What Fabric adds to the verbs. */
+/** Fabric's hooks for the generic commands. */
 export const fabricVerbs: KindVerbs = {
   dropDerived: (stack, service) =>
     service.role === "peer"
@@ -20,7 +20,7 @@ export const fabricVerbs: KindVerbs = {
     fabric ? unreplicatedData(fabric, name, running) : [],
   async letGo(leaving) {
     if (leaving.service.role !== "orderer") return;
-    // Loaded on demand, so that other verbs do not load Fabric's protocol.
+    // Loaded on demand, so that other commands do not load Fabric's protocol.
     const { leaveChannels } = await import("./leave-channels.js");
     await leaveChannels(leaving);
   },
@@ -48,7 +48,7 @@ export const fabricVerbs: KindVerbs = {
   comparedBesides: ({ networks: { fabric } }) => (fabric ? "channels" : undefined),
   async drift({ networks: { fabric } }, state: StateExport, outputs, running) {
     if (fabric && running.length === 0)
-      return { drift: [], notAsked: [], notShown: ["channels: nothing runs that could tell of them"] };
+      return { drift: [], notAsked: [], notShown: ["channels: no running service to query"] };
     const { operations } = outputs as { readonly operations?: ToldByStack };
     const found =
       operations && tellsOfFabric(operations)
@@ -63,7 +63,7 @@ export const fabricVerbs: KindVerbs = {
         : [];
     const notShown =
       fabric && !operations
-        ? ["channels: the state has no output operations; it is there after a pulumi up that was done"]
+        ? ['channels: the stack output "operations" is missing; complete a pulumi up first']
         : [];
     return {
       drift: found.flatMap(({ drift }) => drift),

@@ -4,12 +4,12 @@ import type { LeavingMember } from "../kind.js";
 import { dialledOrderers } from "./dialled-orderers.js";
 import { readOperations } from "./operations.js";
 
-/** Seconds until a change of a channel is in a block. */
+/** Timeout for a channel update to be committed. */
 const deadlineSeconds = 120;
 
 /**
- * Takes an orderer out of the channels that the others serve. Peers would go on sending it transactions, and it refuses them
- * until it has the channels again. `pulumi up` lets it in.
+ * Removes an orderer from the channels that the remaining orderers serve. Otherwise peers would keep sending it
+ * transactions, which it rejects until it has rejoined. `pulumi up` adds it back.
  */
 export async function leaveChannels({
   service: { name },
@@ -20,12 +20,12 @@ export async function leaveChannels({
   place,
 }: LeavingMember): Promise<void> {
   const { administrators, channels, orderers: known } = await readOperations(place);
-  // Outputs of an earlier release do not tell who signs. It then leaves once it runs.
+  // Outputs of earlier releases have no admin identities. The orderer is then removed after it has started.
   if (!administrators) return;
   const all = dialledOrderers(quorum, plan, known.tlsCaCertificate);
   const orderers = all.filter((orderer) => orderer.name !== name);
   const leaving = all.find((orderer) => orderer.name === name);
-  if (!leaving) throw new Error(`${name} is none of the orderers`);
+  if (!leaving) throw new Error(`${name} is not an orderer`);
   const secrets = { ...administrators, clients: {} };
   for (const channel of ledgers) {
     const { genesisHash } = channels.find((one) => one.name === channel) ?? {};

@@ -33,13 +33,13 @@ import type { Migration } from "./migration/migration.js";
 import { released } from "./migration/released.js";
 
 const details = `
-From Kafka to Raft, or with Fabric 3.1 from Raft to BFT. Channels, blocks, certificates and addresses stay; the orderers stand
-still for some minutes. Interrupted anywhere, the same command goes on. Until the channels are open again, --back returns to
-the consensus before. At the end it says what to change in the stack file; after the change run pulumi up.
-docs/guides/migrate-raft.md has the phases.
+Migrates from Kafka to Raft or, with Fabric 3.1, from Raft to BFT. Channels, blocks, certificates and addresses are
+preserved; ordering is unavailable for several minutes. After an interruption, run the same command to resume. --back
+rolls back until the channels are reopened. Afterwards, edit the stack file as instructed and run pulumi up.
+The phases are described in docs/guides/migrate-raft.md.
 
---json prints {stack, way, phases, obstacles, done, failed, next}: phases are those that are left to do, next what to change in
-the stack file.
+--json prints {stack, way, phases, obstacles, done, failed, next}. phases lists the remaining phases, next the required
+changes to the stack file.
 
 Examples:
   ./consortium migrate raft --stack prod --dry-run
@@ -47,9 +47,9 @@ Examples:
   ./consortium migrate raft --stack prod --back
   ./consortium migrate bft --stack prod
 
-Exit status: 0 done, 1 refused or not finished, 2 a server or the stack's outputs could not be asked.`;
+Exit status: 0 done, 1 refused or incomplete, 2 a server or the stack outputs could not be queried.`;
 
-/** Options of the verb as commander gives them. */
+/** Parsed command-line options. */
 interface MigrateOptions {
   readonly stack?: string;
   readonly file?: string;
@@ -59,7 +59,7 @@ interface MigrateOptions {
   readonly json?: true;
 }
 
-/** What is left to do, what stands in the way, and what was done. */
+/** The remaining phases, obstacles and completed phases of a migration. */
 export interface MigrateReport {
   readonly stack: string;
   readonly way: Way;
@@ -67,7 +67,7 @@ export interface MigrateReport {
   readonly obstacles: readonly string[];
   readonly done: readonly Phase[];
   readonly failed?: string;
-  /** What to change in the stack file once all is done. */
+  /** Required changes to the stack file after the migration. */
   readonly next: readonly string[];
 }
 
@@ -75,22 +75,22 @@ export const migrate: SiteVerb = {
   register(program: Command, finish: Finish, atSite: AtSite): void {
     program
       .command("migrate")
-      .summary("move a Fabric network from Kafka to Raft, or from Raft to BFT")
-      .description("Move a running Fabric network to another consensus, phase by phase, or back.")
-      .addArgument(new Argument("<consensus>", "where to").choices(["raft", "bft"]))
-      .option("--stack <name>", "the stack (default: the selected one)")
-      .option("--file <file>", "its stack file (default: Pulumi.<stack>.yaml)")
-      .option("--back", "return to the consensus before; possible until the channels are open again")
-      .option("--dry-run", "show the phases and what stands in the way, and do nothing")
-      .option("--yes", "do not ask")
-      .option("--json", "the report as JSON; progress goes to stderr")
+      .summary("Migrate a Fabric network from Kafka to Raft, or from Raft to BFT")
+      .description("Migrate a running Fabric network to another consensus type, or roll back.")
+      .addArgument(new Argument("<consensus>", "target consensus type").choices(["raft", "bft"]))
+      .option("--stack <name>", "stack name (default: the selected stack)")
+      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
+      .option("--back", "roll back to the previous consensus type; possible until the channels are reopened")
+      .option("--dry-run", "show the phases and obstacles without changing anything")
+      .option("--yes", "skip the confirmation prompt")
+      .option("--json", "print the report as JSON; progress goes to stderr")
       .addHelpText("after", details)
       .action(async (consensus: "raft" | "bft", options: MigrateOptions) => {
         const place = await placeOf(options);
         await atSite(place, async (site) => {
           needingServers(
             site.plan,
-            "Its way back needs copies of the orderers' volumes, which are not built for claims",
+            "Rollback requires backups of the orderers' volumes, which are not implemented for PersistentVolumeClaims",
           );
           await currentState(place, site.plan);
           finish(await migrateSite(`to ${consensus}`, place, site, options));
@@ -108,7 +108,7 @@ async function migrateSite(
   const target = targets[there];
   const way = options.back ? "back" : there;
   const shown = options.json ? process.stderr : process.stdout;
-  // Loaded on demand, so that other verbs do not load Fabric's protocol.
+  // Loaded on demand, so that other commands do not load Fabric's protocol.
   const { forgetProgress, readProgress, writeProgress } = await import("./migration/record.js");
   const { obstacles, work } = await import("./migration/run.js");
   const { next, ...known } = await migrationOf(there, place, site);
@@ -136,12 +136,12 @@ async function migrateSite(
   };
   shown.write(intentOf(target, report));
   if (inTheWay.length > 0 || options.dryRun || phases.length === 0) {
-    // An interruption may have come before the very last.
+    // An earlier run may have been interrupted just before the cleanup.
     if (inTheWay.length === 0 && !options.dryRun) await tidy(place, migration, way);
     print({ done: [] });
     return inTheWay.length > 0 ? 1 : 0;
   }
-  if (!options.yes && !(await confirm("Go on? Type yes:", "yes"))) return 1;
+  if (!options.yes && !(await confirm("Continue? Type yes:", "yes"))) return 1;
 
   const { user, host } = caller();
   const begun = {
@@ -153,10 +153,10 @@ async function migrateSite(
     const done: Phase[] = [];
     try {
       await alone(target.verb, wavesOf(site.plan, site.plan.services), site, async () => {
-        // Somebody may have gone on while this command waited for confirmation.
+        // Another operator may have advanced the migration while this command waited for confirmation.
         if (!isDeepStrictEqual((await readProgress(site)).records, records))
-          throw new Error("the servers' migration records have changed meanwhile");
-        // A further interruption must not leave three different records.
+          throw new Error("the migration records on the servers were changed concurrently");
+          // A second interruption must not leave three different records.
         if (record) await writeProgress(site, record);
         await goThrough(phases, way, {
           record: (phase) => writeProgress(site, { ...begun, way, phase }),
@@ -172,7 +172,7 @@ async function migrateSite(
       print({ done });
       return 0;
     } catch (error) {
-      process.stderr.write(`${messageOf(error)}\nrun the same command again to go on\n`);
+      process.stderr.write(`${messageOf(error)}\nrun the same command again to resume\n`);
       print({ done, failed: messageOf(error) });
       return 1;
     }
@@ -180,8 +180,8 @@ async function migrateSite(
 }
 
 /**
- * Lets `pulumi up` take ZooKeeper and Kafka out of a state that protects them. The copies go where `pulumi destroy` is to
- * leave no data.
+ * Unprotects ZooKeeper and Kafka in the state, so that `pulumi up` can delete them. Also removes the backups if the
+ * stack's data policy is `delete`.
  */
 async function tidy(place: StackPlace, migration: Migration, way: Way): Promise<void> {
   const { removeCopies } = await import("./migration/run.js");
@@ -191,9 +191,9 @@ async function tidy(place: StackPlace, migration: Migration, way: Way): Promise<
 }
 
 /**
- * The network as it is, and as it will be by the same stack file.
- * @throws UsageError when it has another consensus than the one that it leaves, or its outputs do not tell who signs.
- * ConfigurationError when the network would break a rule afterwards
+ * Loads the network's current plan and its plan after the migration.
+ * @throws UsageError when it does not use the source consensus type, or its outputs have no orderer admins.
+ * ConfigurationError when the migrated network would violate a rule
  */
 async function migrationOf(
   way: WayThere,
@@ -204,15 +204,15 @@ async function migrationOf(
   const consensus = site.plan.networks.fabric?.ordering.consensus;
   if (consensus?.type !== type)
     throw new UsageError(
-      `stack ${place.stack} has no Fabric network on ${from} by its file. A migration that is under way needs the file with which it began`,
+      `the stack file of ${place.stack} has no Fabric network on ${from}. To resume a migration, use the stack file that it started with`,
     );
   const target = await planAfter((written) => movedOn(way, written), place);
-  if (!hasFabric(target)) throw new Error("the plan has lost its Fabric network");
+  if (!hasFabric(target)) throw new Error("the target plan has no Fabric network");
   const { readOperations } = await import("./operations.js");
   const { administrators, channels, orderers } = await readOperations(place);
   if (!administrators)
     throw new UsageError(
-      `the outputs of stack ${place.stack} do not tell who signs for its orderers; they do after a pulumi up of this release`,
+      `the outputs of stack ${place.stack} contain no orderer admin; run pulumi up with this release first`,
     );
   const systemChannel = consensus.type === "kafka" ? consensus.systemChannel : undefined;
   const { tlsCaCertificate } = orderers;
@@ -222,24 +222,24 @@ async function migrationOf(
   return { way, site, target, genesisHashes, systemChannel, administrators, tlsCaCertificate, say, next };
 }
 
-/** The stack after its migration. */
+/** Returns the stack configuration after the migration. */
 function movedOn(way: WayThere, written: WrittenStack): WrittenStack {
   const { ordering, ...fabric } = written.fabric as { readonly ordering: Readonly<Record<string, unknown>> };
   return { ...written, fabric: { ...fabric, ordering: orderingAfter(way, ordering) } };
 }
 
-/** What is about to happen, or why not, for people. */
+/** Formats the planned phases, or the reasons for a refusal. */
 function intentOf({ from, to }: Target, { stack, way, phases, obstacles }: MigrateReport): string {
   const where = way === "back" ? `back to ${from}` : `from ${from} to ${to}`;
   if (obstacles.length > 0)
-    return [`stack ${stack} does not go ${where}:`, ...obstacles.map((one) => `  ${one}`), ""].join("\n");
+    return [`stack ${stack} cannot migrate ${where}:`, ...obstacles.map((one) => `  ${one}`), ""].join("\n");
   return phases.length === 0
-    ? `stack ${stack} is on ${to} already\n`
-    : `stack ${stack} goes ${where}: ${phases.join(", ")}\n`;
+    ? `stack ${stack} already uses ${to}\n`
+    : `stack ${stack}: migrate ${where}: ${phases.join(", ")}\n`;
 }
 
-/** What is left to do by hand. */
+/** Formats the result and the remaining manual steps. */
 function endText({ from, to }: Target, { stack, way, next }: MigrateReport): string {
-  if (way === "back") return `stack ${stack} is on ${from} as before\n`;
-  return `${[`stack ${stack} is on ${to}. Now change its file, and run pulumi up:`, ...next].join("\n  ")}\n`;
+  if (way === "back") return `stack ${stack} was rolled back to ${from}\n`;
+  return `${[`stack ${stack} now uses ${to}. Edit the stack file as follows and run pulumi up:`, ...next].join("\n  ")}\n`;
 }

@@ -10,12 +10,12 @@ const operations: Operations = {
   channels: [],
 };
 
-test("what a stack with a Fabric network tells is what the verbs about one need", () => {
+test("the output of a stack with a Fabric network is returned unchanged", () => {
   expect(fabricIn(operations)).toBe(operations);
 });
 
-test("a stack without a Fabric network is said to have none", () => {
+test("a stack without a Fabric network is rejected", () => {
   expect(() => fabricIn({ stack: "wefe" })).toThrow(
-    "stack wefe has no Fabric network, and this verb is about one",
+    "stack wefe has no Fabric network, which this command requires",
   );
 });

@@ -5,7 +5,7 @@ import { attemptPulumi } from "../pulumi.js";
 import { UsageError } from "../verb.js";
 
 /**
- * What day-2 commands need to operate a stack's Fabric network, from its secret output `operations`.
+ * Reads the secret stack output `operations`, which day-2 commands need to operate a Fabric network.
  * @throws UsageError when the stack cannot be read, was never deployed, or has no Fabric network.
  */
 export async function readOperations(
@@ -18,21 +18,21 @@ export async function readOperations(
   );
   if (done.code !== 0)
     throw new UsageError(
-      `cannot read the output "operations" of stack ${stack}; it is there after pulumi up\n${lastLines(done.stderr, 5)}`,
+      `cannot read the output "operations" of stack ${stack}; run pulumi up first\n${lastLines(done.stderr, 5)}`,
     );
   return fabricIn(JSON.parse(done.stdout) as ToldByStack);
 }
 
-/** The output that every stack has. The fields of Fabric are present only in a stack with a Fabric network. */
+/** The `operations` output of any stack. The Fabric fields are present only if it has a Fabric network. */
 export type ToldByStack = Pick<Operations, "stack"> & Partial<Operations>;
 
-/** The part about the Fabric network. @throws UsageError when the stack has none */
+/** Narrows the output to that of a Fabric network. @throws UsageError when the stack has none */
 export function fabricIn(told: ToldByStack): Operations {
   if (tellsOfFabric(told)) return told;
-  throw new UsageError(`stack ${told.stack} has no Fabric network, and this verb is about one`);
+  throw new UsageError(`stack ${told.stack} has no Fabric network, which this command requires`);
 }
 
-/** Whether a stack's output describes a Fabric network. */
+/** Checks whether the output describes a Fabric network. */
 export function tellsOfFabric(told: ToldByStack): told is Operations {
   return told.organizations !== undefined;
 }

@@ -6,7 +6,7 @@ import { dropDatabases } from "./rebuild-state.js";
 
 const { services } = planNetwork(settingsOf(withCouchdb(manualStack())), { stack: "dev" });
 
-/** A Docker that says what it was asked. `inspect` gives the peer's image and environment. */
+/** A Docker stub that prints its arguments. `inspect` returns the peer's image and environment. */
 const docker = `
 docker() {
   case "$1" in
@@ -27,7 +27,7 @@ test.each([
   },
   { peer: "bar.org5.example.com", command: "peer node rebuild-dbs", status: 3 },
 ])(
-  "$peer's databases are dropped by its own program beside it, status $status",
+  "the databases of $peer are dropped by rebuild-dbs in a temporary container, status $status",
   ({ peer, command, status }) => {
     const service = services.find(({ name }) => name === peer);
     if (!service) throw new Error(`no ${peer}`);

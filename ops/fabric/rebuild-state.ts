@@ -3,8 +3,8 @@ import { peerCommand } from "../../topology/fabric/peer.js";
 import type { PlannedService } from "../../topology/model/service.js";
 
 /**
- * Script that drops a stopped peer's databases. The peer makes them again from its blocks when it starts. The peer's own
- * program does it, in a container with the peer's settings, ledger and files; with CouchDB it empties that too.
+ * Returns a script that drops a stopped peer's databases, including CouchDB. It runs the peer binary in a temporary
+ * container with the peer's environment, ledger and files. The peer rebuilds the databases from its blocks on startup.
  */
 export function dropDatabases(stack: string, { container, env }: PlannedService): string {
   const command = dropCommand({ env });
@@ -25,7 +25,7 @@ export function dropDatabases(stack: string, { container, env }: PlannedService)
   ].join("\n");
 }
 
-/** The peer's own command for that. */
+/** Returns the peer command that drops its databases. */
 export function dropCommand({ env }: Pick<PlannedService, "env">): string[] {
   return peerCommand("rebuild-dbs", "CORE_LEDGER_STATE_COUCHDBCONFIG_USERNAME" in env);
 }

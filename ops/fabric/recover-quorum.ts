@@ -10,18 +10,18 @@ import type { Site, SiteVerb } from "../site.js";
 import { type ExitStatus, UsageError } from "../verb.js";
 
 const details = `
-For Raft orderers of which a majority has lost its data. It compares the surviving orderer with every peer and orderer,
-stops all orderers, copies the survivor's volume to the others, and runs pulumi up --refresh. It refuses when another node
-has blocks that the survivor lacks. Machines that were replaced must never start again: they hold the same keys.
+Use this when a majority of Raft orderers have lost their data. It compares the surviving orderer with every peer and
+orderer, stops all orderers, copies the survivor's volume to the others and runs pulumi up --refresh. It refuses if
+another node has blocks that the survivor lacks. Never restart the replaced machines: they hold the same keys.
 
-After an interruption run the same command again; if Pulumi was killed, ./consortium repair first.
-Guide: docs/guides/recover-quorum.md.
+After an interruption, run the same command again. If Pulumi was killed, run ./consortium repair first.
+See docs/guides/recover-quorum.md.
 
 Examples:
   ./consortium recover-quorum --from orderer0.example.com --stack prod --dry-run
   ./consortium recover-quorum --from orderer0.example.com --stack prod
 
-Exit status: 0 recovered, 1 refused, 2 wrong usage or a step failed.`;
+Exit status: 0 recovered, 1 refused, 2 invalid usage or a step failed.`;
 
 interface Options {
   readonly from: string;
@@ -33,7 +33,7 @@ interface Options {
   readonly json?: true;
 }
 
-/** What `--json` prints. */
+/** The `--json` output. */
 export interface RecoveryReport {
   readonly stack: string;
   readonly from: string;
@@ -49,18 +49,18 @@ export const recoverQuorum: SiteVerb = {
   register(program, finish, atSite) {
     program
       .command("recover-quorum")
-      .summary("rebuild a lost Raft quorum from a surviving orderer")
+      .summary("Rebuild a lost Raft quorum from a surviving orderer")
       .description("Rebuild a lost Raft quorum from a surviving orderer, without forking the chain.")
       .requiredOption("--from <orderer>", "the orderer whose data is copied")
       .option(
         "--ignore-peer <peer...>",
         "do not compare with these peers; blocks that only they have are lost",
       )
-      .option("--stack <name>", "the stack (default: the selected one)")
-      .option("--file <file>", "its stack file (default: Pulumi.<stack>.yaml)")
-      .option("--dry-run", "compare the ledgers, show the steps, and change nothing")
-      .option("--yes", "do not ask")
-      .option("--json", "the result as JSON; progress goes to stderr")
+      .option("--stack <name>", "stack name (default: the selected stack)")
+      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
+      .option("--dry-run", "compare the ledgers and show the steps without changing anything")
+      .option("--yes", "skip the confirmation prompt")
+      .option("--json", "print the result as JSON; progress goes to stderr")
       .addHelpText("after", details)
       .action(async (options: Options) => {
         const place = await placeOf(options);
@@ -107,7 +107,7 @@ async function execute(options: Options, site: Site, place: StackPlace): Promise
     "run pulumi up --refresh",
   );
   if (options.dryRun) return end(0, found);
-  if (!options.yes && !(await confirm("Replaced machines must never start again. Go on? Type yes:", "yes")))
+  if (!options.yes && !(await confirm("Replaced machines must never start again. Continue? Type yes:", "yes")))
     return 1;
   await recordEvent(place, { verb: "recover-quorum", arguments: { from, ignorePeer } }, async () => {
     await recover(run, found).catch((error: unknown) => {
@@ -117,7 +117,7 @@ async function execute(options: Options, site: Site, place: StackPlace): Promise
     });
     return 0;
   });
-  say("the orderers have a quorum again");
+  say("the orderer quorum is restored");
   return end(0, { ...found, done: true });
 }
 

@@ -27,7 +27,7 @@ function bundleOf(users: readonly string[], organization: string, user?: string)
 
 const bundle = bundleOf(["Admin", "Shop", "Audit"], "Org1");
 
-test("a bundle holds one key in one file, and the authorities apart", () => {
+test("a bundle has the key in exactly one file, and separate peer and orderer CAs", () => {
   expect(Object.entries(bundle).filter(([, text]) => text.includes("KEY of"))).toEqual([
     ["msp/keystore/key.pem", "KEY of Shop"],
   ]);
@@ -37,7 +37,7 @@ test("a bundle holds one key in one file, and the authorities apart", () => {
 test.each([
   ["connection.json", "grpcs://a.example:443"],
   ["connection-inside.json", "grpcs://peer0-org1-example-com.ledger.svc:7051"],
-])("%s leads to %s", (file, url) => {
+])("%s points to %s", (file, url) => {
   expect(JSON.parse(bundle[file] ?? "").peers[peer].url).toBe(url);
 });
 
@@ -49,7 +49,7 @@ test.each([
   expect(() => bundleOf(["Admin"], organization, user)).toThrow(said);
 });
 
-test("only its owner reads the key, and nothing is overwritten", async () => {
+test("only the owner can read the key, and nothing is overwritten", async () => {
   const folder = mkdtempSync(join(tmpdir(), "sdk-"));
   await writeBundle(folder, bundle);
   expect(statSync(join(folder, "msp/keystore/key.pem")).mode & 0o777).toBe(0o600);

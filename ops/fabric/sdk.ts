@@ -12,16 +12,16 @@ import { UsageError, type Verb } from "../verb.js";
 import { readOperations } from "./operations.js";
 
 const details = `
-Writes the connection profile, one user's certificate and key, the authorities of peers and of orderers, and a README
-with a first program. Only you can read the key. It reads the stack's outputs and asks no server.
+Writes the connection profile, one user's certificate and key, the peer and orderer CA certificates, and a README with
+a sample program. Only you can read the key file. Reads the stack outputs and contacts no server.
 
 Examples:
   ./consortium sdk Org1 --stack prod --out ~/shop
   ./consortium sdk Org1 --stack prod --user Auditor --out ~/audit
 
-Exit status: 0 written, 2 the outputs could not be read, or the folder is not empty.`;
+Exit status: 0 written, 2 the outputs could not be read or the directory is not empty.`;
 
-/** Options of the verb as commander gives them. */
+/** Parsed command-line options. */
 interface SdkOptions {
   readonly stack?: string;
   readonly file?: string;
@@ -35,14 +35,14 @@ export const sdk: Verb = {
   register(program: Command): void {
     program
       .command("sdk")
-      .summary("write what an application needs to use the network")
-      .description("Write all that one application needs to use a Fabric network into a folder.")
+      .summary("Export a connection profile and credentials for an application")
+      .description("Export the connection profile and credentials that an application needs for a Fabric network.")
       .argument("<organization>", "the application's organisation")
-      .requiredOption("--out <folder>", "a new or empty folder")
-      .option("--user <name>", "one of its users (default: the first; never Admin)")
-      .option("--stack <name>", "the stack (default: the selected one)")
-      .option("--file <file>", "its stack file (default: Pulumi.<stack>.yaml)")
-      .option("--json", "what was written as JSON {folder, organization, user, files}")
+      .requiredOption("--out <folder>", "output directory; must be new or empty")
+      .option("--user <name>", "user of the organisation (default: the first other than Admin)")
+      .option("--stack <name>", "stack name (default: the selected stack)")
+      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
+      .option("--json", "print the result as JSON {folder, organization, user, files}")
       .addHelpText("after", details)
       .action(async (organization: string, options: SdkOptions) => {
         const place = await placeOf(options);
@@ -62,13 +62,13 @@ export const sdk: Verb = {
         process.stdout.write(
           options.json
             ? `${JSON.stringify(report, null, 2)}\n`
-            : `${user} of ${organization} is in ${options.out}; begin with its README.md\n`,
+            : `Exported ${user} of ${organization} to ${options.out}; see README.md in that directory\n`,
         );
       });
   },
 };
 
-/** Picks one identity from a stack's outputs. @throws UsageError with the names that there are */
+/** Selects one identity from the stack outputs. @throws UsageError that lists the available names */
 export function applicationOf(
   { organizations, channels }: Pick<Operations, "organizations" | "channels">,
   profiles: Readonly<Record<string, ConnectionProfile>>,
@@ -95,10 +95,10 @@ export function applicationOf(
   return { user: found[0], ...found[1], profile, caCertificate, chaincodes };
 }
 
-/** Writes files into a folder. @throws UsageError when it holds something, or cannot be written */
+/** Writes files into a directory. @throws UsageError when it is not empty or not writable */
 export async function writeBundle(folder: string, bundle: Readonly<Record<string, string>>): Promise<void> {
   if ((await readdir(folder).catch(() => [])).length > 0)
-    throw new UsageError(`${folder} is not empty; name another with --out`);
+    throw new UsageError(`${folder} is not empty; choose another directory with --out`);
   try {
     for (const [path, content] of Object.entries(bundle)) {
       await mkdir(dirname(join(folder, path)), { recursive: true });

@@ -20,7 +20,7 @@ const reading = (peer: string, a: string, b: string) => ({
   values: { A: a, B: b },
 });
 
-test("without options the first chaincode of the first channel is meant", () => {
+test("the default is the first chaincode of the first channel", () => {
   expect(verificationOf(operations, options)).toMatchObject({
     channel: "mychannel",
     chaincode: { name: "mycc" },
@@ -36,11 +36,11 @@ test.each([
   expect(() => verificationOf(operations, { ...options, ...wrong })).toThrow(says);
 });
 
-test("a transfer takes from the first account what it gives to the second", () => {
+test("a transfer moves the amount from the first account to the second", () => {
   expect(afterTransfer({ A: "10", B: "20" }, { from: "A", to: "B", amount: 3 })).toEqual({ A: "7", B: "23" });
 });
 
-test("accounts without numbers cannot be reckoned with", () => {
+test("a non-numeric balance is rejected", () => {
   expect(() => afterTransfer({ A: "ten", B: "20" }, options)).toThrow(`account A holds "ten", not a number`);
 });
 
@@ -54,7 +54,7 @@ test.each([
   expect(agreement(readings, expected)).toBe(agree);
 });
 
-test("the report shows what was sent, what each peer has and the verdict", () => {
+test("the report shows the transfer, each peer's values and the result", () => {
   expect(
     verificationText({
       stack: "dev",
@@ -70,6 +70,6 @@ sent 1 from A to B
 ORGANISATION  PEER                    HEIGHT  A   B
 Org1          peer0.org1.example.com  7       9   21
 Org1          bar.org5.example.com    7       10  20
-the peers do not agree, expected A=9 B=21. See on their servers: docker logs --tail 50 dev-<peer>
+the peers do not agree, expected A=9 B=21. On their servers, run: docker logs --tail 50 dev-<peer>
 `);
 });

@@ -7,17 +7,17 @@ import { table } from "../table.js";
 import { type ExitStatus, type Finish, UsageError, type Verb } from "../verb.js";
 
 const details = `
-For Fabric networks. Asks every peer of ours in the channel for two accounts of the classic example, each organisation through its own
-server with its own user, and compares. With --write it first sends a transfer through the first organisation's peer
-and waits until all others show the same values.
+Queries two accounts of the classic example chaincode on each of the stack's peers in the channel and compares them.
+Each organisation is queried through its own server as its own user. With --write it first submits a transfer through
+the first organisation's peer and waits until all other peers return the same values.
 
 Examples:
   ./consortium verify --stack dev
   ./consortium verify --stack dev --write --amount 1 --json
 
-Exit status: 0 all peers agree, 1 they do not, 2 they could not be asked.`;
+Exit status: 0 all peers agree, 1 they disagree, 2 they could not be queried.`;
 
-/** Options of the verb as commander gives them. */
+/** Parsed command-line options. */
 export interface VerifyOptions {
   readonly stack?: string;
   readonly file?: string;
@@ -31,7 +31,7 @@ export interface VerifyOptions {
   readonly deadline: number;
 }
 
-/** What was asked, sent and answered. */
+/** The result of a verification. */
 export interface VerifyReport {
   readonly stack: string;
   readonly channel: string;
@@ -47,24 +47,24 @@ export const verify: Verb = {
   register(program: Command, finish: Finish): void {
     program
       .command("verify")
-      .summary("compare what the peers answer, with --write after a transfer")
-      .description("Compare what all organisations' peers answer, with --write after a transfer.")
-      .option("--stack <name>", "the stack to verify (default: the selected one)")
+      .summary("Verify that all Fabric peers return the same values")
+      .description("Verify that all Fabric peers return the same values, optionally after a test transaction.")
+      .option("--stack <name>", "stack name (default: the selected stack)")
       .option(
         "--file <file>",
-        "its stack file, beside which --write is recorded (default: Pulumi.<stack>.yaml)",
+        "stack file; --write is recorded in the audit log next to it (default: Pulumi.<stack>.yaml)",
       )
-      .option("--write", "send a transfer first")
-      .option("--json", "the report as JSON")
+      .option("--write", "submit a transfer first")
+      .option("--json", "print the report as JSON")
       .option("--channel <name>", "channel (default: the first)")
       .option("--chaincode <name>", "chaincode (default: the channel's first)")
-      .option("--from <account>", "account that gives", "A")
-      .option("--to <account>", "account that gets", "B")
-      .option("--amount <number>", "how much", wholeNumber, 1)
-      .option("--deadline <seconds>", "how long each organisation may take", wholeNumber, 300)
+      .option("--from <account>", "source account", "A")
+      .option("--to <account>", "destination account", "B")
+      .option("--amount <number>", "amount to transfer", wholeNumber, 1)
+      .option("--deadline <seconds>", "timeout per organisation", wholeNumber, 300)
       .addHelpText("after", details)
       .action(async (options: VerifyOptions) => {
-        // Loaded on demand, so that other verbs do not load Fabric's protocol.
+        // Loaded on demand, so that other commands do not load Fabric's protocol.
         const { readOperations } = await import("./operations.js");
         const place = await placeOf(options);
         const operations = await readOperations(place);
@@ -94,11 +94,11 @@ function asUsageError(error: unknown): never {
 }
 
 function wholeNumber(text: string): number {
-  if (!/^[1-9]\d{0,8}$/.test(text)) throw new InvalidArgumentError("a whole number from 1 on");
+  if (!/^[1-9]\d{0,8}$/.test(text)) throw new InvalidArgumentError("Expected a positive integer.");
   return Number(text);
 }
 
-/** Reads, transfers if the options ask for it, and reads again. @throws UsageError when there is nothing to ask */
+/** Reads the accounts; with `write`, transfers and reads again. @throws UsageError without a chaincode to query */
 export async function runVerify(operations: Operations, options: VerifyOptions): Promise<VerifyReport> {
   const { readEverywhere, transfer } = await import("../../steps/fabric/verification.js");
   const verification = verificationOf(operations, options);
@@ -122,7 +122,7 @@ export async function runVerify(operations: Operations, options: VerifyOptions):
   };
 }
 
-/** The verification that the options describe. */
+/** Builds the verification from the options. */
 export function verificationOf(operations: Operations, options: VerifyOptions): Verification {
   const channel = options.channel
     ? operations.channels.find(({ name }) => name === options.channel)
@@ -147,7 +147,7 @@ export function verificationOf(operations: Operations, options: VerifyOptions): 
   };
 }
 
-/** The values after a transfer. @throws UsageError when the accounts do not hold numbers */
+/** Returns the expected values after a transfer. @throws UsageError when a balance is not a number */
 export function afterTransfer(
   values: Readonly<Record<string, string>>,
   { from, to, amount }: Pick<VerifyOptions, "from" | "to" | "amount">,
@@ -161,7 +161,7 @@ export function afterTransfer(
   return { [from]: String(number(from) - BigInt(amount)), [to]: String(number(to) + BigInt(amount)) };
 }
 
-/** Whether all peers show the same values and, if given, the expected ones. */
+/** Checks that all peers return the same values and, if given, the expected ones. */
 export function agreement(
   readings: readonly PeerReading[],
   expected?: Readonly<Record<string, string>>,
@@ -177,7 +177,7 @@ function statusOf({ agree }: VerifyReport): ExitStatus {
   return agree ? 0 : 1;
 }
 
-/** The report for people. */
+/** Formats the report as text. */
 export function verificationText(report: VerifyReport): string {
   const accounts = Object.keys(report.readings[0]?.values ?? {});
   const rows = [
@@ -191,7 +191,7 @@ export function verificationText(report: VerifyReport): string {
   const wanted = expected && Object.entries(expected).map(([account, value]) => `${account}=${value}`);
   const verdict = report.agree
     ? `all ${report.readings.length} peers agree`
-    : `the peers do not agree${wanted ? `, expected ${wanted.join(" ")}` : ""}. See on their servers: docker logs --tail 50 ${report.stack}-<peer>`;
+    : `the peers do not agree${wanted ? `, expected ${wanted.join(" ")}` : ""}. On their servers, run: docker logs --tail 50 ${report.stack}-<peer>`;
   return [
     `${report.channel} / ${report.chaincode} of stack ${report.stack}`,
     ...(sent ? [`sent ${sent.amount} from ${sent.from} to ${sent.to}`] : []),

@@ -27,7 +27,7 @@ function rpc(chain: string): Duplex {
   });
 }
 
-test("status reports a node with another block hash, and not one that lags", async () => {
+test("status reports a node with a different block hash, but not a lagging node", async () => {
   const plan = planNetwork(settingsOf(fourNodes), { stack: "chain" });
   const chains = ["0abc", "0a", "0af", "0abc"];
   const reach: Reach = {

@@ -4,7 +4,7 @@ import { sealerRules } from "../../topology/fisco/quorum/sealer.js";
 import { findForks, type Replica } from "../forks.js";
 import type { KindVerbs } from "../kind.js";
 
-/** What FISCO BCOS adds to the commands. */
+/** FISCO BCOS's hooks for the generic commands. */
 export const fiscoVerbs: KindVerbs = {
   async examine(plan, services, reach) {
     const members = plan.quorums
@@ -18,7 +18,7 @@ export const fiscoVerbs: KindVerbs = {
         return { name: member.name, last: height, hashAt: (number) => askBlockHash(service, member, number) };
       }),
     );
-    // A node that does not respond has a finding already.
+    // An unreachable node already has a finding.
     return findForks(
       `group ${members[0]?.id}`,
       replicas.flatMap((one) => (one.status === "fulfilled" ? one.value : [])),

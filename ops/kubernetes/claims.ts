@@ -10,12 +10,12 @@ import type { StatusFinding } from "../../topology/status/report.js";
 
 const podsOf = (services: readonly PlannedService[]) => [...new Set(services.map(({ server }) => server))];
 
-/** For commands that end pods, before their first change. @throws ClusterError when a claim of these services is being deleted */
+/** Checks claims before a command terminates pods. @throws ClusterError when a service's claim is being deleted */
 export async function requireClaims({ cluster }: Plan, services: readonly PlannedService[]): Promise<void> {
   if (cluster) await refuseTerminatingClaims(cluster.target, podsOf(services));
 }
 
-/** The same for `status`. */
+/** Returns a `status` finding for each claim that is being deleted. */
 export async function claimFindings(
   { cluster }: Plan,
   services: readonly PlannedService[],

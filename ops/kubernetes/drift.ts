@@ -30,7 +30,7 @@ export async function clusterDrift(plan: ClusterPlan, { deployment }: StateExpor
   if (!records)
     differs(
       `ConfigMap ${recordsName}`,
-      "there",
+      "present",
       "missing",
       'see "Lost records" in docs/networks/kubernetes.md',
     );
@@ -45,13 +45,13 @@ export async function clusterDrift(plan: ClusterPlan, { deployment }: StateExpor
       const name = `${object.kind} ${object.metadata.name}`;
       const live = await api.get(pathOfObject(object));
       const changed = live ? changedPaths(object, live) : [];
-      if (!live) differs(name, "there", "missing", "pulumi up --refresh");
+      if (!live) differs(name, "present", "missing", "pulumi up --refresh");
       if (changed.length > 0)
         differs(
           name,
           "as applied",
-          `other ${changed.join(", ")}`,
-          "pulumi up --refresh; remove additions by hand",
+          `changed ${changed.join(", ")}`,
+          "pulumi up --refresh; remove added fields manually",
         );
     }),
     ...podsOf(plan).map(async (pod) => {
@@ -64,9 +64,9 @@ export async function clusterDrift(plan: ClusterPlan, { deployment }: StateExpor
       if (revision && revision !== (found.workload as V1StatefulSet | undefined)?.status?.updateRevision)
         differs(
           `Pod ${pod.name}`,
-          "as its StatefulSet says",
-          "an older one",
-          `pulumi up --refresh; if it stays, ./consortium restart ${pod.main.name}`,
+          "current StatefulSet revision",
+          "older revision",
+          `pulumi up --refresh; if the drift remains, ./consortium restart ${pod.main.name}`,
         );
     }),
   ]);
@@ -78,9 +78,9 @@ export async function clusterDrift(plan: ClusterPlan, { deployment }: StateExpor
     )
       differs(
         name,
-        "not there",
+        "absent",
         "a workload with the stack's label",
-        "pulumi up takes it over if it is planned; else delete it",
+        "pulumi up adopts it if it is planned; otherwise delete it",
       );
   return {
     drift,

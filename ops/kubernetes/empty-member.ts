@@ -9,8 +9,8 @@ import { objectName } from "../../topology/placement/kubernetes.js";
 import type { Replacement } from "../replacement.js";
 
 /**
- * Lets a member in a pod begin anew. Its StatefulSet goes first: once the loss is accepted, the old pod would start with its
- * old keys. The claims of its companions go too. They hold only what follows from its data, and tie it to their node.
+ * Prepares a member's pod for a rebuild. The StatefulSet is deleted first, or the old pod would start with its old keys
+ * once the loss is accepted. Sidecar claims are deleted too: they hold only derived data and pin the pod to their node.
  */
 export async function emptyMember(plan: ClusterPlan, name: string, way: Replacement["way"]): Promise<void> {
   const pod = podOf(plan, name);

@@ -6,7 +6,7 @@ import { labelValue } from "../../topology/kubernetes/pods.js";
 import type { ClusterPlan } from "../../topology/model/plan.js";
 import type { Labelled } from "../labelled.js";
 
-/** The objects of these kinds that carry the stack's label. @throws ClusterError */
+/** Lists the objects of these kinds that have the stack's label. @throws ClusterError */
 export async function objectsOf(
   { stack, cluster: { target } }: ClusterPlan,
   ...kinds: readonly ObjectKind[]

@@ -14,10 +14,10 @@ import { servicesOn } from "../../topology/services-on.js";
 import type { Seen, SeenContainer, ServerLook } from "../../topology/status/seen.js";
 import { certificateFiles, parseLook, type Subject, showMemory, spaceFunction } from "../server-look.js";
 
-/** A container that is not ready after this many seconds fails its probe. Before that it may not have been asked. */
+/** A container that is not ready after this time has failed its probe. Before that it may not have been probed. */
 const probedSeconds = catchUpSeconds + 20;
 
-/** What the pods of these services run and store. It needs no right outside the namespace. */
+/** Inspects the containers and storage of these services' pods. Needs no permissions outside the namespace. */
 export async function lookAtPods(
   { target, pods }: PlannedCluster,
   services: readonly PlannedService[],
@@ -76,7 +76,7 @@ async function containerOf(
 
 function nodeOf({ pod }: FoundPod): Pick<ServerLook, "node" | "bootedSeconds"> {
   const node = pod?.spec?.nodeName;
-  // What a container runtime says of the containers that it does not find after the machine's start.
+  // The container runtime reports this reason for containers that it cannot find after a node reboot.
   const lost = pod?.status?.containerStatuses
     ?.map(({ lastState }) => lastState?.terminated)
     .find((one) => one?.reason === "Unknown");
@@ -90,12 +90,12 @@ function ageSeconds(time: Date | undefined): number {
   return Math.max(0, Math.round((Date.now() - new Date(time ?? Date.now()).getTime()) / 1000));
 }
 
-/** Disks, certificates and the node's memory, in the lines that a server prints. */
+/** Inspects disks, certificates and node memory. The output has the same format as on a server. */
 async function lookInside(pod: Pod, service: PlannedService): Promise<string> {
   const script = [
     spaceFunction,
     showMemory,
-    // Under its own path: `df` may name another mount of the same disk.
+    // Print the volume's own path, because `df` may report another mount of the same disk.
     ...service.volumes.map(
       ({ name, path }) =>
         `space ${quote(name)} ${quote(path)} | awk -v at=${quote(path)} '{ $6 = at; print }'`,

@@ -5,7 +5,7 @@ import { limits } from "../../hosts/limits.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import type { StatusFinding } from "../../topology/status/report.js";
 
-/** Dials running services from this machine, as applications outside do. @param outside `host:port` by service */
+/** Connects to running services from this machine, like an external client. @param outside `host:port` by service */
 export async function outsideFindings(
   running: readonly PlannedService[],
   outside: Readonly<Record<string, string>> = {},
@@ -18,7 +18,7 @@ export async function outsideFindings(
           {
             level: "warn",
             subject: name,
-            says: `not reached at ${address}: ${problem}`,
+            says: `unreachable at ${address}: ${problem}`,
             alarm: "outside-address",
           },
         ]
@@ -30,7 +30,7 @@ export async function outsideFindings(
 async function problemAt(address: string, name: string): Promise<string | undefined> {
   const { hostname, port } = new URL(`tcp://${address}`);
   const host = hostname.replaceAll(/[[\]]/g, "");
-  // Nothing is sent. The certificate only tells who has answered.
+  // No data is sent. The certificate is used only to identify the responder.
   const socket = connect({
     host,
     port: Number(port),
@@ -38,10 +38,10 @@ async function problemAt(address: string, name: string): Promise<string | undefi
     ALPNProtocols: ["h2"],
     rejectUnauthorized: false,
   });
-  socket.setTimeout(limits.answerSeconds * 1000, () => socket.destroy(new Error("no answer")));
+  socket.setTimeout(limits.answerSeconds * 1000, () => socket.destroy(new Error("no response")));
   try {
     await once(socket, "secureConnect");
-    return socket.getPeerX509Certificate()?.checkHost(name) ? undefined : "somebody else answers there";
+    return socket.getPeerX509Certificate()?.checkHost(name) ? undefined : "a different service responds at this address";
   } catch (error) {
     return shortReason(error);
   } finally {

@@ -4,8 +4,8 @@ import type { StatusFinding } from "../../topology/status/report.js";
 import { UsageError } from "../verb.js";
 
 /**
- * Why the plan's namespace is not this stack's; undefined when it is, and on servers. Names in a namespace do not hold the
- * stack's, so a copied stack file would lead to the original's pods.
+ * Returns an error message if the plan's namespace does not belong to this stack. Object names do not include the
+ * stack name, so a copied stack file would otherwise target the original stack's pods.
  * @throws ClusterError
  */
 async function whyNotOurs({ stack, cluster }: Plan): Promise<string | undefined> {
@@ -14,16 +14,16 @@ async function whyNotOurs({ stack, cluster }: Plan): Promise<string | undefined>
   if (holder === undefined) return noRecords(cluster.target);
   return holder === stack
     ? undefined
-    : `namespace ${cluster.target.namespace} holds stack ${holder}, not ${stack}. Correct cluster.namespace`;
+    : `namespace ${cluster.target.namespace} belongs to stack ${holder}, not ${stack}. Correct cluster.namespace`;
 }
 
-/** For verbs that act. @throws UsageError with that reason */
+/** Guards mutating commands. @throws UsageError if the namespace does not belong to this stack */
 export async function requireOwnNamespace(plan: Plan): Promise<void> {
   const reason = await whyNotOurs(plan);
   if (reason !== undefined) throw new UsageError(reason);
 }
 
-/** The same for `status`. A cluster that cannot be asked has a finding already. */
+/** Returns the same check as a `status` finding. An unreachable cluster already has a finding. */
 export async function namespaceFindings(plan: Plan): Promise<StatusFinding[]> {
   const says = await whyNotOurs(plan).catch(() => undefined);
   return says === undefined ? [] : [{ level: "bad", subject: "records", says }];

@@ -10,7 +10,7 @@ import { literal } from "../../topology/kubernetes/containers.js";
 
 /**
  * Runs a command once, in a copy of a stopped pod with its volumes, files and sidecars.
- * @throws Error with its last lines when it fails
+ * @throws Error with the last log lines when it fails
  */
 export async function runInstead(
   stopped: Pod,
@@ -22,10 +22,10 @@ export async function runInstead(
   const { workload } = await findPod(stopped);
   const spec = workload?.spec?.template.spec;
   const [main] = spec?.containers ?? [];
-  if (!main) throw new Error(`${stopped.workload} ${stopped.name} is gone. Run pulumi up --refresh`);
+  if (!main) throw new Error(`${stopped.workload} ${stopped.name} is missing. Run pulumi up --refresh`);
   const name = `${stopped.name}-once`;
   const path = pathOf(cluster.namespace, "Pod", name);
-  // With an owner, one that an interrupted run leaves goes with the stack.
+  // The owner reference ensures that a pod left by an interrupted run is deleted with the stack.
   const owner = {
     apiVersion: "apps/v1",
     kind: stopped.workload,

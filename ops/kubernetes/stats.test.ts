@@ -27,7 +27,7 @@ test.each([
       "pids.current:9",
     ],
   ],
-])("counters of control groups version %d", (_, before, after) => {
+])("cgroup v%d counters are parsed", (_, before, after) => {
   expect(
     readCounters(["/proc/uptime:10.5 3", before, "later", "/proc/uptime:12.5 4", ...after].join("\n")),
   ).toEqual({

@@ -6,12 +6,12 @@ import type { ClusterPlan } from "../../topology/model/plan.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import type { ServiceStats } from "../stats-read.js";
 
-/** Prints the counters of the container's control group, of version 1 or 2, twice with a second between. */
+/** Prints the container's cgroup (v1 or v2) counters twice, one second apart. */
 const script = `cd /sys/fs/cgroup
 show() { grep -s . /proc/uptime cpu.stat cpuacct/cpuacct.usage memory.current memory/memory.usage_in_bytes memory.stat memory/memory.stat io.stat blkio/blkio.throttle.io_service_bytes pids.current pids/pids.current; }
 show; echo later; sleep 1; show`;
 
-/** What services in pods use. They are asked themselves: not every cluster has a metrics API. */
+/** Measures resource usage inside the pods, because not every cluster has a metrics API. */
 export async function measurePods(plan: ClusterPlan, services: readonly PlannedService[]) {
   const away: Record<string, string> = {};
   const measured = services.map(async ({ name: service, server, container, limits }) => {
@@ -32,7 +32,7 @@ export async function measurePods(plan: ClusterPlan, services: readonly PlannedS
     } catch (error) {
       // An image may have no shell, as is usual for chaincodes.
       if (messageOf(error).includes("executable file not found"))
-        process.stderr.write(`${service} is left out: its image has no shell\n`);
+        process.stderr.write(`skipped ${service}: its image has no shell\n`);
       else away[server] = messageOf(error);
       return [];
     }
@@ -40,7 +40,7 @@ export async function measurePods(plan: ClusterPlan, services: readonly PlannedS
   return { services: (await Promise.all(measured)).flat(), away };
 }
 
-/** Reads what the script printed. Memory is counted as Docker does: without page cache that is not in use. */
+/** Parses the script's output. As in Docker, memory usage excludes the inactive page cache. */
 export function readCounters(
   printed: string,
 ): Omit<ServiceStats, "server" | "container" | "cpusLimit" | "memoryLimitBytes"> {

@@ -12,23 +12,23 @@ import { planNetwork } from "../../topology/plan.js";
 import { manualStack, settingsOf } from "../../topology/testing/stack.js";
 import type { Site } from "../site.js";
 
-/** The state of a container and, for a ZooKeeper server, its answer. */
+/** The state of a container and, for a ZooKeeper server, its mode. */
 export interface Container {
   status: "running" | "exited";
   mode?: "leader" | "follower";
 }
 
-/** The servers of the manual's network, as far as these tests need them: the answers of Docker, ZooKeeper and HTTP. */
+/** Fake servers of the reference network, with minimal Docker, ZooKeeper and HTTP responses. */
 export class Servers {
   /** Containers by service. A service without an entry has no container. */
   readonly containers = new Map<string, Container>();
-  /** The commands that Docker got, in order, e.g. `restart zookeeper2`. */
+  /** The commands that Docker received, in order, e.g. `restart zookeeper2`. */
   readonly told: string[] = [];
-  /** Services that run after a start but never serve. */
+  /** Services that start but never become ready. */
   readonly broken = new Set<string>();
-  /** Services for which Docker refuses every command. */
+  /** Services for which every Docker command fails. */
   readonly refused = new Set<string>();
-  /** The record of a hibernation, as every server holds it. */
+  /** The hibernation record, identical on every server. */
   record: string | undefined;
   readonly site: Site;
 
@@ -40,7 +40,7 @@ export class Servers {
     for (const { name } of plan.services) this.containers.set(name, { status: "running" });
   }
 
-  /** Gives the three ZooKeeper servers their modes: `L` leader, `F` follower, `s` runs and does not serve. */
+  /** Sets the modes of the three ZooKeeper servers: `L` leader, `F` follower, `s` running but not serving. */
   elect(modes: string): void {
     [...modes].forEach((letter, i) => {
       const mode = letter === "L" ? "leader" : letter === "F" ? "follower" : undefined;
@@ -48,7 +48,7 @@ export class Servers {
     });
   }
 
-  /** Lets verbs that are called from the command line reach these servers, through a broker's socket. */
+  /** Exposes these servers to CLI processes through a broker socket. */
   serve(): Promise<BrokerServer> {
     const connection = async ({ host }: SshTarget) => {
       const server = this.site.plan.servers.find(({ ssh }) => ssh.host === host);
@@ -61,7 +61,7 @@ export class Servers {
       };
       return { ...link, exec };
     };
-    // A broker uses nothing else of its pool.
+    // The broker uses no other member of the pool.
     return serveBroker({ connection } as unknown as SshPool);
   }
 
@@ -97,7 +97,7 @@ export class Servers {
     return { code: 0, stdout: "", stderr: "" };
   }
 
-  /** Answers the scripts about a hibernation as a server would. */
+  /** Simulates the hibernation scripts. */
   #kept(script: string): ExecResult {
     const { stack } = this.site.plan;
     const ok = { code: 0, stdout: "", stderr: "" };
@@ -135,7 +135,7 @@ export class Servers {
   }
 }
 
-/** A connection that answers each request and ends. */
+/** Creates a socket that responds to a request and closes. */
 function answering(answer: (request: string) => string): Duplex {
   const socket: Duplex = new Duplex({
     read() {},

@@ -15,7 +15,7 @@ export interface ReadService extends Pick<VendorService, "name" | "folder" | "im
   readonly archives: readonly string[];
 }
 
-/** An archive of images, and what it holds by architecture. */
+/** An image archive and its images by architecture. */
 export interface ReadArchiveRow {
   readonly path: string;
   readonly sha256: string;
@@ -23,7 +23,7 @@ export interface ReadArchiveRow {
   readonly images: Readonly<Record<string, readonly string[]>>;
 }
 
-/** What a package holds. */
+/** The contents of a package. */
 export interface PackageReport {
   readonly path: string;
   /** Undefined when it cannot be read. */
@@ -45,20 +45,20 @@ export interface Pins {
     readonly sha256: string;
     readonly images?: Readonly<Record<string, readonly { readonly path: string; readonly sha256: string }[]>>;
   };
-  /** Lines of a file of checksums beside the package. */
+  /** Lines for a checksum file next to the package. */
   readonly checksums: readonly string[];
 }
 
-/** How to write the paths of files, and the project's folder. */
+/** The project directory, and functions that format file paths. */
 export interface PackagePlace {
   readonly project: string;
-  /** Path of a file in a stack file of the project. */
+  /** Returns a file's path as written in a stack file. */
   readonly inStack: (file: string) => string;
-  /** Path of a file in a file of checksums beside the package. */
+  /** Returns a file's path as written in a checksum file next to the package. */
   readonly inChecksums: (file: string) => string;
 }
 
-/** Reads a vendor's package and image archives, whatever services a stack would run: it reads all compose files. */
+/** Reads a vendor's package and image archives, including all Compose files regardless of any stack's services. */
 export function readWefePackage(
   path: string,
   archives: readonly string[],

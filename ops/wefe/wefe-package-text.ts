@@ -5,7 +5,7 @@ import type { VendorPort } from "../../topology/wefe/package/types.js";
 import { type Cell, type Paint, plain, table } from "../table.js";
 import type { PackageReport } from "./wefe-package-read.js";
 
-/** A vendor's package for people. */
+/** Formats the package report as text. */
 export function packageText(report: PackageReport, paint: Paint = plain): string {
   const { kind, sha256, services, networks, archives, findings, pins } = report;
   const path = shown(report.path);
@@ -49,7 +49,7 @@ function serviceCells(
   archives: PackageReport["archives"],
 ): Cell[] {
   return [
-    folder === name ? name : `${name} (in ${folder === "" ? "the top file" : folder})`,
+    folder === name ? name : `${name} (in ${folder === "" ? "the top-level file" : folder})`,
     image,
     ...(archives.length === 0 ? [] : [holding.length === 0 ? "none" : holding.join(", ")]),
     ports.length === 0 ? "-" : ports.map(portText).join(", "),
@@ -57,7 +57,7 @@ function serviceCells(
   ];
 }
 
-/** In the short form of compose files. */
+/** Formats a port in Compose short syntax. */
 function portText({ address, published, target }: VendorPort): string {
   const mapped = published === target ? String(published) : `${published}:${target}`;
   return address === undefined ? mapped : `${address}:${published}:${target}`;
@@ -66,11 +66,11 @@ function portText({ address, published, target }: VendorPort): string {
 function pinLines({ package: pinned, checksums }: PackageReport["pins"]): string[] {
   if (pinned === undefined) return [];
   return [
-    "To pin it, once it was reviewed, in the stack file:",
+    "After reviewing the package, pin it in the stack file:",
     "",
     stringify({ "consortium:wefe": { package: pinned } }, { lineWidth: 0 }).trimEnd(),
     "",
-    "or without `sha256`, as lines of a file beside the package that package.checksums names:",
+    "or omit `sha256` and put these lines in a file next to the package, referenced by package.checksums:",
     "",
     ...checksums,
   ];

@@ -43,7 +43,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 
 const digest = (name: string) => sha256(readFileSync(at(name)));
 
-test("a package's services, networks and archives, and the pins in both forms", async () => {
+test("the report lists services, networks, archives and both forms of pins", async () => {
   const report = await readWefePackage(at("good"), [at("all.tar")], place());
   expect(report).toMatchObject({
     kind: "directory",
@@ -77,7 +77,7 @@ test("a package's services, networks and archives, and the pins in both forms", 
   });
 });
 
-test("for people: tables, then lines to paste", async () => {
+test("the text report has tables, followed by lines to paste", async () => {
   const text = packageText(await readWefePackage(at("good"), [at("all.tar")], place()));
   const listing = text.split("\n");
   expect(listing.slice(2, 4)).toEqual([
@@ -86,11 +86,11 @@ test("for people: tables, then lines to paste", async () => {
   ]);
   expect(text).toMatch(/^default {2}172\.30\.0\.0\/16 {2}mysql\/docker-compose\.yml:7$/m);
   expect(listing.at(-2)).toBe(`${at("good")}: no findings`);
-  const pasted = text.slice(text.indexOf("consortium:wefe:"), text.indexOf("\nor without"));
+  const pasted = text.slice(text.indexOf("consortium:wefe:"), text.indexOf("\nor omit"));
   expect(parse(pasted)).toMatchObject({ "consortium:wefe": { package: { path: "vendor/good" } } });
 });
 
-test("the lab's fixture has no findings and its tar's own checksum", async () => {
+test("the lab's fixture has no errors, and its checksum matches sha256sum", async () => {
   const report = await readWefePackage(at("fixture.tar"), [], place());
   expect(report.findings.filter(({ severity }) => severity === "error")).toEqual([]);
   expect(report.services.length).toBeGreaterThan(17);
@@ -98,13 +98,13 @@ test("the lab's fixture has no findings and its tar's own checksum", async () =>
   expect(report.pins.checksums).toEqual([printed.trimEnd()]);
 });
 
-describe("as it is called", () => {
+describe("the wefe-package command", () => {
   const call = async (...args: string[]) => {
     const { ended, printed } = callVerb(["wefe-package", ...args], {});
     return { code: await ended, ...printed };
   };
 
-  test("a key that cannot be had is told with file and line, and ends with 1", async () => {
+  test("reports an unsupported Compose key with file and line, and exits with 1", async () => {
     const { code, stdout } = await call(at("bad"), "--json");
     expect(JSON.parse(stdout).findings).toMatchObject([
       { rule: "compose-key", path: "wefe.package: mysql/docker-compose.yml:6 services.mysql.pid" },
@@ -112,14 +112,14 @@ describe("as it is called", () => {
     expect(code).toBe(1);
   }, 120_000);
 
-  test("an archive that is none is told, and ends with 1", async () => {
+  test("reports an invalid archive and exits with 1", async () => {
     writeFileSync(at("none.tar"), "no archive");
     const { code, stdout } = await call(at("good"), "--images", at("all.tar"), at("none.tar"));
     expect(stdout).toContain(`the image archive ${at("none.tar")} cannot be used`);
     expect(code).toBe(1);
   }, 120_000);
 
-  test("a package that is not there cannot be read", async () => {
+  test("exits with 2 for a missing package", async () => {
     const { code, stdout } = await call(at("nothing.tar"));
     expect(stdout).toContain("there is no such file or folder");
     expect(code).toBe(2);

@@ -8,19 +8,18 @@ import { readWefePackage } from "./wefe-package-read.js";
 import { packageText } from "./wefe-package-text.js";
 
 const details = `
-Reads what the vendor gave you, without a stack and without a server: the services that its compose files describe, with
-images, ports and data; its networks; what of them cannot be had here, with file and line; and the checksums to pin, as
-lines of a stack file and as lines of a file for package.checksums. With --images also which archive has which images. It
-writes nothing but its cache of checksums, so that gigabytes are hashed once.
+Needs no stack or server. Lists the services in the Compose files with their images, ports and data, the networks, any
+unsupported settings with file and line, and the checksums to pin in the stack file or in a package.checksums file.
+With --images it also lists the images in each archive. Writes only a checksum cache, so large files are hashed once.
 
 Examples:
   ./consortium wefe-package vendor/wefe-deploy-v3.8.6.tar
   ./consortium wefe-package vendor/wefe-deploy --images vendor/x86_64/allImages.tar vendor/aarch64/allImages.tar
   ./consortium wefe-package vendor/wefe-deploy-v3.8.6.tar --json | jq '.services[] | {name, image}'
 
-Exit status: 0 no error, 1 errors, 2 the package cannot be read.`;
+Exit status: 0 no errors, 1 errors, 2 the package cannot be read.`;
 
-/** Options of the verb as commander gives them. */
+/** Parsed command-line options. */
 interface WefePackageOptions {
   readonly images?: readonly string[];
   readonly json?: true;
@@ -30,13 +29,13 @@ export const wefePackage: Verb = {
   register(program: Command, finish: Finish): void {
     program
       .command("wefe-package")
-      .summary("what a vendor's WeFe package holds, and the checksums to pin")
-      .description("Show what a vendor's WeFe package holds, and the checksums to pin it with.")
-      .argument("<path>", "the package, a tar or the folder it unpacks to")
-      .option("--images <file...>", "image archives (docker save) that belong to it")
+      .summary("Inspect a WeFe vendor package and print its checksums")
+      .description("Inspect a WeFe vendor package and print the checksums that pin it.")
+      .argument("<path>", "the package as a tar file or an extracted directory")
+      .option("--images <file...>", "the package's image archives (docker save)")
       .option(
         "--json",
-        "the package as JSON {path, kind, sha256, services, networks, archives, findings, pins}",
+        "print the report as JSON {path, kind, sha256, services, networks, archives, findings, pins}",
       )
       .addHelpText("after", details)
       .action(async (path: string, { images = [], json }: WefePackageOptions) => {

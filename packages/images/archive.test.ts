@@ -39,7 +39,7 @@ describe.each([
       writeOciArchive(path, image, { withDockerManifest: false }),
   },
 ])("$layout", ({ write }) => {
-  test("the id is the configuration's checksum, and every part is found where it stands", async () => {
+  test("the ID is the configuration's checksum, and every blob is found at its offset", async () => {
     await write(at("peer.tar"), sample);
     const image = await readArchive(at("peer.tar"));
     expect(image).toMatchObject({ name: "peer", id, architecture: "amd64" });
@@ -53,7 +53,7 @@ describe.each([
     expect(image.bytes).toBe(3000 + 1024 + sampleConfig(sample).length);
   });
 
-  test("a layer that repeats is found both times", async () => {
+  test("a repeated layer is listed twice", async () => {
     await write(at("twice.tar"), { layers: [base, top, base] });
     const { layers } = await readArchive(at("twice.tar"));
     expect(layers.map(({ digest }) => digest)).toEqual([sha256(base), sha256(top), sha256(base)]);
@@ -61,7 +61,7 @@ describe.each([
   });
 });
 
-test("both layouts of one image give the same manifest, and it is known by heart", async () => {
+test("both layouts of an image produce the same, fixed manifest", async () => {
   await writeLegacyArchive(at("old.tar"), sample);
   await writeOciArchive(at("new.tar"), sample);
   const [old, since] = [await readArchive(at("old.tar")), await readArchive(at("new.tar"))];
@@ -86,7 +86,7 @@ test("both layouts of one image give the same manifest, and it is known by heart
   expect(old.manifestDigest).toBe(sha256(old.manifest));
 });
 
-test("a gzip layer keeps the digest of its bytes beside its diff id", async () => {
+test("a gzip layer has both the digest of its bytes and its diff ID", async () => {
   await writeOciArchive(at("gz-layer.tar"), { layers: [base] }, { compress: (layer) => gzipSync(layer) });
   const { layers } = await readArchive(at("gz-layer.tar"));
   expect(layers).toMatchObject([
@@ -103,18 +103,18 @@ test("reading does not depend on the size of layers", async () => {
   await writeLegacyArchive(path, sample);
   const { layers } = await readArchive(path);
   const file = await open(path, "r+");
-  // Content that nobody has hashed yet: only what pushes or loads it reads it.
+  // Layer content is not hashed here: it is read only on push or load.
   await file.write(Buffer.from("damaged"), 0, 7, layers[0]?.offset);
   await file.close();
   expect((await readArchive(path)).id).toBe(id);
 });
 
-describe.each(["before engine 25", "since engine 25"] as const)("an archive of many, %s", (layout) => {
+describe.each(["before engine 25", "since engine 25"] as const)("a multi-image archive, %s", (layout) => {
   const mysql = { layers: [base, top], note: "mysql", tags: ["mysql:5.7.24", "wefe/mysql:5.7"] };
   const redis = { layers: [base], note: "redis", architecture: "arm64", tags: [] };
   const idOf = (image: typeof mysql | typeof redis) => sha256(sampleConfig(image));
 
-  test("every image is listed with its names; a layer that they share stands once", async () => {
+  test("every image is listed with its tags, and a shared layer is stored once", async () => {
     await writeManyImages(at("all.tar"), [mysql, redis], layout);
     const images = await readImages(at("all.tar"));
     expect(images).toMatchObject([
@@ -124,7 +124,7 @@ describe.each(["before engine 25", "since engine 25"] as const)("an archive of m
     expect(images[1]?.layers[0]?.offset).toBe(images[0]?.layers[0]?.offset);
   });
 
-  test("one of them has the manifest that it would have alone", async () => {
+  test("an image has the same manifest as in a single-image archive", async () => {
     await writeManyImages(at("all.tar"), [mysql, redis], layout);
     await writeLegacyArchive(at("redis.tar"), redis);
     const alone = await readArchive(at("redis.tar"));
@@ -132,9 +132,9 @@ describe.each(["before engine 25", "since engine 25"] as const)("an archive of m
     expect(await readImageById(at("all.tar"), sha256("another"))).toBeUndefined();
   });
 
-  test("it is no archive of one image", async () => {
+  test("readArchive rejects it", async () => {
     await writeManyImages(at("all.tar"), [mysql, redis], layout);
-    await expect(readArchive(at("all.tar"))).rejects.toThrow("holds 2 images; one archive is one image");
+    await expect(readArchive(at("all.tar"))).rejects.toThrow("holds 2 images; expected exactly one");
   });
 });
 
@@ -152,10 +152,10 @@ test("an OCI layout without manifest.json names its images in the index", async 
   expect(await readImages(at("oci.tar"))).toMatchObject([{ tags: ["hub.example.com/library/redis:6"] }]);
 });
 
-describe("refused, with what to do", () => {
-  test("no such file", async () => {
+describe("readArchive rejects, with a remedy", () => {
+  test("a missing file", async () => {
     await expect(readArchive(at("none.tar"))).rejects.toThrow(
-      /none\.tar: there is no such file\. Make it: docker save -o none\.tar IMAGE/,
+      /none\.tar: there is no such file\. Create it: docker save -o none\.tar IMAGE/,
     );
   });
 
@@ -167,29 +167,29 @@ describe("refused, with what to do", () => {
     );
   });
 
-  test("an archive that is cut off", async () => {
+  test("a truncated archive", async () => {
     await writeLegacyArchive(at("cut.tar"), sample);
     await truncate(at("cut.tar"), 4000);
     await expect(readArchive(at("cut.tar"))).rejects.toThrow(/the file ends/);
   });
 
-  test("a file that is no tar", async () => {
+  test("a file that is not a tar", async () => {
     await writeFile(at("text.tar"), Buffer.alloc(2048, "no tar "));
     await expect(readArchive(at("text.tar"))).rejects.toThrow("no tar header at byte 0");
   });
 
-  test("a tar that is no image", async () => {
+  test("a tar that is not an image archive", async () => {
     await writeTar(at("files.tar"), [{ name: "readme", content: "hello" }]);
-    await expect(readArchive(at("files.tar"))).rejects.toThrow("is no image archive");
+    await expect(readArchive(at("files.tar"))).rejects.toThrow("is not an image archive");
   });
 
   test("two images in one archive", async () => {
     const image = { Config: "a.json", Layers: [] };
     await writeTar(at("two.tar"), [{ name: "manifest.json", content: JSON.stringify([image, image]) }]);
-    await expect(readArchive(at("two.tar"))).rejects.toThrow("holds 2 images; one archive is one image");
+    await expect(readArchive(at("two.tar"))).rejects.toThrow("holds 2 images; expected exactly one");
   });
 
-  test("a configuration that is not what its name says", async () => {
+  test("a configuration whose checksum does not match its file name", async () => {
     const config = `${"0".repeat(64)}.json`;
     await writeTar(at("damaged.tar"), [
       { name: config, content: sampleConfig({ layers: [] }) },
@@ -198,14 +198,14 @@ describe("refused, with what to do", () => {
     await expect(readArchive(at("damaged.tar"))).rejects.toThrow("configuration is damaged");
   });
 
-  test("a layer that is missing", async () => {
+  test("a missing layer", async () => {
     const config = sampleConfig({ layers: [base] });
     const name = `${sha256(config).slice(7)}.json`;
     await writeTar(at("lacks.tar"), [
       { name, content: config },
       { name: "manifest.json", content: JSON.stringify([{ Config: name, Layers: ["x/layer.tar"] }]) },
     ]);
-    await expect(readArchive(at("lacks.tar"))).rejects.toThrow("lacks its part x/layer.tar");
+    await expect(readArchive(at("lacks.tar"))).rejects.toThrow("is missing the entry x/layer.tar");
   });
 
   test("a zstd layer, which engines before 23 cannot load", async () => {
@@ -214,7 +214,7 @@ describe("refused, with what to do", () => {
     await expect(readArchive(at("zst.tar"))).rejects.toThrow("layer 1 is compressed with zstd");
   });
 
-  test("an image for another system than Linux", async () => {
+  test("a non-Linux image", async () => {
     await writeLegacyArchive(at("windows.tar"), { layers: [base], os: "windows" });
     await expect(readArchive(at("windows.tar"))).rejects.toThrow("holds an image for windows, not for linux");
   });

@@ -6,7 +6,7 @@ import { digestOf, imageManifest, mediaTypes } from "../../topology/images/manif
 import { type NamedImage, namedImages, onlyImage } from "./layout.js";
 import { listTar, readRange } from "./tar.js";
 
-/** An archive that cannot be delivered. The message has the file, the problem and the remedy. */
+/** An archive that cannot be delivered. The message contains the path, the problem and the remedy. */
 export class ArchiveError extends Error {
   readonly problem: string;
   readonly remedy: string;
@@ -18,10 +18,10 @@ export class ArchiveError extends Error {
   }
 }
 
-/** No image has a larger configuration (Docker Hub's largest are below 1 MiB). */
+/** Maximum size of an image configuration. The largest on Docker Hub are below 1 MiB. */
 const largestConfigBytes = 8 * 1024 ** 2;
 
-/** First bytes of compressed files, and the command that decompresses each. */
+/** Magic bytes and decompression command of each compression format. */
 const compressions = [
   { name: "gzip", magic: Buffer.from([0x1f, 0x8b]), undo: "gunzip" },
   { name: "zstd", magic: Buffer.from([0x28, 0xb5, 0x2f, 0xfd]), undo: "unzstd" },
@@ -29,9 +29,9 @@ const compressions = [
 ] as const;
 
 /**
- * Reads what an archive holds from its tar headers and its configuration. It does not read layers, so it takes
- * milliseconds. Supports the layout of `docker save` before engine 25, the one since then, and OCI layouts.
- * @throws ArchiveError when it is missing, compressed, damaged, or not exactly one Linux image.
+ * Reads an archive's image from its tar headers and configuration. Layers are not read, so this takes milliseconds.
+ * Supports both `docker save` layouts (before and since engine 25) and OCI layouts.
+ * @throws ArchiveError when the archive is missing, compressed, damaged, or not exactly one Linux image.
  */
 export function readArchive(path: string): Promise<TaggedImage> {
   return opened(path, async (file) =>
@@ -40,9 +40,8 @@ export function readArchive(path: string): Promise<TaggedImage> {
 }
 
 /**
- * Reads all images of an archive that `docker save` made of several. Images may share layers: a range may occur in
- * several of them.
- * @throws ArchiveError when it is missing, compressed, damaged, or holds no Linux image.
+ * Reads all images of a multi-image `docker save` archive. Images may share layers, and therefore byte ranges.
+ * @throws ArchiveError when the archive is missing, compressed, damaged, or contains no Linux image.
  */
 export function readImages(path: string): Promise<TaggedImage[]> {
   return opened(path, async (file) => {
@@ -54,7 +53,7 @@ export function readImages(path: string): Promise<TaggedImage[]> {
   });
 }
 
-/** Reads one image of an archive, by its id. Undefined when the archive does not hold it. */
+/** Reads one image of an archive by ID. Returns undefined if the archive does not contain it. */
 export function readImageById(path: string, id: string): Promise<TaggedImage | undefined> {
   return opened(path, async (file) => {
     for (const one of await namedImages(file, await listTar(file))) {
@@ -70,12 +69,12 @@ export function readImageById(path: string, id: string): Promise<TaggedImage | u
 
 const archiveName = (path: string) => basename(path).replace(/\.tar$/, "");
 
-/** Opens an archive that is a plain tar, and closes it afterwards. @throws ArchiveError with what to do about it. */
+/** Runs `read` on an uncompressed tar archive and closes the file. @throws ArchiveError with a remedy. */
 async function opened<T>(path: string, read: (file: FileHandle) => Promise<T>): Promise<T> {
-  const save = `Write it again: docker save -o ${basename(path)} IMAGE`;
+  const save = `Recreate it: docker save -o ${basename(path)} IMAGE`;
   const file = await open(path, "r").catch((error: NodeJS.ErrnoException) => {
     const problem = error.code === "ENOENT" ? "there is no such file" : `cannot be read (${error.code})`;
-    throw new ArchiveError(path, problem, `Make it: docker save -o ${basename(path)} IMAGE`);
+    throw new ArchiveError(path, problem, `Create it: docker save -o ${basename(path)} IMAGE`);
   });
   try {
     const outer = await compressionAt(file, 0);
@@ -102,7 +101,7 @@ async function readImage(file: FileHandle, name: string, { tags, locate }: Named
   const { architecture, os, diffIds } = imageConfig(text.toString());
   if (os !== "linux") throw new Error(`holds an image for ${os}, not for linux`);
   if (diffIds.length !== located.layers.length)
-    throw new Error(`has ${located.layers.length} layers where the configuration names ${diffIds.length}`);
+    throw new Error(`has ${located.layers.length} layers, but the configuration lists ${diffIds.length}`);
 
   const layers: ArchiveLayer[] = [];
   for (const [at, { offset, size, digest }] of located.layers.entries()) {

@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import { findArchives } from "./find.js";
 import { sampleConfig, sha256, writeLegacyArchive } from "./testing/archives.js";
 
-test("each name is an image, an unusable file, a compressed one or nothing", async () => {
+test("each name resolves to an image, an unusable file, a compressed file or a missing file", async () => {
   const directory = await mkdtemp(join(tmpdir(), "find-"));
   const sample = { layers: [Buffer.from("layer")] };
   await writeLegacyArchive(join(directory, "peer.tar"), sample);
@@ -18,7 +18,7 @@ test("each name is an image, an unusable file, a compressed one or nothing", asy
       kind: "unusable",
       path: at("kafka.tar"),
       problem: "the file ends before the end of the archive",
-      remedy: "Write it again: docker save -o kafka.tar IMAGE",
+      remedy: "Recreate it: docker save -o kafka.tar IMAGE",
     },
     orderer: { kind: "missing", path: at("orderer.tar"), instead: "orderer.tar.gz" },
     mycc: { kind: "missing", path: at("mycc.tar") },
@@ -26,7 +26,7 @@ test("each name is an image, an unusable file, a compressed one or nothing", asy
   await rm(directory, { recursive: true });
 });
 
-test("a directory that is not there has no archives", async () => {
+test("a missing directory has no archives", async () => {
   expect(await findArchives("no/such", ["peer"])).toEqual({
     peer: { kind: "missing", path: "no/such/peer.tar" },
   });

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import type { ArchiveLookup } from "../../topology/images/archive-image.js";
 import { ArchiveError, readArchive } from "./archive.js";
 
-/** Looks for `NAME.tar` and reads it, for every name. Paths in the result begin with `directory` as given. */
+/** Finds and reads `NAME.tar` for every name. Paths in the result start with `directory` as given. */
 export async function findArchives(
   directory: string,
   names: readonly string[],

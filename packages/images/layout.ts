@@ -1,24 +1,24 @@
 import type { FileHandle } from "node:fs/promises";
 import { readRange, type TarMember } from "./tar.js";
 
-/** A blob in the archive, with its digest if the layout gives it. */
+/** A blob in the archive, with its digest if the layout provides it. */
 export interface LocatedBlob {
   readonly offset: number;
   readonly size: number;
   readonly digest?: string;
 }
 
-/** Where the parts of an image are in an archive. */
+/** The locations of an image's blobs in an archive. */
 export interface LocatedImage {
   readonly config: LocatedBlob;
   readonly layers: readonly LocatedBlob[];
 }
 
-/** An image that an archive names. Its parts have not been searched yet. */
+/** An image listed in an archive. Its blobs have not been located yet. */
 export interface NamedImage {
   /** As `docker save` writes them: `mysql:5.7.24`. Empty for an untagged image. */
   readonly tags: readonly string[];
-  /** Finds its parts. @throws Error when one is missing. */
+  /** Locates the image's blobs. @throws Error when one is missing. */
   locate(): Promise<LocatedImage>;
 }
 
@@ -38,25 +38,25 @@ interface DockerImage {
 /** Annotation in an OCI index in which engines write an image's full name. */
 const nameAnnotation = "io.containerd.image.name";
 
-/** Largest index or manifest that is read (the distribution registry refuses larger ones). */
+/** Maximum size of an index or manifest. The distribution registry rejects larger ones. */
 const largestJsonBytes = 4 * 1024 ** 2;
 
 /**
- * Finds the one image of an archive.
+ * Returns the only image of an archive.
  * @throws Error when there is none, or more than one.
  */
 export async function onlyImage(file: FileHandle, members: readonly TarMember[]): Promise<NamedImage> {
   const images = await namedImages(file, members);
   const [image] = images;
   if (!image || images.length !== 1)
-    throw new Error(`holds ${images.length} images; one archive is one image`);
+    throw new Error(`holds ${images.length} images; expected exactly one`);
   return image;
 }
 
 /**
  * Lists the images of an archive: from `manifest.json`, which `docker save` writes in both of its layouts, otherwise
  * from `index.json` (OCI layout of other tools).
- * @throws Error when it is no image archive.
+ * @throws Error when the file is not an image archive.
  */
 export async function namedImages(file: FileHandle, members: readonly TarMember[]): Promise<NamedImage[]> {
   const byPath = new Map(members.map((member) => [member.path, member]));
@@ -65,7 +65,7 @@ export async function namedImages(file: FileHandle, members: readonly TarMember[
     // `docker save` writes a repeated layer as a link to its first copy.
     for (let hops = 0; member?.linksTo !== undefined && hops < 10; hops++)
       member = byPath.get(member.linksTo);
-    if (!member || member.linksTo !== undefined) throw new Error(`lacks its part ${path}`);
+    if (!member || member.linksTo !== undefined) throw new Error(`is missing the entry ${path}`);
     const hex = /^(?:blobs\/sha256\/)?([0-9a-f]{64})(?:\.json)?$/.exec(path)?.[1];
     return {
       offset: member.offset,
@@ -87,7 +87,7 @@ export async function namedImages(file: FileHandle, members: readonly TarMember[
     }));
   }
   if (!byPath.has("index.json"))
-    throw new Error("is no image archive (it has neither manifest.json nor index.json)");
+    throw new Error("is not an image archive (it has neither manifest.json nor index.json)");
 
   const blobPath = (digest: string) => `blobs/${digest.replace(":", "/")}`;
   const manifestsOf = async (path: string, above: readonly string[]): Promise<Named[]> => {
@@ -119,5 +119,5 @@ export async function namedImages(file: FileHandle, members: readonly TarMember[
   }));
 }
 
-/** A manifest in an index, with the names that the index gives it. */
+/** A manifest in an index, with its tags from the index. */
 type Named = OciDescriptor & { readonly tags: readonly string[] };

@@ -49,7 +49,7 @@ test("a name longer than a header's field comes from a GNU record", async () => 
   ]);
 });
 
-test("what we write we read", async () => {
+test("headers written by fileHeader can be read back", async () => {
   const content = Buffer.alloc(1024, "c");
   expect(await list(Buffer.concat([fileHeader("a", 1000), content, fileHeader("b/c", 0), end]))).toEqual([
     { path: "a", offset: 512, size: 1000 },
@@ -57,7 +57,7 @@ test("what we write we read", async () => {
   ]);
 });
 
-test("a member with a negative size is refused, not read for ever", async () => {
+test("a member with a negative size is rejected instead of causing an endless loop", async () => {
   const bytes = Buffer.concat([fileHeader("a", 0), fileHeader("b", 0), end]);
   bytes.write("-0000001000\0", 512 + 124, "latin1");
   bytes.write("        ", 512 + 148, "latin1");
@@ -66,12 +66,12 @@ test("a member with a negative size is refused, not read for ever", async () => 
   await expect(list(bytes)).rejects.toThrow("the member at byte 512 has no valid size");
 });
 
-test("a header with a wrong checksum is no header", async () => {
+test("a header with a wrong checksum is rejected", async () => {
   const header = fileHeader("a", 0);
   header.write("b", 0);
   await expect(list(Buffer.concat([header, end]))).rejects.toThrow("no tar header at byte 0");
 });
 
-test("a file without the closing blocks is cut off", async () => {
+test("a file without end-of-archive blocks is rejected as truncated", async () => {
   await expect(list(fileHeader("a", 0))).rejects.toThrow("the file ends before the end of the archive");
 });

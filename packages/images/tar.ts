@@ -1,7 +1,7 @@
 import type { FileHandle } from "node:fs/promises";
 import { blockBytes } from "../../topology/tar-header.js";
 
-/** A member of an archive, and where its content is. */
+/** An archive member and the location of its content. */
 export interface TarMember {
   /** Path as written, without a leading `./`. */
   readonly path: string;
@@ -97,7 +97,7 @@ export async function listTar(file: FileHandle): Promise<TarMember[]> {
   });
 }
 
-/** Exactly `size` bytes from `offset`. @throws Error when the file is shorter. */
+/** Reads exactly `size` bytes from `offset`. @throws Error when the file is shorter. */
 export async function readRange(file: FileHandle, offset: number, size: number): Promise<Buffer> {
   const buffer = Buffer.alloc(size);
   let have = 0;
@@ -134,7 +134,7 @@ function ustarPath(header: Buffer): string {
   return prefix === "" ? name : `${prefix}/${name}`;
 }
 
-/** Records of a pax header: `LENGTH KEY=VALUE\n`. */
+/** Parses the records of a pax header: `LENGTH KEY=VALUE\n`. */
 function paxRecords(text: string): Record<string, string> {
   const bytes = Buffer.from(text);
   const records: Record<string, string> = {};
@@ -153,7 +153,7 @@ function plain(path: string): string {
   return path.replace(/^(\.\/)+/, "");
 }
 
-/** The target of a symbolic link at `path`, as a path in the archive. */
+/** Resolves the target of the symbolic link at `path` to a path in the archive. */
 function besides(path: string, target: string): string {
   const parts = path.split("/").slice(0, -1);
   for (const part of target.split("/")) {

@@ -19,7 +19,7 @@ let folder = "";
 let file = "";
 const at = (name: string) => join(folder, name);
 const cacheFile = () => at(".cache/digests.json");
-/** Long after everything that the tests write. */
+/** A time well after all writes of the tests. */
 const later = () => Date.now() + 60_000;
 const longAgo = new Date("2026-01-01T00:00:00Z");
 
@@ -34,7 +34,7 @@ function write(text: string): void {
   utimesSync(file, longAgo, longAgo);
 }
 
-/** Asks for a file's checksum as a run of its own, and how often the file was read for it. */
+/** Returns a file's checksum from a separate run, and the number of times the file was read. */
 async function ask(path = file, { what = "file" as Hashed, now = later } = {}) {
   const hash = vi.fn(async () => [sha256(readFileSync(path, "utf8"))]);
   const [digest] = await DigestCache.during(cacheFile(), (known) => known.of(path, what, hash), now);
@@ -47,10 +47,10 @@ test("a file that was read before is not read again", async () => {
 });
 
 test.each([
-  { how: "other content of another size", change: () => write("three") },
-  { how: "other content of the same size and time", change: () => write("two") },
+  { how: "different content and size", change: () => write("three") },
+  { how: "different content, same size and mtime", change: () => write("two") },
   {
-    how: "another file of that name, size and time",
+    how: "replaced by a file of the same size and mtime",
     change: () => {
       writeFileSync(at("other"), "two");
       utimesSync(at("other"), longAgo, longAgo);
@@ -63,7 +63,7 @@ test.each([
   expect(await ask()).toEqual({ digest: sha256(readFileSync(file, "utf8")), reads: 1 });
 });
 
-test("a link is the file that it leads to, and a link that leads elsewhere is another", async () => {
+test("a symlink shares its target's cache entry, and is read again when retargeted", async () => {
   await ask();
   symlinkSync(file, at("link"));
   expect(await ask(at("link"))).toEqual({ digest: sha256("one"), reads: 0 });
@@ -73,18 +73,18 @@ test("a link is the file that it leads to, and a link that leads elsewhere is an
   expect(await ask(at("link"))).toEqual({ digest: sha256("two"), reads: 1 });
 });
 
-test("what is known of a file says nothing of its members", async () => {
+test("file and tar checksums are cached separately", async () => {
   await ask();
   expect((await ask(file, { what: "tar" })).reads).toBe(1);
 });
 
-test("a file that was changed a moment ago may be changed again unseen, so it is not kept", async () => {
+test("a recently changed file is not cached, because another change could go undetected", async () => {
   await ask(file, { now: Date.now });
   expect(existsSync(cacheFile())).toBe(false);
   expect((await ask()).reads).toBe(1);
 });
 
-test("a file that changes while it is read is not kept", async () => {
+test("a file that changes while it is read is not cached", async () => {
   const hash = async () => {
     writeFileSync(file, "meanwhile");
     return [sha256("neither")];
@@ -94,23 +94,23 @@ test("a file that changes while it is read is not kept", async () => {
 });
 
 test.each([
-  { broken: "no JSON", text: "{" },
+  { broken: "invalid JSON", text: "{" },
   { broken: "another version", text: '{"version":0,"files":{}}' },
   { broken: "another shape", text: '{"version":1,"files":{"file /x":{"digests":"x"}}}' },
-])("a cache with $broken is as none, and is made anew", async ({ text }) => {
+])("a cache with $broken is ignored and rebuilt", async ({ text }) => {
   mkdirSync(at(".cache"));
   writeFileSync(cacheFile(), text);
   expect((await ask()).reads).toBe(1);
   expect((await ask()).reads).toBe(0);
 });
 
-test("a cache that can be neither read nor written stands in nobody's way", async () => {
+test("an unreadable and unwritable cache causes no error", async () => {
   mkdirSync(cacheFile(), { recursive: true });
   expect(await ask()).toEqual({ digest: sha256("one"), reads: 1 });
   expect(await ask()).toEqual({ digest: sha256("one"), reads: 1 });
 });
 
-test("two runs at once keep what each has read", async () => {
+test("concurrent runs preserve each other's entries", async () => {
   writeFileSync(at("second"), "two");
   await DigestCache.during(
     cacheFile(),
@@ -123,7 +123,7 @@ test("two runs at once keep what each has read", async () => {
   expect([(await ask()).reads, (await ask(at("second"))).reads]).toEqual([0, 0]);
 });
 
-test("what is known of a file that is gone is forgotten", async () => {
+test("the entry of a deleted file is removed", async () => {
   await ask();
   rmSync(file);
   writeFileSync(at("second"), "two");

@@ -2,19 +2,19 @@ import { mkdir, readFile, realpath, rename, stat, writeFile } from "node:fs/prom
 import { dirname, join } from "node:path";
 import { z } from "zod";
 
-/** File in which checksums of packages are kept, relative to the project. */
+/** Cache file for package checksums, relative to the project. */
 export const digestCacheFile = join(".cache", "digests.json");
 
 /** `file`: the content is hashed. `tar`: the content, then the content of each member. */
 export type Hashed = "file" | "tar";
 
-/** Gives checksums of files, without reading them if they are known. */
+/** A source of file checksums that may be cached. */
 export interface KnownDigests {
-  /** Hexadecimal checksums of a file as it is now: the known ones, otherwise the result of `hash`. */
+  /** Returns the current hexadecimal checksums of a file: from the cache, otherwise from `hash`. */
   of(path: string, what: Hashed, hash: () => Promise<readonly string[]>): Promise<readonly string[]>;
 }
 
-/** Has no checksums: every file is read. */
+/** A disabled cache: every file is read. */
 export const nothingKnown: KnownDigests = { of: (_path, _what, hash) => hash() };
 
 /** A cached file. Size and times show whether it was changed or replaced since it was read. */
@@ -29,19 +29,19 @@ const entry = z.strictObject({
 });
 type Entry = z.infer<typeof entry>;
 
-/** The keys consist of what was hashed and the file's real path. */
+/** Each key consists of the hash mode and the file's real path. */
 const content = z.strictObject({ version: z.literal(1), files: z.record(z.string(), entry) });
 
 /**
- * A file that changed less than this before it was read may change again within the same tick of the file system's
- * clock. 2 s is the tick of FAT, the coarsest.
+ * Minimum age of a file for caching. A newer file could change again within one file system timestamp tick.
+ * 2 s is the coarsest resolution (FAT).
  */
 const settledMs = 2000;
 
 /**
- * Checksums of files that were read before, kept in a file: packages are gigabytes, and every preview needs their
- * checksums. A file that was changed or replaced is read again. Losing the cache only costs time: a cache that cannot
- * be read counts as empty, and one that cannot be written stays as it was.
+ * On-disk cache of file checksums. Packages are gigabytes in size, and every preview needs their checksums.
+ * A changed or replaced file is read again. Losing the cache only costs time: an unreadable cache counts as empty,
+ * and write errors are ignored.
  */
 export class DigestCache implements KnownDigests {
   readonly #file: string;
@@ -56,7 +56,7 @@ export class DigestCache implements KnownDigests {
   }
 
   /**
-   * Runs a function with the cache from a file, and then writes back what was read meanwhile.
+   * Loads the cache from a file, runs `work`, and writes back the new entries.
    * @param now the time in ms since 1970
    */
   static async during<T>(
@@ -94,12 +94,12 @@ export class DigestCache implements KnownDigests {
       await writeFile(partial, JSON.stringify({ version: 1, files } satisfies z.infer<typeof content>));
       await rename(partial, this.#file);
     } catch {
-      // The folder cannot be written: the next run reads the files again.
+      // The directory is not writable: the next run reads the files again.
     }
   }
 }
 
-/** Entries whose files still exist. */
+/** Returns the entries whose files still exist. */
 async function onlyThere(entries: Readonly<Record<string, Entry>>): Promise<Record<string, Entry>> {
   const there = await Promise.all(
     Object.entries(entries).map(async (one) => {

@@ -5,9 +5,9 @@ import { ArchiveError, readImages } from "../images/archive.js";
 import type { KnownDigests } from "./digest-cache.js";
 import { fileDigest } from "./read-package.js";
 
-/** A vendor's archive of images, read from this machine. */
+/** A vendor's image archive, read from the local machine. */
 export interface ReadArchive {
-  /** Path as the user writes it. */
+  /** Path as configured. */
   readonly path: string;
   /** In hexadecimal. */
   readonly sha256: string;
@@ -16,8 +16,8 @@ export interface ReadArchive {
 
 /**
  * Reads the list of images in an archive, and the checksum of the whole archive.
- * @param path as the user writes it
- * @param file where the archive is on this machine
+ * @param path the path as configured
+ * @param file the resolved local path
  */
 export async function readVendorArchive(
   path: string,

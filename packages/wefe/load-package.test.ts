@@ -25,7 +25,7 @@ function load(change: Partial<WefeInput["package"]>, depth: "package" | "package
   return loadVendorPackage({ ...stack, wefe }, directory, depth);
 }
 
-test("a pinned package gives the services of the sides that are placed, and no other", async () => {
+test("a pinned package yields only the services of the deployed sides", async () => {
   const { vendorPackage, findings } = await load({});
   expect(findings).toEqual([]);
   expect(vendorPackage?.services).toHaveLength(17);
@@ -34,29 +34,29 @@ test("a pinned package gives the services of the sides that are placed, and no o
   expect(vendorPackage?.archives).toBeUndefined();
 });
 
-test("a package that is not there, or another than was reviewed, is refused", async () => {
+test("a missing package, or one with a different checksum, is rejected", async () => {
   expect((await load({ path: "other.tar" })).findings.map(({ rule }) => rule)).toEqual(["package-missing"]);
   const changed = await load({ sha256: "0".repeat(64) });
   expect(changed.findings.map(({ rule }) => rule)).toEqual(["package-digest"]);
   expect(changed.vendorPackage).toBeUndefined();
 });
 
-test("image archives are read only where they are asked for, with their checksums", async () => {
+test("image archives are read and verified only on request", async () => {
   const images = { amd64: [{ path: "images.tar", sha256: "0".repeat(64) }] };
   expect((await load({ images })).findings).toEqual([]);
   const { findings } = await load({ images }, "package and images");
   expect(findings.map(({ rule }) => rule)).toEqual(["package-missing", "package-digest"]);
 });
 
-test("a file of checksums pins the package and its archives", async () => {
+test("a checksum file pins the package and its archives", async () => {
   const images = { amd64: [{ path: "images.tar" }] };
   const pinnedBy = { checksums: "SHA256SUMS", sha256: undefined, images };
   writeFileSync(join(directory, "SHA256SUMS"), `${digest}  wefe.tar\n`);
-  // What is not read need not be pinned yet.
+  // Files that are not read need no pin yet.
   expect((await load(pinnedBy)).findings).toEqual([]);
   expect((await load(pinnedBy, "package and images")).findings).toMatchObject([
     { rule: "package-pin", path: "wefe.package.images.amd64[0].sha256" },
-    // The file is no archive.
+    // The file is not an archive.
     {},
   ]);
   writeFileSync(join(directory, "SHA256SUMS"), `${digest}  wefe.tar\n${"0".repeat(64)}  images.tar\n`);

@@ -12,10 +12,9 @@ import { readPackage } from "./read-package.js";
 import { readPins } from "./read-pins.js";
 
 /**
- * Reads the package that a stack names, with its checksum. If asked, it also reads the image archives with theirs:
- * these are many gigabytes, and only the delivery of images needs them. Of the compose files, only those of services
- * that some side runs are parsed.
- * @param directory the project's directory, to which the paths are relative
+ * Reads a stack's package and verifies its checksum. Depending on `depth`, also reads the image archives, which are
+ * many gigabytes and only needed for image delivery. Parses only the compose files of services that a side runs.
+ * @param directory the project directory, to which the paths are relative
  */
 export function loadVendorPackage(
   stack: StackWithWefe,

@@ -32,7 +32,7 @@ async function writeTar(path: string, members: readonly Member[]): Promise<void>
   await writeFile(path, Buffer.concat(chunks));
 }
 
-/** A file larger than what is read at a time, between two small ones. */
+/** A file larger than the read buffer, between two small files. */
 const large = Buffer.alloc(2 * 1024 * 1024 + 700, "large");
 const members: readonly Member[] = [
   { name: "./wefe/", type: "directory" },
@@ -44,7 +44,7 @@ const members: readonly Member[] = [
   { name: "./wefe/mysql/hard", type: "link", linkname: "./wefe/mysql/data.bin" },
 ];
 
-test("a tar is listed with the checksum of every file, its leading folder taken off", async () => {
+test("a tar is listed with the checksum of every file and without its leading directory", async () => {
   await writeTar(at("package.tar"), members);
   const reading = await readPackage(at("package.tar"));
   if (!reading.ok) throw new Error(JSON.stringify(reading.findings));
@@ -87,7 +87,7 @@ async function writeDirectory(path: string): Promise<void> {
   await symlink("mysql/docker-compose.yml", join(path, "link"));
 }
 
-test("a directory's checksum is what the printed command gives", async () => {
+test("a directory's checksum equals the output of the printed command", async () => {
   await writeDirectory(at("a directory"));
   const reading = await readPackage(at("a directory"));
   if (!reading.ok) throw new Error(JSON.stringify(reading.findings));
@@ -100,13 +100,13 @@ test("a directory's checksum is what the printed command gives", async () => {
 
 test.each([
   {
-    change: "a byte of a file",
+    change: "a file edit",
     make: (path: string) => writeFile(join(path, "rundis-cli"), "#!/bin/sh\n#\n"),
   },
-  { change: "who may run it", make: (path: string) => chmod(join(path, "rundis-cli"), 0o644) },
+  { change: "a mode change", make: (path: string) => chmod(join(path, "rundis-cli"), 0o644) },
   { change: "a new file", make: (path: string) => writeFile(join(path, "new"), "") },
-  { change: "a link", make: (path: string) => symlink("rundis-cli", join(path, "other")) },
-])("a directory has another checksum after $change", async ({ change, make }) => {
+  { change: "a new link", make: (path: string) => symlink("rundis-cli", join(path, "other")) },
+])("a directory's checksum changes after $change", async ({ change, make }) => {
   const path = at(change);
   await writeDirectory(path);
   const digest = async () => {
@@ -118,7 +118,7 @@ test.each([
   expect(await digest()).not.toBe(before);
 });
 
-describe("a tar that reaches outside is refused", () => {
+describe("a tar with an unsafe entry is rejected", () => {
   test.each<{ member: Member; message: string }>([
     { member: { name: "/etc/cron.d/x", content: "" }, message: "is an absolute path" },
     { member: { name: "../x", content: "" }, message: "leaves the package by `..`" },
@@ -137,7 +137,7 @@ describe("a tar that reaches outside is refused", () => {
   });
 });
 
-test("a file or folder whose name is not UTF-8 is named", async () => {
+test("a file or directory whose name is not UTF-8 is reported", async () => {
   const path = at("strange names");
   await mkdir(path);
   const named = (bytes: readonly number[]) => Buffer.concat([Buffer.from(`${path}/`), Buffer.from(bytes)]);
@@ -153,7 +153,7 @@ test("a file or folder whose name is not UTF-8 is named", async () => {
   });
 });
 
-test("a file that vanishes while the package is read is no missing package", async () => {
+test("a file deleted during reading is not reported as a missing package", async () => {
   const path = at("vanishing");
   await mkdir(path);
   await writeFile(join(path, "a"), "");
@@ -165,12 +165,12 @@ test("a file that vanishes while the package is read is no missing package", asy
   });
 });
 
-describe("what is no package", () => {
+describe("an invalid package is rejected", () => {
   test.each([
     {
       name: "none.tar",
       make: async () => {},
-      message: "there is no such file or folder",
+      message: "there is no such file or directory",
       found: /none\.tar$/,
     },
     {

@@ -15,25 +15,25 @@ import type { PackageEntry, PackageFiles } from "../../topology/wefe/package/typ
 import { readTarHeaders, type TarHeader } from "../images/tar.js";
 import { type KnownDigests, nothingKnown } from "./digest-cache.js";
 
-/** A package on this machine: the list of its files, and their content as streams. */
+/** A local package: its file list, and file contents as streams. */
 export interface ReadPackage extends PackageFiles {
   readonly kind: "tar" | "directory";
-  /** Content of a file as a stream. Follows links. @throws Error when there is no such file. */
+  /** Returns a file's content as a stream. Follows links. @throws Error when the file does not exist. */
   content(path: string): Readable;
 }
 
-/** A package, or why it cannot be used. */
+/** A package, or the reasons why it cannot be used. */
 export type PackageReading =
   | { readonly ok: true; readonly files: ReadPackage }
   | { readonly ok: false; readonly findings: readonly Finding[] };
 
-/** Larger files are no configuration. */
+/** Maximum size of a configuration file. */
 const largestTextBytes = 4 * 1024 ** 2;
 
-/** How much of a file is held in memory at a time. */
+/** Size of the read buffer. */
 const pieceBytes = 1024 ** 2;
 
-/** Where a file's content is on this machine. */
+/** The local location of a file's content. */
 interface Stored {
   readonly file: string;
   readonly offset: number;
@@ -41,8 +41,8 @@ interface Stored {
 }
 
 /**
- * Lists a directory or a tar, with the checksum of every file. Contents are read in pieces.
- * @param known checksums of files that need not be read again
+ * Lists a directory or a tar, with the checksum of every file. Contents are streamed.
+ * @param known cached checksums
  */
 export async function readPackage(path: string, known: KnownDigests = nothingKnown): Promise<PackageReading> {
   try {
@@ -73,7 +73,7 @@ async function readTar(path: string, known: KnownDigests): Promise<PackageReadin
   const byPath = new Map(headers.map((header, at) => [normal(header.path), at]));
   const stored = new Map<string, Stored>();
   const found = headers.map((header, at): FoundEntry => {
-    // A hard link stands for the file whose content it shares.
+    // A hard link is treated as the file whose content it shares.
     const first = header.kind === "hard link" ? byPath.get(normal(header.link)) : at;
     const content = first === undefined ? undefined : headers[first];
     const kind = kindOf(header, content);
@@ -97,7 +97,7 @@ function kindOf({ kind }: TarHeader, content: TarHeader | undefined): FoundEntry
   return kind;
 }
 
-/** Checksums of the whole tar and then of each member, read in one pass. */
+/** Computes the checksums of the whole tar and then of each member, in one pass. */
 async function hashTar(path: string, headers: readonly TarHeader[]): Promise<string[]> {
   const whole = createHash("sha256");
   const members: string[] = [];
@@ -130,7 +130,7 @@ async function readDirectory(path: string, known: KnownDigests): Promise<Package
   const walk = async (folder: string): Promise<void> => {
     for (const name of (await readdir(join(path, folder))).sort()) {
       const at = folder === "" ? name : `${folder}/${name}`;
-      // A name that is not UTF-8 is decoded wrongly and leads to no file, so it is refused with its name.
+      // A name that is not UTF-8 is decoded incorrectly and cannot be opened, so it is rejected by name.
       if (name.includes("\ufffd")) {
         found.push({ path: at, kind: "other", mode: 0, size: 0, sha256: "", target: "" });
         continue;
@@ -162,7 +162,7 @@ function statKind(s: Awaited<ReturnType<typeof lstat>>): FoundEntry["kind"] {
   return s.isBlockDevice() || s.isCharacterDevice() ? "device" : "other";
 }
 
-/** Hexadecimal checksum of a file. The file is read in pieces, unless its checksum is known. */
+/** Returns the hexadecimal checksum of a file. Streams the file unless its checksum is cached. */
 export async function fileDigest(path: string, known: KnownDigests = nothingKnown): Promise<string> {
   const [digest = ""] = await known.of(path, "file", async () => {
     const hash = createHash("sha256");
@@ -212,7 +212,7 @@ function readPart({ file, offset, size }: Stored): Buffer {
     let have = 0;
     while (have < size) {
       const read = readSync(handle, bytes, have, size - have, offset + have);
-      if (read === 0) throw new Error(`${file} became shorter while it was read`);
+      if (read === 0) throw new Error(`${file} was truncated while it was being read`);
       have += read;
     }
     return bytes;
@@ -227,11 +227,11 @@ function isMissing(error: unknown): boolean {
   return error instanceof Error && "code" in error && error.code === "ENOENT";
 }
 
-const allowed = "a tar that is not compressed, or the folder it unpacks to";
+const allowed = "an uncompressed tar, or the extracted directory";
 
 function missing(path: string): Finding {
   return packageFinding("package-missing", {
-    message: "there is no such file or folder",
+    message: "there is no such file or directory",
     found: path,
     allowed,
     remedy: "get the vendor's package, or correct wefe.package.path (relative to the project)",
@@ -243,6 +243,6 @@ function unreadable(path: string, error: unknown): Finding {
     message: "the package cannot be read",
     found: `${path}: ${error instanceof Error ? error.message : String(error)}`,
     allowed,
-    remedy: "get it again, or name the folder that it unpacks to",
+    remedy: "download it again, or specify the extracted directory",
   });
 }

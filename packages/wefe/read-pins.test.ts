@@ -12,7 +12,7 @@ const settings = {
   images: { amd64: [{ path: "vendor/x86_64/all.tar" }], arm64: [] },
 };
 
-test("a file of checksums that is not there, once and not for each file", async () => {
+test("a missing checksum file is reported once, not per pinned file", async () => {
   const { of, findings } = await readPins(settings, "/nowhere", "package and images");
   expect(of.size).toBe(0);
   expect(findings).toMatchObject([
@@ -20,7 +20,7 @@ test("a file of checksums that is not there, once and not for each file", async 
   ]);
 });
 
-test("the file of checksums is read from the project", async () => {
+test("the checksum file is read from the project directory", async () => {
   const project = mkdtempSync(join(tmpdir(), "pins-"));
   writeFileSync(join(project, "SHA256SUMS"), `${a}  vendor/wefe.tar\n${b}  vendor/x86_64/all.tar\n`);
   const { of, findings } = await readPins(

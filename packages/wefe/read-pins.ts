@@ -10,9 +10,9 @@ import {
 } from "../../topology/wefe/package/pins.js";
 
 /**
- * Checksums of the package and of its archives, each from the stack file or from the file of checksums that it names.
- * @param directory the project's directory, to which the stack's paths are relative
- * @param depth what will be read and must therefore be pinned
+ * Reads the checksums of the package and its archives, from the stack file or the checksum file that it references.
+ * @param directory the project directory, to which the stack's paths are relative
+ * @param depth the files that will be read and must therefore be pinned
  */
 export async function readPins(
   settings: PackageSettings,
@@ -28,7 +28,7 @@ export async function readPins(
     const found = error instanceof Error ? error.message : String(error);
     return {
       of: new Map(),
-      findings: [unusableChecksums(`the file of checksums ${file} cannot be read`, found)],
+      findings: [unusableChecksums(`the checksum file ${file} cannot be read`, found)],
     };
   }
 }

@@ -59,7 +59,7 @@ describe("local.Command", () => {
     expect(outputs.stderr).toBe("err");
   });
 
-  test("another interpreter gets the command as its last word", async () => {
+  test("a custom interpreter receives the command as its last argument", async () => {
     const { outputs } = await engine.create(local, {
       create: "console.log(6*7)",
       interpreter: ["node", "-e"],
@@ -74,7 +74,7 @@ describe("local.Command", () => {
     expect(outputs.stdout).toBe("600");
   });
 
-  test("without create nothing runs", async () => {
+  test("runs nothing without `create`", async () => {
     expect((await engine.create(local, { delete: "false" })).outputs).toEqual({
       delete: "false",
       stdout: "",
@@ -82,13 +82,13 @@ describe("local.Command", () => {
     });
   });
 
-  test("a secret input stays secret and standard output does not become one", async () => {
+  test("a secret input stays secret and does not make standard output secret", async () => {
     const { outputs } = await engine.create(local, { create: "wc -c", stdin: secret("hunter2222") });
     expect(isSecret(outputs.stdin)).toBe(true);
     expect(String(outputs.stdout).trim()).toBe("10");
   });
 
-  test("a failure names status and command and quotes the last 20 lines, secrets masked, standard input never", async () => {
+  test("a failure reports the status, command and last 20 lines, masks secrets and omits standard input", async () => {
     const create =
       "i=0; while [ $i -lt 30 ]; do i=$((i+1)); echo line $i; done; read x; echo got $x >&2; exit 3";
     const error = await engine
@@ -102,13 +102,13 @@ describe("local.Command", () => {
     expect(error.message).not.toContain("hunter");
   });
 
-  test("a program that does not exist is named", async () => {
+  test("the error names a missing interpreter", async () => {
     await expect(engine.create(local, { create: "x", interpreter: ["/nonexistent/sh"] })).rejects.toEqual({
       message: "/nonexistent/sh could not be started (ENOENT)",
     });
   });
 
-  test("update runs `update`, with the last output in its environment; without it `create` again", async () => {
+  test("an update runs `update` with the previous output in its environment, or else `create`", async () => {
     const before = { create: "echo one" };
     const old = (await engine.create(local, before)).outputs;
     const updated = await engine.update(local, "id", before, old, {
@@ -127,7 +127,7 @@ describe("local.Command", () => {
     expect(existsSync(file)).toBe(true);
   });
 
-  test("cancel ends the command and everything it started", async () => {
+  test("cancellation terminates the command and its children", async () => {
     const other = await engineSide(pkg);
     const file = join(work, "started");
     const running = other.create(local, { create: `touch ${file}; sleep 63 & wait` });
@@ -143,7 +143,7 @@ describe("local.Command", () => {
   });
 });
 
-describe("what a change does to a command", () => {
+describe("command diff", () => {
   test.each([
     { change: { create: "b" }, changes: ["create"], replaces: [] },
     { change: { stdin: "b" }, changes: ["stdin"], replaces: [] },
@@ -160,7 +160,7 @@ describe("what a change does to a command", () => {
     });
   });
 
-  test("a preview knows neither output", async () => {
+  test("both outputs are unknown in a preview", async () => {
     const { outputs } = await engine.create(local, { create: "a" }, "preview");
     expect(outputs).toEqual({ create: "a", stdout: unknown, stderr: unknown });
   });
@@ -190,7 +190,7 @@ describe("remote.Command", () => {
     });
   });
 
-  test("an environment the server does not accept is an error that names it", async () => {
+  test("the error names environment variables that the server rejects", async () => {
     await expect(
       engine.create(remote, { connection, create: "true", environment: { COLOUR: "red" } }),
     ).rejects.toMatchObject({
@@ -201,12 +201,12 @@ describe("remote.Command", () => {
   test.each([
     { without: "a host key", given: { host: "h" }, says: /^connection\.hostKey is missing/ },
     {
-      without: "a whole host key",
+      without: "a complete host key",
       given: { host: "h", hostKey: "ssh-ed25519" },
       says: /^connection\.hostKey is not a public key/,
     },
     {
-      without: "a host key of the proxy",
+      without: "the proxy's host key",
       given: {
         host: "h",
         hostKey: "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIOMqqnkVzrm0SdG6UOoqKLsabgH5C9okWi0dh2l9GKJl",
@@ -214,11 +214,11 @@ describe("remote.Command", () => {
       },
       says: /^connection\.proxy\.hostKey is missing/,
     },
-  ])("refused without $without", async ({ given, says }) => {
+  ])("a connection without $without is rejected", async ({ given, says }) => {
     expect((await engine.check(remote, { connection: given, create: "true" })).failures[0]).toMatch(says);
   });
 
-  test("a server that is not there is an error after the dials asked for", async () => {
+  test("an unreachable server fails after `dialErrorLimit` attempts", async () => {
     const gone = { ...connection, port: 1, dialErrorLimit: 2 };
     await expect(engine.create(remote, { connection: gone, create: "true" })).rejects.toMatchObject({
       message: expect.stringMatching(/127\.0\.0\.1:1: cannot be reached \(ECONNREFUSED\).*\(tried 2 times\)/),
@@ -230,7 +230,7 @@ describe("CopyToRemote", () => {
   const asset = (fields: Props): Props => ({ [signatureKey]: assetSignature, ...fields });
   const archive = (path: string): Props => ({ [signatureKey]: archiveSignature, path });
 
-  test("text and files arrive, missing directories are made", async () => {
+  test("text and files are copied, and missing directories are created", async () => {
     const remotePath = join(work, "a/b/c");
     await engine.create(copy, { connection, source: asset({ text: "hello" }), remotePath });
     expect(readFileSync(remotePath, "utf8")).toBe("hello");
@@ -239,7 +239,7 @@ describe("CopyToRemote", () => {
     expect(readFileSync(remotePath, "utf8")).toBe("from a file");
   });
 
-  test("a directory lands below the path, its content with a slash at the end", async () => {
+  test("a directory is copied into the path, or only its content with a trailing slash", async () => {
     const source = join(work, "tree");
     mkdirSync(join(source, "sub"), { recursive: true });
     writeFileSync(join(source, "sub/x"), "x");

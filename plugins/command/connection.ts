@@ -5,7 +5,7 @@ import type { SshCredentials, SshTarget } from "../../hosts/ssh/target.js";
 import type { Fields } from "../rpc/fields.js";
 import type { Refusal } from "../rpc/kind.js";
 
-/** The link that a `connection` input describes. */
+/** Returns the pooled SSH connection for a `connection` input. */
 export function linkOf(pool: SshPool, connection: Fields): Link {
   const proxy = connection.object("proxy");
   const jumpLogin = proxy === undefined ? undefined : credentials(proxy);
@@ -22,7 +22,7 @@ export function linkOf(pool: SshPool, connection: Fields): Link {
   );
 }
 
-/** What is wrong with a connection before it is used: a server without a pinned key is refused. */
+/** Validates a `connection` input. Every server needs a pinned host key. */
 export function checkConnection(connection: Fields | undefined): Refusal[] {
   if (connection === undefined) return [];
   const proxy = connection.object("proxy");
@@ -39,7 +39,7 @@ function checkKey(connection: Fields, at: string): Refusal[] {
     return [
       {
         property,
-        reason: `${property} is missing: the stand-in plugin talks to no server without its pinned key`,
+        reason: `${property} is missing: the fallback provider requires a pinned host key`,
       },
     ];
   try {

@@ -11,7 +11,7 @@ import type { Kind, Operation } from "../rpc/kind.js";
 import { archiveSignature, assetSignature, isObject, signatureKey } from "../rpc/values.js";
 import { checkConnection, linkOf } from "./connection.js";
 
-/** command.remote.CopyToRemote: files and directories; text assets too. Nothing is deleted on the server. */
+/** Implements command.remote.CopyToRemote for files, directories and text assets. Never deletes remote files. */
 export function copyKind(pool: SshPool): Kind {
   return {
     required: ["connection", "remotePath", "source"],
@@ -48,7 +48,7 @@ async function copy(pool: SshPool, operation: Operation, inputs: Fields): Promis
   if (source[signatureKey] === assetSignature) {
     const content = fields.has("text") ? Readable.from([Buffer.from(fields.text("text") ?? "")]) : undefined;
     const stream = content ?? (path === undefined ? undefined : createReadStream(path));
-    if (stream === undefined) throw new Error("remote assets (URI) are not supported by the stand-in plugin");
+    if (stream === undefined) throw new Error("remote assets (URI) are not supported by the fallback provider");
     await put(
       link,
       operation,
@@ -70,7 +70,7 @@ async function copy(pool: SshPool, operation: Operation, inputs: Fields): Promis
       target,
     );
   } else
-    throw new Error("of archives, the stand-in plugin copies directories only (FileArchive of a directory)");
+    throw new Error("the fallback provider supports only directory archives (FileArchive of a directory)");
 }
 
 async function put(

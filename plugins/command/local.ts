@@ -6,7 +6,7 @@ import { commandKind, type Ended, type Run } from "./run.js";
 /** Time between TERM and KILL for a cancelled command. */
 const graceMs = 5000;
 
-/** command.local.Command; `environment` is added to every command, e.g. the broker's socket. */
+/** Implements command.local.Command. `environment` is added to every command, e.g. the broker socket. */
 export function localKind(environment: () => Promise<Readonly<Record<string, string>>>): Kind {
   return {
     required: [],
@@ -23,8 +23,8 @@ export function localKind(environment: () => Promise<Readonly<Record<string, str
       "update",
     ],
     refused: {
-      archivePaths: "read the files in the program and pass their text on",
-      assetPaths: "read the files in the program and pass their text on",
+      archivePaths: "read the files in the program and pass their content",
+      assetPaths: "read the files in the program and pass their content",
     },
     ...commandKind(async (run) => runLocally(run, await environment())),
   };
@@ -43,7 +43,7 @@ function runLocally(run: Run, environment: Readonly<Record<string, string>>): Pr
       ...(directory === undefined ? {} : { cwd: directory }),
       env: { ...process.env, ...environment, ...run.previous, ...inputs.textMap("environment") },
       stdio: ["pipe", "pipe", "pipe"],
-      // A process group of its own, so that a cancelled command goes with everything it started.
+      // Use a separate process group, so that cancellation also terminates child processes.
       detached: true,
     });
     const stdout: Buffer[] = [];
@@ -53,7 +53,7 @@ function runLocally(run: Run, environment: Readonly<Record<string, string>>): Pr
       try {
         if (child.pid !== undefined) process.kill(-child.pid, signal);
       } catch {
-        // It ended by itself.
+        // The process has already exited.
       }
     };
     const abort = () => {

@@ -6,7 +6,7 @@ import { copyKind } from "./copy.js";
 import { localKind } from "./local.js";
 import { remoteKind } from "./remote.js";
 
-/** The command package; local commands find the shared SSH connections through a broker. */
+/** Creates the command provider. Local commands reuse the shared SSH connections through a broker. */
 export function commandPackage(version: string, pool: SshPool): ProviderPackage & { close(): Promise<void> } {
   let broker: Promise<BrokerServer> | undefined;
   const environment = async () => {

@@ -8,7 +8,7 @@ import type { Kind } from "../rpc/kind.js";
 import { checkConnection, linkOf } from "./connection.js";
 import { commandKind, type Ended, type Run } from "./run.js";
 
-/** command.remote.Command over the shared SSH connections. */
+/** Implements command.remote.Command over the shared SSH connections. */
 export function remoteKind(pool: SshPool): Kind {
   return {
     required: ["connection"],
@@ -53,7 +53,7 @@ async function runRemotely(pool: SshPool, run: Run): Promise<Ended> {
   return ended;
 }
 
-/** sshd drops variables that its AcceptEnv does not name without a word; the official provider fails on them, so do we. */
+/** Fails, like the official provider, if sshd silently dropped variables that its AcceptEnv does not list. */
 async function checkEnvironment(
   link: Link,
   at: string,
@@ -67,7 +67,7 @@ async function checkEnvironment(
   if (missing.length > 0)
     throw new Error(
       `${at}: the server does not accept the environment variables ${missing.join(", ")}. ` +
-        `Name them in AcceptEnv of its sshd_config, or pass the values on standard input`,
+        `Add them to AcceptEnv in its sshd_config, or pass the values on standard input`,
     );
 }
 

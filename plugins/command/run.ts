@@ -3,37 +3,37 @@ import { Fields } from "../rpc/fields.js";
 import type { Kind, Operation, Recorded } from "../rpc/kind.js";
 import type { Props } from "../rpc/values.js";
 
-/** How a command ended. */
+/** The exit status and output of a command. */
 export interface Ended {
   readonly code: number;
   readonly stdout: string;
   readonly stderr: string;
 }
 
-/** One command to run, wherever. */
+/** A local or remote command to run. */
 export interface Run {
   readonly command: string;
-  /** The inputs it belongs to. */
+  /** The resource's inputs. */
   readonly inputs: Fields;
-  /** Environment of the command beyond what `environment` says. */
+  /** Variables with the previous run's output, in addition to `environment`. */
   readonly previous: Readonly<Record<string, string>>;
   readonly operation: Operation;
   readonly onStdout: (text: string) => void;
   readonly onStderr: (text: string) => void;
 }
 
-/** Runs a command and waits for its end; throws when it could not be run. */
+/** Runs a command to completion. Throws if it cannot be started. */
 export type Runner = (run: Run) => Promise<Ended>;
 
 /** Lines of output that an error quotes. */
 const quotedLines = 20;
 
-/** What local.Command and remote.Command have in common (pulumi-command 1.2.1). */
+/** Returns the behaviour shared by local.Command and remote.Command (pulumi-command 1.2.1). */
 export function commandKind(runner: Runner): Omit<Kind, "required" | "optional"> {
   return {
     computed: ["stdout", "stderr"],
     computedByUpdate: ["stdout", "stderr"],
-    // The provider itself and the SDK both replace on triggers; everything else runs `update`, or `create` again.
+    // A trigger change replaces the resource, as in the SDK. Other changes run `update`, or else `create`.
     replaces: (key) => key === "triggers",
     create: async (operation, inputs) => ({
       id: `command-${operation.name}`,
@@ -81,7 +81,7 @@ function previousOutput(before: Props): Record<string, string> {
   };
 }
 
-/** The first line of the command, its exit status and the last lines of its output. Standard input never shows. */
+/** Formats the command's first line, exit status and last output lines. Never includes standard input. */
 function failed(command: string, { code, stdout, stderr }: Ended): string {
   const first = command.trim().split("\n")[0] ?? "";
   const shown = first.length > 200 || first !== command.trim() ? `${first.slice(0, 200)} …` : first;
@@ -92,7 +92,7 @@ function failed(command: string, { code, stdout, stderr }: Ended): string {
   return `exit status ${code}: running ${JSON.stringify(shown)}${last === "" ? " (no output)" : `:\n${last}`}`;
 }
 
-/** Gives whole lines on as they come. */
+/** Buffers output and emits complete lines. */
 class LineLog {
   readonly #line: (line: string) => void;
   readonly #lines = new Lines();

@@ -2,13 +2,13 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { createInterface } from "node:readline";
 import { connectEngine, type EngineSide } from "../rpc/harness.js";
 
-/** A plugin program that runs. */
+/** A running plugin process. */
 export interface RunningPlugin {
   readonly engine: EngineSide;
   close(): void;
 }
 
-/** Starts a plugin as an engine does: it prints its port on its first line. @throws Error with what it said instead. */
+/** Starts a plugin like the engine and reads its port from the first line. @throws Error with its stderr */
 export async function startPlugin(
   program: string,
   environment: Readonly<Record<string, string>>,
@@ -35,7 +35,7 @@ function firstLine(child: ChildProcess, program: string): Promise<string> {
       said += chunk.toString();
     });
     child.once("error", reject);
-    child.once("close", (code) => reject(new Error(`${program} ended with ${code}: ${said}`)));
+    child.once("close", (code) => reject(new Error(`${program} exited with ${code}: ${said}`)));
     if (child.stdout) createInterface(child.stdout).once("line", resolve);
   });
 }

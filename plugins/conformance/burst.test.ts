@@ -1,4 +1,4 @@
-/** Many logins to a server at the same moment, whose sshd has its default limits: OpenSSH's own, and the plugins'. */
+/** Concurrent logins, by OpenSSH and by the plugins, to an sshd with default limits. */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -31,27 +31,27 @@ afterAll(async () => {
   rmSync(work, { recursive: true });
 });
 
-// Our own plugins share one connection, so only here does OpenSSH dial through dial.sh on every machine.
-describe("ssh, with the options that Docker's client gets", () => {
+// The fallback providers share one connection, so only this test runs OpenSSH through dial.sh on every machine.
+describe("ssh with the Docker client's options", () => {
   const login = async (target: SshTarget) => {
     const { socket } = await ensureAgent();
     const to = ["-p", String(target.port), `${target.user}@${target.host}`];
     return attempt(["ssh", ...dockerSshOptions(target), ...to, "true"], { env: { SSH_AUTH_SOCK: socket } });
   };
 
-  test("20 logins at once succeed, and leave no connection", async () => {
+  test("20 concurrent logins succeed and leave no open connection", async () => {
     const ended = await Promise.all(Array.from({ length: 20 }, () => login(server.target)));
     expect(ended.filter(({ code }) => code !== 0)).toEqual([]);
     await noneOpen();
   });
 
-  test("a server with another host key is refused, and no connection to it stays", async () => {
-    // The lab's login key is no server's.
+  test("a server with a different host key is rejected, and its connection is closed", async () => {
+    // The lab's login key never matches a host key.
     const { code, stderr } = await login({ ...server.target, hostKey: await ensureIdentity() });
     expect(stderr).toContain("Host key verification failed.");
     expect(code).toBe(255);
     await noneOpen();
-    // Sooner than sshd itself ends a connection without a login (LoginGraceTime, 120 s).
+    // Shorter than sshd's own timeout for unauthenticated connections (LoginGraceTime, 120 s).
   }, 60_000);
 
   const noneOpen = () =>
@@ -62,7 +62,7 @@ describe.each(kinds)("%s plugins", (kind) => {
   let plugin: RunningPlugin;
 
   beforeAll(async () => {
-    // The agent of OpenSSH: the one of the unit tests is too slow for forty at once.
+    // Use OpenSSH's agent: the unit test agent is too slow for 40 concurrent logins.
     const { socket } = await ensureAgent();
     plugin = await startPackage(await pluginsOf(kind, work), "docker", {
       SSH_AUTH_SOCK: socket,
@@ -76,7 +76,7 @@ describe.each(kinds)("%s plugins", (kind) => {
 
   afterAll(() => plugin.close());
 
-  test("40 volumes are made, read and removed at once, and no login fails", async () => {
+  test("40 volumes are created, read and removed concurrently without a failed login", async () => {
     const { engine } = plugin;
     const made = await Promise.all(
       names.map(async (name) => ({ name, ...(await engine.create(type, inputs(name))) })),

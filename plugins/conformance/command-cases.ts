@@ -6,27 +6,27 @@ const local = "command:local:Command";
 const remote = "command:remote:Command";
 const copy = "command:remote:CopyToRemote";
 
-/** Cases of the command package. */
+/** Returns the cases for the command provider. */
 export function commandCases(server: {
-  /** `connection` of a server that takes the agent's key. */
+  /** `connection` of a server that accepts the agent's key. */
   readonly connection: Props;
-  /** A folder on the server that may be filled. */
+  /** A writable directory on the server. */
   readonly folder: string;
 }): Case[] {
   const { connection, folder } = server;
   const changes = {
     "another command": { create: "echo other" },
     "another input": { stdin: "b" },
-    "another way of logging": { logging: "none" },
-    "another way to end": { delete: "echo bye" },
+    "another logging mode": { logging: "none" },
+    "another delete command": { delete: "echo bye" },
   };
   const updates = {
     "another command": "update create",
     "another input": "update stdin",
-    "another way of logging": "update logging",
-    "another way to end": "update delete",
+    "another logging mode": "update logging",
+    "another delete command": "update delete",
   };
-  // The plugin calls a changed trigger an update; the SDK asks for a replacement on any change of triggers.
+  // The official provider reports a changed trigger as an update; the SDK then requests a replacement.
   const standIn = {
     seen: { "another trigger": "replace triggers" },
     why: "the SDK replaces on any change of triggers, so the engine does the same",
@@ -61,7 +61,7 @@ export function commandCases(server: {
       expected: { create: "failed" },
     },
     {
-      title: "a local command that writes much to both streams",
+      title: "a local command with large output on both streams",
       type: local,
       inputs: { create: "seq 5000; seq 5000 >&2" },
     },
@@ -103,9 +103,9 @@ export function commandCases(server: {
       inputs: { connection, source: textAsset("a"), remotePath: `${folder}/copied` },
       changes: {
         "another text": { source: textAsset("b") },
-        "another place": { remotePath: `${folder}/moved` },
+        "another path": { remotePath: `${folder}/moved` },
       },
-      expected: { "another text": "update source", "another place": "update remotePath" },
+      expected: { "another text": "update source", "another path": "update remotePath" },
     },
   ];
 }

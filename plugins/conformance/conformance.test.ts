@@ -1,6 +1,6 @@
 /**
- * The same cases on either kind of plugin: on the stand-ins, and on the official ones where
- * CONSORTIUM_OFFICIAL_PLUGINS names the folder that holds `resource-<package>-v<version>/`, e.g. ~/.pulumi/plugins.
+ * Runs the cases against the fallback providers, and against the official ones if CONSORTIUM_OFFICIAL_PLUGINS names
+ * the directory that contains `resource-<package>-v<version>/`, e.g. ~/.pulumi/plugins.
  */
 import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -46,7 +46,7 @@ afterAll(async () => {
   rmSync(work, { recursive: true });
 });
 
-/** How Docker lists each sort of thing by name, and removes one. Containers are first, since they use the others. */
+/** Docker commands that list and remove each resource type. Containers come first, because they use the others. */
 const sorts = [
   { list: "ps --all --format {{.Names}}", remove: "rm --force" },
   { list: "volume ls --format {{.Name}}", remove: "volume rm" },
@@ -54,13 +54,13 @@ const sorts = [
   { list: "image ls --format {{.Repository}}:{{.Tag}}", remove: "rmi" },
 ];
 
-/** The suite's own things among those listed. */
+/** Lists the Docker resources that belong to the suite. */
 async function ours(list: string): Promise<string[]> {
   const names = await docker(list.split(" "));
   return names.split("\n").filter((name) => name.startsWith(prefix));
 }
 
-/** Removes what a cut-off run left, of burst.test.ts too, and what the cases use. */
+/** Removes the suite's Docker resources, including leftovers of an interrupted run or of burst.test.ts. */
 async function removeThings(): Promise<void> {
   for (const { list, remove } of sorts)
     for (const name of await ours(list)) await docker([...remove.split(" "), name]);
@@ -93,7 +93,7 @@ async function commandThings() {
   return { connection: { host, port, user, hostKey }, folder: join(work, "copied") };
 }
 
-/** Titles are known before anything is made. */
+/** Case titles, which are needed before any resource exists. */
 const titles: Readonly<Record<Compared, readonly string[]>> = {
   docker: dockerCases({ image, imageId: "" }).map(({ title }) => title),
   command: commandCases({ connection: {}, folder: "" }).map(({ title }) => title),
@@ -119,14 +119,14 @@ describe.each(kinds)("%s plugins", (kind) => {
 
     test.each(titles[name])("%s", async (title) => {
       const one = known.find((each) => each.title === title);
-      if (!one) throw new Error(`no case is called ${title}`);
+      if (!one) throw new Error(`unknown case ${title}`);
       expect(await observe(plugin.engine, one)).toEqual(expectedOf(one, kind));
     });
   });
 });
 
-// Last, since it takes away what the cases use.
-test("what a cut-off run left is removed", async () => {
+// Runs last, because it removes the cases' fixtures.
+test("leftovers of an interrupted run are removed", async () => {
   await docker(["volume", "create", `${prefix}-burst-0`]);
   await docker(["network", "create", `${prefix}-network`]);
   await removeThings();

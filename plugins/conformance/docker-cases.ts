@@ -1,10 +1,10 @@
 import type { Props } from "../rpc/values.js";
 import type { Case } from "./case.js";
 
-/** Everything of the suite in this machine's Docker has this name or one that begins with it. */
+/** Name prefix of all Docker resources that the suite creates. */
 export const prefix = "consortium-lab-conformance";
 
-/** What is there before the cases run. */
+/** Fixtures that must exist before the cases run. */
 export interface DockerThings {
   /** Name of an image with busybox. */
   readonly image: string;
@@ -15,13 +15,13 @@ export interface DockerThings {
 const name = `${prefix}-container`;
 const container = "docker:index/container:Container";
 
-/** Cases of the docker package on a daemon. */
+/** Returns the cases for the docker provider. */
 export function dockerCases(things: DockerThings): Case[] {
   return [...containerCases(things), ...otherCases(things)];
 }
 
 function containerCases({ imageId }: DockerThings): Case[] {
-  /** As every container of ours is made; see components/service/service.ts. */
+  /** The inputs that all of this project's containers have; see components/service/service.ts. */
   const base: Props = {
     name,
     image: imageId,
@@ -44,87 +44,87 @@ function containerCases({ imageId }: DockerThings): Case[] {
     hosts: [{ host: "k1", ip: "10.0.0.1" }],
     uploads: [{ file: "/etc/app/key", content: "x", permissions: "0600" }],
   };
-  /** The base with something more; `null` takes something away. */
+  /** Overrides the base inputs. `null` removes an input. */
   const baseWith = (more: Props): Props =>
     Object.fromEntries(Object.entries({ ...base, ...more }).filter(([, value]) => value !== null));
   const bridged = { networkMode: "bridge", hosts: null };
 
   return [
     {
-      title: "a container as ours are made",
+      title: "a typical service container",
       type: container,
       inputs: base,
       changes: {
         "another memory": { memory: 96, memorySwap: 96 },
         "no restart": { restart: "no" },
-        "another processor limit": { cpus: "0.5" },
+        "another CPU limit": { cpus: "0.5" },
         "another environment": { envs: ["A=1", "B=3"] },
         "the environment in another order": { envs: ["B=2", "A=1"] },
         "another label": { labels: [{ label: "consortium.spec", value: "4567" }] },
         "another command": { command: ["sleep", "2000"] },
         "another upload": { uploads: [{ file: "/etc/app/key", content: "y", permissions: "0600" }] },
         "another host entry": { hosts: [{ host: "k1", ip: "10.0.0.2" }] },
-        "other open files": { ulimits: [{ name: "nofile", soft: 2048, hard: 2048 }] },
-        "another grace": { destroyGraceSeconds: 2 },
-        "another stop time": { stopTimeout: 2 },
+        "another open-file limit": { ulimits: [{ name: "nofile", soft: 2048, hard: 2048 }] },
+        "another grace period": { destroyGraceSeconds: 2 },
+        "another stop timeout": { stopTimeout: 2 },
         "other log options": { logOpts: { "max-file": "6", "max-size": "50m" } },
         "a health check": { healthcheck: { tests: ["CMD", "true"], interval: "5s" } },
       },
       meddling: {
         "other memory by hand": `docker update --memory 96m --memory-swap 96m ${name}`,
-        "its memory again": `docker update --memory 64m --memory-swap 64m ${name}`,
-        "another processor limit by hand": `docker update --cpus 1 ${name}`,
-        "its processor limit again": `docker update --cpus 0.25 ${name}`,
+        "memory restored": `docker update --memory 64m --memory-swap 64m ${name}`,
+        "another CPU limit by hand": `docker update --cpus 1 ${name}`,
+        "CPU limit restored": `docker update --cpus 0.25 ${name}`,
         "no restart by hand": `docker update --restart no ${name}`,
-        "its restart policy again": `docker update --restart unless-stopped ${name}`,
+        "restart policy restored": `docker update --restart unless-stopped ${name}`,
         stopped: `docker stop -t 0 ${name}`,
         removed: `docker rm -f ${name}`,
       },
       expected: {
         "another memory": "update memory, memorySwap",
         "no restart": "update restart",
-        "another processor limit": "replace cpus",
+        "another CPU limit": "replace cpus",
         "another environment": "replace envs",
         "the environment in another order": "same",
         "another label": "replace labels",
         "another command": "replace command",
         "another upload": "replace uploads",
         "another host entry": "replace hosts",
-        "other open files": "replace ulimits",
-        "another grace": "update destroyGraceSeconds",
-        "another stop time": "replace stopTimeout",
+        "another open-file limit": "replace ulimits",
+        "another grace period": "update destroyGraceSeconds",
+        "another stop timeout": "replace stopTimeout",
         "other log options": "replace logOpts",
         "a health check": "update healthcheck",
         "other memory by hand": "update memory, memorySwap",
-        "its memory again": "same",
-        "another processor limit by hand": "replace cpus",
-        "its processor limit again": "same",
+        "memory restored": "same",
+        "another CPU limit by hand": "replace cpus",
+        "CPU limit restored": "same",
         "no restart by hand": "update restart",
-        "its restart policy again": "same",
+        "restart policy restored": "same",
         stopped: "update mustRun",
         removed: "gone",
       },
     },
     ...["1.0", "1.5", "0.5", "0.051"].map((cpus) => ({
-      title: `${cpus} processors`,
+      title: `${cpus} CPUs`,
       type: container,
       inputs: baseWith({ cpus }),
     })),
     ...["1", "0.05", "0.250"].map((cpus) => ({
-      title: `${cpus} processors, which is not the form that is read back`,
+      title: `${cpus} CPUs, which is read back in a different format`,
       type: container,
       inputs: baseWith({ cpus }),
       expected: { again: "replace cpus", refreshed: "replace cpus" },
     })),
     {
-      title: "a weight of processors",
+      title: "CPU shares",
       type: container,
       inputs: baseWith({ cpus: null, cpuShares: 512 }),
       changes: { "another weight": { cpuShares: 256 } },
       expected: { "another weight": "update cpuShares" },
     },
     {
-      title: "capabilities by Docker's full names",
+      title: "capabilities with Docker's full names",
       type: container,
       inputs: baseWith({ capabilities: { adds: ["CAP_SYS_NICE", "CAP_NET_ADMIN"], drops: ["CAP_MKNOD"] } }),
       changes: {
@@ -141,7 +141,7 @@ function containerCases({ imageId }: DockerThings): Case[] {
       inputs: baseWith({ capabilities: { adds: [], drops: ["ALL"] } }),
     },
     {
-      title: "no capabilities, and no way to new ones",
+      title: "no capabilities and no new privileges",
       type: container,
       inputs: baseWith({
         securityOpts: ["no-new-privileges"],
@@ -155,17 +155,17 @@ function containerCases({ imageId }: DockerThings): Case[] {
       expected: { again: "same", refreshed: "replace capabilities" },
       standIn: {
         seen: { again: "replace capabilities" },
-        why: "a state does not tell whether it was refreshed; one made before the names were full must not roll",
+        why: "the state does not record whether it was refreshed; containers recorded with short names must not restart",
       },
     },
     {
-      title: "memory without a limit of swap",
+      title: "memory without a swap limit",
       type: container,
       inputs: baseWith({ memorySwap: null }),
       expected: { again: "update memorySwap", refreshed: "update memorySwap" },
     },
     {
-      title: "a health check with all its times",
+      title: "a health check with all durations",
       type: container,
       inputs: baseWith({
         healthcheck: {
@@ -180,13 +180,13 @@ function containerCases({ imageId }: DockerThings): Case[] {
       expected: { "another interval": "update healthcheck" },
     },
     {
-      title: "a duration that Go writes otherwise",
+      title: "a duration that Go formats differently",
       type: container,
       inputs: baseWith({ healthcheck: { tests: ["CMD", "true"], interval: "90s" } }),
       expected: { again: "update healthcheck", refreshed: "update healthcheck" },
     },
     {
-      title: "ports and aliases in a network of Docker",
+      title: "ports and aliases on a Docker network",
       type: container,
       inputs: baseWith({
         ...bridged,
@@ -203,7 +203,7 @@ function containerCases({ imageId }: DockerThings): Case[] {
       expected: { "aliases in another order": "same", "another port": "replace ports" },
     },
     {
-      title: "what a vendor's package may ask for",
+      title: "options that a vendor's package may use",
       type: container,
       inputs: baseWith({
         ...bridged,
@@ -228,7 +228,7 @@ function containerCases({ imageId }: DockerThings): Case[] {
       }),
     },
     {
-      title: "a volume, one read-only, and a file of the server",
+      title: "a volume, a read-only volume and a bind mount",
       type: container,
       inputs: baseWith({
         volumes: [
@@ -247,13 +247,13 @@ function containerCases({ imageId }: DockerThings): Case[] {
       expected: { check: "refused: 1" },
     },
     {
-      title: "a program that is not in the image",
+      title: "a command that is not in the image",
       type: container,
       inputs: baseWith({ command: ["no-such-program"] }),
-      expected: { create: "made, and not well" },
+      expected: { create: "failed to initialise" },
       standIn: {
         seen: { create: "failed" },
-        why: "it is removed with its last words in the error, so that the next run makes it again",
+        why: "it is removed, with its last log lines in the error, so that the next run recreates it",
       },
     },
   ];
@@ -262,7 +262,7 @@ function containerCases({ imageId }: DockerThings): Case[] {
 function otherCases({ image }: DockerThings): Case[] {
   return [
     {
-      title: "an image that is there",
+      title: "an existing image",
       type: "docker:index/remoteImage:RemoteImage",
       inputs: { name: image, keepLocally: true },
       changes: { "another name": { name: `${prefix}:2` } },
@@ -288,7 +288,7 @@ function otherCases({ image }: DockerThings): Case[] {
       expected: { "another label": "replace labels", "another name": "replace name", removed: "gone" },
     },
     {
-      title: "a network whose containers are kept apart, as ours are made",
+      title: "a network with inter-container communication disabled",
       type: "docker:index/network:Network",
       // See components/server/bridge.ts.
       inputs: {

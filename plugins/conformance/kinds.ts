@@ -5,10 +5,10 @@ import type { PluginKind } from "./case.js";
 
 const official = process.env.CONSORTIUM_OFFICIAL_PLUGINS;
 
-/** The kinds that are here: the stand-ins, and the official ones where the environment names their folder. */
+/** The plugin kinds to test: fallback providers, and official ones if the environment names their directory. */
 export const kinds: readonly PluginKind[] = official === undefined ? ["stand-in"] : ["stand-in", "official"];
 
-/** The folder with the plugins of a kind, laid out as `$PULUMI_HOME/plugins`; the stand-ins are built into `work`. */
+/** Returns a directory laid out like `$PULUMI_HOME/plugins`. Builds the fallback providers into `work`. */
 export async function pluginsOf(kind: PluginKind, work: string): Promise<string> {
   if (kind === "official") return official ?? "";
   const folder = join(work, "plugins");

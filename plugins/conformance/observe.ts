@@ -3,14 +3,14 @@ import type { EngineSide, Failed } from "../rpc/harness.js";
 import type { Props } from "../rpc/values.js";
 import type { Case, Seen } from "./case.js";
 
-/** What a resource was made from and what the plugin told of it. */
+/** A resource's recorded id, inputs and outputs. */
 interface Recorded {
   readonly id: string;
   readonly inputs: Props;
   readonly outputs: Props;
 }
 
-/** Lives a case through: check, create, plan again, refresh, the changes, the meddling; the resource is deleted at the end. */
+/** Runs a case: check, create, plan, refresh, input changes, out-of-band changes and delete. */
 export async function observe(engine: EngineSide, one: Case): Promise<Seen> {
   const { type, changes = {}, meddling = {} } = one;
   const { inputs, failures } = await engine.check(type, one.inputs);
@@ -21,7 +21,7 @@ export async function observe(engine: EngineSide, one: Case): Promise<Seen> {
   } catch (error) {
     const { init } = error as Failed;
     if (init) await engine.remove(type, init.id, inputs, init.properties);
-    return { check: "good", create: init ? "made, and not well" : "failed" };
+    return { check: "good", create: init ? "failed to initialise" : "failed" };
   }
   try {
     const seen: Record<string, string> = { check: "good", create: "good" };

@@ -2,7 +2,7 @@ import { isObject, type Props, type Value } from "../rpc/values.js";
 import { decimalCpus, goDuration, nanoseconds } from "./units.js";
 
 /**
- * A container's recorded inputs in the form in which the official plugin reads them back from Docker
+ * Normalises a container's recorded inputs to the form in which the official provider reads them back
  * (terraform-provider-docker v4.5.0, resourceDockerContainerRead).
  */
 export function containerAsRead(recorded: Props): Props {
@@ -12,7 +12,7 @@ export function containerAsRead(recorded: Props): Props {
     ...(cpus === undefined ? {} : { cpus: decimalCpus(Math.round(Number(cpus) * 1e9)) }),
     ...(isObject(capabilities) ? { capabilities: withFullNames(capabilities) } : {}),
     ...(isObject(healthcheck) ? { healthcheck: withGoDurations(healthcheck) } : {}),
-    // Docker gives as much swap again where none is named.
+    // Without a swap limit, Docker sets it to twice the memory limit.
     ...(memory !== undefined && memorySwap === undefined ? { memorySwap: 2 * Number(memory) } : {}),
   };
 }

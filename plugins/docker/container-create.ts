@@ -7,7 +7,7 @@ import { pullImage } from "./image.js";
 import type { RegistryLogins } from "./registry.js";
 import { uploadsTar } from "./uploads.js";
 
-/** Creates a container, pulling its image when it is named and missing. Gives the id. @throws Error when the name is taken */
+/** Creates a container and returns its id. Pulls a missing named image. @throws Error if the name is in use */
 export async function createNamed(
   engine: Engine,
   registry: RegistryLogins,
@@ -16,7 +16,7 @@ export async function createNamed(
   name: string,
 ): Promise<string> {
   operation.signal.throwIfAborted();
-  // Not cancelled once it is sent: Docker would make it all the same, and nobody would know its id.
+  // Do not cancel this request: Docker would still create the container, and its id would be lost.
   const call = {
     what: `create container ${name}`,
     method: "POST" as const,
@@ -39,13 +39,13 @@ async function taken(engine: Engine, name: string, cause: DockerError): Promise<
   const other = await inspect(engine, name).catch(() => undefined);
   if (other === undefined) return cause;
   return new Error(
-    `${engine.server}: a container named ${name} exists already and is not in this stack's state ` +
-      `(id ${other.Id.slice(0, 12)}, image ${other.Config.Image}, made ${other.Created.slice(0, 19)}, ${other.State.Status}). ` +
-      `Nothing was changed. If a run was killed, ./consortium repair removes what it left behind; else remove or rename that container`,
+    `${engine.server}: a container named ${name} already exists and is not in this stack's state ` +
+      `(id ${other.Id.slice(0, 12)}, image ${other.Config.Image}, created ${other.Created.slice(0, 19)}, ${other.State.Status}). ` +
+      `Nothing was changed. If a run was killed, ./consortium repair removes its leftovers; otherwise remove or rename that container`,
   );
 }
 
-/** Puts the uploads into a created container and connects it to its networks. */
+/** Uploads files into a created container and connects it to its networks. */
 export async function fill(
   engine: Engine,
   operation: Operation,
@@ -66,7 +66,7 @@ export async function fill(
   const networks = inputs.objects("networksAdvanced");
   if (networks.length > 0)
     await engine.json({
-      what: `take container ${name} from the default network`,
+      what: `disconnect container ${name} from the default network`,
       method: "POST",
       path: "/networks/bridge/disconnect",
       body: { Container: id, Force: false },

@@ -4,8 +4,8 @@ import type { Inspected } from "./health.js";
 import { decimalCpus, mebibytes } from "./units.js";
 
 /**
- * Inputs whose value on the living container is another than the one it was made from, with that value: a refresh shows
- * them, and the next update puts them back. What was not given is not compared, nor what an image brings besides.
+ * Returns the live values of inputs that have drifted. A refresh records them, and the next update reverts them.
+ * Unset inputs and values inherited from the image are not compared.
  */
 export function changedInputs(wanted: Fields, seen: Inspected): Props {
   return {
@@ -24,7 +24,7 @@ function stopped(wanted: Fields, { State }: Inspected): Props {
   return down && wanted.flag("mustRun") !== false && wanted.flag("start") !== false ? { mustRun: false } : {};
 }
 
-/** Only an id can be compared: what a tag means may have changed since. */
+/** Compares only image ids, because a tag may have moved. */
 function image(wanted: Fields, { Image }: Inspected): Props {
   const given = wanted.text("image");
   return given?.startsWith("sha256:") && Image !== given ? { image: Image } : {};
@@ -33,7 +33,7 @@ function image(wanted: Fields, { Image }: Inspected): Props {
 function restart(wanted: Fields, { HostConfig }: Inspected): Props {
   const found = HostConfig.RestartPolicy?.Name;
   if (found === undefined) return {};
-  // Docker says an empty word for "no".
+  // Docker reports "no" as an empty string.
   const name = found === "" ? "no" : found;
   return name === (wanted.text("restart") ?? "no") ? {} : { restart: name };
 }
@@ -47,7 +47,7 @@ function memory(wanted: Fields, { HostConfig }: Inspected): Props {
   return Object.fromEntries(
     compared.flatMap(([key, found]) => {
       const given = wanted.number(key);
-      // A kernel that does not count swap makes Docker drop its limit, and say so when the container is made.
+      // On a kernel without swap accounting, Docker drops the limit with a warning at creation.
       if (given === undefined || found === undefined || found <= 0) return [];
       const bytes = given > 0 ? mebibytes(given) : given;
       return found === bytes ? [] : [[key, found / mebibytes(1)]];
@@ -62,7 +62,7 @@ function cpus(wanted: Fields, { HostConfig }: Inspected): Props {
   return { cpus: decimalCpus(found) };
 }
 
-/** In the order in which they were given, so that nothing else shows as a change. */
+/** Preserves the input order, so that only real changes appear in the diff. */
 function environment(wanted: Fields, { Config }: Inspected): Props {
   const given = wanted.texts("envs") ?? [];
   const found = new Map((Config.Env ?? []).map((pair) => [nameOf(pair), pair]));

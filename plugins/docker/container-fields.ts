@@ -1,7 +1,7 @@
 import type { Kind } from "../rpc/kind.js";
 import { containerAsRead } from "./container-as-read.js";
 
-/** Inputs that Docker changes on the living container (TPD resourceDockerContainerUpdate). */
+/** Inputs that Docker updates in place (terraform-provider-docker, resourceDockerContainerUpdate). */
 const inPlace = [
   "restart",
   "maxRetryCount",
@@ -17,7 +17,7 @@ const inPlace = [
   "mustRun",
 ];
 
-/** Inputs that the provider plans as updates, though nothing happens to the living container (TPD v4.5.0). */
+/** Inputs that are planned as updates but do not change the container (terraform-provider-docker v4.5.0). */
 const recordedOnly = [
   "healthcheck",
   "tmpfs",
@@ -35,7 +35,7 @@ const recordedOnly = [
   "waitTimeout",
 ];
 
-/** Inputs that need a new container. */
+/** Inputs that force a replacement. */
 const forceNew = [
   "capabilities",
   "cgroupParent",

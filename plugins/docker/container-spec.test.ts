@@ -9,7 +9,7 @@ import { checkUploads, uploadsTar } from "./uploads.js";
 const spec = (inputs: Props) =>
   containerSpec(new Fields({ image: "i", ...inputs })) as Record<string, Record<string, unknown>>;
 
-describe("docker.Container's inputs in Docker's words", () => {
+describe("mapping docker.Container inputs to the Docker API", () => {
   test.each<{ inputs: Props; host: Record<string, unknown> }>([
     { inputs: { memory: 512, memorySwap: -1 }, host: { Memory: 536870912, MemorySwap: -1 } },
     { inputs: { cpus: "1.5" }, host: { NanoCpus: 1500000000 } },
@@ -55,7 +55,7 @@ describe("docker.Container's inputs in Docker's words", () => {
     expect(spec(inputs).HostConfig).toMatchObject(host);
   });
 
-  test("the health check's times are nanoseconds", () => {
+  test("health check durations are sent in nanoseconds", () => {
     expect(
       spec({
         healthcheck: {
@@ -75,7 +75,7 @@ describe("docker.Container's inputs in Docker's words", () => {
     });
   });
 
-  test("what is not given is not sent", () => {
+  test("unset inputs are not sent", () => {
     expect(spec({})).toEqual({
       Image: "i",
       Labels: {},
@@ -94,7 +94,7 @@ describe("docker.Container's inputs in Docker's words", () => {
     });
   });
 
-  test("the part that changes in place leaves out a limit that is not given", () => {
+  test("an in-place update omits unset limits", () => {
     expect(changeable(new Fields({ memory: 1 }))).toEqual({
       CpuShares: 0,
       CpusetCpus: "",
@@ -103,7 +103,7 @@ describe("docker.Container's inputs in Docker's words", () => {
     });
   });
 
-  test.each(["5", "5 s", "1x", ""])("%j is no duration", (text) => {
+  test.each(["5", "5 s", "1x", ""])("%j is rejected as a duration", (text) => {
     expect(() => nanoseconds(text)).toThrow(/is not a duration/);
   });
 });
@@ -118,11 +118,11 @@ describe("uploads", () => {
     },
     {
       upload: { file: "/a" },
-      says: "/a: exactly one of content, contentBase64, source must be given, not 0",
+      says: "/a: exactly one of content, contentBase64, source must be set, not 0",
     },
     {
       upload: { file: "/a", content: "x", source: "y" },
-      says: "/a: exactly one of content, contentBase64, source must be given, not 2",
+      says: "/a: exactly one of content, contentBase64, source must be set, not 2",
     },
     {
       upload: { file: "/a", content: "x", permissions: "rw" },
@@ -138,7 +138,7 @@ describe("uploads", () => {
     );
   });
 
-  test("the tar carries path, octal mode, owner and content, and the same content gives the same bytes", async () => {
+  test("the tar preserves path, mode, owner and content, and is reproducible", async () => {
     const uploads = [
       new Fields({ file: "/etc/key", contentBase64: "aGk=", permissions: "0600", owner: "7", group: "8" }),
     ];
@@ -179,7 +179,7 @@ describe("images and registries", () => {
     expect(parseImageName(name)).toEqual(parts);
   });
 
-  test("the login of an image's registry is sent, no other", () => {
+  test("only the credentials of the image's registry are sent", () => {
     const logins = new RegistryLogins([
       new Fields({ address: "https://10.0.0.1:5000", username: "u", password: "p" }),
       new Fields({

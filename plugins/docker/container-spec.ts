@@ -1,7 +1,7 @@
 import type { Fields } from "../rpc/fields.js";
 import { mebibytes, nanoseconds } from "./units.js";
 
-/** The body of Docker's `POST /containers/create` for the inputs of a docker.Container. Absent stays absent. */
+/** Builds the body of `POST /containers/create` from docker.Container inputs. Unset inputs are omitted. */
 export function containerSpec(inputs: Fields): object {
   return present({
     Image: inputs.need("image"),
@@ -29,7 +29,7 @@ export function containerSpec(inputs: Fields): object {
   });
 }
 
-/** The part of the specification that Docker can change on a living container (`POST /containers/x/update`). */
+/** Builds the body of `POST /containers/x/update`: the settings that Docker can change in place. */
 export function changeable(inputs: Fields): object {
   return present({
     CpuShares: inputs.number("cpuShares") ?? 0,
@@ -121,7 +121,7 @@ function restartPolicy(inputs: Fields): object {
   return { Name: inputs.text("restart") ?? "no", MaximumRetryCount: inputs.number("maxRetryCount") ?? 0 };
 }
 
-/** Docker's health check from the provider's; durations in nanoseconds. */
+/** Converts a health check to Docker's format, with durations in nanoseconds. */
 export function healthcheck(check: Fields | undefined): object | undefined {
   if (check === undefined) return undefined;
   const duration = (key: string) => {
@@ -210,7 +210,7 @@ function rates(inputs: Fields, key: string): object[] | undefined {
   return inputs.objects(key).map((given) => ({ Path: given.need("path"), Rate: given.number("rate") }));
 }
 
-/** Labels as Docker's map. */
+/** Converts a label list to Docker's map. */
 export function labelMap(labels: readonly Fields[]): Record<string, string> {
   return Object.fromEntries(labels.map((label) => [label.need("label"), label.text("value") ?? ""]));
 }

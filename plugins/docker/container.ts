@@ -20,10 +20,10 @@ import { type Inspected, inspect, lastLines, logs, waitHealthy } from "./health.
 import type { RegistryLogins } from "./registry.js";
 import { checkUploads } from "./uploads.js";
 
-/** Seconds a health wait lasts when `waitTimeout` is not given (the provider's default). */
+/** The official provider's default `waitTimeout`. */
 const defaultWaitSeconds = 60;
 
-/** docker.Container of one daemon. */
+/** Implements docker.Container for one daemon. */
 export function containerKind(engine: () => Engine, registry: () => RegistryLogins): Kind {
   return {
     ...containerFields,
@@ -41,7 +41,7 @@ function check(inputs: Fields): Refusal[] {
   if (name !== undefined && !/^\/?[a-zA-Z0-9][a-zA-Z0-9_.-]+$/.test(name))
     refusals.push({
       property: "name",
-      reason: `"${name}" is no container name: two or more of A-Z a-z 0-9 _ . -`,
+      reason: `"${name}" is not a valid container name: use two or more of A-Z a-z 0-9 _ . -`,
     });
   healthcheck(inputs.object("healthcheck"));
   return refusals;
@@ -59,7 +59,7 @@ async function create(
     await fill(engine, operation, inputs, id, name);
     if (inputs.flag("start") !== false) await start(engine, operation, inputs, id, name);
   } catch (error) {
-    // Nothing of ours stays behind that the engine does not know.
+    // Remove the container, because the Pulumi engine will not record it.
     await engine
       .json({
         what: `remove container ${name}`,
@@ -95,7 +95,7 @@ async function start(
   const seen = await inspect(engine, id);
   if (seen === undefined || seen.State.Running || seen.State.Status === "restarting") return;
   throw new Error(
-    `${engine.server}: container ${name} exited at once with status ${seen.State.ExitCode}${seen.State.Error === "" ? "" : ` (${seen.State.Error})`} and was removed.` +
+    `${engine.server}: container ${name} exited immediately with status ${seen.State.ExitCode}${seen.State.Error === "" ? "" : ` (${seen.State.Error})`} and was removed.` +
       (await lastLines(engine, id)),
   );
 }
@@ -133,7 +133,7 @@ async function read(engine: Engine, operation: Operation, { id, inputs }: Record
   return { inputs: found, outputs: { ...outputsOf(seen), ...found } };
 }
 
-/** Docker changes limits and the restart policy in place; a stopped container that must run is started again. */
+/** Updates limits and the restart policy in place, and starts a stopped container that must run. */
 async function update(
   engine: Engine,
   operation: Operation,
@@ -154,7 +154,7 @@ async function update(
   const seen = await inspect(engine, id, signal);
   if (seen === undefined)
     throw new Error(
-      `${engine.server}: container ${name} is gone. Run pulumi up --refresh: it is then made again`,
+      `${engine.server}: container ${name} no longer exists. Run pulumi up --refresh to recreate it`,
     );
   const started = news.flag("mustRun") !== false && news.flag("start") !== false;
   if (started && !seen.State.Running)
@@ -189,10 +189,10 @@ async function remove(engine: Engine, operation: Operation, { id, inputs }: Reco
     allowed: [404, 409],
     signal: operation.signal,
   });
-  // Another removal may be under way (409): what counts is that it is gone.
+  // Another removal may be in progress (409), so wait until the container no longer exists.
   for (let waited = 0; (await inspect(engine, id, operation.signal)) !== undefined; waited += 250) {
     if (waited > 30_000)
-      throw new Error(`${engine.server}: container ${name} is still there 30 s after its removal`);
+      throw new Error(`${engine.server}: container ${name} still exists 30 s after its removal`);
     await sleep(250);
   }
 }

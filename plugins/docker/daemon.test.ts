@@ -13,7 +13,7 @@ import { dockerPackage } from "./package.js";
 
 const hostKey = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIOMqqnkVzrm0SdG6UOoqKLsabgH5C9okWi0dh2l9GKJl";
 
-/** A daemon that answers as told; every request is written down. */
+/** Scripted responses of a fake daemon, which records every request. */
 let answers: Record<string, (request: IncomingMessage, response: ServerResponse) => void>;
 let requests: { at: string; auth: string | undefined }[];
 let apiVersion: string;
@@ -75,7 +75,7 @@ const inspectPath = `GET /images/${encodeURIComponent(name)}/json`;
 const pullPath = "POST /images/create?fromImage=10.0.0.1%3A5000%2Ffabric-peer&tag=sha256%3Aabc";
 
 describe("RemoteImage", () => {
-  test("an image that is there is not pulled", async () => {
+  test("an existing image is not pulled", async () => {
     answers[inspectPath] = json(200, { Id: "sha256:1", RepoDigests: [name] });
     expect(await create(image, { name })).toEqual({
       id: `sha256:1${name}`,
@@ -84,7 +84,7 @@ describe("RemoteImage", () => {
     expect(requests).toHaveLength(1);
   });
 
-  test("a missing image is pulled by its digest with the registry's login", async () => {
+  test("a missing image is pulled by digest with the registry's credentials", async () => {
     let pulled = false;
     answers[inspectPath] = (request, response) =>
       json(pulled ? 200 : 404, pulled ? { Id: "sha256:1", RepoDigests: null } : { message: "no such image" })(
@@ -106,7 +106,7 @@ describe("RemoteImage", () => {
     });
   });
 
-  test("a pull that fails half-way names server, image and remedy, not the password", async () => {
+  test("a failed pull reports the server, image and remedy, but not the password", async () => {
     answers[pullPath] = (_, response) => {
       response
         .writeHead(200, { "content-type": "application/json" })
@@ -115,23 +115,23 @@ describe("RemoteImage", () => {
     const failed = create(image, { name });
     await expect(failed).rejects.toThrow(`docker.sock: pull image ${name}: manifest unknown. Check that`);
     await expect(failed).rejects.toThrow(
-      "reaches 10.0.0.1:5000, that the image is there and that registryAuth holds its login",
+      "can reach 10.0.0.1:5000, that the image exists and that registryAuth has its credentials",
     );
   });
 
-  test("keepLocally leaves the image; otherwise it is removed, and one in use is an error with a remedy", async () => {
+  test("an image is removed unless keepLocally is set, and an image in use fails with a remedy", async () => {
     const recorded = { id: "x", outputs: {} };
     await kind(image).delete?.(operation, { ...recorded, inputs: { name, keepLocally: true } });
     expect(requests).toEqual([]);
     answers[`DELETE /images/${encodeURIComponent(name)}`] = json(409, { message: "image is in use" });
     await expect(kind(image).delete?.(operation, { ...recorded, inputs: { name } })).rejects.toThrow(
-      /image is in use \(Docker answered 409\)\. Set keepLocally: true/,
+      /image is in use \(Docker returned 409\)\. Set keepLocally: true/,
     );
   });
 });
 
 describe("Container", () => {
-  test("a name that is taken: nothing is changed, the message names both and the way out", async () => {
+  test("a name conflict changes nothing and reports the existing container and a remedy", async () => {
     answers["POST /containers/create?name=k1"] = json(409, { message: "Conflict" });
     answers["GET /containers/k1/json"] = json(200, {
       Id: "0123456789abcdef",
@@ -140,22 +140,22 @@ describe("Container", () => {
       State: { Status: "running" },
     });
     await expect(create(container, { name: "k1", image: "sha256:1" })).rejects.toThrow(
-      /a container named k1 exists already and is not in this stack's state \(id 0123456789ab, image kafka, made 2026-01-02T03:04:05, running\)\. Nothing was changed\. .*\.\/consortium repair/,
+      /a container named k1 already exists and is not in this stack's state \(id 0123456789ab, image kafka, created 2026-01-02T03:04:05, running\)\. Nothing was changed\. .*\.\/consortium repair/,
     );
     expect(requests.map(({ at }) => at.split(" ")[0])).toEqual(["POST", "GET"]);
   });
 
-  test("a container that cannot be started is removed again", async () => {
+  test("a container that fails to start is removed", async () => {
     answers["POST /containers/create?name=k1"] = json(201, { Id: "c1" });
     answers["POST /containers/c1/start"] = json(500, { message: "port is already allocated" });
     answers["DELETE /containers/c1?force=1&v=1"] = json(204, {});
     await expect(create(container, { name: "k1", image: "sha256:1" })).rejects.toThrow(
-      "start container k1: port is already allocated (Docker answered 500)",
+      "start container k1: port is already allocated (Docker returned 500)",
     );
     expect(requests.at(-1)?.at).toBe("DELETE /v1.41/containers/c1?force=1&v=1");
   });
 
-  test("a container that is gone needs no removal", async () => {
+  test("deleting a missing container succeeds", async () => {
     await kind(container).delete?.(operation, {
       id: "c1",
       inputs: { name: "k1", destroyGraceSeconds: 3 },
@@ -168,7 +168,7 @@ describe("Container", () => {
     ]);
   });
 
-  test("a container that is gone is read as deleted", async () => {
+  test("a missing container is read as deleted", async () => {
     expect(await kind(container).read?.(operation, { id: "c1", inputs: {}, outputs: {} })).toBeUndefined();
   });
 
@@ -208,7 +208,7 @@ describe("Container", () => {
     State: { Status: "running", Running: true, ExitCode: 0, Error: "" },
     NetworkSettings: { Networks: null },
   };
-  /** What a refresh finds different. */
+  /** Returns the drifted inputs that a refresh reports. */
   const readInputs = async (seen: object, wanted: Props = inputs) => {
     answers["GET /containers/c1/json"] = json(200, seen);
     return (await kind(container).read?.(operation, { id: "c1", inputs: wanted, outputs: {} }))?.inputs;
@@ -241,7 +241,7 @@ describe("Container", () => {
     },
   );
 
-  test("a container as it was made is read without any change, whatever its image brings besides", async () => {
+  test("an unchanged container shows no drift, regardless of values inherited from its image", async () => {
     expect(await readInputs(living)).toEqual({});
   });
 
@@ -252,43 +252,43 @@ describe("Container", () => {
       found: { mustRun: false },
     },
     {
-      title: "restarting, which is running",
+      title: "restarting, which counts as running",
       seen: { State: { ...living.State, Status: "restarting", Running: false } },
       found: {},
     },
-    { title: "of another image", seen: { Image: "sha256:bbb" }, found: { image: "sha256:bbb" } },
+    { title: "on another image", seen: { Image: "sha256:bbb" }, found: { image: "sha256:bbb" } },
     {
-      title: "with another restart policy",
+      title: "on another restart policy",
       seen: { HostConfig: { ...living.HostConfig, RestartPolicy: { Name: "" } } },
       found: { restart: "no" },
     },
     {
-      title: "with other limits",
+      title: "on other limits",
       seen: {
         HostConfig: { ...living.HostConfig, Memory: 1073741824, MemorySwap: 2147483648, NanoCpus: 500000000 },
       },
       found: { memory: 1024, memorySwap: 2048, cpus: "0.5" },
     },
     {
-      title: "on a kernel that counts no swap, which is no change",
+      title: "on a kernel without swap accounting",
       seen: { HostConfig: { ...living.HostConfig, MemorySwap: -1 } },
       found: {},
     },
     {
-      title: "with another environment, in the order that was given",
+      title: "using another environment (reported in input order)",
       seen: { Config: { ...living.Config, Env: ["A=7", "B=2"] } },
       found: { envs: ["B=2", "A=7"] },
     },
     {
-      title: "without one of its labels",
+      title: "missing a label",
       seen: { Config: { ...living.Config, Labels: { "consortium.role": "kafka" } } },
       found: { labels: [{ label: "consortium.role", value: "kafka" }] },
     },
-  ])("a container is read $title", async ({ seen, found }) => {
+  ])("a refresh reads a container that is $title", async ({ seen, found }) => {
     expect(await readInputs({ ...living, ...seen })).toEqual(found);
   });
 
-  test("what was not given is not compared", async () => {
+  test("unset inputs are not compared", async () => {
     expect(
       await readInputs(
         { ...living, HostConfig: { ...living.HostConfig, RestartPolicy: { Name: "" } } },
@@ -297,13 +297,13 @@ describe("Container", () => {
     ).toEqual({});
   });
 
-  test("a container that is not meant to run is read as it is when it does not", async () => {
+  test("a stopped container shows no drift if mustRun is false", async () => {
     const seen = { ...living, State: { ...living.State, Status: "exited", Running: false } };
     expect(await readInputs(seen, { ...inputs, mustRun: false })).toEqual({});
   });
 });
 
-describe("what is gone is read as deleted, so that a refresh shows it", () => {
+describe("a refresh reads missing resources as deleted", () => {
   test.each([
     { token: image, inputs: { name } },
     { token: "docker:index/volume:Volume", inputs: { name: "data" } },
@@ -312,7 +312,7 @@ describe("what is gone is read as deleted, so that a refresh shows it", () => {
     expect(await kind(token).read?.(operation, { id: "x", inputs, outputs: {} })).toBeUndefined();
   });
 
-  test("an image of another id under the name shows in its outputs", async () => {
+  test("a new image id under the same name appears in the outputs", async () => {
     answers[inspectPath] = json(200, { Id: "sha256:2", RepoDigests: [name] });
     const found = await kind(image).read?.(operation, {
       id: "x",
@@ -323,7 +323,7 @@ describe("what is gone is read as deleted, so that a refresh shows it", () => {
   });
 });
 
-test("a newer daemon is spoken to in API 1.47, an older one in its own", async () => {
+test("the API version is capped at 1.47", async () => {
   apiVersion = "1.52";
   provider.configure?.(new Fields({ host: `unix://${join(work, "docker.sock")}` }));
   answers[inspectPath] = json(200, { Id: "sha256:1", RepoDigests: null });
@@ -331,7 +331,7 @@ test("a newer daemon is spoken to in API 1.47, an older one in its own", async (
   expect(requests[0]?.at).toMatch(/^GET \/v1\.47\//);
 });
 
-test("a connection that the daemon closed meanwhile is made again", async () => {
+test("a connection that the daemon closed is reopened", async () => {
   answers[inspectPath] = (request, response) => {
     json(200, { Id: "sha256:1", RepoDigests: null })(request, response);
     response.once("finish", () => request.socket.destroySoon());
@@ -339,7 +339,7 @@ test("a connection that the daemon closed meanwhile is made again", async () => 
   for (let i = 0; i < 5; i += 1) expect((await create(image, { name })).outputs.imageId).toBe("sha256:1");
 });
 
-test("a daemon that is not there is named with what to check", async () => {
+test("an unreachable daemon is reported with a remedy", async () => {
   provider.configure?.(new Fields({ host: "unix:///nonexistent.sock" }));
   await expect(create(image, { name })).rejects.toThrow(
     "unix:///nonexistent.sock: the Docker daemon cannot be reached (connect ENOENT /nonexistent.sock). Check that dockerd runs",
@@ -349,8 +349,8 @@ test("a daemon that is not there is named with what to check", async () => {
 test.each([
   { config: { host: "ssh://root@h" }, says: /no host key is pinned/ },
   { config: { host: "npipe:////./pipe/docker" }, says: /use ssh:\/\/user@host:port, unix:/ },
-  { config: { host: "unix:///x", certPath: "/c" }, says: /certPath is not supported by the stand-in plugin/ },
-])("provider inputs are refused before anything runs: $config", ({ config, says }) => {
+  { config: { host: "unix:///x", certPath: "/c" }, says: /certPath is not supported by the fallback provider/ },
+])("invalid provider inputs are rejected before any operation: $config", ({ config, says }) => {
   expect(provider.checkConfig?.(new Fields(config)).map(({ reason }) => reason)[0]).toMatch(says);
 });
 
@@ -363,8 +363,8 @@ test.each([
     sshOpts: [`ProxyCommand=ssh -W %h:%p -o 'KnownHostsCommand=/bin/echo %%H ${hostKey}' hop@j`],
     differs: ["sshOpts"],
   },
-  { what: "no pin any more", sshOpts: ["KnownHostsCommand=/bin/true"], differs: ["sshOpts"] },
-])("$what is a change of the provider: $differs", async ({ sshOpts, differs }) => {
+  { what: "removing the pin", sshOpts: ["KnownHostsCommand=/bin/true"], differs: ["sshOpts"] },
+])("$what causes the provider diff $differs", async ({ sshOpts, differs }) => {
   const engine = await engineSide(dockerPackage("5.2.0", new SshPool()));
   const config = (words: readonly string[]) => ({
     host: "ssh://h",
@@ -375,7 +375,7 @@ test.each([
   engine.close();
 });
 
-describe("Ctrl-C while Docker makes something", () => {
+describe("Ctrl-C during a create request", () => {
   /** Cancels the operation when this request has reached the daemon. */
   function cancelledDuring(request: string): Operation {
     const cancel = new AbortController();
@@ -386,7 +386,7 @@ describe("Ctrl-C while Docker makes something", () => {
     return { ...operation, signal: cancel.signal };
   }
 
-  test("a network is finished, so the state knows it", async () => {
+  test("a network is still created and recorded in the state", async () => {
     answers[`GET /networks?filters=${encodeURIComponent('{"name":["net"]}')}`] = json(200, []);
     const made = kind("docker:index/network:Network").create(
       cancelledDuring("POST /networks/create"),
@@ -395,7 +395,7 @@ describe("Ctrl-C while Docker makes something", () => {
     expect(await made).toMatchObject({ id: "made" });
   });
 
-  test("a container is removed again", async () => {
+  test("a container is removed", async () => {
     const made = kind(container).create(
       cancelledDuring("POST /containers/create?name=one"),
       new Fields({ name: "one", image: "sha256:abc" }),

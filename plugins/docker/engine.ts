@@ -3,16 +3,16 @@ import { limits } from "../../hosts/limits.js";
 import { Lines } from "../../hosts/lines.js";
 import type { Exchange, Transport } from "./transport.js";
 
-/** The newest Docker API whose behaviour this code was written for; an older daemon is spoken to in its own. */
+/** The newest supported Docker API version. Older daemons use their own version. */
 const newestApi = "1.47";
 
-/** An answer of the Docker daemon that was not a success. */
+/** An error response from the Docker daemon. */
 export class DockerError extends Error {
   readonly status: number;
-  /** The daemon's own words. */
+  /** The daemon's error message. */
   readonly detail: string;
   constructor(server: string, what: string, status: number, detail: string) {
-    super(`${server}: ${what}: ${detail} (Docker answered ${status})`);
+    super(`${server}: ${what}: ${detail} (Docker returned ${status})`);
     this.name = "DockerError";
     this.status = status;
     this.detail = detail;
@@ -21,15 +21,15 @@ export class DockerError extends Error {
 
 /** One call to the daemon. */
 export interface Call extends Omit<Exchange, "body"> {
-  /** What is being done, for messages: `create container orderer0`. */
+  /** Description for error messages, e.g. `create container orderer0`. */
   readonly what: string;
   /** JSON, or bytes (a tar). */
   readonly body?: object | Buffer;
-  /** Statuses beyond 2xx that are no error. */
+  /** Non-2xx statuses that are not errors. */
   readonly allowed?: readonly number[];
 }
 
-/** The JSON answer and its status. */
+/** A JSON response and its status. */
 export interface Answer<T> {
   readonly status: number;
   readonly body: T;
@@ -44,12 +44,12 @@ export class Engine {
     this.#transport = transport;
   }
 
-  /** How messages call the server. */
+  /** The server's name in messages. */
   get server(): string {
     return this.#transport.server;
   }
 
-  /** A call answered by JSON (or by nothing). @throws DockerError */
+  /** Sends a call and parses its JSON response, if any. @throws DockerError */
   async json<T>(call: Call): Promise<Answer<T>> {
     const response = await this.raw(call);
     const text = (await read(response)).toString();
@@ -57,12 +57,12 @@ export class Engine {
     return { status: response.statusCode ?? 0, body: (isJson ? JSON.parse(text) : {}) as T };
   }
 
-  /** A call answered by bytes. @throws DockerError */
+  /** Sends a call and returns the response bytes. @throws DockerError */
   async bytes(call: Call): Promise<Buffer> {
     return read(await this.raw(call));
   }
 
-  /** A call answered by JSON lines, e.g. the progress of a pull; `line` may throw. @throws DockerError */
+  /** Sends a call and streams its JSON lines, e.g. pull progress. `line` may throw. @throws DockerError */
   async lines(call: Call, line: (value: { error?: string; status?: string }) => void): Promise<void> {
     const response = await this.raw(call);
     const lines = new Lines();
@@ -73,7 +73,7 @@ export class Engine {
     take(lines.rest());
   }
 
-  /** A call whose successful answer is still to be read. @throws DockerError */
+  /** Sends a call and returns the successful response unread. @throws DockerError */
   async raw(call: Call): Promise<IncomingMessage> {
     this.#version ??= this.#negotiate();
     const version = await this.#version.catch((error: unknown) => {
@@ -125,12 +125,12 @@ async function read(response: IncomingMessage): Promise<Buffer> {
     pieces.push(piece);
     length += piece.length;
     if (length > limits.outputBytes)
-      throw new Error(`the Docker daemon's answer is longer than ${limits.outputBytes / 1024 / 1024} MiB`);
+      throw new Error(`the Docker daemon's response exceeds ${limits.outputBytes / 1024 / 1024} MiB`);
   }
   return Buffer.concat(pieces);
 }
 
-/** `?a=b` of the values that are set. */
+/** Builds a query string from the defined values. */
 export function query(values: Readonly<Record<string, string | number | boolean | undefined>>): string {
   const set = Object.entries(values).flatMap(([key, value]) =>
     value === undefined ? [] : [`${key}=${encodeURIComponent(String(value))}`],

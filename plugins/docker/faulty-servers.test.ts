@@ -31,7 +31,7 @@ afterEach(async () => {
   for (const end of ends.splice(0).reverse()) await end();
 });
 
-/** Docker's API behind an SSH server. */
+/** Starts an SSH server and returns a Docker client that connects through it. */
 async function engineBehind(server: Omit<TestServerOptions, "authorized">): Promise<Engine> {
   const { target, close } = await startServer({ authorized: agent.publicKey, ...server });
   const pool = new SshPool();
@@ -47,7 +47,7 @@ async function engineBehind(server: Omit<TestServerOptions, "authorized">): Prom
   return new Engine(transport);
 }
 
-/** A daemon that answers so behind the first request, which asks for its version. */
+/** Starts a daemon that handles the version ping and passes all other requests to `answer`. */
 async function daemon(answer: RequestListener): Promise<string> {
   const folder = mkdtempSync(join(tmpdir(), "daemon-"));
   const server = createServer((request, response) =>
@@ -65,7 +65,7 @@ async function daemon(answer: RequestListener): Promise<string> {
 
 const look = { what: "look", method: "GET", path: "/info" } as const;
 
-test("Docker is reached through SSH, over connections that are used again", async () => {
+test("Docker API calls go through SSH and reuse connections", async () => {
   const socket = await daemon((_, response) =>
     response.writeHead(200, { "content-type": "application/json" }).end('{"ID":"x"}'),
   );
@@ -74,22 +74,22 @@ test("Docker is reached through SSH, over connections that are used again", asyn
     expect(await engine.json(look)).toEqual({ status: 200, body: { ID: "x" } });
 });
 
-test("a daemon that never answers fails each call, however many there are", async () => {
+test("every concurrent call to an unresponsive daemon times out", async () => {
   const engine = await engineBehind({ fault: "stuck" });
   const calls = Array.from({ length: 20 }, () => engine.json(look));
   for (const call of await Promise.allSettled(calls))
     expect(call).toMatchObject({
       status: "rejected",
-      reason: { failure: "timeout", message: expect.stringContaining("the Docker daemon said nothing for") },
+      reason: { failure: "timeout", message: expect.stringContaining("the Docker daemon sent no data for") },
     });
 });
 
-test("a daemon that stops in the middle of an answer fails the call", async () => {
+test("a call fails if the daemon stalls mid-response", async () => {
   const socket = await daemon((_, response) => response.writeHead(200).write('{"ID":'));
-  await expect((await engineBehind({ socket })).json(look)).rejects.toThrow("the Docker daemon said nothing");
+  await expect((await engineBehind({ socket })).json(look)).rejects.toThrow("the Docker daemon sent no data");
 });
 
-test("an answer without end fails the call", async () => {
+test("a call fails if the response is unbounded", async () => {
   const socket = await daemon((_, response) => {
     const more = () => {
       while (response.write("x".repeat(64 * 1024)));
@@ -98,6 +98,6 @@ test("an answer without end fails the call", async () => {
     more();
   });
   const engine = await engineBehind({ socket });
-  await expect(engine.json(look)).rejects.toThrow("answer is longer than 1 MiB");
+  await expect(engine.json(look)).rejects.toThrow("response exceeds 1 MiB");
   await expect(engine.lines(look, () => {})).rejects.toThrow();
 });

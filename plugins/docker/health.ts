@@ -19,11 +19,11 @@ export interface Inspected {
     readonly Labels?: Readonly<Record<string, string>> | null;
   };
   readonly HostConfig: {
-    /** Bytes, as the other two. */
+    /** In bytes, like the next two fields. */
     readonly Memory?: number;
     readonly MemorySwap?: number;
     readonly MemoryReservation?: number;
-    /** Billionths of a processor. */
+    /** Billionths of a CPU. */
     readonly NanoCpus?: number;
     readonly RestartPolicy?: { readonly Name: string };
     readonly LogConfig: { readonly Type: string; readonly Config?: Readonly<Record<string, string>> | null };
@@ -49,7 +49,7 @@ export interface Inspected {
   readonly NetworkSettings: { readonly Networks: Readonly<Record<string, Endpoint>> | null };
 }
 
-/** A container's place in one network. */
+/** A container's endpoint on one network. */
 export interface Endpoint {
   readonly Gateway: string;
   readonly IPAddress: string;
@@ -60,20 +60,20 @@ export interface Endpoint {
   readonly MacAddress: string;
 }
 
-/** How often a container's health is looked at. */
+/** Health polling interval. */
 const pollMs = 500;
 
-/** Log lines shown when something goes wrong. */
+/** Number of log lines included in errors. */
 const shownLines = 20;
 
-/** What `GET /containers/x/json` says; nothing when there is no such container. */
+/** Inspects a container. Returns undefined if it does not exist. */
 export async function inspect(
   engine: Engine,
   id: string,
   signal?: AbortSignal,
 ): Promise<Inspected | undefined> {
   const { status, body } = await engine.json<Inspected>({
-    what: `look at container ${id}`,
+    what: `inspect container ${id}`,
     method: "GET",
     path: `/containers/${encodeURIComponent(id)}/json`,
     allowed: [404],
@@ -99,7 +99,7 @@ export async function waitHealthy(
     });
     if (operation.signal.aborted) continue;
     if (seen === undefined)
-      throw new Error(`${engine.server}: the container was removed while it was waited for`);
+      throw new Error(`${engine.server}: the container was removed during the health wait`);
     const name = seen.Name.replace(/^\//, "");
     const health = seen.State.Health;
     if (health?.Status === "healthy") return;
@@ -125,7 +125,7 @@ function lastCheck(log: readonly { readonly ExitCode: number; readonly Output: s
   return last === undefined ? "" : ` Last check: exit ${last.ExitCode} ${last.Output.trim().slice(-500)}`;
 }
 
-/** The last log lines of a container, as text to append to a message; empty when there are none. */
+/** Formats a container's last log lines for an error message. Returns an empty string if there are none. */
 export async function lastLines(engine: Engine, id: string): Promise<string> {
   try {
     const text = await logs(engine, id, shownLines);
@@ -135,7 +135,7 @@ export async function lastLines(engine: Engine, id: string): Promise<string> {
   }
 }
 
-/** Log text of a container, both streams in order; `tail` limits it to the last lines. */
+/** Reads a container's logs, with both streams interleaved. `tail` limits the number of lines. */
 export async function logs(engine: Engine, id: string, tail?: number): Promise<string> {
   const raw = await engine.bytes({
     what: `read the logs of container ${id}`,
@@ -145,7 +145,7 @@ export async function logs(engine: Engine, id: string, tail?: number): Promise<s
   return demultiplex(raw).toString();
 }
 
-/** Takes Docker's 8-byte stream headers out; a terminal's log has none. */
+/** Strips Docker's 8-byte stream headers. TTY logs have none. */
 export function demultiplex(raw: Buffer): Buffer {
   const pieces: Buffer[] = [];
   for (let at = 0; at + 8 <= raw.length; ) {

@@ -12,7 +12,7 @@ interface InspectedImage {
   readonly RepoDigests: readonly string[] | null;
 }
 
-/** docker.RemoteImage of one daemon: a local image is taken, a missing one pulled. */
+/** Implements docker.RemoteImage for one daemon. Pulls only missing images. */
 export function imageKind(engine: () => Engine, registry: () => RegistryLogins): Kind {
   return {
     required: ["name"],
@@ -39,7 +39,7 @@ async function create(
     await pullImage(engine, registry, operation, name, inputs.text("platform"));
     image = await inspectImage(engine, name, operation.signal);
   }
-  if (image === undefined) throw new Error(`${engine.server}: image ${name} was pulled but is not there`);
+  if (image === undefined) throw new Error(`${engine.server}: image ${name} is missing after the pull`);
   return { id: image.Id + name, outputs: outputsOf(image, name) };
 }
 
@@ -63,7 +63,7 @@ async function remove(engine: Engine, operation: Operation, { inputs }: Recorded
     });
   } catch (error) {
     if (error instanceof DockerError && error.status === 409)
-      throw new Error(`${error.message}. Set keepLocally: true for images that others use, too`);
+      throw new Error(`${error.message}. Set keepLocally: true for shared images`);
     throw error;
   }
 }
@@ -74,7 +74,7 @@ async function inspectImage(
   signal: AbortSignal,
 ): Promise<InspectedImage | undefined> {
   const { status, body } = await engine.json<InspectedImage>({
-    what: `look for image ${name}`,
+    what: `inspect image ${name}`,
     method: "GET",
     path: `/images/${encodeURIComponent(name)}/json`,
     allowed: [404],
@@ -83,7 +83,7 @@ async function inspectImage(
   return status === 404 ? undefined : body;
 }
 
-/** Pulls an image with the login of its registry. @throws Error that names server, image and remedy. */
+/** Pulls an image with its registry's credentials. @throws Error with the server, image and remedy */
 export async function pullImage(
   engine: Engine,
   registry: RegistryLogins,
@@ -93,7 +93,7 @@ export async function pullImage(
 ): Promise<void> {
   const image = parseImageName(name);
   const what = `pull image ${name}`;
-  const remedy = `Check that ${engine.server} reaches ${image.registry}, that the image is there and that registryAuth holds its login; or load the image (docker load)`;
+  const remedy = `Check that ${engine.server} can reach ${image.registry}, that the image exists and that registryAuth has its credentials; or load the image (docker load)`;
   try {
     await engine.lines(
       {

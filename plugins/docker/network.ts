@@ -23,7 +23,7 @@ interface IpamConfig {
   readonly AuxiliaryAddresses?: Readonly<Record<string, string>>;
 }
 
-/** docker.Network of one daemon. */
+/** Implements docker.Network for one daemon. */
 export function networkKind(engine: () => Engine): Kind {
   return {
     required: [],
@@ -57,10 +57,10 @@ async function create(engine: Engine, operation: Operation, inputs: Fields): Pro
   const other = (await list(engine, name, signal)).find((network) => network.Name === name);
   if (other !== undefined)
     throw new Error(
-      `${engine.server}: a network named ${name} exists already and is not in this stack's state (id ${other.Id.slice(0, 12)}). ` +
-        `If a run was killed, ./consortium repair removes what it left behind; else remove or rename that network`,
+      `${engine.server}: a network named ${name} already exists and is not in this stack's state (id ${other.Id.slice(0, 12)}). ` +
+        `If a run was killed, ./consortium repair removes its leftovers; otherwise remove or rename that network`,
     );
-  // Not cancelled from here on: Docker would make it all the same, and the state would not know it.
+  // Do not cancel from here on: Docker would still create the network, and the state would not record it.
   const { body } = await engine.json<{ Id: string }>({
     what: `create network ${name}`,
     method: "POST",
@@ -111,7 +111,7 @@ async function remove(engine: Engine, operation: Operation, { id }: Recorded): P
     );
     if (error instanceof DockerError && users.length > 0)
       throw new Error(
-        `${error.message}. Containers still in it: ${users.map((user) => user.Name).join(", ")}`,
+        `${error.message}. Containers still attached: ${users.map((user) => user.Name).join(", ")}`,
       );
     throw error;
   }
@@ -135,7 +135,7 @@ async function inspectNetwork(
   signal?: AbortSignal,
 ): Promise<InspectedNetwork | undefined> {
   const { status, body } = await engine.json<InspectedNetwork>({
-    what: `look at network ${id}`,
+    what: `inspect network ${id}`,
     method: "GET",
     path: `/networks/${id}`,
     allowed: [404],

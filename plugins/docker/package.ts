@@ -11,16 +11,16 @@ import { parseSshHost } from "./ssh-options.js";
 import { daemonAddress, Transport } from "./transport.js";
 import { volumeKind } from "./volume.js";
 
-/** Provider inputs that cannot be honoured. */
+/** Unsupported provider inputs, with the reason. */
 const refused: Readonly<Record<string, string>> = {
-  context: "docker contexts are files of one machine; use host",
+  context: "Docker contexts are local to one machine; use host",
   caMaterial: "TLS to a daemon is not supported; use ssh://",
   certMaterial: "TLS to a daemon is not supported; use ssh://",
   keyMaterial: "TLS to a daemon is not supported; use ssh://",
   certPath: "TLS to a daemon is not supported; use ssh://",
 };
 
-/** The docker package: one instance for each docker.Provider, all on one pool of SSH connections. */
+/** Creates the docker provider. Each docker.Provider gets an instance, and all share one SSH connection pool. */
 export function dockerPackage(version: string, pool: SshPool): ProviderPackage {
   return { name: "docker", version, instance: () => dockerInstance(pool) };
 }
@@ -30,7 +30,7 @@ function dockerInstance(pool: SshPool): ProviderInstance {
   let engine: Engine | undefined;
   let transport: Transport | undefined;
   let logins: RegistryLogins | undefined;
-  // Nothing is dialled before the first operation: a preview reaches no server.
+  // Connect lazily, so that a preview contacts no server.
   const connect = () => {
     transport ??= new Transport(daemonAddress(hostOf(config), config.texts("sshOpts") ?? [], pool));
     engine ??= new Engine(transport);
@@ -57,7 +57,7 @@ function dockerInstance(pool: SshPool): ProviderInstance {
         .filter(([property]) => given.has(property))
         .map(([property, why]) => ({
           property,
-          reason: `${property} is not supported by the stand-in plugin: ${why}`,
+          reason: `${property} is not supported by the fallback provider: ${why}`,
         }));
       try {
         daemonAddress(hostOf(given), given.texts("sshOpts") ?? [], pool);
@@ -79,7 +79,7 @@ function dockerInstance(pool: SshPool): ProviderInstance {
   };
 }
 
-/** The words of `sshOpts` that only tune `ssh` make no difference: there is none. */
+/** Reduces `sshOpts` to the supported options. The others have no effect, because `ssh` is not used. */
 function effective(config: Props): Props {
   const { host, sshOpts } = config;
   if (typeof host !== "string" || !host.startsWith("ssh://") || !Array.isArray(sshOpts)) return config;
@@ -87,7 +87,7 @@ function effective(config: Props): Props {
     const { target, options } = parseSshHost(host, sshOpts.map(String));
     return { ...config, sshOpts: JSON.stringify({ target, options }) };
   } catch {
-    // Not known yet, or refused by the check of the configuration.
+    // The value is still unknown, or checkConfig rejects it.
     return config;
   }
 }

@@ -28,13 +28,13 @@ export function parseImageName(name: string): ImageName {
   };
 }
 
-/** A login for one registry. */
+/** Credentials for one registry. */
 interface RegistryLogin {
   readonly username: string;
   readonly password: string;
 }
 
-/** The logins of a docker.Provider (`registryAuth`) by registry. */
+/** The credentials of a docker.Provider (`registryAuth`), by registry. */
 export class RegistryLogins {
   readonly #logins = new Map<string, () => RegistryLogin | undefined>();
 
@@ -56,12 +56,12 @@ export class RegistryLogins {
     }
   }
 
-  /** The `X-Registry-Auth` header for an image, or nothing when no login is known for its registry. */
+  /** Returns the `X-Registry-Auth` header for an image, or no header if its registry has no credentials. */
   header(image: ImageName): Record<string, string> {
     const login = this.#logins.get(image.registry)?.();
     if (login === undefined) return {};
     const auth = JSON.stringify({ ...login, serveraddress: image.registry });
-    // Engine 20.10 reads padded URL-safe base64 only, and takes what it cannot read for no login at all.
+    // Engine 20.10 accepts only padded URL-safe base64, and treats anything else as anonymous.
     const encoded = Buffer.from(auth).toString("base64").replaceAll("+", "-").replaceAll("/", "_");
     return { "X-Registry-Auth": encoded };
   }

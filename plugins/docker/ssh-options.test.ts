@@ -7,7 +7,7 @@ const other = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIK2SZ8mxrlvabAg0A+6QBvIZl797D
 const pin = ["-o", `KnownHostsCommand=/bin/echo %H ${key}`];
 
 describe("host and options of a docker.Provider", () => {
-  test("user, host, port and the pinned key", () => {
+  test("the user, host, port and pinned key are parsed", () => {
     expect(parseSshHost("ssh://deploy@10.0.0.1:2222", pin).target).toEqual({
       host: "10.0.0.1",
       port: 2222,
@@ -20,9 +20,9 @@ describe("host and options of a docker.Provider", () => {
     { form: "-o in one word", words: [`-oKnownHostsCommand=/bin/echo %H ${key}`] },
     { form: "a space instead of =", words: ["-o", `KnownHostsCommand /bin/echo %H ${key}`] },
     { form: "quotes around the value", words: ["-o", `KnownHostsCommand="/bin/echo %H ${key}"`] },
-    { form: "a comment behind the key", words: ["-o", `KnownHostsCommand=/bin/echo %H ${key} root@s1`] },
-    { form: "other letters in the option's name", words: ["-o", `knownhostscommand=/bin/echo %H ${key}`] },
-  ])("the pin in the form: $form", ({ words }) => {
+    { form: "a comment after the key", words: ["-o", `KnownHostsCommand=/bin/echo %H ${key} root@s1`] },
+    { form: "a lower-case option name", words: ["-o", `knownhostscommand=/bin/echo %H ${key}`] },
+  ])("the pin is accepted with $form", ({ words }) => {
     expect(parseSshHost("ssh://root@h", words).target).toEqual({
       host: "h",
       port: 22,
@@ -48,14 +48,14 @@ describe("host and options of a docker.Provider", () => {
     });
   });
 
-  test("user, port and time limit may come as options", () => {
+  test("the user, port and timeout can be set as options", () => {
     expect(parseSshHost("ssh://h", ["-l", "ops", "-p", "23", "-o", "ConnectTimeout=7", ...pin])).toEqual({
       target: { host: "h", port: 23, user: "ops", hostKey: key },
       options: { perDialSeconds: 7 },
     });
   });
 
-  test("a jump host with its own pin", () => {
+  test("a jump host is parsed with its own pin", () => {
     const proxy = `ssh -W %h:%p -p 24 -o 'KnownHostsCommand=/bin/echo %%H ${other}' hop@203.0.113.7`;
     expect(parseSshHost("ssh://root@h", [...pin, "-o", `ProxyCommand=${proxy}`]).target).toEqual({
       host: "h",
@@ -83,7 +83,7 @@ describe("host and options of a docker.Provider", () => {
       hostKey: key,
       jump: { host: "2001:db8::1", port: 24, user: "ann@corp.example", hostKey: other },
     },
-  ])("our own options are read back as the server they were written for: $user at $host, $jump", (target) => {
+  ])("generated options round-trip to their target: $user at $host, $jump", (target) => {
     expect(parseSshHost(dockerHost(target), dockerSshOptions(target)).target).toEqual(target);
   });
 
@@ -95,7 +95,7 @@ describe("host and options of a docker.Provider", () => {
       says: "jump host hop@j: no host key is pinned",
     },
     {
-      without: "a whole key",
+      without: "a complete key",
       words: ["-o", "KnownHostsCommand=/bin/echo %H ssh-ed25519 AAAA"],
       says: "the key in KnownHostsCommand",
     },
@@ -109,7 +109,7 @@ describe("host and options of a docker.Provider", () => {
       words: [...pin, "-o", "ProxyCommand=nc %h %p"],
       says: "is not of the form ssh -W",
     },
-  ])("refused without $without", ({ words, says }) => {
+  ])("options without $without are rejected", ({ words, says }) => {
     expect(() => parseSshHost("ssh://root@h", words)).toThrow(says);
   });
 });
@@ -119,6 +119,6 @@ test.each([
   { line: "a 'b c' d", words: ["a", "b c", "d"] },
   { line: `-o "K=V W"x`, words: ["-o", "K=V Wx"] },
   { line: "a\\ b ''", words: ["a b", ""] },
-])("words of $line", ({ line, words }) => {
+])("$line is split into shell words", ({ line, words }) => {
   expect(shellWords(line)).toEqual(words);
 });

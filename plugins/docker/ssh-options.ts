@@ -4,19 +4,19 @@ import { parseHostKey } from "../../hosts/ssh/host-key.js";
 import type { LinkOptions } from "../../hosts/ssh/pool.js";
 import type { SshTarget } from "../../hosts/ssh/target.js";
 
-/** Where a docker.Provider with an ssh:// host logs in. */
+/** The SSH target and options of a docker.Provider with an ssh:// host. */
 export interface SshLogin {
   readonly target: SshTarget;
   readonly options: LinkOptions;
 }
 
 /**
- * Reads a provider's `host` (`ssh://user@host:port`) and `sshOpts` (words for the `ssh` command).
- * Honoured: `-o KnownHostsCommand=… TYPE KEY` (the pin), `-o ProxyCommand=ssh -W … user@jump` with a pin of its own,
- * `-o User`, `-l`, `-o Port`, `-p`, `-o IdentityFile`, `-i`, `-o IdentityAgent`, `-o ConnectTimeout`. Of a ProxyCommand
- * that runs our dial.sh only the way counts, since a shared connection needs no second dialling.
- * Everything else is left aside: connections are shared anyway (ControlMaster) and keys are always checked.
- * @throws Error when no key is pinned, or a jump host is not pinned.
+ * Parses a provider's `host` (`ssh://user@host:port`) and `sshOpts` (arguments for `ssh`).
+ * Supports `-o KnownHostsCommand=… TYPE KEY` (the pin), `-o ProxyCommand=ssh -W … user@jump` with its own pin,
+ * `-o User`, `-l`, `-o Port`, `-p`, `-o IdentityFile`, `-i`, `-o IdentityAgent` and `-o ConnectTimeout`. From a
+ * ProxyCommand that runs dial.sh, only the route is used, because a shared connection needs no redialling.
+ * Other options are ignored: connections are always shared (ControlMaster) and host keys are always checked.
+ * @throws Error if the server or a jump host has no pinned key
  */
 export function parseSshHost(host: string, sshOpts: readonly string[]): SshLogin {
   const server = parseDestination(host);
@@ -46,7 +46,7 @@ export function parseSshHost(host: string, sshOpts: readonly string[]): SshLogin
   };
 }
 
-/** Splits what `ssh` takes as destination: `ssh://user@host:port`, or `user@host` with nothing encoded. */
+/** Parses an `ssh` destination: `ssh://user@host:port`, or an unencoded `user@host`. */
 function parseDestination(text: string): { user: string; host: string; port: string } {
   if (text.startsWith("ssh://")) {
     const { username, hostname, port } = new URL(text);
@@ -65,7 +65,7 @@ interface Options {
   identityFile?: string;
   identityAgent?: string;
   connectTimeout?: number;
-  /** Words that are no options: the destination of a ProxyCommand. */
+  /** Positional arguments, e.g. the destination of a ProxyCommand. */
   rest: string[];
 }
 
@@ -123,7 +123,7 @@ function setOption(options: Options, text: string): void {
   }
 }
 
-/** The key that a KnownHostsCommand such as `/bin/echo %H ssh-ed25519 AAAA…` prints. */
+/** Extracts the key from a KnownHostsCommand such as `/bin/echo %H ssh-ed25519 AAAA…`. */
 function pinned(at: string, command: string | undefined): string {
   if (command === undefined)
     throw new Error(
@@ -139,7 +139,7 @@ function pinned(at: string, command: string | undefined): string {
   return `${type} ${key}`;
 }
 
-/** The jump host of a ProxyCommand; none where it dials straight. */
+/** Parses the jump host of a ProxyCommand. Returns undefined for a direct connection. */
 function parseProxyCommand(at: string, command: string): { target: SshTarget; given: Options } | undefined {
   const all = shellWords(command);
   const dials = all[0] === "bash" && all[1]?.split("/").at(-1) === "dial.sh";

@@ -7,20 +7,20 @@ import type { SshPool } from "../../hosts/ssh/pool.js";
 import { describeTarget } from "../../hosts/ssh/target.js";
 import { parseSshHost } from "./ssh-options.js";
 
-/** A way to one Docker daemon. */
+/** The address of a Docker daemon. */
 export interface DaemonAddress {
-  /** How messages call the server. */
+  /** The server's name in messages. */
   readonly server: string;
   connect(): Promise<Duplex>;
 }
 
-/** Where Docker listens on a server that is reached by SSH. */
+/** The Docker socket on a server reached over SSH. */
 const remoteSocket = "/var/run/docker.sock";
 
-/** Connections to one daemon at once. */
+/** Maximum number of concurrent connections per daemon. */
 const connectionsPerDaemon = 8;
 
-/** Reads a docker host (`ssh://`, `unix://`, `tcp://`). @throws Error when it cannot be used. */
+/** Parses a Docker host (`ssh://`, `unix://`, `tcp://`). @throws Error if it is unsupported */
 export function daemonAddress(host: string, sshOpts: readonly string[], pool: SshPool): DaemonAddress {
   const url = new URL(host);
   switch (url.protocol) {
@@ -52,7 +52,7 @@ function local(at: { path: string } | { host: string; port: number }): Promise<D
   });
 }
 
-/** node:http calls these of a TCP socket; a stream through SSH has none of them. */
+/** Adds no-op versions of the socket methods that node:http calls and an SSH channel lacks. */
 function asSocket(channel: Duplex): Duplex {
   const self = () => channel;
   return Object.assign(channel, {
@@ -72,13 +72,13 @@ export interface Exchange {
   readonly body?: Buffer;
   readonly signal?: AbortSignal;
   /**
-   * How long the daemon may be silent, before its answer and in it. Default: `limits.lookSeconds` when something is read,
-   * `limits.dockerSeconds` when something is changed; `noLimit` where the answer comes when something else happens.
+   * Idle timeout, before and during the response. Defaults to `limits.lookSeconds` for reads and
+   * `limits.dockerSeconds` for writes. Use `noLimit` for calls that wait for an event.
    */
   readonly silenceSeconds?: number;
 }
 
-/** HTTP over kept-alive connections to one daemon. */
+/** HTTP over keep-alive connections to one daemon. */
 export class Transport {
   readonly server: string;
   readonly #agent: Agent;
@@ -96,13 +96,13 @@ export class Transport {
     });
   }
 
-  /** The answer, whose body is still to be read. @throws Error that names the server. */
+  /** Sends a request and returns the response with its body unread. @throws Error that names the server */
   async send(exchange: Exchange): Promise<IncomingMessage> {
     for (let stale = 0; ; stale += 1) {
       try {
         return await this.#once(exchange);
       } catch (error) {
-        // A kept connection may have been closed by the daemon just when it was used again: nothing was answered.
+        // Retry if the daemon closed a keep-alive connection just as it was reused, before any response.
         if (!(error instanceof Stale) || stale > connectionsPerDaemon) throw error;
       }
     }
@@ -135,7 +135,7 @@ export class Transport {
       sent.once("timeout", () => {
         const silent = new SshError(
           "timeout",
-          `${this.server}: the Docker daemon said nothing for ${seconds} s (${method} ${path.split("?")[0]}). Look there: docker info; systemctl status docker`,
+          `${this.server}: the Docker daemon sent no data for ${seconds} s (${method} ${path.split("?")[0]}). Check on the server: docker info; systemctl status docker`,
         );
         answer?.destroy(silent);
         sent.destroy(silent);

@@ -8,7 +8,7 @@ const unitNanoseconds: Readonly<Record<string, number>> = {
   h: 3600e9,
 };
 
-/** Nanoseconds of a duration as Go writes it: `5s`, `1m30s`, `500ms`, `0`. @throws Error */
+/** Parses a Go duration (`5s`, `1m30s`, `500ms`, `0`) into nanoseconds. @throws Error */
 export function nanoseconds(text: string): number {
   if (text === "0") return 0;
   const parts = [...text.matchAll(/(\d+(?:\.\d+)?)(ns|us|µs|ms|s|m|h)/g)];
@@ -17,7 +17,7 @@ export function nanoseconds(text: string): number {
   return parts.reduce((sum, [, count, unit]) => sum + Number(count) * (unitNanoseconds[unit ?? ""] ?? 0), 0);
 }
 
-/** A duration in nanoseconds as Go writes it: `0s`, `500ms`, `1m30s`, `1h0m0.5s`. */
+/** Formats nanoseconds as a Go duration: `0s`, `500ms`, `1m30s`, `1h0m0.5s`. */
 export function goDuration(nano: number): string {
   if (nano === 0) return "0s";
   if (nano < 1e3) return `${nano}ns`;
@@ -29,8 +29,8 @@ export function goDuration(nano: number): string {
 }
 
 /**
- * Billionths of a processor as the provider reads them back, its flaws kept: 1 is `1.0`, 10 is `10.`, 0.05 is `0.1`.
- * After terraform-provider-docker v4.5.0, internal/provider/helpers.go, nanoInt64ToDecimalString.
+ * Formats NanoCpus like the official provider, including its bugs: 1 is `1.0`, 10 is `10.`, 0.05 is `0.1`.
+ * Source: terraform-provider-docker v4.5.0, internal/provider/helpers.go, nanoInt64ToDecimalString.
  */
 export function decimalCpus(nano: number): string {
   if (nano === 0) return "0";
@@ -42,7 +42,7 @@ export function decimalCpus(nano: number): string {
   return `${tenths / 10n}.${tenths % 10n}`;
 }
 
-/** Docker's provider counts memory in MiB (called MB there). */
+/** Converts MiB, which the Docker provider calls MB, to bytes. */
 export function mebibytes(count: number): number {
   return count * 1024 * 1024;
 }

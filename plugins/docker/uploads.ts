@@ -3,17 +3,17 @@ import { pack } from "tar-stream";
 import type { Fields } from "../rpc/fields.js";
 import type { Refusal } from "../rpc/kind.js";
 
-/** The three ways to give a file's content. */
+/** The inputs that can provide a file's content. */
 const sources = ["content", "contentBase64", "source"] as const;
 
-/** What is wrong with the uploads of a container. Unknown contents are left aside. */
+/** Validates a container's uploads. Unknown values are skipped. */
 export function checkUploads(uploads: readonly Fields[]): Refusal[] {
   return uploads.flatMap((upload, i) => {
     const property = `uploads[${i}]`;
     const given = sources.filter((key) => upload.has(key));
     const reasons: string[] = [];
     if (given.length !== 1)
-      reasons.push(`exactly one of ${sources.join(", ")} must be given, not ${given.length}`);
+      reasons.push(`exactly one of ${sources.join(", ")} must be set, not ${given.length}`);
     if (upload.text("content") === "" || upload.text("contentBase64") === "")
       reasons.push("the content is empty, which Docker's provider cannot upload");
     const permissions = upload.text("permissions");
@@ -26,7 +26,7 @@ export function checkUploads(uploads: readonly Fields[]): Refusal[] {
   });
 }
 
-/** All uploads of a container as one tar to be unpacked at `/`. */
+/** Packs a container's uploads into one tar, for extraction at `/`. */
 export async function uploadsTar(uploads: readonly Fields[]): Promise<Buffer> {
   const tar = pack();
   for (const upload of uploads) {

@@ -12,7 +12,7 @@ interface InspectedVolume {
   readonly Labels: Readonly<Record<string, string>> | null;
 }
 
-/** docker.Volume of one daemon. */
+/** Implements docker.Volume for one daemon. */
 export function volumeKind(engine: () => Engine): Kind {
   return {
     required: [],
@@ -29,7 +29,7 @@ export function volumeKind(engine: () => Engine): Kind {
   };
 }
 
-/** As with the official provider a volume of that name that exists already is used; other labels are pointed out. */
+/** Reuses an existing volume of the same name, like the official provider, and warns if its labels differ. */
 async function create(engine: Engine, operation: Operation, inputs: Fields): Promise<Created> {
   const name = inputs.need("name");
   const labels = labelMap(inputs.objects("labels"));
@@ -49,14 +49,14 @@ async function create(engine: Engine, operation: Operation, inputs: Fields): Pro
   if (other.length > 0)
     operation.log(
       "warning",
-      `${engine.server}: volume ${name} existed already and keeps its own labels (${other.map(([label]) => label).join(", ")} differ): look whether its data belongs here`,
+      `${engine.server}: volume ${name} already existed and keeps its labels (${other.map(([label]) => label).join(", ")} differ): check that its data belongs to this stack`,
     );
   return { id: body.Name, outputs: outputsOf(body) };
 }
 
 async function read(engine: Engine, operation: Operation, { id }: Recorded) {
   const { status, body } = await engine.json<InspectedVolume>({
-    what: `look at volume ${id}`,
+    what: `inspect volume ${id}`,
     method: "GET",
     path: `/volumes/${encodeURIComponent(id)}`,
     allowed: [404],

@@ -20,7 +20,7 @@ const readySeconds = 600;
 
 type Manifest = ObjectHead & Props;
 
-/** Any object of a cluster, by server-side apply. */
+/** Implements any Kubernetes object through server-side apply. */
 export function objectKind(connect: () => Promise<Api>): Kind {
   const applied = async (operation: Operation, inputs: Fields) => {
     const api = await connect();
@@ -33,7 +33,7 @@ export function objectKind(connect: () => Promise<Api>): Kind {
     replaces: () => false,
     check: (inputs) =>
       inputs.has("metadata") && !inputs.object("metadata")?.has("name")
-        ? [{ property: "metadata", reason: "the stand-in plugin makes up no names" }]
+        ? [{ property: "metadata", reason: "the fallback provider does not support auto-naming" }]
         : [],
     drift: ({ inputs }, news) =>
       pathOfObject(inputs as Manifest) === pathOfObject(news as Manifest)
@@ -43,7 +43,7 @@ export function objectKind(connect: () => Promise<Api>): Kind {
       try {
         await apply(await connect(), inputs, { dryRun: "All" });
       } catch (error) {
-        // As the official provider: a cluster that is away, or a namespace that is still to be made, fails no preview.
+        // As in the official provider, an unreachable cluster or a namespace not yet created does not fail a preview.
         if (!(error instanceof ClusterError) || ![undefined, 404].includes(error.status)) throw error;
       }
     },
@@ -95,10 +95,10 @@ async function untilReady(api: Api, { signal, log }: Operation, first: Manifest)
     const binding = awaited(live) === undefined ? undefined : await bindingOf(api, live);
     for (let open = awaited(live, binding); open !== undefined; open = awaited(live, binding)) {
       if (live === first) log("info", `waiting for ${open}`);
-      if (Date.now() > deadline) throw new Error(`waited ${readySeconds} s for ${open}`);
+      if (Date.now() > deadline) throw new Error(`timed out after ${readySeconds} s waiting for ${open}`);
       await sleep(500, undefined, { signal });
       const next = await api.get<Manifest>(pathOfObject(live));
-      if (!next) throw new Error("it was deleted");
+      if (!next) throw new Error("the object was deleted");
       live = next;
     }
     return createdOf(live);

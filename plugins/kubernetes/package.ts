@@ -4,10 +4,10 @@ import { resources } from "../../hosts/kubernetes/paths.js";
 import type { ProviderInstance, ProviderPackage } from "../rpc/kind.js";
 import { objectKind } from "./object.js";
 
-/** Options of the official provider that the stand-in always behaves by. A program that leaves one out expects otherwise. */
+/** Options of the official provider that are always on here, so the program must set them. */
 const assumed = ["enableSecretMutable", "upsertExistingObjects"];
 
-/** The kubernetes package: one instance for each kubernetes.Provider. */
+/** Creates the kubernetes provider, with one instance per kubernetes.Provider. */
 export function kubernetesPackage(version: string): ProviderPackage {
   return { name: "kubernetes", version, instance };
 }
@@ -29,11 +29,11 @@ function instance(): ProviderInstance {
         ...assumed.filter((option) => !given.flag(option)),
       ].map((property) => ({
         property,
-        reason: `the stand-in plugin needs ${property} to be set`,
+        reason: `the fallback provider requires ${property} to be set`,
       })),
       ...["kubeconfig", "cluster", "namespace", "renderYamlToDirectory"]
         .filter((property) => given.has(property))
-        .map((property) => ({ property, reason: `${property} is not supported by the stand-in plugin` })),
+        .map((property) => ({ property, reason: `${property} is not supported by the fallback provider` })),
     ],
     replacesConfig: (key) => key === "clusterIdentifier",
     configure(given) {

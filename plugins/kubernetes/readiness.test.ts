@@ -15,9 +15,9 @@ const annotated = (key: string, value: string, status: object = {}) => ({
 
 test.each<[object, string | undefined]>([
   [workload("Deployment", {}), undefined],
-  [workload("Deployment", { observedGeneration: 1 }), "its controller to see it"],
-  [workload("Deployment", { replicas: 2 }), "its pods to be new and ready"],
-  [workload("StatefulSet", { updatedReplicas: undefined }), "its pods to be new and ready"],
+  [workload("Deployment", { observedGeneration: 1 }), "its controller to observe it"],
+  [workload("Deployment", { replicas: 2 }), "its pods to be updated and ready"],
+  [workload("StatefulSet", { updatedReplicas: undefined }), "its pods to be updated and ready"],
   [
     workload("StatefulSet", { updatedReplicas: undefined }, { updateStrategy: { type: "OnDelete" } }),
     undefined,
@@ -33,7 +33,7 @@ test.each<[object, string | undefined]>([
   expect(awaited(object)).toBe(open);
 });
 
-test("a claim that waits for its pod is not waited for", () => {
+test("a WaitForFirstConsumer claim is not awaited", () => {
   expect(awaited({ kind: "PersistentVolumeClaim" }, "WaitForFirstConsumer")).toBeUndefined();
 });
 
@@ -42,7 +42,7 @@ test.each<[object, string]>([
     { kind: "Job", status: { conditions: [{ type: "Failed", status: "True", message: "backoff limit" }] } },
     "backoff limit",
   ],
-  [annotated("waitFor", "condition=Ready"), "not supported by the stand-in"],
-])("%j ends the wait", (object, said) => {
+  [annotated("waitFor", "condition=Ready"), "not supported by the fallback provider"],
+])("%j fails the wait", (object, said) => {
   expect(() => awaited(object)).toThrow(said);
 });

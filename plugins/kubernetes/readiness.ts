@@ -1,12 +1,12 @@
 import type * as k8s from "@kubernetes/client-node";
 
-/** Of an object that the API server has returned. */
+/** The fields of an object returned by the API server. */
 type Live = k8s.V1StatefulSet & k8s.V1Deployment & k8s.V1Job & k8s.V1PersistentVolumeClaim & k8s.V1Service;
 
 /**
- * What an object still waits for; undefined when it is ready.
- * @param binding `volumeBindingMode` of a claim's class
- * @throws Error when it never will be
+ * Describes the condition that an object is still waiting for, or returns undefined if it is ready.
+ * @param binding the `volumeBindingMode` of a claim's storage class
+ * @throws Error if the object can never become ready
  */
 export function awaited(object: k8s.KubernetesObject, binding?: string): string | undefined {
   const { kind, metadata, spec, status } = object as Live;
@@ -20,12 +20,12 @@ export function awaited(object: k8s.KubernetesObject, binding?: string): string 
   switch (kind) {
     case "StatefulSet":
     case "Deployment": {
-      if (status?.observedGeneration !== metadata?.generation) return "its controller to see it";
+      if (status?.observedGeneration !== metadata?.generation) return "its controller to observe it";
       const rolls = spec?.updateStrategy?.type !== "OnDelete";
       const counts = [status?.replicas, status?.readyReplicas, ...(rolls ? [status?.updatedReplicas] : [])];
       return counts.every((count = 0) => count === spec?.replicas)
         ? undefined
-        : "its pods to be new and ready";
+        : "its pods to be updated and ready";
     }
     case "Job":
       return status?.completionTime ? undefined : "it to complete";
@@ -39,7 +39,7 @@ export function awaited(object: k8s.KubernetesObject, binding?: string): string 
 function missingField(object: object, waitFor: string): string | undefined {
   const path = /^jsonpath=\{\.([\w.]+)\}$/.exec(waitFor)?.[1];
   if (path === undefined)
-    throw new Error(`waitFor ${waitFor} is not supported by the stand-in plugin: write jsonpath={.a.b}`);
+    throw new Error(`waitFor ${waitFor} is not supported by the fallback provider: use jsonpath={.a.b}`);
   const found = path.split(".").reduce<unknown>((value, key) => Object(value)[key], object);
   return found === undefined ? path : undefined;
 }

@@ -26,7 +26,7 @@ afterAll(() => {
   host.close();
 });
 
-/** A program directory whose @pulumi/pulumi/cmd/run writes down how it was called, then runs the given code. */
+/** Creates a program directory whose @pulumi/pulumi/cmd/run records its invocation, then runs the given code. */
 beforeEach(() => {
   directory = mkdtempSync(join(tmpdir(), "consortium-language-"));
   const sdk = join(directory, "node_modules/@pulumi/pulumi");
@@ -102,7 +102,7 @@ test.each([
   {
     code: "process.kill(process.pid, 'SIGKILL'); setTimeout(() => {}, 9000)",
     bail: false,
-    error: "Program was ended by SIGKILL",
+    error: "Program was terminated by SIGKILL",
   },
 ])("$code: bail $bail, error $error", async ({ code, bail, error }) => {
   const response = await run(code);
@@ -110,11 +110,11 @@ test.each([
   expect(response.getError()).toBe(error);
 });
 
-test("cancel ends the program", async () => {
+test("cancel terminates the program", async () => {
   const running = run("setTimeout(() => {}, 60000)");
   await new Promise((resolve) => setTimeout(resolve, 500));
   await new Promise((resolve) => client.cancel(new empty.Empty(), resolve));
-  expect((await running).getError()).toBe("Program was ended by SIGTERM");
+  expect((await running).getError()).toBe("Program was terminated by SIGTERM");
 });
 
 test("no plugin is required by the program itself", async () => {
@@ -126,7 +126,7 @@ test("no plugin is required by the program itself", async () => {
   expect(packages.getPackagesList()).toEqual([]);
 });
 
-test("about names node, and the plugin its version", async () => {
+test("About reports the Node version, and GetPluginInfo the SDK version", async () => {
   const about = await new Promise<language.AboutResponse>((resolve, reject) =>
     client.about(new language.AboutRequest(), (error, response) =>
       error === null ? resolve(response) : reject(error),

@@ -87,7 +87,7 @@ export async function serveLanguageHost(engine: string, version: string): Promis
   };
 }
 
-/** The run that a request of the engine asks for. */
+/** Converts the engine's request into a program run. */
 export function programRun(request: language.RunRequest, engine: string): ProgramRun {
   const info = request.getInfo();
   const pwd = request.getPwd();

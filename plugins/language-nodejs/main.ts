@@ -1,4 +1,4 @@
-/** Entry of `pulumi-language-nodejs`: the engine starts it with its address as last word and reads the port. */
+/** Entry point of `pulumi-language-nodejs`. The engine passes its address as the last argument and reads the port. */
 import { endWithParent } from "../../steps/parent.js";
 import { serveLanguageHost } from "./host.js";
 
@@ -17,6 +17,6 @@ const stop = () => {
 };
 process.on("SIGINT", stop);
 process.on("SIGTERM", stop);
-// An engine that was killed says nothing: its child notices by its new parent, or by the write below that fails.
+// A killed engine sends no signal. Detect it by a changed parent process, or by a failure of the write below.
 endWithParent(parent);
 process.stdout.write(`${host.port}\n`);

@@ -2,17 +2,17 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 
-/** What is needed to run a Pulumi program. */
+/** The parameters of one run of a Pulumi program. */
 export interface ProgramRun {
   /** Directory of the program; its `@pulumi/pulumi` is used. */
   readonly directory: string;
   /** Working directory. */
   readonly pwd: string;
-  /** What to run, e.g. `.` or `index.ts`, relative to `directory`. */
+  /** Entry point relative to `directory`, e.g. `.` or `index.ts`. */
   readonly entryPoint: string;
   /** `runtime.options` of Pulumi.yaml. */
   readonly options: RuntimeOptions;
-  /** Address of the engine's resource monitor. Handed on as it is, so that hooks and transforms work. */
+  /** Address of the engine's resource monitor. Passed through unchanged, so that hooks and transforms work. */
   readonly monitor: string;
   readonly engine: string;
   readonly organization: string;
@@ -26,26 +26,26 @@ export interface ProgramRun {
   readonly configSecretKeys: readonly string[];
 }
 
-/** The runtime options that are honoured. */
+/** The supported runtime options. */
 export interface RuntimeOptions {
-  /** Words for `node` before the program, e.g. `--import tsx`. */
+  /** Arguments for `node`, e.g. `--import tsx`. */
   readonly nodeargs?: string;
   /** Whether Pulumi's own ts-node loads the program. Default true. */
   readonly typescript?: boolean;
   readonly tsconfig?: string;
 }
 
-/** How a program ended. */
+/** The result of a program run. */
 export type ProgramEnd =
   | { readonly kind: "ok" }
-  /** It failed and has said why. */
+  /** The program failed and has already reported the error. */
   | { readonly kind: "reported" }
   | { readonly kind: "failed"; readonly message: string };
 
 /** The exit status of `@pulumi/pulumi/cmd/run` after it reported an error to the engine. */
 const exitReported = 32;
 
-/** The command line for node, without `node`. */
+/** Returns the arguments for `node`. */
 export function nodeArguments(run: ProgramRun): string[] {
   const require = createRequire(join(run.directory, "package.json"));
   const flag = (name: string, value: string | number) => (value === "" ? [] : [`--${name}=${value}`]);
@@ -66,7 +66,7 @@ export function nodeArguments(run: ProgramRun): string[] {
   ];
 }
 
-/** The environment that Pulumi's Node runtime reads configuration and loader settings from. */
+/** Returns the variables from which Pulumi's Node runtime reads configuration and loader settings. */
 export function nodeEnvironment(run: ProgramRun): Record<string, string> {
   return {
     PULUMI_CONFIG: JSON.stringify(run.config),
@@ -76,7 +76,7 @@ export function nodeEnvironment(run: ProgramRun): Record<string, string> {
   };
 }
 
-/** Starts the program; `end` waits for it. Its output goes to our own, which the engine shows. */
+/** Starts the program; `end` resolves when it exits. It inherits stdout and stderr, which the engine displays. */
 export function startProgram(run: ProgramRun): {
   readonly child: ChildProcess;
   readonly end: Promise<ProgramEnd>;
@@ -98,6 +98,6 @@ export function startProgram(run: ProgramRun): {
 function programEnd(code: number | null, signal: NodeJS.Signals | null): ProgramEnd {
   if (code === 0) return { kind: "ok" };
   if (code === exitReported) return { kind: "reported" };
-  if (code === null) return { kind: "failed", message: `Program was ended by ${signal}` };
+  if (code === null) return { kind: "failed", message: `Program was terminated by ${signal}` };
   return { kind: "failed", message: `Program exited with non-zero exit code: ${code}` };
 }

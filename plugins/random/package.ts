@@ -4,12 +4,12 @@ import type { Fields } from "../rpc/fields.js";
 import type { Kind, ProviderPackage, Refusal } from "../rpc/kind.js";
 
 const letters = "abcdefghijklmnopqrstuvwxyz";
-/** Special characters by default (terraform-provider-random, string.go). */
+/** Default special characters (terraform-provider-random, string.go). */
 const specials = "!@#$%&*()-_=+[]{}<>:?";
 /** bcrypt reads no more than 72 bytes. */
 const bcryptBytes = 72;
 
-/** The random package: values are made once and kept in the state. */
+/** Creates the random provider. Values are generated once and stored in the state. */
 export function randomPackage(version: string): ProviderPackage {
   return {
     name: "random",
@@ -125,7 +125,7 @@ function atLeastOne(inputs: Fields, property: string): Refusal[] {
   return (inputs.number(property) ?? 1) >= 1 ? [] : [{ property, reason: `${property} must be at least 1` }];
 }
 
-/** The classes of characters in use, with the least count of each. */
+/** Returns the character classes, each with its minimum count. */
 function classes(inputs: Fields): { readonly set: string; readonly least: number }[] {
   const numeric = inputs.flag("numeric") ?? inputs.flag("number") ?? true;
   const given = inputs.text("overrideSpecial");
@@ -151,10 +151,10 @@ function checkCharacters(inputs: Fields): Refusal[] {
   if (length < 1) return [{ property: "length", reason: "length must be at least 1" }];
   if (least > length)
     return [
-      { property: "length", reason: `length ${length} is less than the ${least} characters asked for` },
+      { property: "length", reason: `length ${length} is less than the ${least} required characters` },
     ];
   if (used.every(({ set }) => set === ""))
-    return [{ property: "length", reason: "no class of characters is left" }];
+    return [{ property: "length", reason: "all character classes are disabled" }];
   return [];
 }
 

@@ -18,7 +18,7 @@ afterAll(() => engine.close());
 
 const make = async (type: string, inputs: Props) => revealProps((await engine.create(type, inputs)).outputs);
 
-test("a password is secret, and so is its hash, which fits it", async () => {
+test("a password and its matching hash are secret", async () => {
   const { id: made, outputs } = await engine.create(password, { length: 20 });
   expect(made).toBe("none");
   expect(isSecret(outputs.result)).toBe(true);
@@ -28,7 +28,7 @@ test("a password is secret, and so is its hash, which fits it", async () => {
   expect(compareSync(String(result), String(bcryptHash))).toBe(true);
 });
 
-test("a string is no secret, and two differ", async () => {
+test("strings are not secret and differ from each other", async () => {
   const one = await engine.create(string, { length: 16 });
   const two = await engine.create(string, { length: 16 });
   expect(isSecret(one.outputs.result)).toBe(false);
@@ -42,11 +42,11 @@ test.each([
     inputs: { length: 200, number: false, lower: false, upper: false, overrideSpecial: "_-" },
     pattern: /^[_-]{200}$/,
   },
-])("characters are of the classes asked for: $inputs", async ({ inputs, pattern }) => {
+])("characters come from the enabled classes: $inputs", async ({ inputs, pattern }) => {
   expect(String((await make(string, inputs)).result)).toMatch(pattern);
 });
 
-test("the least count of each class holds", async () => {
+test("each class has its minimum count", async () => {
   const { result } = await make(string, {
     length: 8,
     minUpper: 2,
@@ -59,7 +59,7 @@ test("the least count of each class holds", async () => {
   expect(String(result).match(/[a-z]/g)).toHaveLength(2);
 });
 
-test("an id shows the same bytes in four ways, behind its prefix", async () => {
+test("an id encodes the same bytes in four formats, after its prefix", async () => {
   const { id: made, outputs } = await engine.create(id, { byteLength: 8, prefix: "net-" });
   const raw = Buffer.from(made, "base64url");
   expect(raw).toHaveLength(8);
@@ -76,13 +76,13 @@ test("bytes are secret", async () => {
   expect(String(hex)).toHaveLength(64);
 });
 
-test("a uuid is one", async () => {
+test("a UUID has the version 4 format", async () => {
   expect(String((await make(uuid, {})).result)).toMatch(
     /^[0-9a-f]{8}-[0-9a-f]{4}-4[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}$/,
   );
 });
 
-test("any change makes a new value; spelling out a default is no change", async () => {
+test("any change replaces the value, but an explicit default is not a change", async () => {
   expect((await engine.diff(password, { length: 20 }, { length: 21 })).replaces).toEqual(["length"]);
   expect((await engine.diff(password, { length: 20 }, { length: 20, keepers: { a: "1" } })).replaces).toEqual(
     ["keepers"],
@@ -90,24 +90,24 @@ test("any change makes a new value; spelling out a default is no change", async 
   expect((await engine.diff(password, { length: 20 }, { length: 20, lower: true })).changes).toEqual([]);
 });
 
-test("a preview knows no value", async () => {
+test("the result is unknown in a preview", async () => {
   const { outputs } = await engine.create(password, { length: 20 }, "preview");
   expect(revealProps(outputs).result).toBe(unknown);
 });
 
 test.each([
   { inputs: { length: 0 }, says: "length must be at least 1" },
-  { inputs: { length: 3, minUpper: 4 }, says: "length 3 is less than the 4 characters asked for" },
+  { inputs: { length: 3, minUpper: 4 }, says: "length 3 is less than the 4 required characters" },
   { inputs: {}, says: "length is missing" },
   { inputs: { length: 3, size: 4 }, says: "random:index/randomString:RandomString has no input size" },
-])("refused: $inputs", async ({ inputs, says }) => {
+])("$inputs is rejected", async ({ inputs, says }) => {
   expect((await engine.check(string, inputs)).failures).toEqual([says]);
 });
 
-test("another type is refused by name", async () => {
+test("an unsupported type is rejected by name", async () => {
   await expect(engine.create("random:index/randomPet:RandomPet", {})).rejects.toMatchObject({
     message: expect.stringContaining(
-      "resource type random:index/randomPet:RandomPet is not supported by the stand-in plugin of random",
+      "resource type random:index/randomPet:RandomPet is not supported by the fallback provider for random",
     ),
   });
 });

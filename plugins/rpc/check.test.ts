@@ -30,28 +30,28 @@ const check = (news: Props, olds: Props = {}, seed = 1) =>
   checkInputs(kind, type, "urn:pulumi:s::p::p:index:Thing::web", Uint8Array.of(seed), olds, news);
 
 describe("names", () => {
-  test("without a name: the logical name and 7 hex digits of the seed", () => {
+  test("the default name is the logical name plus 7 hex digits derived from the seed", () => {
     const { inputs } = check({ image: "i" });
     expect(inputs.name).toMatch(/^web-[0-9a-f]{7}$/);
     expect(check({ image: "i" }).inputs.name).toBe(inputs.name);
     expect(check({ image: "i" }, {}, 2).inputs.name).not.toBe(inputs.name);
   });
 
-  test("a name that was made is kept", () => {
+  test("a generated name is kept", () => {
     expect(check({ image: "i" }, { name: "web-0123456", __defaults: ["name"] }).inputs.name).toBe(
       "web-0123456",
     );
   });
 
-  test("a name that was given and is no longer is not kept", () => {
+  test("removing an explicit name generates a new one", () => {
     expect(check({ image: "i" }, { name: "mine" }).inputs.name).toMatch(/^web-[0-9a-f]{7}$/);
   });
 
-  test("a given name stays", () => {
+  test("an explicit name is unchanged", () => {
     expect(check({ image: "i", name: "mine" }).inputs).toEqual({ image: "i", name: "mine" });
   });
 
-  test("an explicit name that stays forces the old one out first; a new or made one does not", async () => {
+  test("only an unchanged explicit name forces delete-before-replace", async () => {
     const engine = await engineSide(pkg);
     const diff = (olds: Props, news: Props) => engine.diff(type, olds, news);
     expect((await diff({ image: "a", name: "n" }, { image: "b", name: "n" })).deleteBeforeReplace).toBe(true);
@@ -69,17 +69,17 @@ test.each([
   { news: { image: "i", colour: "red" }, says: "p:index:Thing has no input colour" },
   {
     news: { image: "i", cluster: {} },
-    says: "cluster is not supported by the stand-in plugin: it needs a swarm",
+    says: "cluster is not supported by the fallback provider: it needs a swarm",
   },
-])("refused: $news", ({ news, says }) => {
+])("$news is rejected", ({ news, says }) => {
   expect(check(news).refusals.map(({ reason }) => reason)).toEqual([says]);
 });
 
-test("an input that is not known yet is not missing", () => {
+test("an unknown value does not count as missing", () => {
   expect(check({ image: unknown }).refusals).toEqual([]);
 });
 
-test("a provider's inputs come as JSON text, strings as they are", () => {
+test("provider inputs are decoded from JSON, and plain strings are unchanged", () => {
   expect(
     decodeConfig({
       host: "ssh://h",
@@ -103,7 +103,7 @@ describe("over gRPC", () => {
     engine.close();
   });
 
-  test("a thing that exists but is not well is told with its id, outputs and reason; secrets are masked", async () => {
+  test("an initialisation error reports the id, outputs and reason, with secrets masked", async () => {
     const engine = await engineSide(pkg);
     await expect(engine.create(type, { image: "sick", size: secret("large-one") })).rejects.toEqual({
       message: "not healthy, though [secret]",

@@ -3,16 +3,16 @@ import { Fields } from "./fields.js";
 import type { Kind, Refusal } from "./kind.js";
 import { hasUnknown, isObject, type Props, reveal, revealProps } from "./values.js";
 
-/** Checked inputs, or why they were refused. */
+/** Checked inputs and validation failures. */
 export interface Checked {
   readonly inputs: Props;
   readonly refusals: readonly Refusal[];
 }
 
-/** Names by default are `<logical name>-<7 hex digits>`, as Pulumi's bridged providers make them. */
+/** Generated names are `<logical name>-<7 hex digits>`, as in Pulumi's bridged providers. */
 const nameSuffixDigits = 7;
 
-/** Checks the inputs of a resource and gives it a name when it has none. */
+/** Validates a resource's inputs and auto-names it if needed. */
 export function checkInputs(
   kind: Kind,
   type: string,
@@ -27,7 +27,7 @@ export function checkInputs(
     if (property.startsWith("__") || value === null) continue;
     const reason = kind.refused?.[property];
     if (reason !== undefined)
-      refusals.push({ property, reason: `${property} is not supported by the stand-in plugin: ${reason}` });
+      refusals.push({ property, reason: `${property} is not supported by the fallback provider: ${reason}` });
     else if (!known.has(property)) refusals.push({ property, reason: `${type} has no input ${property}` });
   }
   for (const property of kind.required)
@@ -58,7 +58,7 @@ function freshName(urn: string, seed: Uint8Array): string {
   return `${urn.split("::").at(-1)}-${hash.slice(0, nameSuffixDigits)}`;
 }
 
-/** The inputs of a provider: the SDK sends everything but strings as JSON text. */
+/** Decodes provider inputs. The SDK sends all non-string values as JSON text. */
 export function decodeConfig(config: Props): Props {
   return Object.fromEntries(
     Object.entries(revealProps(config)).map(([key, value]) => {
@@ -73,7 +73,7 @@ export function decodeConfig(config: Props): Props {
   );
 }
 
-/** Whether a configuration can be used already: nothing in it is unknown. */
+/** Checks that a configuration contains no unknown values. */
 export function isComplete(config: Props): boolean {
   return isObject(config) && !hasUnknown(config);
 }

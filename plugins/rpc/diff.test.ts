@@ -5,7 +5,7 @@ import { type Props, secret, unknown } from "./values.js";
 
 const never = { replaces: () => false };
 
-describe("what differs", () => {
+describe("input diff", () => {
   test.each<{ rule: string; olds: Props; news: Props; changes: Pick<Change, "path" | "kind">[] }>([
     { rule: "nothing", olds: { a: 1, b: { c: [1] } }, news: { a: 1, b: { c: [1] } }, changes: [] },
     { rule: "an update", olds: { a: 1 }, news: { a: 2 }, changes: [{ path: "a", kind: "update" }] },
@@ -45,7 +45,7 @@ describe("what differs", () => {
     },
     { rule: "another type", olds: { a: "1" }, news: { a: 1 }, changes: [{ path: "a", kind: "update" }] },
     {
-      rule: "keys of Pulumi's own are left aside",
+      rule: "Pulumi's internal keys are ignored",
       olds: { __defaults: [] },
       news: { __defaults: ["name"] },
       changes: [],
@@ -54,14 +54,14 @@ describe("what differs", () => {
     expect(diffInputs(olds, news, never)).toEqual(changes.map((change) => ({ ...change, replace: false })));
   });
 
-  test("a set deep inside a property is one, too", () => {
+  test("a nested set ignores order", () => {
     const rules = { ...never, sets: ["nets.aliases"] };
     const nets = (...aliases: string[]) => ({ nets: [{ aliases }] });
     expect(diffInputs(nets("a", "b"), nets("b", "a"), rules)).toEqual([]);
     expect(diffInputs(nets("a", "b"), nets("b", "c"), rules)).not.toEqual([]);
   });
 
-  // The official plugin compares with what it reads back from Docker; a state of ours holds what was written.
+  // The official provider compares with the values it reads back from Docker; this state holds the original inputs.
   test.each([
     { recorded: { cpus: "1" }, wanted: { cpus: "1.0" }, replaced: false },
     { recorded: { cpus: "1.0" }, wanted: { cpus: "1.0" }, replaced: false },
@@ -81,30 +81,30 @@ describe("what differs", () => {
       replaced: true,
     },
   ])(
-    "a container recorded with $recorded and wanted with $wanted is replaced: $replaced",
+    "a container that changes from $recorded to $wanted is replaced: $replaced",
     ({ recorded, wanted, replaced }) => {
       expect(diffInputs(recorded, wanted, containerFields).some(({ replace }) => replace)).toBe(replaced);
     },
   );
 
-  test("the order of a set means nothing, its members do", () => {
+  test("a set is compared by its members, not their order", () => {
     const rules = { ...never, sets: ["envs"] };
     expect(diffInputs({ envs: ["A=1", "B=2"] }, { envs: ["B=2", "A=1"] }, rules)).toEqual([]);
     expect(diffInputs({ envs: ["A=1", "B=2"] }, { envs: ["B=2", "A=3"] }, rules)).not.toEqual([]);
     expect(diffInputs({ envs: ["A=1"] }, { envs: ["A=1", "A=1"] }, rules)).not.toEqual([]);
   });
 
-  test("an ignored property makes no difference", () => {
+  test("an ignored property causes no diff", () => {
     expect(diffInputs({ a: 1 }, { a: 2 }, { ...never, ignored: ["a"] })).toEqual([]);
   });
 
-  test("a default that is spelt out makes no difference", () => {
+  test("an explicit default causes no diff", () => {
     expect(diffInputs({}, { lower: true }, { ...never, defaults: { lower: true } })).toEqual([]);
     expect(diffInputs({}, { lower: false }, { ...never, defaults: { lower: true } })).toHaveLength(1);
   });
 });
 
-describe("docker.Container: what a change does", () => {
+describe("docker.Container update and replace rules", () => {
   const value = (key: string): [Props[string], Props[string]] =>
     key === "labels" ? [[{ label: "a", value: "1" }], [{ label: "a", value: "2" }]] : ["1", "2"];
   test.each([
@@ -159,7 +159,7 @@ describe("docker.Container: what a change does", () => {
     })),
   ])("$key: $does", ({ key, does }) => {
     const [before, after] = value(key);
-    // Without it Docker names a limit of swap, which is another change.
+    // Without this, Docker derives a swap limit, which would be a second change.
     const swap = key === "memorySwap" ? {} : { memorySwap: 64 };
     const olds = { ...swap, [key]: before ?? null };
     const changes = diffInputs(olds, { ...swap, [key]: after ?? null }, containerFields);
@@ -167,7 +167,7 @@ describe("docker.Container: what a change does", () => {
     expect(changes[0]?.replace).toBe(does === "replace");
   });
 
-  test("capabilities are compared, though they are no list", () => {
+  test("capabilities are compared although they are not a list", () => {
     expect(
       diffInputs({ capabilities: { adds: ["A"] } }, { capabilities: { adds: ["B"] } }, containerFields),
     ).toEqual([{ path: "capabilities.adds[0]", kind: "update", replace: true }]);

@@ -1,37 +1,36 @@
 import { hasUnknown, isObject, type Props, reveal, revealProps, type Value } from "./values.js";
 
-/** What happens to one property. */
+/** The kind of change to one property. */
 export type ChangeKind = "add" | "delete" | "update";
 
-/** One difference between what a resource was made from and what it is to be. */
+/** One difference between a resource's recorded and desired inputs. */
 export interface Change {
   /** Path as the engine writes it: `envs[0]`, `healthcheck.interval`, `labels["a.b"]`. */
   readonly path: string;
   readonly kind: ChangeKind;
-  /** Whether it needs a new resource. */
+  /** Whether the change forces a replacement. */
   readonly replace: boolean;
 }
 
-/** How the properties of a kind of resource are compared. */
+/** Rules for comparing the properties of a resource type. */
 export interface DiffRules {
-  /** Whether a change of this top-level property needs a new resource. */
+  /** Whether a change to this top-level property forces a replacement. */
   readonly replaces: (key: string) => boolean;
-  /** Lists whose order means nothing, by their path without indices: `envs`, `capabilities.adds`. */
+  /** Unordered lists, by path without indices: `envs`, `capabilities.adds`. */
   readonly sets?: readonly string[];
   /**
-   * The recorded properties as the official plugin reads them back from the living thing. It compares what is wanted
-   * with that form, so that a property that is written otherwise always looks changed.
+   * Normalises recorded properties as the official provider reads them back. Desired inputs are compared with that
+   * form, so an input in any other format always shows a diff.
    */
   readonly asRead?: (recorded: Props) => Props;
-  /** Properties that make no difference. */
+  /** Properties that never cause a diff. */
   readonly ignored?: readonly string[];
-  /** What an absent property means. */
+  /** Values of unset properties. */
   readonly defaults?: Props;
 }
 
 /**
- * Compares the inputs of the last run with the wanted ones. A secret equals its plain value;
- * a value that is not known yet always differs.
+ * Compares the recorded inputs with the desired ones. A secret equals its plain value; an unknown value always differs.
  */
 export function diffInputs(olds: Props, news: Props, rules: DiffRules): Change[] {
   const { asRead = (props) => props } = rules;

@@ -11,7 +11,7 @@ const severities = {
   error: engine.LogSeverity.ERROR,
 };
 
-/** Connects to the engine's log at its address; a log that cannot be reached is no error. */
+/** Connects to the engine's log service. Logging failures are ignored. */
 export function connectEngineLog(address: string): { readonly log: EngineLog; close(): void } {
   const client = new engineService.EngineClient(address, grpc.credentials.createInsecure());
   return {

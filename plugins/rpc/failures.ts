@@ -5,7 +5,7 @@ import anyMessage from "google-protobuf/google/protobuf/any_pb.js";
 import { toStruct } from "./struct.js";
 import type { Props } from "./values.js";
 
-/** A plain gRPC error. */
+/** Builds a plain gRPC error. */
 export function failure(
   message: string,
   code: grpc.status = grpc.status.UNKNOWN,
@@ -14,8 +14,8 @@ export function failure(
 }
 
 /**
- * The error by which the engine learns that a resource exists but is not as it should be:
- * it records the resource together with the reason, and the next run calls Update.
+ * Builds the error for a resource that was created but failed to initialise. The engine records the resource with the
+ * reason, and the next run calls Update.
  */
 export function initFailure(
   id: string,
@@ -39,7 +39,7 @@ export function initFailure(
   return { code: grpc.status.UNKNOWN, details: reason, metadata };
 }
 
-/** An error that is told to the engine with its details. */
+/** An error that carries a detailed gRPC status for the engine. */
 export class RpcFailure extends Error {
   readonly status: Partial<grpc.StatusObject>;
   constructor(status: Partial<grpc.StatusObject>) {

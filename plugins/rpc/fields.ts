@@ -25,7 +25,7 @@ export class Fields {
     throw this.#wrong(key, "a string");
   }
 
-  /** A text that must be there. */
+  /** Reads a required string. */
   need(key: string): string {
     const value = this.text(key);
     if (value === undefined || value === "") throw new Error(`${this.#path}${key} is missing`);

@@ -7,16 +7,16 @@ import { serveProvider } from "./service.js";
 import { fromStruct, toStruct } from "./struct.js";
 import type { Props } from "./values.js";
 
-/** What a failed call told. */
+/** The details of a failed call. */
 export interface Failed {
   readonly message: string;
-  /** The resource that exists nevertheless, when there is one. */
+  /** The partially created resource, if any. */
   readonly init?: { readonly id: string; readonly properties: Props; readonly reasons: readonly string[] };
 }
 
-/** A provider as the engine sees it, for tests. */
+/** A test client that calls a provider as the engine does. */
 export interface EngineSide {
-  /** Greets the plugin and gives it its configuration, as an engine does before anything else. */
+  /** Performs the handshake and configures the provider. */
   configure(config: Props): Promise<void>;
   /** The top-level keys that differ between two configurations. */
   diffConfig(olds: Props, news: Props): Promise<string[]>;
@@ -28,7 +28,7 @@ export interface EngineSide {
     outputs?: Props,
     id?: string,
   ): Promise<{ changes: string[]; replaces: string[]; deleteBeforeReplace: boolean }>;
-  /** Undefined when it is gone. */
+  /** Returns undefined if the resource no longer exists. */
   read(
     type: string,
     id: string,
@@ -42,7 +42,7 @@ export interface EngineSide {
   close(): void;
 }
 
-/** Serves a package and speaks to it over gRPC. */
+/** Serves a provider and connects to it over gRPC. */
 export async function engineSide(pkg: ProviderPackage): Promise<EngineSide> {
   const served = await serveProvider(pkg, "");
   const engine = connectEngine(served.port);
@@ -55,7 +55,7 @@ export async function engineSide(pkg: ProviderPackage): Promise<EngineSide> {
   };
 }
 
-/** Speaks to a plugin that listens on a port of this machine. A failed call rejects with a `Failed`. */
+/** Connects to a plugin on a local port. A failed call rejects with a `Failed`. */
 export function connectEngine(port: number): EngineSide {
   const client = new providerService.ResourceProviderClient(
     `127.0.0.1:${port}`,
@@ -72,7 +72,7 @@ export function connectEngine(port: number): EngineSide {
   return {
     async configure(config) {
       const greeting = new rpc.ProviderHandshakeRequest().setEngineAddress("").setConfigureWithUrn(true);
-      // Plugins of before the handshake refuse it, and the engine goes on without.
+      // Older plugins do not implement the handshake, and the engine continues without it.
       await call((done) => client.handshake(greeting, done)).catch(() => {});
       const check = new rpc.CheckRequest().setUrn(urn("pulumi:providers:test")).setNews(toStruct(config));
       const checked = await call<rpc.CheckResponse>((done) => client.checkConfig(check, done));

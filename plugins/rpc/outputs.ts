@@ -1,29 +1,29 @@
 import type { Kind, Recorded } from "./kind.js";
 import { hasSecret, type Props, revealProps, secret, unknown } from "./values.js";
 
-/** What was recorded, in clear. */
+/** Returns the recorded state with secrets unwrapped. */
 export function clear(id: string, inputs: Props, outputs: Props): Recorded {
   return { id, inputs: revealProps(inputs), outputs: revealProps(outputs) };
 }
 
-/** Two things cannot have one name: an explicit name that stays forces the old one out first, as in bridged providers. */
+/** Checks for an unchanged explicit name, which forces delete-before-replace, as in bridged providers. */
 export function keepsItsName(kind: Kind, olds: Props, news: Props): boolean {
   const { name, __defaults } = revealProps(news);
   const defaulted = Array.isArray(__defaults) && __defaults.includes("name");
   return kind.autonamed === true && !defaulted && revealProps(olds).name === name;
 }
 
-/** These outputs, not known yet. */
+/** Marks these outputs as unknown. */
 export function unknowns(keys: readonly string[]): Props {
   return Object.fromEntries(keys.map((key) => [key, unknown]));
 }
 
-/** Some of the properties. */
+/** Selects the named properties. */
 export function pick(props: Props, keys: readonly string[]): Props {
   return Object.fromEntries(keys.flatMap((key) => (props[key] === undefined ? [] : [[key, props[key]]])));
 }
 
-/** Inputs as they came (secrets stay wrapped) and computed values, with those that are always secret wrapped. */
+/** Combines the inputs (secrets still wrapped) with computed values, and wraps the always-secret outputs. */
 export function outputsOf(kind: Kind, inputs: Props, computed: Props): Props {
   const given = Object.fromEntries(Object.entries(inputs).filter(([, value]) => value !== null));
   const outputs: Record<string, Props[string]> = { ...kind.defaults, ...given, ...computed };
@@ -34,8 +34,8 @@ export function outputsOf(kind: Kind, inputs: Props, computed: Props): Props {
 }
 
 /**
- * What was recorded, with the values that were found different; recorded secrets stay wrapped, and what is found in a
- * secret's place is one, too.
+ * Merges drifted values into the recorded properties. Recorded secrets stay wrapped, and a value that replaces a
+ * secret is also secret.
  */
 export function merge(recorded: Props, found: Props): Props {
   const changed = Object.entries(found)

@@ -4,7 +4,7 @@ import type { Refusal } from "./kind.js";
 import { toStruct } from "./struct.js";
 import type { Props } from "./values.js";
 
-/** The engine's answer to Check. */
+/** Builds the response to Check. */
 export function checkResponse(inputs: Props, refusals: readonly Refusal[]): rpc.CheckResponse {
   const response = new rpc.CheckResponse();
   response.setInputs(toStruct(inputs));
@@ -24,7 +24,7 @@ const changeKinds = {
   update: [rpc.PropertyDiff.Kind.UPDATE, rpc.PropertyDiff.Kind.UPDATE_REPLACE],
 } as const;
 
-/** The engine's answer to Diff. */
+/** Builds the response to Diff. */
 export function diffResponse(changes: readonly Change[], deleteBeforeReplace: boolean): rpc.DiffResponse {
   const response = new rpc.DiffResponse();
   const { DIFF_NONE, DIFF_SOME } = rpc.DiffResponse.DiffChanges;

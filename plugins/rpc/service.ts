@@ -13,7 +13,7 @@ export interface ServedProvider {
   close(): void;
 }
 
-/** Serves one instance of a provider package on a port of its own, so that configurations never mix. */
+/** Serves one provider instance on its own port, so that configurations stay separate. */
 export async function serveProvider(pkg: ProviderPackage, engine: string): Promise<ServedProvider> {
   const session = new Session(pkg, engine);
   const server = new grpc.Server({
@@ -50,7 +50,7 @@ export async function serveProvider(pkg: ProviderPackage, engine: string): Promi
       return new emptyMessage.Empty();
     }),
     invoke: unary(async (request: rpc.InvokeRequest) => {
-      throw new Error(`function ${request.getTok()} is not supported by the stand-in plugin of ${pkg.name}`);
+      throw new Error(`function ${request.getTok()} is not supported by the fallback provider for ${pkg.name}`);
     }),
   });
   const port = await new Promise<number>((resolve, reject) => {

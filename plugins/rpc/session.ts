@@ -11,13 +11,13 @@ import { checkResponse, diffResponse } from "./responses.js";
 import { fromStruct, toStruct } from "./struct.js";
 import { mask, type Props, revealProps, secretTexts } from "./values.js";
 
-/** What a request about one resource says of it. */
+/** The fields of a request that identify its resource. */
 interface About {
   getUrn(): string;
   getType(): string;
 }
 
-/** One provider instance: turns the engine's requests into work of its kinds. */
+/** One provider instance. Dispatches the engine's requests to its resource types. */
 export class Session {
   readonly #pkg: ProviderPackage;
   readonly #instance: ProviderInstance;
@@ -130,7 +130,7 @@ export class Session {
     response.setProperties(toStruct(outputs));
     if (Object.keys(outputs).length === 0)
       throw new Error(
-        `${typeOf(request)}: import and get of existing resources are not supported by the stand-in plugin`,
+        `${typeOf(request)}: import and get of existing resources are not supported by the fallback provider`,
       );
     if (kind.read === undefined) return response;
     const operation = this.#operation(request, inputs, 0);
@@ -194,8 +194,8 @@ export class Session {
     const kind = this.#instance.kinds[type];
     if (kind !== undefined) return kind;
     throw new Error(
-      `resource type ${type} is not supported by the stand-in plugin of ${this.#pkg.name}; ` +
-        `it knows ${Object.keys(this.#instance.kinds).join(", ")}. Use the official plugin, or another way to the same end`,
+      `resource type ${type} is not supported by the fallback provider for ${this.#pkg.name}; ` +
+        `it supports ${Object.keys(this.#instance.kinds).join(", ")}. Use one of these, or the official provider`,
     );
   }
 
@@ -213,7 +213,7 @@ export class Session {
     };
   }
 
-  /** Runs the work; failures lose their secrets, and an unfinished resource is told to the engine as such. */
+  /** Runs an operation. Masks secrets in errors and reports initialisation failures to the engine. */
   async #run<T>(kind: Kind, operation: Operation, inputs: Props, work: () => Promise<T>): Promise<T> {
     try {
       return await work();

@@ -1,12 +1,12 @@
 import struct from "google-protobuf/google/protobuf/struct_pb.js";
 import type { Props } from "./values.js";
 
-/** The properties in a protobuf struct; none when there is no struct. */
+/** Converts a protobuf struct to properties. A missing struct yields none. */
 export function fromStruct(message: struct.Struct | undefined): Props {
   return (message?.toJavaScript() ?? {}) as Props;
 }
 
-/** The properties as a protobuf struct. */
+/** Converts properties to a protobuf struct. */
 export function toStruct(props: Props): struct.Struct {
   return struct.Struct.fromJavaScript(props as Parameters<typeof struct.Struct.fromJavaScript>[0]);
 }

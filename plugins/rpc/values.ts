@@ -14,7 +14,7 @@ export const assetSignature = "c44067f5952c0a294b673a41bacd8c17";
 /** Signature of an archive. */
 export const archiveSignature = "0def7320c3a5731c473e5ecbe6d01bc7";
 
-/** Stands for a value that is not known before the update. */
+/** Sentinel for a value that is unknown until the update. */
 export const unknown = "04da6b54-80e4-46f7-96ec-b56ff0331ba9";
 
 /** Whether the value is an object (secrets and assets included). */
@@ -27,12 +27,12 @@ export function isSecret(value: Value | undefined): boolean {
   return isObject(value) && value[signatureKey] === secretSignature;
 }
 
-/** Wraps a value as a secret; a secret stays as it is. */
+/** Wraps a value as a secret, unless it already is one. */
 export function secret(value: Value): Value {
   return isSecret(value) ? value : { [signatureKey]: secretSignature, value };
 }
 
-/** The value without any secret wrapper in it. */
+/** Unwraps all secrets in a value. */
 export function reveal(value: Value): Value {
   if (Array.isArray(value)) return value.map(reveal);
   if (!isObject(value)) return value;
@@ -60,7 +60,7 @@ export function hasSecret(value: Value | undefined): boolean {
   return isObject(value) && (isSecret(value) || Object.values(value).some(hasSecret));
 }
 
-/** Every secret text inside the value, in clear: what must not show in messages. */
+/** Collects all secret strings in a value, for masking. */
 export function secretTexts(value: Value, inside = false): string[] {
   if (typeof value === "string") return inside ? [value] : [];
   if (Array.isArray(value)) return value.flatMap((inner) => secretTexts(inner, inside));
@@ -71,10 +71,10 @@ export function secretTexts(value: Value, inside = false): string[] {
   );
 }
 
-/** The shortest secret (or line of one) that is masked; shorter ones would hit ordinary words. */
+/** Minimum length of a masked secret or line. Shorter ones would match ordinary words. */
 const shortestMasked = 6;
 
-/** The text with every given secret, and every line of it, replaced by `[secret]`. */
+/** Replaces each secret, and each line of a secret, with `[secret]`. */
 export function mask(text: string, secrets: readonly string[]): string {
   const parts = secrets
     .flatMap((value) => [value, ...value.split(/\r?\n/)])

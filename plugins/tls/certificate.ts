@@ -12,7 +12,7 @@ import type { Fields } from "../rpc/fields.js";
 import { algorithmOf } from "./keys.js";
 import { extendedUses, keyUsageBits } from "./usages.js";
 
-/** What both kinds of certificate say of themselves. */
+/** Settings common to self-signed and locally signed certificates. */
 export interface CertificateTerms {
   readonly allowedUses: readonly string[];
   readonly validityPeriodHours: number;
@@ -22,14 +22,14 @@ export interface CertificateTerms {
   readonly setSubjectKeyId: boolean;
 }
 
-/** Names a certificate is for. */
+/** Subject alternative names. */
 export interface SubjectNames {
   readonly dnsNames: readonly string[];
   readonly ipAddresses: readonly string[];
   readonly uris: readonly string[];
 }
 
-/** A made certificate. */
+/** An issued certificate. */
 export interface MadeCertificate {
   readonly pem: string;
   /** The serial number in decimal, the provider's id. */
@@ -55,7 +55,7 @@ const nameParts = [
 /** Parts that must be printable strings (RFC 5280, A.1). */
 const printable = new Set(["country", "serialNumber"]);
 
-/** A `subject` input as a distinguished name. */
+/** Converts a `subject` input to a distinguished name. */
 export function distinguishedName(subject: Fields | undefined): x509.Name {
   const parts: x509.JsonNameParams = nameParts.flatMap(([key, oid]) => {
     const values = key === "streetAddresses" ? (subject?.texts(key) ?? []) : [subject?.text(key) ?? ""];
@@ -74,7 +74,7 @@ interface Signing {
   readonly sign: webcrypto.EcdsaParams | webcrypto.Algorithm;
 }
 
-/** How a key signs: SHA-256, and for the larger curves the hash of their size, as Go does. */
+/** Returns a key's signing parameters: SHA-256, or a larger hash for larger curves, as in Go. */
 function algorithmFor(key: KeyObject): Signing {
   switch (algorithmOf(key)) {
     case "RSA": {
@@ -103,7 +103,7 @@ async function publicCryptoKey(privateKey: KeyObject): Promise<webcrypto.CryptoK
   ]);
 }
 
-/** Makes a signing request. */
+/** Creates a certificate signing request. */
 export async function makeRequest(key: KeyObject, subject: x509.Name, names: SubjectNames): Promise<string> {
   const request = await x509.Pkcs10CertificateRequestGenerator.create({
     name: subject,
@@ -114,7 +114,7 @@ export async function makeRequest(key: KeyObject, subject: x509.Name, names: Sub
   return `${request.toString("pem")}\n`;
 }
 
-/** Makes a certificate signed by its own key. */
+/** Creates a self-signed certificate. */
 export async function makeSelfSigned(
   key: KeyObject,
   subject: x509.Name,
@@ -127,7 +127,7 @@ export async function makeSelfSigned(
   return make(key, subject, subject, publicKey, alternativeNames(names), terms, authority);
 }
 
-/** Makes a certificate for a signing request. @throws Error when the request's signature or the authority is wrong */
+/** Signs a request. @throws Error if the request's signature is invalid or the CA key does not match */
 export async function makeSigned(
   requestPem: string,
   caPem: string,
@@ -135,7 +135,7 @@ export async function makeSigned(
   terms: CertificateTerms,
 ): Promise<MadeCertificate> {
   const request = new x509.Pkcs10CertificateRequest(requestPem);
-  if (!(await request.verify())) throw new Error("certRequestPem: its signature does not fit its key");
+  if (!(await request.verify())) throw new Error("certRequestPem: the signature does not match its key");
   const ca = new x509.X509Certificate(caPem);
   if (!new X509Certificate(caPem).checkPrivateKey(caKey))
     throw new Error("caPrivateKeyPem is not the key of caCertPem");
@@ -156,7 +156,7 @@ async function make(
   const notBefore = new Date(Math.floor(Date.now() / 1000) * 1000);
   const notAfter = new Date(notBefore.getTime() + terms.validityPeriodHours * 3_600_000);
   const key = publicKey instanceof x509.PublicKey ? publicKey : new x509.PublicKey(await spki(publicKey));
-  // 127 positive bits, as the provider's 128-bit serial numbers, without a leading zero byte.
+  // 127 bits, positive and without a leading zero byte, like the official provider's 128-bit serial numbers.
   const serialNumber = randomBytes(16);
   serialNumber[0] = ((serialNumber[0] ?? 0) & 0x7f) | 0x40;
   const certificate = await x509.X509CertificateGenerator.create({

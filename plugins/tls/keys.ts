@@ -7,7 +7,7 @@ import {
   randomBytes,
 } from "node:crypto";
 
-/** A key as the tls provider shows it. */
+/** The encodings of a key that the tls provider outputs. */
 export interface KeyTexts {
   readonly privateKeyPem: string;
   readonly privateKeyPemPkcs8: string;
@@ -29,8 +29,8 @@ export const curves: Readonly<Record<string, string>> = {
 export type Algorithm = "RSA" | "ECDSA" | "ED25519";
 
 /**
- * Makes a private key. It is made as text and read again: Node 20 stops for ever when the garbage of a key's making is
- * collected while that very key is exported as a JWK. A key that was read has no such garbage.
+ * Generates a private key and round-trips it through PEM. Node 20 deadlocks if the key generation job is garbage
+ * collected while that key is being exported as a JWK; a parsed key has no such job.
  */
 export function newPrivateKey(algorithm: Algorithm, curve: string, rsaBits: number): KeyObject {
   const privateKeyEncoding = { type: "pkcs8", format: "pem" } as const;
@@ -50,7 +50,7 @@ export function newPrivateKey(algorithm: Algorithm, curve: string, rsaBits: numb
   return createPrivateKey(make().privateKey);
 }
 
-/** All texts of a private key. */
+/** Returns all encodings of a private key. */
 export function keyTexts(key: KeyObject): KeyTexts {
   const publicKey = createPublicKey(key);
   const blob = sshBlob(publicKey);
@@ -77,7 +77,7 @@ export function algorithmOf(key: KeyObject): Algorithm {
   return name;
 }
 
-/** Reads a private key in any PEM form. @throws Error without any part of the key in it */
+/** Parses a private key in any PEM format. @throws Error that contains no key material */
 export function readPrivateKey(pem: string, property: string): KeyObject {
   try {
     return createPrivateKey(pem);

@@ -15,9 +15,9 @@ import { type Algorithm, algorithmOf, curves, keyTexts, newPrivateKey, readPriva
 import { extendedUses, keyUsageBits } from "./usages.js";
 
 const writeOnly =
-  "write-only keys need the engine's support; use the plain property, which is kept as a secret";
+  "write-only keys need engine support; use the regular property, which is stored as a secret";
 
-/** The tls package: keys and certificates made here and kept in the state. */
+/** Creates the tls provider. Keys and certificates are generated locally and stored in the state. */
 export function tlsPackage(version: string): ProviderPackage {
   return {
     name: "tls",
@@ -51,14 +51,14 @@ const privateKeyKind: Kind = {
   check(inputs): Refusal[] {
     const algorithm = inputs.text("algorithm");
     if (algorithm !== undefined && !["RSA", "ECDSA", "ED25519"].includes(algorithm))
-      return [{ property: "algorithm", reason: `algorithm ${algorithm} is none of RSA, ECDSA, ED25519` }];
+      return [{ property: "algorithm", reason: `algorithm ${algorithm} is not one of RSA, ECDSA, ED25519` }];
     const curve = inputs.text("ecdsaCurve") ?? "P224";
     return algorithm !== "ECDSA" || curve in curves
       ? []
       : [
           {
             property: "ecdsaCurve",
-            reason: `ecdsaCurve ${curve} is not supported by the stand-in plugin; use ${Object.keys(curves).join(", ")}`,
+            reason: `ecdsaCurve ${curve} is not supported by the fallback provider; use ${Object.keys(curves).join(", ")}`,
           },
         ];
   },
@@ -87,7 +87,7 @@ const certRequestKind: Kind = {
   },
 };
 
-/** What certificates of both kinds share: uses are checked, and one that is due is replaced. */
+/** Behaviour shared by both certificate types: usage validation, and replacement when renewal is due. */
 const certificate = {
   computed: ["certPem", "readyForRenewal", "validityEndTime", "validityStartTime"],
   replaces: (key: string) => key !== "earlyRenewalHours",
@@ -178,7 +178,7 @@ function checkUses(inputs: Fields): Refusal[] {
   );
   return wrong.map((use) => ({
     property: "allowedUses",
-    reason: `allowedUses: there is no use named ${use}`,
+    reason: `allowedUses: unknown usage ${use}`,
   }));
 }
 
@@ -188,7 +188,7 @@ function outputsOf(made: MadeCertificate, inputs: Fields): Props {
   return { certPem: made.pem, ...validity, readyForRenewal: isDue(validity, hours, new Date()) };
 }
 
-/** A certificate within `earlyRenewalHours` of its end (or past it) is replaced by the next run. */
+/** Forces a replacement if the certificate has expired or expires within `earlyRenewalHours`. */
 function due(recorded: Recorded, news: Props, now: Date): Change[] {
   const hours = new Fields(news).number("earlyRenewalHours") ?? 0;
   return isDue(recorded.outputs, hours, now)
@@ -196,7 +196,7 @@ function due(recorded: Recorded, news: Props, now: Date): Change[] {
     : [];
 }
 
-/** Whether the time to renew has come. */
+/** Checks whether a certificate is due for renewal. */
 export function isDue(outputs: Props, earlyRenewalHours: number, now: Date): boolean {
   const end = Date.parse(String(outputs.validityEndTime));
   return !Number.isNaN(end) && now.getTime() >= end - earlyRenewalHours * 3_600_000;

@@ -28,7 +28,7 @@ afterAll(() => {
 const make = async (type: string, inputs: Props): Promise<Record<string, string>> =>
   revealProps((await engine.create(type, inputs)).outputs) as Record<string, string>;
 
-/** What openssl says of a file. */
+/** Runs openssl on a PEM text and returns its output. */
 function openssl(words: readonly string[], pem = ""): string {
   const file = join(work, "pem");
   writeFileSync(file, pem);
@@ -100,7 +100,7 @@ describe.each(keys)("a $kind key", ({ inputs, head, ssh }) => {
     ).toBe(`MD5:${texts.publicKeyFingerprintMd5}`);
   });
 
-  test("a chain made with it verifies in openssl", async () => {
+  test("a chain signed with it verifies in openssl", async () => {
     const pem = texts.privateKeyPem ?? "";
     const ca = await make(selfSigned, {
       allowedUses: ["cert_signing", "crl_signing"],
@@ -130,7 +130,7 @@ describe.each(keys)("a $kind key", ({ inputs, head, ssh }) => {
   });
 });
 
-test("making keys comes to an end, also while garbage is collected all the time", () => {
+test("key generation does not deadlock under constant garbage collection", () => {
   const keys = new URL("keys.ts", import.meta.url).href;
   const program = `import { keyTexts, newPrivateKey } from "${keys}";
     for (let made = 0; made < 800; made++) keyTexts(newPrivateKey("ECDSA", "P256", 0));`;
@@ -188,7 +188,7 @@ describe("certificates", () => {
     setSubjectKeyId: true,
   });
 
-  test("an authority says so, with its path length, uses and key ids", () => {
+  test("a CA certificate has CA:TRUE, its path length, usages and key ids", () => {
     const text = openssl(["x509", "-noout", "-text"], ca.certPem);
     expect(text).toMatch(/X509v3 Basic Constraints: critical\s+CA:TRUE, pathlen:0/);
     expect(text).toMatch(/X509v3 Key Usage: critical\s+Digital Signature, Certificate Sign, CRL Sign/);
@@ -199,7 +199,7 @@ describe("certificates", () => {
     expect(text).toMatch(/Signature Algorithm: ecdsa-with-SHA256/);
   });
 
-  test("a signed certificate has the request's names, the authority's key id and no more rights", async () => {
+  test("a signed certificate has the request's names, the CA's key id and only the allowed usages", async () => {
     const { certPem = "" } = await make(locallySigned, leafInputs());
     const leaf = new X509Certificate(certPem);
     const authority = new X509Certificate(ca.certPem ?? "");
@@ -222,14 +222,14 @@ describe("certificates", () => {
     expect(text).toContain(`Authority Key Identifier: \n                ${caId}`);
   });
 
-  test("the subject has its parts in the order of the official provider", async () => {
+  test("subject attributes are ordered as in the official provider", async () => {
     const { certPem } = await make(locallySigned, leafInputs());
     expect(openssl(["x509", "-noout", "-subject", "-nameopt", "RFC2253,-dn_rev"], certPem).trim()).toBe(
       "subject=C=DE,O=Org1,OU=peer,L=Bonn,ST=NRW,street=Main Street 1,postalCode=53111,CN=peer0.org1.example.com,serialNumber=17",
     );
   });
 
-  test("it is valid from now, for the hours asked for", async () => {
+  test("a certificate is valid from now for the requested hours", async () => {
     const before = Math.floor(Date.now() / 1000) * 1000;
     const {
       certPem = "",
@@ -253,7 +253,7 @@ describe("certificates", () => {
     expect(one.id).not.toBe(two.id);
   });
 
-  test("the request carries a good signature and its names", () => {
+  test("the request has a valid signature and its names", () => {
     expect(openssl(["req", "-noout", "-verify", "-text"], request)).toContain("DNS:peer0.org1.example.com");
   });
 
@@ -264,7 +264,7 @@ describe("certificates", () => {
     expect(outputs.caKeyAlgorithm).toBe("ECDSA");
   });
 
-  test("the key of another authority is refused", async () => {
+  test("another CA's key is rejected", async () => {
     await expect(
       engine.create(locallySigned, { ...leafInputs(), caPrivateKeyPem: other }),
     ).rejects.toMatchObject({
@@ -272,17 +272,17 @@ describe("certificates", () => {
     });
   });
 
-  test("a broken key is refused without showing it", async () => {
+  test("an invalid key is rejected without being printed", async () => {
     await expect(engine.create(certRequest, { privateKeyPem: "-----BEGIN junk" })).rejects.toEqual({
       message: "privateKeyPem is not a private key in PEM form",
     });
   });
 
   test.each([
-    { rule: "far from its end", hours: 24, endsInHours: 48, replaces: [] },
+    { rule: "far from expiry", hours: 24, endsInHours: 48, replaces: [] },
     { rule: "within the renewal window", hours: 24, endsInHours: 23, replaces: ["readyForRenewal"] },
-    { rule: "past its end", hours: 0, endsInHours: -1, replaces: ["readyForRenewal"] },
-    { rule: "without a window, near its end", hours: 0, endsInHours: 1, replaces: [] },
+    { rule: "past expiry", hours: 0, endsInHours: -1, replaces: ["readyForRenewal"] },
+    { rule: "near expiry without a window", hours: 0, endsInHours: 1, replaces: [] },
   ])("a certificate $rule: replaced for $replaces", async ({ hours, endsInHours, replaces }) => {
     const inputs = { ...leafInputs(), earlyRenewalHours: hours };
     const validityEndTime = new Date(Date.now() + endsInHours * 3_600_000).toISOString();
@@ -291,7 +291,7 @@ describe("certificates", () => {
     );
   });
 
-  test("another renewal window alone changes in place; another subject, key or validity needs a new certificate", async () => {
+  test("the renewal window updates in place, and a new subject or validity forces a replacement", async () => {
     const inputs = leafInputs();
     const later = { validityEndTime: new Date(Date.now() + 1e9).toISOString() };
     expect(
@@ -316,15 +316,15 @@ describe("certificates", () => {
     {
       type: privateKey,
       inputs: { algorithm: "ECDSA" },
-      says: "ecdsaCurve P224 is not supported by the stand-in plugin; use P256, P384, P521",
+      says: "ecdsaCurve P224 is not supported by the fallback provider; use P256, P384, P521",
     },
-    { type: privateKey, inputs: { algorithm: "DSA" }, says: "algorithm DSA is none of RSA, ECDSA, ED25519" },
+    { type: privateKey, inputs: { algorithm: "DSA" }, says: "algorithm DSA is not one of RSA, ECDSA, ED25519" },
     {
       type: selfSigned,
       inputs: { allowedUses: ["flying"], privateKeyPem: "x", validityPeriodHours: 1 },
-      says: "allowedUses: there is no use named flying",
+      says: "allowedUses: unknown usage flying",
     },
-  ])("refused: $says", async ({ type, inputs, says }) => {
+  ])("invalid inputs are rejected: $says", async ({ type, inputs, says }) => {
     expect((await engine.check(type, inputs)).failures).toEqual([says]);
   });
 });

@@ -3,7 +3,7 @@ import type { AddressInfo } from "node:net";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { closeIssue, type Repository, writeComment, writeIssue } from "./api.js";
 
-/** As much of GitHub's interface as we use; it keeps what was written and notes what was asked. */
+/** A comment or issue in the fake GitHub API, which stores writes and records requests. */
 interface Entry {
   id: number;
   number: number;
@@ -74,20 +74,20 @@ test("the first run writes a comment, the next one edits it", async () => {
   ]);
 });
 
-test("a person's comment with the same marker is left alone", async () => {
+test("a user's comment with the same marker is not edited", async () => {
   entries = [entry(1, `${marker}\nquoted`, "User")];
   expect(await writeComment(repository, 7, marker, `${marker}\nours`)).toBe("created");
   expect(entries.map(({ body }) => body)).toEqual([`${marker}\nquoted`, `${marker}\nours`]);
 });
 
-test("ours is found behind a hundred others", async () => {
+test("the workflow's comment is found beyond the first page", async () => {
   entries = Array.from({ length: 150 }, (_, index) => entry(index + 1, "talk", "User"));
   entries.push(entry(151, marker, "Bot"));
   expect(await writeComment(repository, 7, marker, `${marker}\nnew`)).toBe("edited");
   expect(entries[150]?.body).toBe(`${marker}\nnew`);
 });
 
-test("an issue is opened once, edited while it is open, closed with a reason, and then opened anew", async () => {
+test("an issue is opened once, edited while open, and closed with a reason; later, a new one is opened", async () => {
   const issue = { title: "Drift: prod", body: `${marker}\nk1` };
   expect(await writeIssue(repository, marker, issue)).toBe("created");
   expect(await writeIssue(repository, marker, { ...issue, body: `${marker}\nk2` })).toBe("edited");
@@ -98,7 +98,7 @@ test("an issue is opened once, edited while it is open, closed with a reason, an
   expect(await writeIssue(repository, marker, issue)).toBe("created");
 });
 
-test("a refusal is told with GitHub's words and the permission to look at", async () => {
+test("a rejected request reports GitHub's message and the required permissions", async () => {
   await expect(writeComment({ ...repository, token: "other" }, 7, marker, marker)).rejects.toThrow(
     /GitHub refused GET issues\/7\/comments: 403 .*Resource not accessible by integration.*pull-requests: write/,
   );

@@ -1,6 +1,6 @@
 import { z } from "zod";
 
-/** A repository on GitHub and how to write to it. */
+/** A GitHub repository and its access token. */
 export interface Repository {
   /** `GITHUB_API_URL`, e.g. `https://api.github.com`. */
   readonly api: string;
@@ -13,13 +13,13 @@ const author = z.object({ type: z.string() }).nullish();
 const comments = z.array(z.object({ id: z.number(), body: z.string().nullish(), user: author }));
 const issues = z.array(z.object({ number: z.number(), body: z.string().nullish(), user: author }));
 
-/** Entries in one answer: the most that GitHub gives. */
+/** GitHub's maximum page size. */
 const pageSize = 100;
 const mostPages = 30;
 
 /**
- * Writes a comment, or edits the one that an earlier run wrote: it begins with the same marker.
- * @throws Error with GitHub's own words when it refuses
+ * Writes a comment, or edits the comment from an earlier run that starts with the same marker.
+ * @throws Error with GitHub's message if it rejects the request
  */
 export async function writeComment(
   repository: Repository,
@@ -33,7 +33,7 @@ export async function writeComment(
   return found ? "edited" : "created";
 }
 
-/** Opens an issue, or edits the open one with the same marker. @throws Error when GitHub refuses */
+/** Opens an issue, or edits the open one with the same marker. @throws Error if GitHub rejects the request */
 export async function writeIssue(
   repository: Repository,
   marker: string,
@@ -45,7 +45,7 @@ export async function writeIssue(
   return found ? "edited" : "created";
 }
 
-/** Closes the open issue with this marker and says why. @throws Error when GitHub refuses */
+/** Closes the open issue with this marker, giving the reason. @throws Error if GitHub rejects the request */
 export async function closeIssue(
   repository: Repository,
   marker: string,
@@ -62,7 +62,7 @@ async function openIssue(repository: Repository, marker: string) {
   return (await all(repository, "issues?state=open", issues)).find(isOurs(marker));
 }
 
-/** A person may quote a marker; only what a workflow wrote is ours to edit. */
+/** Matches only entries written by a workflow, because a user may quote the marker. */
 function isOurs(marker: string) {
   return ({ body, user }: z.infer<typeof comments>[number] | z.infer<typeof issues>[number]) =>
     user?.type === "Bot" && (body ?? "").startsWith(marker);

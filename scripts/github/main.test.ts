@@ -20,7 +20,7 @@ function run(args: readonly string[], env: Readonly<Record<string, string>> = {}
       cwd: source(),
       env: {
         PATH: process.env.PATH ?? "",
-        // Nothing listens there: what would be written to GitHub fails the run.
+        // Nothing listens on this port, so any write to GitHub fails the run.
         GITHUB_API_URL: "http://127.0.0.1:9",
         GITHUB_SERVER_URL: "https://github.example",
         GITHUB_REPOSITORY: "o/r",
@@ -40,7 +40,7 @@ function file(name: string, text: string): string {
   return path;
 }
 
-test("a preview outside of a pull request goes into the run's summary, without secrets there or in the log", () => {
+test("a preview outside a pull request goes to the run's summary, with secrets redacted there and in the log", () => {
   const summary = file("summary.md", "");
   const printed = file("preview.txt", "wrong passphrase hunter22\nResources:\n    + 3 to create\n");
   const { status, stdout } = run(["preview", "--stack", "prod", "--status", "0", "--file", printed], {
@@ -53,7 +53,7 @@ test("a preview outside of a pull request goes into the run's summary, without s
   expect(text).not.toContain("hunter22");
 });
 
-test("what a server has written is no command for the runner, and hides nothing from the reader", () => {
+test("runner commands and bidirectional controls in a server's output are escaped", () => {
   const summary = file("summary.md", "");
   const printed = file("preview.txt", "  ::add-mask::hunter\nerror ##[stop-commands]x\nkafka\u202e1\n");
   const { stdout } = run(["preview", "--stack", "prod", "--status", "0", "--file", printed], {
@@ -65,14 +65,14 @@ test("what a server has written is no command for the runner, and hides nothing 
 
 test.each([
   {
-    title: "servers that could not be asked leave the issue as it is",
+    title: "the issue is unchanged when servers are unreachable",
     drift: { status: "2", notShown: [] },
-    says: "not everything of prod could be asked (exit status 2); its issue stays as it is",
+    says: "the drift check of prod is incomplete (exit status 2); its issue is unchanged",
   },
   {
-    title: "half a comparison without a difference does not close the issue",
+    title: "a partial comparison without drift does not close the issue",
     drift: { status: "0", notShown: ["images: the state cannot be read"] },
-    says: "not compared were: images: the state cannot be read",
+    says: "not compared: images: the state cannot be read",
   },
 ])("$title", ({ drift: { status, notShown }, says }) => {
   const printed = file("drift.json", JSON.stringify({ stack: "prod", drift: [], notAsked: [], notShown }));
@@ -81,12 +81,12 @@ test.each([
   expect(ended.stderr).toContain(says);
 });
 
-test("a stack's name that is none reaches no file", () => {
+test("an invalid stack name is rejected before any file is read", () => {
   const { status, stderr } = run(["may-tear-down", "--stack", "../x"]);
   expect([status, stderr.includes("a stack's name, e.g. prod")]).toEqual([1, true]);
 });
 
-test("the example of a production network is not torn down by a workflow, the demo may be", () => {
+test("a workflow may tear down the demo, but not the production example", () => {
   expect(run(["may-tear-down", "--stack", "prod"]).stderr).toContain('consortium:data is "keep"');
   expect(run(["may-tear-down", "--stack", "dev"]).status).toBe(0);
 });

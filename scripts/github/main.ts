@@ -22,18 +22,18 @@ const drift = z.object({
   notShown: z.array(z.string()),
 });
 
-/** What the workflows do that a line of shell cannot: see docs/guides/environments.md. */
-const program = new Command("github").description("Reports of the workflows; run inside GitHub Actions.");
+/** Workflow steps that are too complex for a shell command. See docs/guides/environments.md. */
+const program = new Command("github").description("Write workflow reports. Runs inside GitHub Actions.");
 
 program
   .command("preview")
   .description(
-    "write the preview as a comment of the pull request, or into the run's summary where there is none",
+    "Post the preview as a pull request comment, or in the run's summary if there is no pull request",
   )
   .requiredOption("--stack <name>", "the stack", stackName)
   .requiredOption("--status <number>", "exit status of pulumi preview", wholeNumber)
-  .requiredOption("--file <file>", "what it printed")
-  .option("--pull-request <number>", "where to comment", wholeNumber)
+  .requiredOption("--file <file>", "file with its output")
+  .option("--pull-request <number>", "pull request to comment on", wholeNumber)
   .action(
     async (options: {
       readonly stack: string;
@@ -54,17 +54,17 @@ program
 
 program
   .command("drift")
-  .description("open, edit or close the issue about a stack's drift")
+  .description("Open, edit or close the issue about a stack's drift")
   .requiredOption("--stack <name>", "the stack", stackName)
   .requiredOption("--status <number>", "exit status of ./consortium drift: 0 none, 1 drift", wholeNumber)
-  .requiredOption("--file <file>", "what it printed")
+  .requiredOption("--file <file>", "file with its output")
   .action(async (options: { readonly stack: string; readonly status: number; readonly file: string }) => {
     const { stack, status } = options;
     const text = readable(options.file);
     process.stdout.write(text);
     if (status > 1)
       throw new Error(
-        `not everything of ${stack} could be asked (exit status ${status}); its issue stays as it is`,
+        `the drift check of ${stack} is incomplete (exit status ${status}); its issue is unchanged`,
       );
     const found = drift.parse(JSON.parse(text));
     const marker = markerOf("drift", stack);
@@ -72,24 +72,24 @@ program
       const issue = { title: `Drift: ${stack}`, body: driftReport(stack, found, run()) };
       console.log(`issue ${await writeIssue(repository(), marker, issue)}`);
     } else if (found.notShown.length > 0) {
-      // Half a comparison must not close what a whole one has opened.
+      // A partial comparison must not close an issue that a full one opened.
       throw new Error(
-        `${stack}: no drift in what was compared, but not compared were: ${found.notShown.join("; ")}`,
+        `${stack}: no drift found, but the check is incomplete; not compared: ${found.notShown.join("; ")}`,
       );
     } else {
-      const reason = `No difference any more: ${run().log}`;
+      const reason = `The drift is resolved: ${run().log}`;
       console.log(`issue: ${await closeIssue(repository(), marker, reason)}`);
     }
   });
 
 program
   .command("may-tear-down")
-  .description("end with 1 unless the stack's file says data: delete")
+  .description("Exit with 1 unless the stack file sets data: delete")
   .requiredOption("--stack <name>", "the stack", stackName)
   .action(({ stack }: { readonly stack: string }) => {
     const refusal = teardownRefusal(source(`Pulumi.${stack}.yaml`));
     if (refusal !== undefined) throw new Error(refusal);
-    console.log(`${stack} may be torn down: its data is to be deleted`);
+    console.log(`${stack} may be torn down: its stack file sets data: delete`);
   });
 
 try {
@@ -99,7 +99,7 @@ try {
   process.exitCode = 1;
 }
 
-/** Part of a file name and of a marker, so nothing else than the engine's own alphabet. */
+/** Validates a stack name against Pulumi's character set, because it is used in a file name and a marker. */
 function stackName(text: string): string {
   if (!/^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$/.test(text))
     throw new InvalidArgumentError("a stack's name, e.g. prod");
@@ -111,7 +111,7 @@ function wholeNumber(text: string): number {
   return Number(text);
 }
 
-/** What was printed, without secrets, and with nothing in it that the runner obeys. */
+/** Reads captured output, with secrets redacted and runner commands escaped. */
 function readable(file: string): string {
   return shownLines(redact(readFileSync(file, "utf8"), secretsOf(process.env)));
 }
@@ -126,7 +126,7 @@ function repository(): Repository {
 
 function run(): Run {
   const log = `${variable("GITHUB_SERVER_URL")}/${variable("GITHUB_REPOSITORY")}/actions/runs/${variable("GITHUB_RUN_ID")}`;
-  // On a pull request GITHUB_SHA is the trial merge, which nobody knows.
+  // On a pull request, GITHUB_SHA is a temporary merge commit that users would not recognise.
   return { commit: process.env.COMMIT || variable("GITHUB_SHA"), log };
 }
 

@@ -16,7 +16,7 @@ function stackFile(lines: string): string {
   return file;
 }
 
-test("a stack whose data is to be deleted may go", () => {
+test("a stack with data: delete may be torn down", () => {
   expect(
     teardownRefusal(stackFile("config:\n  consortium:tier: trial\n  consortium:data: delete\n")),
   ).toBeUndefined();
@@ -24,14 +24,14 @@ test("a stack whose data is to be deleted may go", () => {
 
 test.each([
   { lines: "config:\n  consortium:data: keep\n", says: 'consortium:data is "keep"' },
-  { lines: "config:\n  consortium:tier: trial\n", says: "consortium:data is nothing, which means keep" },
+  { lines: "config:\n  consortium:tier: trial\n", says: "consortium:data is not set, which means keep" },
   { lines: "config:\n  consortium:data: Delete\n", says: 'consortium:data is "Delete"' },
   { lines: "config:\n  other:data: delete\n", says: "has no `config:` with keys of the namespace" },
   { lines: "config:\n  consortium:data: delete\n  consortium:data: keep\n", says: "the same key twice" },
-])("refused: $says", ({ lines, says }) => {
+])("teardown is refused: $says", ({ lines, says }) => {
   expect(teardownRefusal(stackFile(lines))).toContain(says);
 });
 
-test("refused: a stack that has no file", () => {
+test("teardown is refused for a stack without a stack file", () => {
   expect(teardownRefusal(join(directory, "Pulumi.none.yaml"))).toContain("there is no such file");
 });

@@ -2,8 +2,8 @@ import { readStackFile } from "../../config/load.js";
 import { stackSchema } from "../../config/schema.js";
 
 /**
- * Why a workflow must not tear a stack down; undefined when it may. Only a stack whose file says `data: delete` may go
- * by a button: its data is meant to be lost.
+ * Returns the reason why a workflow must not tear down a stack, or undefined if it may. Only stacks with `data: delete`
+ * qualify, because their data is disposable.
  */
 export function teardownRefusal(file: string): string | undefined {
   const { raw, findings } = readStackFile(file);
@@ -11,6 +11,6 @@ export function teardownRefusal(file: string): string | undefined {
   if (mistake) return `${mistake.path}: ${mistake.message}; ${mistake.remedy}`;
   const data = stackSchema.shape.data.safeParse(raw.data);
   if (data.success && data.data === "delete") return undefined;
-  const found = raw.data === undefined ? "nothing, which means keep" : JSON.stringify(raw.data);
-  return `${file}: consortium:data is ${found}, and only a stack with data: delete is torn down here. An operator takes others down by hand: docs/guides/teardown.md`;
+  const found = raw.data === undefined ? "not set, which means keep" : JSON.stringify(raw.data);
+  return `${file}: consortium:data is ${found}, and this workflow tears down only stacks with data: delete. Tear down other stacks manually: docs/guides/teardown.md`;
 }

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { redact, secretsOf } from "./redact.js";
 
-test("known secrets are blanked out wherever they stand, each line of a key by itself", () => {
+test("known secrets are redacted everywhere, and each line of a key separately", () => {
   const secrets = secretsOf({
     PULUMI_CONFIG_PASSPHRASE: "correct horse",
     SSH_PRIVATE_KEY:
@@ -14,12 +14,12 @@ test("known secrets are blanked out wherever they stand, each line of a key by i
   );
 });
 
-test("a secret that holds a shorter one goes as a whole", () => {
+test("a secret that contains a shorter one is redacted completely", () => {
   const secrets = secretsOf({ PULUMI_CONFIG_PASSPHRASE: "abcd", PULUMI_ACCESS_TOKEN: "pul-abcd-1" });
   expect(redact("token pul-abcd-1", secrets)).toBe("token [redacted]");
 });
 
-test.each(["a".repeat(1e6), "a.".repeat(5e5), "a://".repeat(2e5)])("a long text takes no time", (text) =>
+test.each(["a".repeat(1e6), "a.".repeat(5e5), "a://".repeat(2e5)])("a long text is processed quickly", (text) =>
   expect(redact(text, [])).toBe(text),
 );
 
@@ -32,6 +32,6 @@ test.each([
   { text: "GET http://couch:hunter2@127.0.0.1:5984/", shown: "GET http://couch:[redacted]@127.0.0.1:5984/" },
   { text: "-----BEGIN CERTIFICATE-----\nMIIB", shown: "-----BEGIN CERTIFICATE-----\nMIIB" },
   { text: "peer0@org1 and s3://bucket/state", shown: "peer0@org1 and s3://bucket/state" },
-])("without any known secret: $text", ({ text, shown }) => {
+])("only private keys and URL passwords are redacted by pattern: $text", ({ text, shown }) => {
   expect(redact(text, [])).toBe(shown);
 });

@@ -12,11 +12,11 @@ const secretVariables = [
   "GITHUB_TOKEN",
 ] as const;
 
-/** Shorter values would blank out half of a text and are no secrets. */
+/** Shorter values are not real secrets, and would redact much of the text. */
 const shortest = 4;
 const blank = "[redacted]";
 
-/** The secret values of an environment, line by line, longest first so that none hides inside another. */
+/** Returns an environment's secret values line by line, longest first because one may contain another. */
 export function secretsOf(environment: Readonly<Record<string, string | undefined>>): string[] {
   const lines = secretVariables.flatMap((name) => (environment[name] ?? "").split("\n"));
   return [...new Set(lines.map((line) => line.trim()))]
@@ -25,8 +25,8 @@ export function secretsOf(environment: Readonly<Record<string, string | undefine
 }
 
 /**
- * A text for other people's eyes: without the given values, private keys and passwords inside addresses. The engine
- * hides its secrets itself; this is for what a message of something else may quote.
+ * Redacts the given values, private keys and passwords in URLs. Pulumi masks its own secrets, but messages from other
+ * programs may quote them.
  */
 export function redact(text: string, secrets: readonly string[]): string {
   const known = secrets.reduce((rest, secret) => rest.replaceAll(secret, blank), text);

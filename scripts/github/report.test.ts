@@ -12,7 +12,7 @@ Resources:
     220 unchanged
 `;
 
-test("the comment says what would change before it shows the whole", () => {
+test("the comment summarises the changes before the full diff", () => {
   expect(previewReport("prod", 0, preview, run)).toBe(`<!-- consortium preview prod -->
 ### Preview of \`prod\`: ~ 1 to update, 220 unchanged
 
@@ -37,11 +37,11 @@ test("a preview that failed is not shown as one without changes", () => {
   );
 });
 
-test("text cannot close its block", () => {
+test("output cannot close its code block", () => {
   expect(previewReport("prod", 0, "a\n```\n@everyone", run)).toContain("````diff\na\n```\n@everyone\n````");
 });
 
-test("what is longer than GitHub takes keeps its beginning and its end, in whole lines", () => {
+test("output over GitHub's limit is truncated in the middle, at line boundaries", () => {
   const lines = Array.from({ length: 20_000 }, (_, index) => `line ${index}`).join("\n");
   const report = previewReport("prod", 0, lines, run);
   expect(report.length).toBeLessThan(65_536);
@@ -49,7 +49,7 @@ test("what is longer than GitHub takes keeps its beginning and its end, in whole
   expect(report).toContain("line 0\nline 1\n");
   expect(report).toContain("line 19998\nline 19999\n```");
   expect(report).toMatch(
-    /line \d+\n\n… \d+ characters are left out here; the log of this run has them …\n\nline \d+\n/,
+    /line \d+\n\n… \d+ characters omitted; see the log of this run …\n\nline \d+\n/,
   );
 });
 
@@ -68,7 +68,7 @@ test("the issue names each difference with its remedy, and what was not compared
     notShown: ["channels: no answer"],
   };
   expect(driftReport("prod", found, run)).toBe(`<!-- consortium drift prod -->
-The servers of \`prod\` differ from what was applied last (\`./consortium drift --stack prod\`):
+The servers of \`prod\` differ from the last applied state (\`./consortium drift --stack prod\`):
 
 \`\`\`
 k1 container prod-kafka1
@@ -83,7 +83,7 @@ The first run that compares everything and finds no difference closes this issue
 <sub>0123456789ab · [log of this run](https://github.example/o/r/actions/runs/1)</sub>`);
 });
 
-test("reports of two stacks and of two kinds are told apart", () => {
+test("markers differ by stack and by report kind", () => {
   expect(markerOf("preview", "prod")).not.toBe(markerOf("preview", "prod2"));
   expect(markerOf("drift", "prod")).not.toBe(markerOf("preview", "prod"));
 });

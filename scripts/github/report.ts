@@ -1,19 +1,19 @@
-/** GitHub refuses a comment or issue of more than 65536 characters; the rest is for what stands around the text. */
+/** GitHub limits comments and issues to 65536 characters. The remainder is reserved for the surrounding text. */
 const mostCharacters = 60_000;
 
-/** Where a workflow runs, for links. */
+/** The workflow run that a report links to. */
 export interface Run {
   readonly commit: string;
-  /** Address of the run's log. */
+  /** URL of the run's log. */
   readonly log: string;
 }
 
-/** A hidden line by which a later run finds what an earlier one wrote. */
+/** Returns the hidden line that later runs use to find a report. */
 export function markerOf(kind: "preview" | "drift", stack: string): string {
   return `<!-- consortium ${kind} ${stack} -->`;
 }
 
-/** The comment on a pull request: what `pulumi up` would do on a stack. */
+/** Renders the pull request comment with a stack's preview. */
 export function previewReport(stack: string, exitStatus: number, text: string, run: Run): string {
   const verdict =
     exitStatus === 0 ? (summaryOf(text) ?? "no summary") : `**failed**, exit status ${exitStatus}`;
@@ -31,7 +31,7 @@ export function previewReport(stack: string, exitStatus: number, text: string, r
   ].join("\n");
 }
 
-/** What `./consortium drift --json` prints, as far as a report needs it. */
+/** The fields of `./consortium drift --json` that a report uses. */
 export interface DriftFound {
   readonly drift: readonly {
     readonly server: string;
@@ -41,11 +41,11 @@ export interface DriftFound {
     readonly found: string;
     readonly remedy: string;
   }[];
-  /** What was left out and why, e.g. all that needs the state. */
+  /** The skipped comparisons with their reasons, e.g. all that need the state. */
   readonly notShown: readonly string[];
 }
 
-/** The issue about a stack whose servers differ from what was applied. */
+/** Renders the issue about a stack's drift. */
 export function driftReport(stack: string, { drift, notShown }: DriftFound, run: Run): string {
   const lines = [
     ...drift.flatMap(({ server, kind, name, expected, found, remedy }) => [
@@ -58,7 +58,7 @@ export function driftReport(stack: string, { drift, notShown }: DriftFound, run:
   ];
   return [
     markerOf("drift", stack),
-    `The servers of \`${stack}\` differ from what was applied last (\`./consortium drift --stack ${stack}\`):`,
+    `The servers of \`${stack}\` differ from the last applied state (\`./consortium drift --stack ${stack}\`):`,
     "",
     fenced(lines.join("\n"), ""),
     "",
@@ -72,7 +72,7 @@ function footer({ commit, log }: Run): string {
   return `<sub>${commit.slice(0, 12)} · [log of this run](${log})</sub>`;
 }
 
-/** The engine's counts, e.g. `+ 3 to create, 218 unchanged`. */
+/** Extracts Pulumi's resource counts, e.g. `+ 3 to create, 218 unchanged`. */
 function summaryOf(text: string): string | undefined {
   const lines = text.split("\n");
   const start = lines.findIndex((line) => /^Resources:/.test(line));
@@ -82,7 +82,7 @@ function summaryOf(text: string): string | undefined {
   return (end < 0 ? counts : counts.slice(0, end)).join(", ").replace(/\s+/g, " ") || undefined;
 }
 
-/** A code block that its content cannot close, cut in the middle where it is too long for GitHub. */
+/** Wraps text in a code block that it cannot close, truncated to fit GitHub's limit. */
 function fenced(text: string, language: string): string {
   const shown = shortened(text.trimEnd());
   const longest = Math.max(2, ...[...shown.matchAll(/`+/g)].map(([ticks]) => ticks.length));
@@ -90,12 +90,12 @@ function fenced(text: string, language: string): string {
   return `${fence}${language}\n${shown}\n${fence}`;
 }
 
-/** Beginning and end with whole lines: the end holds the counts, the beginning the first changes. */
+/** Removes whole lines from the middle. The start has the first changes, and the end has the counts. */
 function shortened(text: string): string {
   if (text.length <= mostCharacters) return text;
   const half = mostCharacters / 2;
   const head = text.slice(0, half).replace(/\n[^\n]*$/, "");
   const tail = text.slice(-half).replace(/^[^\n]*\n/, "");
   const missing = text.length - head.length - tail.length;
-  return `${head}\n\n… ${missing} characters are left out here; the log of this run has them …\n\n${tail}`;
+  return `${head}\n\n… ${missing} characters omitted; see the log of this run …\n\n${tail}`;
 }

@@ -42,7 +42,7 @@ test("actionlint finds nothing in the workflows", async () => {
   expect(code).toBe(0);
 });
 
-test("actionlint would see a mistake", async () => {
+test("actionlint detects an invalid workflow", async () => {
   const broken =
     "on: push\njobs:\n  a:\n    runs-on: ubuntu-24.04\n    steps:\n      - run: echo ${{ githb.sha }}\n";
   const { code, stdout } = await attempt([join(toolFolder, "actionlint"), "-no-color", "-"], {
@@ -52,12 +52,12 @@ test("actionlint would see a mistake", async () => {
   expect(stdout).toContain('undefined variable "githb"');
 });
 
-test.each(files)("%s names other people's actions by commit, with the version beside it", (file) => {
+test.each(files)("%s pins third-party actions by commit, with the version in a comment", (file) => {
   const uses = [...textOf(file).matchAll(/uses: (?!\.\/)(.*)/g)].map(([, what]) => what);
   for (const what of uses) expect(what).toMatch(/^[\w.-]+\/[\w.-]+@[0-9a-f]{40} # v\d+\.\d+\.\d+$/);
 });
 
-test("one action has one commit everywhere", () => {
+test("each action is pinned to the same commit everywhere", () => {
   const pins = files.flatMap((file) => [...textOf(file).matchAll(/uses: (?!\.\/)([^@\s]+)@(\S+)/g)]);
   const commits = new Map<string, Set<string>>();
   for (const [, action = "", commit = ""] of pins)
@@ -71,11 +71,11 @@ test("one action has one commit everywhere", () => {
   ]);
 });
 
-test.each(workflows)("%s may read the repository and nothing more unless a job says so", (name) => {
+test.each(workflows)("%s has only read access to the repository by default", (name) => {
   expect(read(name).permissions).toEqual({ contents: "read" });
 });
 
-test("only the comment and the issue may be written", () => {
+test("only the preview comment and the drift issue have write permissions", () => {
   const granted = workflows.flatMap((name) =>
     Object.entries(read(name).jobs).flatMap(([id, { permissions }]) =>
       Object.entries(permissions ?? {})
@@ -89,7 +89,7 @@ test("only the comment and the issue may be written", () => {
   ]);
 });
 
-test("everything that changes a stack shares its group, and is never cut off by a newer run", () => {
+test("jobs that change a stack share a concurrency group, and are never cancelled by a newer run", () => {
   const groups = {
     up: read("up.yml").jobs.up?.concurrency,
     teardown: read("teardown.yml").jobs.teardown?.concurrency,
@@ -100,7 +100,7 @@ test("everything that changes a stack shares its group, and is never cut off by 
   });
 });
 
-test("a job with a login key runs in the environment that asks for approval, or in that of the drift report", () => {
+test("a job with an SSH key runs in the environment that requires approval, or in the drift environment", () => {
   const withKey = workflows.flatMap((name) =>
     Object.entries(read(name).jobs)
       .filter(([, one]) => JSON.stringify(one).includes("secrets.SSH_PRIVATE_KEY"))
@@ -113,7 +113,7 @@ test("a job with a login key runs in the environment that asks for approval, or 
   ]);
 });
 
-test("code of a pull request is given the secrets of those stacks alone that PREVIEWS names", () => {
+test("pull request code gets only the secrets of the stacks in PREVIEWS", () => {
   const given = workflows
     .filter((name) => "pull_request" in read(name).on)
     .flatMap((name) => Object.entries(read(name).jobs).map(([id, one]) => ({ id: `${name} ${id}`, one })))
@@ -131,7 +131,7 @@ test("nothing else runs in the environments of pull requests", () => {
   expect(others.filter((environment) => environment.endsWith("-preview"))).toEqual([]);
 });
 
-test("while the engine shows what servers write, the runner obeys nothing", () => {
+test("workflow commands are disabled while Pulumi prints server output", () => {
   const commands = workflows.flatMap((name) =>
     z
       .array(z.looseObject({ run: z.string().optional() }))
@@ -143,7 +143,7 @@ test("while the engine shows what servers write, the runner obeys nothing", () =
     expect(run).toMatch(/^echo "::stop-commands::\$token"$.*^pulumi \w+ .*^echo "::\$token::"$/ms);
 });
 
-test("every job has a deadline, and no secret or input stands in a command's text", () => {
+test("every job has a timeout, and no secret or input is interpolated into a command", () => {
   for (const name of workflows) {
     for (const [id, one] of Object.entries(read(name).jobs))
       if (one.uses === undefined) expect(one["timeout-minutes"], `${name} ${id}`).toBeGreaterThan(0);

@@ -3,12 +3,12 @@ import { cache, cached } from "../../ops/checkout.js";
 
 const lockFile = cached("setup.lock");
 
-/** Runs `work` while no other set-up of this checkout runs; waits for one that does. */
+/** Runs `work` under this checkout's set-up lock, waiting for it if necessary. */
 export async function alone<T>(say: (line: string) => void, work: () => Promise<T>): Promise<T> {
   await mkdir(cache, { recursive: true });
   let waiting = false;
   while (!(await take())) {
-    if (!waiting) say("another set-up of this checkout runs: waiting for it");
+    if (!waiting) say("waiting for another set-up of this checkout to finish");
     waiting = true;
     await new Promise((resolve) => setTimeout(resolve, 500));
   }

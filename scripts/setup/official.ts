@@ -8,8 +8,8 @@ import { sha256 } from "../../topology/sha256.js";
 const release = `https://github.com/pulumi/pulumi/releases/download/v${pulumiVersion}`;
 
 /**
- * The official CLI with its language host, checked against the release's checksum list, into the tool folder.
- * False where it cannot be had: no way to the internet, no build for this machine, or a checksum that differs.
+ * Downloads the official CLI and its language host to the tool directory, and verifies the release checksum.
+ * Returns false if there is no internet access or no build for this machine, or if the checksum does not match.
  */
 export async function downloadOfficialCli(): Promise<boolean> {
   const arch = { x64: "x64", arm64: "arm64" }[process.arch as string];
@@ -32,12 +32,12 @@ export async function downloadOfficialCli(): Promise<boolean> {
   return true;
 }
 
-/** Installs official provider plugins by the CLI; false as soon as one cannot be had. */
+/** Installs the official provider plugins with the CLI. Returns false on the first failure. */
 export async function installOfficialPlugins(
   plugins: Readonly<Record<string, string>>,
   env: Readonly<Record<string, string>>,
 ): Promise<boolean> {
-  // The CLI tries five times with pauses; one look tells whether the place can be reached at all.
+  // The CLI retries five times with pauses, so first check that the host is reachable.
   if (!(await reachable("https://get.pulumi.com/releases/plugins/"))) return false;
   for (const [name, version] of Object.entries(plugins)) {
     const installed = await attempt(["pulumi", "plugin", "install", "resource", name, version], {
@@ -51,7 +51,7 @@ export async function installOfficialPlugins(
 
 async function reachable(url: string): Promise<boolean> {
   try {
-    // Any answer will do: the folder itself may well be forbidden.
+    // Any response counts, because listing the directory may be forbidden.
     await fetch(url, { method: "HEAD", signal: AbortSignal.timeout(5_000) });
     return true;
   } catch {

@@ -2,7 +2,7 @@ import { randomBytes } from "node:crypto";
 import { access, mkdir, writeFile } from "node:fs/promises";
 import { passphraseFile, stateFolder } from "../../ops/tool-environment.js";
 
-/** The passphrase of the demo's stacks (mode 0600, made once) and the folder of their state. */
+/** Creates the demo stacks' passphrase (mode 0600) and state directory, if they do not exist. */
 export async function ensurePassphrase(): Promise<{ readonly outcome: "found" | "made" }> {
   await mkdir(stateFolder, { recursive: true });
   try {

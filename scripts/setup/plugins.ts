@@ -10,15 +10,15 @@ import { installOfficialPlugins } from "./official.js";
 import { hasLanguageHost } from "./pulumi-cli.js";
 
 const record = z.strictObject({ kind: z.enum(["official", "stand-in"]) });
-/** Whose provider plugins are in place. */
+/** The source of the installed provider plugins. */
 export type PluginKind = z.infer<typeof record>["kind"];
 
-/** What the user asked for; `any`: the official ones where they can be had. */
+/** The requested source. `any` prefers the official plugins if they are available. */
 export type PluginWish = PluginKind | "any";
 
 const recordFile = cached("plugins", "kind.json");
 
-/** Provider plugins in the versions of the SDKs, into our own PULUMI_HOME. */
+/** Installs provider plugins that match the SDK versions into the checkout's PULUMI_HOME. */
 export async function ensurePlugins(
   wish: PluginWish,
 ): Promise<{ readonly outcome: "found" | "made"; readonly detail: string }> {
@@ -49,7 +49,7 @@ async function install(wish: PluginWish): Promise<PluginKind> {
       "the official plugins cannot be downloaded here. Run: npm run setup -- --plugins stand-in",
     );
   }
-  // An official CLI brings its own language host, which stays; ours stands beside the CLI we built.
+  // An official CLI includes its language host. The fallback host is installed only beside a CLI built from source.
   const ownHost = !(await hasLanguageHost());
   if (!official || ownHost) {
     const built = await buildPlugins(cached("plugins"));
@@ -62,7 +62,7 @@ async function install(wish: PluginWish): Promise<PluginKind> {
   return official ? "official" : "stand-in";
 }
 
-/** Versions the program's SDKs ask for: exactly those of package.json. */
+/** Returns the plugin versions that the SDKs require, from package.json. */
 async function pluginVersions(): Promise<Record<string, string>> {
   const text = await readFile(source("package.json"), "utf8");
   const { dependencies } = z
@@ -71,7 +71,7 @@ async function pluginVersions(): Promise<Record<string, string>> {
   return Object.fromEntries(packageNames.map((name) => [name, dependencies[`@pulumi/${name}`] ?? ""]));
 }
 
-/** The kind noted at the last set-up; undefined before the first. */
+/** Returns the kind recorded by the last set-up, or undefined before the first. */
 export async function installedKind(): Promise<PluginKind | undefined> {
   const text = await readFile(recordFile, "utf8").catch(() => undefined);
   if (text === undefined) return undefined;

@@ -12,10 +12,10 @@ const folder = cached("bundle");
 const inputsFile = cached("bundle", "inputs.json");
 const inputs = z.array(z.object({ path: z.string() }));
 
-/** Folders whose sources find files beside them by `import.meta.url`, which in a bundle is the bundle's own. */
+/** Sources that locate neighbouring files with `import.meta.url`, which in a bundle is the bundle's URL. */
 const ownSources = /\/(components|ops)\/.*\.ts$/;
 
-/** Lets sources find the files beside them, wherever in the bundle their code lies. */
+/** Rewrites `import.meta.url` to the original source file's URL. */
 const besideSources: Plugin = {
   name: "beside sources",
   setup({ onLoad }) {
@@ -28,7 +28,7 @@ const besideSources: Plugin = {
   },
 };
 
-/** Leaves out the gRPC clients that come with Fabric's messages. We call through hosts/grpc.ts, and they load a whole library. */
+/** Omits the gRPC clients in Fabric's protos. They load a whole library, and calls use hosts/grpc.ts instead. */
 const messagesOnly: Plugin = {
   name: "messages only",
   setup({ onLoad }) {
@@ -37,8 +37,8 @@ const messagesOnly: Plugin = {
 };
 
 /**
- * Bundles the program for Pulumi, the command line and the steps into `.cache/bundle/`, each loading only what it uses, for
- * bundle.mjs.
+ * Bundles the Pulumi program, the CLI and the steps into `.cache/bundle/` for bundle.mjs. Each entry point loads only
+ * the code that it uses.
  */
 export async function ensureProgramsBundle(): Promise<{
   readonly outcome: "found" | "made";
@@ -59,7 +59,7 @@ export async function ensureProgramsBundle(): Promise<{
   ];
   const checksum = await checksumOf(sources.map((name) => source(name)));
   if ((await readStamp("bundle")) === checksum) {
-    // The same contents may have been written anew, by a checkout for one.
+    // Files may have been rewritten with the same content, e.g. by a git checkout.
     await recordInputs(inputs.parse(JSON.parse(await readFile(inputsFile, "utf8"))).map(({ path }) => path));
     return { outcome: "found", detail: "" };
   }
@@ -67,10 +67,10 @@ export async function ensureProgramsBundle(): Promise<{
   await mkdir(folder, { recursive: true });
   const { metafile } = await build({
     ...nodeBundle,
-    // Pulumi's own process has loaded its SDK already, and there must be one only.
+    // Pulumi's process has already loaded the SDK, and there must be only one copy.
     external: [...nodeBundle.external, "@pulumi/*"],
     absWorkingDir: root,
-    // All in one folder: `besideSources` counts on it.
+    // `besideSources` requires all output to be in one directory.
     entryPoints: { index: "index.ts", "ops-main": "ops/main.ts", "steps-main": "steps/main.ts" },
     outdir: folder,
     outExtension: { ".js": ".mjs" },
@@ -84,7 +84,7 @@ export async function ensureProgramsBundle(): Promise<{
   return { outcome: "made", detail: "" };
 }
 
-/** What the bundle was made of, as it lies there now. */
+/** Records the current size and modification time of the bundle's inputs. */
 async function recordInputs(paths: readonly string[]): Promise<void> {
   const seen = await Promise.all(
     paths.map(async (path) => {

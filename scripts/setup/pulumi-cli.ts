@@ -3,7 +3,7 @@ import { ensureGoTools, pulumiTool, pulumiVersion, toolFolder } from "../../tool
 import { readStamp, writeStamp } from "../../tools/stamp.js";
 import { downloadOfficialCli } from "./official.js";
 
-/** `v3.245.0` or newer of the same major version: the SDK's engine protocol only grows. */
+/** Checks for the wanted version or a newer one of the same major version. The engine protocol is additive. */
 export function isUsable(version: string, wanted: string): boolean {
   const [major, minor, patch] = numbers(version);
   const [wantedMajor, wantedMinor, wantedPatch] = numbers(wanted);
@@ -18,7 +18,7 @@ function numbers(version: string): number[] {
   return match ? match.slice(1).map(Number) : [];
 }
 
-/** The Pulumi CLI: ours from before, the PATH's, the official download, or built from its Go module (5 minutes). */
+/** Provides the Pulumi CLI from the cache, the PATH, the official download, or a Go build (5 minutes). */
 export async function ensurePulumi(
   onLine: (line: string) => void,
 ): Promise<{ readonly outcome: "found" | "made"; readonly detail: string }> {
@@ -39,7 +39,7 @@ export async function ensurePulumi(
   return { outcome, detail: `${pulumiVersion}, built from its Go module` };
 }
 
-/** Whether the CLI in use brings the official Node language host: the downloaded one and the PATH's do. */
+/** Checks whether the CLI in use includes the official Node language host. Only a Go build does not. */
 export async function hasLanguageHost(): Promise<boolean> {
   const kept = await attempt(["test", "-x", `${toolFolder}/pulumi`]);
   if (kept.code !== 0) return true;

@@ -5,7 +5,7 @@ import type { Step } from "./step.js";
 const silent = { begin: () => undefined, line: () => undefined, end: () => undefined };
 const good: Step["run"] = async () => ({ outcome: "made", detail: "1.0" });
 
-test("what needs a failed step is skipped, directly or not, and the rest runs", async () => {
+test("direct and indirect dependents of a failed step are skipped, and the other steps run", async () => {
   const steps: Step[] = [
     { id: "a", title: "A", group: "tools", run: () => Promise.reject(new Error("no A. Run: get-a")) },
     { id: "b", title: "B", group: "tools", needs: ["a"], run: good },

@@ -1,13 +1,13 @@
 import type { Step, StepResult } from "./step.js";
 
-/** Where progress goes. */
+/** A receiver of progress events. */
 export interface Reporter {
   begin(step: Step): void;
   line(step: Step, line: string): void;
   end(result: StepResult): void;
 }
 
-/** Runs steps one after the other; what depends on a failed step is skipped, the rest still runs. */
+/** Runs steps in order. Dependents of a failed step are skipped, and the other steps still run. */
 export async function runSteps(steps: readonly Step[], reporter: Reporter): Promise<StepResult[]> {
   const results: StepResult[] = [];
   for (const step of steps) {
@@ -34,12 +34,12 @@ export async function runSteps(steps: readonly Step[], reporter: Reporter): Prom
   return results;
 }
 
-/** Whether a result stops the set-up from being complete. */
+/** Checks whether a step failed or was skipped. */
 export function bad(result: StepResult): boolean {
   return result.outcome === "failed" || result.outcome === "skipped";
 }
 
-/** A line a result, with a sign of life every 15 s for steps that take long. */
+/** Prints one line per result, and progress every 15 s for long steps. */
 export function textReporter(write: (line: string) => void): Reporter {
   let begun = Date.now();
   let said = 0;

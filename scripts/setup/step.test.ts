@@ -19,15 +19,15 @@ const all = [
   step("host-image", "images", "engine"),
 ];
 
-test("without --only every group is wanted", () => {
+test("without --only, all groups are selected", () => {
   expect(parseGroups(undefined)).toEqual(["tools", "plugins", "engine", "images"]);
 });
 
-test("groups come in their own order, each once, blanks ignored", () => {
+test("groups are returned in canonical order, without duplicates or spaces", () => {
   expect(parseGroups("images, tools,images")).toEqual(["tools", "images"]);
 });
 
-test("an unknown group is refused with the choice", () => {
+test("an unknown group is rejected with the list of valid ones", () => {
   expect(() => parseGroups("tools,docker")).toThrow(
     "--only docker: choose from tools, plugins, engine, images",
   );
@@ -37,10 +37,10 @@ test.each([
   { only: "plugins", ids: ["packages", "pulumi", "plugins"] },
   { only: "engine", ids: ["packages", "engine"] },
   { only: "images", ids: ["packages", "engine", "fabric", "images", "host-image"] },
-])("--only $only runs $ids: what is needed comes along, in order", ({ only, ids }) => {
+])("--only $only runs $ids, including dependencies, in order", ({ only, ids }) => {
   expect(selectSteps(all, parseGroups(only)).map(({ id }) => id)).toEqual(ids);
 });
 
-test("the groups of a selection name those of needed steps too", () => {
+test("the groups of a selection include those of its dependencies", () => {
   expect(groupsOf(selectSteps(all, ["images"]))).toEqual(["tools", "engine", "images"]);
 });

@@ -1,31 +1,31 @@
-/** Parts of the set-up that can be asked for alone. */
+/** Parts of the set-up that can be selected with `--only`. */
 export const groups = ["tools", "plugins", "engine", "images"] as const;
 export type Group = (typeof groups)[number];
 
-/** How a step ended. `skipped`: something it needs failed. */
+/** A step's outcome. `skipped` means that a dependency failed. */
 export type Outcome = "found" | "made" | "failed" | "skipped";
 
-/** One thing the set-up finds or makes. */
+/** One item that the set-up checks and, if necessary, installs or builds. */
 export interface Step {
   readonly id: string;
   readonly title: string;
-  /** `any`: runs whatever is asked for. */
+  /** `any`: always runs. */
   readonly group: Group | "any";
-  /** Ids of steps that must not have failed before. */
+  /** Ids of the steps that it depends on. */
   readonly needs?: readonly string[];
-  /** Says whether the thing was there; throws with the one command that mends what is missing. */
+  /** Reports whether the item already existed. On failure, throws an error with the command that fixes it. */
   run(
     onLine: (line: string) => void,
   ): Promise<{ readonly outcome: "found" | "made"; readonly detail?: string }>;
 }
 
-/** A step that ran, or could not. */
+/** The result of a step. */
 export interface StepResult {
   readonly id: string;
   readonly title: string;
   readonly outcome: Outcome;
   readonly seconds: number;
-  /** A version or place; for a failed step the error with its remedy. */
+  /** A version or location. For a failed step, the error and its remedy. */
   readonly detail: string;
 }
 
@@ -40,7 +40,7 @@ export function parseGroups(text: string | undefined): readonly Group[] {
   return groups.filter((group) => wanted.includes(group));
 }
 
-/** The steps of the wanted groups and of `any`, with the steps those need, in their given order. */
+/** Returns the steps of the selected groups and of `any`, with their dependencies, in the original order. */
 export function selectSteps(all: readonly Step[], wanted: readonly Group[]): Step[] {
   const asked = all.filter(({ group }) => group === "any" || wanted.includes(group));
   const chosen = new Set(asked.map((step) => step.id));
@@ -50,7 +50,7 @@ export function selectSteps(all: readonly Step[], wanted: readonly Group[]): Ste
   return all.filter((step) => chosen.has(step.id));
 }
 
-/** The groups some steps belong to, in their usual order. */
+/** Returns the groups of these steps, in canonical order. */
 export function groupsOf(steps: readonly Step[]): Group[] {
   return groups.filter((group) => steps.some((step) => step.group === group));
 }

@@ -18,7 +18,7 @@ import type { Group, Step } from "./step.js";
 
 import { ensurePackages } from "./system-packages.js";
 
-/** Every step of the set-up, in order; `packagesFor` are the groups whose system packages are looked for. */
+/** Returns all set-up steps in order. `packagesFor` lists the groups whose system packages are checked. */
 export function allSteps(packagesFor: readonly Group[], plugins: PluginWish): Step[] {
   return [
     {
@@ -28,7 +28,7 @@ export function allSteps(packagesFor: readonly Group[], plugins: PluginWish): St
       run: (onLine) => ensurePackages(packagesFor, onLine),
     },
     { id: "engine", title: "Docker engine", group: "engine", run: ensureEngine },
-    { id: "passphrase", title: "passphrase and state folder", group: "tools", run: ensurePassphrase },
+    { id: "passphrase", title: "passphrase and state directory", group: "tools", run: ensurePassphrase },
     { id: "pulumi", title: "Pulumi CLI", group: "tools", run: ensurePulumi },
     {
       id: "plugins",
@@ -37,10 +37,10 @@ export function allSteps(packagesFor: readonly Group[], plugins: PluginWish): St
       needs: ["pulumi"],
       run: () => ensurePlugins(plugins),
     },
-    { id: "bundle", title: "bundle of the programs", group: "plugins", run: ensureProgramsBundle },
+    { id: "bundle", title: "program bundle", group: "plugins", run: ensureProgramsBundle },
     {
       id: "fabric",
-      title: "Fabric programs",
+      title: "Fabric binaries",
       group: "tools",
       run: async (onLine) => ({ outcome: await ensureGoTools(fabricTools, onLine), detail: fabricVersion }),
     },
@@ -55,7 +55,7 @@ export function allSteps(packagesFor: readonly Group[], plugins: PluginWish): St
     },
     {
       id: "actionlint",
-      title: "checker of workflow files",
+      title: "workflow linter",
       group: "tools",
       run: async (onLine) => ({
         outcome: await ensureGoTools(actionlintTool, onLine),
@@ -74,7 +74,7 @@ export function allSteps(packagesFor: readonly Group[], plugins: PluginWish): St
     },
     {
       id: "host-image",
-      title: "image of lab hosts",
+      title: "lab host image",
       group: "images",
       needs: ["engine"],
       async run(onLine) {

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import { missingPackages } from "./system-packages.js";
 
-test("a package that brings two missing programs is named once", () => {
+test("a package that provides two missing programs is listed once", () => {
   expect(missingPackages(["engine"], (command) => !command.startsWith("ssh"))).toEqual(["openssh-client"]);
 });
 
-test("only what the wanted groups call is looked for", () => {
+test("only the programs of the selected groups are checked", () => {
   expect(missingPackages(["engine"], () => false)).toEqual([
     "openssh-client",
     "iproute2",
@@ -15,6 +15,6 @@ test("only what the wanted groups call is looked for", () => {
   expect(missingPackages(["plugins"], () => false)).toEqual([]);
 });
 
-test("nothing is missing where every program is there", () => {
+test("no package is missing when all programs are installed", () => {
   expect(missingPackages(["tools", "plugins", "engine", "images"], () => true)).toEqual([]);
 });

@@ -3,14 +3,14 @@ import { attempt, run } from "../../hosts/process.js";
 import { engineAnswers } from "../../tools/engine.js";
 import type { Group } from "./step.js";
 
-/** A program of the operating system, the package that brings it, and what asks for it. */
+/** A system command, the package that provides it, and the groups that need it. */
 interface Requirement {
   readonly command: string;
   readonly package: string;
   readonly groups: readonly Group[];
 }
 
-/** Everything the set-up, the lab and the tests call that is not Node. */
+/** All commands other than Node that the set-up, the lab and the tests run. */
 export const requirements: readonly Requirement[] = [
   { command: "ssh", package: "openssh-client", groups: ["engine", "images"] },
   { command: "ssh-keygen", package: "openssh-client", groups: ["engine", "images"] },
@@ -22,12 +22,12 @@ export const requirements: readonly Requirement[] = [
   { command: "mvn", package: "maven", groups: ["images"] },
   { command: "jlink", package: "default-jdk-headless", groups: ["images"] },
   { command: "tar", package: "tar", groups: ["tools", "images"] },
-  // The unit tests have it read what we made of certificates.
+  // The unit tests use it to parse the generated certificates.
   { command: "openssl", package: "openssl", groups: ["tools"] },
   { command: "go", package: "golang-go", groups: ["tools"] },
 ];
 
-/** Packages to install for the wanted groups, each once, in the order of the table. */
+/** Returns the packages to install for the selected groups, without duplicates, in table order. */
 export function missingPackages(wanted: readonly Group[], isThere: (command: string) => boolean): string[] {
   const needed = requirements.filter(
     (requirement) =>
@@ -36,14 +36,14 @@ export function missingPackages(wanted: readonly Group[], isThere: (command: str
   return [...new Set(needed.map((requirement) => requirement.package))];
 }
 
-/** Installs what is missing where we may (root on Debian or Ubuntu); else names the command that does. */
+/** Installs missing packages as root on Debian or Ubuntu. Otherwise, throws an error that explains how to. */
 export async function ensurePackages(
   wanted: readonly Group[],
   onLine: (line: string) => void,
 ): Promise<{ readonly outcome: "found" | "made"; readonly detail: string }> {
   const present = new Set<string>();
   for (const { command } of requirements) if (await isThere(command)) present.add(command);
-  // An older Go cannot fetch the newer one our modules ask for; the step that compiles then says what to do.
+  // An older Go cannot fetch the toolchain that the modules require. The build step then reports the remedy.
   if (!present.has("go") && !(await offersGo())) present.add("go");
   const missing = missingPackages(wanted, (command) => present.has(command));
   if (missing.length === 0) return { outcome: "found", detail: "" };
@@ -66,7 +66,7 @@ export async function ensurePackages(
 }
 
 async function isThere(command: string): Promise<boolean> {
-  // An engine that answers (a rootless or a remote one too) needs no dockerd of ours.
+  // If an engine responds, including a rootless or remote one, no local dockerd is needed.
   if (command === "dockerd" && (await engineAnswers())) return true;
   const found = await attempt(["sh", "-c", 'command -v "$0"', command]);
   if (found.code !== 0) return false;
@@ -74,7 +74,7 @@ async function isThere(command: string): Promise<boolean> {
   return command !== "busybox" || (await attempt(["ldd", found.stdout.trim()])).code !== 0;
 }
 
-/** Whether the distribution's Go is 1.21 or later, the first that switches to the version a module names. */
+/** Checks whether the distribution has Go 1.21 or later, which can switch to the toolchain that a module requires. */
 async function offersGo(): Promise<boolean> {
   const policy = await attempt(["apt-cache", "policy", "golang-go"]);
   const minor = Number(/Candidate: \d+:1\.(\d+)/.exec(policy.stdout)?.[1] ?? 0);

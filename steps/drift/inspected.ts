@@ -11,7 +11,7 @@ interface PortBinding {
 export interface InspectedContainer {
   readonly Id: string;
   readonly Name: string;
-  /** Id of its image. */
+  /** Image ID. */
   readonly Image: string;
   readonly State: { readonly Status: string; readonly ExitCode: number };
   readonly Config: {
@@ -24,7 +24,7 @@ export interface InspectedContainer {
   readonly HostConfig: {
     /** Bytes. */
     readonly Memory: number;
-    /** Billionths of a processor. */
+    /** Billionths of a CPU. */
     readonly NanoCpus: number;
     readonly NetworkMode: string;
     readonly PortBindings?: Readonly<Record<string, readonly PortBinding[] | null>> | null;
@@ -54,7 +54,7 @@ export interface InspectedContainer {
   readonly NetworkSettings?: { readonly Networks: Readonly<Record<string, unknown>> | null };
 }
 
-/** A container as Docker reports it, in the form that the comparison uses. */
+/** Converts Docker's description of a container to the form used for comparison. */
 export function seenContainer(inspected: InspectedContainer): ActualContainer {
   const { State, Config } = inspected;
   const role = Config.Labels?.["consortium.role"];
@@ -115,7 +115,7 @@ function settingsOf({
   };
 }
 
-/** Published ports: `8080/tcp` in the container, with each address where it is published. */
+/** Maps each published host address to its container port. */
 function portsOf(bindings: Readonly<Record<string, readonly PortBinding[] | null>>): Record<string, string> {
   return Object.fromEntries(
     Object.entries(bindings).flatMap(([inside, bound]) =>
@@ -137,7 +137,7 @@ function bindsOf(mounts: InspectedContainer["Mounts"]): Pick<ContainerSettings, 
   };
 }
 
-/** `key<separator>value` pairs as a map. The value may contain the separator. */
+/** Parses `key<separator>value` pairs into a map. The value may contain the separator. */
 export function keyed(pairs: readonly string[], separator: string): Record<string, string> {
   return Object.fromEntries(
     pairs.map((pair) => {

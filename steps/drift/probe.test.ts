@@ -57,7 +57,7 @@ afterEach(() => {
   rmSync(root, { recursive: true });
 });
 
-/** A server whose Docker answers as told. */
+/** Installs a Docker stub with fixed responses. */
 function withDocker(): void {
   mkdirSync(join(root, "bin"));
   mkdirSync(join(root, "up/etc"), { recursive: true });
@@ -96,8 +96,8 @@ function run(wanted = desired): { code: number | null; out: string; error: strin
   return { code: status, out: stdout, error: stderr };
 }
 
-describe("the look at a server", () => {
-  test("reads containers, hashes of uploads, images and volumes; what is not there is not printed", () => {
+describe("the server probe", () => {
+  test("reads containers, upload hashes, images and volumes, and omits missing ones", () => {
     withDocker();
     const { code, out, error } = run();
     expect({ code, error }).toEqual({ code: 0, error: "" });
@@ -152,7 +152,7 @@ describe("the look at a server", () => {
     expect(run().out).not.toContain("PEM");
   });
 
-  test("reads what our scripts stamped and what has become of it", () => {
+  test("reads the markers written by host scripts and the current state of their files", () => {
     withDocker();
     const state = join(root, "var/lib/consortium/prod");
     mkdirSync(join(state, "stamps"), { recursive: true });
@@ -191,17 +191,17 @@ describe("the look at a server", () => {
     });
   });
 
-  test("fails when Docker does not answer, instead of finding nothing", () => {
+  test("fails when Docker does not respond, instead of reporting an empty server", () => {
     mkdirSync(join(root, "bin"));
     writeFileSync(join(root, "bin/docker"), "#!/bin/sh\nexit 1\n", { mode: 0o755 });
-    expect(run()).toEqual({ code: 1, out: "", error: "Docker's engine does not answer\n" });
+    expect(run()).toEqual({ code: 1, out: "", error: "Docker Engine does not respond\n" });
   });
 });
 
-test("a line of another shape is an error, not a server without drift", () =>
-  expect(() => parseProbe("Welcome to k1\n")).toThrow("unexpected line of the probe: Welcome to k1"));
+test("an unrecognised line is an error and is not treated as absence of drift", () =>
+  expect(() => parseProbe("Welcome to k1\n")).toThrow("unexpected probe output: Welcome to k1"));
 
-test("a container in a Docker network is seen with its networks, published ports and binds", () => {
+test("a container in a Docker network is reported with its networks, published ports and binds", () => {
   const bridged = {
     ...inspected,
     HostConfig: {
@@ -226,7 +226,7 @@ test("a container in a Docker network is seen with its networks, published ports
   });
 });
 
-test("a container is seen with its user, its entry point and what it may do on its server", () => {
+test("a container is reported with its user, entrypoint and privileges", () => {
   const free = {
     ...inspected,
     Config: { ...inspected.Config, Entrypoint: ["/bin/sh"], User: "root" },

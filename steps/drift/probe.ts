@@ -9,9 +9,9 @@ import { type InspectedContainer, seenContainer } from "./inspected.js";
 const ofNothing = "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855";
 
 /**
- * POSIX shell for `sh -s` as root that prints what a server has, one fact per line. It changes nothing. Contents of
- * uploaded files stay on the server: only their hashes are printed.
- * @param root prefix of our own paths: "" on a server, a temporary directory in tests.
+ * Returns a read-only POSIX script, run as root with `sh -s`, that prints a server's state, one fact per line.
+ * Uploaded files stay on the server: only their hashes are printed.
+ * @param root path prefix: "" on a server, a temporary directory in tests.
  */
 export function probeScript(desired: Desired, server: string, root = ""): string {
   const own = <T extends { readonly server: string }>(things: readonly T[]) =>
@@ -21,7 +21,7 @@ export function probeScript(desired: Desired, server: string, root = ""): string
   const state = folder.replace(/\/stamps$/, "");
   return [
     "set -eu",
-    `docker version --format '{{.Server.Version}}' >/dev/null || { echo "Docker's engine does not answer" >&2; exit 1; }`,
+    `docker version --format '{{.Server.Version}}' >/dev/null || { echo "Docker Engine does not respond" >&2; exit 1; }`,
     `names=$(docker ps -a --filter ${quote(`label=consortium.stack=${desired.stack}`)} --format '{{.Names}}')`,
     `for c in $(printf '%s\\n' $names ${containers.map(({ name }) => quote(name)).join(" ")} | sort -u); do`,
     `  if json=$(docker container inspect --format '{{json .}}' "$c" 2>/dev/null); then printf 'container %s\\n' "$json"; fi`,
@@ -68,7 +68,7 @@ export function probeScript(desired: Desired, server: string, root = ""): string
   ].join("\n");
 }
 
-/** Reads what {@link probeScript} printed. @throws Error on a line of another shape */
+/** Parses the output of {@link probeScript}. @throws Error on an unrecognised line */
 export function parseProbe(printed: string): ActualServer {
   const containers: Record<string, ActualServer["containers"][string]> = {};
   const files: Record<string, Record<string, string>> = {};
@@ -106,7 +106,7 @@ export function parseProbe(printed: string): ActualServer {
       formed[first] = String(
         (JSON.parse(line.slice(`formed ${first} `.length)) as { network?: unknown }).network ?? "",
       );
-    else throw new Error(`unexpected line of the probe: ${line.slice(0, 80)}`);
+    else throw new Error(`unexpected probe output: ${line.slice(0, 80)}`);
   }
   return {
     ...{ containers, files, images, volumes, bridges, scripts, stamped, holds, formed, power },

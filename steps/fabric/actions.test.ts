@@ -6,7 +6,7 @@ test.each([
   { ledger: undefined, action: "join" },
   { ledger: "aa", action: "nothing" },
   { ledger: "bb", action: "refuse" },
-])("a peer whose ledger begins with $ledger, the channel with aa: $action", ({ ledger, action }) => {
+])("a peer with genesis hash $ledger in a channel with hash aa: $action", ({ ledger, action }) => {
   expect(joinAction({ ledger, orderers: "aa" }).action).toBe(action);
 });
 
@@ -21,7 +21,7 @@ const approval = (sequence: number, packageId = "p", version = "1.0") => ({
 
 test.each([
   { now: "nothing", committed: undefined, approved: undefined, wanted: approval(1), action: "approve" },
-  { now: "the same", committed: undefined, approved: approval(1), wanted: approval(1), action: "nothing" },
+  { now: "identical", committed: undefined, approved: approval(1), wanted: approval(1), action: "nothing" },
   {
     now: "another package",
     committed: undefined,
@@ -37,7 +37,7 @@ test.each([
     action: "approve",
   },
   {
-    now: "the same, committed",
+    now: "identical, committed",
     committed: definition(1),
     approved: approval(1),
     wanted: approval(1),
@@ -51,13 +51,13 @@ test.each([
     action: "approve",
   },
   {
-    now: "the one before",
+    now: "the previous sequence",
     committed: definition(1),
     approved: undefined,
     wanted: approval(2, "q", "2.0"),
     action: "approve",
   },
-])("approved is $now: $action", ({ committed, approved, wanted, action }) => {
+])("the existing approval is $now: $action", ({ committed, approved, wanted, action }) => {
   expect(approveAction(wanted, { committed, approved })).toEqual({ action });
 });
 
@@ -82,7 +82,7 @@ test.each([
     wanted: definition(2),
     reason: "sequence 2 skips some: committed is none; set sequence to 1",
   },
-])("refused in approval and commit: $reason", ({ committed, wanted, reason }) => {
+])("approval and commit are both rejected: $reason", ({ committed, wanted, reason }) => {
   const refusal = { action: "refuse", reason };
   expect(approveAction({ ...wanted, packageId: "p" }, { committed, approved: undefined })).toEqual(refusal);
   expect(commitAction(wanted, committed, { Org1MSP: true })).toEqual(refusal);

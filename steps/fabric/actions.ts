@@ -1,20 +1,20 @@
 import { cannotFollow, type Definition } from "../../topology/fabric/definition.js";
 
-/** Decides what an operation has to do after its checks. Other files carry it out. */
+/** Decides the action of an operation from observed state. Other files execute it. */
 
-/** A refusal: why nothing may be done, and what the operator can do instead. */
+/** The reason why an operation is rejected, with a remedy. */
 export interface Refusal {
   readonly action: "refuse";
   readonly reason: string;
 }
 
-/** A peer before it joins: the hash of its own block 0, if it has one, and the hash of the orderers' block 0. */
+/** The genesis block hashes before a peer joins: that of its own ledger, if any, and that of the orderers. */
 export interface ObservedMember {
   readonly ledger: string | undefined;
   readonly orderers: string;
 }
 
-/** Whether a peer must join. A ledger of another network is never touched. */
+/** Decides whether a peer must join. Never modifies a ledger of another network. */
 export function joinAction({
   ledger,
   orderers,
@@ -24,15 +24,15 @@ export function joinAction({
   return {
     action: "refuse",
     reason:
-      `the peer's ledger begins with block ${ledger.slice(0, 16)}…, the orderers' channel with ${orderers.slice(0, 16)}…: ` +
-      "it holds data of another network. Give the peer an empty volume, or its own network back",
+      `the peer's genesis block is ${ledger.slice(0, 16)}…, but the channel's is ${orderers.slice(0, 16)}…: ` +
+      "the peer holds data of another network. Give it an empty volume, or restore its original network",
   };
 }
 
 export interface ObservedChaincode {
   /** The channel's definition. */
   readonly committed: Definition | undefined;
-  /** The organisation's approval at the wanted sequence, with the package it runs. */
+  /** The organisation's approval at the desired sequence, with its package. */
   readonly approved: (Definition & { readonly packageId: string }) | undefined;
 }
 
@@ -41,7 +41,7 @@ function refusal(wanted: Definition, committed: Definition | undefined): Refusal
   return reason === undefined ? undefined : { action: "refuse", reason };
 }
 
-/** Whether the organisation must approve. Approving a committed definition again changes only its own package. */
+/** Decides whether the organisation must approve. Re-approving a committed definition changes only its package. */
 export function approveAction(
   wanted: Definition & { readonly packageId: string },
   { committed, approved }: ObservedChaincode,
@@ -52,7 +52,7 @@ export function approveAction(
   return { action: same ? "nothing" : "approve" };
 }
 
-/** Whether the channel must commit. `waiting` names organisations that have not approved this definition yet. */
+/** Decides whether to commit. `waiting` lists the organisations that have not approved this definition yet. */
 export function commitAction(
   wanted: Definition,
   committed: Definition | undefined,

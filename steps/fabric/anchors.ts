@@ -4,11 +4,11 @@ import { OrganizationClient } from "./organization-client.js";
 import type { AnchorsSpec, Secrets } from "./specs.js";
 import { until } from "./wait.js";
 
-/** Sets the organisation's anchor peers in the channel's configuration, unless they are already as planned. */
+/** Sets the organisation's anchor peers in the channel configuration, unless they already match the plan. */
 export const anchors: Step<AnchorsSpec, Secrets> = {
   run({ place, channel, genesisHash, anchors, revision = 0 }, secrets) {
     const last = process.env.PULUMI_COMMAND_STDOUT;
-    // A renewed certificate runs the step too, and must not overwrite anchor peers that were changed by hand.
+    // A certificate renewal also runs the step, and must not overwrite manually changed anchor peers.
     if (last && ((JSON.parse(last) as Partial<AnchorsSpec>).revision ?? 0) === revision)
       return Promise.resolve({ changed: false, revision });
     return OrganizationClient.use(place, secrets, async (client) => {
@@ -16,15 +16,15 @@ export const anchors: Step<AnchorsSpec, Secrets> = {
       let changed = false;
       await until(client.deadline, `the anchor peers in channel ${channel}`, async () => {
         const block = await reader.configBlock();
-        if (!block) throw client.error(`channel ${channel} is not on the orderers`);
+        if (!block) throw client.error(`channel ${channel} does not exist on the orderers`);
         const update = anchorUpdate(block, place.organization.mspId, anchors);
         if (!update) return { done: true };
-        // Fabric refuses the same update twice because of its version, so repeating it does no harm.
+        // Resending is safe: Fabric rejects a duplicate update because of its version.
         const refused = await client.change(channel, update);
         if (refused && refused.failure !== "outdated")
           throw client.error(`the anchor peers in channel ${channel}`, refused.reason);
         changed ||= refused === undefined;
-        return { instead: refused ? "someone else changed the channel" : "the update is not ordered yet" };
+        return { instead: refused ? "the channel was updated concurrently" : "the update is not ordered yet" };
       });
       return { changed, revision };
     });

@@ -7,7 +7,7 @@ import { OrganizationClient } from "./organization-client.js";
 import type { ApproveSpec, Secrets } from "./specs.js";
 import { until } from "./wait.js";
 
-/** Approves the definition for the organisation, unless it has done so with the same package. */
+/** Approves the definition for the organisation, unless it is already approved with the same package. */
 export const approveChaincode: Step<ApproveSpec, Secrets> = {
   run({ place, channel, chaincode, packageId, peer: node }, secrets) {
     const { mspId, tlsCaCertificate } = place.organization;

@@ -1,7 +1,7 @@
 import { OrganizationClient } from "./organization-client.js";
 import type { OperatedOrganization, Operations, Secrets } from "./specs.js";
 
-/** Does some work as one of an organisation's users, through its own server. */
+/** Runs `work` as one of an organisation's users, through the organisation's server. */
 export function asUser<T>(
   { operations, deadlineSeconds }: { readonly operations: Operations; readonly deadlineSeconds: number },
   organization: OperatedOrganization,
@@ -12,12 +12,12 @@ export function asUser<T>(
   return OrganizationClient.use(place, userOf(organization), work);
 }
 
-/** The organisation's first user other than Admin; its admin if it has no other user. */
+/** Returns the organisation's first user other than Admin, or Admin if there is no other user. */
 function userOf({ name, identities }: OperatedOrganization): Secrets {
   const user = Object.keys(identities)
     .filter((identity) => identity !== "Admin")
     .sort()[0];
   const identity = identities[user ?? "Admin"];
-  if (!identity) throw new Error(`the stack has no identity of ${name}`);
+  if (!identity) throw new Error(`the stack has no identity for ${name}`);
   return { adminCert: identity.certificate, adminKey: identity.key };
 }

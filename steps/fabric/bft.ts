@@ -5,7 +5,7 @@ import { tlsExpiry } from "../gates/client-port.js";
 import type { GateMember } from "../specs.js";
 import { askNode, byLabel, readHeights, silent } from "./ledger.js";
 
-/** Asks an orderer on BFT for its heights and for the channels of which it is a consenter. Never throws. */
+/** Queries a BFT orderer for its heights and the channels in which it is a consenter. Never throws. */
 function askBftConsenter(service: ReachedService, member: GateMember): Promise<OwnAnswer<BftAnswer>> {
   return askNode(service, member, async (metrics) => ({
     heights: readHeights(metrics),
@@ -14,8 +14,8 @@ function askBftConsenter(service: ReachedService, member: GateMember): Promise<O
 }
 
 /**
- * The channels of which an orderer is a consenter, from its metrics. `consensus_BFT` tells who led when the last block
- * was made, `consensus_smartbft` whom the orderer follows now.
+ * Parses an orderer's metrics for the channels in which it is a consenter. `consensus_BFT` reports the leader at the
+ * time of the last block, `consensus_smartbft` the current leader.
  */
 export function readBftConsents(metrics: string): Record<string, BftView> {
   const of = (name: string) => byLabel(metrics, `consensus_${name}`, "channel");
@@ -34,7 +34,7 @@ export function readBftConsents(metrics: string): Record<string, BftView> {
   );
 }
 
-/** Asks orderers on BFT through their operations endpoint. */
+/** Probes BFT orderers through their operations endpoint. */
 export const bftAsker: QuorumAsker<BftAnswer> = {
   rules: bftRules,
   silent,

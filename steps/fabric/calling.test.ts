@@ -17,15 +17,15 @@ test.each([
   {
     reason:
       "could not launch chaincode mycc_1.0:d9: connection to mycc_1.0:d9 failed: context deadline exceeded",
-    says: "does not answer peer0.org1",
+    says: "does not respond to peer0.org1",
   },
   {
     reason:
       "invalid invocation: chaincode 'mycc' has not been initialized for this version, must call as init first",
     says: "is not initialised: its init was never called",
   },
-  { reason: "no account A", says: "refuses its check query: no account A" },
-  // Without a check, an error of its own shows that it works.
+  { reason: "no account A", says: "fails its check query: no account A" },
+  // Without a check, an error from the chaincode itself proves that it is running.
   { check: undefined, reason: "unknown function", says: undefined },
   {
     check: undefined,
@@ -37,8 +37,8 @@ test.each([
   expect(problemOf({ ...called, ...("check" in own ? {} : { check }) }, refused)).toBe(says);
 });
 
-test("a peer that cannot be reached is told with the reason", () => {
+test("an unreachable peer is reported with the reason", () => {
   expect(problemOf(called, { failure: "unreachable", reason: "connection refused" })).toBe(
-    "peer0.org1 does not answer (connection refused)",
+    "peer0.org1 does not respond (connection refused)",
   );
 });

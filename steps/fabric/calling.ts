@@ -5,27 +5,27 @@ import type { Refused } from "./organization-client.js";
 import type { Call, OperatedOrganization, Operations } from "./specs.js";
 import { targetsIn } from "./targets.js";
 
-/** A chaincode beside one peer, to be called through that peer. */
+/** A chaincode service and the peer through which it is called. */
 export interface CalledChaincode {
   /** Name of its service. */
   readonly service: string;
   readonly peer: string;
   readonly channel: string;
   readonly name: string;
-  /** A read-only call that it must answer. Without one any answer of its own will do. */
+  /** A read-only call that must succeed. Without one, any response from the chaincode is accepted. */
   readonly check?: Call;
 }
 
-/** Seconds for one call. A chaincode answers in milliseconds. */
+/** Timeout for one call. A chaincode responds in milliseconds. */
 const callSeconds = 10;
 
-/** A call that hardly any program knows. Fabric passes it on only when the program is committed, installed and ready. */
+/** A call that few chaincodes implement. Fabric forwards it only to a committed, installed and ready chaincode. */
 const anyCall: Call = { function: "isInitialized", args: [] };
 
 /**
- * Calls chaincodes at an organisation's peers as one of its users, all at the same time. Nothing is ordered.
+ * Calls chaincodes concurrently on an organisation's peers as one of its users. Submits no transaction.
  * @param at one of the organisation's servers, through which its peers are reached
- * @returns what is wrong, by service; undefined for one that answers
+ * @returns the problem of each service; undefined for a service that responds
  */
 export function callChaincodes(
   operations: Operations,
@@ -47,14 +47,14 @@ export function callChaincodes(
   });
 }
 
-/** What keeps a transaction from working, from a refused call; undefined when nothing does. */
+/** Returns the problem that a rejected call indicates, or undefined if transactions would still work. */
 export function problemOf(
   { peer, channel, check }: Pick<CalledChaincode, "peer" | "channel" | "check">,
   { failure, reason }: Refused,
 ): string | undefined {
   switch (failure) {
     case "unreachable":
-      return `${peer} does not answer (${reason})`;
+      return `${peer} does not respond (${reason})`;
     case "no-channel":
       return `${peer} has not joined ${channel}`;
     case "no-definition":
@@ -64,10 +64,10 @@ export function problemOf(
     case "chaincode-away":
       return /chaincode is not installed/.test(reason)
         ? `is not installed at ${peer}`
-        : `does not answer ${peer}`;
+        : `does not respond to ${peer}`;
     default:
       if (/make sure the chaincode \S+ has been successfully defined/.test(reason))
         return `cannot be called at ${peer}: ${reason}`;
-      return check && `refuses its check ${check.function}: ${reason}`;
+      return check && `fails its check ${check.function}: ${reason}`;
   }
 }

@@ -6,14 +6,14 @@ import type { Call } from "./specs.js";
 import type { Target } from "./targets.js";
 import { type Attempt, until } from "./wait.js";
 
-/** A call of a chaincode of a channel. */
+/** Builds a call to a chaincode in a channel. */
 export const callOf = (channel: string, chaincode: string, call: Call): ChaincodeCall => ({
   channel,
   chaincode,
   ...call,
 });
 
-/** Returns a chaincode's answer; waits while its peer or its server is not available yet. */
+/** Queries a chaincode. Retries while the peer or the chaincode server is unavailable. */
 export function answerOf(client: OrganizationClient, target: Target, call: ChaincodeCall): Promise<string> {
   const waitFor: readonly Failure[] = [
     "unreachable",
@@ -28,6 +28,6 @@ export function answerOf(client: OrganizationClient, target: Target, call: Chain
     if ("payload" in answer) return { done: answer.payload.toString().trimEnd() };
     if (waitFor.includes(answer.failure))
       return { instead: `${answer.reason} (${logsOf(client.place, target.node)})` };
-    throw client.error(`asking ${call.chaincode} on ${name} for ${call.function}`, answer.reason);
+    throw client.error(`calling ${call.function} of ${call.chaincode} on ${name}`, answer.reason);
   });
 }

@@ -14,7 +14,7 @@ import type { ChannelOrderer } from "./specs.js";
 
 const ca = issue({ commonName: "ca", unit: "ca", kind: "ec", ca: true });
 
-/** Orderers that got an update, and the channel's newest configuration. */
+/** The orderers that received an update, and the channel's latest configuration. */
 const got: string[] = [];
 let block: Uint8Array = new Uint8Array();
 
@@ -23,19 +23,19 @@ beforeEach(() => {
   vi.spyOn(OrdererClient.prototype, "configBlock").mockImplementation(async () => block);
   vi.spyOn(OrdererClient.prototype, "update").mockImplementation(async function (this: OrdererClient) {
     got.push(this.orderer.name);
-    // The one that is asked first keeps it to itself.
+    // The first orderer does not forward the update.
     if (got.includes("orderer2")) block = withSequence(block, 1);
     return undefined;
   });
 });
 afterEach(() => vi.restoreAllMocks());
 
-test("on BFT every orderer gets a change, because the first may keep it to itself", async () => {
+test("on BFT an update is sent to every orderer, because the first may not forward it", async () => {
   await changeBatch(bftChannel);
   expect([...new Set(got)].sort()).toEqual(["orderer0", "orderer1", "orderer2"]);
 });
 
-test("on Raft one orderer gets a change, and hands it to the leader", async () => {
+test("on Raft an update is sent to one orderer, which forwards it to the leader", async () => {
   const changed = changeBatch(raftChannel);
   await vi.waitFor(() => expect(got).toEqual(["orderer0"]));
   block = withSequence(block, 1);
@@ -43,7 +43,7 @@ test("on Raft one orderer gets a change, and hands it to the leader", async () =
   expect(got).toEqual(["orderer0"]);
 });
 
-test("an orderer that has just lost its leader is no reason to give up", async () => {
+test("an update is retried when an orderer has just lost its leader", async () => {
   vi.spyOn(OrdererClient.prototype, "update").mockImplementation(async function (this: OrdererClient) {
     got.push(this.orderer.name);
     const info = "0 out of 3 nodes are alive, configuration will result in quorum loss";
@@ -73,14 +73,14 @@ test.each([
   },
 );
 
-test("an update fails once every orderer has refused it", async () => {
+test("an update fails once every orderer has rejected it", async () => {
   vi.spyOn(OrdererClient.prototype, "update").mockResolvedValue({ status: "BAD_REQUEST", info: "no" });
   await expect(changeBatch(raftChannel)).rejects.toThrow(
-    "refuse it: orderer0: no; orderer1: no; orderer2: no",
+    "rejected the update: orderer0: no; orderer1: no; orderer2: no",
   );
 });
 
-test("nobody waits for a new orderer, which gets no blocks before its organisation is in the channel", async () => {
+test("join does not wait for a new orderer, which gets no blocks until its organisation is a member", async () => {
   let asked = 0;
   vi.spyOn(Participation.prototype, "channel").mockImplementation(async () => {
     asked += 1;
@@ -93,7 +93,7 @@ test("nobody waits for a new orderer, which gets no blocks before its organisati
   expect(asked).toBe(3);
 });
 
-/** Lets the orderers change when the channel's blocks are cut. */
+/** Submits an update of the channel's batch settings. */
 async function changeBatch(given: Genesis): Promise<void> {
   const ours = <T>(all: readonly T[]) => all.map((one) => ({ ...one, caCertificate: ca.pem }));
   const channel = {
@@ -106,14 +106,14 @@ async function changeBatch(given: Genesis): Promise<void> {
   const { ordering } = channel;
   const wanted = { ...channel, ordering: { ...ordering, batch: { ...ordering.batch, maxMessageCount: 7 } } };
   const change = nextChange(root, channelRoot(wanted), () => true);
-  if (!change) throw new Error("nothing was left to do");
+  if (!change) throw new Error("no change was planned");
   const asked = orderersOf();
   const config = new common.Config();
   config.setChannelGroup(root);
   await asked.change(config, change);
 }
 
-/** Three orderers, and everybody who signs. */
+/** Returns a client for three orderers, with all required signers. */
 function orderersOf(): ChannelOrderers {
   const key = generateKeyPairSync("ec", { namedCurve: "P-256" }).privateKey;
   const identity = {
@@ -121,7 +121,7 @@ function orderersOf(): ChannelOrderers {
     privateKey: key.export({ format: "pem", type: "pkcs8" }).toString(),
   };
   const [sender, ...others] = ["OrdererMSP", "Org1MSP", "Org5MSP"].map((mspId) => ({ mspId, ...identity }));
-  if (!sender) throw new Error("nobody signs");
+  if (!sender) throw new Error("no signer");
   const orderers = ["orderer0", "orderer1", "orderer2"].map(
     (name) => ({ name, host: name, organization: "OrdererOrg", admin: {} }) as ChannelOrderer,
   );
@@ -132,7 +132,7 @@ function orderersOf(): ChannelOrderers {
   );
 }
 
-/** A configuration block whose configuration is the n-th. */
+/** Returns the configuration block with the given sequence number. */
 function withSequence(bytes: Uint8Array, sequence: number): Uint8Array {
   return forged(bytes, (content) => content.getConfig()?.setSequence(sequence));
 }

@@ -23,10 +23,10 @@ import type { ChannelOrderer, ConfigureChannelSecrets, ConfigureChannelSpec } fr
 import { passes } from "./through-orderers.js";
 import { Deadline, until } from "./wait.js";
 
-/** How long an accepted update may take to reach a block before the next orderer gets it. */
+/** Time allowed for an accepted update to reach a block before it is sent to the next orderer. */
 const resendMs = 5000;
 
-/** The orderers of one channel. Every update is built on a verified configuration and authorised before it is signed. */
+/** The orderers of one channel. Every update is built on a verified configuration and authorised before signing. */
 export class ChannelOrderers {
   readonly #channel: string;
   readonly #orderers: readonly ChannelOrderer[];
@@ -34,9 +34,9 @@ export class ChannelOrderers {
   readonly #reach: Reach;
   readonly #deadline: Deadline;
   readonly #reader: ChannelReader;
-  /** `host:port` of orderers that have become consenters here. */
+  /** `host:port` of the orderers that this instance added as consenters. */
   readonly #added: string[] = [];
-  /** Its consenters. An orderer that only copies the channel's blocks gives them to nobody. */
+  /** The channel's consenters. A follower replicates blocks but does not serve them. */
   #consenters: readonly ChannelOrderer[];
 
   constructor(
@@ -60,10 +60,10 @@ export class ChannelOrderers {
   }
 
   /**
-   * Lets the orderers join that have not, and waits until its consenters serve the channel. Orderers without an admin port take
+   * Joins missing orderers to the channel and waits until its consenters serve it. Orderers without an admin port get
    * their channels from a system channel.
-   * @param firstBlock the channel's first block, base64
-   * @param wanted the configuration that the channel shall have
+   * @param firstBlock the channel's genesis block, base64
+   * @param wanted the desired channel configuration
    * @throws Error for a consenter that has lost the channel
    */
   async join(
@@ -93,8 +93,8 @@ export class ChannelOrderers {
           await this.#adminPortOf(orderer).join(newest);
         }
       }
-      if (missing.length > 0) return { instead: "they join" };
-      // A new one gets no blocks before its organisation is in the channel, and is waited for when it becomes a consenter.
+      if (missing.length > 0) return { instead: "they are joining" };
+      // A new orderer gets no blocks until its organisation is a member. It is awaited when it becomes a consenter.
       const behind = seen.filter(
         ({ state }) => state?.consensusRelation === "consenter" && state.status !== "active",
       );
@@ -104,7 +104,7 @@ export class ChannelOrderers {
     });
   }
 
-  /** Whether no consenter has to change. Only then may an update go ahead while an orderer is down. */
+  /** Checks that no consenter has to change. Only then may an update proceed while an orderer is down. */
   async #hasConsentersOf(wanted: common.ConfigGroup): Promise<boolean> {
     const planned = membershipIn(wanted)?.of(wanted) ?? [];
     return (
@@ -114,14 +114,14 @@ export class ChannelOrderers {
     );
   }
 
-  /** The channel's newest configuration block, verified. */
+  /** Returns the channel's latest configuration block, verified. */
   async configBlock(): Promise<Uint8Array> {
     const block = await this.#reader.configBlock();
-    if (!block) throw new Error(`channel ${this.#channel} is not on the orderers`);
+    if (!block) throw new Error(`channel ${this.#channel} does not exist on the orderers`);
     return block;
   }
 
-  /** Gives organisations that return to the channel the CRLs that they had in it, those added by hand included. */
+  /** Restores the previous CRLs of organisations that rejoin the channel, including manually added ones. */
   async withFormerCrls(wanted: Genesis): Promise<Genesis> {
     const { root, number } = configOf(await this.configBlock());
     const members = mspsOf(root);
@@ -143,14 +143,14 @@ export class ChannelOrderers {
     };
   }
 
-  /** The update for a change, and who signs it. @throws Error when it would lock somebody out, or signatures are missing */
+  /** Returns the update for a change and its signers. @throws Error on a lockout or missing signatures */
   authorize(present: common.ConfigGroup, { what, to }: ChannelChange) {
     const decision = authorizeUpdate(this.#channel, present, to, this.#secrets);
     if ("refused" in decision) throw new Error(`${this.#channel}: ${what}. ${decision.refused}`);
     return decision;
   }
 
-  /** Makes a change and waits until it is in force. @throws Error when it is not authorised, or the orderers refuse it */
+  /** Submits a change and waits until it takes effect. @throws Error when it is unauthorised or rejected */
   async change(config: common.Config, change: ChannelChange): Promise<void> {
     const { what, consenter } = change;
     const present = config.getChannelGroup();
@@ -164,8 +164,8 @@ export class ChannelOrderers {
   }
 
   /**
-   * Sends an update to one orderer after the other until it is in a block: one may lack the channel, or accept the update and
-   * drop it. A duplicate is harmless, because its read and write sets no longer match the configuration.
+   * Sends an update to each orderer in turn until it is in a block: an orderer may lack the channel, or accept the
+   * update and drop it. A duplicate is harmless, because its read and write sets no longer match the configuration.
    */
   async #submit(config: common.Config, what: string, envelope: common.ConfigUpdateEnvelope): Promise<void> {
     const clients = this.#consenters.map((orderer) => this.#clientOf(orderer));
@@ -188,9 +188,9 @@ export class ChannelOrderers {
         status: "SERVICE_UNAVAILABLE",
         info: shortReason(error),
       }));
-      // "Currently at version": somebody else changed the channel first, and the caller reads it again.
+      // "Currently at version": a concurrent update came first, and the caller rereads the configuration.
       if (!refusal || /currently at version/.test(refusal.info)) {
-        answers.set(client, "accepted, but it is not in a block yet");
+        answers.set(client, "accepted, but not in a block yet");
         // On BFT even a correct orderer that has just restarted may not forward it.
         if (root && consensusTypeIn(root).getType() === "BFT") await Promise.allSettled(clients.map(send));
         acceptedAt = Date.now();
@@ -198,23 +198,23 @@ export class ChannelOrderers {
         answers.set(client, refusal.info || refusal.status);
         if (!passes(refusal)) refusing.add(client);
         if (refusing.size === clients.length && acceptedAt === undefined)
-          throw new Error(`${this.#channel}: ${what}. The orderers refuse it: ${summary()}`);
+          throw new Error(`${this.#channel}: ${what}. The orderers rejected the update: ${summary()}`);
       }
       return { instead: summary() };
     });
   }
 
-  /** Waits until a new consenter follows the others. */
+  /** Waits until a new consenter has caught up with the other orderers. */
   async #untilFollowing(address: string): Promise<void> {
     const orderer = this.#ordererAt(address);
     const others = this.#orderers.filter((one) => one !== orderer);
     const seen = await Promise.all(others.map((one) => this.#stateAt(one)));
     const goal = Math.max(...seen.map(({ state }) => state?.height ?? 0));
-    await until(this.#deadline, `${orderer.name} to follow the other orderers`, async () => {
+    await until(this.#deadline, `${orderer.name} to catch up with the other orderers`, async () => {
       const { state, problem } = await this.#stateAt(orderer);
       if (state && state.height >= goal && state.consensusRelation === "consenter") return { done: true };
-      // Two threads of the orderer then wait for each other: hyperledger/fabric#4201.
-      const known = "orderers of Fabric 2.5.0 to 2.5.2 can stop here for good: run 2.5.3 or later";
+      // The orderer can deadlock here: hyperledger/fabric#4201.
+      const known = "orderers of Fabric 2.5.0 to 2.5.2 can deadlock here: run 2.5.3 or later";
       return { instead: problem ?? `height ${state?.height ?? 0} of ${goal}; ${known}` };
     });
   }
@@ -231,7 +231,7 @@ export class ChannelOrderers {
 
   async #untilCaughtUp(address: string): Promise<void> {
     const orderer = this.#ordererAt(address);
-    await until(this.#deadline, `${orderer.name} to have the blocks of ${this.#channel}`, async () => {
+    await until(this.#deadline, `${orderer.name} to replicate ${this.#channel}`, async () => {
       const { state, problem } = await this.#stateAt(orderer);
       return state?.status === "active"
         ? { done: true }

@@ -19,7 +19,7 @@ const answers: Record<string, () => Promise<unknown>> = {
   stuck: () => new Promise(() => {}),
 };
 
-/** @param orderers their answers; `+` joins those on one server */
+/** @param orderers the response of each orderer; `+` joins orderers on the same server */
 function readerOf(orderers: string, genesisHash?: string): ChannelReader {
   const clients = orderers.split(" ").flatMap((server, index) =>
     server.split("+").map((answer) => ({
@@ -58,7 +58,7 @@ test.each([
   ["other", "refused", "refused"],
   ["absent down down", "refused", "refused"],
   ["absent absent absent", "absent", "absent"],
-])("orderers answer %s: the genesis block is %s, the configuration %s", async (orderers, genesis, config) => {
+])("orderers return %s: the genesis block is %s, the configuration %s", async (orderers, genesis, config) => {
   const reader = readerOf(orderers, readBlock(real).hash);
   expect(await Promise.all([outcome(reader.genesisBlock()), outcome(reader.configBlock())])).toEqual([
     genesis,
@@ -67,7 +67,7 @@ test.each([
 });
 
 test.each(["real", "real real real"])(
-  "a channel that returns to the stack file keeps its genesis block: %s",
+  "a channel that is re-added to the stack file keeps its genesis block: %s",
   async (orderers) => {
     expect(await outcome(readerOf(orderers).genesisBlock(readBlock(other).hash))).toBe("real");
   },

@@ -21,7 +21,7 @@ interface Delivered {
   readonly hash: string;
 }
 
-/** What the orderers answered to one request. */
+/** The orderers' responses to one request. */
 interface Answers {
   /** Highest block first. */
   readonly delivered: readonly Delivered[];
@@ -34,13 +34,13 @@ interface Answers {
 const serverCount = (clients: readonly OrdererClient[]) =>
   new Set(clients.map(({ orderer }) => orderer.host)).size;
 
-/** How long the remaining orderers may take once enough agree. */
+/** Grace period for the remaining orderers once enough agree. */
 const graceMs = 1000;
 
 /**
- * Reads a channel's configuration without trusting any one orderer. A block's signature proves nothing here: on Raft and
- * Kafka each orderer signs alone. So f+1 orderers, and at least two, on different servers must deliver the same block.
- * Where the channel has too few for that, its configuration history is verified from the genesis block.
+ * Reads a channel's configuration without trusting any single orderer. A block's signature proves nothing here: on
+ * Raft and Kafka each orderer signs alone. So f+1 orderers (at least two) on different servers must deliver the same
+ * block. If the channel has too few orderers, its configuration history is verified from the genesis block.
  */
 export class ChannelReader {
   readonly #channel: string;
@@ -48,10 +48,10 @@ export class ChannelReader {
   readonly #deadline: Deadline;
   readonly #genesisHash: string | undefined;
   readonly #witnesses: number;
-  /** The newest verified configuration. No older one is returned after it. */
+  /** The latest verified configuration. An older one is never returned afterwards. */
   #newest: Delivered | undefined;
 
-  /** @param genesisHash of block 0, from the state. Without it, block 0 of a sole orderer is trusted on first use */
+  /** @param genesisHash hash of block 0, from the state. Without it, a sole orderer is trusted on first use */
   constructor(
     { channel, genesisHash }: { readonly channel: string; readonly genesisHash?: string | undefined },
     clients: readonly OrdererClient[],
@@ -65,8 +65,8 @@ export class ChannelReader {
   }
 
   /**
-   * Block 0; undefined when the orderers do not have the channel.
-   * @param expected hash of a block that one orderer is enough for. Default: the one in the state
+   * Returns block 0, or undefined when the orderers do not have the channel.
+   * @param expected a block with this hash is accepted from a single orderer. Default: the hash in the state
    * @throws WaitedInVain
    */
   genesisBlock(expected = this.#genesisHash): Promise<Uint8Array | undefined> {
@@ -85,7 +85,10 @@ export class ChannelReader {
     });
   }
 
-  /** The hash of block 0 that independent orderers agree on; undefined when they run on too few servers. @throws WaitedInVain */
+  /**
+   * Returns the hash of block 0 that independent orderers agree on, or undefined when they run on too few servers.
+   * @throws WaitedInVain
+   */
   async witnessedGenesisHash(): Promise<string | undefined> {
     if (serverCount(this.#clients) < this.#witnesses) return undefined;
     return until(
@@ -99,8 +102,8 @@ export class ChannelReader {
   }
 
   /**
-   * The newest configuration block; undefined when the orderers do not have the channel.
-   * @throws WaitedInVain, or Error when a sole orderer delivers a forged one
+   * Returns the latest configuration block, or undefined when the orderers do not have the channel.
+   * @throws WaitedInVain, or Error when a sole orderer delivers a forged block
    */
   configBlock(): Promise<Uint8Array | undefined> {
     return this.#until("configuration", async () => {
@@ -122,8 +125,8 @@ export class ChannelReader {
   }
 
   /**
-   * The CRLs that an organisation had when it was last in the channel, before block `number`. Its CA's signature proves
-   * them, so the answers of all orderers are combined. @throws WaitedInVain
+   * Returns the CRLs that an organisation had when it was last in the channel, before block `number`. They are signed
+   * by its CA, so the responses of all orderers can be combined. @throws WaitedInVain
    */
   formerCrls({ mspId, caCertificate }: PublicOrganization, number: number): Promise<string[]> {
     const search = async (client: OrdererClient, below: number): Promise<string[]> => {
@@ -144,7 +147,7 @@ export class ChannelReader {
     return until(this.#deadline, `the orderers to agree on the ${what} of ${this.#channel}`, attempt);
   }
 
-  /** An undisputed block from enough orderers, or all but one of its consenters. New orderers serve no blocks yet. */
+  /** Returns an undisputed block from enough orderers, or all but one consenter. New orderers serve no blocks yet. */
   #withoutWitnesses(delivered: readonly Delivered[]): Delivered | undefined {
     const [first] = delivered;
     if (!first || delivered.some(({ hash }) => hash !== first.hash)) return undefined;
@@ -156,7 +159,7 @@ export class ChannelReader {
     return delivered.length >= Math.min(this.#witnesses, serving.length - 1) ? first : undefined;
   }
 
-  /** Follows the updates back to a trusted block. @returns why it could not, if another attempt may succeed */
+  /** Verifies the updates back to a trusted block. @returns the reason for a failure that a retry may resolve */
   async #verifyHistory(newest: Delivered): Promise<string | undefined> {
     const { client } = newest;
     const forged = (why: string) => {
@@ -203,7 +206,7 @@ export class ChannelReader {
     );
   }
 
-  /** @throws Error when it is no configuration block of this channel */
+  /** @throws Error when the block is not a configuration block of this channel */
   #delivered(client: OrdererClient, block: Uint8Array): Delivered {
     if (configOf(block).channel !== this.#channel) throw new Error("a block of another channel");
     if (!hasValidDataHash(block)) throw new Error("a block whose data does not match its hash");
@@ -212,7 +215,7 @@ export class ChannelReader {
 
   async #askAll(ask: (client: OrdererClient) => Promise<Uint8Array | OrdererRefusal>): Promise<Answers> {
     const delivered: Delivered[] = [];
-    const said = new Map(this.#clients.map((client) => [client, "no answer"]));
+    const said = new Map(this.#clients.map((client) => [client, "no response"]));
     const agreed = () =>
       delivered.find(({ hash }) => {
         const from = delivered.filter((one) => one.hash === hash).map(({ client }) => client);

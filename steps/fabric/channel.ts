@@ -5,8 +5,8 @@ import type { ChannelSpec, Secrets } from "./specs.js";
 import { until } from "./wait.js";
 
 /**
- * Creates the channel if the orderers do not have it. Two runs at the same time create it only once. Its configuration is
- * changed by another step.
+ * Creates the channel if it does not exist. Concurrent runs create it only once. A separate step updates its
+ * configuration.
  */
 export const channel: Step<ChannelSpec, Secrets> = {
   run({ place, channel, version, mspIds }, secrets) {
@@ -15,9 +15,9 @@ export const channel: Step<ChannelSpec, Secrets> = {
         const block = await client.reader({ channel }).genesisBlock();
         if (block) return { done: readBlock(block).hash };
         const refused = await client.change(channel, channelCreation({ version, channel, mspIds }));
-        // Sent again until the channel is there: the orderers make it once. "Outdated" means that someone else created the channel meanwhile.
+        // Resent until the channel exists; the orderers create it once. "outdated" means it was created concurrently.
         if (refused && refused.failure !== "outdated")
-          throw client.error(`making channel ${channel}`, refused.reason);
+          throw client.error(`creating channel ${channel}`, refused.reason);
         return { instead: "the orderers do not have it yet" };
       });
       return { channel, hash };

@@ -50,18 +50,18 @@ async function commitOnce(
   return sent ? "now" : "before";
 }
 
-/** Whether approvals can be asked for: Fabric refuses to tell them of a sequence that is committed. */
+/** Checks whether approvals can be queried: Fabric rejects the query for a committed sequence. */
 function mayFollow(wanted: Definition, committed: Definition | undefined): boolean {
   return wanted.sequence === (committed?.sequence ?? 0) + 1;
 }
 
-/** Waits until a peer knows the committed sequence. */
+/** Waits until a peer reports the committed sequence. */
 async function untilKnown(
   client: OrganizationClient,
   { channel, chaincode: { name, sequence } }: CommitSpec,
   target: Target,
 ): Promise<void> {
-  await until(client.deadline, `${target.node.name} to know ${name} at sequence ${sequence}`, async () => {
+  await until(client.deadline, `${target.node.name} to report ${name} at sequence ${sequence}`, async () => {
     const known = await committedOn(client, target, channel, name);
     return known && known.sequence >= sequence
       ? { done: true }

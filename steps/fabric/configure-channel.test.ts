@@ -53,7 +53,7 @@ describe.runIf(wantFabricTools)("against real orderers", () => {
   const mspValue = (root: common.ConfigGroup) =>
     groupAt(root, "Application/Org1MSP").getValuesMap().get("MSP");
 
-  test("revocations outlast unrelated updates, further CRLs, a revert, a reset, and leaving the channel", async () => {
+  test("revocations survive unrelated updates, further CRLs, a revert, a reset, and leaving the channel", async () => {
     const channel = await created();
     const readers = () => Promise.all(["User1", "User2"].map((name) => channel.canRead(org1(name))));
     await channel.byHand(addCrl(network.crl("User1")));
@@ -69,7 +69,7 @@ describe.runIf(wantFabricTools)("against real orderers", () => {
     expect([...(await readers()), await channel.canRead(org1("Admin"))]).toEqual([false, false, true]);
   });
 
-  test("a channel that left the stack file gets CRLs", async () => {
+  test("a channel that was removed from the stack file still receives CRLs", async () => {
     const channel = await created();
     const spec = { channel: channel.name, orderers: network.orderers.slice(0, 1), deadlineSeconds: 50 };
     await addCrls(new ChannelOrderers(spec, network.secrets, direct), revoking("User1").organizations);
@@ -94,7 +94,7 @@ describe.runIf(wantFabricTools)("against real orderers", () => {
     expect(await channel.lastSigners()).toEqual(["Org1MSP", "Org2MSP"]);
   });
 
-  test("a value changed by hand stays, with a warning, until the step is replaced", async () => {
+  test("a manually changed value is retained, with a warning, until the step is replaced", async () => {
     const channel = await created();
     await channel.byHand((root) => {
       for (const [name, value] of Object.entries(
@@ -103,7 +103,7 @@ describe.runIf(wantFabricTools)("against real orderers", () => {
         groupAt(root, "Orderer").getValuesMap().set(name, configValue(value, "Admins"));
     });
     await channel.up(channel.batch({ preferredMaxBytes: 4096 }));
-    expect(logged).toContain("maxMessageCount is left as it is: 77 (stack file: 10)");
+    expect(logged).toContain("maxMessageCount is left unchanged: 77 (stack file: 10)");
     expect(await settings(channel)).toMatchObject({
       "Orderer/BatchSize/maxMessageCount": "77",
       "Orderer/BatchSize/preferredMaxBytes": "4096",
@@ -113,7 +113,7 @@ describe.runIf(wantFabricTools)("against real orderers", () => {
     expect((await settings(channel))["Orderer/BatchSize/maxMessageCount"]).toBe("10");
   });
 
-  test("reverting the file undoes a change whose run was killed after the channel took it", async () => {
+  test("reverting the stack file undoes a change whose run was killed after the update was committed", async () => {
     const channel = await created();
     const [before, { applied }] = [await settings(channel), channel];
     await channel.up({
@@ -167,7 +167,7 @@ describe.runIf(wantFabricTools)("against real orderers", () => {
         groupAt(root, "Application").getPoliciesMap().get("Admins")?.setPolicy(policyOf(text)),
       reason: "admins could not satisfy",
     })),
-  ])("$title is refused; Fabric accepts it and then refuses the undo", async ({ edit, reason }) => {
+  ])("$title is rejected, because Fabric would accept it and then reject the undo", async ({ edit, reason }) => {
     const channel = await created();
     const { root } = await channel.config();
     const [to, change] = [root.cloneMessage(), edit()];
@@ -180,7 +180,7 @@ describe.runIf(wantFabricTools)("against real orderers", () => {
     await expect(channel.byHand(undo)).rejects.toThrow("not satisfied");
   });
 
-  test("nothing of a stack file is applied when a part of it would lock somebody out", async () => {
+  test("no part of a stack file is applied when one part would cause a lockout", async () => {
     const channel = await created();
     const policies = (text: string) => ({ agreement: { policies: { Endorsement: text } } });
     await expect(channel.up(policies("AND('Org1MSP.peer','Org1MSP.peer')"))).rejects.toThrow(
@@ -193,7 +193,7 @@ describe.runIf(wantFabricTools)("against real orderers", () => {
     expect((await channel.config()).number).toBe(0);
   });
 
-  /** Makes the first orderer alter the blocks that it delivers, every time. */
+  /** Makes the first orderer tamper with every block that it delivers. */
   function lie(
     change: (root: common.ConfigGroup, number: number, content: common.ConfigEnvelope) => unknown,
   ) {
@@ -214,7 +214,7 @@ describe.runIf(wantFabricTools)("against real orderers", () => {
     mspValue(root)?.setModPolicy("/Channel/Orderer/Writers");
   };
 
-  test("a sole orderer that lies gets nothing signed", async () => {
+  test("nothing is signed when a sole orderer forges blocks", async () => {
     const channel = await created();
     const first = (await channel.config()).root;
     const batch = channel.batch({ timeoutMs: 500 });
@@ -248,7 +248,7 @@ describe.runIf(wantFabricTools)("against real orderers", () => {
     expect(sent).not.toHaveBeenCalled();
   });
 
-  test("one of three orderers that lies is outvoted", async () => {
+  test("one malicious orderer of three is outvoted", async () => {
     const channel = await created(3);
     const liar = lie(takeOver);
     await channel.up(revoking("User1"));
@@ -278,7 +278,7 @@ describe.runIf(wantFabricTools)("against real orderers", () => {
     expect(logged).toContain("foreign CA ca.org3");
   });
 
-  test("a block of 45 MiB does not hinder an update", async () => {
+  test("a block of 45 MiB does not prevent an update", async () => {
     const channel = await created();
     const call = { channel: channel.name, chaincode: "any", function: "any", args: [] };
     const { proposal } = proposalOf(call, org1("User1"), { timestamp: new Date(), nonce: randomBytes(24) });
@@ -297,7 +297,7 @@ describe.runIf(wantFabricTools)("against real orderers", () => {
     expect((await channel.config()).number).toBe(2);
   });
 
-  test("a sole orderer grows to three, which then take an update while one is down", {
+  test("a sole orderer scales to three, which then accept an update while one is down", {
     timeout: 150_000,
   }, async () => {
     const channel = await created();

@@ -9,8 +9,8 @@ import { ChannelOrderers } from "./channel-orderers.js";
 import type { ConfigureChannelSecrets, ConfigureChannelSpec } from "./specs.js";
 
 /**
- * Applies the stack file's edits to a channel: orderers that lack it join, then its configuration is changed, one update after
- * the other, each signed by the organisations that it needs. Interrupted anywhere, the next run goes on.
+ * Applies stack file changes to a channel: joins missing orderers, then submits configuration updates one at a time,
+ * each signed by the required organisations. The next run resumes after an interruption at any point.
  */
 export const configureChannel: Step<ConfigureChannelSpec, ConfigureChannelSecrets> = {
   run(spec, secrets) {
@@ -35,13 +35,13 @@ export async function updateChannel(
   for (;;) {
     const { config, root } = configOf(await orderers.configBlock());
     const changes = planChanges(root, wanted, inScope);
-    // A sequence that cannot be completed is not begun.
+    // Authorise the whole sequence before submitting any update.
     for (const change of changes) orderers.authorize(change.from, change);
     const [next] = changes;
     if (!next) {
       for (const { name, found, expected, remedy } of configDrift(channel, root, wanted, managed))
         process.stderr.write(
-          `warning: ${name} is left as it is: ${found} (stack file: ${expected}). Remedy: ${remedy}\n`,
+          `warning: ${name} is left unchanged: ${found} (stack file: ${expected}). Remedy: ${remedy}\n`,
         );
       return { channel, revisions: managed.revisions };
     }

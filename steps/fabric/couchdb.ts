@@ -9,7 +9,7 @@ import { unfitForPeer } from "./foreign-databases.js";
 import type { CouchDBReadySpec, CouchDBSecrets } from "./specs.js";
 import { Deadline, until } from "./wait.js";
 
-/** Waits until a CouchDB answers, and checks that its peer can start on it. See {@link CouchDBReadySpec}. */
+/** Waits until CouchDB responds, and checks that its peer can start on it. See {@link CouchDBReadySpec}. */
 export const couchdbReady: Step<CouchDBReadySpec, CouchDBSecrets> = {
   run: ({ port, user, volume, ...spec }, { password }) =>
     Links.during(async (links) => {
@@ -22,7 +22,7 @@ export const couchdbReady: Step<CouchDBReadySpec, CouchDBSecrets> = {
       const login = { user, password };
       const get = async (path: string) =>
         httpGet(await service.dial("127.0.0.1", port), "127.0.0.1", path, login);
-      // On a server that has much to do, a CouchDB that has just started may be slow to list them.
+      // On a busy server, CouchDB may be slow to list its databases just after startup.
       const unfit = await until(new Deadline(spec.deadlineSeconds), `the databases of ${spec.name}`, () =>
         unfitForPeer(get).then(
           (done) => ({ done }),
@@ -32,8 +32,8 @@ export const couchdbReady: Step<CouchDBReadySpec, CouchDBSecrets> = {
       if (unfit !== undefined)
         throw new Error(
           `${spec.name} on ${spec.server.name} ${unfit}.\n` +
-            `If nobody needs its data, ${removalCommand(spec, volume)}\n` +
-            "Then run pulumi up --refresh: it is made again, empty, and its peer fills it.",
+            `If its data is not needed, ${removalCommand(spec, volume)}\n` +
+            "Then run pulumi up --refresh: CouchDB is recreated empty, and its peer repopulates it.",
         );
       return { name: spec.name, state: "up" };
     }),

@@ -27,7 +27,7 @@ const chaincode = {
   ],
 };
 
-/** What peers of Fabric 2.5 stored after `peer lifecycle chaincode approveformyorg` of `chaincode`, base64. */
+/** The bytes that Fabric 2.5 peers stored after `peer lifecycle chaincode approveformyorg` of `chaincode`, base64. */
 const approved = {
   policy: "CkUSFhIUCAESAggCEgwSCggCEgIIABICCAEaDRILCgdPcmc1TVNQEAMaDRILCgdPcmcxTVNQEAEaDRILCgdPcmcxTVNQEAM=",
   collections:
@@ -36,14 +36,14 @@ const approved = {
     "EiAvQ2hhbm5lbC9BcHBsaWNhdGlvbi9FbmRvcnNlbWVudA==",
 };
 
-test("the bytes are those of Fabric's own command, so that both may approve one definition", () => {
+test("the encoding matches the Fabric CLI's, so that both can approve the same definition", () => {
   const message = writeDefinition(new peer.lifecycle.ApproveChaincodeDefinitionForMyOrgArgs(), chaincode);
   const collections = message.getCollections()?.serializeBinary() ?? [];
   expect(message.getValidationParameter_asB64()).toBe(approved.policy);
   expect(Buffer.from(collections).toString("base64")).toBe(approved.collections);
 });
 
-/** A definition as a peer gives it back. */
+/** Returns a definition as a peer reports it. */
 function given(definition: typeof chaincode): peer.lifecycle.QueryChaincodeDefinitionResult {
   const sent = writeDefinition(new peer.lifecycle.CommitChaincodeDefinitionArgs(), definition);
   const result = new peer.lifecycle.QueryChaincodeDefinitionResult();
@@ -54,7 +54,7 @@ function given(definition: typeof chaincode): peer.lifecycle.QueryChaincodeDefin
   return result;
 }
 
-test("what a peer gives back equals what was asked for", () => {
+test("the definition that a peer reports equals the requested one", () => {
   expect(readDefinition(given(chaincode))).toEqual(wantedDefinition(chaincode));
 });
 
@@ -64,7 +64,7 @@ test.each([
   { change: { policy: "/Channel/Application/Endorsement" } },
   { change: { collections: [] } },
   { change: { collections: chaincode.collections.map((one) => ({ ...one, blockToLive: 7 })) } },
-])("another definition is told apart: $change", ({ change }) => {
+])("a changed definition is detected: $change", ({ change }) => {
   expect(readDefinition(given(chaincode)).content).not.toBe(
     wantedDefinition({ ...chaincode, ...change }).content,
   );
@@ -74,11 +74,11 @@ test.each([
   { sequence: 1, init: chaincode.init, required: true },
   { sequence: 2, init: chaincode.init, required: false },
   { sequence: 1, init: undefined, required: false },
-])("sequence $sequence with init $init: Fabric guards init $required", ({ sequence, init, required }) => {
+])("sequence $sequence with init $init: initRequired is $required", ({ sequence, init, required }) => {
   expect(initRequired({ sequence, ...(init ? { init } : {}) })).toBe(required);
 });
 
-test("a definition without a policy is under the channel's endorsement policy", () => {
+test("a definition without a policy uses the channel's endorsement policy", () => {
   const plain = {
     name: "x",
     version: "1",

@@ -10,7 +10,7 @@ import {
 } from "../../topology/fabric/definition.js";
 import type { ChaincodeDefinition } from "./specs.js";
 
-/** What Fabric's messages about a definition have in common. */
+/** The fields shared by Fabric's chaincode definition messages. */
 interface DefinitionMessage {
   setSequence(value: number): void;
   setName(value: string): void;
@@ -21,8 +21,8 @@ interface DefinitionMessage {
 }
 
 /**
- * Writes a definition into a message, with the bytes that `peer lifecycle chaincode` writes: Fabric compares the bytes that
- * organisations approved.
+ * Writes a definition into a message with the same encoding as `peer lifecycle chaincode`, because Fabric compares
+ * approvals byte by byte.
  */
 export function writeDefinition<T extends DefinitionMessage>(message: T, chaincode: ChaincodeDefinition): T {
   message.setSequence(chaincode.sequence);
@@ -64,7 +64,7 @@ function policyOf(wanted: NormalPolicy): peer.ApplicationPolicy {
   return policy;
 }
 
-/** A definition as a peer gives it, in normal form. */
+/** Normalises a definition returned by a peer. */
 export function readDefinition(
   given:
     | peer.lifecycle.QueryChaincodeDefinitionResult

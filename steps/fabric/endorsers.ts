@@ -9,9 +9,9 @@ import {
 } from "../../topology/fabric/blocks/index.js";
 
 /**
- * The smallest set of organisations whose peers together satisfy a policy; earlier organisations are preferred.
- * @param policy a signature policy, one that counts organisations such as `ANY Endorsement`, or the path of a channel's
- *   policy that is as by default: a majority
+ * Returns the smallest set of organisations whose peers together satisfy a policy, preferring earlier organisations.
+ * @param policy a signature policy, an implicit meta policy such as `ANY Endorsement`, or the path of a channel
+ *   policy, which is assumed to be the default (a majority)
  * @throws Error when peers of these organisations can never satisfy it.
  */
 export function endorsingOrganizations(policy: string, mspIds: readonly string[]): string[] {
@@ -40,7 +40,7 @@ function counting(rule: Rule, mspIds: readonly string[]): SignatureTree {
   );
 }
 
-/** Subsets of a size, in the order of their first members. */
+/** Returns all subsets of the given size, ordered by their first members. */
 function subsets(all: readonly string[], size: number): string[][] {
   if (size === 0) return [[]];
   return all.flatMap((first, index) =>

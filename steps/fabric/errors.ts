@@ -1,7 +1,7 @@
 import { isPod } from "../../hosts/pod.js";
 import type { AdminPlace, FabricNode } from "./specs.js";
 
-/** Why an admin operation failed: the organisation, the server, the operation, what was seen and what to try. */
+/** A failed admin operation: the organisation, server, operation, observed state and remedy. */
 export class AdminError extends Error {
   constructor(place: Pick<AdminPlace, "organization" | "server">, what: string, details: readonly string[]) {
     const lines = [
@@ -13,7 +13,7 @@ export class AdminError extends Error {
   }
 }
 
-/** A hint for people: the command that shows a node's log. */
+/** Returns a hint with the command that shows a node's log. */
 export function logsOf({ stack, server }: Pick<AdminPlace, "stack" | "server">, node: FabricNode): string {
   if (isPod(server)) return `see: ./consortium logs --stack ${stack} ${node.name}`;
   return `see on server ${node.server}: docker logs --tail 50 ${stack}-${node.name}`;

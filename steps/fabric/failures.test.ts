@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { classify } from "./failures.js";
 import { afterInit, initState } from "./init.js";
 
-/** Texts as Fabric 2.5 wrote them on a lab network, shortened. */
+/** Shortened Fabric 2.5 error messages, captured on a lab network. */
 test.each([
   ["Error: error endorsing query: … access denied: channel [mychannel] creator org unknown", "no-channel"],
   [`"channel 'nochan' not found"`, "no-channel"],
@@ -55,7 +55,7 @@ test.each([
   ["not-initialized", "needed"],
   ["unreachable", "unknown"],
   ["no-definition", "unknown"],
-] as const)("a question that ends with %s: init is %s", (failure, state) =>
+] as const)("a query that fails with %s: init is %s", (failure, state) =>
   expect(initState(failure)).toBe(state),
 );
 
@@ -65,4 +65,4 @@ test.each([
   ["unknown-outcome", "again"],
   ["conflict", "again"],
   ["other", "failed"],
-] as const)("an init that ends with %s: %s", (failure, next) => expect(afterInit(failure)).toBe(next));
+] as const)("an init that fails with %s: %s", (failure, next) => expect(afterInit(failure)).toBe(next));

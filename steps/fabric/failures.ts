@@ -1,10 +1,10 @@
-/** Failures of a request to a peer or to the orderers, as far as we handle them differently. */
+/** Failure categories of a request to a peer or an orderer. Each is handled differently. */
 export type Failure =
-  /** Nothing listens, or no TLS connection was made in time. */
+  /** The port is closed, or the TLS handshake timed out. */
   | "unreachable"
   /** The channel does not exist. */
   | "no-channel"
-  /** Someone else changed the configuration first. */
+  /** A concurrent update changed the configuration first. */
   | "outdated"
   /** The chaincode has no such definition. */
   | "no-definition"
@@ -20,14 +20,13 @@ export type Failure =
   | "already"
   /** The result of the transaction is unknown; it may still be ordered. */
   | "unknown-outcome"
-  /** Another transaction touched the same key meanwhile. */
+  /** A concurrent transaction changed the same key. */
   | "conflict"
-  /** Anything else: asking again would not help. */
+  /** Any other failure. Not retryable. */
   | "other";
 
 /**
- * The first match counts. The texts are those of Fabric 2.4 and 2.5 (core/chaincode, core/chaincode/lifecycle,
- * orderer).
+ * Error messages of Fabric 2.4 and 2.5 (core/chaincode, core/chaincode/lifecycle, orderer). The first match wins.
  */
 const texts: readonly (readonly [Failure, RegExp])[] = [
   ["not-initialized", /has not been initialized for this version, must call as init first/],
@@ -44,7 +43,7 @@ const texts: readonly (readonly [Failure, RegExp])[] = [
   ["no-definition", /could not fetch approved chaincode definition/],
   ["no-channel", /Invalid chain ID/],
   ["no-channel", /channel '[^']*' not found/],
-  // A peer that reads a channel from its first block does not know an organisation yet that joined later.
+  // A peer that replays a channel from block 0 does not yet recognise organisations that joined later.
   ["no-channel", /creator org unknown/],
   ["conflict", /MVCC_READ_CONFLICT|PHANTOM_READ_CONFLICT/],
   [
@@ -53,7 +52,7 @@ const texts: readonly (readonly [Failure, RegExp])[] = [
   ],
 ];
 
-/** Failures after which a look shows whether the same request is still to be made. */
+/** Failures after which the state is queried again to decide whether to resend the request. */
 export const lookAgain: readonly Failure[] = [
   "already",
   "outdated",
@@ -62,7 +61,7 @@ export const lookAgain: readonly Failure[] = [
   "unreachable",
 ];
 
-/** Returns the failure that matches what a peer or an orderer said. */
+/** Classifies an error message from a peer or an orderer. */
 export function classify(text: string): Failure {
   return texts.find(([, pattern]) => pattern.test(text))?.[0] ?? "other";
 }

@@ -6,10 +6,10 @@ const unknown = { status: "NOT_FOUND", info: "" };
 const silent = { status: "SERVICE_UNAVAILABLE", info: "" };
 
 test.each([
-  { title: "one orderer that has it is enough", answers: [unknown, silent, block], attempt: { done: block } },
+  { title: "a block from one orderer suffices", answers: [unknown, silent, block], attempt: { done: block } },
   { title: "a channel that no orderer has is new", answers: [unknown, unknown], attempt: { done: "none" } },
   {
-    title: "an orderer that does not tell may have it",
+    title: "an unavailable orderer may still have the channel",
     answers: [unknown, silent],
     attempt: { instead: "SERVICE_UNAVAILABLE" },
   },

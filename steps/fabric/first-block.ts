@@ -9,7 +9,7 @@ import { OrdererClient, type OrdererRefusal } from "./orderer-client.js";
 import type { ConfigureChannelSecrets, FirstBlockSpec } from "./specs.js";
 import { type Attempt, Deadline, until } from "./wait.js";
 
-/** Fetches a channel's first block from the orderers, and makes it when none of them has the channel. */
+/** Fetches a channel's genesis block from the orderers, or creates it when none of them has the channel. */
 export const firstBlock: Step<FirstBlockSpec, Pick<ConfigureChannelSecrets, "sender">> = {
   run: (spec, { sender }) =>
     Links.during(async (links) => {
@@ -17,7 +17,7 @@ export const firstBlock: Step<FirstBlockSpec, Pick<ConfigureChannelSecrets, "sen
       const { channel } = spec.genesis;
       const deadline = new Deadline(spec.deadlineSeconds);
       const clients = spec.orderers.map((orderer) => new OrdererClient(orderer, sender, reach));
-      const found = await until(deadline, `the orderers to tell of ${channel}`, async () => {
+      const found = await until(deadline, `the orderers to report whether ${channel} exists`, async () => {
         try {
           return firstOf(await Promise.all(clients.map((client) => client.block(channel, 0))));
         } catch (error) {
@@ -26,17 +26,17 @@ export const firstBlock: Step<FirstBlockSpec, Pick<ConfigureChannelSecrets, "sen
       });
       if (found === "none") return genesis.run(spec, {});
       const block = await new ChannelReader({ channel }, clients, deadline).genesisBlock();
-      if (!block) throw new Error(`channel ${channel} is no longer on the orderers`);
+      if (!block) throw new Error(`channel ${channel} no longer exists on the orderers`);
       return { block: Buffer.from(block).toString("base64"), hash: readBlock(block).hash };
     }),
 };
 
-/** `genesis-hash`: finds the hash of a channel's block 0, which the state then keeps as its trust anchor. Result `{ hash }`. */
+/** `genesis-hash`: finds the hash of a channel's block 0, which the state stores as trust anchor. Result `{ hash }`. */
 export interface GenesisHashSpec extends Omit<FirstBlockSpec, "genesis"> {
   readonly channel: string;
-  /** Hash of the block that the stack created. A channel that returns to the stack file keeps its older one. */
+  /** Hash of the block that the stack created. A channel that is re-added to the stack file keeps its original. */
   readonly created?: string;
-  /** The hash in the state before this run. Only independent orderers that agree on another one override it. */
+  /** The hash in the state before this run. Overridden only if independent orderers agree on another hash. */
   readonly recorded?: string;
 }
 
@@ -48,10 +48,10 @@ export const genesisHash: Step<GenesisHashSpec, Pick<ConfigureChannelSecrets, "s
       const block = await reader.genesisBlock(recorded ?? created);
       const hash = block ? readBlock(block).hash : created;
       if (block && recorded !== undefined) {
-        // The channel's update then refuses the block. Its remedy replaces this step, which must exist for that.
+        // The channel update then rejects the block. Its remedy is to replace this step, so the step must exist.
         if (hash === recorded || hash !== (await reader.witnessedGenesisHash())) return { hash: recorded };
       }
-      if (hash === undefined) throw new Error(`channel ${channel} is not on the orderers`);
+      if (hash === undefined) throw new Error(`channel ${channel} does not exist on the orderers`);
       if (created !== undefined && hash !== created)
         process.stderr.write(
           `warning: the orderers already have a channel ${channel}; its genesis block ${hash} is trusted from now on\n`,
@@ -60,7 +60,7 @@ export const genesisHash: Step<GenesisHashSpec, Pick<ConfigureChannelSecrets, "s
     }),
 };
 
-/** The block that an orderer has given; `none` when every orderer says that there is no such channel. */
+/** Returns the first block delivered, or `none` when every orderer reports that the channel does not exist. */
 export function firstOf(answers: readonly (Uint8Array | OrdererRefusal)[]): Attempt<Uint8Array | "none"> {
   const refused: OrdererRefusal[] = [];
   for (const answer of answers) {

@@ -1,22 +1,22 @@
 import type { HttpAnswer } from "../../hosts/exchange.js";
 
-/** The database in which a peer notes the format of the others (Fabric, statecouchdb.go). */
+/** The database in which a peer records its data format version (Fabric, statecouchdb.go). */
 const noted = "fabric__internal";
 
 /**
- * Why a peer would not start on this CouchDB. A peer takes an empty one, or one that carries its own note. On any other
- * it ends with "unexpected format" and advises `upgrade-dbs`, which does not help.
- * @param get reads a path of the CouchDB with the peer's login
+ * Returns the reason why a peer would not start on this CouchDB. A peer accepts an empty instance or one with its
+ * format record. Otherwise it exits with "unexpected format" and recommends `upgrade-dbs`, which does not help.
+ * @param get requests a CouchDB path with the peer's credentials
  */
 export async function unfitForPeer(get: (path: string) => Promise<HttpAnswer>): Promise<string | undefined> {
   const { status, body } = await get("/_all_dbs");
-  if (status === 401) return "refuses the password that its peer will use";
-  if (status !== 200) return `answers ${status} when its databases are listed`;
+  if (status === 401) return "rejects the password that its peer will use";
+  if (status !== 200) return `returns status ${status} when its databases are listed`;
   const names = (JSON.parse(body) as readonly string[]).filter(
     (name) => !name.startsWith("_") && name !== noted,
   );
   if (names.length === 0) return undefined;
   if ((await get(`/${noted}/dataformatVersion`)).status === 200) return undefined;
   const shown = names.slice(0, 3).join(", ");
-  return `holds databases that its peer did not make (${shown}${names.length > 3 ? ", …" : ""}); a peer needs a CouchDB of its own, empty when it first starts`;
+  return `holds databases that its peer did not create (${shown}${names.length > 3 ? ", …" : ""}); a peer needs a dedicated CouchDB that is empty at first start`;
 }

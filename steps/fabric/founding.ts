@@ -1,6 +1,6 @@
 import type { Step } from "../step.js";
 
-/** Records when a network was founded. The engine keeps the step's input, which holds the founding values. */
+/** Records when a network was created. Pulumi stores the step's input, which holds the genesis settings. */
 export const founding: Step<unknown> = {
   run: async () => ({ at: new Date().toISOString() }),
 };

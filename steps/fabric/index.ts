@@ -3,7 +3,7 @@ import type { KindSteps } from "../kind.js";
 import { couchdbChecks } from "./couchdb-checks.js";
 import { ledgerVolumes } from "./ledger-volumes.js";
 
-/** The steps of Fabric. */
+/** The steps of a Fabric network. */
 export const fabricSteps: KindSteps = {
   steps: {
     "couchdb-ready": async () => (await import("./couchdb.js")).couchdbReady,

@@ -7,8 +7,8 @@ import type { Target } from "./targets.js";
 import { type Attempt, until } from "./wait.js";
 
 /**
- * The state of `init`, from the failure of a query. Before Fabric passes any other call to the chaincode, it checks
- * whether `init` was called. So every answer except Fabric's own refusal proves that it was.
+ * Derives the state of `init` from a query's failure. Fabric checks that `init` was called before it forwards any
+ * other call, so every response except Fabric's own rejection proves that it was.
  */
 export function initState(failure: Failure | undefined): "needed" | "done" | "unknown" {
   if (failure === "not-initialized") return "needed";
@@ -16,16 +16,14 @@ export function initState(failure: Failure | undefined): "needed" | "done" | "un
   return unknown.includes(failure) ? "unknown" : "done";
 }
 
-/** What a failed `init` means: it was called before, it may be tried again, or the call is wrong. */
+/** Classifies a failed `init`: already called, retryable, or invalid. */
 export function afterInit(failure: Failure): "done" | "again" | "failed" {
   if (failure === "initialized") return "done";
   const again: readonly Failure[] = ["chaincode-away", "unreachable", "unknown-outcome", "conflict"];
   return again.includes(failure) ? "again" : "failed";
 }
 
-/**
- * Calls `init` if Fabric says that it was never called. Waits for the chaincode's servers, and queries before each try.
- */
+/** Calls `init` if Fabric reports that it was never called. Waits for the chaincode, and queries before each try. */
 export async function initializeOnce(
   client: OrganizationClient,
   { channel, chaincode }: CommitSpec,
@@ -39,7 +37,7 @@ export async function initializeOnce(
     const seen = await client.ask(own, callOf(channel, name, { function: "isInitialized", args: [] }));
     const state = initState("failure" in seen ? seen.failure : undefined);
     if (state === "done") return { done: true };
-    if (state === "unknown") return { instead: "reason" in seen ? seen.reason : "no answer" };
+    if (state === "unknown") return { instead: "reason" in seen ? seen.reason : "no response" };
     const refused = await client.order(endorsers, { ...callOf(channel, name, init), isInit: true });
     if (!refused) {
       called = true;

@@ -15,8 +15,8 @@ export const installChaincode: Step<InstallSpec, Secrets> = {
         await installOn(client, target, Buffer.from(packageBase64, "base64"));
         if (!(await packagesOf(client, target)).includes(packageId))
           throw client.error(
-            `${name} gave the package another id than ${packageId}`,
-            "its bytes are not what the plan says; run npm run setup and pulumi up again",
+            `${name} installed the package under an ID other than ${packageId}`,
+            "the package does not match the plan; run npm run setup and pulumi up again",
           );
         return [name];
       });
@@ -25,7 +25,7 @@ export const installChaincode: Step<InstallSpec, Secrets> = {
   },
 };
 
-/** Ids of the packages that are installed on a peer. */
+/** Returns the IDs of the packages installed on a peer. */
 export async function packagesOf(client: OrganizationClient, target: Target): Promise<string[]> {
   const args = new peer.lifecycle.QueryInstalledChaincodesArgs().serializeBinary();
   const call = systemCall("_lifecycle", "QueryInstalledChaincodes", [args]);

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { type MissingOrderer, ordererJoin } from "./join-action.js";
 
-/** The answer, in its first words. */
+/** Returns the action, or the start of the reason for a rejection. */
 function answerTo(seen: Omit<MissingOrderer, "name">): string {
   const answer = ordererJoin({ name: "orderer2", ...seen });
   return answer.action === "refuse" ? answer.reason.slice(0, 25) : answer.action;
@@ -9,31 +9,31 @@ function answerTo(seen: Omit<MissingOrderer, "name">): string {
 
 test.each([
   { title: "a new channel", channel: "new", listed: true, heights: [0, 0], says: "join" },
-  { title: "one whose making was cut off", channel: "new", listed: true, heights: [1, 0], says: "join" },
-  { title: "a further orderer", channel: "founded", listed: false, heights: [7, 7, 0], says: "join" },
+  { title: "an interrupted channel creation", channel: "new", listed: true, heights: [1, 0], says: "join" },
+  { title: "an additional orderer", channel: "founded", listed: false, heights: [7, 7, 0], says: "join" },
   {
-    title: "a consenter that has lost the blocks",
+    title: "a consenter that lost its ledger",
     channel: "founded",
     listed: true,
     heights: [7, 7, 0],
     says: "orderer2 is a consenter a",
   },
   {
-    title: "the same while there is only the first block",
+    title: "a consenter that lost a ledger with only the genesis block",
     channel: "founded",
     listed: true,
     heights: [1, 1, 0],
     says: "orderer2 is a consenter a",
   },
   {
-    title: "the same in a state that forgot the channel's step",
+    title: "a consenter that lost its ledger, with the channel's step missing from the state",
     channel: "new",
     listed: true,
     heights: [7, 7, 0],
     says: "orderer2 is a consenter a",
   },
   {
-    title: "all have lost the blocks",
+    title: "all orderers lost their ledgers",
     channel: "founded",
     listed: false,
     heights: [0, 0, 0],

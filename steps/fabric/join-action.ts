@@ -1,19 +1,19 @@
 import type { Refusal } from "./actions.js";
 
-/** An orderer that has not joined a channel, and what the others say. */
+/** An orderer that has not joined a channel, and the channel's state on the other orderers. */
 export interface MissingOrderer {
   readonly name: string;
-  /** Whether the channel's configuration names it as a consenter, with the keys that it has now. */
+  /** Whether the channel configuration lists it as a consenter with its current keys. */
   readonly listed: boolean;
-  /** Blocks that the orderers have of the channel; 0 for those that have not joined. */
+  /** The channel's height on each orderer; 0 for those that have not joined. */
   readonly heights: readonly number[];
-  /** `founded`: all orderers that the channel had then have served it. */
+  /** `founded`: all of the channel's original orderers have served it. */
   readonly channel: "new" | "founded";
 }
 
 /**
- * Whether an orderer may join a channel now. It copies the blocks that the others have. A consenter that has lost them must
- * not: the others count on what it has confirmed (hyperledger/fabric#3639). With new keys it is another one.
+ * Decides whether an orderer may join a channel and replicate its blocks. A consenter that lost its ledger must not:
+ * the other consenters rely on its acknowledgements (hyperledger/fabric#3639). With new keys it is a new consenter.
  */
 export function ordererJoin({
   name,
@@ -25,12 +25,12 @@ export function ordererJoin({
   if (channel === "founded" && highest === 0)
     return {
       action: "refuse",
-      reason: `no orderer has the channel's blocks any more, so ${name} has nobody to copy them from. A backup that is older than a peer's ledger would fork the chain: see docs/guides/recover-quorum.md`,
+      reason: `no orderer has the channel's blocks any more, so ${name} cannot replicate them. A backup that is older than a peer's ledger would fork the chain: see docs/guides/recover-quorum.md`,
     };
   if (listed && (channel === "founded" || highest > 1))
     return {
       action: "refuse",
-      reason: `${name} is a consenter and has lost the channel's blocks. It must not begin again with the keys that the others know: run ./consortium replace ${name} --with-data`,
+      reason: `${name} is a consenter and has lost the channel's blocks. It must not rejoin with its existing keys: run ./consortium replace ${name} --with-data`,
     };
   return { action: "join" };
 }

@@ -9,7 +9,7 @@ import { Deadline } from "./wait.js";
 
 afterEach(() => vi.restoreAllMocks());
 
-test("the only peer is awaited until it has the orderers' height, past the deadline while it makes progress", async () => {
+test("join waits for a sole peer to reach the orderers' height, past the deadline if it makes progress", async () => {
   const heights = [1, 400, 400, 777];
   const client = {
     deadline: new Deadline(1),

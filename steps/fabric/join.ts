@@ -8,12 +8,12 @@ import type { JoinSpec, Secrets } from "./specs.js";
 import { type Target, targetsIn } from "./targets.js";
 import { Deadline, until } from "./wait.js";
 
-/** Joins the organisation's peers that have not joined; a peer with another network's ledger is refused. */
+/** Joins the organisation's peers to the channel. Rejects a peer that holds another network's ledger. */
 export const join: Step<JoinSpec, Secrets> = {
   run({ place, channel, genesisHash, peers }, secrets) {
     return OrganizationClient.use(place, secrets, async (client) => {
       const block = await client.reader({ channel, genesisHash }).genesisBlock();
-      if (!block) throw client.error(`channel ${channel} is not on the orderers`);
+      if (!block) throw client.error(`channel ${channel} does not exist on the orderers`);
       const goal = await client.orderedHeight(channel);
       const joined = targetsIn({ ...place.organization, peers }).map(async (target) => {
         const { name } = target.node;
@@ -28,7 +28,7 @@ export const join: Step<JoinSpec, Secrets> = {
   },
 };
 
-/** Later steps read chaincode definitions from the peer. A long ledger takes hours, so each new block renews the deadline. */
+/** Waits for the peer to catch up, as later steps query it. This can take hours, so each block resets the deadline. */
 async function catchUp(
   client: OrganizationClient,
   target: Target,
@@ -46,7 +46,7 @@ async function catchUp(
   }
 }
 
-/** Hash of the peer's own block 0, or undefined when it has not joined. */
+/** Returns the hash of the peer's block 0, or undefined when it has not joined. */
 async function ledgerOf(
   client: OrganizationClient,
   target: Target,
@@ -55,7 +55,7 @@ async function ledgerOf(
   if (!(await joinedChannels(client, target)).includes(channel)) return undefined;
   const call = systemCall("qscc", "GetBlockByNumber", [channel, "0"], channel);
   const answer = await client.askPatiently(target, call);
-  return readBlock(payloadOf(client, target, `the first block of ${channel}`, answer)).hash;
+  return readBlock(payloadOf(client, target, `the genesis block of ${channel}`, answer)).hash;
 }
 
 async function joinPeer(client: OrganizationClient, target: Target, block: Uint8Array): Promise<void> {

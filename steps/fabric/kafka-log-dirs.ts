@@ -1,23 +1,22 @@
 import type { BrokerView } from "../../topology/fabric/ordering/kafka/broker-rules.js";
 import { arrayOf, int32, requestOf, responseTo, textOf } from "./kafka-wire.js";
 
-/** DescribeLogDirs, version 0: the sizes of a broker's own copies. */
+/** DescribeLogDirs, version 0: the sizes of a broker's replicas. */
 const describeLogDirs = { key: 35, version: 0 };
 
-/** A partition of a topic. */
 export interface TopicPartition {
   readonly topic: string;
   readonly partition: number;
 }
 
-/** Copies on this broker that are not in sync, from the broker's own view. */
+/** Returns the replicas on this broker that it reports as out of sync. */
 export function copiesBehind({ partitions }: BrokerView, broker: number): TopicPartition[] {
   return partitions
     .filter(({ replicas, isr }) => replicas.includes(broker) && !isr.includes(broker))
     .map(({ topic, partition }) => ({ topic, partition }));
 }
 
-/** Request for the sizes of these copies, with its length as prefix. */
+/** Builds a length-prefixed request for the sizes of these replicas. */
 export function logDirsRequest(correlation: number, copies: readonly TopicPartition[]): Buffer {
   const topics = [...new Set(copies.map(({ topic }) => topic))].map((topic) =>
     Buffer.concat([
@@ -29,7 +28,7 @@ export function logDirsRequest(correlation: number, copies: readonly TopicPartit
 }
 
 /**
- * Bytes of each copy by `topic-partition`.
+ * Parses the size of each replica in bytes, keyed by `topic-partition`.
  * @throws Error when the response is incomplete or belongs to another request.
  */
 export function readLogDirs(bytes: Buffer, correlation: number): Record<string, number> {
@@ -37,15 +36,15 @@ export function readLogDirs(bytes: Buffer, correlation: number): Record<string, 
   const read = responseTo(correlation, bytes);
   read.int32(); // throttle time
   read.array(() => {
-    read.int16(); // error of the directory
-    read.string(); // its path
+    read.int16(); // directory error code
+    read.string(); // directory path
     read.array(() => {
       const topic = read.string() ?? "";
       read.array(() => {
         const partition = read.int32();
         const size = read.int64();
-        read.int64(); // messages behind the leader: 0 for a follower that has just started
-        // A copy that is being moved to another directory is not the one in use.
+        read.int64(); // offset lag: 0 for a follower that has just started
+        // Skip future replicas, which are being moved to another directory.
         if (read.int8() === 0) sizes[`${topic}-${partition}`] = size;
       });
     });

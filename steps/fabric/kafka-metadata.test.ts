@@ -3,20 +3,20 @@ import { copiesBehind, logDirsRequest, readLogDirs } from "./kafka-log-dirs.js";
 import { metadataRequest, readMetadata } from "./kafka-metadata.js";
 import { responseLength } from "./kafka-wire.js";
 
-/** What a Kafka 3.9.1 broker answered to request 7 in a cluster of four, with two topics of three copies. */
+/** A Kafka 3.9.1 broker's response to request 7: four brokers, two topics with three replicas each. */
 const answer = Buffer.from(
   "000000ca00000007000000040000000100066b61666b613100002384ffff0000000400066b61666b613400002384ffff0000000200066b61666b613200002384ffff0000000300066b61666b613300002384ffff0000000300000002000000037379730000000001000000000000000000020000000300000004000000020000000300000003000000020000000300000004000000096d796368616e6e656c0000000001000000000000000000010000000300000001000000030000000400000003000000030000000100000004",
   "hex",
 );
 
-test("the request asks for all topics in version 1", () => {
+test("the request covers all topics and uses version 1", () => {
   expect(metadataRequest(7).toString("hex")).toBe(
     "0000001d0003000100000007000f636f6e736f727469756d2d67617465ffffffff",
   );
 });
 
-describe("a broker's answer", () => {
-  test("tells brokers by their advertised names, the controller, and copies with those in sync", () => {
+describe("a broker's response", () => {
+  test("lists the advertised brokers, the controller, and replicas with their ISR", () => {
     expect(readMetadata(answer, 7)).toEqual({
       controller: 3,
       brokers: [
@@ -32,24 +32,24 @@ describe("a broker's answer", () => {
     });
   });
 
-  test("is whole only with its last byte", () => {
+  test("is complete only with its last byte", () => {
     expect(responseLength(answer)).toBe(answer.length);
     expect(responseLength(answer.subarray(0, 4))).toBe(answer.length);
     expect(responseLength(answer.subarray(0, 3))).toBeUndefined();
   });
 
-  test("cut short is an error, not an empty cluster", () => {
-    expect(() => readMetadata(answer.subarray(0, 100), 7)).toThrow("before its answer was complete");
-    expect(() => readMetadata(Buffer.alloc(0), 7)).toThrow("before its answer was complete");
+  test("is an error when truncated, not an empty cluster", () => {
+    expect(() => readMetadata(answer.subarray(0, 100), 7)).toThrow("before its response was complete");
+    expect(() => readMetadata(Buffer.alloc(0), 7)).toThrow("before its response was complete");
   });
 
-  test("to another request is an error", () => {
-    expect(() => readMetadata(answer, 8)).toThrow("answered another request");
+  test("is an error when it belongs to another request", () => {
+    expect(() => readMetadata(answer, 8)).toThrow("responded to a different request");
   });
 });
 
-describe("how far a copy is", () => {
-  /** What a Kafka 3.9.1 broker answered to request 2 about the topic syschannel. */
+describe("replication progress", () => {
+  /** A Kafka 3.9.1 broker's response to request 2 for the topic syschannel. */
   const sizes = Buffer.from(
     "0000004b000000020000000000000001000000122f746d702f67617465732d7265616c2f6b3200000001000a7379736368616e6e656c00000001000000000000000000000047000000000000000000",
     "hex",
@@ -63,7 +63,7 @@ describe("how far a copy is", () => {
     ],
   };
 
-  test("is asked for a broker's own copies that are not in sync, in version 0", () => {
+  test("is requested for a broker's out-of-sync replicas, with version 0", () => {
     expect(copiesBehind(view, 2)).toEqual([{ topic: "syschannel", partition: 0 }]);
     expect(copiesBehind(view, 1)).toEqual([]);
     expect(logDirsRequest(2, copiesBehind(view, 2)).toString("hex")).toBe(
@@ -71,7 +71,7 @@ describe("how far a copy is", () => {
     );
   });
 
-  test("is its size in bytes", () => {
+  test("is the replica's size in bytes", () => {
     expect(readLogDirs(sizes, 2)).toEqual({ "syschannel-0": 71 });
   });
 });

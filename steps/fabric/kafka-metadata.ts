@@ -1,17 +1,17 @@
 import type { BrokerView, Partition } from "../../topology/fabric/ordering/kafka/broker-rules.js";
 import { int32, requestOf, responseTo } from "./kafka-wire.js";
 
-/** Metadata, version 1: brokers, controller, partitions with their copies. */
+/** Metadata, version 1: brokers, controller, partitions and their replicas. */
 const metadata = { key: 3, version: 1 };
 
-/** Metadata request for all topics, with its length as prefix. */
+/** Builds a length-prefixed Metadata request for all topics. */
 export function metadataRequest(correlation: number): Buffer {
   // A null array of topics means all of them.
   return requestOf(metadata, correlation, int32(-1));
 }
 
 /**
- * Reads a Metadata response with its length as prefix.
+ * Parses a length-prefixed Metadata response.
  * @throws Error when it is incomplete or belongs to another request.
  */
 export function readMetadata(bytes: Buffer, correlation: number): BrokerView {
@@ -23,11 +23,11 @@ export function readMetadata(bytes: Buffer, correlation: number): BrokerView {
   });
   const controller = read.int32();
   const partitions = read.array((): Partition[] => {
-    read.int16(); // error of the topic
+    read.int16(); // topic error code
     const topic = read.string() ?? "";
     read.int8(); // internal
     return read.array(() => {
-      read.int16(); // error of the partition: the copies below say what is wrong
+      read.int16(); // partition error code: the replica lists below show the problem
       const partition = read.int32();
       read.int32(); // leader
       const replicas = read.array(() => read.int32());

@@ -16,8 +16,8 @@ import { movingRequest, readMoving, readReassigned, reassignRequest } from "./ka
 import type { KafkaPartitionsSpec } from "./specs.js";
 
 /**
- * Moves one copy after the other until every broker has its share. Kafka drops the old copy only when the new one is in sync, and
- * finishes a move by itself, so an interrupted run leaves nothing to undo.
+ * Reassigns one replica at a time until the brokers are balanced. Kafka drops the old replica only when the new one is
+ * in sync, and completes a reassignment by itself, so an interrupted run needs no cleanup.
  */
 export const kafkaPartitions: Step<KafkaPartitionsSpec, GateSecrets> = {
   run: (spec, secrets) =>
@@ -28,7 +28,7 @@ export const kafkaPartitions: Step<KafkaPartitionsSpec, GateSecrets> = {
         const { controller, partitions } = await untilAtRest(quorum, reach);
         const move = nextReassignment(spec.brokers, partitions);
         if (!move) return { moved };
-        process.stderr.write(`${move.topic}: a copy moves from broker ${move.from} to broker ${move.to}\n`);
+        process.stderr.write(`${move.topic}: moving a replica from broker ${move.from} to broker ${move.to}\n`);
         readReassigned(await send(await reach.to(controller), controller, reassignRequest(1, move)), 1);
       }
     }),
@@ -39,7 +39,7 @@ interface Cluster {
   readonly partitions: readonly Partition[];
 }
 
-/** Waits until all copies are in sync and none moves. A copy that grows counts as progress. */
+/** Waits until all replicas are in sync and no reassignment is running. A growing replica counts as progress. */
 async function untilAtRest(quorum: WatchedQuorum, reach: Reach): Promise<Cluster> {
   let cluster: Cluster | undefined;
   const look = async () => {
@@ -51,28 +51,28 @@ async function untilAtRest(quorum: WatchedQuorum, reach: Reach): Promise<Cluster
     const before = cluster;
     const busy = await whyBusy(controller, reach);
     cluster = busy === undefined ? { controller, partitions: agreedPartitions(quorum, health) } : undefined;
-    // Brokers hear of a move's end later than the controller: only what they say after it counts.
-    return before && cluster ? [] : [{ member: controller.name, condition: busy ?? "is asked once more" }];
+    // Brokers learn of a completed reassignment after the controller does, so only a later probe counts.
+    return before && cluster ? [] : [{ member: controller.name, condition: busy ?? "awaits a second probe" }];
   };
   await waitOrExplain(
     {
-      title: "the copies of the partitions are not in place",
-      goal: "the copies of the partitions are in place",
+      title: "the partition replicas have not settled",
+      goal: "the partition replicas have settled",
       deadlineSeconds: quorum.deadlineSeconds,
       look: async () => ({ unmet: await look(), restarts: {} }),
       watched: quorum.members,
     },
     reach,
   );
-  if (!cluster) throw new Error("the brokers were not read");
+  if (!cluster) throw new Error("the brokers were not queried");
   return cluster;
 }
 
 async function whyBusy(controller: GateMember, reach: Reach): Promise<string | undefined> {
   try {
     const moving = readMoving(await send(await reach.to(controller), controller, movingRequest(1)), 1);
-    return moving === 0 ? undefined : "still moves a copy";
+    return moving === 0 ? undefined : "is still reassigning a replica";
   } catch (error) {
-    return `does not tell which copies move, as Kafka does from 2.4 on: ${shortReason(error)}`;
+    return `cannot list reassignments (requires Kafka 2.4 or later): ${shortReason(error)}`;
   }
 }

@@ -4,7 +4,7 @@ import { compactLength, int32, Reader } from "./kafka-wire.js";
 
 const bytesOf = (hex: string) => Buffer.from(hex.replaceAll(" ", ""), "hex");
 
-/** A response to request 1, from its error code on. */
+/** Builds a response to request 1. `hex` starts at the error code. */
 function response(hex: string): Buffer {
   const body = bytesOf(`00000001 00 00000000 ${hex}`);
   return Buffer.concat([int32(body.length), body]);
@@ -19,13 +19,13 @@ test.each([
   expect(new Reader(bytesOf(hex)).compactLength()).toBe(length);
 });
 
-test("a move names all brokers that hold the partition afterwards", () => {
+test("a reassignment lists all brokers that hold the partition afterwards", () => {
   const request = reassignRequest(1, { topic: "ab", partition: 0, from: 2, to: 5, replicas: [1, 5] });
   const body = bytesOf("00 00007530 02 036162 02 00000000 03 00000001 00000005 00 00 00");
   expect(request.subarray(-body.length)).toEqual(body);
 });
 
-test("a refusal is told, whether of the request or of its partition", () => {
+test("both request-level and partition-level errors are reported", () => {
   expect(() => readReassigned(response("0000 00 02 036162 02 00000000 0000 00 00 00 00"), 1)).not.toThrow();
   expect(() => readReassigned(response("0029 00 01 00"), 1)).toThrow("error 41 (no reason given)");
   expect(() => readReassigned(response("0000 00 02 036162 02 00000000 0027 036e6f 00 00 00"), 1)).toThrow(
@@ -33,7 +33,7 @@ test("a refusal is told, whether of the request or of its partition", () => {
   );
 });
 
-test("topics with a move under way are counted", () => {
+test("topics with an ongoing reassignment are counted", () => {
   expect(readMoving(response("0000 00 01 00"), 1)).toBe(0);
   expect(readMoving(response("0000 00 02 036162 01 00 00"), 1)).toBe(1);
 });

@@ -1,15 +1,15 @@
 import type { Reassignment } from "../../topology/fabric/ordering/kafka/reassignment.js";
 import { compactLength, int32, type Reader, requestOf, responseTo } from "./kafka-wire.js";
 
-/** Both are for the controller only, and need Kafka 2.4 or later (KIP-455). */
+/** Both requests must be sent to the controller, and need Kafka 2.4 or later (KIP-455). */
 const alterPartitionReassignments = { key: 45, version: 0 };
 const listPartitionReassignments = { key: 46, version: 0 };
 
-/** Ends the header and every structure of a request: no tagged fields. */
+/** Terminates the header and every structure of a request: no tagged fields. */
 const end = Buffer.from([0]);
 const timeoutMs = int32(30_000);
 
-/** The request that begins a move, with its length as prefix. */
+/** Builds a length-prefixed request that starts a reassignment. */
 export function reassignRequest(correlation: number, { topic, partition, replicas }: Reassignment): Buffer {
   const partitions = [
     compactLength(1),
@@ -22,7 +22,7 @@ export function reassignRequest(correlation: number, { topic, partition, replica
   return requestOf(alterPartitionReassignments, correlation, Buffer.concat([end, timeoutMs, ...topics, end]));
 }
 
-/** @throws Error when the move was refused, or the response is incomplete or belongs to another request */
+/** @throws Error when the reassignment was rejected, or the response is incomplete or belongs to another request */
 export function readReassigned(bytes: Buffer, correlation: number): void {
   const read = topicsIn(bytes, correlation);
   read.compactLength(); // one topic
@@ -32,7 +32,7 @@ export function readReassigned(bytes: Buffer, correlation: number): void {
   throwOnError(read);
 }
 
-/** The request for all moves that are under way, with its length as prefix. */
+/** Builds a length-prefixed request that lists all ongoing reassignments. */
 export function movingRequest(correlation: number): Buffer {
   return requestOf(
     listPartitionReassignments,
@@ -41,7 +41,7 @@ export function movingRequest(correlation: number): Buffer {
   );
 }
 
-/** Number of topics with a move under way. @throws Error as {@link readReassigned} */
+/** Returns the number of topics with an ongoing reassignment. @throws Error as {@link readReassigned} */
 export function readMoving(bytes: Buffer, correlation: number): number {
   return topicsIn(bytes, correlation).compactLength();
 }
@@ -56,5 +56,5 @@ function topicsIn(bytes: Buffer, correlation: number): Reader {
 
 function throwOnError(read: Reader): void {
   const [code, message] = [read.int16(), read.compactString()];
-  if (code !== 0) throw new Error(`Kafka refuses with error ${code} (${message ?? "no reason given"})`);
+  if (code !== 0) throw new Error(`Kafka returned error ${code} (${message ?? "no reason given"})`);
 }

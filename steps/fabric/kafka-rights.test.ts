@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { readGranted, rightsRequest } from "./kafka-rights.js";
 
-test("clients may read, write, create and describe topics and describe the cluster, and no more", () => {
+test("clients may only read, write, create and describe topics and describe the cluster", () => {
   const body = rightsRequest(7).subarray(14 + "consortium-gate".length);
   const right = (resource: number, name: string, operation: number) =>
     Buffer.concat([
@@ -20,7 +20,7 @@ test("clients may read, write, create and describe topics and describe the clust
   );
 });
 
-test("a refused right is an error with Kafka's own words", () => {
+test("a rejected ACL raises an error with Kafka's message", () => {
   const answer = (code: number, text: string) => {
     const result = Buffer.from([0, 0, 0, 7, 0, 0, 0, 0, 0, 0, 0, 1, 0, code, 0, text.length]);
     const bytes = Buffer.concat([Buffer.alloc(4), result, Buffer.from(text)]);
@@ -29,6 +29,6 @@ test("a refused right is an error with Kafka's own words", () => {
   };
   expect(() => readGranted(answer(0, ""), 7)).not.toThrow();
   expect(() => readGranted(answer(54, "No Authorizer is configured"), 7)).toThrow(
-    "refused with error 54 (No Authorizer is configured)",
+    "rejected with error 54 (No Authorizer is configured)",
   );
 });

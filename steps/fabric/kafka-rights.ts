@@ -7,16 +7,16 @@ import type { Step } from "../step.js";
 import { arrayOf, requestOf, responseLength, responseTo, textOf } from "./kafka-wire.js";
 import type { KafkaRightsSpec } from "./specs.js";
 
-/** CreateAcls, version 1. A right that is there already is no error. */
+/** CreateAcls, version 1. Creating an existing ACL is not an error. */
 const createAcls = { key: 30, version: 1 };
 
 const resources = { topic: 2, cluster: 4 } as const;
 const operations = { read: 3, write: 4, create: 5, describe: 8 } as const;
 
 /**
- * What every holder of a certificate may do: what an orderer does. Once a resource has a right, Kafka refuses all that is
- * not listed: to delete a channel's topic, to cut off its beginning, to change settings or rights. Brokers and the operator
- * may do everything (`super.users`).
+ * The ACLs of every certificate holder: the operations that an orderer needs. Once a resource has an ACL, Kafka denies
+ * all unlisted operations, such as deleting or truncating a channel's topic and changing settings or ACLs. Brokers and
+ * the operator are unrestricted (`super.users`).
  */
 const rights = [
   ...(["read", "write", "create", "describe"] as const).map((may) => ({
@@ -30,7 +30,7 @@ const rights = [
 const literal = 3;
 const allow = 3;
 
-/** The request that grants these rights, with its length as prefix. */
+/** Builds a length-prefixed request that creates these ACLs. */
 export function rightsRequest(correlation: number): Buffer {
   const granted = rights.map(({ resource, name, may }) =>
     Buffer.concat([
@@ -45,7 +45,7 @@ export function rightsRequest(correlation: number): Buffer {
   return requestOf(createAcls, correlation, arrayOf(granted));
 }
 
-/** @throws Error when a right was refused, or the response is incomplete or belongs to another request */
+/** @throws Error when an ACL was rejected, or the response is incomplete or belongs to another request */
 export function readGranted(bytes: Buffer, correlation: number): void {
   const read = responseTo(correlation, bytes);
   read.int32(); // throttle time
@@ -53,16 +53,16 @@ export function readGranted(bytes: Buffer, correlation: number): void {
     .array(() => ({ code: read.int16(), message: read.string() }))
     .find(({ code }) => code !== 0);
   if (refused)
-    throw new Error(`refused with error ${refused.code} (${refused.message ?? "no reason given"})`);
+    throw new Error(`rejected with error ${refused.code} (${refused.message ?? "no reason given"})`);
 }
 
-/** Limits what the brokers' clients may do. See {@link KafkaRightsSpec}. */
+/** Restricts the brokers' clients with ACLs. See {@link KafkaRightsSpec}. */
 export const kafkaRights: Step<KafkaRightsSpec, GateSecrets> = {
   run: (spec, secrets) =>
     Links.during(async (links) => {
       const reach = reachOver(links);
       const problems: string[] = [];
-      // Any broker writes them for all.
+      // Any broker can write the ACLs for the whole cluster.
       for (const member of withClient(spec, secrets).members) {
         try {
           const broker = await openClientPort(await reach.to(member), member);
@@ -72,6 +72,6 @@ export const kafkaRights: Step<KafkaRightsSpec, GateSecrets> = {
           problems.push(`${member.name}: ${messageOf(error)}`);
         }
       }
-      throw new Error(`no broker took the rights of its clients\n${problems.join("\n")}`);
+      throw new Error(`no broker accepted the client ACLs\n${problems.join("\n")}`);
     }),
 };

@@ -1,11 +1,11 @@
 /*
- * Requests of Kafka's protocol that a gate needs, in versions that Kafka 1.0 to 3.9 speak. A client library asks
- * whichever broker it likes and follows names; a gate asks each broker what that broker itself sees.
+ * The Kafka protocol requests that gates need, in versions supported by Kafka 1.0 to 3.9. A client library picks any
+ * broker and follows advertised names, whereas a gate needs each broker's own view.
  */
 
 const clientId = "consortium-gate";
 
-/** A request with its length as prefix. */
+/** Builds a length-prefixed request. */
 export function requestOf(
   { key, version }: { readonly key: number; readonly version: number },
   correlation: number,
@@ -21,12 +21,12 @@ export function requestOf(
   return request;
 }
 
-/** An array in a request: its length, then its elements. */
+/** Encodes a length-prefixed array. */
 export function arrayOf(elements: readonly Buffer[]): Buffer {
   return Buffer.concat([int32(elements.length), ...elements]);
 }
 
-/** Text with its length as prefix. */
+/** Encodes a length-prefixed string. */
 export function textOf(text: string): Buffer {
   const bytes = Buffer.from(text);
   const length = Buffer.alloc(2);
@@ -34,7 +34,7 @@ export function textOf(text: string): Buffer {
   return Buffer.concat([length, bytes]);
 }
 
-/** The length before a text or an array in a request of a flexible version (KIP-482): one more, seven bits a byte. */
+/** Encodes the length of a string or array in a flexible version (KIP-482): length + 1 as an unsigned varint. */
 export function compactLength(length: number): Buffer {
   const bytes: number[] = [];
   let rest = length + 1;
@@ -42,31 +42,31 @@ export function compactLength(length: number): Buffer {
   return Buffer.from([...bytes, rest]);
 }
 
-/** A number of 32 bits. */
+/** Encodes a 32-bit integer. */
 export function int32(value: number): Buffer {
   const bytes = Buffer.alloc(4);
   bytes.writeInt32BE(value);
   return bytes;
 }
 
-/** Length of the whole response, from its first bytes; undefined as long as there are fewer than 4. */
+/** Returns the total length of a response from its first 4 bytes, or undefined until they have arrived. */
 export function responseLength(start: Buffer): number | undefined {
   return start.length < 4 ? undefined : 4 + start.readInt32BE(0);
 }
 
 /**
- * The fields of a response with its length as prefix.
+ * Returns a reader for the fields of a length-prefixed response.
  * @throws Error when it is incomplete or belongs to another request.
  */
 export function responseTo(correlation: number, bytes: Buffer): Reader {
   if (bytes.length < (responseLength(bytes) ?? 4))
-    throw new Error("closed the connection before its answer was complete");
+    throw new Error("closed the connection before its response was complete");
   const read = new Reader(bytes.subarray(4, responseLength(bytes)));
-  if (read.int32() !== correlation) throw new Error("answered another request");
+  if (read.int32() !== correlation) throw new Error("responded to a different request");
   return read;
 }
 
-/** Reads the fields of a response one after the other. */
+/** Reads the fields of a response sequentially. */
 export class Reader {
   readonly #bytes: Buffer;
   #at = 0;
@@ -95,7 +95,7 @@ export class Reader {
     return Number(this.#bytes.readBigInt64BE(this.#at - 8));
   }
 
-  /** See {@link compactLength}. -1 stands for null. */
+  /** See {@link compactLength}. -1 means null. */
   compactLength(): number {
     let value = 0;
     for (let shift = 0; ; shift += 7) {

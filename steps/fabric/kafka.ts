@@ -13,8 +13,8 @@ import { metadataRequest, readMetadata } from "./kafka-metadata.js";
 import { responseLength } from "./kafka-wire.js";
 
 /**
- * Asks a broker for its own view, over a connection from its own server. Never throws: a broker that does not answer is
- * a finding.
+ * Queries a broker for its own view, over a connection from its own server. Never throws: an unresponsive broker is
+ * reported as a finding.
  */
 export async function askBroker(
   service: ReachedService,
@@ -25,14 +25,14 @@ export async function askBroker(
     const view = readMetadata(await send(service, member, metadataRequest(correlation)), correlation);
     const own = view.brokers.find(({ id }) => id === member.id);
     if (own && (own.host !== member.host || own.port !== member.port))
-      return { problem: `advertises ${own.host}:${own.port}, planned is ${member.host}:${member.port}` };
+      return { problem: `advertises ${own.host}:${own.port}, expected ${member.host}:${member.port}` };
     return { view: { ...view, ...(await copiedSoFar(service, member, view)) } };
   } catch (error) {
     return { problem: shortReason(error) };
   }
 }
 
-/** The sizes of the broker's copies that are not in sync. Queried only while there are any. */
+/** Queries the sizes of the broker's out-of-sync replicas, if there are any. */
 async function copiedSoFar(
   service: ReachedService,
   member: GateMember,
@@ -41,17 +41,17 @@ async function copiedSoFar(
   const behind = member.id === undefined ? [] : copiesBehind(view, member.id);
   if (behind.length === 0) return {};
   const correlation = 2;
-  // It only shows the progress of a copy. That the copy is behind is known without it, so a failure is ignored.
+  // The sizes only show progress. The replica is already known to be behind, so a failure is ignored.
   const answer = await send(service, member, logDirsRequest(correlation, behind)).catch(() => undefined);
   return answer === undefined ? {} : { copied: readLogDirs(answer, correlation) };
 }
 
-/** Sends one request to a broker. @returns its response, with the length as prefix */
+/** Sends one request to a broker. @returns the length-prefixed response */
 export async function send(service: ReachedService, member: GateMember, request: Buffer): Promise<Buffer> {
   return exchange(await openClientPort(service, member), request, responseLength);
 }
 
-/** Asks brokers for their metadata. */
+/** Probes brokers for their metadata. */
 export const kafkaAsker: QuorumAsker<KafkaAnswer> = {
   rules: brokerRules,
   silent: {},

@@ -10,11 +10,11 @@ export interface LedgerVolumes {
   readonly orderers: readonly ServiceVolume[];
   readonly peers: readonly ServiceVolume[];
   readonly brokers: readonly ServiceVolume[];
-  /** `host:port` by orderer, as channel configurations name consenters. */
+  /** `host:port` by orderer, as consenters are listed in channel configurations. */
   readonly endpoints: Readonly<Record<string, string>>;
 }
 
-/** The volumes of a plan. @param templateOf see {@link ServiceVolume.template} */
+/** Returns the ledger volumes of a plan. @param templateOf see {@link ServiceVolume.template} */
 export function ledgerVolumes(
   plan: PlanWithFabric,
   templateOf: (service: PlannedService) => ServiceVolume["template"] = () => undefined,

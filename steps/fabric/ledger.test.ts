@@ -15,10 +15,10 @@ afterEach(() => {
 });
 
 const [first] = quorum.members;
-if (!first) throw new Error("the tests' quorum has members");
+if (!first) throw new Error("the test quorum has no members");
 const member: GateMember = { ...first, port: 7051, operations: { host: "127.0.0.1", port: 9443 } };
 
-/** A connection on which the other side says nothing, or `answer` once it is asked. */
+/** Returns a connection that replies to a request with `answer`, or never replies. */
 function connection(answer?: string): Duplex {
   return new Duplex({
     read() {},
@@ -30,7 +30,7 @@ function connection(answer?: string): Duplex {
   });
 }
 
-/** A peer that reports height 310, with `client` on its client port. */
+/** Returns a peer that reports height 310, with `client` on its client port. */
 function peer(client: () => Promise<Duplex>): ReachedService {
   const metrics = 'HTTP/1.0 200 OK\r\n\r\nledger_blockchain_height{channel="mychannel"} 310\n';
   const dial = (_host: string, port: number) =>
@@ -38,7 +38,7 @@ function peer(client: () => Promise<Duplex>): ReachedService {
   return { dial } as unknown as ReachedService;
 }
 
-test("a peer that still fills its state database listens and does not serve", async () => {
+test("a peer that is still rebuilding its state database listens but does not serve", async () => {
   vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
   const asked = askPeer(
     peer(() => Promise.resolve(connection())),
@@ -48,7 +48,7 @@ test("a peer that still fills its state database listens and does not serve", as
   expect(await asked).toEqual({ serves: false, heights: {}, problem: "no TLS handshake within 5 s" });
 });
 
-test("a peer that answers TLS serves, and reports its heights", async () => {
+test("a peer that completes the TLS handshake serves and reports its heights", async () => {
   const key = newPrivateKey("ECDSA", "P256", 0);
   const certificate = await makeSelfSigned(
     key,

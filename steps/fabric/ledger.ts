@@ -13,15 +13,15 @@ import type { GateMember } from "../specs.js";
 import { answersTls } from "../tls-over.js";
 
 /**
- * Asks an orderer: whether its client port accepts connections, its heights, and to which channels it has not posted on
- * Kafka since it started. An orderer listens before its chains are connected, and refuses their messages until then.
- * Never uses `/healthz`: on Kafka an orderer writes to the topic at each such call. Never throws: an orderer that does
- * not answer is a finding.
+ * Queries an orderer: whether its client port accepts connections, its heights, and the channels for which it has not
+ * posted to Kafka since it started. An orderer listens before its chains are connected, and rejects their messages
+ * until then. Avoids `/healthz`, because on Kafka each such call writes to the topic. Never throws: an unresponsive
+ * orderer is reported as a finding.
  */
 export function askOrderer(service: ReachedService, member: GateMember): Promise<OwnAnswer<OrdererAnswer>> {
   return askNode(service, member, async (metrics) => {
     const waiting = notPosted(metrics);
-    // These metrics are updated once a minute; until then the log since this start shows it.
+    // These metrics are updated only once a minute, so also check the log since the last start.
     const done = waiting.length === 0 ? [] : readStarted(await service.logged(started));
     return {
       heights: readHeights(metrics),
@@ -31,8 +31,8 @@ export function askOrderer(service: ReachedService, member: GateMember): Promise
 }
 
 /**
- * Asks a peer: whether it serves, its heights, and how many peers its gossip knows. A peer listens, reports heights and
- * answers `/healthz` while it still fills its state database from its blocks. Only then it answers TLS.
+ * Queries a peer: whether it serves, its heights, and its gossip membership count. A peer listens, reports heights and
+ * responds to `/healthz` while it is still rebuilding its state database. It completes TLS handshakes only afterwards.
  */
 export async function askPeer(service: ReachedService, member: GateMember): Promise<OwnAnswer<PeerAnswer>> {
   try {
@@ -46,7 +46,7 @@ export async function askPeer(service: ReachedService, member: GateMember): Prom
   }));
 }
 
-/** Whether a node's client port accepts connections, and what `read` finds in its metrics. Never throws. */
+/** Checks that a node's client port accepts connections, and parses its metrics with `read`. Never throws. */
 export async function askNode<Read extends Pick<LedgerAnswer, "heights">>(
   service: ReachedService,
   member: GateMember,
@@ -61,7 +61,7 @@ export async function askNode<Read extends Pick<LedgerAnswer, "heights">>(
       return {
         serves: false,
         heights: {},
-        problem: `/metrics answers ${status}; is the metrics provider prometheus?`,
+        problem: `/metrics returned ${status}; is the metrics provider prometheus?`,
       };
     return { serves: true, ...(await read(body)) };
   } catch (error) {
@@ -69,15 +69,15 @@ export async function askNode<Read extends Pick<LedgerAnswer, "heights">>(
   }
 }
 
-/** Heights by channel from Prometheus text, e.g. `ledger_blockchain_height{channel="mychannel"} 5`. */
+/** Parses heights by channel from Prometheus text, e.g. `ledger_blockchain_height{channel="mychannel"} 5`. */
 export function readHeights(metrics: string): Record<string, number> {
   return byLabel(metrics, "ledger_blockchain_height", "channel");
 }
 
 /**
- * Channels that an orderer runs on Kafka and to which it has sent nothing since it started. A chain first posts a
- * CONNECT message. The Kafka client counts messages by topic, and the topic has the channel's name. Other kinds of
- * consensus have no such chains.
+ * Returns the Kafka channels to which an orderer has sent nothing since it started. A chain first posts a CONNECT
+ * message. The Kafka client counts messages by topic, and the topic has the channel's name. The result is empty for
+ * other consensus types.
  */
 export function notPosted(metrics: string): string[] {
   const posted = byLabel(metrics, "consensus_kafka_records_per_request", "topic");
@@ -87,17 +87,17 @@ export function notPosted(metrics: string): string[] {
   );
 }
 
-/** What an orderer logs when a chain has started. Not logged when its log level is above info. */
+/** The orderer's log message when a chain has started. Not logged when the log level is above info. */
 const started = "Start phase completed successfully";
 
-/** The started channels, from an orderer's log. */
+/** Parses the started channels from an orderer's log. */
 export function readStarted(log: string): string[] {
   return [...log.matchAll(/\[channel: ([^\]]+)\] Start phase completed successfully/g)].flatMap(
     ([, channel]) => channel ?? [],
   );
 }
 
-/** A metric's values by one of its labels, from Prometheus text. */
+/** Parses a metric's values from Prometheus text, keyed by one of its labels. */
 export function byLabel(metrics: string, name: string, label: string): Record<string, number> {
   const lines = metrics.matchAll(new RegExp(`^${name}\\{(?:[^}]*,)?${label}="([^"]+)"[^}]*\\} (\\S+)`, "gm"));
   const values: Record<string, number> = {};
@@ -105,10 +105,10 @@ export function byLabel(metrics: string, name: string, label: string): Record<st
   return values;
 }
 
-/** The answer of a node that was not reached. */
+/** The probe result of an unreachable node. */
 export const silent: OwnAnswer<LedgerAnswer> = { serves: false, heights: {} };
 
-/** Asks orderers through their operations endpoint. */
+/** Probes orderers through their operations endpoint. */
 export const ordererAsker: QuorumAsker<OrdererAnswer> = {
   rules: ordererRules,
   silent,
@@ -116,12 +116,12 @@ export const ordererAsker: QuorumAsker<OrdererAnswer> = {
   expiry: tlsExpiry,
 };
 
-/** Asks peers through their operations endpoint. */
+/** Probes peers through their operations endpoint. */
 export const peerAsker: QuorumAsker<PeerAnswer> = {
   rules: peerRules,
   silent,
   expiry: tlsExpiry,
-  // If the chaincodes cannot be listed, the peer's state is unknown. It must not count as down, which would let it be stopped.
+  // If the chaincodes cannot be listed, the peer's state is unknown. Reporting it as down would allow stopping it.
   async ask(service, member) {
     const answer = await askPeer(service, member);
     if (!answer.serves) return answer;

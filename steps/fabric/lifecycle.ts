@@ -20,7 +20,7 @@ const {
   QueryInstalledChaincodesResult,
 } = peer.lifecycle;
 
-/** The channel's committed definition, from a peer. */
+/** Queries a peer for the channel's committed definition. */
 export async function committedOn(
   client: OrganizationClient,
   target: Target,
@@ -36,8 +36,8 @@ export async function committedOn(
 }
 
 /**
- * What the peer's own organisation approved at a sequence, with its package; empty when it approved without one.
- * `lost`: an approval is private data, which a rebuilt peer gets back only from another peer of its organisation.
+ * Queries the approval of the peer's organisation at a sequence. The package ID is empty if none was approved.
+ * `lost`: an approval is private data, which a rebuilt peer recovers only from another peer of its organisation.
  */
 export async function approvedOn(
   client: OrganizationClient,
@@ -57,7 +57,7 @@ export async function approvedOn(
   return found && { ...readDefinition(found), packageId };
 }
 
-/** Which organisations approved exactly this definition, by MSP id. */
+/** Queries which organisations approved exactly this definition, by MSP ID. */
 export async function approvalsOn(
   client: OrganizationClient,
   target: Target,
@@ -74,7 +74,7 @@ export async function approvalsOn(
   ]);
 }
 
-/** Approves a definition for the organisation. @returns why it came to nothing */
+/** Approves a definition for the organisation. @returns the failure, if any */
 export function approve(
   client: OrganizationClient,
   own: Target,
@@ -91,7 +91,7 @@ export function approve(
   return client.order([own], lifecycleCall(channel, "ApproveChaincodeDefinitionForMyOrg", args));
 }
 
-/** Commits a definition that enough organisations approved. @returns why it came to nothing */
+/** Commits a definition that enough organisations approved. @returns the failure, if any */
 export function commit(
   client: OrganizationClient,
   endorsers: readonly Target[],
@@ -102,7 +102,7 @@ export function commit(
   return client.order(endorsers, lifecycleCall(channel, "CommitChaincodeDefinition", args));
 }
 
-/** Whether a peer runs a committed chaincode from this package. The peer knows that from the approval's public hashes. */
+/** Checks whether a peer runs a committed chaincode from this package, based on the approval's public hashes. */
 export async function usesPackage(
   client: OrganizationClient,
   target: Target,

@@ -7,7 +7,7 @@ import { alsoManaged } from "./managed.js";
 const spec = { kind: "application", wanted: raftChannel } as const;
 const earlier = JSON.stringify({ organizations: ["Org7MSP"], consenters: ["10.0.0.1:7050"] });
 
-test("what the stack has once brought into a channel stays known as its own", () => {
+test("everything that the stack ever added to a channel stays recorded as managed", () => {
   const managed = alsoManaged(earlier, spec);
   expect(managed).toMatchObject({
     organizations: ["Org7MSP", "Org1MSP", "Org5MSP", "OrdererMSP"],
@@ -16,14 +16,14 @@ test("what the stack has once brought into a channel stays known as its own", ()
   expect(alsoManaged(JSON.stringify(managed), spec)).toEqual(managed);
 });
 
-test("the upgrade from a release without revisions changes only what was edited with it", () => {
+test("an upgrade from a release without revisions applies only the settings edited at the same time", () => {
   const baseline = baselineRevisions(settingsOf(channelRoot(raftChannel)));
   const wanted = { ...raftChannel, agreement: { policies: { Admins: "ANY Admins" } } };
   const { revisions } = alsoManaged(earlier, { ...spec, wanted, baseline });
   expect(pendingSettings(revisions, {})).toEqual(["Application/Policies/Admins"]);
 });
 
-test.each([{ Org1: "b:7051" }, {}])("reverting the anchor peers %j is a change, and only once", (failed) => {
+test.each([{ Org1: "b:7051" }, {}])("reverting the anchor peers %j counts as exactly one change", (failed) => {
   const file = { Org1: "a:7051" };
   expect([file, failed, file, file].reduce(nextAnchorRevisions, {})).toEqual({
     Org1: { peers: "a:7051", revision: 3 },

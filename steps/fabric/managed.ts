@@ -4,14 +4,14 @@ import type { Step } from "../step.js";
 import type { ManagedSpec } from "./specs.js";
 
 /**
- * Records what the stack puts into a channel before the channel changes, so that the run after a killed or failed one can
- * tell the stack's own changes from those made by hand.
+ * Records the stack's changes to a channel before they are applied, so that the run after a killed or failed one can
+ * distinguish them from manual changes.
  */
 export const managed: Step<ManagedSpec> = {
   run: async (spec) => alsoManaged(process.env.PULUMI_COMMAND_STDOUT, spec),
 };
 
-/** @param lastResult what the last run of this step recorded */
+/** @param lastResult the result of this step's previous run */
 export function alsoManaged(
   lastResult: string | undefined,
   { wanted, kind, baseline }: ManagedSpec,

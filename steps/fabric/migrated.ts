@@ -6,7 +6,7 @@ import type { Step } from "../step.js";
 import { migrationRecord } from "./migration-record.js";
 import type { MigratedSpec } from "./specs.js";
 
-/** Proves by the servers' record that the network has another consensus, and prints the transition of its founding values. */
+/** Verifies from the servers' records that the consensus was migrated, and prints the genesis settings' transition. */
 export const migrated: Step<MigratedSpec> = {
   run: ({ stack, servers, way, transition }) =>
     Links.during(async (links) => {
@@ -15,7 +15,7 @@ export const migrated: Step<MigratedSpec> = {
           const link = await links.to(server);
           const script = { stdin: migrationRecord.read(stack) };
           const result = await link.exec(rootShell(server.ssh.user), script);
-          return migrationRecord.parse(outputOf(server.name, "reading the record of a migration", result));
+          return migrationRecord.parse(outputOf(server.name, "reading the migration record", result));
         }),
       );
       // A server that joins in this run belongs to no network yet.
@@ -29,8 +29,8 @@ export const migrated: Step<MigratedSpec> = {
       const { record } = agreed;
       if (record?.way === way && record.phase === "done") return { ...transition, at: record.since };
       throw new Error(
-        `${stack} did not go ${way} yet${record ? `, its migration is in phase ${record.phase}` : ""}; nothing was changed.\n` +
-          `Next: put the stack file back, run ./consortium ${targets[way].verb}, then change the file as it says.`,
+        `${stack} has not been migrated ${way} yet${record ? `, its migration is in phase ${record.phase}` : ""}; nothing was changed.\n` +
+        `Next: revert the stack file, run ./consortium ${targets[way].verb}, then edit the stack file as instructed.`,
       );
     }),
 };

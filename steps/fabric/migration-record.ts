@@ -2,8 +2,8 @@ import type { Progress } from "../../topology/fabric/migration/phases.js";
 import type { Migration } from "../gates/migration.js";
 import { serverRecord } from "../gates/server-record.js";
 
-/** How far a network has come from Kafka to Raft, as each of its servers keeps it. */
+/** The progress of a consensus migration, as stored on each server. */
 export type MigrationRecord = Migration & Progress;
 
-/** The record and its scripts. */
+/** Scripts that read and write the migration record. */
 export const migrationRecord = serverRecord<MigrationRecord>("migration");

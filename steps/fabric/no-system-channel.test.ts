@@ -4,7 +4,7 @@ import type { GateMember } from "../specs.js";
 import { raftAskerWithout } from "./no-system-channel.js";
 import { raftAsker } from "./raft.js";
 
-test("old figures of the system channel do not keep the next orderer from leaving it", async () => {
+test("stale metrics of the system channel do not prevent the next orderer from leaving it", async () => {
   const view = { leads: true, hasSeenLeader: true, active: 2, size: 3 };
   const asked = vi.spyOn(raftAsker, "ask");
   asked.mockResolvedValue({

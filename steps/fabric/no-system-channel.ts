@@ -14,7 +14,7 @@ import { raftAsker } from "./raft.js";
 import type { ChannelOrderer, ConfigureChannelSecrets, NoSystemChannelSpec } from "./specs.js";
 import { Deadline, until } from "./wait.js";
 
-/** An orderer with its admin port, and the channels that it had when it was asked. */
+/** An orderer with its admin port and the channels that it reported. */
 interface Asked {
   readonly orderer: ChannelOrderer;
   readonly admin: Participation;
@@ -23,8 +23,8 @@ interface Asked {
 }
 
 /**
- * Removes the system channel of a network that was founded on Kafka, from one orderer after the other: each restarts all its
- * channels then, while the others serve them. Interrupted anywhere, the next run goes on.
+ * Removes the system channel of a network that was created on Kafka, one orderer at a time: each restarts all its
+ * channels while the other orderers serve them. The next run resumes after an interruption at any point.
  */
 export const noSystemChannel: Step<NoSystemChannelSpec, ConfigureChannelSecrets> = {
   run: (spec, secrets) =>
@@ -40,25 +40,25 @@ export const noSystemChannel: Step<NoSystemChannelSpec, ConfigureChannelSecrets>
       );
       for (const one of having) await refuseToLose(one);
       const [first] = having;
-      // Once one orderer has left it, it was closed before, and it may have no majority any more.
+      // If an orderer has already left, the channel is in maintenance mode and may have lost its quorum.
       if (first && having.length === asked.length) await close(first.system, spec, secrets, reach);
       const { quorum, deadlineSeconds } = spec;
       const whole = () =>
         waitForHealth(
           {
-            title: "the orderers are not whole",
-            goal: "the orderers are whole",
+            title: "the orderers are not healthy",
+            goal: "the orderers are healthy",
             quorum,
             judge: (health) => notFormed(quorum, health),
-            again: "run pulumi up again; it goes on here",
+            again: "run pulumi up again to resume",
           },
           () => observeMembers(raftAskerWithout(having[0]?.system), quorum.members, reach),
           reach,
         );
       for (const { orderer, admin, system } of having) {
         await whole();
-        process.stderr.write(`${orderer.name} leaves ${system}\n`);
-        // It answers when its channels run again, which can take longer than an answer may.
+        process.stderr.write(`removing ${orderer.name} from ${system}\n`);
+        // The orderer responds only after its channels have restarted, which can exceed the request timeout.
         await until(new Deadline(deadlineSeconds), `${orderer.name} to leave ${system}`, async () => {
           try {
             await admin.leave(system);
@@ -73,7 +73,7 @@ export const noSystemChannel: Step<NoSystemChannelSpec, ConfigureChannelSecrets>
     }),
 };
 
-/** Asks about the other channels only: an orderer that has left the system channel still has its last figures of it. */
+/** Returns a probe that ignores the system channel: an orderer that has left it still reports stale metrics. */
 export function raftAskerWithout(system: string | undefined): typeof raftAsker {
   return {
     ...raftAsker,
@@ -85,7 +85,7 @@ export function raftAskerWithout(system: string | undefined): typeof raftAsker {
   };
 }
 
-/** Nobody may make a channel through it while some orderers have it and others do not. */
+/** Enters maintenance mode, so that no channel is created while only some orderers have the system channel. */
 async function close(
   system: string,
   { orderers, deadlineSeconds }: NoSystemChannelSpec,
@@ -99,14 +99,14 @@ async function close(
 }
 
 /**
- * An orderer that drops the system channel deletes every channel of which it is no consenter.
- * @throws Error when there is one
+ * An orderer that drops the system channel deletes every channel in which it is not a consenter.
+ * @throws Error when such a channel exists
  */
 async function refuseToLose({ orderer, admin, others }: Asked): Promise<void> {
   for (const channel of others)
     if ((await admin.channel(channel))?.consensusRelation !== "consenter")
       throw new Error(
-        `${orderer.name} is no consenter of ${channel}, and would lose its blocks with the system channel. ` +
-          "Make it one by hand, or take the orderer out of the stack",
+        `${orderer.name} is not a consenter of ${channel}, and would lose its blocks with the system channel. ` +
+        "Add it as a consenter manually, or remove the orderer from the stack",
       );
 }

@@ -7,14 +7,14 @@ import { lastConfigIn, type SigningIdentity, signedEnvelope } from "../../topolo
 import { tlsOver } from "../tls-over.js";
 import type { DialledOrderer } from "./specs.js";
 
-/** Why an orderer gave no block, or did not take a message. */
+/** The reason why an orderer delivered no block or rejected a message. */
 export interface OrdererRefusal {
   /** Name of Fabric's status, e.g. `NOT_FOUND` or `SERVICE_UNAVAILABLE`. */
   readonly status: string;
   readonly info: string;
 }
 
-/** The client port of an orderer, used by one identity. Nothing of the identity reaches a server but its signatures. */
+/** A client for an orderer's client port, acting as one identity. The private key is never sent to a server. */
 export class OrdererClient {
   readonly orderer: DialledOrderer;
   readonly #identity: SigningIdentity;
@@ -26,13 +26,13 @@ export class OrdererClient {
     this.#reach = reach;
   }
 
-  /** The newest configuration block of a channel, unverified. Use `ChannelReader` for one to build on. */
+  /** Fetches a channel's latest configuration block, unverified. Use `ChannelReader` as the basis for an update. */
   async configBlock(channel: string): Promise<Uint8Array | OrdererRefusal> {
     const newest = await this.block(channel, "newest");
     return newest instanceof Uint8Array ? this.block(channel, lastConfigIn(newest)) : newest;
   }
 
-  /** A block of a channel by its number. */
+  /** Fetches a block by number. */
   async block(channel: string, which: number | "newest"): Promise<Uint8Array | OrdererRefusal> {
     const at = new orderer.SeekPosition();
     if (which === "newest") at.setNewest(new orderer.SeekNewest());
@@ -54,15 +54,15 @@ export class OrdererClient {
     return block ? block.serializeBinary() : refusal(first?.getStatus(), "");
   }
 
-  /** Sends an update of a channel's configuration. @returns undefined when it was taken; it is in force a moment later */
+  /** Sends a channel configuration update. @returns undefined when accepted; it takes effect shortly afterwards */
   update(channel: string, update: common.ConfigUpdateEnvelope): Promise<OrdererRefusal | undefined> {
     return this.broadcast(signedEnvelope("CONFIG_UPDATE", channel, origin(), this.#identity, update));
   }
 
-  /** Sends a signed envelope to be ordered. @returns undefined when it was taken; it is in a block a moment later */
+  /** Submits a signed envelope for ordering. @returns undefined when accepted; it is in a block shortly afterwards */
   async broadcast(envelope: Uint8Array): Promise<OrdererRefusal | undefined> {
     const [answer] = await this.#call("Broadcast", envelope);
-    if (!answer) return refusal(undefined, "no answer");
+    if (!answer) return refusal(undefined, "no response");
     const response = orderer.BroadcastResponse.deserializeBinary(answer);
     return response.getStatus() === common.Status.SUCCESS
       ? undefined

@@ -25,31 +25,31 @@ import type { Target } from "./targets.js";
 import { throughOrderers } from "./through-orderers.js";
 import { Deadline, until, WaitedInVain } from "./wait.js";
 
-/** Why a request came to nothing. */
+/** A failed request. */
 export interface Refused {
   readonly failure: Failure;
-  /** As the peer or the orderer put it. */
+  /** The message from the peer or the orderer. */
   readonly reason: string;
 }
 
-/** What a chaincode answers. */
+/** A chaincode response. */
 export type Answer = { readonly payload: Buffer } | Refused;
 
-/** Seconds for a peer to answer a call. Installing a package on a machine that is starting takes the longest. */
+/** Timeout for a call to a peer. The slowest case is installing a package on a machine that is starting. */
 const callSeconds = 60;
-/** Seconds until a transaction must be in a block. */
+/** Timeout for a transaction to be committed. */
 const blockSeconds = 60;
 
 /**
- * One identity of an organisation, at work on the network's peers and orderers. It reaches them through the organisation's
- * own server, and its key stays here.
+ * A client for the network's peers and orderers that acts as one identity of an organisation. It connects through the
+ * organisation's own server; the private key stays in this process.
  */
 export class OrganizationClient {
   readonly place: AdminPlace;
   readonly deadline: Deadline;
   readonly #identity: SigningIdentity;
   readonly #reach: Reach;
-  /** Messages that went to an orderer so far. Each begins with the next one: on BFT one may keep a message to itself. */
+  /** Number of messages sent. Each starts at the next orderer, because a BFT orderer may not forward a message. */
   #turn = 0;
 
   private constructor(place: AdminPlace, { adminCert, adminKey }: Secrets, reach: Reach) {
@@ -59,7 +59,7 @@ export class OrganizationClient {
     this.#reach = reach;
   }
 
-  /** Does some work as an identity, and closes all connections. @throws AdminError, SshError */
+  /** Runs `work` as an identity, then closes all connections. @throws AdminError, SshError */
   static use<T>(
     place: AdminPlace,
     identity: Secrets,
@@ -75,18 +75,18 @@ export class OrganizationClient {
     });
   }
 
-  /** An error that names organisation and server. */
+  /** Creates an error that names the organisation and the server. */
   error(what: string, ...details: readonly string[]): AdminError {
     return new AdminError(this.place, what, details);
   }
 
-  /** Calls a chaincode at this very peer once. Nothing is ordered. */
+  /** Evaluates a chaincode call once on this peer. Submits no transaction. */
   async ask(target: Target, call: ChaincodeCall, seconds: number = callSeconds): Promise<Answer> {
     const { response, refused } = await this.#endorse(target, this.#propose(call), seconds);
     return refused ?? { payload: Buffer.from(response.getResponse()?.getPayload_asU8() ?? []) };
   }
 
-  /** The same. Waits while the peer cannot be reached. */
+  /** Evaluates a chaincode call, retrying while the peer is unreachable. */
   askPatiently(target: Target, call: ChaincodeCall): Promise<Answer> {
     return until(this.deadline, `peer ${target.node.name}`, async () => {
       const answer = await this.ask(target, call);
@@ -97,8 +97,8 @@ export class OrganizationClient {
   }
 
   /**
-   * Has a call endorsed by these peers and ordered, and waits until all of them have it in a block.
-   * @returns why it is not there; undefined when it is
+   * Collects endorsements from these peers, submits the transaction, and waits until all of them have committed it.
+   * @returns the failure, if any
    */
   async order(endorsers: readonly Target[], call: ChaincodeCall): Promise<Refused | undefined> {
     const proposal = this.#propose(call);
@@ -129,13 +129,13 @@ export class OrganizationClient {
     );
     for (const one of judged) {
       if (typeof one === "object")
-        return { failure: "unknown-outcome", reason: `it was sent, and is in no block yet (${one.unseen})` };
-      if (one !== "VALID") return { failure: classify(one), reason: `the peers find it invalid: ${one}` };
+        return { failure: "unknown-outcome", reason: `submitted, but not in a block yet (${one.unseen})` };
+      if (one !== "VALID") return { failure: classify(one), reason: `the peers marked it invalid: ${one}` };
     }
     return undefined;
   }
 
-  /** Signs a change of a channel and sends it. @returns why the orderers refuse it; undefined when one took it */
+  /** Signs and sends a channel update. @returns the orderers' rejection, or undefined when one accepted it */
   async change(channel: string, update: common.ConfigUpdate): Promise<Refused | undefined> {
     const envelope = updateEnvelope(update, [configSignature(update, this.#identity, randomBytes(24))]);
     return this.#send(`change channel ${channel}`, (orderer) => orderer.update(channel, envelope));
@@ -146,7 +146,7 @@ export class OrganizationClient {
     return new ChannelReader(channel, this.#orderers(), this.deadline);
   }
 
-  /** A channel's height at the orderers: the median of those that respond, so that one of three cannot raise it. */
+  /** Returns a channel's height: the median of the responding orderers, so that one of three cannot inflate it. */
   orderedHeight(channel: string): Promise<number> {
     return until(this.deadline, `an orderer to report the height of ${channel}`, async () => {
       const answers = await Promise.allSettled(this.#orderers().map((one) => one.block(channel, "newest")));
@@ -158,7 +158,7 @@ export class OrganizationClient {
         )
         .sort((a, b) => a - b);
       const median = heights[(heights.length - 1) >> 1];
-      return median === undefined ? { instead: "none delivers its newest block" } : { done: median };
+      return median === undefined ? { instead: "no orderer delivers its latest block" } : { done: median };
     });
   }
 
@@ -174,7 +174,7 @@ export class OrganizationClient {
     try {
       const response = await this.#clientOf(target).endorse(proposal, seconds);
       const { status, message } = response.getResponse()?.toObject() ?? { status: 500, message: "no result" };
-      // From 400 on Fabric takes the call as failed.
+      // Fabric treats a status of 400 or above as an error.
       return status < 400 ? { response } : { refused: { failure: classify(message), reason: message } };
     } catch (error) {
       const reason = shortReason(error);
@@ -214,14 +214,14 @@ export class OrganizationClient {
     });
   }
 
-  /** A node as it is dialled: from the organisation's own server. */
+  /** Returns the location from which a node is dialled: the organisation's own server. */
   #located({ name }: FabricNode) {
     const { stack, server } = this.place;
     return { container: `${stack}-${name}`, server };
   }
 }
 
-/** gRPC's number for a server that cannot be reached or is ending. */
+/** gRPC status UNAVAILABLE: the server is unreachable or shutting down. */
 const unavailable = 14;
 
 type Endorsed =

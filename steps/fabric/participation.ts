@@ -5,17 +5,17 @@ import type { Reach } from "../../hosts/reach.js";
 import { type TlsClient, tlsOver } from "../tls-over.js";
 import type { ChannelOrderer, ConfigureChannelSecrets, DialledOrderer } from "./specs.js";
 
-/** A channel as an orderer tells of it (Fabric's `types.ChannelInfo`). */
+/** A channel as reported by an orderer (Fabric's `types.ChannelInfo`). */
 const channelInfo = z.object({
   name: z.string(),
-  /** `consenter`: it takes part in ordering. `follower`: it copies the blocks of others. */
+  /** `consenter`: takes part in ordering. `follower`: only replicates blocks. */
   consensusRelation: z.enum(["consenter", "follower", "config-tracker", "other"]),
-  /** `onboarding`: it copies the blocks that it lacks. */
+  /** `onboarding`: replicating missing blocks. */
   status: z.enum(["active", "onboarding", "inactive", "failed"]),
   height: z.number(),
 });
 
-/** A channel as an orderer tells of it. */
+/** A channel as reported by an orderer. */
 export type ChannelAtOrderer = z.infer<typeof channelInfo>;
 
 /** The channels of an orderer (Fabric's `types.ChannelList`). */
@@ -25,9 +25,9 @@ const channelList = z.object({
 });
 
 /**
- * The admin port of an orderer.
- * @param clients for the admin ports of each organisation's orderers
- * @throws Error when the orderer has none, or nobody may call it
+ * Returns a client for an orderer's admin port.
+ * @param clients TLS client credentials by organisation
+ * @throws Error when the orderer has no admin port, or there are no credentials for it
  */
 export function adminPortOf(
   orderer: ChannelOrderer,
@@ -42,38 +42,38 @@ export function adminPortOf(
 const base = "/participation/v1/channels";
 
 /**
- * The admin port of an orderer, through which it joins and leaves channels. It listens on its own server only, and knows
- * its callers by certificate.
+ * A client for an orderer's channel participation API. The admin port is reachable only from the orderer's own server
+ * and requires mutual TLS.
  */
 export class Participation {
   readonly #orderer: Omit<DialledOrderer, "tlsCaCertificate">;
   readonly #client: TlsClient;
   readonly #reach: Reach;
 
-  /** @param orderer with host and port of its admin port */
+  /** @param orderer with the host and port of its admin endpoint */
   constructor(orderer: Omit<DialledOrderer, "tlsCaCertificate">, client: TlsClient, reach: Reach) {
     this.#orderer = orderer;
     this.#client = client;
     this.#reach = reach;
   }
 
-  /** Names of its channels. The system channel is there only where the network was founded on Kafka. */
+  /** Lists the orderer's channels. Only a network that was created on Kafka has a system channel. */
   async channels(): Promise<{ readonly system: string | undefined; readonly others: readonly string[] }> {
     const answer = await this.#ask((socket) => httpGet(socket, this.#orderer.name, base));
     const found = channelList.parse(JSON.parse(this.#good(answer, [200], "list its channels").body));
     return { system: found.systemChannel?.name, others: (found.channels ?? []).map(({ name }) => name) };
   }
 
-  /** What the orderer tells of a channel. Undefined when it has not joined it. */
+  /** Returns the channel's state on the orderer, or undefined when it has not joined. */
   async channel(name: string): Promise<ChannelAtOrderer | undefined> {
     const answer = await this.#ask((socket) => httpGet(socket, this.#orderer.name, `${base}/${name}`));
     if (answer.status === 404) return undefined;
-    return channelInfo.parse(JSON.parse(this.#good(answer, [200], `tell of channel ${name}`).body));
+    return channelInfo.parse(JSON.parse(this.#good(answer, [200], `describe channel ${name}`).body));
   }
 
   /**
-   * Joins the channel of this configuration block. With the first block it takes part at once if it is a consenter;
-   * with a later one it copies the blocks before it first.
+   * Joins the channel of this configuration block. With the genesis block, a consenter takes part immediately; with a
+   * later block, it first replicates the preceding blocks.
    */
   async join(block: Uint8Array): Promise<void> {
     const boundary = "consortium-config-block";
@@ -88,11 +88,11 @@ export class Participation {
     const answer = await this.#ask((socket) =>
       httpPost(socket, this.#orderer.name, base, body, `multipart/form-data; boundary=${boundary}`),
     );
-    // 405: it has joined meanwhile.
+    // 405: already joined.
     this.#good(answer, [201, 405], "join the channel");
   }
 
-  /** Leaves a channel and deletes its blocks there. */
+  /** Leaves a channel and deletes the orderer's ledger of it. */
   async leave(name: string): Promise<void> {
     const answer = await this.#ask((socket) => httpDelete(socket, this.#orderer.name, `${base}/${name}`));
     this.#good(answer, [204, 404], `leave channel ${name}`);
@@ -106,6 +106,6 @@ export class Participation {
 
   #good(answer: HttpAnswer, expected: readonly number[], what: string): HttpAnswer {
     if (expected.includes(answer.status)) return answer;
-    throw new Error(`${this.#orderer.name} does not ${what}: ${answer.status} ${answer.body.trim()}`);
+    throw new Error(`${this.#orderer.name} failed to ${what}: ${answer.status} ${answer.body.trim()}`);
   }
 }

@@ -10,7 +10,7 @@ import {
 import { tlsOver } from "../tls-over.js";
 import type { Target } from "./targets.js";
 
-/** A peer's client port, used by one identity. Nothing of the identity reaches a server but its signatures. */
+/** A client for a peer's client port, acting as one identity. The private key is never sent to a server. */
 export class PeerClient {
   readonly #target: Target;
   readonly #identity: SigningIdentity;
@@ -23,13 +23,13 @@ export class PeerClient {
     this.#dial = dial;
   }
 
-  /** The peer's result of a call, with its signature. @throws GrpcError, or Error when it does not answer in time */
+  /** Returns the peer's signed proposal response. @throws GrpcError, or Error on a timeout */
   async endorse({ signed }: Proposal, seconds: number): Promise<peer.ProposalResponse> {
     const answer = await this.#call("/protos.Endorser/ProcessProposal", signed, seconds);
     return peer.ProposalResponse.deserializeBinary(answer);
   }
 
-  /** Waits until the peer has a transaction in a block. @returns Fabric's name for how it was judged, e.g. `VALID` */
+  /** Waits until the peer has committed a transaction. @returns Fabric's validation code, e.g. `VALID` */
   async judgement(channel: string, transactionId: string, seconds: number): Promise<string> {
     const request = new gateway.CommitStatusRequest();
     request.setChannelId(channel);
@@ -48,7 +48,7 @@ export class PeerClient {
     const { node, tlsCaCertificate } = this.#target;
     const socket = await tlsOver(await this.#dial(), node.name, { ca: tlsCaCertificate }, "h2");
     const [answer] = await grpcCall(socket, method, message, () => true, seconds);
-    if (!answer) throw new Error("an empty answer");
+    if (!answer) throw new Error("empty response");
     return answer;
   }
 }

@@ -4,7 +4,7 @@ import { logsOf } from "./errors.js";
 import type { Answer, OrganizationClient } from "./organization-client.js";
 import type { Target } from "./targets.js";
 
-/** A call of a chaincode that is part of every peer. Such a call is about the peer itself, or about a channel. */
+/** Builds a call to a system chaincode, about the peer itself or about a channel. */
 export const systemCall = (
   chaincode: "cscc" | "qscc" | "_lifecycle",
   name: string,
@@ -12,14 +12,14 @@ export const systemCall = (
   channel = "",
 ): ChaincodeCall => ({ channel, chaincode, function: name, args });
 
-/** The payload of an answer. @throws AdminError for a refusal */
+/** Returns the payload of a response. @throws AdminError when the call was rejected */
 export function payloadOf(client: OrganizationClient, target: Target, what: string, answer: Answer): Buffer {
   if ("payload" in answer) return answer.payload;
   const { name } = target.node;
   throw client.error(`${what} at ${name}`, answer.reason, logsOf(client.place, target.node));
 }
 
-/** Names of the channels a peer has joined. */
+/** Returns the names of the channels that a peer has joined. */
 export async function joinedChannels(client: OrganizationClient, target: Target): Promise<string[]> {
   const answer = await client.askPatiently(target, systemCall("cscc", "GetChannels", []));
   const payload = payloadOf(client, target, "the list of channels", answer);
@@ -28,7 +28,7 @@ export async function joinedChannels(client: OrganizationClient, target: Target)
     .map((channel) => channel.getChannelId());
 }
 
-/** Number of blocks a peer has of a channel, or undefined when it has not joined it. */
+/** Returns a channel's height on a peer, or undefined when the peer has not joined it. */
 export async function heightOf(
   client: OrganizationClient,
   target: Target,
@@ -41,7 +41,7 @@ export async function heightOf(
   return common.BlockchainInfo.deserializeBinary(payload).getHeight();
 }
 
-/** Asks all peers at the same time. @returns the answers by peer */
+/** Queries all peers concurrently. @returns the responses by peer */
 export async function atEach<T>(
   targets: readonly Target[],
   ask: (target: Target) => Promise<T>,

@@ -24,7 +24,7 @@ const secrets = {} as ConfigureChannelSecrets;
 
 afterEach(() => vi.restoreAllMocks());
 
-/** Orderers on separate servers. @param answers the block that each delivers */
+/** Returns orderers on separate servers. @param answers the block that each delivers */
 function orderersWith(answers: string): ChannelOrderer[] {
   const blocks: Record<string, Uint8Array> = { real, other };
   const names = answers.split(" ");

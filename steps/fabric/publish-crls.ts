@@ -19,9 +19,9 @@ import { Deadline } from "./wait.js";
 export interface PublishCrlsSpec extends Pick<ConfigureChannelSpec, "orderers" | "deadlineSeconds"> {
   /** The same orderers, which report their channels. */
   readonly quorum: WatchedQuorum;
-  /** Channels of the stack file. Their own updates cover only the organisations that the file lists for them. */
+  /** Channels in the stack file. Their own updates cover only the organisations listed for them. */
   readonly managed: readonly string[];
-  /** Hashes of block 0 by channel, also of channels that left the stack file. */
+  /** Hashes of block 0 by channel, including channels that were removed from the stack file. */
   readonly genesisHashes: Readonly<Record<string, string | undefined>>;
   readonly organizations: readonly PublicOrganization[];
   /** All revoked serial numbers. Once this step has succeeded, `certs list` shows them as revoked. */
@@ -52,7 +52,7 @@ export const publishCrls: Step<PublishCrlsSpec, ConfigureChannelSecrets> = {
     }),
 };
 
-/** @throws Error that names each channel without the CRLs, after all others have them */
+/** @throws Error listing the channels that failed, after all others have been updated */
 export async function publishTo(
   reported: readonly string[],
   spec: Omit<PublishCrlsSpec, "quorum" | "serials">,
@@ -87,7 +87,7 @@ export async function publishTo(
     );
 }
 
-/** An orderer's metrics list a removed channel until it restarts. */
+/** Checks whether a channel was removed. An orderer's metrics list a removed channel until it restarts. */
 async function isRemoved(channel: string, clients: readonly OrdererClient[]): Promise<boolean> {
   const answers = await Promise.all(clients.map((client) => client.block(channel, 0).catch(() => undefined)));
   return answers.every((answer) => !(answer instanceof Uint8Array) && answer?.status === "NOT_FOUND");

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { readConsents } from "./raft.js";
 
-/** As Fabric 2.5 answers /metrics. */
+/** The /metrics output of Fabric 2.5. */
 const metrics = `# TYPE consensus_etcdraft_active_nodes gauge
 consensus_etcdraft_active_nodes{channel="mychannel"} 3
 consensus_etcdraft_active_nodes{channel="left"} 0
@@ -15,13 +15,13 @@ consensus_etcdraft_is_leader{channel="left"} 0
 consensus_etcdraft_leader_changes{channel="mychannel"} 1
 `;
 
-test("the channels of which an orderer is a consenter, without those that it has left", () => {
+test("an orderer is a consenter only in channels that it has not left", () => {
   expect(readConsents(metrics)).toEqual({
     mychannel: { leads: true, hasSeenLeader: true, active: 3, size: 3 },
   });
 });
 
-test("an orderer that has just started has seen no leader", () => {
+test("an orderer that has just started has not observed a leader", () => {
   const started = metrics.replace(/.*leader_changes.*\n/g, "");
   expect(readConsents(started).mychannel?.hasSeenLeader).toBe(false);
 });

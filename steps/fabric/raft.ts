@@ -9,7 +9,7 @@ import { tlsExpiry } from "../gates/client-port.js";
 import type { GateMember } from "../specs.js";
 import { askNode, byLabel, readHeights, silent } from "./ledger.js";
 
-/** Asks an orderer on Raft for its heights and for the channels of which it is a consenter. Never throws. */
+/** Queries a Raft orderer for its heights and the channels in which it is a consenter. Never throws. */
 export function askConsenter(service: ReachedService, member: GateMember): Promise<OwnAnswer<RaftAnswer>> {
   return askNode(service, member, async (metrics) => ({
     heights: readHeights(metrics),
@@ -17,11 +17,11 @@ export function askConsenter(service: ReachedService, member: GateMember): Promi
   }));
 }
 
-/** The channels of which an orderer is a consenter, from its metrics. It drops them when it leaves a channel. */
+/** Parses an orderer's metrics for the channels in which it is a consenter. Omits channels that it has left. */
 export function readConsents(metrics: string): Record<string, ConsenterView> {
   const of = (name: string) => byLabel(metrics, `consensus_etcdraft_${name}`, "channel");
   const [leads, active, sizes] = [of("is_leader"), of("active_nodes"), of("cluster_size")];
-  // Counted from 0 at each start, and absent until the first.
+  // Reset at each start, and absent until the first leader change.
   const leaders = of("leader_changes");
   return Object.fromEntries(
     Object.entries(sizes)
@@ -38,7 +38,7 @@ export function readConsents(metrics: string): Record<string, ConsenterView> {
   );
 }
 
-/** Asks orderers on Raft through their operations endpoint. */
+/** Probes Raft orderers through their operations endpoint. */
 export const raftAsker: QuorumAsker<RaftAnswer> = {
   rules: raftRules,
   silent,

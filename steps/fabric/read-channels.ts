@@ -7,19 +7,19 @@ import { atEach, joinedChannels } from "./peers.js";
 import type { OperatedOrganization, Operations } from "./specs.js";
 import { targetsIn } from "./targets.js";
 
-/** What to read about a channel. */
+/** A channel and the chaincodes to query in it. */
 export interface ChannelQuestion {
   readonly name: string;
   readonly chaincodes: readonly string[];
 }
 
-/** What an organisation sees of its channels, by channel. */
+/** The channel state observed by an organisation, by channel. */
 export type SeenByOrganization = Readonly<Record<string, SeenChannel>>;
 
 /**
- * Asks one organisation's peers and the orderers about its channels, as the organisation's own admin. It only reads.
- * @param peers names of the peers to ask. Leave out peers that do not run: it would wait for them.
- * @throws AdminError, SshError when they do not answer within a minute.
+ * Queries one organisation's peers and the orderers about its channels, as the organisation's admin. Read-only.
+ * @param peers names of the peers to query. Omit stopped peers, or the call waits for them.
+ * @throws AdminError, SshError when they do not respond within a minute.
  */
 export function readChannels(
   operations: Operations,
@@ -28,7 +28,7 @@ export function readChannels(
   peers: readonly string[],
 ): Promise<SeenByOrganization> {
   const admin = organization.identities.Admin;
-  if (!admin) throw new Error(`the stack has no admin of ${organization.name}`);
+  if (!admin) throw new Error(`the stack has no admin for ${organization.name}`);
   const { stack, image, orderers } = operations;
   const place = { stack, organization, server: organization.server, image, orderers, deadlineSeconds: 60 };
   const secrets = { adminCert: admin.certificate, adminKey: admin.key };

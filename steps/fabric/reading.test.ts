@@ -15,7 +15,7 @@ test.each([
   expect(endorsingOrganizations(policy, ["A", "B", "C"])).toEqual(organizations);
 });
 
-test("a policy that peers cannot satisfy is named", () => {
+test("the error names a policy that peers cannot satisfy", () => {
   expect(() => endorsingOrganizations("OR('A.admin')", ["A"])).toThrow(
     "peers of A cannot satisfy OR('A.admin')",
   );
@@ -25,11 +25,11 @@ test.each([
   { answers: { a: "10", b: "10" }, differ: false },
   { answers: { a: "10", b: "11" }, differ: true },
   { answers: {}, differ: false },
-])("answers $answers differ: $differ", ({ answers, differ }) => expect(differing(answers)).toBe(differ));
+])("responses $answers differ: $differ", ({ answers, differ }) => expect(differing(answers)).toBe(differ));
 
-test("waiting ends with what was seen last", async () => {
-  const look = async () => ({ instead: "orderer0 away" });
+test("a timeout reports the last observed state", async () => {
+  const look = async () => ({ instead: "orderer0 down" });
   await expect(until(new Deadline(0), "an orderer", look)).rejects.toThrow(
-    new WaitedInVain("waited 0 s for an orderer; seen last: orderer0 away"),
+    new WaitedInVain("timed out after 0 s waiting for an orderer; last observed: orderer0 down"),
   );
 });

@@ -8,8 +8,8 @@ import { type Target, targetsIn } from "./targets.js";
 import { until } from "./wait.js";
 
 /**
- * Checks the network from end to end, reading only: all peers have the same height, know the definitions and give the
- * same answers.
+ * Runs a read-only end-to-end check: all peers have the same height and chaincode definitions, and return the same
+ * responses.
  */
 export const smoke: Step<SmokeSpec, Secrets> = {
   run(spec, secrets) {
@@ -31,7 +31,7 @@ export const smoke: Step<SmokeSpec, Secrets> = {
   },
 };
 
-/** Waits until every peer has the height that the highest peer had at the first look. */
+/** Waits until every peer reaches the greatest height observed in the first query. */
 async function sameHeight(
   client: OrganizationClient,
   targets: readonly Target[],
@@ -58,12 +58,12 @@ async function definitionKnown(
   for (const [peer, known] of Object.entries(definitions))
     if (known?.sequence !== sequence)
       throw client.error(
-        `${peer} knows ${name} at sequence ${known?.sequence ?? "none"}, the stack says ${sequence}`,
-        "run pulumi up; if someone else committed a newer definition, set that sequence",
+        `${peer} has ${name} at sequence ${known?.sequence ?? "none"}, but the stack file specifies ${sequence}`,
+        "run pulumi up; if a newer definition was committed outside this stack, set that sequence",
       );
 }
 
-/** Whether the answers to the same question differ. */
+/** Checks whether the responses to the same query differ. */
 export function differing(answers: Readonly<Record<string, string>>): boolean {
   return new Set(Object.values(answers)).size > 1;
 }
@@ -75,5 +75,5 @@ function refuseDifference(
 ): void {
   if (!differing(answers)) return;
   const lines = Object.entries(answers).map(([peer, answer]) => `${peer}: ${answer}`);
-  throw client.error(`peers answer differently for ${name}`, ...lines);
+  throw client.error(`peers return different responses for ${name}`, ...lines);
 }

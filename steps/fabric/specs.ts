@@ -1,6 +1,6 @@
 /**
- * The inputs of a Fabric network's admin operations. Everything here is public and shows in previews. Keys come
- * separately, as `Secrets` on stdin, of one organisation only.
+ * The inputs of a Fabric network's admin operations. Specs are public and appear in previews. Keys are passed
+ * separately as `Secrets` on stdin, for one organisation only.
  */
 
 import type { Host } from "../../hosts/host.js";
@@ -22,7 +22,7 @@ import type { Transition } from "../../topology/founding.js";
 import type { GateMember, WatchedQuorum } from "../specs.js";
 import type { TlsClient } from "../tls-over.js";
 
-/** A peer or an orderer, with what others need to dial it. */
+/** A peer or an orderer, with its connection details. */
 export interface FabricNode {
   /** Name in its certificate; also its service name: the container is `<stack>-<name>`. */
   readonly name: string;
@@ -33,36 +33,36 @@ export interface FabricNode {
   readonly server: string;
 }
 
-/** The identity that acts: certificate and key in PEM. */
+/** The acting identity: certificate and key in PEM. */
 export interface Secrets {
   readonly adminCert: string;
   readonly adminKey: string;
 }
 
-/** For whom an operation works, and through which server it reaches peers and orderers. */
+/** The organisation for which an operation runs, and the server through which it connects to peers and orderers. */
 export interface AdminPlace {
   readonly stack: string;
   readonly organization: {
     readonly name: string;
     readonly mspId: string;
-    /** Certificate of its identity CA, PEM. Not read, like `image`. */
+    /** Certificate of its identity CA, PEM. Unused, like `image`. */
     readonly caCertificate: string;
     /** Certificate of its TLS CA, PEM. */
     readonly tlsCaCertificate: string;
   };
   readonly server: HostOrPod;
-  /** Not read. It stays so that networks of earlier releases see no change. */
+  /** Unused. Retained so that networks of earlier releases show no diff. */
   readonly image: string;
   readonly orderers: {
     /** Certificate of the ordering organisation's TLS CA, PEM. */
     readonly tlsCaCertificate: string;
     readonly nodes: readonly FabricNode[];
   };
-  /** Time limit of the whole operation, waiting included. */
+  /** Timeout of the whole operation, including waits. */
   readonly deadlineSeconds: number;
 }
 
-/** An organisation's peers, with what others need to dial them. */
+/** An organisation's peers, with their connection details. */
 export interface OrganizationPeers {
   readonly mspId: string;
   /** Certificate of its TLS CA, PEM. */
@@ -70,39 +70,39 @@ export interface OrganizationPeers {
   readonly peers: readonly FabricNode[];
 }
 
-/** A call of a chaincode. */
+/** A chaincode call. */
 export interface Call {
   readonly function: string;
   readonly args: readonly string[];
 }
 
-/** A chaincode as an organisation approves it and a channel commits it. */
+/** A chaincode definition, as approved by organisations and committed to a channel. */
 export interface ChaincodeDefinition {
   readonly name: string;
   readonly version: string;
   readonly sequence: number;
-  /** A signature policy such as `OR('Org1MSP.peer')`, or the path of a channel policy such as `/Channel/Application/Endorsement`. */
+  /** A signature policy, e.g. `OR('Org1MSP.peer')`, or a channel policy, e.g. `/Channel/Application/Endorsement`. */
   readonly policy: string;
-  /** Called once in the life of the chaincode: after sequence 1 is committed. */
+  /** Called only once, after sequence 1 is committed. */
   readonly init?: Call;
   /** Collections in the form of Fabric's collections file. */
   readonly collections: readonly Readonly<Record<string, unknown>>[];
 }
 
-/** `kafka-rights`: limits what orderers may do at the brokers. Needs the operator's certificate. Repeated, it changes nothing. */
+/** `kafka-rights`: creates the Kafka ACLs for orderers. Needs the operator's certificate. Idempotent. */
 export interface KafkaRightsSpec {
   readonly step: "kafka-rights";
-  /** The brokers. One that answers is enough. */
+  /** The brokers. At least one must respond. */
   readonly members: readonly GateMember[];
 }
 
-/** `kafka-partitions`: gives every broker its share of the partitions' copies. Result `{ moved }`, their number. */
+/** `kafka-partitions`: balances partition replicas across brokers. Result `{ moved }`: the number of replicas moved. */
 export interface KafkaPartitionsSpec {
   readonly quorum: WatchedQuorum;
   readonly brokers: readonly PlacedBroker[];
 }
 
-/** An orderer's client port, with what is needed to dial it. */
+/** An orderer's client port, with its connection details. */
 export interface DialledOrderer extends Located {
   /** Name in its certificate. */
   readonly name: string;
@@ -112,47 +112,47 @@ export interface DialledOrderer extends Located {
   readonly tlsCaCertificate: string;
 }
 
-/** An orderer, as a step needs it that changes a channel. */
+/** An orderer, as needed by steps that update a channel. */
 export interface ChannelOrderer extends DialledOrderer {
   /** The organisation that runs it. */
   readonly organization: string;
-  /** Its admin port, on its own server only. Absent where orderers take their channels from a system channel. */
+  /** Its admin port, reachable only from its own server. Absent for orderers that use a system channel. */
   readonly admin?: { readonly host: string; readonly port: number };
 }
 
-/** A channel, with the hash of its block 0 as the step `genesis-hash` pinned it. */
+/** A channel, with the hash of its block 0 as pinned by the `genesis-hash` step. */
 export interface PinnedChannel {
   readonly channel: string;
   readonly genesisHash?: string | undefined;
 }
 
-/** `managed`: records what the stack puts into a channel. Result: `Managed`. */
+/** `managed`: records the parts of a channel that the stack manages. Result: `Managed`. */
 export interface ManagedSpec {
   readonly kind: "system" | "application";
-  /** The channel as it would be founded today. */
+  /** The desired channel, as it would be created today. */
   readonly wanted: Genesis;
-  /** What a release that recorded no revisions had applied. */
+  /** The settings applied by a release that recorded no revisions. */
   readonly baseline?: Revisions | undefined;
-  /** Not read by the step: the next run finds it in the state, also when the anchors' own step did not finish. */
+  /** Unused by the step. The next run reads it from the state, even if the `anchors` step did not finish. */
   readonly anchors?: AnchorRevisions;
 }
 
 /** `configure-channel`: applies the stack file's edits to a channel. Result `{ channel, revisions }`. */
 export interface ConfigureChannelSpec extends PinnedChannel, Omit<ManagedSpec, "baseline" | "anchors"> {
-  /** From the step `managed`, which has noted it before. */
+  /** The result of the preceding `managed` step. */
   readonly managed: Managed;
   readonly orderers: readonly ChannelOrderer[];
-  /** Time limit of the whole step. */
+  /** Timeout of the whole step. */
   readonly deadlineSeconds: number;
 }
 
-/** What `configure-channel` gets on stdin. */
+/** The stdin input of `configure-channel`. */
 export interface ConfigureChannelSecrets {
-  /** The channel's first block, base64, if orderers join with it. Here because it can be longer than a variable may be. */
+  /** The genesis block, base64, if orderers join with it. May exceed the size limit of an environment variable. */
   readonly firstBlock?: string;
-  /** Administrator of an organisation that runs orderers: reads and sends. */
+  /** Administrator of an ordering organisation, used to read blocks and submit updates. */
   readonly sender: SigningIdentity;
-  /** Administrators who sign changes, of every organisation whose keys the stack holds. */
+  /** Administrators who sign updates, for every organisation whose keys the stack holds. */
   readonly admins: readonly SigningIdentity[];
   /** Enrollment certificates of peers and orderers, which no update may invalidate. */
   readonly nodes?: readonly Identity[];
@@ -160,53 +160,53 @@ export interface ConfigureChannelSecrets {
   readonly clients: Readonly<Record<string, TlsClient>>;
 }
 
-/** `migrated`: proves that `./consortium migrate` was done. Result: the transition. */
+/** `migrated`: verifies that `./consortium migrate` has completed. Result: the transition. */
 export interface MigratedSpec {
   readonly stack: string;
   readonly servers: readonly Host[];
   readonly way: WayThere;
-  /** As it is foreseen, without the time. */
+  /** The expected transition, without a timestamp. */
   readonly transition: Transition<FabricFounding>;
 }
 
-/** `no-system-channel`: removes the system channel from orderers on Raft, one after the other. Result `{ orderers }`. */
+/** `no-system-channel`: removes the system channel from Raft orderers, one at a time. Result `{ orderers }`. */
 export interface NoSystemChannelSpec {
   readonly orderers: readonly ChannelOrderer[];
   readonly quorum: WatchedQuorum;
-  /** Time limit for each orderer. */
+  /** Timeout for each orderer. */
   readonly deadlineSeconds: number;
 }
 
-/** `versions`: whether every node runs a version of Fabric, e.g. `2.5`, or a later one. Result `{ version }`. */
+/** `versions`: checks that every node runs at least a given Fabric version, e.g. `2.5`. Result `{ version }`. */
 export interface VersionsSpec {
   readonly version: FabricVersion;
   readonly nodes: readonly GateMember[];
 }
 
-/** `genesis`: makes the genesis block. Result `{ block, hash }`, the block in base64. Reaches no server, needs no secrets. */
+/** `genesis`: creates the genesis block offline, without secrets. Result `{ block, hash }`, the block in base64. */
 export interface GenesisSpec {
   readonly genesis: Genesis;
 }
 
-/** `first-block`: the first block of a channel that may be older than its network's Raft. Result as of `genesis`. */
+/** `first-block`: the genesis block of a channel that may predate the migration to Raft. Result as for `genesis`. */
 export interface FirstBlockSpec extends GenesisSpec {
   readonly orderers: readonly DialledOrderer[];
-  /** Time limit of the whole step. */
+  /** Timeout of the whole step. */
   readonly deadlineSeconds: number;
 }
 
-/** `channel`: makes the channel when it is not there. Result `{ channel, hash }` of block 0. */
+/** `channel`: creates the channel if it does not exist. Result `{ channel, hash }` of block 0. */
 export interface ChannelSpec {
   readonly place: AdminPlace;
   readonly channel: string;
   readonly version: FabricVersion;
-  /** MSP ids of its organisations. */
+  /** MSP IDs of its organisations. */
   readonly mspIds: readonly string[];
 }
 
 /**
- * Peers that lost their ledger, with the date on which they served again. Steps do not read it: it makes them run again
- * after such a loss, when they do what that peer lacks.
+ * Peers that lost their ledger, with the date on which they served again. Steps do not read it: a change makes them
+ * run again and restore what the peer lacks.
  */
 type Refilled = Readonly<Record<string, string>>;
 
@@ -221,11 +221,11 @@ export interface JoinSpec extends PinnedChannel {
 export interface AnchorsSpec extends PinnedChannel {
   readonly place: AdminPlace;
   readonly anchors: readonly Anchor[];
-  /** How often the stack file has changed them. Default: 0. */
+  /** Number of times that they were changed in the stack file. Default: 0. */
   readonly revision?: number;
 }
 
-/** `install-chaincode`: on each of the organisation's peers. Result `{ packageId, installed }`, the peers that lacked it. */
+/** `install-chaincode`: installs on the organisation's peers that lack it. Result `{ packageId, installed }`. */
 export interface InstallSpec {
   readonly place: AdminPlace;
   readonly peers: readonly FabricNode[];
@@ -234,13 +234,13 @@ export interface InstallSpec {
   readonly refilled?: Refilled;
 }
 
-/** `approve-chaincode`: for the organisation. Result `{ approved }`: `now` or `before`. */
+/** `approve-chaincode`: approves a definition for the organisation. Result `{ approved }`: `now` or `before`. */
 export interface ApproveSpec {
   readonly place: AdminPlace;
   readonly channel: string;
   readonly chaincode: ChaincodeDefinition;
   readonly packageId: string;
-  /** One of the organisation's own peers, joined. */
+  /** A peer of the organisation that has joined the channel. */
   readonly peer: FabricNode;
 }
 
@@ -259,7 +259,7 @@ export interface CommitSpec {
   readonly organizations: readonly OrganizationPeers[];
 }
 
-/** `smoke`: reads only. Result `{ height, answers }`: chaincode → peer → answer. */
+/** `smoke`: read-only check. Result `{ height, answers }`: chaincode → peer → response. */
 export interface SmokeSpec {
   readonly place: AdminPlace;
   readonly channel: string;
@@ -267,22 +267,22 @@ export interface SmokeSpec {
   readonly chaincodes: readonly {
     readonly name: string;
     readonly sequence: number;
-    /** Not read. With it the step runs again for another program under the same definition. */
+    /** Unused. Makes the step run again when the package changes under the same definition. */
     readonly packageId: string;
     readonly check?: Call;
   }[];
   readonly refilled?: Refilled;
 }
 
-/** The stack's output `operations` (secret): what day-2 commands need to operate the network. */
+/** The stack's secret output `operations`: the data that day-2 commands need to operate the network. */
 export interface Operations {
   readonly stack: string;
   /** Client certificates for ZooKeeper and Kafka, if these use TLS. */
   readonly messaging?: Readonly<Record<MessagingCluster, TlsClient>>;
-  /** Not read any more. */
+  /** No longer used. */
   readonly image: string;
   readonly orderers: AdminPlace["orderers"];
-  /** Who reads, signs and sends changes of channels. Absent in outputs of earlier releases. */
+  /** The identities that read, sign and submit channel updates. Absent in outputs of earlier releases. */
   readonly administrators?: Pick<ConfigureChannelSecrets, "sender" | "admins">;
   readonly organizations: readonly OperatedOrganization[];
   readonly channels: readonly {
@@ -291,19 +291,19 @@ export interface Operations {
     readonly genesisHash?: string;
     /** Names of its organisations. */
     readonly organizations: readonly string[];
-    /** Names of the peers that join it. Absent in outputs of earlier releases: all of its organisations. */
+    /** Names of the peers that join it. Absent in outputs of earlier releases, where all peers join. */
     readonly peers?: readonly string[];
     readonly chaincodes: readonly OperatedChaincode[];
   }[];
 }
 
-/** A chaincode, with what day-2 commands need to call it. */
+/** A chaincode, with the data that day-2 commands need to call it. */
 export interface OperatedChaincode {
   readonly name: string;
   readonly sequence: number;
   /**
-   * Its endorsement policy. In place of a channel policy that the stack writes stands that policy's text. Default: a
-   * transfer is endorsed by the first organisation alone.
+   * Its endorsement policy. A reference to a channel policy that the stack manages is replaced by that policy's text.
+   * Default: a transfer is endorsed by the first organisation alone.
    */
   readonly policy?: string;
   readonly check?: Call;
@@ -315,14 +315,14 @@ export interface OperatedOrganization {
   readonly mspId: string;
   readonly caCertificate: string;
   readonly tlsCaCertificate: string;
-  /** Where its admin works: the server of its first peer. */
+  /** The server through which its admin connects: that of its first peer. */
   readonly server: HostOrPod;
   readonly peers: readonly FabricNode[];
   /** Identities by name: `Admin`, `User1`. */
   readonly identities: Readonly<Record<string, { readonly certificate: string; readonly key: string }>>;
 }
 
-/** `couchdb-ready`: waits until a CouchDB answers on its own server, and checks that its peer can start on it. */
+/** `couchdb-ready`: waits until CouchDB responds on its own server, and checks that its peer can start on it. */
 export interface CouchDBReadySpec {
   readonly step: "couchdb-ready";
   readonly name: string;

@@ -41,7 +41,7 @@ test("after a crash, blocks in a follower's write-ahead log count", async () => 
   expect(await startRefusal(spec, open)).toBeUndefined();
 });
 
-test("a stale majority cannot be started one at a time, and the survivor can", async () => {
+test("a stale majority cannot be started one at a time, but the survivor can be started", async () => {
   const { spec, open } = storedNetwork([current, old, old], [current]);
   expect(await startRefusal({ ...spec, starting: ["o1"] }, open)).toContain("would fork");
   expect(await startRefusal({ ...spec, starting: ["o0"] }, open)).toBeUndefined();

@@ -17,7 +17,7 @@ import { findGap, type Gap, hasEntry, readNodes, type StoredNode, stagingDirecto
 export interface StartCheckSpec extends LedgerVolumes {
   /** Their names. Default: all. */
   readonly starting?: readonly string[];
-  /** Heights that `hibernate` recorded. Default: none. */
+  /** Heights recorded by `hibernate`. Default: none. */
   readonly recorded?: HeightsByService;
 }
 
@@ -39,7 +39,7 @@ export function checkStart(spec: StartCheckSpec): Promise<void> {
   }, impatient);
 }
 
-/** Why the orderers must not start, with the remedy. Undefined when they may. */
+/** Returns the reason why the orderers must not start, with a remedy, or undefined when they may. */
 export async function startRefusal(spec: StartCheckSpec, open: OpenVolume): Promise<string | undefined> {
   const peers = await readNodes("peer", spec.peers, open);
   const orderers = await readNodes("orderer", spec.orderers, open);
@@ -104,12 +104,12 @@ export async function startRefusal(spec: StartCheckSpec, open: OpenVolume): Prom
 export interface StaleOrderer {
   readonly orderer: StoredNode;
   readonly gap: Gap;
-  /** Consensus type and consenters in its own configuration, by which it acts, however old that is. */
+  /** Consensus type and consenters in the orderer's own configuration, which it follows even if outdated. */
   readonly type: string;
   readonly consenters: readonly string[];
 }
 
-/** Orderers that lack a peer's blocks and are enough to cut blocks by themselves. A lagging minority is not listed. */
+/** Returns the stale orderers if they are enough to cut blocks by themselves. A lagging minority is not listed. */
 export async function staleQuorums(
   { endpoints, brokers }: LedgerVolumes,
   { orderers, peers }: Readonly<Record<"orderers" | "peers", readonly StoredNode[]>>,
@@ -163,7 +163,7 @@ async function staleIn(
   return [];
 }
 
-/** On Kafka an orderer without a ledger is not harmless: it replays the topic and orders from its end, however old that is. */
+/** On Kafka, an orderer without a ledger can fork: it replays the topic and orders from its end, even if stale. */
 async function emptyOnKafka(
   channel: string,
   orderers: readonly StoredNode[],
@@ -189,8 +189,8 @@ async function emptyOnKafka(
 }
 
 /**
- * An orderer on Kafka cuts the same blocks again as long as the topic still has their transactions. One replica does not prove
- * that: if the others were restored, it is truncated to their leader's log.
+ * Checks that the topic still has the missing transactions, from which an orderer cuts identical blocks. One replica
+ * does not prove this: if the other replicas were restored, it is truncated to their leader's log.
  */
 async function inKafka(
   brokers: LedgerVolumes["brokers"],

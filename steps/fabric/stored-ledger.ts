@@ -9,7 +9,7 @@ import {
   type StoredBlock,
 } from "../../topology/fabric/blocks/block-file.js";
 
-/** How much of a block file's end is read, until the wanted block is found. The last size covers a whole file. */
+/** Increasing tail sizes to read from a block file until the block is found. The last covers a whole file. */
 const tailBytes = [64 * 1024, 2 * 1024 ** 2, 16 * 1024 ** 2, 128 * 1024 ** 2];
 
 /** One channel's blocks, read from a node's block files. This needs no identity, and the node need not run. */
@@ -27,7 +27,7 @@ export class StoredLedger {
     this.height = (newest.at(-1)?.number ?? -1) + 1;
   }
 
-  /** The ledgers with at least one block, by channel. @param directory holds one directory per channel */
+  /** Opens all non-empty ledgers, by channel. @param directory holds one directory per channel */
   static async openAll(shell: VolumeShell, directory: string): Promise<Map<string, StoredLedger>> {
     const listed = await shell(`[ ! -d ${directory} ] || find ${directory} -name 'blockfile_*' | sort`);
     const found = [...String(listed).matchAll(/^.*\/([a-z][a-z0-9.-]*)\/blockfile_\d+$/gm)];
@@ -54,12 +54,12 @@ export class StoredLedger {
     return found;
   }
 
-  /** Hash of a block's header, in hex. */
+  /** Returns the hash of a block's header, in hex. */
   async hashAt(number: number): Promise<string> {
     return readBlock((await this.block(number)).bytes()).hash;
   }
 
-  /** The configuration block that was in force after this block. */
+  /** Returns the configuration block that was in effect after this block. */
   async configAt(number: number): Promise<Uint8Array> {
     return (await this.block(lastConfigIn((await this.block(number)).bytes()))).bytes();
   }
@@ -86,8 +86,8 @@ async function readTail(shell: VolumeShell, file: string, from: number): Promise
 }
 
 /**
- * Whether the newest segments of a write-ahead log or Kafka partition hold a block's last transaction. It is recognised
- * by its signature, of which grep can take the longest part without a NUL or newline.
+ * Checks whether the latest segments of a write-ahead log or Kafka partition hold a block's last transaction. Greps
+ * for the longest part of its signature that contains no NUL or newline.
  * @param segments a shell pattern
  */
 export async function isLogged(shell: VolumeShell, segments: string, block: StoredBlock): Promise<boolean> {

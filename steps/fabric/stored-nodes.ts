@@ -4,14 +4,14 @@ import type { StoredBlock } from "../../topology/fabric/blocks/block-file.js";
 import { isSignedByOrderer } from "../../topology/fabric/blocks/block-signature.js";
 import { isLogged, StoredLedger } from "./stored-ledger.js";
 
-/** What a node has on disk. */
+/** A node's on-disk state. */
 export interface StoredNode {
   readonly name: string;
   /** By channel. Empty when the volume is missing or unreadable. */
   readonly ledgers: ReadonlyMap<string, StoredLedger>;
   /** Undefined when the volume is missing or unreachable. */
   readonly shell: VolumeShell | undefined;
-  /** Why its ledgers could not be read. */
+  /** The reason why its ledgers could not be read. */
   readonly problem?: string;
 }
 
@@ -20,7 +20,7 @@ export const stagingDirectory = ".incoming";
 
 const chainsDirectory = { orderer: "chains", peer: "ledgersData/chains/chains" };
 
-/** Reads nodes in parallel. Never throws. Read peers before orderers: under load they would else seem to be ahead. */
+/** Reads nodes in parallel. Never throws. Read peers before orderers, or under load they appear to be ahead. */
 export function readNodes(
   role: keyof typeof chainsDirectory,
   volumes: readonly ServiceVolume[],
@@ -44,7 +44,7 @@ export function readNodes(
   );
 }
 
-/** Whether a file or directory exists in a node's volume. */
+/** Checks whether a file or directory exists in a node's volume. */
 export async function hasEntry({ shell }: StoredNode, name: string): Promise<boolean> {
   return shell !== undefined && (await shell(`[ ! -e ${name} ] || echo yes`)).length > 0;
 }
@@ -55,15 +55,15 @@ export interface Gap {
   readonly forked: boolean;
   /** The other node's last block. */
   readonly last: StoredBlock;
-  /** Names both nodes and the blocks. */
+  /** A description that names both nodes and the blocks. */
   readonly text: string;
 }
 
 /**
- * What an orderer lacks of another node's ledger. Undefined when it lacks nothing, or one of them is not in the channel.
+ * Returns the blocks of another node that an orderer lacks. Undefined if none, or if either is not in the channel.
  *
- * A block in the write-ahead log counts as present: after a crash, followers have acknowledged blocks that are not in their
- * ledgers yet. A block without a valid orderer signature does not count, so that one peer cannot keep the orderers down.
+ * A block in the write-ahead log counts as present: after a crash, followers may have acknowledged blocks that are not
+ * in their ledgers yet. A block without a valid orderer signature is ignored, so that one peer cannot block the start.
  */
 export async function findGap(
   orderer: StoredNode,

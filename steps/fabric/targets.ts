@@ -1,6 +1,6 @@
 import type { FabricNode, OrganizationPeers } from "./specs.js";
 
-/** A peer, with the certificate of the TLS CA that vouches for it. */
+/** A peer, with the certificate of its TLS CA. */
 export interface Target {
   readonly mspId: string;
   readonly node: FabricNode;
@@ -8,12 +8,12 @@ export interface Target {
   readonly tlsCaCertificate: string;
 }
 
-/** An organisation's peers. */
+/** Returns an organisation's peers. */
 export function targetsIn({ mspId, tlsCaCertificate, peers }: OrganizationPeers): Target[] {
   return peers.map((node) => ({ mspId, node, tlsCaCertificate }));
 }
 
-/** One peer of each organisation. */
+/** Returns one peer of each organisation. */
 export function firstPeers(organizations: readonly OrganizationPeers[]): Target[] {
   return organizations.flatMap((one) => targetsIn(one).slice(0, 1));
 }

@@ -10,7 +10,7 @@ test.each([
   { answers: ["refuses", "unreachable", "accepts"], result: "taken", sent: 3 },
   { answers: ["refuses", "refuses", "unreachable"], result: refusal, sent: 3 },
   { answers: ["refuses"], result: refusal, sent: 1 },
-])("a refusal is final only after every orderer was tried: $answers", async ({ answers, result, sent }) => {
+])("a rejection is final only after every orderer was tried: $answers", async ({ answers, result, sent }) => {
   const orderers = answers.map((name) => ({ orderer: { name } }) as OrdererClient);
   let count = 0;
   const answer = await throughOrderers(

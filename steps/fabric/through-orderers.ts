@@ -3,10 +3,10 @@ import type { OrdererClient, OrdererRefusal } from "./orderer-client.js";
 import { type Attempt, type Deadline, until } from "./wait.js";
 
 /**
- * Sends a request to one orderer after the other until one accepts it. A refusal is returned only after all others were tried:
- * one orderer may lack the channel, or be faulty.
- * @param what they shall do, e.g. `give its configuration`
- * @param first which of them is asked first. Default: 0
+ * Sends a request to each orderer in turn until one accepts it. A rejection is returned only after all were tried,
+ * because a single orderer may lack the channel or be faulty.
+ * @param what the action, for messages, e.g. `create the channel`
+ * @param first index of the first orderer to try. Default: 0
  */
 export function throughOrderers<T extends Uint8Array | "taken">(
   orderers: readonly OrdererClient[],
@@ -37,8 +37,8 @@ export function throughOrderers<T extends Uint8Array | "taken">(
 }
 
 /**
- * Whether an orderer may answer otherwise in a moment. One that has just lost its leader counts no consenter as alive, and
- * takes no change of them before a new leader has told it the number.
+ * Checks whether a rejection is transient. An orderer that has just lost its leader counts no consenter as alive, and
+ * rejects consenter changes until a new leader reports the count.
  */
 export function passes({ status, info }: OrdererRefusal): boolean {
   return status === "SERVICE_UNAVAILABLE" || info.includes("configuration will result in quorum loss");

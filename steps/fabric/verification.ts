@@ -7,28 +7,28 @@ import type { OperatedChaincode, OperatedOrganization, Operations } from "./spec
 import { firstPeers, type Target, targetsIn } from "./targets.js";
 import { until } from "./wait.js";
 
-/** What to verify: one chaincode of one channel, with the two accounts of Fabric's classic example. */
+/** The target of a verification: one chaincode in one channel, with the two accounts of Fabric's classic example. */
 export interface Verification {
   readonly operations: Operations;
   readonly channel: string;
   readonly chaincode: OperatedChaincode;
   /** Accounts that are read; a transfer goes from the first to the second. */
   readonly accounts: readonly [string, string];
-  /** How long each organisation's part may take. */
+  /** Timeout for each organisation. */
   readonly deadlineSeconds: number;
 }
 
-/** The answer of one peer. */
+/** The response of one peer. */
 export interface PeerReading {
   readonly organization: string;
   readonly peer: string;
-  /** Number of its blocks. */
+  /** Its block height. */
   readonly height: number;
-  /** Values by account, as the chaincode answers. */
+  /** Values by account, as returned by the chaincode. */
   readonly values: Readonly<Record<string, string>>;
 }
 
-/** The channel's organisations whose keys this stack holds, each with its peers there, in the stack's order. */
+/** Returns the channel's organisations whose keys this stack holds, with their joined peers, in stack file order. */
 export function organizationsOf({ operations, channel }: Verification): OperatedOrganization[] {
   const { organizations = [], peers: joined } =
     operations.channels.find(({ name }) => name === channel) ?? {};
@@ -58,7 +58,7 @@ export async function readEverywhere(
 export async function transfer(verification: Verification, amount: number): Promise<void> {
   const organizations = organizationsOf(verification);
   const [first] = organizations;
-  if (!first) throw new Error(`no organisation of ours in channel ${verification.channel}`);
+  if (!first) throw new Error(`no organisation of this stack is in channel ${verification.channel}`);
   const { chaincode, channel, accounts } = verification;
   const mspIds = organizations.map(({ mspId }) => mspId);
   const endorsing =
@@ -94,8 +94,8 @@ async function readPeer(
 }
 
 /**
- * Waits a limited time until the peer has the expected values. Other values after that time are no error here: the
- * caller reads and shows them.
+ * Waits a limited time until the peer has the expected values. A remaining mismatch is not an error here: the caller
+ * reads and displays the values.
  */
 async function expectValues(
   client: OrganizationClient,

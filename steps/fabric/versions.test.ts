@@ -13,5 +13,5 @@ test.each([
   ];
   const problem = tooOld(version, nodes);
   if (ok) expect(problem).toBeUndefined();
-  else expect(problem).toMatch(`peer0.org1.example.com runs ${peer}. A node ends`);
+  else expect(problem).toMatch(`peer0.org1.example.com runs ${peer}. A node exits`);
 });

@@ -7,7 +7,7 @@ import type { GateMember } from "../specs.js";
 import type { Step } from "../step.js";
 import type { VersionsSpec } from "./specs.js";
 
-/** Ends with an error unless every node runs the version, or a later one. Changes nothing. */
+/** Fails unless every node runs at least the given version. Read-only. */
 export const versions: Step<VersionsSpec> = {
   run: ({ version, nodes }) =>
     Links.during(async (links) => {
@@ -21,7 +21,7 @@ export const versions: Step<VersionsSpec> = {
     }),
 };
 
-/** Why a channel's capabilities must not rise yet. Undefined when all nodes run the version. */
+/** Returns the reason why a channel's capabilities cannot be raised yet, or undefined if all nodes run the version. */
 export function tooOld(
   version: string,
   nodes: readonly { readonly name: string; readonly runs: string }[],
@@ -29,7 +29,7 @@ export function tooOld(
   const older = nodes.filter(({ runs }) => compareVersions(runs, version) < 0);
   if (older.length === 0) return undefined;
   const found = older.map(({ name, runs }) => `${name} runs ${runs}`).join(", ");
-  return `${found}. A node ends when its channel asks for more than it can, so capabilities stay as they are until all nodes run Fabric ${version}: give the stack images of that version, and run pulumi up again`;
+  return `${found}. A node exits when its channel requires an unsupported capability, so capabilities stay unchanged until all nodes run Fabric ${version}: configure images of that version, and run pulumi up again`;
 }
 
 async function versionOf({ name, operations, ...located }: GateMember, reach: Reach): Promise<string> {
@@ -39,6 +39,6 @@ async function versionOf({ name, operations, ...located }: GateMember, reach: Re
   const { status, body } = await httpGet(await service.dial(host, port), host, "/version");
   const version = /"Version":"v?([\d.]+)/.exec(body)?.[1];
   if (status !== 200 || version === undefined)
-    throw new Error(`${name} does not tell its version: ${status} ${body.trim()}`);
+    throw new Error(`${name} does not report its version: ${status} ${body.trim()}`);
   return version;
 }

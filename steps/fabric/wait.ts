@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 
-/** The time at which a wait gives up. */
+/** The time at which a wait times out. */
 export class Deadline {
   readonly seconds: number;
   readonly #end: number;
@@ -16,13 +16,13 @@ export class Deadline {
   }
 }
 
-/** The wait gave up. The message says what it waited for and what it saw last. */
+/** A wait timed out. The message names the awaited condition and the last observed state. */
 export class WaitedInVain extends Error {}
 
-/** The result of one look: the value, or what was seen instead. */
+/** The result of one attempt: the value, or the state observed instead. */
 export type Attempt<T> = { readonly done: T } | { readonly instead: string };
 
-/** Looks again and again, each time a little later (250 ms to 2 s), until it is done. @throws WaitedInVain */
+/** Polls with backoff (250 ms to 2 s) until an attempt succeeds. @throws WaitedInVain */
 export async function until<T>(
   deadline: Deadline,
   what: string,
@@ -32,7 +32,9 @@ export async function until<T>(
     const seen = await look();
     if ("done" in seen) return seen.done;
     if (deadline.left < pause)
-      throw new WaitedInVain(`waited ${deadline.seconds} s for ${what}; seen last: ${seen.instead}`);
+      throw new WaitedInVain(
+        `timed out after ${deadline.seconds} s waiting for ${what}; last observed: ${seen.instead}`,
+      );
     await sleep(pause);
   }
 }

@@ -9,8 +9,8 @@ import { mutualTlsExpiry, openClientPort } from "../gates/client-port.js";
 import type { GateMember } from "../specs.js";
 
 /**
- * Asks a ZooKeeper server for its mode, and a leader for its followers. Never throws: a server that does not answer is
- * a finding.
+ * Queries a ZooKeeper server for its mode, and a leader for its followers. Never throws: an unresponsive server is
+ * reported as a finding.
  */
 export async function askZooKeeper(
   service: ReachedService,
@@ -30,24 +30,21 @@ async function ask(service: ReachedService, member: GateMember, word: "srvr" | "
 
 const modes = ["leader", "follower", "standalone", "observer"] as const;
 
-/** Reads the answer to `srvr`; a server without a quorum says that it is not serving. */
+/** Parses the response to `srvr`. A server without a quorum reports that it is not serving. */
 export function readSrvr(answer: string): OwnAnswer<ZooKeeperAnswer> {
   const mode = modes.find((one) => one === /^Mode: (\w+)/m.exec(answer)?.[1]);
   return mode === undefined
-    ? { problem: answer.trim() || "closed the connection without an answer" }
+    ? { problem: answer.trim() || "closed the connection without a response" }
     : { mode };
 }
 
-/**
- * Reads a leader's answer to `mntr`. Returns no figure when the server does not allow the command or does not know this
- * figure.
- */
+/** Parses a leader's response to `mntr`. The result is empty if the command is not allowed or lacks the metric. */
 export function readMntr(answer: string): Pick<ZooKeeperAnswer, "syncedFollowers"> {
   const synced = /^zk_synced_followers\s+(\d+)/m.exec(answer)?.[1];
   return synced === undefined ? {} : { syncedFollowers: Number(synced) };
 }
 
-/** Asks ZooKeeper servers with their four-letter commands. */
+/** Probes ZooKeeper servers with four-letter commands. */
 export const zookeeperAsker: QuorumAsker<ZooKeeperAnswer> = {
   rules: zookeeperRules,
   silent: {},

@@ -26,7 +26,7 @@ test.each([
   expect(readNames(output)).toEqual(names);
 });
 
-/** A chain's name service: what is registered, and what a deployment says. */
+/** Simulates a chain's name service, given the registered contracts and the output of a deployment. */
 function chain(registered: Record<string, string>, says = "contract address: 0xâ€¦") {
   const asked: string[] = [];
   const console: ConsoleCommand = async (command, name = "", version = "") => {
@@ -45,7 +45,7 @@ function chain(registered: Record<string, string>, says = "contract address: 0xâ
 
 const contracts = ["MemberContract", "DataSetContract"];
 
-test("what is missing is deployed once, what is there stays", async () => {
+test("missing contracts are deployed once, and existing ones are left unchanged", async () => {
   const { asked, console } = chain({ MemberContract: address("a") });
   expect(await deployMissing({ contracts, version: "1.0" }, console)).toEqual({
     deployed: ["DataSetContract"],
@@ -66,10 +66,10 @@ test("what is missing is deployed once, what is there stays", async () => {
 test.each([
   {
     says: "return message: Transaction receipt timeout\nreturn code:50001\n",
-    why: "Transaction receipt timeout. Too few sealers work together",
+    why: "Transaction receipt timeout. Too few sealers take part in consensus",
   },
   { says: "MemberContract.sol does not exist.\n", why: "MemberContract.sol does not exist." },
-])("a deployment that fails says why: $why", async ({ says, why }) => {
+])("a failed deployment reports the reason: $why", async ({ says, why }) => {
   const { console } = chain({}, says);
   await expect(deployMissing({ contracts, version: "1.0" }, console)).rejects.toThrow(
     `contract MemberContract was not deployed: ${why}`,
@@ -80,10 +80,10 @@ const lost = "Failed to connect to all the nodes!";
 const registered = table(["2.0", address("a")]);
 
 test.each([
-  { what: "the chain is away", answers: [lost, lost], refused: lost },
-  { what: "the chain is away without a word of it", answers: ["", "null"], refused: "null" },
-  { what: "a node came back in between", answers: [lost, "37", registered], refused: undefined },
-])("where a query fails because $what nothing is deployed", async ({ answers, refused }) => {
+  { what: "the chain is unreachable", answers: [lost, lost], refused: lost },
+  { what: "the chain is unreachable without an error message", answers: ["", "null"], refused: "null" },
+  { what: "a node was briefly down", answers: [lost, "37", registered], refused: undefined },
+])("nothing is deployed when a query fails because $what", async ({ answers, refused }) => {
   const left = [...answers];
   const console: ConsoleCommand = async (command) => {
     if (command === "deployByCNS") throw new Error("deployed");
@@ -92,7 +92,7 @@ test.each([
   const run = deployMissing({ contracts: ["MemberContract"], version: "1.0" }, console);
   if (refused === undefined)
     expect(await run).toEqual({ deployed: [], addresses: { MemberContract: address("a") } });
-  else await expect(run).rejects.toThrow(`the console does not reach the chain: ${refused}`);
+  else await expect(run).rejects.toThrow(`the console cannot reach the chain: ${refused}`);
 });
 
 test.each([
@@ -105,7 +105,7 @@ test.each([
   },
   { code: 137, stdout: "half of", stderr: "", gives: "u1: exit status 137: half of" },
   { code: 0, stdout: "\n", stderr: "no class\n", gives: "u1: exit status 0: no class" },
-  { code: 0, stdout: "", stderr: "", gives: "u1: exit status 0: the console said nothing" },
+  { code: 0, stdout: "", stderr: "", gives: "u1: exit status 0: the console printed nothing" },
 ])("exit status $code with $stdout and $stderr: $gives", ({ gives, ...ended }) => {
   const said = () => {
     try {

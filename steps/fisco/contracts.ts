@@ -5,15 +5,15 @@ import type { ReachedService } from "../../hosts/reach.js";
 import { progress } from "../images/progress.js";
 import type { Step } from "../step.js";
 
-/** `fisco-contracts`: contracts that applications look up by name. The console deploys those that the chain lacks. */
+/** `fisco-contracts`: deploys the missing contracts that applications look up by name, using the console. */
 export interface FiscoContractsSpec {
   readonly step: "fisco-contracts";
   readonly server: Host;
   /** The console's container. */
   readonly container: string;
-  /** Names of contracts in the console's `contracts/solidity/`, in the order in which they are deployed. */
+  /** Names of contracts in the console's `contracts/solidity/`, in deployment order. */
   readonly contracts: readonly string[];
-  /** Version under which a missing one is registered. */
+  /** Version under which a missing contract is registered. */
   readonly version: string;
 }
 
@@ -25,8 +25,8 @@ export interface NamedContract {
 }
 
 /**
- * Deploys the missing contracts and proves that every name is found afterwards. A contract that exists in any version
- * stays: a new one would be another contract, without the data of the first.
+ * Deploys the missing contracts and verifies that every name resolves afterwards. A contract that exists in any
+ * version is left unchanged, because a new deployment would not have its data.
  */
 export const fiscoContracts: Step<FiscoContractsSpec> = {
   run: (spec) =>
@@ -36,10 +36,10 @@ export const fiscoContracts: Step<FiscoContractsSpec> = {
     }),
 };
 
-/** Runs a command of the console and gives what it printed. */
+/** Runs a console command and returns its output. */
 export type ConsoleCommand = (...words: string[]) => Promise<string>;
 
-/** The step, with a given console. @throws Error naming the contract and what the console said */
+/** Runs the step with the given console. @throws Error with the contract name and the console's output */
 export async function deployMissing(
   { contracts, version }: Pick<FiscoContractsSpec, "contracts" | "version">,
   console: ConsoleCommand,
@@ -50,9 +50,8 @@ export async function deployMissing(
   for (const contract of contracts) {
     let found = readNames(await console("queryCNS", contract));
     if (found.length === 0) {
-      // The contract may exist all the same: without a chain the console prints no table either. So the console must
-      // first prove that it reaches the chain, and then the name is queried again. The height is queried only once,
-      // because each command starts the console again.
+      // The console also prints no table when the chain is unreachable, so verify connectivity and query the name
+      // again. Connectivity is verified only once, because each command starts a new console process.
       if (!reached) await requireChain(contract, console);
       reached = true;
       found = readNames(await console("queryCNS", contract));
@@ -70,17 +69,17 @@ export async function deployMissing(
   return { deployed, addresses };
 }
 
-/** Proves that the console reaches the chain. @throws Error with what it said */
+/** Verifies that the console can reach the chain. @throws Error with the console's output */
 async function requireChain(contract: string, console: ConsoleCommand): Promise<void> {
   const said = await console("getBlockNumber");
   if (/^\s*\d+\s*$/m.test(said)) return;
   throw new Error(
-    `contract ${contract}: whether it is there cannot be told, so nothing was deployed; the console does not reach ` +
+    `contract ${contract}: cannot determine whether it exists, so nothing was deployed; the console cannot reach ` +
       `the chain: ${lastLines(said)}\nSee: ./consortium status. Then run pulumi up again.`,
   );
 }
 
-/** The rows that `queryCNS` prints: `| version | address |`. Empty for a name that is not registered. */
+/** Parses the rows that `queryCNS` prints: `| version | address |`. Empty for an unregistered name. */
 export function readNames(output: string): NamedContract[] {
   return [...output.matchAll(/^\s*\|\s*(\S+)\s*\|\s*(0x[0-9a-fA-F]{40})\s*\|\s*$/gm)].map(
     ([, version = "", address = ""]) => ({ version, address }),
@@ -90,7 +89,7 @@ export function readNames(output: string): NamedContract[] {
 function whyNot(said: string): string {
   const text = said.trim();
   if (/receipt timeout/i.test(text))
-    return "Transaction receipt timeout. Too few sealers work together; see: ./consortium status";
+    return "Transaction receipt timeout. Too few sealers take part in consensus; see: ./consortium status";
   return lastLines(text);
 }
 
@@ -108,8 +107,8 @@ async function runConsole(
 }
 
 /**
- * The console's output. The console always ends with status 0; another status comes from Docker, e.g. when there is no
- * container.
+ * Returns the console's output. The console always exits with status 0; any other status comes from Docker, e.g. for
+ * a missing container.
  * @throws Error with the status and the last lines of both outputs, also when the console printed nothing
  */
 export function answerOf(
@@ -118,5 +117,5 @@ export function answerOf(
 ): string {
   if (code === 0 && stdout.trim() !== "") return stdout;
   const said = [stdout, stderr].map(lastLines).filter((lines) => lines !== "");
-  throw new Error(`${what}: exit status ${code}: ${said.join("; ") || "the console said nothing"}`);
+  throw new Error(`${what}: exit status ${code}: ${said.join("; ") || "the console printed nothing"}`);
 }

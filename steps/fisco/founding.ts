@@ -1,9 +1,6 @@
 import type { Step } from "../step.js";
 
-/**
- * `fisco-founding`: returns the time at which the chain was founded. The founding values are in the spec, which the
- * state keeps.
- */
+/** `fisco-founding`: returns the chain's creation time. The state stores the spec with the genesis settings. */
 export interface FiscoFoundingSpec {
   readonly step: "fisco-founding";
   readonly founding: unknown;
@@ -15,7 +12,7 @@ export interface FiscoFounded {
   readonly timestampMs: number;
 }
 
-/** Returns the current time. A second run would found another chain, so the state keeps the first result. */
+/** Returns the current time. A second run would create a different chain, so the state retains the first result. */
 export const fiscoFounding: Step<FiscoFoundingSpec> = {
   async run(): Promise<FiscoFounded> {
     return { timestampMs: Date.now() };

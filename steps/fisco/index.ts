@@ -1,7 +1,7 @@
 import { watchedQuorum } from "../gates/member.js";
 import type { KindSteps } from "../kind.js";
 
-/** The steps of FISCO BCOS. */
+/** The steps of a FISCO BCOS network. */
 export const fiscoSteps: KindSteps = {
   steps: {
     "fisco-founding": async () => (await import("./founding.js")).fiscoFounding,

@@ -10,7 +10,7 @@ import type { GateMember } from "../specs.js";
 const idOf = (letter: string) => letter.repeat(128);
 const sealers = ["a", "b", "c", "d"].map(idOf);
 
-/** What a look finds of node `a`: its container's state, and what its JSON-RPC says where it answers. */
+/** The state of node `a` at one probe: its container status, and its JSON-RPC values if it responds. */
 interface Look {
   readonly status?: "running" | "exited";
   readonly says?: { readonly height: number; readonly view: number; readonly peers?: readonly string[] };
@@ -34,7 +34,7 @@ function result(method: string, { height, view, peers = sealers.slice(1) }: Look
   }
 }
 
-/** A connection on which one request gets one answer over HTTP. */
+/** Returns a connection that serves one HTTP request. */
 function answering(answer: (request: string) => unknown): Duplex {
   return new Duplex({
     read() {},
@@ -46,7 +46,7 @@ function answering(answer: (request: string) => unknown): Duplex {
   });
 }
 
-/** A server whose Docker and whose node answer as the look has it. */
+/** Returns a connection to a server whose Docker and node report the given state. */
 function linkOf({ status = "running", says }: Look): Link {
   const state = { Status: status, ExitCode: 0, Running: status === "running" };
   return {
@@ -66,7 +66,7 @@ function linkOf({ status = "running", says }: Look): Link {
 
 let nodes = 0;
 
-/** A node that no other test has asked. */
+/** Returns a node that no other test has probed. */
 function node(): GateMember {
   nodes += 1;
   return {
@@ -98,17 +98,17 @@ const silent: Look = {};
 const stopped: Look = { status: "exited" };
 
 test.each<{ what: string; looks: readonly Look[]; moving: boolean | undefined }>([
-  { what: "the first look cannot tell", looks: [at(5, 340)], moving: false },
-  { what: "neither height nor view", looks: [at(5, 340), at(5, 340)], moving: false },
-  { what: "the view climbs", looks: [at(5, 340), at(5, 341)], moving: true },
-  { what: "a block came", looks: [at(5, 340), at(6, 340)], moving: true },
-  { what: "it moved once since the first look", looks: [at(5, 340), at(5, 341), at(5, 341)], moving: true },
-  { what: "started again, its view begins anew", looks: [at(5, 340), at(5, 0)], moving: false },
-  { what: "started again, and moves", looks: [at(5, 340), at(5, 0), at(5, 1)], moving: true },
-  { what: "it was silent in between", looks: [at(5, 340), silent, at(5, 350)], moving: false },
-  { what: "it did not run in between", looks: [at(5, 340), stopped, at(5, 350)], moving: false },
-  { what: "it does not answer", looks: [at(5, 340), silent], moving: undefined },
-])("whether a sealer moves: $what: $moving", async ({ looks, moving }) => {
+  { what: "a single probe", looks: [at(5, 340)], moving: false },
+  { what: "unchanged height and view", looks: [at(5, 340), at(5, 340)], moving: false },
+  { what: "a higher view", looks: [at(5, 340), at(5, 341)], moving: true },
+  { what: "a new block", looks: [at(5, 340), at(6, 340)], moving: true },
+  { what: "one change since the first probe", looks: [at(5, 340), at(5, 341), at(5, 341)], moving: true },
+  { what: "a restart that resets the view", looks: [at(5, 340), at(5, 0)], moving: false },
+  { what: "a restart and a higher view", looks: [at(5, 340), at(5, 0), at(5, 1)], moving: true },
+  { what: "a failed probe in between", looks: [at(5, 340), silent, at(5, 350)], moving: false },
+  { what: "a stop in between", looks: [at(5, 340), stopped, at(5, 350)], moving: false },
+  { what: "a failed last probe", looks: [at(5, 340), silent], moving: undefined },
+])("a sealer's progress after $what is $moving", async ({ looks, moving }) => {
   const member = node();
   let last: Awaited<ReturnType<typeof look>>;
   for (const one of looks) last = await look(member, one);
@@ -120,7 +120,7 @@ test.each([
   { peers: ["b"], connected: 1 },
   { peers: ["b", "e"], connected: 1 },
   { peers: [], connected: 0 },
-])("connected to $peers, of whom b, c and d seal, it counts $connected", async ({ peers, connected }) => {
+])("only the sealers b, c and d count among peers $peers: $connected", async ({ peers, connected }) => {
   const answer = await look(node(), { says: { height: 5, view: 1, peers: peers.map(idOf) } });
   expect(answer).toMatchObject({ connected, heights: { "group 1": 5 } });
 });

@@ -16,13 +16,13 @@ import { sealerRules } from "../../topology/fisco/quorum/sealer.js";
 import type { OwnAnswer, QuorumAsker } from "../gates/asker.js";
 import type { GateMember } from "../specs.js";
 
-/** The first answers of a node in this process, since it last began to answer. Movement is measured from there. */
+/** Each node's first responses since it last became responsive. Progress is measured against them. */
 const first = new Map<string, NodeAnswers>();
 
 /**
- * Asks a node of a FISCO BCOS chain through its JSON-RPC port, from its own server. A node moves when its height or its
- * view differs from the first look, so this is known only from the second look on. Never throws: a node that does not
- * answer is a finding.
+ * Queries a FISCO BCOS node through its JSON-RPC port, from its own server. A node makes progress when its height or
+ * view differs from the first probe, so detecting it takes two probes. Never throws: an unresponsive node is reported
+ * as a finding.
  */
 export async function askSealer(
   service: ReachedService,
@@ -46,12 +46,12 @@ export async function askSealer(
   }
 }
 
-/** Forgets a node's first answers, because it does not run: they say nothing about its next start. */
+/** Discards a stopped node's first responses, which are not a valid baseline after its next start. */
 export function forgetSealer(member: GateMember): void {
   first.delete(keyOf(member));
 }
 
-/** Whether the node was restarted since. The view only grows while a node runs, and starts again after a restart. */
+/** Detects a restart. The view only increases while a node runs, and is reset by a restart. */
 function beganAnew(before: NodeAnswers, last: NodeAnswers): boolean {
   return last.height === before.height && last.view < before.view;
 }
@@ -60,7 +60,7 @@ function keyOf({ server, container }: GateMember): string {
   return `${server.name} ${container}`;
 }
 
-/** A node's own answers. @throws Error when it does not answer, AnswerError when its answer has another form */
+/** Queries a node. @throws Error when it does not respond, AnswerError when its response is malformed */
 export async function askNode(service: ReachedService, member: GateMember): Promise<NodeAnswers> {
   const answers = await Promise.all(
     methods.map(async (method) => [method, await call(service, member, method)]),
@@ -68,7 +68,7 @@ export async function askNode(service: ReachedService, member: GateMember): Prom
   return answersOf(Object.fromEntries(answers) as Record<Method, string>);
 }
 
-/** The hash of a node's block, in hex. @throws like {@link askNode} */
+/** Queries the hash of a node's block, in hex. @throws like {@link askNode} */
 export async function askBlockHash(
   service: ReachedService,
   member: GateMember,
@@ -88,22 +88,22 @@ async function call(
   const { host, port } = member.operations;
   const request = requestBody(method, groupOf(member), ...more);
   const { status, body } = await httpPost(await service.dial(host, port), host, "/", request);
-  if (status !== 200) throw new Error(`${method} answers with status ${status}`);
+  if (status !== 200) throw new Error(`${method} returned status ${status}`);
   return body;
 }
 
-/** The chain's only group; its number is the member's id. */
+/** Returns the chain's only group, whose number is the member's ID. */
 function groupOf({ name, id }: GateMember): number {
-  if (id === undefined) throw new Error(`${name}: its gate needs the id of its group`);
+  if (id === undefined) throw new Error(`${name}: its gate needs the ID of its group`);
   return id;
 }
 
-/** Asks FISCO BCOS sealers by JSON-RPC. */
+/** Probes FISCO BCOS sealers over JSON-RPC. */
 export const sealerAsker: QuorumAsker<SealerAnswer> = {
   rules: sealerRules,
   silent: { heights: {} },
   ask: askSealer,
-  // From the file: a node completes no TLS handshake without a client certificate of the chain.
+  // Read from the file, because a TLS handshake requires a client certificate of the chain.
   async expiry(service) {
     const { stdout } = await service.run(["cat", `${nodeFolder}/conf/node.crt`]);
     return new Date(new X509Certificate(stdout).validTo);

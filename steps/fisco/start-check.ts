@@ -26,21 +26,21 @@ import { askNode, sealerAsker } from "./sealer.js";
 export interface ChainStart {
   readonly chain: Pick<FiscoPlan, "version" | "chainId" | "sdkCertificate" | "nodes">;
   readonly quorum: Omit<GateQuorum, "network">;
-  /** Heights that `hibernate` recorded. Default: none. */
+  /** Heights recorded by `hibernate`. Default: none. */
   readonly recorded?: HeightsByService;
 }
 
-/** By node, the image id and the content of its files by path. Default: those of its container. */
+/** The image ID and file contents (by path) of each node. Default: those of its container. */
 export type NodeSources = Readonly<
   Record<string, { readonly image: string; readonly files: Readonly<Record<string, string>> }>
 >;
 
-/** {@link prepareStart} during `pulumi up`. */
+/** Runs {@link prepareStart} during `pulumi up`. */
 export const fiscoStartCheck: Step<ChainStart & { readonly quorum: GateQuorum }, NodeSources> = {
   run: (spec, sources) =>
     Links.during(async (links) => {
       const found = await readKept(spec.quorum, links);
-      // Not by the bootstrap marker: servers that were rebuilt and restored have none.
+      // The bootstrap marker is unreliable here: servers that were rebuilt and restored have none.
       const hasData = [...found.kept.values()].some(({ volumes }) => Object.values(volumes).includes("data"));
       if ((!hasData && found.away.size === 0) || (await isRunning(spec, links))) return;
       refuseHibernated(spec.quorum, found);
@@ -49,9 +49,9 @@ export const fiscoStartCheck: Step<ChainStart & { readonly quorum: GateQuorum },
 };
 
 /**
- * Ensures that no quorum can form from nodes that lack committed blocks, which would fork the chain. Only the node program can
- * read its RocksDB, so each stopped node runs in a temporary container without peers or clients and reports its height.
- * Does nothing while a quorum runs.
+ * Ensures that no quorum can form from nodes that lack committed blocks, which would fork the chain. Only the node
+ * binary can read its RocksDB, so each stopped node runs in a temporary container without peers or clients and reports
+ * its height. Does nothing while a quorum is running.
  * @throws Error with the remedy when the nodes must not start
  */
 export function prepareStart(spec: ChainStart, sources: NodeSources = {}): Promise<void> {
@@ -76,7 +76,7 @@ export function prepareStart(spec: ChainStart, sources: NodeSources = {}): Promi
   }, impatient);
 }
 
-/** Whether no node is stopped, or a quorum of nodes is connected and in sync. */
+/** Checks that all nodes are running, or that a quorum of nodes is connected and in sync. */
 async function isRunning({ quorum }: ChainStart, links: Links): Promise<boolean> {
   const health = await observeMembers(sealerAsker, quorum.members, reachOver(links));
   const working = quorum.members.filter(({ name }) => !isBroken(quorum, name, health));
@@ -151,7 +151,7 @@ class ProbedNode {
     const node = () => ({ name, container, server: server.name, running: this.#status === "running" });
     try {
       const service = await reachOver(this.#links).to(this.#member);
-      // A node that an interrupted run's container locks out is in a crash loop.
+      // A leftover container from an interrupted run locks the database and puts the node in a crash loop.
       await this.#exec("removing a temporary container", this.#removal());
       this.#status = (await service.state()).status;
       if (this.#status !== "running") {
@@ -183,7 +183,7 @@ class ProbedNode {
     if (this.#probing) await this.#start("connected");
   }
 
-  /** Removes the temporary container, also one of an interrupted run, and leaves the node as it was. */
+  /** Removes the temporary container, including one left by an interrupted run, and restores the node's state. */
   async release(): Promise<void> {
     await this.#exec("removing a temporary container", this.#removal());
     if (this.#crashLooping) await this.#exec("starting it", `docker start ${quote(this.#member.container)}`);

@@ -13,7 +13,7 @@ import type { TlsClient } from "../tls-over.js";
 import { openClientPort, withClient } from "./client-port.js";
 import { quorum } from "./testing.js";
 
-/** Uses of a certificate as the stack's profiles have them. */
+/** Key usages, as in the stack's certificate profiles. */
 const member = ["digital_signature", "key_encipherment", "server_auth", "client_auth"];
 const client = ["digital_signature", "client_auth"];
 
@@ -23,7 +23,7 @@ type Issue = (
   names: readonly string[],
 ) => Promise<Required<TlsClient>>;
 
-/** An authority made for this test. */
+/** Creates a test CA. */
 async function authority(name: string): Promise<Issue> {
   const subject = (commonName: string) => distinguishedName(new Fields({ commonName }));
   const terms = { validityPeriodHours: 1, maxPathLength: undefined, setSubjectKeyId: false };
@@ -56,7 +56,7 @@ afterEach(() => {
   server?.close();
 });
 
-/** Starts a server; whoever dials it by any address ends up there, as through SSH. */
+/** Starts a server. The returned handle dials it for any address, like an SSH tunnel. */
 async function serviceAt(started: Server): Promise<ReachedService> {
   server = started;
   await new Promise<void>((resolve) => started.listen(0, "127.0.0.1", resolve));
@@ -69,7 +69,7 @@ async function serviceAt(started: Server): Promise<ReachedService> {
   return { dial } as unknown as ReachedService;
 }
 
-/** A service that asks for certificates and answers what it is asked. */
+/** Starts an echo service that requires client certificates. */
 const secured = (own: Required<TlsClient>) =>
   serviceAt(
     createServer(
@@ -81,10 +81,10 @@ const secured = (own: Required<TlsClient>) =>
     ),
   );
 
-/** The first broker of the tests' quorum, asking for certificates. */
+/** Returns the first broker of the test quorum, configured for mutual TLS. */
 function kafka1(shown?: TlsClient): GateMember {
   const [first] = withClient(quorum, shown ? { client: shown } : {}).members;
-  if (!first) throw new Error("the tests' quorum has members");
+  if (!first) throw new Error("the test quorum has no members");
   return { ...first, authority: "kafka" };
 }
 
@@ -93,28 +93,28 @@ const ask = async (service: ReachedService, asked: GateMember) =>
 const refusal = (service: ReachedService, asked: GateMember) =>
   ask(service, asked).catch((error: unknown) => shortReason(error));
 
-describe("a port that asks for certificates", () => {
-  test("answers the one who shows one of its authority", async () => {
+describe("a port that requires client certificates", () => {
+  test("responds to a client with a certificate from its CA", async () => {
     const service = await secured(await kafka("kafka1", member, ["kafka1"]));
     expect(await ask(service, kafka1(await kafka("operator", client, [])))).toBe("you sent srvr");
   });
 
   test.each<{ who: string; shown: () => Promise<TlsClient>; says: RegExp }>([
     {
-      who: "shows none",
+      who: "presents no certificate",
       shown: async () => ({ ca: (await kafka("operator", client, [])).ca }),
       says: /^TLS: .*certificate/,
     },
     {
-      who: "shows one of the other authority",
+      who: "presents a certificate from another CA",
       shown: async () => ({
         ...(await zookeeper("operator", client, [])),
         ca: (await kafka("operator", client, [])).ca,
       }),
-      // Node's server hangs up without an alert; a JVM's sends one.
+      // Node's server closes the connection without an alert; a JVM server sends one.
       says: /^$|^TLS: |ECONNRESET/,
     },
-  ])("refuses the one who $who", async ({ shown, says }) => {
+  ])("rejects a client that $who", async ({ shown, says }) => {
     const service = await secured(await kafka("kafka1", member, ["kafka1"]));
     expect(await refusal(service, kafka1(await shown()))).toMatch(says);
   });
@@ -123,31 +123,31 @@ describe("a port that asks for certificates", () => {
     let dialled = 0;
     const service = await serviceAt(createPlain(() => (dialled += 1)));
     expect(await refusal(service, kafka1())).toBe(
-      "asks for a certificate of the stack's kafka authority, and none was given",
+      "requires a certificate from the stack's kafka CA, and none was provided",
     );
     expect(dialled).toBe(0);
   });
 });
 
-describe("the one who asks", () => {
+describe("the client", () => {
   test.each([
     {
       what: "another broker's certificate",
       own: () => kafka("kafka2", member, ["kafka2"]),
       says: /not in the cert's altnames: DNS:kafka2/,
     },
-    { what: "an orderer's", own: () => kafka("kafka1", client, ["kafka1"]), says: /purpose/ },
+    { what: "an orderer's certificate", own: () => kafka("kafka1", client, ["kafka1"]), says: /purpose/ },
     {
-      what: "one of the other authority",
+      what: "a certificate from another CA",
       own: () => zookeeper("kafka1", member, ["kafka1"]),
       says: /unable to verify|self-signed/,
     },
-  ])("refuses $what in kafka1's place", async ({ own, says }) => {
+  ])("rejects $what from kafka1", async ({ own, says }) => {
     const service = await secured(await own());
     expect(await refusal(service, kafka1(await kafka("operator", client, [])))).toMatch(says);
   });
 
-  test("is told of a port without TLS, and of a connection that ends", async () => {
+  test("reports a port that closes the connection without a TLS handshake", async () => {
     const service = await serviceAt(createPlain((socket) => socket.destroy()));
     expect(await refusal(service, kafka1(await kafka("operator", client, [])))).toMatch(
       /closed during the TLS handshake|ECONNRESET|disconnected before/,
@@ -155,7 +155,7 @@ describe("the one who asks", () => {
   });
 });
 
-test("a member that asks for none is dialled in plain text, whatever was given", async () => {
+test("a member without TLS is dialled in plain text, even if a certificate was provided", async () => {
   const service = await serviceAt(
     createPlain((socket) => socket.once("data", () => socket.end("Mode: leader\n"))),
   );

@@ -26,11 +26,11 @@ export async function openClientPort(service: ReachedService, member: GateMember
   const { authority, client } = member;
   if (authority === undefined) return service.dial(member.server.address, member.port);
   if (client === undefined)
-    throw new Error(`asks for a certificate of the stack's ${authority} authority, and none was given`);
+    throw new Error(`requires a certificate from the stack's ${authority} CA, and none was provided`);
   return tlsOver(await service.dial(member.server.address, member.port), member.host, client);
 }
 
-/** When the TLS certificate of a member's client port expires. @throws Error when there is no handshake */
+/** Returns the expiry of the TLS certificate on a member's client port. @throws Error when the handshake fails */
 export async function tlsExpiry(service: ReachedService, member: GateMember): Promise<Date> {
   return presentedExpiry(await service.dial(member.server.address, member.port), member.client);
 }

@@ -6,7 +6,7 @@ import { commandLine } from "../../hosts/ssh/index.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import { requireLease } from "./lease.js";
 
-/** What Docker does with a container. */
+/** A container lifecycle action. */
 export type Action = "start" | "stop" | "restart";
 
 /** The part of a service that an action needs. */
@@ -15,13 +15,13 @@ export type Acted = Pick<PlannedService, "name" | "container" | "stopSeconds">;
 /** Seconds that Docker may take in addition to the service's own stop time. */
 const dockerSeconds = 60;
 
-/** The Docker command for an action, with the service's own stop time if it stops the container. */
+/** Returns the Docker command for an action, with the service's stop timeout where it applies. */
 export function actionCommand(action: Action, { container, stopSeconds }: Acted, user: string): string {
   const time = action === "start" ? [] : ["-t", String(stopSeconds)];
   return `${dockerOf(user)} ${commandLine([action, ...time, container])}`;
 }
 
-/** Starts, stops or restarts a service's container. @throws Error when Docker or the cluster refuses */
+/** Starts, stops or restarts a service's container. @throws Error when Docker or the cluster rejects the request */
 export async function actOn(
   action: Action,
   service: Acted,

@@ -6,29 +6,29 @@ import { text } from "node:stream/consumers";
 import type { GateMember } from "../specs.js";
 import type { Step } from "../step.js";
 
-/** A quorum member whose container or StatefulSet the engine is about to delete. */
+/** A quorum member whose container or StatefulSet Pulumi is about to delete. */
 export interface DeletionSpec {
-  /** Id of the network. */
+  /** Network ID. */
   readonly network: string;
   readonly quorum: string;
-  /** As it was last applied. */
+  /** The member as last applied. */
   readonly member: GateMember;
 }
 
 /** The program's reply when the deletion may proceed. Any other reply is the reason for a refusal. */
 export const allowed = "allowed";
 
-/** Path of the Unix socket on which the Pulumi program of a network listens during an update. */
+/** Returns the path of the Unix socket on which a network's Pulumi program listens during an update. */
 export function deletionSocket(network: string): string {
   return join(tmpdir(), `consortium-${network}.sock`);
 }
 
-/** Path of the file that identifies that program's process. */
+/** Returns the path of the Pulumi program's PID file. */
 export function programFile(network: string): string {
   return `${deletionSocket(network)}.pid`;
 }
 
-/** That program's process, in the format of `ownProcess`. Undefined if it is not known. */
+/** Returns the Pulumi program's process, in the format of `ownProcess`, or undefined if unknown. */
 export function runningProgram(network: string): string | undefined {
   try {
     return readFileSync(programFile(network), "utf8") || undefined;
@@ -37,7 +37,7 @@ export function runningProgram(network: string): string | undefined {
   }
 }
 
-/** Requests permission for a deletion from the running Pulumi program. `pulumi destroy` runs no program and needs none. */
+/** Requests permission to delete from the running Pulumi program. `pulumi destroy` runs no program and needs none. */
 export const requestDeletion: Step<DeletionSpec> = {
   async run(spec) {
     const reply = await text(connect(deletionSocket(spec.network)).end(JSON.stringify(spec))).catch(

@@ -3,7 +3,7 @@ import type { Reach, ReachedService } from "../../hosts/reach.js";
 import { failureText, logCommand } from "./failure.js";
 import { quorum } from "./testing.js";
 
-test("the next command logs in as the stack does, through the jump host too", () => {
+test("the suggested command uses the stack's login, including the jump host", () => {
   const [member] = quorum.members;
   if (!member) throw new Error("no member");
   expect(logCommand(member)).toBe("ssh -p 22 root@10.0.1.21 docker logs --tail 200 prod-kafka1");
@@ -23,21 +23,21 @@ test("the next command logs in as the stack does, through the jump host too", ()
   );
 });
 
-test("a failure names reason, member, server and condition, and survives a server without logs", async () => {
-  const reach: Reach = { to: () => Promise.reject(new Error("does not answer")) };
+test("a failure names reason, member, server and condition, even if logs are unavailable", async () => {
+  const reach: Reach = { to: () => Promise.reject(new Error("does not respond")) };
   const failure = {
-    title: "kafka is not whole",
-    reason: "nothing new for 60 s",
+    title: "kafka is not healthy",
+    reason: "timed out: no progress for 60 s",
     unmet: [{ member: "kafka2", condition: "its container is restarting" }],
     watched: quorum.members,
   };
   const text = await failureText(failure, reach);
   expect(text.split("\n")).toEqual([
-    "kafka is not whole: nothing new for 60 s",
+    "kafka is not healthy: timed out: no progress for 60 s",
     "  kafka2 on k2: its container is restarting",
     "last log lines of prod-kafka2 on k2:",
-    "    (cannot be read: does not answer)",
-    "Next: ssh -p 22 root@10.0.1.22 docker logs --tail 200 prod-kafka2   then run pulumi up again; it goes on here.",
+    "    (cannot be read: does not respond)",
+    "Next: ssh -p 22 root@10.0.1.22 docker logs --tail 200 prod-kafka2   then run pulumi up again to resume.",
   ]);
   const stopped = await failureText({ ...failure, again: "restart the rest" }, reach);
   expect(stopped.split("\n").at(-1)).toBe(
@@ -45,20 +45,20 @@ test("a failure names reason, member, server and condition, and survives a serve
   );
 });
 
-test("a reason that we know is said in our words, above the log", async () => {
+test("a known error is explained above the log", async () => {
   const log = "panic: unexpected format. db info = [CouchDB for state database], data format = []";
   const service = { lastLines: async () => log, failedCheck: async () => undefined };
   const text = await failureText(
     {
-      title: "peers are not whole",
-      reason: "nothing new",
+      title: "peers are not healthy",
+      reason: "timed out",
       unmet: [{ member: "kafka2", condition: "its container is restarting" }],
       watched: quorum.members,
     },
     { to: async () => service as unknown as ReachedService },
   );
   expect(text.split("\n").slice(2, 5)).toEqual([
-    expect.stringMatching(/^ {2}kafka2: its CouchDB holds databases that it did not make\./),
+    expect.stringMatching(/^ {2}kafka2: its CouchDB contains databases that it did not create\./),
     "last log lines of prod-kafka2 on k2:",
     `    ${log}`,
   ]);

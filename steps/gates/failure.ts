@@ -10,33 +10,31 @@ export interface Watched extends Located {
   readonly name: string;
 }
 
-/** The largest number of members whose logs one message shows. More members usually fail for the same reason. */
+/** Maximum number of members whose logs one message shows. Further members usually fail for the same reason. */
 const shownLogs = 3;
 
-/** A failed wait, for the message about it. */
+/** The details of a failed wait. */
 export interface Failure {
   /** The condition that does not hold. */
   readonly title: string;
-  /** Why the wait ended. */
+  /** The reason why the wait ended. */
   readonly reason: string;
   readonly unmet: readonly Unmet[];
   /** Containers whose logs may be shown. */
   readonly watched: readonly Watched[];
-  /** What to do after the cause is fixed. Default {@link upAgain}. */
+  /** The action to take after the cause is fixed. Default: {@link upAgain}. */
   readonly again?: string;
 }
 
-/** How to continue after a failed gate of `pulumi up`. */
-const upAgain = "run pulumi up again; it goes on here";
+/** The action to take after a failed gate of `pulumi up`. */
+const upAgain = "run pulumi up again to resume";
 
-/**
- * Text of a failed gate: what it waited for, what is missing on which server, the last log lines and the next command.
- */
+/** Formats a failed gate: its goal, the unmet conditions by server, the last log lines and the next command. */
 export async function failureText(
   { title, reason, unmet, watched, again = upAgain }: Failure,
   reach: Reach,
 ): Promise<string> {
-  // Loaded only now: a gate that passes does not need the kinds of networks.
+  // Loaded lazily: a gate that passes does not need the network types.
   const { meaningOf } = await import("../../topology/networks.js");
   const concerned = watched.filter(({ name }) => unmet.some(({ member }) => member === name));
   const logs = await Promise.all(
@@ -69,7 +67,7 @@ function indented(lines: string): string {
   return lines.replaceAll(/^/gm, "    ");
 }
 
-/** The command a person types to see the whole log. */
+/** Returns the command that shows more of a container's log. */
 export function logCommand({ server, container }: Watched): string {
   if (isPod(server))
     return commandLine([
@@ -87,8 +85,8 @@ export function logCommand({ server, container }: Watched): string {
   return commandLine(["ssh", ...login, "docker", "logs", "--tail", "200", container]);
 }
 
-/** Where a person types what, to remove a container with one of its volumes. */
+/** Returns instructions for removing a container and one of its volumes. */
 export function removalCommand({ server, container }: Located, volume: string): string {
   if (!isPod(server)) return `on ${server.name}: docker rm -f ${container} && docker volume rm ${volume}`;
-  return `here: ${commandLine([...kubectlOf(server.cluster), "delete", `statefulset/${server.name}`, `pvc/${objectName(volume)}`])}`;
+  return `run: ${commandLine([...kubectlOf(server.cluster), "delete", `statefulset/${server.name}`, `pvc/${objectName(volume)}`])}`;
 }

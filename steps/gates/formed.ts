@@ -12,14 +12,14 @@ import { refilledIn, stampOf } from "./stamp.js";
 import type { QuorumWait } from "./wait-for-health.js";
 import { waitForQuorum } from "./wait-for-quorum.js";
 
-/** Checks that the whole quorum is good, then writes its stamp on every member's server. See {@link FormedSpec}. */
+/** Waits until the quorum is healthy, then writes the bootstrap marker on its servers. See {@link FormedSpec}. */
 export const formed: Step<FormedSpec, GateSecrets> = {
   run: (spec, secrets) =>
     Links.during(async (links) => {
       const quorum = withClient(spec.quorum, secrets);
       const found = await readKept(quorum, links);
       const whole = () => waitUntilFormed(quorum, reachOver(links));
-      // Nobody else acts on a quorum that is being born.
+      // A quorum that is still bootstrapping needs no lease: no other operator acts on it.
       await (isBeingBorn(found) ? whole() : withLease(leaseOfUp(quorum), links, "give back", whole));
       const accepted = [...found.kept.values()].flatMap((kept) => kept.accepted);
       const stamp = stampOf(quorum, stampsIn(found), new Date(), accepted);
@@ -33,13 +33,13 @@ export const formed: Step<FormedSpec, GateSecrets> = {
     }),
 };
 
-/** Checks the same and writes nothing: for members that were only started again. See {@link WholeSpec}. */
+/** Waits until the quorum is healthy and writes nothing. For restarted members. See {@link WholeSpec}. */
 export const whole: Step<WholeSpec, GateSecrets> = {
   run: (spec, secrets) =>
     Links.during((links) => waitUntilFormed(withClient(spec.quorum, secrets), reachOver(links))),
 };
 
-/** Waits until every member of a quorum is up and, where they replicate, in sync. @throws Error with what is missing */
+/** Waits until every member is up and, if it replicates, in sync. @throws Error with the unmet conditions */
 export function waitUntilFormed(
   quorum: WatchedQuorum,
   reach: Reach,
@@ -47,7 +47,7 @@ export function waitUntilFormed(
 ): Promise<void> {
   const judge = (health: Health) => notFormed(quorum, health);
   return waitForQuorum(
-    { title: `${quorum.name} is not whole`, goal: `${quorum.name} is whole`, quorum, judge, ...options },
+    { title: `${quorum.name} is not healthy`, goal: `${quorum.name} is healthy`, quorum, judge, ...options },
     reach,
   );
 }

@@ -27,7 +27,7 @@ const record: Hibernation = {
   heights: { "peer0.org1.example.com": { mychannel: 8 } },
 };
 
-test("what was written is read, whatever is in it, and only its owner may read it", () => {
+test("a record with special characters is read back unchanged, and only its owner may read it", () => {
   writeFileSync(join(root, "var/lib/consortium/prod/owner"), "3f9a\n");
   run(writeHibernation("prod", record, root));
   expect(parseHibernation(run(readHibernation("prod", root)))).toEqual({ network: "3f9a", record });
@@ -42,7 +42,7 @@ test("a server that is claimed and awake has no record", () => {
   expect(parseHibernation("")).toEqual({});
 });
 
-test("a record is removed, also when there is none", () => {
+test("removing a record is idempotent", () => {
   run(writeHibernation("prod", record, root));
   run(forgetHibernation("prod", root));
   run(forgetHibernation("prod", root));

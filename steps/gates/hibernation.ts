@@ -1,21 +1,18 @@
 import type { Heights } from "../../topology/quorum/rules.js";
 import { type RecordFound, serverRecord } from "./server-record.js";
 
-/**
- * The record of a hibernated network. Each of its servers keeps it until the network is awake and has proved its
- * heights.
- */
+/** The record of a hibernated network. Each server stores it until `wake` has verified the heights. */
 export interface Hibernation {
   readonly network: string;
-  /** When it began, ISO 8601. */
+  /** Start time, ISO 8601. */
   readonly since: string;
-  /** Who did it: `user@host`. */
+  /** The operator: `user@host`. */
   readonly by: string;
   /** Block heights by service and channel. */
   readonly heights: Readonly<Record<string, Heights>>;
 }
 
-/** What a server holds: the network that claims it, and the record if there is one. */
+/** The network that claims a server, and the server's record, if any. */
 export type HibernationFound = RecordFound<Hibernation>;
 
 /** The record and its scripts. */

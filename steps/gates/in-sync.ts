@@ -12,7 +12,7 @@ import { isBeingBorn, readKept } from "./kept.js";
 import { leaseOfUp, withLease } from "./lease.js";
 import { waitForQuorum } from "./wait-for-quorum.js";
 
-/** Checks that this member is back and that the next one may be replaced. See {@link InSyncSpec}. */
+/** Checks that this member has recovered and that the next one may be replaced. See {@link InSyncSpec}. */
 export const inSync: Step<InSyncSpec, GateSecrets> = {
   run: ({ member, container, ...spec }, secrets) =>
     Links.during(async (links) => {
@@ -28,9 +28,9 @@ export const inSync: Step<InSyncSpec, GateSecrets> = {
 };
 
 /**
- * Whether this container was in sync at the end of the gate's last successful run, or was created with the quorum,
- * which the formed gate has proved since. Then the gate runs because something else has changed, e.g. the host key of
- * another member's new machine. Waiting for that other member here would prevent its creation.
+ * Checks whether this container was in sync after the gate's last successful run, or was created with the quorum and
+ * verified by the `formed` gate. If so, the gate runs only because another input changed, e.g. the host key of another
+ * member's new machine. Waiting for that other member here would prevent its creation.
  */
 export function provedBefore(container: string, lastResult: string | undefined): boolean {
   try {
@@ -40,19 +40,19 @@ export function provedBefore(container: string, lastResult: string | undefined):
   }
 }
 
-/** The member whose return is awaited. */
+/** A wait for a member to recover. */
 export interface Return {
   readonly quorum: WatchedQuorum;
   readonly member: string;
   /** Members that will be replaced next, in this order. */
   readonly after: readonly string[];
-  /** Heights that the member had before. Default none. It must always reach the heights of the others. */
+  /** The member's previous heights. Default: none. It must always reach the heights of the other members. */
   readonly before?: Heights;
-  /** What to do if it does not come back. Default: run pulumi up again. */
+  /** The action to take if it does not recover. Default: run pulumi up again. */
   readonly again?: string;
 }
 
-/** Waits until a member is back and the quorum can do without the next ones. @throws Error with what is missing */
+/** Waits until a member has recovered and the next ones can stop safely. @throws Error with the unmet conditions */
 export async function waitUntilBack(
   { quorum, member, after, before = {}, again }: Return,
   reach: Reach,
@@ -60,13 +60,13 @@ export async function waitUntilBack(
   let target: Heights | undefined;
   await waitForQuorum(
     {
-      title: `${quorum.name} cannot go on after ${member}`,
-      goal: `${quorum.name} can go on after ${member}`,
+      title: `${quorum.name} cannot continue after ${member}`,
+      goal: `${quorum.name} can continue after ${member}`,
       quorum,
       judge: (health) => {
-        // The heights of the others at the beginning of the wait: with later blocks the target would move for ever.
+        // Fix the target at the start of the wait; otherwise new blocks would raise it indefinitely.
         target ??= highest(before, heightsOfOthers(health, member));
-        // A member that already is as specified will not go, so the quorum need not be able to spare it.
+        // An up-to-date member will not be replaced, so the quorum need not tolerate its loss.
         const changing = changingMembers(quorum, health);
         return cannotGoOn(quorum, member, health, {
           target,
@@ -83,11 +83,11 @@ export async function waitUntilBack(
 export interface Start {
   readonly quorum: WatchedQuorum;
   readonly members: readonly string[];
-  /** What to do after the cause of a failure is fixed. */
+  /** The action to take after the cause of a failure is fixed. */
   readonly again: string;
 }
 
-/** Waits until all these members are in sync. @throws Error with what is missing */
+/** Waits until all these members are in sync. @throws Error with the unmet conditions */
 export async function waitUntilUp({ quorum, members, again }: Start, reach: Reach): Promise<void> {
   await waitForQuorum(
     {
@@ -96,7 +96,7 @@ export async function waitUntilUp({ quorum, members, again }: Start, reach: Reac
       quorum,
       judge: (health) => {
         const unmet = members.flatMap((member) => notInSync(quorum, member, health, {}));
-        // A fault of the quorum is reported for each of its members; keep it once.
+        // A quorum-wide fault is reported for each member, so deduplicate.
         return [...new Map(unmet.map((one) => [`${one.member} ${one.condition}`, one])).values()];
       },
       again,

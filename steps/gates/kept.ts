@@ -7,16 +7,16 @@ import type { GateQuorum } from "../specs.js";
 import { hibernationFile } from "./hibernation.js";
 import { type FormedStamp, type Kept, parseKept, readScript, writeScript } from "./stamp.js";
 
-/** What the servers of a quorum keep about it, by server. */
+/** The stored state of a quorum, by server. */
 export interface KeptByServer {
   readonly kept: ReadonlyMap<string, Kept>;
-  /** Servers that do not answer, with the reason. */
+  /** Unreachable servers, with the reason. */
   readonly away: ReadonlyMap<string, SshError>;
 }
 
 /**
- * Asks every member's server what it keeps about the quorum, all at the same time.
- * @throws Error when a stamp belongs to another network, or a server refuses us.
+ * Reads the quorum's stored state from all of its members' servers concurrently.
+ * @throws Error when a bootstrap marker belongs to another network, or a server rejects the login.
  */
 export async function readKept(quorum: GateQuorum, links: Links): Promise<KeptByServer> {
   const cluster = clusterOf(quorum.members);
@@ -31,7 +31,7 @@ export async function readKept(quorum: GateQuorum, links: Links): Promise<KeptBy
       try {
         const link = await links.to(server);
         const result = await link.exec(rootShell(server.ssh.user), { stdin: readScript(quorum, volumes) });
-        kept.set(server.name, parseKept(outputOf(server.name, "reading the formed stamp", result)));
+        kept.set(server.name, parseKept(outputOf(server.name, "reading the bootstrap marker", result)));
       } catch (error) {
         if (!isAway(error)) throw error;
         away.set(server.name, error);
@@ -41,13 +41,13 @@ export async function readKept(quorum: GateQuorum, links: Links): Promise<KeptBy
   for (const [server, { stamp }] of kept)
     if (stamp && stamp.network !== quorum.network)
       throw new Error(
-        `${server}: the formed stamp of ${quorum.name} belongs to another network (${stamp.network}, ours is ${quorum.network}). ` +
-          `Use the state that network was made with, or take it down on this server first; its data must not be mixed with ours`,
+        `${server}: the bootstrap marker of ${quorum.name} belongs to another network (${stamp.network}, expected ${quorum.network}). ` +
+          `Use the state that created that network, or remove it from this server first; data of two networks must not be mixed`,
       );
   return { kept, away };
 }
 
-/** Writes the stamp on every member's server, or into their namespace. */
+/** Writes the bootstrap marker on every member's server, or into their namespace. */
 export async function writeStamp(quorum: GateQuorum, stamp: FormedStamp, links: Links): Promise<void> {
   const cluster = clusterOf(quorum.members);
   if (cluster) return stampInCluster(quorum, stamp, cluster);
@@ -55,19 +55,19 @@ export async function writeStamp(quorum: GateQuorum, stamp: FormedStamp, links: 
     distinctServers(quorum.members).map(async (server) => {
       const link = await links.to(server);
       const result = await link.exec(rootShell(server.ssh.user), { stdin: writeScript(quorum, stamp) });
-      outputOf(server.name, "writing the formed stamp", result);
+      outputOf(server.name, "writing the bootstrap marker", result);
     }),
   );
 }
 
-/** The stamps found on the servers. */
+/** Returns the bootstrap markers found on the servers. */
 export function stampsIn({ kept }: KeptByServer): FormedStamp[] {
   return [...kept.values()].flatMap(({ stamp }) => (stamp ? [stamp] : []));
 }
 
 /**
- * Whether the quorum is new: no server holds a stamp.
- * @throws SshError when this is unknown, because a server does not answer and no other server holds a stamp.
+ * Checks whether the quorum is new: no server has a bootstrap marker.
+ * @throws SshError when this is unknown, because a server is unreachable and no other server has a marker.
  */
 export function isBeingBorn(found: KeptByServer): boolean {
   if (stampsIn(found).length > 0) return false;
@@ -76,14 +76,14 @@ export function isBeingBorn(found: KeptByServer): boolean {
   const [server, cause] = away;
   throw new SshError(
     cause.failure,
-    `${server} does not answer, and only it can tell whether it was formed before: ${cause.message}`,
+    `${server} is unreachable, so it is unknown whether the quorum was already bootstrapped: ${cause.message}`,
     { cause },
   );
 }
 
 /**
- * Refuses to change a hibernated network. Its members are down on purpose. Replacing one would start it alone, before
- * its recorded height is proved.
+ * Refuses to change a hibernated network. Its members are down intentionally. Replacing one would start it alone,
+ * before its recorded height is verified.
  * @throws Error with the remedy.
  */
 export function refuseHibernated(quorum: GateQuorum, { kept }: KeptByServer): void {

@@ -1,33 +1,33 @@
 import { quote } from "../../hosts/ssh/quote.js";
 
-/** An operator's right to change quorums, as their servers know it. */
+/** The holder of a lease, as recorded on the servers. */
 export interface Holder {
-  /** Tells runs apart. All gates of `pulumi up` share one, because each is a process of its own. */
+  /** Identifies the run. All gates of `pulumi up` share one ID, because each is a separate process. */
   readonly id: string;
-  /** The verb, or `pulumi up`. */
+  /** The command, or `pulumi up`. */
   readonly verb: string;
   readonly user: string;
-  /** The machine it was run on. */
+  /** The machine on which the command runs. */
   readonly host: string;
-  /** When it began, ISO 8601 in UTC. */
+  /** Start time, ISO 8601 in UTC. */
   readonly time: string;
-  /** The process that ends with the run, so that the next run on the same machine need not wait for one that was killed. */
+  /** The run's process, so that the next run on the same machine can take over from one that was killed. */
   readonly process?: string;
 }
 
-/** Where a server keeps its leases and its list of events. */
+/** The location of a server's leases and event log. */
 interface Place {
   readonly stack: string;
   /** Prefix of the path: "" on a server, a temporary directory in tests. */
   readonly root?: string;
 }
 
-/** The list of who changed which quorum, one JSON object a line. Only root can read it. */
+/** Returns the path of the event log of quorum changes: one JSON object per line, readable only by root. */
 export function eventsFile({ stack, root = "" }: Place): string {
   return `${root}/var/lib/consortium/${stack}/events.jsonl`;
 }
 
-/** Begins a script that no other one of these runs beside. A server that was never prepared has nothing to protect. */
+/** Returns a script prelude that takes an exclusive file lock. On an unprepared server the script exits early. */
 function alone({ stack, root = "" }: Place, quorums: readonly string[]): string[] {
   return [
     "set -eu",
@@ -40,9 +40,9 @@ function alone({ stack, root = "" }: Place, quorums: readonly string[]): string[
 }
 
 /**
- * POSIX shell for `sh -s` as root that takes or renews the lease of all these quorums, or of none. It prints
- * `held SECONDS HOLDER` for another operator's lease, and `left HOLDER` for one that ended without being given back.
- * @param seconds how long the lease lasts without a renewal, by the server's clock
+ * Returns a POSIX script, run as root with `sh -s`, that acquires or renews the lease of all these quorums, or of none.
+ * It prints `held SECONDS HOLDER` for another operator's lease, and `left HOLDER` for one that expired unreleased.
+ * @param seconds lease duration without a renewal, by the server's clock
  */
 export function takeScript(
   place: Place,
@@ -57,10 +57,10 @@ export function takeScript(
     `store() { printf '%s %s\\n%s\\n' "$((now + ${seconds}))" "$1" "$2" >.lease.new; mv .lease.new "lease-$quorum"; }`,
     "new=",
     "for quorum; do",
-    // Files are replaced atomically, so a damaged one is nobody's lease.
+    // Files are replaced atomically, so a corrupt file is not a valid lease.
     `  if grep -Eqs '^[1-9][0-9]{0,17} ' "lease-$quorum" && { read -r until id && read -r holder; } <"lease-$quorum"; then`,
     `    [ "$id" != ${quote(id)} ] || continue`,
-    // The clock was set back, or the file is wrong: no lease outlasts one period.
+    // Cap the expiry at one period, in case the clock was set back or the file is wrong.
     `    if [ "$until" -gt "$((now + ${seconds}))" ]; then until=$((now + ${seconds})); store "$id" "$holder"; fi`,
     '    if [ "$until" -gt "$now" ]; then echo "held $((until - now)) $holder"; exit 0; fi',
     '    echo "left $holder"',
@@ -73,7 +73,7 @@ export function takeScript(
   ].join("\n");
 }
 
-/** Script that gives the lease of these quorums back. Another operator's lease stays. */
+/** Returns a script that releases the lease of these quorums, unless another operator holds it. */
 export function giveBackScript(place: Place, quorums: readonly string[], { id }: Holder): string {
   return [
     ...alone(place, quorums),
@@ -86,15 +86,15 @@ export function giveBackScript(place: Place, quorums: readonly string[], { id }:
   ].join("\n");
 }
 
-/** What {@link takeScript} found. */
+/** The result of {@link takeScript}. */
 export interface Taken {
-  /** Another operator has the lease of one of the quorums; nothing was taken. */
+  /** Set if another operator holds the lease of one of the quorums; nothing was acquired. */
   readonly held?: { readonly seconds: number; readonly holder: Holder };
-  /** Operators whose leases ended without being given back. */
+  /** Operators whose leases expired without being released. */
   readonly left: readonly Holder[];
 }
 
-/** Reads what {@link takeScript} printed. */
+/** Parses the output of {@link takeScript}. */
 export function parseTaken(printed: string): Taken {
   const held = /^held (\d+) (.*)$/m.exec(printed);
   return {
@@ -103,7 +103,7 @@ export function parseTaken(printed: string): Taken {
   };
 }
 
-/** Reads a holder from an untrusted record. A field that is missing or damaged is `unknown`. */
+/** Parses a holder from an untrusted record. A missing or invalid field becomes `unknown`. */
 export function holderIn(json: string): Holder {
   const fields = fieldsIn(json);
   const field = (name: string) => (typeof fields[name] === "string" ? fields[name] : "unknown");
@@ -119,7 +119,7 @@ export function holderIn(json: string): Holder {
   };
 }
 
-/** The fields of a JSON object; none for any other text. */
+/** Returns the fields of a JSON object, or none for any other text. */
 export function fieldsIn(json: string): Readonly<Record<string, unknown>> {
   try {
     return Object(JSON.parse(json));

@@ -10,7 +10,7 @@ import { type Link, SshError } from "../../hosts/ssh/index.js";
 import { type Lease, leaseOf, leaseOfUp, requireLease, withLease } from "./lease.js";
 import { eventsFile } from "./lease-scripts.js";
 
-/* Each server is a folder of this machine, in which the scripts run as they are. */
+/* Each server is a local directory, in which the real scripts run. */
 let base = "";
 let away: Set<string>;
 let said: string[];
@@ -30,7 +30,7 @@ afterEach(async () => {
 
 const links = {
   async to({ name }: Host): Promise<Pick<Link, "exec">> {
-    if (away.has(name)) throw new SshError("unreachable", `${name} does not answer`);
+    if (away.has(name)) throw new SshError("unreachable", `${name} does not respond`);
     return {
       exec: (_command, { stdin } = {}) =>
         attempt(["sh", "-s"], {
@@ -61,11 +61,11 @@ const verb = (name: string, ...quorums: Lease["quorums"]) => leaseOf(name, { sta
 const hold = (lease: Lease, work: () => Promise<unknown> = async () => {}) =>
   withLease(lease, links, "give back", work);
 
-test("a second operator is told who is at work since when, and the first is not disturbed", async () => {
+test("a second operator is refused with the holder and start time, and the first keeps the lease", async () => {
   await hold(verb("restart", kafka), async () => {
     const work = vi.fn();
     await expect(hold(verb("stop", kafka), work)).rejects.toThrow(
-      /^restart by \S+@\S+ since \S+Z is changing this network \(seen on s1\)\. Nothing was changed\.\nNext: wait/,
+      /^restart by \S+@\S+ since \S+Z is changing this network \(lease on s1\)\. Nothing was changed\.\nNext: wait/,
     );
     expect(work).not.toHaveBeenCalled();
     await expect(hold(verb("stop", kafka))).rejects.toThrow("restart by");
@@ -73,19 +73,19 @@ test("a second operator is told who is at work since when, and the first is not 
   await hold(verb("stop", kafka));
 });
 
-test("a run that was killed on this machine is not waited for", async () => {
+test("the lease of a run that was killed on this machine is taken over immediately", async () => {
   const dead = verb("restart", kafka);
   const { pid } = spawnSync("true");
   const holder = { ...dead.holder, process: String(dead.holder.process).replace(/\d+$/, String(pid)) };
   await withLease({ ...dead, holder }, links, "pass on", async () => {});
   await hold(verb("stop", kafka));
-  expect(said.join("")).toMatch(/^taken over from restart by \S+ since \S+, which has exited\n$/);
+  expect(said.join("")).toMatch(/^took over the lease from restart by \S+ since \S+, which has exited\n$/);
 });
 
-test("another quorum on the same server is free", () =>
+test("a lease does not block another quorum on the same server", () =>
   hold(verb("restart", kafka), () => hold(verb("restart", quorum("zookeeper", "s1", "s3")))));
 
-test("who wants several quorums gets all of them or none", async () => {
+test("a lease for several quorums is acquired for all of them or none", async () => {
   const zookeeper = quorum("zookeeper", "s3");
   await hold(verb("restart", kafka), async () => {
     await expect(hold(verb("stop", zookeeper, kafka))).rejects.toThrow("restart by");
@@ -93,14 +93,14 @@ test("who wants several quorums gets all of them or none", async () => {
   });
 });
 
-test("the gates of one pulumi up hand their lease on, and the last gives it back", async () => {
+test("the gates of one pulumi up pass on their lease, and the last releases it", async () => {
   await withLease(leaseOfUp(kafka), links, "pass on", async () => {});
   await expect(hold(verb("stop", kafka))).rejects.toThrow("pulumi up by");
   await withLease(leaseOfUp(kafka), links, "give back", async () => {});
   await hold(verb("stop", kafka));
 });
 
-test("a gate that fails gives the lease back: the operator has to mend something", async () => {
+test("a failed gate releases the lease, so that the operator can repair the quorum", async () => {
   const failing = async () => {
     throw new Error("not in sync");
   };
@@ -108,17 +108,17 @@ test("a gate that fails gives the lease back: the operator has to mend something
   await hold(verb("restart", kafka));
 });
 
-test("the lease of a run that was killed ends by itself, and its successor says so", async () => {
+test("the lease of a killed run expires, and the next holder reports the takeover", async () => {
   await withLease(leaseOfUp(kafka), links, "pass on", async () => {});
   for (const server of ["s1", "s2"])
     await attempt(["sed", "-i", "1s/^[0-9]*/1/", join(base, server, "var/lib/consortium/dev/lease-kafka")]);
   await hold(verb("restart", kafka));
   expect(said).toEqual([
-    expect.stringMatching(/^taken over from pulumi up by \S+ since \S+, which did not end properly\n$/),
+    expect.stringMatching(/^took over the lease from pulumi up by \S+ since \S+, which did not release it\n$/),
   ]);
 });
 
-test("a server that writes without end or refuses us stops nobody from mending the others", async () => {
+test("a server that floods its output or rejects the login does not block repairs on other servers", async () => {
   const flooding = { exec: () => Promise.reject(new SshError("output", "wrote more than 16 MiB")) };
   const half = {
     to: (server: Host) => (server.name === "s1" ? Promise.resolve(flooding) : links.to(server)),
@@ -128,15 +128,15 @@ test("a server that writes without end or refuses us stops nobody from mending t
   expect(work).toHaveBeenCalledOnce();
 });
 
-test("a server that cannot write a lease is named and stops nobody: its disk may be what has to be mended", async () => {
+test("a server that cannot write a lease is reported but does not block, as its disk may need repair", async () => {
   await mkdir(join(base, "s1/var/lib/consortium/dev/.lease.lock"));
   const work = vi.fn(async () => {});
   await hold(verb("restart", orderers), work);
   expect(work).toHaveBeenCalledOnce();
-  expect(said.join("")).toMatch(/^s1: taking the lease failed with exit status \d+/);
+  expect(said.join("")).toMatch(/^s1: acquiring the lease failed with exit status \d+/);
 });
 
-test("a server that is away stops nobody, and one that was never prepared has nothing to protect", async () => {
+test("an unreachable server and an unprepared server do not block the lease", async () => {
   away.add("s1");
   await rm(join(base, "s2/var"), { recursive: true });
   const work = vi.fn(async () => {});
@@ -144,7 +144,7 @@ test("a server that is away stops nobody, and one that was never prepared has no
   expect(work).toHaveBeenCalledOnce();
 });
 
-test("the servers keep who changed which quorum, once for each run", async () => {
+test("the servers log the operator and quorums once per run", async () => {
   await withLease(leaseOfUp(kafka), links, "pass on", async () => {});
   await withLease(leaseOfUp(kafka), links, "give back", async () => {});
   await hold(verb("restart", kafka, quorum("zookeeper", "s1")));
@@ -175,7 +175,7 @@ test.each(["", "17", "soon x\n{}\n", "1 x\n{", "1 x\nnull\n"])(
   },
 );
 
-test("an expiry in the far future is cut to one period", async () => {
+test("an expiry in the far future is capped at one period", async () => {
   await writeFile(leaseFile(), "99999999999 other\n{}\n");
   await expect(hold(verb("stop", single))).rejects.toThrow("in 180 s");
   expect(Number.parseInt(await readFile(leaseFile(), "utf8"), 10)).toBeLessThanOrEqual(
@@ -194,7 +194,7 @@ test("half of the servers is not enough when the others are reachable and cannot
   await expect(hold(verb("restart", kafka))).rejects.toThrow("only 1 of 2 servers granted the lease");
 });
 
-test("a lease that another operator has taken ends the work at its renewal", async () => {
+test("the work fails at the next renewal when another operator has taken the lease", async () => {
   vi.useFakeTimers({ toFake: ["setInterval", "clearInterval"] });
   const work = async () => {
     await writeFile(leaseFile(), "99999999999 other\n{}\n");

@@ -15,9 +15,8 @@ import { runningProgram } from "./deletion.js";
 import { giveBackScript, type Holder, parseTaken, type Taken, takeScript } from "./lease-scripts.js";
 
 /**
- * The right to change the members of some quorums. One operator at a time has it: two who each stop one member would
- * together stop a majority. It is kept on the members' servers or in their namespace, because operators
- * share nothing else.
+ * An exclusive lock on changing the members of some quorums: two operators who each stop one member could together
+ * stop a majority. It is stored on the members' servers or in their namespace, because operators share nothing else.
  */
 export interface Lease {
   readonly stack: string;
@@ -26,8 +25,8 @@ export interface Lease {
 }
 
 /**
- * Seconds that a lease lasts without a renewal. Between two gates of `pulumi up` a member is replaced, which takes its
- * stop time of up to 60 s and the start of a container.
+ * Lease duration without a renewal. It must cover the replacement of a member between two gates of `pulumi up`: a stop
+ * of up to 60 s and the start of a container.
  */
 const leaseSeconds = 180;
 
@@ -41,7 +40,7 @@ class LeaseHeld extends LeaseError {}
 const lostText =
   "the lease was lost, so another operator may be changing this network. Run the command again to continue.";
 
-/** When the lease around the running code ends, in ms since 1970. */
+/** The expiry of the current async context's lease, in ms since 1970. */
 const currentTerm = new AsyncLocalStorage<{ readonly until: number }>();
 
 /** Call before a change. @throws LeaseError inside {@link withLease} when the lease was lost */
@@ -50,14 +49,14 @@ export function requireLease(): void {
     throw new LeaseError(lostText);
 }
 
-/** The lease of a verb's run. */
+/** Creates the lease for one run of a command. */
 export function leaseOf(verb: string, { stack, quorums }: Omit<Lease, "holder">): Lease {
   const known = ownProcess();
   const holder = { ...holderOf(verb, randomUUID()), ...(known === undefined ? {} : { process: known }) };
   return { stack, quorums, holder };
 }
 
-/** The lease of `pulumi up`. Its gates hand it on, and Pulumi's own lock lets only one `up` of a stack run. */
+/** Creates the lease of `pulumi up`, shared by its gates. Pulumi's own lock allows only one `up` per stack. */
 export function leaseOfUp(quorum: GateQuorum): Lease {
   const program = runningProgram(quorum.network);
   const holder = { ...holderOf("pulumi up", "pulumi-up"), ...(program ? { process: program } : {}) };
@@ -70,8 +69,8 @@ function holderOf(verb: string, id: string): Holder {
 
 /**
  * Runs `work` while no other operator may change these quorums.
- * @param after `pass on` leaves the lease to the next gate of the same `pulumi up`. After an error it is given back.
- * @throws LeaseError before `work` starts, or as soon as the lease is lost. `work` then fails at its next {@link requireLease}
+ * @param after `pass on` leaves the lease to the next gate of the same `pulumi up`. It is released after an error.
+ * @throws LeaseError before `work` starts, or when the lease is lost; `work` fails at its next {@link requireLease}
  */
 export async function withLease<T>(
   lease: Lease,
@@ -92,7 +91,7 @@ export async function withLease<T>(
     await extend();
     const lost = new Promise<never>((_resolve, reject) => {
       const renew = async () => {
-        // After a suspension of this machine another operator may have come and gone.
+        // If this machine was suspended, another operator may have held the lease in the meantime.
         if (Date.now() < term.until)
           await extend().catch((error: unknown) => {
             if (error instanceof LeaseHeld) term.until = 0;
@@ -109,7 +108,7 @@ export async function withLease<T>(
     return result;
   } finally {
     clearInterval(renewal);
-    // One that is under way would take the lease again after it was given back.
+    // A renewal in flight would reacquire the lease after its release.
     await renewed;
     if (!passOn) await giveBack(lease, links);
   }
@@ -121,17 +120,17 @@ async function take(lease: Lease, links: Links, evicted: readonly string[] = [])
   if (refusal?.held) {
     const { seconds, holder } = refusal.held;
     if (holder.process !== undefined && hasEnded(holder.process) && !evicted.includes(holder.id)) {
-      process.stderr.write(`taken over from ${nameOf(holder)}, which has exited\n`);
+      process.stderr.write(`took over the lease from ${nameOf(holder)}, which has exited\n`);
       await giveBack({ ...lease, holder }, links);
       return take(lease, links, [...evicted, holder.id]);
     }
     throw new LeaseHeld(
-      `${nameOf(holder)} is changing this network (seen on ${refusal.server}). Nothing was changed.\n` +
-        `Next: wait until it has ended. If it was killed, its right ends by itself in ${seconds} s.`,
+      `${nameOf(holder)} is changing this network (lease on ${refusal.server}). Nothing was changed.\n` +
+        `Next: wait until it has finished. If it was killed, the lease expires in ${seconds} s.`,
     );
   }
   const left = new Set(taken.flatMap((one) => one.left.map(nameOf)));
-  for (const name of left) process.stderr.write(`taken over from ${name}, which did not end properly\n`);
+  for (const name of left) process.stderr.write(`took over the lease from ${name}, which did not release it\n`);
 }
 
 async function tryToTake(lease: Lease, links: Links): Promise<(Taken & { readonly server: string })[]> {
@@ -153,7 +152,7 @@ async function tryToTake(lease: Lease, links: Links): Promise<(Taken & { readonl
   return [{ server: cluster.context, ...found }];
 }
 
-/** What a server printed, or why it did not. */
+/** A server's output, or the reason for its failure. */
 interface Reply {
   readonly server: string;
   readonly printed?: string;
@@ -161,8 +160,8 @@ interface Reply {
 }
 
 /**
- * Two majorities share a server, so only one operator gets the lease. Half is enough if the rest is unreachable, as with one of
- * two peers: the quorum check counts those members as down. For `start`, which stops nothing, one server is then enough.
+ * Two majorities share a server, so only one operator gets the lease. Half is enough if the rest is unreachable (one of
+ * two peers): the quorum check counts those members as down. `start` stops nothing, so one server is then enough.
  */
 function requireMajority({ quorums, holder }: Lease, replies: readonly Reply[]): void {
   for (const { name, members } of quorums) {
@@ -191,7 +190,7 @@ async function giveBack(lease: Lease, links: Links): Promise<void> {
   const given = cluster
     ? changeRecords(cluster, (records) => givingBack(records, all, holder))
     : onServers(lease, links, (names) => giveBackScript(lease, names, holder));
-  // What cannot be given back ends by itself.
+  // A lease that cannot be released expires.
   await given.catch(() => {});
 }
 
@@ -214,12 +213,12 @@ async function onServers(
       const ask = async () => {
         const link = await links.to(server);
         const result = await link.exec(rootShell(server.ssh.user), { stdin: script(names) });
-        return { server: server.name, printed: outputOf(server.name, "taking the lease", result) };
+        return { server: server.name, printed: outputOf(server.name, "acquiring the lease", result) };
       };
       const seconds = limits.leaseAnswerSeconds;
       const late = {
         server: server.name,
-        failure: { reason: `${server.name}: no answer within ${seconds} s`, unreachable: true },
+        failure: { reason: `${server.name}: no response within ${seconds} s`, unreachable: true },
       };
       try {
         return await Promise.race([ask(), sleep(seconds * 1000, late, { ref: false })]);

@@ -8,7 +8,7 @@ import type { Unmet } from "../../topology/quorum/rules.js";
 import type { ServiceReadySpec } from "../specs.js";
 import { type Look, patienceWith } from "./wait.js";
 
-/** Checks once whether a service outside a quorum serves. @throws SshError for a wrong host key or a refused login */
+/** Probes the readiness of a service outside a quorum. @throws SshError for a wrong host key or a rejected login */
 export async function lookAtService(
   { name, container, server, checks }: Pick<ServiceReadySpec, "name" | "container" | "server" | "checks">,
   reach: Reach,
@@ -19,14 +19,14 @@ export async function lookAtService(
     service = await reach.to({ container, server });
   } catch (error) {
     if (!isAway(error)) throw error;
-    return { unmet: [missing(`its server does not answer (${shortReason(error)})`)], restarts: {} };
+    return { unmet: [missing(`its server is unreachable (${shortReason(error)})`)], restarts: {} };
   }
   try {
     const { status, restarts, health, outOfMemory, obstacle } = await service.state();
     const seen = { [name]: restarts };
     if (obstacle)
       return {
-        unmet: [missing(`its pod does not run: ${obstacle.says}`)],
+        unmet: [missing(`its pod is not running: ${obstacle.says}`)],
         restarts: seen,
         ...patienceWith([obstacle]),
       };
@@ -43,7 +43,7 @@ export async function lookAtService(
       health === undefined ||
       health === "healthy" ||
       (health === "starting" && (await service.checkPasses()));
-    if (!checked) return { unmet: [missing(`its health check says ${health}`)], restarts: seen };
+    if (!checked) return { unmet: [missing(`its health status is ${health}`)], restarts: seen };
     const failed = await Promise.all(checks.map((check) => failure(service, check)));
     return {
       unmet: failed.flatMap((why) => (why === undefined ? [] : [missing(`${why}${memory}`)])),
@@ -55,7 +55,7 @@ export async function lookAtService(
   }
 }
 
-/** Why a check fails; undefined when it passes. */
+/** Runs a check. Returns the reason for its failure, or undefined when it passes. */
 async function failure(service: ReachedService, check: ReadyCheck): Promise<string | undefined> {
   try {
     switch (check.kind) {
@@ -63,22 +63,22 @@ async function failure(service: ReachedService, check: ReadyCheck): Promise<stri
         const { code, stderr } = await service.dialInside(check.host, check.port);
         return code === 0
           ? undefined
-          : `its container does not reach ${check.host}:${check.port} (${lastLine(stderr)}); restart Docker on the server, or look for a firewall's rule about Docker's networks`;
+          : `its container cannot reach ${check.host}:${check.port} (${lastLine(stderr)}); restart Docker on the server, or check the firewall rules for Docker's networks`;
       }
       case "listens":
         return (await service.listens(check.port))
           ? undefined
-          : `its program does not listen at port ${check.port}`;
+          : `its process is not listening on port ${check.port}`;
       case "tcp":
         (await service.dial(check.host, check.port)).destroy();
         return undefined;
       case "http": {
         const { host, port, path, matches } = check;
         const { status, body } = await httpGet(await service.dial(host, port), host, path);
-        if (status !== 200) return `${path} answers ${status}`;
+        if (status !== 200) return `${path} returns ${status}`;
         return matches === undefined || new RegExp(matches).test(body)
           ? undefined
-          : `${path} answers ${lastLine(body)}`;
+          : `${path} returns ${lastLine(body)}`;
       }
       case "command": {
         const { stdout, stderr } = await service.run(check.command);
@@ -94,5 +94,5 @@ async function failure(service: ReachedService, check: ReadyCheck): Promise<stri
 }
 
 function lastLine(text: string): string {
-  return text.trim().split("\n").at(-1) || "said nothing";
+  return text.trim().split("\n").at(-1) || "no output";
 }

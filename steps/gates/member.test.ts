@@ -12,7 +12,7 @@ function watched(name: string) {
   return watchedQuorum(plan, quorum);
 }
 
-test("brokers are asked at their client port by id, with the copies that must stay in sync", () => {
+test("brokers are probed by ID on their client port, with the minimum of in-sync replicas", () => {
   const { kind, minInSync, members } = watched("kafka");
   expect([kind, minInSync]).toEqual(["kafka", 2]);
   expect(members.map(({ name, id, port, server }) => [name, id, port, server.name])).toEqual([
@@ -23,7 +23,7 @@ test("brokers are asked at their client port by id, with the copies that must st
   ]);
 });
 
-test("orderers are asked at their operations endpoint too, which listens on loopback", () => {
+test("orderers are also probed on their operations endpoint, which listens on loopback", () => {
   expect(watched("orderers").members[0]).toMatchObject({
     name: "orderer0.example.com",
     port: 7050,
@@ -37,11 +37,11 @@ test.each([
   { quorum: "zookeeper", volumes: ["dev-zookeeper1-data", "dev-zookeeper1-datalog"] },
   { quorum: "kafka", volumes: ["dev-kafka1-data"] },
   { quorum: "peers-Org1", volumes: ["dev-peer0.org1.example.com-ledger"] },
-])("gates of $quorum look into $volumes", ({ quorum, volumes }) => {
+])("gates of $quorum inspect $volumes", ({ quorum, volumes }) => {
   expect(watched(quorum).members[0]?.volumes).toEqual(volumes);
 });
 
-test("gates of a chain look into the ledger's volume: a node that logs nothing has an empty volume of logs", () => {
+test("gates of a chain inspect only the ledger volume, because the log volume may be empty", () => {
   const [node] = planOf(fiscoSettingsOf(fourNodes)).services;
   if (!node) throw new Error("no node");
   const server = {

@@ -7,12 +7,10 @@ import type { PlannedService } from "../../topology/model/service.js";
 import { keptVolumes } from "../../topology/rules/data-volume.js";
 import type { GateMember, WatchedQuorum } from "../specs.js";
 
-/** Seconds a gate waits without any progress. A slow broker start takes 2 minutes on a loaded machine (measured). */
+/** Timeout of a gate without progress. A slow broker start takes 2 minutes on a loaded machine (measured). */
 export const deadlineSeconds = 300;
 
-/**
- * A planned member in the form that gates use: with its client port, and its operations or RPC endpoint if it has one.
- */
+/** Converts a planned service to a gate member, with its client port and any operations or RPC endpoint. */
 export function gateMember(service: PlannedService, server: HostOrPod): GateMember {
   const client = service.ports.find(({ name }) => name === "client" || name === "grpc" || name === "channel");
   if (!client) throw new Error(`${service.name}: a member of a quorum needs a client, grpc or channel port`);
@@ -31,12 +29,12 @@ export function gateMember(service: PlannedService, server: HostOrPod): GateMemb
   };
 }
 
-/** A planned server, with the address and login that steps use. */
+/** Returns the address and login of a planned server, as steps use them. */
 export function stepServer({ name, address, ssh }: PlannedServer): Host {
   return { name, address, ssh };
 }
 
-/** The server or pod that a planned service runs on. @throws Error for one that is not in the plan */
+/** Returns the server or pod that a planned service runs on. @throws Error if it is not in the plan */
 export function serverOf({ servers, cluster }: Plan, service: Pick<PlannedService, "server">): HostOrPod {
   const pod = cluster?.pods.find(({ name }) => name === service.server);
   if (pod) return pod;
@@ -45,7 +43,7 @@ export function serverOf({ servers, cluster }: Plan, service: Pick<PlannedServic
   return stepServer(server);
 }
 
-/** A planned quorum in the form that gates watch. */
+/** Converts a planned quorum to the form that gates watch. */
 export function watchedQuorum(plan: Plan, { name, kind, members, minInSync }: PlannedQuorum): WatchedQuorum {
   return {
     name,
@@ -56,10 +54,10 @@ export function watchedQuorum(plan: Plan, { name, kind, members, minInSync }: Pl
   };
 }
 
-/** Environment variable by which `consortium replace` postpones changes of members until the rebuilt one can vote. */
+/** Environment variable with which `consortium replace` postpones member changes until the rebuilt one can vote. */
 export const heldVariable = "CONSORTIUM_HELD_MEMBERS";
 
-/** Names of the members that this update leaves unchanged. */
+/** Returns the names of the members that this update leaves unchanged. */
 export function heldMembers(): string[] {
   return process.env[heldVariable]?.split(",") ?? [];
 }

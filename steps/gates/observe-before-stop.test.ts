@@ -12,7 +12,7 @@ afterEach(() => {
 
 test.each([
   { title: "the quorum needs is probed again", answers: ["xsL", "xFL"], probes: 2, stops: false },
-  { title: "the quorum can spare is not", answers: ["FsL", "FFL"], probes: 1, stops: true },
+  { title: "the quorum can spare is not probed again", answers: ["FsL", "FFL"], probes: 1, stops: true },
 ])("after one failed probe, a member that $title", async ({ answers, probes, stops }) => {
   let count = 0;
   const health = await observeBeforeStop(quorumOf(3), ["2"], async () => ensemble(answers[count++] ?? ""));

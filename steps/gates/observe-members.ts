@@ -8,8 +8,8 @@ import type { GateMember } from "../specs.js";
 import type { QuorumAsker } from "./asker.js";
 
 /**
- * Observes every member once, all at the same time, each from its own server.
- * @throws SshError for a failure that waiting cannot fix: a wrong host key, a refused login.
+ * Probes all members once, concurrently, each from its own server.
+ * @throws SshError for a permanent failure: a wrong host key or a rejected login.
  */
 export async function observeMembers(
   asker: QuorumAsker,
@@ -62,7 +62,7 @@ async function observeOne(
   }
 }
 
-/** By container and specification: a certificate changes only with them, and gates poll several times a second. */
+/** Expiry cache keyed by container and spec, which determine the certificate. Gates poll several times a second. */
 const expiries = new Map<string, Date>();
 
 /** A member whose certificate cannot be read does not count as expired: that would allow stopping it. */

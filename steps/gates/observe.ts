@@ -6,7 +6,7 @@ import { askerOf } from "../networks.js";
 import type { WatchedQuorum } from "../specs.js";
 import { observeMembers } from "./observe-members.js";
 
-/** {@link observeMembers} as the kind of the quorum asks. */
+/** Calls {@link observeMembers} with the probe for the quorum's type. */
 export async function observe(
   { kind, members }: Pick<WatchedQuorum, "kind" | "members">,
   reach: Reach,
@@ -18,8 +18,8 @@ export async function observe(
 const confirmationMs = 20_000;
 
 /**
- * Observes a quorum to decide whether these members may stop. A member that is down may always stop, so one that the quorum
- * needs counts as down only after it has failed every probe for {@link confirmationMs}.
+ * Observes a quorum to decide whether these members may stop. A member that is down may always stop, so one that the
+ * quorum needs counts as down only after it has failed every probe for {@link confirmationMs}.
  */
 export async function observeBeforeStop(
   quorum: Quorum,

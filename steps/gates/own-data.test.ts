@@ -13,7 +13,7 @@ let filled: string;
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), "own-data-"));
   filled = join(root, "var/lib/consortium/prod/filled");
-  // Stands for Docker: a volume is there when its directory is.
+  // Docker stub: a volume exists if its directory exists.
   writeFileSync(
     join(root, "docker"),
     `#!/bin/sh\n[ "$1" = version ] && exit\nfor name; do :; done\n[ -d ${root}/volumes/$name ] && echo ${root}/volumes/$name\n`,
@@ -43,7 +43,7 @@ const serves = () => printed(stampScript(data, root));
 const lost = (asked = data) => parseLost(printed(lostScript(asked, root)));
 const volume = (name: string) => join(root, "volumes", name);
 
-/** A service that worked once, with data in its first volume and nothing in the second. */
+/** Simulates a service that was ready once, with data in its first volume and none in the second. */
 function worked(): void {
   mkdirSync(volume("prod-mysql-data"), { recursive: true });
   mkdirSync(volume("prod-mysql-log"));
@@ -51,13 +51,13 @@ function worked(): void {
   serves();
 }
 
-test("a service that never worked may start on nothing, also after a first start that was cut off", () => {
+test("a service that was never ready may start empty, even after an interrupted first start", () => {
   expect(lost()).toEqual([]);
   mkdirSync(volume("prod-mysql-data"), { recursive: true });
   expect(lost()).toEqual([]);
 });
 
-test("what held data when the service worked is stamped; what held none is not asked for", () => {
+test("only volumes that held data when the service was ready are marked and checked", () => {
   worked();
   expect(readdirSync(filled)).toEqual(["prod-mysql-data"]);
   expect(lost()).toEqual([]);
@@ -66,7 +66,7 @@ test("what held data when the service worked is stamped; what held none is not a
 test.each([
   { is: "absent" as const, lose: () => rmSync(volume("prod-mysql-data"), { recursive: true }) },
   { is: "empty" as const, lose: () => rmSync(join(volume("prod-mysql-data"), "ibdata1")) },
-])("a volume that had data and is $is is lost, until somebody accepts it", ({ is, lose }) => {
+])("a volume that had data and is $is counts as lost until the operator accepts it", ({ is, lose }) => {
   worked();
   lose();
   expect(lost()).toEqual([{ volume: "prod-mysql-data", is }]);
@@ -74,7 +74,7 @@ test.each([
   expect(lost()).toEqual([]);
 });
 
-test("the word counts once: the service works again, and its next loss is refused", () => {
+test("an acceptance applies once: after the service is ready again, the next loss is reported", () => {
   worked();
   rmSync(join(volume("prod-mysql-data"), "ibdata1"));
   writeFileSync(join(filled, "prod-mysql-data.accept-empty"), "");
@@ -85,25 +85,25 @@ test("the word counts once: the service works again, and its next loss is refuse
   expect(lost()).toHaveLength(1);
 });
 
-test("another network's stamp says nothing of ours", () => {
+test("another network's marker is ignored", () => {
   worked();
   rmSync(volume("prod-mysql-data"), { recursive: true });
   expect(lost({ ...data, network: "beef" })).toEqual([]);
 });
 
-test("an engine that does not answer is no lost volume", () => {
+test("an unresponsive Docker Engine is not reported as a lost volume", () => {
   worked();
   writeFileSync(join(root, "docker"), "#!/bin/sh\nexit 1\n");
   expect(run(lostScript(data, root))).toMatchObject({ status: 1, stdout: "" });
 });
 
-test("the refusal names server and volumes, and both ways on for each", () => {
+test("the error names the server and volumes, with both remedies for each", () => {
   const server = { name: "m1", address: "10.0.0.1", ssh: { host: "", port: 22, user: "root", hostKey: "" } };
   const text = lostText({ server, data }, [{ volume: "prod-mysql-data", is: "empty" }]);
   expect(text.split("\n")).toEqual([
-    "Services on m1 had data, and it is gone; no container was made on it.",
+    "Services on m1 have lost their data; no container was created on the affected volumes.",
     "  prod-mysql-data is empty",
-    expect.stringContaining("If there is a backup, put it back into the volume."),
+    expect.stringContaining("If there is a backup, restore it into the volume."),
     "    To accept that, on m1: sudo touch /var/lib/consortium/prod/filled/prod-mysql-data.accept-empty",
     "Then run pulumi up again.",
   ]);

@@ -5,13 +5,13 @@ import type { DataKeptSpec, OwnData } from "../specs.js";
 import type { Step } from "../step.js";
 import { volumeState } from "./stamp.js";
 
-/** Checks that a server's services still have the data that they last worked with. See {@link DataKeptSpec}. */
+/** Checks that a server's services still have their data. See {@link DataKeptSpec}. */
 export const dataKept: Step<DataKeptSpec> = {
   run: ({ server, data }) =>
     Links.during(async (links) => {
       const link = await links.to(server);
       const result = await link.exec(rootShell(server.ssh.user), { stdin: lostScript(data) });
-      const lost = parseLost(outputOf(server.name, "looking for the services' data", result));
+      const lost = parseLost(outputOf(server.name, "checking the data volumes", result));
       if (lost.length > 0) throw new Error(lostText({ server, data }, lost));
       return { server: server.name, state: "data is there" };
     }),
@@ -32,9 +32,9 @@ function acceptanceFile(data: Pick<OwnData, "stack">, volume: string, root = "")
 }
 
 /**
- * Script that stamps the volumes that hold data, after their service has proved that it works. It removes the
- * operator's acceptance of an empty volume. The stamps are removed with the stack's directory, which stays as long as
- * the volumes do.
+ * Returns a script that writes a marker for each volume with data, once its service is ready, and clears the
+ * operator's acceptance of an empty volume. The markers are removed with the stack's directory, which exists as long
+ * as the volumes do.
  * @param root prefix of the stack's directory: "" on a server, a temporary directory in tests.
  */
 export function stampScript(data: OwnData, root = ""): string {
@@ -57,11 +57,11 @@ export function stampScript(data: OwnData, root = ""): string {
   ].join("\n");
 }
 
-/** Script that prints every stamped volume that is now absent or empty and that the operator has not accepted. */
+/** Returns a script that prints every marked volume that is now absent or empty, unless the operator accepted it. */
 export function lostScript(data: OwnData, root = ""): string {
   return [
     "set -eu",
-    // Without this check every volume would look absent when the engine does not answer.
+    // Without this check, every volume would appear absent when Docker Engine does not respond.
     "docker version --format '{{.Server.Version}}' >/dev/null",
     ...data.volumes.flatMap((volume) => [
       `if [ "$(cat ${quote(stampFile(data, volume, root))} 2>/dev/null)" = ${quote(data.network)} ] && [ ! -e ${quote(acceptanceFile(data, volume, root))} ]; then`,
@@ -73,7 +73,7 @@ export function lostScript(data: OwnData, root = ""): string {
   ].join("\n");
 }
 
-/** Reads what {@link lostScript} printed. */
+/** Parses the output of {@link lostScript}. */
 export function parseLost(printed: string): LostVolume[] {
   return printed
     .split("\n")
@@ -84,13 +84,13 @@ export function parseLost(printed: string): LostVolume[] {
     });
 }
 
-/** Message for people: what to do about lost data. */
+/** Formats the error for lost volumes, with remedies. */
 export function lostText({ server, data }: Omit<DataKeptSpec, "step">, lost: readonly LostVolume[]): string {
   return [
-    `Services on ${server.name} had data, and it is gone; no container was made on it.`,
+    `Services on ${server.name} have lost their data; no container was created on the affected volumes.`,
     ...lost.flatMap(({ volume, is }) => [
       `  ${volume} is ${is}`,
-      `    If there is a backup, put it back into the volume. If the data is lost, let the service begin anew, e.g. a database without what it knew.`,
+      `    If there is a backup, restore it into the volume. If the data is lost, start the service with an empty volume.`,
       `    To accept that, on ${server.name}: sudo touch ${acceptanceFile(data, volume)}`,
     ]),
     "Then run pulumi up again.",

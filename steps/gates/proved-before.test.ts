@@ -9,6 +9,6 @@ test.each([
   { last: '{"member":"kafka1","state":"being born","container":"c1"}', proved: true },
   { last: undefined, proved: false },
   { last: "", proved: false },
-])("container c1 after a last result of $last: nothing left to prove is $proved", ({ last, proved }) =>
+])("container c1 with previous result $last is already verified: $proved", ({ last, proved }) =>
   expect(provedBefore("c1", last)).toBe(proved),
 );

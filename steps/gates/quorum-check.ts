@@ -16,7 +16,7 @@ import { waitForQuorum } from "./wait-for-quorum.js";
 /** A member that is about to be deleted. It is not in `quorum` if it was removed from the stack. */
 export interface QuorumCheckSpec {
   readonly quorum: GateQuorum;
-  /** As it was last applied. */
+  /** The member as last applied. */
   readonly member: GateMember;
   /** Set if the member may turn out to be unchanged. No later gate releases the lease then. */
   readonly precaution?: true;
@@ -38,7 +38,7 @@ export const quorumCheck: Step<QuorumCheckSpec, GateSecrets> = {
     }),
 };
 
-/** A member whose port or server changes still serves at the old one. At the planned one it would count as down. */
+/** Uses the old endpoint of a member whose port or server changes. On the new one it would count as down. */
 async function atOldEndpoint(quorum: GateQuorum, old: GateMember, reach: Reach): Promise<GateQuorum> {
   const health = await observe({ ...quorum, members: [old] }, reach).catch(() => undefined);
   if (!health || !isUp(old, health)) return quorum;

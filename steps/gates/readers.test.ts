@@ -18,24 +18,24 @@ describe("ZooKeeper's srvr", () => {
       answer: "srvr is not executed because it is not in the whitelist.\n",
       told: { problem: "srvr is not executed because it is not in the whitelist." },
     },
-    { answer: "", told: { problem: "closed the connection without an answer" } },
+    { answer: "", told: { problem: "closed the connection without a response" } },
   ])("$told", ({ answer, told }) => {
     expect(readSrvr(answer)).toEqual(told);
   });
 });
 
 describe("a leader's mntr", () => {
-  test("tells the followers that have its whole history", () => {
+  test("reports the number of synced followers", () => {
     expect(readMntr("zk_server_state\tleader\nzk_followers\t2\nzk_synced_followers\t1\n")).toEqual({
       syncedFollowers: 1,
     });
   });
-  test("may be forbidden, which tells nothing", () => {
+  test("yields no value when the command is not allowed", () => {
     expect(readMntr("mntr is not executed because it is not in the whitelist.\n")).toEqual({});
   });
 });
 
-test("heights are read by channel from Prometheus text, whatever else is there", () => {
+test("heights are parsed by channel from Prometheus text, and other metrics are ignored", () => {
   const metrics = [
     "# HELP ledger_blockchain_height Height of the chain in blocks.",
     "# TYPE ledger_blockchain_height gauge",
@@ -54,27 +54,27 @@ describe("an orderer on Kafka", () => {
   const posted = (topic: string) => `consensus_kafka_records_per_request{topic="${topic}"} 1`;
   test.each([
     {
-      title: "that has posted to every topic takes messages",
+      title: "that has posted to every topic accepts messages",
       lines: [...offsets, posted("mychannel"), posted("syschannel")],
       waits: [],
     },
     {
-      title: "that has posted to one waits for the other",
+      title: "that has posted to one topic waits for the other",
       lines: [...offsets, posted("mychannel")],
       waits: ["syschannel"],
     },
     {
-      title: "is told of a topic with dots by underscores",
+      title: "reports dots in a topic name as underscores",
       lines: ['consensus_kafka_last_offset_persisted{channel="my.channel"} 7', posted("my_channel")],
       waits: [],
     },
-    { title: "that has just started waits for all", lines: offsets, waits: ["mychannel", "syschannel"] },
-    { title: "is told from one without Kafka", lines: ["consensus_etcdraft_is_leader 1"], waits: [] },
+    { title: "that has just started waits for all topics", lines: offsets, waits: ["mychannel", "syschannel"] },
+    { title: "is distinguished from a Raft orderer", lines: ["consensus_etcdraft_is_leader 1"], waits: [] },
   ])("$title", ({ lines, waits }) => {
     expect(notPosted(lines.join("\n"))).toEqual(waits);
   });
 
-  test("says in its log which channels have started", () => {
+  test("logs which channels have started", () => {
     const log =
       "\u001b[34m2026-11-21 05:38:26.609 UTC 0018 INFO\u001b[0m [orderer.consensus.kafka] \u001b[34;1mstartThread\u001b[0m -> [channel: mychannel] Start phase completed successfully\n" +
       "2026-01-02 03:04:05.700 UTC 001e INFO [orderer.consensus.kafka] startThread -> [channel: my.sys-1] Start phase completed successfully\n";
@@ -84,7 +84,7 @@ describe("an orderer on Kafka", () => {
 });
 
 describe("a container", () => {
-  test("that runs has no exit code; its specification is a label", () => {
+  test("that is running has no exit code, and its spec comes from a label", () => {
     expect(
       describeInspected({
         State: { Status: "running", ExitCode: 0, Running: true },
@@ -93,7 +93,7 @@ describe("a container", () => {
       }),
     ).toEqual({ status: "running", restarts: 2, spec: "ab12" });
   });
-  test("with a health check of its own says how it is", () => {
+  test("with a health check reports its health status", () => {
     expect(
       describeInspected({
         State: { Status: "running", ExitCode: 0, Running: true, Health: { Status: "starting" } },
@@ -102,7 +102,7 @@ describe("a container", () => {
       }),
     ).toEqual({ status: "running", restarts: 0, health: "starting" });
   });
-  test("that ended has one", () => {
+  test("that has exited has an exit code", () => {
     expect(
       describeInspected({
         State: { Status: "exited", ExitCode: 143, Running: false },

@@ -17,7 +17,7 @@ const stampFor = (...names: string[]): FormedStamp => ({
   ),
 });
 
-/** What the three servers keep: the stamp, and the state of each one's data volume. */
+/** Returns the stored state of the three servers: the bootstrap marker and the state of each data volume. */
 function kept(
   stamp: FormedStamp,
   volumes: Record<string, "absent" | "empty" | "data">,
@@ -34,19 +34,19 @@ const rules = { refill: "it copies its partitions." };
 
 const all = stampFor("kafka1", "kafka2", "kafka3");
 
-describe("data that is gone from a formed quorum", () => {
-  test("is no concern while all volumes hold data", () => {
+describe("data loss in a bootstrapped quorum", () => {
+  test("is not reported while all volumes hold data", () => {
     expect(() => refuseEmptied(quorum, kept(all, { 1: "data", 2: "data", 3: "data" }), rules)).not.toThrow();
   });
 
-  test.each(["empty", "absent"] as const)("is refused when a volume is %s, with the procedure", (state) => {
+  test.each(["empty", "absent"] as const)("is reported with a remedy when a volume is %s", (state) => {
     const refuse = () => refuseEmptied(quorum, kept(all, { 1: "data", 2: state, 3: "data" }), rules);
     expect(refuse).toThrow("kafka2 on k2: no data in prod-kafka2-data");
     expect(refuse).toThrow("To accept that: ./consortium replace kafka2 --stack prod");
     expect(refuse).not.toThrow("kafka1");
   });
 
-  test("passes for the member the operator has accepted, and for no other", () => {
+  test("is allowed only for the member that the operator has accepted", () => {
     expect(() =>
       refuseEmptied(quorum, kept(all, { 1: "data", 2: "empty", 3: "data" }, ["kafka2"]), rules),
     ).not.toThrow();
@@ -55,24 +55,24 @@ describe("data that is gone from a formed quorum", () => {
     ).toThrow("kafka1 on k1");
   });
 
-  test("is not looked for in a member that joined after the quorum was formed", () => {
+  test("is not checked for a member that joined after bootstrap", () => {
     const stamp = stampFor("kafka1", "kafka2");
     expect(() =>
       refuseEmptied(quorum, kept(stamp, { 1: "data", 2: "data", 3: "empty" }), rules),
     ).not.toThrow();
   });
 
-  test("is noticed on a reinstalled server, by the stamps of the others", () => {
+  test("is detected on a reinstalled server through the other servers' markers", () => {
     const found = kept(all, { 1: "data", 2: "data" });
     found.kept.set("k3", { volumes: { "prod-kafka3-data": "empty" }, accepted: [] });
     expect(() => refuseEmptied(quorum, found, rules)).toThrow("kafka3 on k3");
   });
 });
 
-describe("a member that the others must let in again", () => {
+describe("a member that the quorum must readmit", () => {
   const letIn = { refill: "it gets new keys.", afterLoss: "let in by the others" } as const;
 
-  test("may begin empty while a majority has its data, also when the loss of more is accepted", () => {
+  test("may start empty only while a majority has its data, even if further losses are accepted", () => {
     const everyone = ["kafka1", "kafka2", "kafka3"];
     const refuse = (volumes: Record<string, "absent" | "data">) => () =>
       refuseEmptied(quorum, kept(all, volumes, everyone), letIn);
@@ -80,17 +80,17 @@ describe("a member that the others must let in again", () => {
     expect(refuse({ 1: "absent", 2: "absent", 3: "data" })).toThrow("Only 1 of 3 members have their data");
   });
 
-  test("is told without a backup, which would lack what it has confirmed since", () => {
+  test("is reported without suggesting a backup, which would lack its later acknowledgements", () => {
     const refuse = () => refuseEmptied(quorum, kept(all, { 1: "data", 2: "absent", 3: "data" }), letIn);
     expect(refuse).toThrow("let the member start empty: it gets new keys.");
     expect(refuse).not.toThrow("backup");
   });
 
-  test("begins alone: no other member changes in the same run", () => {
+  test("is the only member that changes in its run", () => {
     expect(() => refuseBeside([], ["kafka1", "kafka2"])).not.toThrow();
     expect(() => refuseBeside(["kafka2"], ["kafka2"])).not.toThrow();
     expect(() => refuseBeside(["kafka2"], ["kafka1", "kafka2"])).toThrow(
-      "nothing else may change: kafka1 would.",
+      "no other member may change, but kafka1 would.",
     );
   });
 });
@@ -99,20 +99,20 @@ test.each([
   { rules: brokerRules, next: "./consortium replace kafka2 --stack prod" },
   { rules: raftRules, next: "./consortium recover-quorum --from kafka3 --stack prod" },
   { rules: zookeeperRules, next: "see docs/guides/recover-quorum.md" },
-])("a lost majority of $rules.members is not told to restore backups: $next", ({ rules, next }) => {
+])("the remedy for a lost majority of $rules.members is not a backup: $next", ({ rules, next }) => {
   const refuse = () => refuseEmptied(quorum, kept(all, { 1: "absent", 2: "absent", 3: "data" }), rules);
   expect(refuse).toThrow(next);
-  expect(refuse).not.toThrow("put it back");
+  expect(refuse).not.toThrow("restore it into the volume");
 });
 
-test("where nobody may begin empty, the operator's word does not help", () => {
+test("accepting a loss has no effect in a quorum whose members must never start empty", () => {
   const never = { refill: "Take it out.", afterLoss: "never starts empty" } as const;
   expect(() =>
     refuseEmptied(quorum, kept(all, { 1: "data", 2: "empty", 3: "data" }, ["kafka2"]), never),
   ).toThrow("If the data is lost: Take it out.");
 });
 
-test("members of a hibernated network are not replaced, and the message says what to do", () => {
+test("members of a hibernated network are not replaced, and the error gives a remedy", () => {
   const awake = kept(all, { 1: "data", 2: "data", 3: "data" });
   expect(() => refuseHibernated(quorum, awake)).not.toThrow();
   const asleep = kept(all, { 1: "data", 2: "data", 3: "data" });
@@ -122,7 +122,7 @@ test("members of a hibernated network are not replaced, and the message says wha
   );
 });
 
-test("members of a network that is being migrated are not replaced, and the message says what to do", () => {
+test("members of a network that is being migrated are not replaced, and the error gives a remedy", () => {
   const still = kept(all, { 1: "data", 2: "data", 3: "data" });
   expect(() => refuseMigrating(quorum, still)).not.toThrow();
   still.kept.set("k2", { volumes: {}, accepted: [], migrating: true });
@@ -131,7 +131,7 @@ test("members of a network that is being migrated are not replaced, and the mess
   );
 });
 
-test("members change whose container is absent or carries another specification", () => {
+test("a member changes if its container is absent or has a different spec", () => {
   const health: Health = {
     rules: brokerRules,
     members: {

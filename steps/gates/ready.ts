@@ -45,10 +45,10 @@ export const ready: Step<ReadySpec, GateSecrets> = {
             stopBroken(quorum, joining, links),
           ),
         };
-      // The gates after the members keep it and give it back.
+      // The gates that follow the members renew and release the lease.
       const order = await withLease(leaseOfUp(quorum), links, "pass on", async () => {
         const turns = await waitUntilReplaceable(quorum, reach, { alone, joining, leaving });
-        // A pod that was starting has looked into its volumes by now.
+        // A pod that was starting has inspected its volumes by now.
         if (clusterOf(quorum.members)) refuseEmptied(quorum, await readKept(quorum, links), rules);
         return turns;
       });
@@ -57,8 +57,8 @@ export const ready: Step<ReadySpec, GateSecrets> = {
 };
 
 /**
- * Prepares the broken members of a resumed update to be replaced before their turn. Those that run are stopped: one that
- * recovered meanwhile could count as another's spare just before its own deletion.
+ * Prepares the broken members of a resumed update for replacement out of turn. Running ones are stopped: one that
+ * recovered in the meantime could be counted towards the quorum just before its own deletion.
  * @returns their names
  */
 async function stopBroken(
@@ -83,11 +83,11 @@ async function stopBroken(
 
 /**
  * Waits until the members that will change may be replaced.
- * @param alone members beside which no other may change in this run
- * @param joining members that the quorum did not have before
+ * @param alone members that must be the only ones to change in this run
+ * @param joining members that are new to the quorum
  * @param leaving members that were removed from the stack file
- * @returns the order of their turns, where the leader goes last
- * @throws Error with the reason why they may not
+ * @returns the rollout order, for quorums whose leader is replaced last
+ * @throws Error with the reason why they may not be replaced
  */
 async function waitUntilReplaceable(
   quorum: GateQuorum<SpecifiedMember>,
@@ -121,13 +121,13 @@ async function waitUntilReplaceable(
       return {
         unmet: [{ member: quorum.name, condition: `${permission.refused}; ${permission.remedy}` }],
         restarts: {},
-        // Starting members and copies that are behind recover by themselves. A member that is down does not.
+        // Starting members and lagging replicas recover by themselves. A member that is down does not.
         ...(starting.length > 0 || allUp(quorum, health) ? {} : { deadlineSeconds: settleSeconds }),
       };
     },
   }).catch(async (error: unknown) => {
     if (!(error instanceof Waited)) throw error;
-    // A member that never answers is down, and a member that is down may be replaced.
+    // A member that never responds is down, and a member that is down may be replaced.
     const refused = error.unmet.filter(({ member }) => member === quorum.name);
     if (refused.length === 0) return;
     const text = await failureText(
@@ -149,7 +149,7 @@ function allUp(quorum: GateQuorum, health: Health): boolean {
   return quorum.members.every((member) => isUp(member, health));
 }
 
-/** Members that run, or whose pod is on its way, and that do not serve: they may be starting. */
+/** Returns the members that may be starting: their container is running or their pod pending, but they do not serve. */
 function unsettled(quorum: GateQuorum, health: Health) {
   const begins = (name: string) => {
     if (health.members[name]?.expired) return false;
@@ -162,7 +162,7 @@ function unsettled(quorum: GateQuorum, health: Health) {
 }
 
 /**
- * Refuses to change a network while a verb changes it as a whole, also between two calls of that verb.
+ * Refuses to change a network during a migration, including between two runs of the migration command.
  * @throws Error with the remedy.
  */
 export function refuseMigrating(quorum: GateQuorum, { kept }: KeptByServer): void {
@@ -170,25 +170,25 @@ export function refuseMigrating(quorum: GateQuorum, { kept }: KeptByServer): voi
   if (servers.length === 0) return;
   throw new Error(
     `${quorum.name}: a migration of the network is not finished (${migrationFile(quorum.stack)} on ${servers.join(", ")}); nothing was changed.\n` +
-      "Next: ./consortium status names the command that goes on with it, or takes it back (--back). Then run pulumi up again.",
+      "Next: ./consortium status shows the command that resumes the migration or rolls it back (--back). Then run pulumi up again.",
   );
 }
 
 /**
- * Refuses to change other members in the run that lets a member begin empty: it has no vote until the end of that run.
+ * Refuses to change other members in a run that starts a member empty: that member cannot vote until the run ends.
  * @throws Error with the remedy.
  */
 export function refuseBeside(empty: readonly string[], changing: readonly string[]): void {
   const others = changing.filter((name) => !empty.includes(name));
   if (empty.length === 0 || others.length === 0) return;
   throw new Error(
-    `${empty.join(", ")} begins with an empty volume and has no vote until the end of this run, so nothing else may change: ${others.join(", ")} would.\n` +
+    `${empty.join(", ")} starts with an empty volume and cannot vote until this run ends, so no other member may change, but ${others.join(", ")} would.\n` +
       `Next: ./consortium replace ${empty[0]}   It rebuilds that member first, then applies the other changes.`,
   );
 }
 
 /**
- * Members may only be added, at the end. The founding record cannot check this: it knows only the first day.
+ * Requires that members are only appended. The genesis settings cannot enforce this: they list only the first members.
  * @throws Error with the remedy.
  */
 export function refuseUnlessGrown(quorum: GateQuorum, found: KeptByServer): void {
@@ -196,17 +196,17 @@ export function refuseUnlessGrown(quorum: GateQuorum, found: KeptByServer): void
   const first = quorum.members.slice(0, had.length).map(({ name }) => name);
   if (had.every((name) => first.includes(name))) return;
   throw new Error(
-    `${quorum.name}: none of ${had.join(", ")} can leave, and a further member must come after them; no member was changed.\n` +
+    `${quorum.name}: none of ${had.join(", ")} can be removed, and a new member must come after them; no member was changed.\n` +
       "In the stack file keep each of them with its id, and give a new one a higher id.",
   );
 }
 
-/** Names of the members that the quorum had when it was last whole. */
+/** Returns the names of the members that the quorum had when it was last healthy. */
 function stamped(found: KeptByServer): ReadonlySet<string> {
   return new Set(stampsIn(found).flatMap(({ members }) => Object.keys(members)));
 }
 
-/** Members of a formed quorum that have lost their data, with the volumes that hold none. */
+/** Returns the members of a bootstrapped quorum that have lost their data, with the affected volumes. */
 function losses(quorum: GateQuorum, found: KeptByServer) {
   const known = stamped(found);
   return quorum.members.flatMap((member) => {
@@ -217,15 +217,15 @@ function losses(quorum: GateQuorum, found: KeptByServer) {
   });
 }
 
-/** Names of the members that have lost their data. */
+/** Returns the names of the members that have lost their data. */
 export function emptied(quorum: GateQuorum, found: KeptByServer): string[] {
   return losses(quorum, found).map(({ member }) => member.name);
 }
 
 /**
- * Refuses a member of a formed quorum whose volume is empty: it has lost its data. Starting it would create a new
+ * Rejects a member of a bootstrapped quorum whose volume is empty: it has lost its data. Starting it would create a new
  * member under an old name, so the operator must accept that first.
- * @param rules where such a member gets its data from, and whether it may start empty at all
+ * @param rules the source from which such a member recovers its data, and whether it may start empty at all
  * @throws Error with the procedure.
  */
 export function refuseEmptied(
@@ -248,7 +248,7 @@ export function refuseEmptied(
   if (refused.length === 0) return;
   const advice = (): string[] => {
     const survivor = quorum.members.find((one) => lost.every(({ member }) => member !== one));
-    const backup = "If there is a backup, put it back into the volume and run pulumi up again.";
+    const backup = "If there is a backup, restore it into the volume and run pulumi up again.";
     if (afterLoss === "never starts empty") return [`${backup} If the data is lost: ${refill}`];
     const tooMany = !refillsExternally && noMajority && lost.length > (maxEmpty?.(size) ?? 0);
     if (blocked || (tooMany && size > 1))
@@ -266,7 +266,7 @@ export function refuseEmptied(
   };
   throw new Error(
     [
-      `${quorum.name} is formed, and data of its members is gone; nothing was changed.`,
+      `${quorum.name} is already bootstrapped, and members have lost their data; nothing was changed.`,
       ...refused.map(
         ({ member, gone }) => `  ${member.name} on ${member.server.name}: no data in ${gone.join(", ")}`,
       ),

@@ -1,29 +1,29 @@
 import { quote } from "../../hosts/ssh/quote.js";
 
-/** What a server holds: the network that claims it, and the record if there is one. */
+/** The network that claims a server, and the server's record, if any. */
 export interface RecordFound<Record> {
   readonly network?: string;
   readonly record?: Record;
 }
 
 /**
- * A record about a whole network that each of its servers keeps, so that any operator can go on. The scripts are for `sh -s`
- * as root. `root` is a prefix of the paths: "" on a server, a temporary directory in tests.
+ * A network-wide record stored on each server, so that any operator can resume the work. The scripts run as root with
+ * `sh -s`. `root` is a path prefix: "" on a server, a temporary directory in tests.
  */
 export interface ServerRecord<Record> {
-  /** Its path on a server. */
+  /** Returns the record's path on a server. */
   file(stack: string, root?: string): string;
-  /** Script that prints what the server holds, one fact a line. */
+  /** Returns a script that prints the server's owner and record, one per line. */
   read(stack: string, root?: string): string;
-  /** Reads what that script printed. */
+  /** Parses the output of that script. */
   parse(printed: string): RecordFound<Record>;
-  /** Script that writes the record atomically. */
+  /** Returns a script that writes the record atomically. */
   write(stack: string, record: Record, root?: string): string;
-  /** Script that removes the record. */
+  /** Returns a script that removes the record. */
   forget(stack: string, root?: string): string;
 }
 
-/** The record of this name. */
+/** Creates the accessors for a named record. */
 export function serverRecord<Record>(name: string): ServerRecord<Record> {
   const fileOf = (stack: string, root = "") => `${root}/var/lib/consortium/${stack}/${name}.json`;
   return {

@@ -8,7 +8,7 @@ import { lookAtService } from "./look-at-service.js";
 
 let alive: Server;
 let docker: Server;
-/** What Docker was asked, and how the container's own check ends when it is run. */
+/** The requests that Docker received, and the exit status of the container's health check. */
 let asked: string[] = [];
 let checkStatus = 1;
 let state: {
@@ -43,7 +43,7 @@ afterAll(() => {
 
 const portOf = (server: Server) => (server.address() as AddressInfo).port;
 
-/** A server that is this machine: Docker's socket and its commands are played. */
+/** A connection to this machine, with a stubbed Docker socket and commands. */
 const link: Pick<Link, "connectTcp" | "connectUnix" | "exec"> = {
   connectTcp: (host, port) =>
     new Promise((resolve, reject) => {
@@ -88,19 +88,19 @@ const command = (name: string, matches: string): ReadyCheck => ({
   matches,
 });
 
-test("a container that runs and has nothing to be checked serves", async () => {
+test("a running container without checks is ready", async () => {
   expect(await missing(running)).toEqual([]);
 });
 
 test.each([
   { seen: { ...running, Status: "exited", Running: false, ExitCode: 1 }, says: "its container is exited" },
-  { seen: { ...running, Health: { Status: "starting" } }, says: "its health check says starting" },
-  { seen: { ...running, Health: { Status: "unhealthy" } }, says: "its health check says unhealthy" },
-])("nothing is asked while $says", async ({ seen, says }) => {
+  { seen: { ...running, Health: { Status: "starting" } }, says: "its health status is starting" },
+  { seen: { ...running, Health: { Status: "unhealthy" } }, says: "its health status is unhealthy" },
+])("no check is run while $says", async ({ seen, says }) => {
   expect(await missing(seen, http("/service/alive"))).toEqual([says]);
 });
 
-test("a check that Docker has not run yet is run, and that decides", async () => {
+test("the gate runs a health check that Docker has not run yet, and uses its result", async () => {
   const starting = { ...running, Health: { Status: "starting" } };
   checkStatus = 0;
   asked = [];
@@ -108,48 +108,48 @@ test("a check that Docker has not run yet is run, and that decides", async () =>
   expect(asked).toContain("POST /containers/stack-console/exec");
   expect(asked).toContain("POST /exec/e1/start");
   checkStatus = 1;
-  expect(await missing(starting)).toEqual(["its health check says starting"]);
+  expect(await missing(starting)).toEqual(["its health status is starting"]);
 });
 
-test("Docker's own check must be content, where there is one", async () => {
+test("a container with a health check is ready when Docker reports it healthy", async () => {
   expect(await missing({ ...running, Health: { Status: "healthy" } }, http("/service/alive"))).toEqual([]);
 });
 
-test("an HTTP answer must have status 200 and match the expression", async () => {
+test("an HTTP response must have status 200 and match the expression", async () => {
   expect(await missing(running, http("/service/alive", '"code":0'))).toEqual([]);
-  expect(await missing(running, http("/other"))).toEqual(["/other answers 404"]);
+  expect(await missing(running, http("/other"))).toEqual(["/other returns 404"]);
   expect(await missing(running, http("/service/alive", '"code":1'))).toEqual([
-    expect.stringMatching(/^\/service\/alive answers \{"code":0/),
+    expect.stringMatching(/^\/service\/alive returns \{"code":0/),
   ]);
 });
 
-test("a program that Docker starts again and again for lack of memory is told so", async () => {
+test("an OOM-killed container is reported as having reached its memory limit", async () => {
   const hungry = { ...running, OOMKilled: true };
   expect(await missing(hungry, http("/other"))).toEqual([
-    "/other answers 404 (its memory limit was reached)",
+    "/other returns 404 (its memory limit was reached)",
   ]);
   expect(await missing({ ...hungry, Status: "restarting", Running: false })).toEqual([
     "its container is restarting (its memory limit was reached)",
   ]);
 });
 
-test("a command must print a line that matches, whatever its status", async () => {
+test("a command must print a matching line, regardless of its exit status", async () => {
   expect(await missing(running, command("getBlockNumber", "^\\d+$"))).toEqual([]);
   expect(await missing(running, command("getView", "^\\d+$"))).toEqual([
     "./console.sh getView: no such command",
   ]);
 });
 
-test("a port where nobody listens is told with the reason", async () => {
+test("a closed port is reported with the reason", async () => {
   const [why] = await missing(running, { kind: "tcp", host: "127.0.0.1", port: 1 });
   expect(why).toMatch(/^port 1: .*ECONNREFUSED/);
 });
 
-test("a container that does not reach its server is told, as after a second installation of Docker", async () => {
+test("a container that cannot reach its server is reported, e.g. after Docker was reinstalled", async () => {
   expect(await missing(running, { kind: "inside", host: "10.0.0.1", port: 3306 })).toEqual([]);
   expect(await missing(running, { kind: "inside", host: "10.0.0.9", port: 3306 })).toEqual([
     expect.stringMatching(
-      /^its container does not reach 10\.0\.0\.9:3306 \(bash: connect: No route to host\); restart Docker/,
+      /^its container cannot reach 10\.0\.0\.9:3306 \(bash: connect: No route to host\); restart Docker/,
     ),
   ]);
 });

@@ -8,9 +8,7 @@ import type { Step } from "../step.js";
 import { stampScript } from "./own-data.js";
 import { untilServing } from "./until-serving.js";
 
-/**
- * Waits until a service serves. A failure shows what is missing and the last log lines. See {@link ServiceReadySpec}.
- */
+/** Waits until a service is ready. A failure shows the unmet conditions and logs. See {@link ServiceReadySpec}. */
 export const serviceReady: Step<ServiceReadySpec> = {
   run: (spec) =>
     Links.during(async (links) => {
@@ -23,5 +21,5 @@ export const serviceReady: Step<ServiceReadySpec> = {
 async function stamp(server: Host, data: OwnData, links: Links): Promise<void> {
   const link = await links.to(server);
   const result = await link.exec(rootShell(server.ssh.user), { stdin: stampScript(data) });
-  outputOf(server.name, "stamping the data volumes", result);
+  outputOf(server.name, "marking the data volumes", result);
 }

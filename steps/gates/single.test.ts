@@ -15,14 +15,14 @@ const asksChain: readonly ReadyCheck[] = [
   { kind: "command", command: ["./console.sh", "getBlockNumber"], matches: "^\\d+$" },
 ];
 const disabled = { test: ["NONE"], intervalSeconds: 0, timeoutSeconds: 0, retries: 0, startSeconds: 0 };
-/** A service that is no CouchDB, as which the test plans have it. */
+/** Returns the test plans' service with a role other than CouchDB. */
 const service = (change: Partial<PlannedService>): PlannedService => ({
   ...plainService,
   role: "wefe-service",
   ...change,
 });
 
-/** What is missing on a server where each container runs, without a check of Docker's, and prints this. */
+/** Returns the unmet conditions on a server where every container runs without a health check and prints `prints`. */
 async function missing(one: PlannedService, prints = ""): Promise<string[]> {
   const docker = () => {
     const state = { Status: "running", Running: true, ExitCode: 0 };
@@ -48,25 +48,25 @@ async function missing(one: PlannedService, prints = ""): Promise<string[]> {
   return look.unmet.map(({ condition }) => condition);
 }
 
-test("a service is asked what pulumi up asks it, so one that only runs does not serve", async () => {
+test("a service gets the same checks as in pulumi up, so a running container is not enough", async () => {
   const console = service({ ports: [], ready: asksChain });
   expect(await missing(console, "37\n")).toEqual([]);
   expect(await missing(console, "no connection\n")).toEqual(["./console.sh getBlockNumber: no connection"]);
 });
 
-test("a health check that its package switches off is not waited for", async () => {
+test("a health check that the package disables is not awaited", async () => {
   expect(await missing(service({ ports: [], ready: [], healthcheck: disabled }))).toEqual([]);
 });
 
-test("a service without checks of its own listens on its ports", async () => {
+test("a service without its own checks must listen on its ports", async () => {
   expect(await missing(service({}))).toEqual([expect.stringContaining("port 6379: ")]);
 });
 
 test.each<{ one: PlannedService; says: string }>([
-  { one: plainService, says: "/_up answers on port 6379" },
+  { one: plainService, says: "/_up responds on port 6379" },
   { one: service({}), says: "port 6379 accepts connections" },
-  { one: service({ ports: [], ready: [], healthcheck: disabled }), says: "its container runs" },
-  { one: service({ ready: asksChain }), says: "./console.sh getBlockNumber answers" },
+  { one: service({ ports: [], ready: [], healthcheck: disabled }), says: "its container is running" },
+  { one: service({ ready: asksChain }), says: "./console.sh getBlockNumber responds" },
   {
     one: {
       ...bridgedService,
@@ -76,17 +76,17 @@ test.each<{ one: PlannedService; says: string }>([
         { kind: "inside", host: "10.0.0.21", port: 3306 },
       ],
     },
-    says: "its health check passes, /alive answers on port 8086, its container reaches port 3306 of its server",
+    says: "its health check passes, /alive responds on port 8086, its container reaches port 3306 of its server",
   },
-])("people are told what is asked: $says", ({ one, says }) => {
+])("the readiness conditions are described as: $says", ({ one, says }) => {
   expect(servesWhen(one)).toBe(says);
 });
 
-test("a CouchDB is asked whether it serves, on its server's loopback", async () => {
+test("CouchDB is probed on its server's loopback address", async () => {
   const couchdb = service({
     role: "couchdb",
     ports: [{ name: "http", port: 5984, address: "127.0.0.1", exposure: "loopback" }],
   });
   expect(await missing(couchdb)).toEqual(["port 5984: connection refused"]);
-  expect(servesWhen(couchdb)).toBe("/_up answers on port 5984");
+  expect(servesWhen(couchdb)).toBe("/_up responds on port 5984");
 });

@@ -7,7 +7,7 @@ import { deadlineSeconds } from "./member.js";
 import { untilServing } from "./until-serving.js";
 import type { Look } from "./wait.js";
 
-/** Waits until a service that belongs to no quorum serves. @throws Error with what is missing */
+/** Waits until a service outside a quorum is ready. @throws Error with the unmet conditions */
 export async function waitUntilServing(
   service: PlannedService,
   server: HostOrPod,
@@ -17,28 +17,28 @@ export async function waitUntilServing(
   const { name, container } = service;
   const checks = checksOf(service);
   await untilServing(
-    { name, container, server, checks, deadlineSeconds, says: ["serves", "does not serve"], again },
+    { name, container, server, checks, deadlineSeconds, says: ["is serving", "is not serving"], again },
     reach,
   );
 }
 
-/** Checks once, in the same way as `pulumi up`. @throws SshError for a wrong host key or a refused login */
+/** Probes once, with the same checks as `pulumi up`. @throws SshError for a wrong host key or a rejected login */
 export function lookAtSingle(service: PlannedService, server: HostOrPod, reach: Reach): Promise<Look> {
   const { name, container } = service;
   return lookAtService({ name, container, server, checks: checksOf(service) }, reach);
 }
 
-/** The checks of a service. A service without its own checks must listen on its planned ports. */
+/** Returns a service's checks. A service without its own checks must listen on its planned ports. */
 function checksOf(service: PlannedService): readonly ReadyCheck[] {
   return askedOf(service) ?? service.ports.map(({ address, port }) => ({ kind: "tcp", host: address, port }));
 }
 
-/** The conditions under which a service outside a quorum serves, as text for people. */
+/** Describes the readiness conditions of a service outside a quorum. */
 export function servesWhen(service: PlannedService): string {
   const { healthcheck } = service;
   const judged = healthcheck !== undefined && healthcheck.test[0] !== "NONE";
   const all = [...(judged ? ["its health check passes"] : []), ...checksOf(service).map(holds)];
-  return all.length === 0 ? "its container runs" : all.join(", ");
+  return all.length === 0 ? "its container is running" : all.join(", ");
 }
 
 function holds(check: ReadyCheck): string {
@@ -48,10 +48,10 @@ function holds(check: ReadyCheck): string {
     case "inside":
       return `its container reaches port ${check.port} of its server`;
     case "listens":
-      return `its program listens at port ${check.port}`;
+      return `its process listens on port ${check.port}`;
     case "http":
-      return `${check.path} answers on port ${check.port}`;
+      return `${check.path} responds on port ${check.port}`;
     case "command":
-      return `${check.command.join(" ")} answers`;
+      return `${check.command.join(" ")} responds`;
   }
 }

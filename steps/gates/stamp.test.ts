@@ -21,7 +21,7 @@ beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), "stamp-"));
   formed = join(root, "var/lib/consortium/prod/formed");
   mkdirSync(formed, { recursive: true });
-  // Stands for Docker: a volume is there when its directory is.
+  // Docker stub: a volume exists if its directory exists.
   writeFileSync(
     join(root, "docker"),
     `#!/bin/sh\nfor name; do :; done\n[ -d ${root}/volumes/$name ] && echo ${root}/volumes/$name\n`,
@@ -52,18 +52,18 @@ const stamp: FormedStamp = {
   },
 };
 
-test("a server keeps nothing before the quorum was formed", () => {
+test("a server stores nothing before the quorum is bootstrapped", () => {
   expect(parseKept(run(readScript(quorum, [], root)))).toEqual({ volumes: {}, accepted: [] });
 });
 
-test("what was written is read back, readable by root alone and without leftovers", () => {
+test("a marker is read back unchanged, is readable only by root and leaves no temporary file", () => {
   run(writeScript(quorum, stamp, root));
   expect(parseKept(run(readScript(quorum, [], root))).stamp).toEqual(stamp);
   expect(readdirSync(formed)).toEqual(["kafka.json"]);
   expect(statSync(join(formed, "kafka.json")).mode & 0o777).toBe(0o600);
 });
 
-test("a migration is under way from its first phase until there is none left", () => {
+test("a migration is in progress from its first phase until it is done", () => {
   const file = join(root, "var/lib/consortium/prod/migration.json");
   const migrating = () => parseKept(run(readScript(quorum, [], root))).migrating;
   expect(migrating()).toBeUndefined();
@@ -83,35 +83,35 @@ test("volumes are absent, empty or hold data", () => {
   });
 });
 
-test("an accepted loss is seen, and forgotten when the quorum is whole again", () => {
+test("an accepted loss is reported, and cleared when the quorum is healthy again", () => {
   writeFileSync(join(formed, "kafka.accept-empty-kafka2"), "");
   expect(parseKept(run(readScript(quorum, [], root))).accepted).toEqual(["kafka2"]);
   run(writeScript(quorum, stamp, root));
   expect(parseKept(run(readScript(quorum, [], root))).accepted).toEqual([]);
 });
 
-test("another quorum's stamp is left alone", () => {
+test("another quorum's marker is left unchanged", () => {
   writeFileSync(join(formed, "zookeeper.json"), "{}\n");
   run(writeScript(quorum, stamp, root));
   expect(readFileSync(join(formed, "zookeeper.json"), "utf8")).toBe("{}\n");
 });
 
-test("a stamp names every member with its server and volumes", () => {
+test("a marker lists every member with its server and volumes", () => {
   expect(stampOf(quorum, [], new Date("2026-01-02T03:04:05Z"))).toEqual(stamp);
 });
 
-test("a quorum that was formed before keeps its date", () => {
+test("an already bootstrapped quorum keeps its date", () => {
   const later = new Date("2026-05-05T00:00:00Z");
   expect(stampOf(quorum, [stamp, { ...stamp, since: "2026-03-03T00:00:00.000Z" }], later).since).toBe(
     "2026-01-02T03:04:05.000Z",
   );
 });
 
-test("a member that was filled again keeps the date of its last loss", () => {
+test("a rebuilt member keeps the date of its last data loss", () => {
   const first = stampOf(quorum, [stamp], new Date("2026-05-05T00:00:00Z"), ["kafka2"]);
   expect(refilledIn(stamp)).toBeUndefined();
   expect(refilledIn(first)).toEqual({ kafka2: "2026-05-05T00:00:00.000Z" });
-  // The server that lost its disk has no stamp; the others remember.
+  // The server that lost its disk has no marker; the other servers still have theirs.
   const second = stampOf(quorum, [stamp, first], new Date("2026-06-06T00:00:00Z"), ["kafka3"]);
   expect(refilledIn(second)).toEqual({
     kafka2: "2026-05-05T00:00:00.000Z",

@@ -3,10 +3,10 @@ import type { GateMember, GateQuorum } from "../specs.js";
 import { hibernationFile } from "./hibernation.js";
 import { isMigrating } from "./migration.js";
 
-/** Proof that a quorum was complete once, kept on every member's server. From then on members change one at a time. */
+/** A quorum's bootstrap marker, stored on every member's server. Once it exists, members change one at a time. */
 export interface FormedStamp {
   readonly network: string;
-  /** When the quorum was first complete, ISO 8601. */
+  /** The time at which the quorum was first healthy, ISO 8601. */
   readonly since: string;
   readonly members: Readonly<Record<string, StampedMember>>;
 }
@@ -14,20 +14,20 @@ export interface FormedStamp {
 interface StampedMember {
   readonly server: string;
   readonly volumes: readonly string[];
-  /** When it was complete again after the operator had accepted the loss of its data, ISO 8601. */
+  /** The time at which the member recovered after an accepted data loss, ISO 8601. */
   readonly refilled?: string;
 }
 
-/** What one server keeps about a quorum. */
+/** The state that one server stores about a quorum. */
 export interface Kept {
   readonly stamp?: FormedStamp;
   /** Whether each volume is absent, empty or holds data. */
   readonly volumes: Readonly<Record<string, "absent" | "empty" | "data">>;
   /** Members whose empty volume the operator has accepted. */
   readonly accepted: readonly string[];
-  /** The whole network is hibernated and has not proved yet that it is awake. */
+  /** The network is hibernated, and `wake` has not verified it yet. */
   readonly hibernated?: true;
-  /** A verb changes the whole network and has not finished. */
+  /** A network-wide migration is in progress. */
   readonly migrating?: true;
 }
 
@@ -35,7 +35,7 @@ function directory(stack: string, root: string): string {
   return `${root}/var/lib/consortium/${stack}/formed`;
 }
 
-/** Script by which the operator accepts that a member starts again with an empty volume. */
+/** Returns a script that records the operator's consent to start a member with an empty volume. */
 export function acceptScript(
   { stack, name }: Pick<GateQuorum, "stack" | "name">,
   member: string,
@@ -52,7 +52,7 @@ export function acceptScript(
 }
 
 /**
- * Script that prints what a server keeps about the quorum, one fact per line.
+ * Returns a script that prints a server's stored state of the quorum, one fact per line.
  * @param root prefix of the stack's directory: "" on a server, a temporary directory in tests.
  */
 export function readScript(quorum: GateQuorum, volumes: readonly string[], root = ""): string {
@@ -71,7 +71,7 @@ export function readScript(quorum: GateQuorum, volumes: readonly string[], root 
   ].join("\n");
 }
 
-/** Shell that prints whether a volume is `absent`, `empty` or has `data`. */
+/** Returns a shell command that prints a volume's state: `absent`, `empty` or `data`. */
 export function volumeState(volume: string): string {
   return [
     `if at=$(docker volume inspect --format '{{.Mountpoint}}' ${quote(volume)} 2>/dev/null); then`,
@@ -80,7 +80,7 @@ export function volumeState(volume: string): string {
   ].join("\n");
 }
 
-/** Reads what {@link readScript} printed. */
+/** Parses the output of {@link readScript}. */
 export function parseKept(printed: string): Kept {
   const volumes: Record<string, "absent" | "empty" | "data"> = {};
   const accepted: string[] = [];
@@ -105,7 +105,7 @@ export function parseKept(printed: string): Kept {
   };
 }
 
-/** Script that writes the stamp atomically and removes acceptances of empty volumes. */
+/** Returns a script that writes the marker atomically and clears acceptances of empty volumes. */
 export function writeScript(quorum: GateQuorum, stamp: FormedStamp, root = ""): string {
   const kept = `${directory(quorum.stack, root)}/${quorum.name}`;
   return [
@@ -119,8 +119,8 @@ export function writeScript(quorum: GateQuorum, stamp: FormedStamp, root = ""): 
 }
 
 /**
- * The stamp of a quorum that is complete now. A quorum that was formed before keeps its date.
- * @param accepted members that the operator has let start with an empty volume
+ * Builds the marker of a healthy quorum. An already bootstrapped quorum keeps its date.
+ * @param accepted members that the operator has allowed to start with an empty volume
  */
 export function stampOf(
   quorum: GateQuorum,
@@ -142,7 +142,7 @@ export function stampOf(
   };
 }
 
-/** When members were filled again, by member. Undefined when none ever lost its data. */
+/** Returns the time at which each rebuilt member recovered, or undefined when none ever lost its data. */
 export function refilledIn({ members }: FormedStamp): Readonly<Record<string, string>> | undefined {
   const dates = Object.entries(members).flatMap(([name, { refilled }]) =>
     refilled === undefined ? [] : [[name, refilled] as const],

@@ -13,7 +13,7 @@ const running = JSON.stringify({
 test.each([
   { answer: `200 OK\r\n\r\n${running}`, state: "stopped", told: ["docker stop -t 30 prod-kafka1"] },
   { answer: "404 Not Found\r\n\r\n{}", state: "absent", told: [] },
-])("a member is stopped where there is one: $state", async ({ answer, state, told }) => {
+])("a member is stopped only if its container exists: $state", async ({ answer, state, told }) => {
   const [member] = quorum.members;
   if (!member) throw new Error("no member");
   const asked: string[] = [];

@@ -4,7 +4,7 @@ import type { StopMemberSpec } from "../specs.js";
 import type { Step } from "../step.js";
 import { actOn } from "./container-action.js";
 
-/** Stops a member whose companion is about to be created. See {@link StopMemberSpec}. */
+/** Stops a member whose sidecar is about to be created. See {@link StopMemberSpec}. */
 export const stopMember: Step<StopMemberSpec> = {
   run: (spec) => Links.during((links) => stopIfPresent(spec, links)),
 };

@@ -31,7 +31,7 @@ const pod = (name: string): Pod => ({
 });
 
 test.each(["stop", "restart"] as const)(
-  "%s spares only the pod whose claim is being deleted",
+  "%s is refused only for the pod whose claim is being deleted",
   async (action) => {
     api.send.mockClear();
     vi.spyOn(client, "apiOf").mockResolvedValue(api as unknown as client.Api);

@@ -1,7 +1,7 @@
 import type { Host } from "../../hosts/host.js";
 import type { GateQuorum, SpecifiedMember } from "../specs.js";
 
-/** A quorum of three brokers on three servers for this folder's tests. */
+/** A test quorum of three brokers on three servers. */
 export const quorum: GateQuorum<SpecifiedMember & { readonly server: Host }> = {
   stack: "prod",
   network: "3f9a",

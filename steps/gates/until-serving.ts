@@ -8,13 +8,13 @@ import { waitOrExplain } from "./wait-or-explain.js";
 export interface WaitedService extends Watched {
   readonly checks: readonly ReadyCheck[];
   readonly deadlineSeconds: number;
-  /** What is said of it, behind its name, once it serves and as long as it does not: `is ready`, `is not ready`. */
+  /** The phrases that follow its name in messages, e.g. `is ready` and `is not ready`. */
   readonly says: readonly [serving: string, silent: string];
-  /** What to do after the cause of a failure is fixed. Default: run `pulumi up` again. */
+  /** The action to take after the cause of a failure is fixed. Default: run `pulumi up` again. */
   readonly again?: string;
 }
 
-/** Waits until a service serves. @throws Error with what is missing and its last log lines */
+/** Waits until a service is ready. @throws Error with the unmet conditions and its last log lines */
 export async function untilServing(service: WaitedService, reach: Reach): Promise<void> {
   const { name, deadlineSeconds, says, again } = service;
   const [serving, silent] = says;

@@ -12,21 +12,21 @@ const absentSeconds = 60;
 
 /** A wait for a quorum. */
 export interface QuorumWait {
-  /** What does not hold when the wait fails, e.g. `kafka is not whole`. It is the first line of the error. */
+  /** The first line of the error when the wait fails, e.g. `kafka is not healthy`. */
   readonly title: string;
-  /** What holds when the wait is over, e.g. `kafka is whole`. */
+  /** The awaited condition, e.g. `kafka is healthy`. */
   readonly goal: string;
   readonly quorum: WatchedQuorum;
   /** Members that stop when the wait is over. Default: none. */
   readonly stopping?: readonly string[];
   /** Returns the conditions that do not hold yet. */
   readonly judge: (health: Health) => readonly Unmet[];
-  /** What to do after the cause of a failure is fixed. Default: run pulumi up again. */
+  /** The action to take after the cause of a failure is fixed. Default: run pulumi up again. */
   readonly again?: string;
 }
 
 /**
- * Looks at a quorum until `judge` returns no unmet condition.
+ * Polls a quorum until `judge` returns no unmet condition.
  * @param look observes its members once
  * @throws Error with the last observation, the last log lines and the next command.
  */
@@ -59,7 +59,7 @@ export async function waitForHealth(
   );
 }
 
-/** Restart counts of the containers whose state is known. */
+/** Returns the restart counts of the containers whose state is known. */
 function restartsIn(health: Health): Record<string, number> {
   return Object.fromEntries(
     Object.entries(health.members)

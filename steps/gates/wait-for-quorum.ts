@@ -2,7 +2,7 @@ import type { Reach } from "../../hosts/reach.js";
 import { observe, observeBeforeStop } from "./observe.js";
 import { type QuorumWait, waitForHealth } from "./wait-for-health.js";
 
-/** {@link waitForHealth} in which the members are asked as the kind of their quorum asks. */
+/** Calls {@link waitForHealth} with the probe for the quorum's type. */
 export function waitForQuorum(wait: QuorumWait, reach: Reach): Promise<void> {
   const { quorum, stopping = [] } = wait;
   return waitForHealth(wait, () => observeBeforeStop(quorum, stopping, () => observe(quorum, reach)), reach);

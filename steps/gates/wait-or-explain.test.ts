@@ -2,18 +2,18 @@ import { afterEach, expect, test, vi } from "vitest";
 import type { Reach } from "../../hosts/reach.js";
 import { waitOrExplain } from "./wait-or-explain.js";
 
-const reach: Reach = { to: () => Promise.reject(new Error("does not answer")) };
+const reach: Reach = { to: () => Promise.reject(new Error("does not respond")) };
 
 afterEach(() => vi.restoreAllMocks());
 
-/** Waits for a broker that serves at its `looks`th look; gives what was written to standard error. */
+/** Waits for a broker that is ready at probe number `looks`. Returns the standard error output. */
 async function written(looks: number): Promise<string> {
   let seen = 0;
   const said = vi.spyOn(process.stderr, "write").mockReturnValue(true);
   await waitOrExplain(
     {
-      title: "kafka is not whole",
-      goal: "kafka is whole",
+      title: "kafka is not healthy",
+      goal: "kafka is healthy",
       deadlineSeconds: 60,
       watched: [],
       look: async () => {
@@ -26,12 +26,12 @@ async function written(looks: number): Promise<string> {
   return said.mock.calls.map(([text]) => String(text)).join("");
 }
 
-test("a wait says what it waits for, and ends with what holds: Pulumi shows the last line beside the resource", async () => {
+test("a wait prints its progress and ends with its goal, because Pulumi shows the last line", async () => {
   expect(await written(2)).toBe(
-    "waiting until kafka is whole, since 0 s: kafka1: starts\nkafka is whole, after 0 s\n",
+    "waiting until kafka is healthy, after 0 s: kafka1: starts\nkafka is healthy, after 0 s\n",
   );
 });
 
-test("who need not wait says nothing", async () => {
+test("a wait that succeeds immediately prints nothing", async () => {
   expect(await written(1)).toBe("");
 });

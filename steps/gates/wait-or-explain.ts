@@ -2,15 +2,15 @@ import type { Reach } from "../../hosts/reach.js";
 import { type Failure, failureText } from "./failure.js";
 import { type Wait, Waited, waitUntil } from "./wait.js";
 
-/** A wait, and what its messages show besides the unmet conditions. */
+/** A wait, with the context for its messages. */
 export type ExplainedWait = Omit<Wait, "say"> &
   Pick<Failure, "title" | "watched" | "again"> & {
-    /** What holds when the wait is over, e.g. `kafka is whole`. */
+    /** The awaited condition, e.g. `kafka is healthy`. */
     readonly goal: string;
   };
 
 /**
- * Waits. Reports on standard error what it waits for, and when that holds: Pulumi shows the last line beside the resource.
+ * Waits, and reports progress and completion on standard error. Pulumi shows the last line beside the resource.
  * @throws Error with the last observation, the last log lines and the next command
  */
 export async function waitOrExplain(

@@ -11,7 +11,7 @@ afterEach(() => {
 const unmet = (condition: string) => [{ member: "k1", condition }];
 const good: Look = { unmet: [], restarts: { k1: 0 } };
 
-/** Runs a wait over looks that depend on the seconds passed; gives how it ended, when, and after how many looks. */
+/** Runs a wait whose probe depends on the elapsed seconds. Returns its outcome, duration and probe count. */
 async function wait(look: (seconds: number) => Look, deadlineSeconds = 10) {
   const start = Date.now();
   let looks = 0;
@@ -36,34 +36,34 @@ async function wait(look: (seconds: number) => Look, deadlineSeconds = 10) {
 }
 
 describe("waiting", () => {
-  test("what holds at the first look passes without a pause", async () => {
+  test("a wait whose first probe succeeds passes without a pause", async () => {
     expect(await wait(() => good)).toEqual({ end: "passed", seconds: 0, looks: 1, said: [] });
   });
 
-  test("what holds later is seen soon after, and the wait said what it was for", async () => {
+  test("a wait reports unmet conditions and passes soon after they hold", async () => {
     const waited = await wait((s) => (s < 3 ? { ...good, unmet: unmet("starts") } : good));
     expect(waited.end).toBe("passed");
     expect(waited.seconds).toBeLessThanOrEqual(4);
-    expect(waited.said).toEqual(["since 0 s: k1: starts"]);
+    expect(waited.said).toEqual(["after 0 s: k1: starts"]);
   });
 
-  test("without anything new it fails at the deadline", async () => {
+  test("a wait without progress fails at the deadline", async () => {
     const waited = await wait(() => ({ ...good, unmet: unmet("silent") }));
-    expect(waited.end).toBe("nothing new for 10 s");
+    expect(waited.end).toBe("timed out: no progress for 10 s");
     expect(waited.seconds).toBeGreaterThanOrEqual(10);
     expect(waited.seconds).toBeLessThanOrEqual(12);
   });
 
-  test("progress moves the deadline", async () => {
+  test("progress extends the deadline", async () => {
     const waited = await wait((s) =>
       s < 60 ? { ...good, unmet: unmet(`height ${Math.floor(s / 5)}`) } : good,
     );
     expect(waited.end).toBe("passed");
   });
 
-  test("flapping between two states is no progress", async () => {
+  test("flapping between two states does not count as progress", async () => {
     const waited = await wait((s) => ({ ...good, unmet: unmet(Math.floor(s) % 2 ? "running" : "exited") }));
-    expect(waited.end).toBe("nothing new for 10 s");
+    expect(waited.end).toBe("timed out: no progress for 10 s");
     expect(waited.seconds).toBeLessThanOrEqual(14);
   });
 
@@ -80,13 +80,13 @@ describe("waiting", () => {
     expect((await wait(() => ({ unmet: [], restarts: { k1: 7 } }))).seconds).toBe(0);
   });
 
-  test("a look may shorten the deadline while it lasts", async () => {
+  test("a probe result may shorten the deadline while it applies", async () => {
     const waited = await wait((s) => ({
       ...good,
       unmet: unmet("down"),
       ...(s < 3 ? {} : { deadlineSeconds: 4 }),
     }));
-    expect(waited.end).toBe("nothing new for 4 s");
+    expect(waited.end).toBe("timed out: no progress for 4 s");
     expect(waited.seconds).toBeLessThanOrEqual(6);
   });
 
@@ -95,11 +95,11 @@ describe("waiting", () => {
       (s) => ({ unmet: unmet("starts"), restarts: { k1: Math.min(5, Math.floor(s)) } }),
       300,
     );
-    expect(waited.end).toBe("k1 was restarted 5 times since the gate began");
+    expect(waited.end).toBe("k1 was restarted 5 times since the gate started");
     expect(waited.seconds).toBeLessThanOrEqual(43);
   });
 
-  test("a broker that restarts until its old session ends is not a crash loop", async () => {
+  test("a broker that restarts until its old session expires is not in a crash loop", async () => {
     const restarts = (s: number) => ({ k1: Math.min(6, Math.floor(s / 4)) });
     const waited = await wait((s) => ({ unmet: s < 30 ? unmet("starts") : [], restarts: restarts(s) }), 300);
     expect(waited.end).toBe("passed");

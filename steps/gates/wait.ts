@@ -2,31 +2,31 @@ import type { Obstacle } from "../../hosts/docker/container-state.js";
 import type { Unmet } from "../../topology/quorum/rules.js";
 import { requireLease } from "./lease.js";
 
-/** The result of one look at a service or a quorum. */
+/** The result of one probe of a service or a quorum. */
 export interface Look {
-  /** Conditions that do not hold; none when the wait is over. */
+  /** Unmet conditions; empty when the wait is over. */
   readonly unmet: readonly Unmet[];
   /** Restart count of each container by member. */
   readonly restarts: Readonly<Record<string, number>>;
-  /** Replaces the wait's deadline as long as this is the result. */
+  /** Overrides the wait's timeout while this result is current. */
   readonly deadlineSeconds?: number;
 }
 
-/** A shorter deadline for what hardly mends by itself. In 45 s a kubelet tries three times. */
+/** Returns a shorter timeout for errors that are rarely transient. In 45 s a kubelet makes three attempts. */
 export function patienceWith(obstacles: readonly (Obstacle | undefined)[]): Pick<Look, "deadlineSeconds"> {
   const lasting = obstacles.some((one) => one && one.kind !== "scheduling" && one.kind !== "node-down");
   return lasting ? { deadlineSeconds: 45 } : {};
 }
 
 export interface Wait {
-  /** The wait fails after this time without anything new. */
+  /** The wait fails after this time without progress. */
   readonly deadlineSeconds: number;
   look(): Promise<Look>;
-  /** Called with what the wait is for: at its start, and again from time to time. */
+  /** Called with the unmet conditions at the start and then periodically. */
   say(line: string): void;
 }
 
-/** Why a wait ended without success. */
+/** A wait that failed, with its unmet conditions. */
 export class Waited extends Error {
   readonly unmet: readonly Unmet[];
   constructor(reason: string, unmet: readonly Unmet[]) {
@@ -38,18 +38,18 @@ export class Waited extends Error {
 
 const firstPauseMs = 200;
 const longestPauseMs = 2000;
-/** A container that Docker has restarted is not trusted before it has run this long. */
+/** Time that a restarted container must run before it counts as stable. */
 const steadyMs = 5000;
 /**
- * So many restarts during one wait, with no progress for so long, are a crash loop: waiting longer shows nothing new. A
- * broker that was killed restarts until its old session has ended, 18 s by default.
+ * This many restarts during one wait, with no progress for this long, count as a crash loop. A killed broker restarts
+ * until its old session expires, after 18 s by default.
  */
 const crashLoop = { restarts: 5, seconds: 40 };
 const sayEveryMs = 15_000;
 
 /**
- * Looks again and again until nothing is unmet. The deadline counts from the last progress, that is a condition or
- * figure that was not seen before. Switching between known states is no progress, nor is a restart.
+ * Polls until all conditions hold. The deadline restarts on progress, which is a condition or value not observed
+ * before. Restarts and switches between known states do not count as progress.
  * @throws Waited when the deadline has passed or a container is in a crash loop.
  */
 export async function waitUntil({ deadlineSeconds: usual, look, say }: Wait): Promise<void> {
@@ -91,16 +91,16 @@ export async function waitUntil({ deadlineSeconds: usual, look, say }: Wait): Pr
     if (looping && now - progressAt >= crashLoop.seconds * 1000)
       throw new Waited(`${looping.member} ${restarted(looping.times)}`, open);
     if (now - progressAt >= deadlineSeconds * 1000)
-      throw new Waited(`nothing new for ${deadlineSeconds} s`, open);
+      throw new Waited(`timed out: no progress for ${deadlineSeconds} s`, open);
     if (now - saidAt >= sayEveryMs) {
       saidAt = now;
       const seconds = Math.round((now - startedAt) / 1000);
-      say(`since ${seconds} s: ${open.map(({ member, condition }) => `${member}: ${condition}`).join("; ")}`);
+      say(`after ${seconds} s: ${open.map(({ member, condition }) => `${member}: ${condition}`).join("; ")}`);
     }
     await new Promise((resolve) => setTimeout(resolve, pause));
   }
 }
 
 function restarted(times: number): string {
-  return `was restarted ${times} time${times === 1 ? "" : "s"} since the gate began`;
+  return `was restarted ${times} time${times === 1 ? "" : "s"} since the gate started`;
 }

@@ -3,10 +3,10 @@ import { LinkAgent } from "./link-agent.js";
 import { RegistryClient } from "./registry-client.js";
 import type { RegistryEndpoint, RegistrySecrets } from "./specs.js";
 
-/** Blobs sent at the same time: the transfer of one hides the time in which the registry commits another. */
+/** Number of concurrent blob uploads, so that one transfers while the registry commits another. */
 export const uploads = 3;
 
-/** Runs work with a client of the stack's registry, which reaches the registry by SSH through its server. */
+/** Runs `use` with a client for the stack's registry, tunnelled over SSH through the registry's server. */
 export async function withRegistry<T>(
   { server, port, username }: RegistryEndpoint,
   { password, caCertificate }: RegistrySecrets,

@@ -3,13 +3,13 @@ import type { Duplex } from "node:stream";
 import { tlsOver } from "../tls-over.js";
 
 export interface LinkAgentOptions {
-  /** Opens a byte stream to the registry, e.g. a TCP connection made by its server. */
+  /** Opens a byte stream to the registry, e.g. a TCP connection from its server. */
   readonly open: () => Promise<Duplex>;
   /** Address that the certificate must name. */
   readonly address: string;
-  /** PEM; the only authority that is trusted. */
+  /** The only trusted CA, PEM. */
   readonly caCertificate: string;
-  /** Connections at the same time. */
+  /** Maximum number of concurrent connections. */
   readonly connections: number;
 }
 
@@ -38,8 +38,8 @@ export class LinkAgent extends Agent {
     const { open, address, caCertificate } = this.#options;
     const socket = await open();
     const secure = await tlsOver(socket, address, { ca: caCertificate });
-    // The TLS layer does not notice the end of its stream while writes wait for it. The agent would go on counting the
-    // connection, or would use it again.
+    // The TLS layer does not detect the end of its stream while writes are pending. The agent would keep counting
+    // the connection, or reuse it.
     const ended = () => setImmediate(() => secure.destroy());
     socket.once("end", ended);
     socket.once("close", ended);

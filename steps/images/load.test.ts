@@ -36,12 +36,12 @@ afterAll(async () => {
   await rm(directory, { recursive: true });
 });
 
-/** A server's engine as seen through a link: what its images are called, and what was run and loaded. */
+/** A fake Docker Engine behind a connection. Tracks its images, the commands run and the data loaded. */
 class EngineDouble implements Link {
   /** Image by reference or id. */
   readonly images = new Map<string, { id: string; layers: string[] }>();
   readonly commands: string[] = [];
-  /** Ids an engine gives when its store is containerd's. */
+  /** The image ID that the engine reports when it uses the containerd image store. */
   containerdId: string | undefined;
   failure: string | undefined;
   loaded: Buffer = Buffer.alloc(0);
@@ -96,7 +96,7 @@ describe.each([
   { layout: "before engine 25", write: writeLegacyArchive },
   { layout: "since engine 25", write: writeOciArchive },
 ])("an archive written $layout", ({ write }) => {
-  test("is loaded whole, in the layout every engine reads, under our own tag only", async () => {
+  test("is loaded completely, in a layout that every engine reads, with only the planned tag", async () => {
     const engine = new EngineDouble();
     expect(await load(engine, write)).toEqual({ pushed: ["fabric-peer"], skipped: [], bytes });
     expect(engine.commands).toEqual([
@@ -114,12 +114,12 @@ describe.each([
         },
       ]),
     );
-    // Headers and padding besides: a layer that repeats is sent once.
+    // Allows for headers and padding. A repeated layer is sent once.
     expect(engine.loaded.length).toBeLessThan(3001 + 512 + 8 * 1024);
   });
 });
 
-test("of an archive of many images only the planned one is loaded", async () => {
+test("only the planned image is loaded from an archive with several images", async () => {
   const engine = new EngineDouble();
   const others = { layers: [Buffer.alloc(9000, "other")], note: "other", tags: ["other:1"] };
   const write = (path: string) => writeManyImages(path, [others, { ...sample, tags: ["peer:1"] }]);
@@ -127,44 +127,44 @@ test("of an archive of many images only the planned one is loaded", async () => 
   expect(engine.loaded.length).toBeLessThan(3001 + 512 + 8 * 1024);
 });
 
-test("an image that is there under our tag is not sent", async () => {
+test("an image that exists under the planned tag is not sent", async () => {
   const engine = new EngineDouble();
   engine.images.set(reference, { id, layers: [] });
   expect(await load(engine)).toEqual({ pushed: [], skipped: ["fabric-peer"], bytes: 0 });
   expect(engine.commands).toHaveLength(1);
 });
 
-test("an image that is there under another name only gets our tag", async () => {
+test("an image that exists under another name is only tagged", async () => {
   const engine = new EngineDouble();
   engine.images.set(id, { id, layers: [] });
   expect(await load(engine)).toEqual({ pushed: [], skipped: ["fabric-peer"], bytes: 0 });
   expect(engine.commands.at(-1)).toBe(`docker tag ${id} ${reference}`);
 });
 
-test("another image under our tag is replaced", async () => {
+test("a different image under the planned tag is replaced", async () => {
   const engine = new EngineDouble();
   engine.images.set(reference, { id: sha256("other"), layers: [sha256("other layer")] });
   expect(await load(engine)).toMatchObject({ pushed: ["fabric-peer"] });
 });
 
-test("an image with the same layers that starts another program is not taken for ours", async () => {
+test("an image with the same layers but a different configuration is replaced", async () => {
   const engine = new EngineDouble();
   engine.images.set(reference, { id: sha256("other"), layers: [base, top, base].map(sha256) });
   expect(await load(engine)).toMatchObject({ pushed: ["fabric-peer"] });
   expect(engine.images.get(reference)?.id).toBe(id);
 });
 
-test("an engine with containerd's store, which has ids of its own, is asked for the layers", async () => {
+test("layers are compared on an engine with the containerd image store, which has its own IDs", async () => {
   const engine = new EngineDouble();
   engine.containerdId = sha256("a manifest");
   expect(await load(engine)).toMatchObject({ pushed: ["fabric-peer"] });
   expect(await load(engine)).toMatchObject({ skipped: ["fabric-peer"] });
 });
 
-test("what the engine says stands in the error, with the server and the next thing to try", async () => {
+test("the error includes the engine's output, the server and the next command to try", async () => {
   const engine = new EngineDouble();
   engine.failure = "Got permission denied while trying to connect to the Docker daemon socket";
   await expect(load(engine)).rejects.toThrow(
-    /^server p1: docker image inspect .* ended with status 1:\n {2}Got permission denied.*\nTry there: docker info/,
+    /^server p1: docker image inspect .* exited with status 1:\n {2}Got permission denied.*\nTry on the server: docker info/,
   );
 });

@@ -19,7 +19,7 @@ export const loadImage: Step<LoadImageSpec> = {
   },
 };
 
-/** The step, over an open link. @throws Error that names the server, the image and the engine's last output */
+/** Runs the step over an open connection. @throws Error with the server, the image and the engine's last output */
 export async function loadImages(link: Link, { server, images }: LoadImageSpec): Promise<DeliveryResult> {
   const pushed: string[] = [];
   const skipped: string[] = [];
@@ -42,7 +42,7 @@ export async function loadImages(link: Link, { server, images }: LoadImageSpec):
       );
       if (!(await holds(link, server.name, planned.reference, image)))
         throw new Error(
-          `${what}: docker load ended well, but ${planned.reference} is not there as ${image.id}`,
+          `${what}: docker load succeeded, but ${planned.reference} does not resolve to ${image.id}`,
         );
       progress(`${what}: loaded ${amount(image.bytes, started)}`);
       pushed.push(planned.name);
@@ -58,8 +58,8 @@ interface Inspected {
 }
 
 /**
- * Whether a name on the engine is this image. Equal layers are not enough: the image could start another program. Only
- * containerd's image store leaves nothing else to compare, since its ids are digests of manifests that it makes itself.
+ * Checks whether a name on the engine refers to this image. Equal layers are not enough, as the configuration could
+ * differ. Layers are compared only with the containerd image store, whose IDs are digests of its own manifests.
  */
 async function holds(link: Link, server: string, name: string, image: ArchiveImage): Promise<boolean> {
   const found = await inspect(link, server, name);
@@ -108,5 +108,5 @@ async function docker(
 
 function failure(server: string, words: readonly string[], code: number, said: string): string {
   const last = said.trim().split("\n").slice(-5).join("\n  ");
-  return `server ${server}: docker ${words.join(" ")} ended with status ${code}:\n  ${last}\nTry there: docker info && df -h "$(docker info -f '{{.DockerRootDir}}')"`;
+  return `server ${server}: docker ${words.join(" ")} exited with status ${code}:\n  ${last}\nTry on the server: docker info && df -h "$(docker info -f '{{.DockerRootDir}}')"`;
 }

@@ -80,7 +80,7 @@ describe.each([
   });
 });
 
-test("an image that is there costs one question", async () => {
+test("an existing image needs only one request", async () => {
   const images = [await planned("kafka", kafka)];
   await push(clientOf(double), images);
   double.requests.length = 0;
@@ -88,13 +88,13 @@ test("an image that is there costs one question", async () => {
   expect(double.requests).toEqual([`HEAD /v2/kafka/manifests/${images[0]?.manifestDigest}`]);
 });
 
-test("a push that was broken off goes on with the blobs that are missing", async () => {
+test("an interrupted push resumes with the missing blobs", async () => {
   double.blobs.add(`kafka/${sha256(shared)}`);
   const result = await push(clientOf(double), [await planned("kafka", kafka)]);
   expect(result.bytes).toBe(5000 + sampleConfig(kafka).length);
 });
 
-test("layers of an image that is there already are mounted into the next", async () => {
+test("layers of an existing image are mounted into the next image", async () => {
   await push(clientOf(double), [await planned("kafka", kafka)]);
   const result = await push(clientOf(double), [
     await planned("kafka", kafka),
@@ -122,7 +122,7 @@ test("an upload that loses its connection is sent again", async () => {
   expect(result).toMatchObject({ pushed: ["kafka"], bytes: 300_000 + 5000 + sampleConfig(kafka).length });
 });
 
-test("uploads that all lose their connection at once are sent again side by side", async () => {
+test("uploads that all lose their connection at once are retried concurrently", async () => {
   double.breakUploads = 3;
   const layers = ["a", "b", "c", "d"].map((letter) => Buffer.alloc(1_000_000, letter));
   const result = await push(clientOf(double), [await planned("kafka", { layers })], [10, 20]);
@@ -132,7 +132,7 @@ test("uploads that all lose their connection at once are sent again side by side
   ).toHaveLength(8);
 });
 
-test("an upload that keeps breaking fails, and no manifest is stored", async () => {
+test("a push fails and stores no manifest when an upload keeps losing its connection", async () => {
   double.breakUploads = 99;
   await expect(push(clientOf(double), [await planned("kafka", kafka)], [10, 20])).rejects.toThrow(
     /^image kafka from .*kafka\.tar: registry 127\.0\.0\.1:\d+: /,
@@ -140,7 +140,7 @@ test("an upload that keeps breaking fails, and no manifest is stored", async () 
   expect(double.manifests.size).toBe(0);
 });
 
-test("a damaged layer is named and not kept", async () => {
+test("a corrupt layer is reported and not stored", async () => {
   const image = await planned("kafka", kafka);
   const { layers } = await readArchive(image.archive);
   const file = await open(image.archive, "r+");
@@ -148,22 +148,22 @@ test("a damaged layer is named and not kept", async () => {
   await file.close();
   await expect(push(clientOf(double), [image])).rejects.toThrow(
     new RegExp(
-      `^image kafka from .*kafka\\.tar: the content has sha256:[0-9a-f]{64} instead of ${sha256(kafkaTop)}$`,
+      `^image kafka from .*kafka\\.tar: the content has digest sha256:[0-9a-f]{64} instead of ${sha256(kafkaTop)}$`,
     ),
   );
   expect(double.blobs.has(`kafka/${sha256(kafkaTop)}`)).toBe(false);
   expect(double.manifests.size).toBe(0);
 });
 
-test("an archive that changed since the plan is refused", async () => {
+test("an archive that changed since the plan is rejected", async () => {
   const image = await planned("kafka", kafka);
   await writeLegacyArchive(image.archive, zookeeper);
   await expect(push(clientOf(double), [image])).rejects.toThrow(
-    `holds image ${sha256(sampleConfig(zookeeper))}, planned was ${sha256(sampleConfig(kafka))}. The file changed meanwhile`,
+    `holds image ${sha256(sampleConfig(zookeeper))}, expected ${sha256(sampleConfig(kafka))}. The archive changed after planning`,
   );
 });
 
-test("of an archive of many images only the planned ones are sent", async () => {
+test("only the planned images are sent from an archive with several images", async () => {
   const archive = join(directory, "all.tar");
   await writeManyImages(archive, [
     { ...kafka, tags: ["kafka:1"] },
@@ -181,7 +181,7 @@ test("of an archive of many images only the planned ones are sent", async () => 
   expect([...double.manifests.keys()]).toEqual([`zookeeper/${manifestDigest}`]);
 });
 
-test("two images of one name, each for an architecture, are two in the registry", async () => {
+test("two images with the same name and different architectures are stored separately", async () => {
   const images = ["amd64", "arm64"].map((architecture) => ({
     ...kafka,
     architecture,
@@ -196,7 +196,7 @@ test("two images of one name, each for an architecture, are two in the registry"
     }),
   );
   const result = await push(clientOf(double), archives);
-  // Layers that both have are sent once.
+  // Shared layers are sent once.
   expect(result.bytes).toBe(
     300_000 + 5000 + images.reduce((sum, image) => sum + sampleConfig(image).length, 0),
   );
@@ -207,7 +207,7 @@ test("two images of one name, each for an architecture, are two in the registry"
   expect(await push(clientOf(double), archives)).toMatchObject({ pushed: [], bytes: 0 });
 });
 
-test("an archive of many that lost a planned image is refused", async () => {
+test("an archive with several images that no longer has a planned image is rejected", async () => {
   const archive = join(directory, "lost.tar");
   await writeManyImages(archive, [
     { ...kafka, tags: [] },
@@ -215,19 +215,19 @@ test("an archive of many that lost a planned image is refused", async () => {
   ]);
   const image = { name: "zookeeper", archive, id: sha256(sampleConfig(zookeeper)), manifestDigest: "" };
   await expect(push(clientOf(double), [image])).rejects.toThrow(
-    `lost.tar: holds other images, planned was ${image.id}. The file changed meanwhile`,
+    `lost.tar: holds other images, expected ${image.id}. The archive changed after planning`,
   );
 });
 
-describe("whom it talks to", () => {
-  test("a wrong password is said without showing it", async () => {
+describe("authentication", () => {
+  test("a wrong password is reported without being printed", async () => {
     const client = clientOf({ ...double, password: "wrong-canary" });
     const failure = await client.check().catch((error: Error) => error.message);
-    expect(failure).toContain("refuses the login of consortium");
+    expect(failure).toContain("rejects the login of consortium");
     expect(failure).not.toContain("wrong-canary");
   });
 
-  test("a certificate of another authority is refused", async () => {
+  test("a certificate from another CA is rejected", async () => {
     const other = await registryDouble();
     const client = clientOf({ ...double, caCertificate: other.caCertificate });
     await expect(client.check()).rejects.toThrow(/its certificate is not this stack's/);
@@ -235,7 +235,7 @@ describe("whom it talks to", () => {
     await other.close();
   });
 
-  test("a certificate for another address is refused", async () => {
+  test("a certificate for another address is rejected", async () => {
     await expect(clientOf(double, "10.0.0.9").check()).rejects.toThrow(
       /its certificate is not this stack's \(.*10\.0\.0\.9/,
     );

@@ -26,9 +26,9 @@ interface Blob extends Range {
 }
 
 /**
- * Sends what the registry lacks, layer by layer, directly from the archives. A blob that several images share is sent
- * for the first image and mounted into the others. Manifests come last, so that an image is never there in part.
- * @throws Error that names image and archive.
+ * Uploads the missing layers directly from the archives. A blob that several images share is uploaded for the first
+ * image and mounted into the others. Manifests come last, so that a partial image is never visible.
+ * @throws Error that names the image and the archive.
  */
 export async function push(
   client: RegistryClient,
@@ -74,9 +74,9 @@ export async function push(
   });
   for (const { name, repository, image } of sources) {
     await client.putManifest(repository, image.id.slice(7, 19), image.manifest, image.manifestDigest);
-    progress(`${name}: in the registry`);
+    progress(`${name}: pushed`);
   }
-  for (const { name } of skipped) progress(`${name}: was in the registry`);
+  for (const { name } of skipped) progress(`${name}: already in the registry`);
   progress(`sent ${amount(bytes, started)}`);
   return {
     pushed: sources.map(({ name }) => name),
@@ -85,13 +85,13 @@ export async function push(
   };
 }
 
-/** Configuration and layers, each once. */
+/** Returns an image's configuration and layer blobs, without duplicates. */
 function blobsOf(image: ArchiveImage): Blob[] {
   const blobs = [{ digest: image.id, ...image.config }, ...image.layers];
   return [...new Map(blobs.map(({ digest, offset, size }) => [digest, { digest, offset, size }])).values()];
 }
 
-/** Pauses before a blob is sent again: long enough for the registry to be restarted. */
+/** Retry delays for a blob upload, long enough for the registry to restart. */
 const retryPauses = [1000, 2000, 4000];
 
 async function sendBlob(
@@ -111,7 +111,7 @@ async function sendBlob(
       const message = error instanceof Error ? error.message : String(error);
       if (!(error instanceof RegistryError && error.passing) || attempt === pausesMs.length)
         throw new Error(`image ${source.name} from ${source.archive}: ${message}`, { cause: error });
-      progress(`${what} again: ${message}`);
+      progress(`${what} retrying: ${message}`);
       await sleep(pausesMs[attempt]);
     }
   }

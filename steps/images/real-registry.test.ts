@@ -54,7 +54,7 @@ describe.skipIf(!hasRegistryBinary)("the CNCF registry with the planned configur
     return { name, archive, id, manifestDigest };
   }
 
-  test("takes uncompressed layers, mounts shared ones, and has the manifest under the digest known before", async () => {
+  test("accepts uncompressed layers, mounts shared ones, and stores the manifest under the planned digest", async () => {
     const base = Buffer.alloc(2_000_000, "base");
     const one = await planned("one", [base, Buffer.alloc(1000, "1")]);
     const two = await planned("two", [base, Buffer.alloc(1000, "2")]);
@@ -71,7 +71,7 @@ describe.skipIf(!hasRegistryBinary)("the CNCF registry with the planned configur
     expect(await push(client, [one, two])).toEqual({ pushed: [], skipped: ["one", "two"], bytes: 0 });
   });
 
-  test("refuses whoever has no password", async () => {
-    await expect(clientOf({ ...registry, password: "wrong" }).check()).rejects.toThrow("refuses the login");
+  test("rejects a wrong password", async () => {
+    await expect(clientOf({ ...registry, password: "wrong" }).check()).rejects.toThrow("rejects the login");
   });
 });

@@ -12,7 +12,7 @@ import { mediaTypes } from "../../topology/images/manifest.js";
 
 /** A failed request to a registry. */
 export class RegistryError extends Error {
-  /** Whether the same request may succeed a moment later. */
+  /** Whether the failure is transient. */
   readonly passing: boolean;
   constructor(message: string, passing: boolean, options?: ErrorOptions) {
     super(message, options);
@@ -22,7 +22,7 @@ export class RegistryError extends Error {
 }
 
 export interface RegistryClientOptions {
-  /** `address:port`, for messages and the Host header. The agent makes the connections. */
+  /** `address:port`, for messages and the Host header. The agent opens the connections. */
   readonly host: string;
   readonly username: string;
   readonly password: string;
@@ -42,8 +42,8 @@ interface Body {
 }
 
 /**
- * Not `pipeline`: it destroys the request while Node still handles the end of its connection. If that connection is not
- * a socket, Node returns its HTTP parser twice, and two later requests then share it.
+ * Avoids `pipeline`, which destroys the request while Node is still handling the end of its connection. If that
+ * connection is not a socket, Node frees its HTTP parser twice, and two later requests then share it.
  */
 function send(content: Readable, outgoing: ClientRequest): void {
   content.once("error", (error) => outgoing.destroy(error));
@@ -54,7 +54,7 @@ function send(content: Readable, outgoing: ClientRequest): void {
 /** A request fails after this time without any byte sent or received. */
 const silenceMs = 60_000;
 
-/** The part of the Docker Registry HTTP API v2 that delivering images needs (distribution spec). */
+/** A client for the subset of the Docker Registry HTTP API v2 (distribution spec) needed to push images. */
 export class RegistryClient {
   readonly #options: RegistryClientOptions;
 
@@ -62,7 +62,7 @@ export class RegistryClient {
     this.#options = options;
   }
 
-  /** Proves that the registry answers and accepts the login. @throws RegistryError */
+  /** Checks that the registry responds and accepts the login. @throws RegistryError */
   async check(): Promise<void> {
     await this.#send("GET", "/v2/", [200]);
   }
@@ -78,15 +78,15 @@ export class RegistryClient {
     return (await this.#send("HEAD", `/v2/${repository}/blobs/${digest}`, [200, 404])).status === 200;
   }
 
-  /** Makes a blob of one repository visible in another. False when the registry wants it sent instead. */
+  /** Mounts a blob from another repository. Returns false when the registry requires an upload instead. */
   async mountBlob(repository: string, digest: string, from: string): Promise<boolean> {
     const path = `/v2/${repository}/blobs/uploads/?mount=${digest}&from=${encodeURIComponent(from)}`;
     return (await this.#send("POST", path, [201, 202])).status === 201;
   }
 
   /**
-   * Sends a blob in one piece while checking its digest.
-   * @throws RegistryError when the content is not what its digest says; the registry keeps nothing then.
+   * Uploads a blob in a single request and verifies its digest.
+   * @throws RegistryError when the content does not match the digest; the registry then stores nothing.
    */
   async putBlob(repository: string, digest: string, size: number, content: () => Readable): Promise<void> {
     const { headers } = await this.#send("POST", `/v2/${repository}/blobs/uploads/`, [202]);
@@ -106,7 +106,7 @@ export class RegistryClient {
     });
     if (answer.status === 201) return;
     const seen = `sha256:${hash.digest("hex")}`;
-    if (seen !== digest) throw new RegistryError(`the content has ${seen} instead of ${digest}`, false);
+    if (seen !== digest) throw new RegistryError(`the content has digest ${seen} instead of ${digest}`, false);
     throw this.#refused("PUT", upload.pathname, answer);
   }
 
@@ -140,7 +140,7 @@ export class RegistryClient {
       },
       timeout: silenceMs,
     });
-    outgoing.once("timeout", () => outgoing.destroy(new Error(`no byte moved for ${silenceMs / 1000} s`)));
+    outgoing.once("timeout", () => outgoing.destroy(new Error(`no traffic for ${silenceMs / 1000} s`)));
     const incoming = new Promise<IncomingMessage>((resolve, reject) => {
       outgoing.once("response", resolve);
       outgoing.once("error", reject);
@@ -167,13 +167,13 @@ export class RegistryClient {
     const { host, username } = this.#options;
     if (status === 401)
       return new RegistryError(
-        `registry ${host}: refuses the login of ${username}. Its password file is of another run: pulumi up replaces it`,
+        `registry ${host}: rejects the login of ${username}. Its password file is from another run: pulumi up replaces it`,
         false,
       );
     const said = body.trim().slice(0, 300);
     const [bare] = path.split("?");
     return new RegistryError(
-      `registry ${host}: ${method} ${bare} gives status ${status} ${said}`.trim(),
+      `registry ${host}: ${method} ${bare} returned status ${status} ${said}`.trim(),
       status >= 500,
     );
   }
@@ -185,7 +185,7 @@ export class RegistryClient {
     const certificate = /^(UNABLE_TO|CERT_|SELF_SIGNED|DEPTH_ZERO|ERR_TLS_CERT)/.test(code);
     if (certificate)
       return new RegistryError(
-        `registry ${host}: its certificate is not this stack's (${message}). Something else listens there, or it still runs with an old certificate`,
+        `registry ${host}: its certificate is not this stack's (${message}). Another service uses this port, or the registry still runs with an old certificate`,
         false,
         { cause: error },
       );

@@ -6,7 +6,7 @@ import { withRegistry } from "./connect.js";
 import type { RegistryClient } from "./registry-client.js";
 import type { RegistryReadySpec, RegistrySecrets } from "./specs.js";
 
-/** Waits until the stack's registry answers over TLS with our authority's certificate and accepts the login. */
+/** Waits until the registry responds over TLS with a certificate from the stack's CA, and accepts the login. */
 export const registryReady: Step<RegistryReadySpec, RegistrySecrets> = {
   run: (spec, secrets) =>
     withRegistry(spec.registry, secrets, (client, link) => awaitRegistry(client, link, spec)),
@@ -29,7 +29,7 @@ export async function awaitRegistry(
       const seen = error instanceof Error ? error.message : String(error);
       if (Date.now() + pauseMs > deadline)
         throw new Error(
-          `server ${registry.server.name}: the registry is not ready after ${deadlineSeconds} s. Seen last: ${seen}\n` +
+          `server ${registry.server.name}: the registry is not ready after ${deadlineSeconds} s. Last error: ${seen}\n` +
             (await lastWords(link, container)),
         );
     }

@@ -4,7 +4,7 @@ import { readArchive, readImageById } from "../../packages/images/archive.js";
 import type { ArchiveImage, Range } from "../../topology/images/archive-image.js";
 import { blockBytes, fileHeader } from "../../topology/tar-header.js";
 
-/** Bytes read from an archive at a time, and so the memory that an upload needs. */
+/** Read size for archives, which bounds the memory of an upload. */
 const pieceBytes = 256 * 1024;
 
 /** Reads the archive again and checks that it still holds the planned image, alone or with others. */
@@ -20,19 +20,19 @@ export async function plannedImage(image: {
     () => "other images",
   );
   throw new Error(
-    `${image.archive}: holds ${found}, planned was ${image.id}. The file changed meanwhile: run pulumi up again`,
+    `${image.archive}: holds ${found}, expected ${image.id}. The archive changed after planning: run pulumi up again`,
   );
 }
 
-/** A part of an archive as a stream. */
+/** Streams a byte range of an archive. */
 export function readPart(path: string, { offset, size }: Range): Readable {
   if (size === 0) return Readable.from([]);
   return createReadStream(path, { start: offset, end: offset + size - 1, highWaterMark: pieceBytes });
 }
 
 /**
- * The image in the format of `docker load`, under our own tag only. It is built on the fly from the parts of the
- * archive, whatever the archive's layout. The engine checks every layer against its diff id.
+ * Streams the image in `docker load` format, with only the given tag. The stream is assembled from parts of the
+ * archive, regardless of its layout. The engine checks every layer against its diff ID.
  */
 export function loadStream(path: string, image: ArchiveImage, tag: string): Readable {
   const hex = (digest: string) => digest.replace("sha256:", "");

@@ -28,7 +28,7 @@ const images: readonly ResolvedImage[] = [
   },
 ];
 
-test("a server loads what runs on it and comes from no registry", () => {
+test("a server loads only its own images that do not come from a registry", () => {
   expect(loadImageSpec(images, server("s1"))).toEqual({
     step: "load-image",
     server: server("s1"),
@@ -44,7 +44,7 @@ test("a server loads what runs on it and comes from no registry", () => {
   expect(loadImageSpec(images, server("s2"))).toBeUndefined();
 });
 
-test("the registry gets what is pulled from it", () => {
+test("only the images that are pulled from the stack's registry are pushed to it", () => {
   const registry = { server: server("s1"), port: 5000, username: "consortium" };
   expect(pushImagesSpec(images, registry)).toEqual({
     step: "push-images",

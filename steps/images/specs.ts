@@ -3,14 +3,14 @@
 import type { Host } from "../../hosts/host.js";
 import type { LoadedImage, RegistryImage, ResolvedImage } from "../../topology/images/catalogue.js";
 
-/** `load-image`: the images that one server gets directly. Present ones are skipped. */
+/** `load-image`: loads images directly into one server. Existing images are skipped. */
 export interface LoadImageSpec {
   readonly step: "load-image";
   readonly server: Host;
   readonly images: readonly Pick<LoadedImage, "name" | "id" | "reference" | "archive">[];
 }
 
-/** The stack's registry, and how the operator reaches it: through SSH to its server, then at its private address. */
+/** The stack's registry, reached at its private address through an SSH connection to its server. */
 export interface RegistryEndpoint {
   readonly server: Host;
   readonly port: number;
@@ -20,20 +20,18 @@ export interface RegistryEndpoint {
 /** The secrets of `push-images` and `registry-ready`, passed on stdin. */
 export interface RegistrySecrets {
   readonly password: string;
-  /** PEM of the authority that signed the registry's certificate; no other is trusted. */
+  /** The CA that signed the registry's certificate, PEM. No other CA is trusted. */
   readonly caCertificate: string;
 }
 
-/**
- * `push-images`: all images of the stack's registry. Each blob is sent once; blobs that the registry has are skipped.
- */
+/** `push-images`: pushes images to the stack's registry. Each blob is sent once; existing blobs are skipped. */
 export interface PushImagesSpec {
   readonly step: "push-images";
   readonly registry: RegistryEndpoint;
   readonly images: readonly Pick<RegistryImage, "name" | "id" | "manifestDigest" | "archive">[];
 }
 
-/** `registry-ready`: waits until the registry answers over TLS and accepts the login. */
+/** `registry-ready`: waits until the registry responds over TLS and accepts the login. */
 export interface RegistryReadySpec {
   readonly step: "registry-ready";
   readonly registry: RegistryEndpoint;
@@ -42,14 +40,14 @@ export interface RegistryReadySpec {
   readonly deadlineSeconds: number;
 }
 
-/** What `load-image` and `push-images` print: names of images and bytes sent. */
+/** The result of `load-image` and `push-images`: image names and bytes sent. */
 export interface DeliveryResult {
   readonly pushed: readonly string[];
   readonly skipped: readonly string[];
   readonly bytes: number;
 }
 
-/** The `load-image` spec of a server, or undefined when no image is loaded into it. */
+/** Returns a server's `load-image` spec, or undefined when it loads no image. */
 export function loadImageSpec(images: readonly ResolvedImage[], server: Host): LoadImageSpec | undefined {
   const loaded = images
     .filter((image) => image.kind === "loaded")
@@ -58,7 +56,7 @@ export function loadImageSpec(images: readonly ResolvedImage[], server: Host): L
   return loaded.length === 0 ? undefined : { step: "load-image", server, images: loaded };
 }
 
-/** The `push-images` spec, or undefined when no image comes from the stack's registry. */
+/** Returns the `push-images` spec, or undefined when no image comes from the stack's registry. */
 export function pushImagesSpec(
   images: readonly ResolvedImage[],
   registry: RegistryEndpoint,

@@ -19,7 +19,7 @@ import type { GateMember, GateQuorum } from "../specs.js";
 const formedKey = (quorum: string) => `formed.${quorum}`;
 const acceptedKey = (member: string) => `accepted.${member}`;
 
-/** What a namespace keeps about a quorum, by pod. @throws Error when it has lost its records */
+/** Reads a quorum's stored state from its namespace, by pod. @throws Error when the records are missing */
 export async function keptInCluster(quorum: GateQuorum, cluster: ClusterTarget): Promise<Map<string, Kept>> {
   const [records, claims, pods] = await Promise.all([
     readRecords(cluster),
@@ -44,8 +44,8 @@ export async function keptInCluster(quorum: GateQuorum, cluster: ClusterTarget):
 }
 
 /**
- * Whether a member's volumes hold their data. Only its pod can look into them. Until it has, a claim with a volume or a
- * snapshot behind it counts as filled: it may be a restored one, and if not, the pod refuses to start.
+ * Returns the state of a member's volumes. Only its pod can inspect them. Until it has, a claim backed by a volume or
+ * a snapshot is assumed to hold data: it may have been restored, and if not, the pod refuses to start.
  */
 export function volumesOf(
   { volumes, container }: Pick<GateMember, "volumes" | "container">,
@@ -66,7 +66,7 @@ export function volumesOf(
   );
 }
 
-/** Records that a quorum is whole. From then on its pods do not start on empty volumes. */
+/** Writes a quorum's bootstrap marker. From then on its pods do not start on empty volumes. */
 export async function stampInCluster(
   quorum: GateQuorum,
   stamp: FormedStamp,
@@ -76,7 +76,7 @@ export async function stampInCluster(
     const before = Object.values(recordIn<FormedStamp>(records, formedKey(quorum.name))?.members ?? {});
     return Object.fromEntries([
       [formedKey(quorum.name), JSON.stringify(stamp)],
-      // A later member may have the name of one that has left.
+      // A future member may reuse the name of a removed one.
       ...before.flatMap(({ volumes }) => volumes.map((volume) => [filledKey(objectName(volume)), undefined])),
       ...quorum.members.flatMap(({ name, volumes }) => [
         [acceptedKey(name), undefined],
@@ -86,7 +86,7 @@ export async function stampInCluster(
   });
 }
 
-/** Records that the operator lets a member start with empty volumes. */
+/** Records that the operator allows a member to start with empty volumes. */
 export function acceptInCluster(
   member: string,
   volumes: readonly string[],

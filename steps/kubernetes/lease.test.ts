@@ -16,28 +16,28 @@ test("another operator gets none of the quorums while one is held", () => {
   });
 });
 
-test("a lease that has run out is taken over, and both are in the events", () => {
+test("an expired lease is taken over, and both holders are in the event log", () => {
   const { taken, set } = taking(held, ["orderers"], by("bob", 180_000));
   expect(taken).toEqual({ left: [ann.holder] });
   expect(set.events?.split("\n").map((line) => JSON.parse(line).user)).toEqual(["ann", "bob"]);
 });
 
-test("a renewal moves the end and is no event", () => {
+test("a renewal extends the expiry and logs no event", () => {
   expect(taking(held, ["orderers"], by("ann", 30_000)).set).toEqual({
     "lease.orderers": expect.stringContaining('"until":210000'),
   });
 });
 
-test("only its holder gives a lease back", () => {
+test("only the holder can release a lease", () => {
   expect(givingBack(held, ["orderers"], by("bob", 0).holder)).toStrictEqual({});
   expect(givingBack(held, ["orderers"], ann.holder)).toStrictEqual({ "lease.orderers": undefined });
 });
 
-test.each(["", "{", "null"])("a damaged record %j is replaced", (damaged) => {
+test.each(["", "{", "null"])("a corrupt record %j is replaced", (damaged) => {
   expect(taking({ "lease.orderers": damaged }, ["orderers"], ann).set).toEqual(held);
 });
 
-test("an expiry in the far future is cut to one period", () => {
+test("an expiry in the far future is capped at one period", () => {
   const { taken, set } = taking(taking({}, ["orderers"], by("ann", 1e15)).set, ["orderers"], by("bob", 0));
   expect(taken.held?.seconds).toBe(180);
   expect(taking(set, ["orderers"], by("bob", 180_000)).taken).toEqual({ left: [ann.holder] });

@@ -2,23 +2,23 @@ import type { Records } from "../../hosts/kubernetes/records.js";
 import { fieldsIn, type Holder, holderIn, type Taken } from "../gates/lease-scripts.js";
 
 interface Held {
-  /** When it ends, in ms since 1970 by its holder's clock. */
+  /** Expiry in ms since 1970, by the holder's clock. */
   readonly until: number;
   readonly holder: Holder;
 }
 
-/** Events that are kept: about 150 KB of the 1 MiB that a ConfigMap holds. */
+/** Number of events retained: about 150 KB of a ConfigMap's 1 MiB limit. */
 const mostEvents = 1000;
 
 const keyOf = (quorum: string) => `lease.${quorum}`;
 
-/** A damaged record is nobody's lease. */
+/** Parses a quorum's lease. A corrupt record counts as no lease. */
 function leaseIn(records: Records, quorum: string): Held | undefined {
   const { until, holder } = fieldsIn(records[keyOf(quorum)] ?? "");
   return typeof until === "number" ? { until, holder: holderIn(JSON.stringify(holder)) } : undefined;
 }
 
-/** Takes or renews the lease of all these quorums, or of none. @returns what was found, and the records to set */
+/** Acquires or renews the lease of all these quorums, or of none. @returns the outcome and the records to set */
 export function taking(
   records: Records,
   quorums: readonly string[],
@@ -30,7 +30,7 @@ export function taking(
   const held = others.find(({ until }) => until > now);
   const until = now + seconds * 1000;
   if (held) {
-    // Its holder's clock may be wrong: no lease outlasts one period.
+    // Cap the expiry at one period, in case the holder's clock is wrong.
     const tooLong = fresh.filter((quorum) => (heldIn(quorum)?.until ?? 0) > until);
     return {
       taken: {
@@ -57,7 +57,7 @@ export function taking(
   };
 }
 
-/** The records to set when a holder gives its leases back. Another operator's stay. */
+/** Returns the records to set when a holder releases its leases. Other operators' leases are unchanged. */
 export function givingBack(records: Records, quorums: readonly string[], { id }: Holder): Records {
   const own = quorums.filter((quorum) => leaseIn(records, quorum)?.holder.id === id).map(keyOf);
   return Object.fromEntries(own.map((key) => [key, undefined]));

@@ -12,14 +12,14 @@ import type { Step } from "../step.js";
 export interface NamespaceSpec {
   readonly cluster: ClusterTarget;
   readonly stack: string;
-  /** Random id of the network. */
+  /** Random ID of the network. */
   readonly network: string;
   readonly data: "keep" | "delete";
-  /** Whether the namespace goes with the data. */
+  /** Whether the namespace is deleted with the data. */
   readonly createNamespace: boolean;
 }
 
-/** Claims a namespace for a network. @throws Error when another one was faster */
+/** Claims a namespace for a network. @throws Error when another network claimed it first */
 export const claimNamespace: Step<NamespaceSpec> = {
   async run({ cluster, stack, network }) {
     const records = {
@@ -31,12 +31,12 @@ export const claimNamespace: Step<NamespaceSpec> = {
       .catch(ignoring(409));
     if ((await readRecords(cluster))?.network !== network)
       throw new Error(
-        `another network has claimed namespace ${cluster.namespace}. Name another in cluster.namespace`,
+        `another network has claimed namespace ${cluster.namespace}. Set a different cluster.namespace`,
       );
   },
 };
 
-/** In the order of removal. All but the last two are there only when a killed run has left them. */
+/** Managed object kinds, in deletion order. All but the last two remain only after a killed run. */
 const ours: readonly ObjectKind[] = [
   "Deployment",
   "StatefulSet",
@@ -49,7 +49,7 @@ const ours: readonly ObjectKind[] = [
   "ConfigMap",
 ];
 
-/** Runs when the stack is destroyed. Unless it keeps its data, removes all that carries the network's id. */
+/** Runs when the stack is destroyed. Deletes all objects labelled with the network's ID, unless data is retained. */
 export const leaveNamespace: Step<NamespaceSpec> = {
   async run({ cluster, network, data, createNamespace }) {
     if (data === "keep") return;
@@ -58,7 +58,7 @@ export const leaveNamespace: Step<NamespaceSpec> = {
       const listed = api.list<KubernetesObject>(pathOf(cluster.namespace, kind), {
         [label.network]: network,
       });
-      // Only a stack with routes needs rights for them.
+      // Only a stack with routes needs permissions for them.
       const found = (await (kind === "TLSRoute" ? listed.catch(ignoring(403)) : listed)) ?? [];
       await Promise.all(
         found.map(({ metadata }) => removeWholly(api, pathOf(cluster.namespace, kind, metadata?.name))),

@@ -19,13 +19,13 @@ export interface ReplacePodSpec {
   readonly pod: Pod;
   /** The hash that its pod must carry. */
   readonly spec: string;
-  /** Tells this change from all earlier ones. */
+  /** Distinguishes this change from all earlier ones. */
   readonly container: string;
 }
 
 /**
- * Deletes a member's pod if it is an old one, so that its StatefulSet makes the new one. The quorum is asked right before:
- * a run may go on hours after its ready gate.
+ * Deletes a member's pod if it is outdated, so that its StatefulSet recreates it. The quorum is checked immediately
+ * before, because a run may resume hours after its ready gate.
  */
 export const replacePod: Step<ReplacePodSpec, GateSecrets> = {
   run: ({ member, pod, spec, container, ...rest }, secrets) =>
@@ -49,19 +49,19 @@ export const replacePod: Step<ReplacePodSpec, GateSecrets> = {
     }),
 };
 
-/** Until the controller has seen the change, it would make the old pod again. */
+/** Waits until the controller has observed the change. Before that, it would recreate the old pod. */
 function untilObserved(pod: Pod, deadlineSeconds: number): Promise<void> {
   return waitUntil({
     deadlineSeconds,
     say: (line) => process.stderr.write(`waiting ${line}\n`),
     async look() {
       const { workload, pod: old } = await findPod(pod);
-      if (!workload) throw new Error(`StatefulSet ${pod.name} is gone. Run pulumi up --refresh`);
+      if (!workload) throw new Error(`StatefulSet ${pod.name} is missing. Run pulumi up --refresh`);
       const seen = !old || workload.status?.observedGeneration === workload.metadata?.generation;
       return {
         unmet: seen
           ? []
-          : [{ member: pod.name, condition: "the cluster's controller has not seen the change" }],
+          : [{ member: pod.name, condition: "the StatefulSet controller has not observed the change" }],
         restarts: {},
       };
     },

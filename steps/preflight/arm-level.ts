@@ -12,8 +12,8 @@ const ofV82 = ["dcpop", "fphp", "asimddp", "sha3", "sha512", "sm3", "sm4", "sve"
 const ofV81 = "atomics";
 
 /**
- * The level of a server's 64-bit ARM processors, from the features of each kind of processor. A program may run on any
- * of them, so the weakest counts. ARMv8.1 counts as v8.0, since no software that we run needs the difference.
+ * Returns the ARM level of a server from the features of each CPU type. A process may run on any CPU, so the weakest
+ * counts. ARMv8.1 counts as v8.0, since no deployed software depends on the difference.
  */
 export function armLevelOf(kinds: readonly (readonly string[])[]): ArmLevel {
   const isV82 = (features: readonly string[]) =>

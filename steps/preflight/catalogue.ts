@@ -6,94 +6,94 @@ export interface PreflightCheck {
   readonly warns?: string;
 }
 
-/** Every preflight check by the name in its rows, in the order in which they run. */
+/** All server preflight checks by name, in execution order. */
 export const checks = {
-  ssh: { passes: "the login works and the server shows its pinned host key; the connection holds" },
+  ssh: { passes: "the login succeeds, the server presents its pinned host key, and the connection is stable" },
   system: { passes: "Debian or Ubuntu" },
-  architecture: { passes: "the processor is of `servers.NAME.arch`" },
+  architecture: { passes: "the CPU matches `servers.NAME.arch`" },
   "processor level": {
-    passes: "where `servers.NAME.arch` names a level, every processor is of that level of ARM or a later one",
+    passes: "if `servers.NAME.arch` names an ARM level, every CPU has that level or a later one",
   },
-  processors: { passes: "as many as `servers.NAME.cpus` says, or more" },
-  memory: { passes: "`servers.NAME.memory`; 7 % less is taken for what firmware keeps" },
-  "disk size": { passes: "the file system of Docker's data is of `servers.NAME.disk`, 7 % less at most" },
+  processors: { passes: "at least `servers.NAME.cpus`" },
+  memory: { passes: "at least `servers.NAME.memory`, with a 7 % tolerance for firmware" },
+  "disk size": { passes: "Docker's data file system is at least `servers.NAME.disk`, with a 7 % tolerance" },
   "disk free": {
     passes:
-      "room for the services' data by the tier's rows; where our data lies already, or the row is of the whole disk as WeFe's are, 15 % free",
-    warns: "beside our data less than 15 % is free (it fails below 5 %)",
+      "enough space for the tier's data; 15 % free if the stack already has data there, or if the requirement is for the whole disk (WeFe)",
+      warns: "less than 15 % is free on a disk with the stack's data (fails below 5 %)",
   },
   "data-root": {
-    passes: "where WeFe's package runs, no symbolic link leads to Docker's data-root (its manual, 2.2)",
+    passes: "on WeFe servers, the path of Docker's data-root has no symbolic link (WeFe documentation, 2.2)",
   },
   "system for wefe-flow": {
-    passes: "where wefe-flow runs on ARM, Ubuntu 22 or later (WeFe's manual, 7.11)",
-    warns: "it is older, or Debian, of which the manual says nothing",
+    passes: "if wefe-flow runs on ARM, Ubuntu 22 or later (WeFe documentation, 7.11)",
+    warns: "an older Ubuntu, or Debian, which WeFe's documentation does not cover",
   },
   clock: {
-    passes: "at most 1 s off this machine's, for certificates start now",
-    warns: "1 to 5 s off (it fails above)",
+    passes: "within 1 s of this machine's clock, because certificates are valid from their creation",
+    warns: "1 to 5 s off (fails above 5 s)",
   },
-  login: { passes: "root, who needs no further rights; for another login see `sudo` and `docker group`" },
-  sudo: { passes: "the login may run a shell by `sudo -n`" },
-  "docker group": { passes: "the login is a member, which equals root" },
+  login: { passes: "root, which needs no further privileges; for other users see `sudo` and `docker group`" },
+  sudo: { passes: "the user may run a shell with `sudo -n`" },
+  "docker group": { passes: "the user is a member, which is equivalent to root" },
   "ssh TCP forwarding": { passes: "sshd forwards TCP connections" },
-  "ssh socket forwarding": { passes: "sshd forwards Unix sockets, where its configuration can be read" },
+  "ssh socket forwarding": { passes: "sshd forwards Unix sockets (checked if its configuration is readable)" },
   engine: {
-    passes: "Docker's engine runs, or is there, or can be installed, in a version that the network runs on",
-    warns: "there is none, and apt has no package lists from which one could be seen",
+    passes: "a supported version of Docker Engine is running, installed or installable",
+    warns: "Docker Engine is not installed, and apt has no package lists to check",
   },
-  "docker API": { passes: "where an engine runs, it answers through the login" },
-  claim: { passes: "the server is unclaimed, or ours: no other state has a stack of this name on it" },
+  "docker API": { passes: "if Docker Engine is running, its API responds to the SSH user" },
+  claim: { passes: "no other Pulumi state has claimed the server for a stack of this name" },
   port: {
-    passes: "each port that a service will listen on is free, or held by that service's own container",
-    warns: "the server has no `ss` to look with",
+    passes: "each planned port is free, or used by that service's own container",
+    warns: "`ss` is not installed on the server",
   },
-  container: { passes: "no container that is not ours has a name that a service will have" },
+  container: { passes: "no unmanaged container has a planned name" },
   volume: {
     passes:
-      "no volume of another network, or of none, has a name that a service needs, and frozen values are the data's",
+      "no unmanaged volume or volume of another network has a planned name, and frozen values match the data",
   },
   "docker network": {
     passes:
-      "where services are in a bridge network, its subnet overlaps no route and no other Docker network, and its name is free or ours",
+      "a planned bridge network overlaps no route or other Docker network, and its name is free or owned by this stack",
   },
-  reach: { passes: "the servers that its services dial answer, tried at their SSH port" },
+  reach: { passes: "the servers that its services connect to are reachable on their SSH port" },
 } as const satisfies Readonly<Record<string, PreflightCheck>>;
 
-/** The same for a cluster. */
+/** All cluster preflight checks by name. */
 export const clusterChecks = {
   context: {
     passes:
-      "the kubeconfig has it and its API server answers; after a change of it, the network is there too",
+      "the context is in the kubeconfig and its API server responds; a changed context contains the same network",
   },
-  kubernetes: { passes: "version 1.34, which we have run", warns: "another one from 1.30 on" },
+  kubernetes: { passes: "version 1.34, which is tested", warns: "any other version from 1.30 on" },
   namespace: {
     passes:
-      "it exists or is ours to create, and holds no other network and nobody else's object of a name that we need",
+      "it exists or will be created, and holds no other network and no unmanaged object with a planned name",
   },
-  rights: { passes: "the operator may do in the namespace what the program and the verbs do" },
+  rights: { passes: "the operator has the RBAC permissions that the Pulumi program and the commands need" },
   admission: { passes: "pod security, limit ranges and policies admit a pod of each role, in a dry run" },
   nodes: {
     passes: "one for each member of the largest quorum",
-    warns: "together they are too small, or may not be looked at",
+    warns: "their total capacity is too small, or listing them is forbidden",
   },
   "storage class": {
-    passes: "it exists, and makes volumes or has enough free ones",
-    warns: "its driver is not registered, or it may not be looked at",
+    passes: "it exists, and provisions volumes or has enough available ones",
+    warns: "its driver is not registered, or listing classes is forbidden",
   },
   "volume size": { passes: "no volume would shrink, or grow where its class does not allow it" },
   "volume claim": { passes: "no PersistentVolumeClaim is being deleted" },
-  quota: { passes: "it has room for the pods and claims" },
+  quota: { passes: "it has enough capacity for the pods and claims" },
   gateway: {
-    passes: "for `TLSRoute`: it passes TLS through for our namespace",
-    warns: "it may not be looked at",
+    passes: "for `TLSRoute`: it has a TLS passthrough listener for the stack's namespace",
+    warns: "reading it is forbidden",
   },
 } as const satisfies Readonly<Record<string, PreflightCheck>>;
 
 /** Name of a check. */
 export type CheckName = keyof typeof checks | keyof typeof clusterChecks;
 
-/** The checks as a Markdown table. */
+/** Renders the checks as a Markdown table. */
 export function checkTable(of: Readonly<Record<string, PreflightCheck>> = checks): string {
   const rows = Object.entries(of).map(
     ([name, { passes, warns }]) => `| \`${name}\` | ${passes} | ${warns ?? ""} |`,

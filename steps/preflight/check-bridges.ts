@@ -4,8 +4,8 @@ import type { DockerNetwork, Facts } from "./facts.js";
 import { about, fail, type PreflightRow, pass } from "./report.js";
 
 /**
- * Checks the subnets of planned bridge networks. A subnet that overlaps a route or another Docker network would take
- * packets that are meant for others, or Docker would refuse it in the middle of a run (WeFe deployment manual, 7.12).
+ * Checks the subnets of planned bridge networks. A subnet that overlaps a route or another Docker network would capture
+ * unrelated traffic, or Docker would reject it in the middle of a run (WeFe documentation, 7.12).
  */
 export function checkBridges(spec: PreflightSpec, facts: Facts): PreflightRow[] {
   const planned = spec.bridges ?? [];
@@ -22,17 +22,17 @@ export function checkBridges(spec: PreflightSpec, facts: Facts): PreflightRow[] 
             "docker network",
             `overlaps ${user}`,
             `free for Docker network ${name}`,
-            "choose another subnet in the stack file, or remove what uses it there",
+            "choose another subnet in the stack file, or remove the conflicting route or network",
           ),
         ),
       ),
     ];
   });
   const wanted = planned.map(({ subnet }) => subnet).join(", ");
-  return taken.length > 0 ? taken : [pass("docker network", "free or ours", wanted)];
+  return taken.length > 0 ? taken : [pass("docker network", "free or owned by this stack", wanted)];
 }
 
-/** Whether an earlier run of this stack has created this planned network; its subnet may be about to change. */
+/** Checks whether an earlier run of this stack created this planned network. Its subnet may be about to change. */
 function isOurs({ stack, network, bridges = [] }: PreflightSpec, one: DockerNetwork): boolean {
   return one.stack === stack && one.network === network && bridges.some(({ name }) => name === one.name);
 }
@@ -41,19 +41,19 @@ function nameTaken({ network }: DockerNetwork): PreflightRow {
   return network === ""
     ? fail(
         "docker network",
-        "there is one that is not ours",
-        "absent or ours",
+        "exists and is not managed by this stack",
+        "absent or owned by this stack",
         "rename or remove it: docker network rm",
       )
     : fail(
         "docker network",
         `belongs to network ${network}`,
-        "absent or ours",
-        "use the state it was made with, take it down there first, or give this stack another name",
+        "absent or owned by this stack",
+        "use the state that created it, remove it from the server first, or rename this stack",
       );
 }
 
-/** What the subnet would overlap. The default route is ignored: it covers every address. */
+/** Returns the networks and routes that the subnet overlaps. Ignores the default route, which covers every address. */
 function whoUses(subnet: string, others: readonly DockerNetwork[], { networks, routes }: Facts): string[] {
   const wanted = parseNetwork(subnet);
   if (!wanted) return [];
@@ -68,6 +68,6 @@ function whoUses(subnet: string, others: readonly DockerNetwork[], { networks, r
     ),
     ...routes
       .filter(({ to, device }) => to.bits > 0 && !bridges.has(device) && overlaps(to, wanted))
-      .map(({ to, device }) => `the route to ${addressText(to.first)}/${to.bits} by ${device}`),
+      .map(({ to, device }) => `the route to ${addressText(to.first)}/${to.bits} via ${device}`),
   ];
 }

@@ -3,7 +3,7 @@ import { checkBridges } from "./check-bridges.js";
 import type { Container, Facts, Listener } from "./facts.js";
 import { about, fail, type PreflightRow, pass, warn } from "./report.js";
 
-/** Checks ports, names and data that others may already use, and the servers that must be reachable from this one. */
+/** Checks for conflicting ports, names and data, and that the required servers are reachable from this one. */
 export function checkClaims(spec: PreflightSpec, facts: Facts): PreflightRow[] {
   return [
     checkOwner(spec, facts),
@@ -16,14 +16,16 @@ export function checkClaims(spec: PreflightSpec, facts: Facts): PreflightRow[] {
 }
 
 const otherState =
-  "use the state that network was made with, take it down there first, or give this stack another name";
+  "use the state that created that network, remove it from the server first, or rename this stack";
 
 function checkOwner({ stack, network }: PreflightSpec, { owner }: Facts): PreflightRow {
   const wanted =
-    network === undefined ? "unclaimed: this stack made no network yet" : `unclaimed or ours (${network})`;
+    network === undefined
+      ? "unclaimed: this stack has no network yet"
+      : `unclaimed or claimed by this stack (${network})`;
   if (owner === undefined) return pass("claim", "unclaimed", wanted);
   return owner === network
-    ? pass("claim", "ours", wanted)
+    ? pass("claim", "claimed by this stack", wanted)
     : fail("claim", `stack ${stack} belongs to another state (network ${owner})`, wanted, otherState);
 }
 
@@ -36,9 +38,9 @@ function checkPorts(spec: PreflightSpec, facts: Facts): PreflightRow[] {
     return [
       warn(
         "port",
-        "not known",
+        "unknown",
         `${wanted} free`,
-        "apt-get install iproute2 there, so that it can be checked",
+        "run apt-get install iproute2 on the server to enable this check",
       ),
     ];
   const taken = ports.flatMap(({ service, name, address, port }) => {
@@ -59,14 +61,14 @@ function checkPorts(spec: PreflightSpec, facts: Facts): PreflightRow[] {
           ),
         ];
   });
-  return taken.length > 0 ? taken : [pass("port", "free or ours", wanted)];
+  return taken.length > 0 ? taken : [pass("port", "free or owned by this stack", wanted)];
 }
 
 function overlaps(listening: string, wanted: string): boolean {
   return listening === "*" || wanted === "0.0.0.0" || wanted === "::" || listening === wanted;
 }
 
-/** Whether the listener is in the service's own container of this network, or is Docker's own for a published port. */
+/** Checks whether the listener belongs to the service's own container, directly or through docker-proxy. */
 function isOurs(
   { stack, network }: PreflightSpec,
   { container }: PreflightService,
@@ -81,7 +83,7 @@ function isOurs(
   return holder?.name === container && holder.stack === stack && holder.network === network;
 }
 
-/** Who listens, as text for messages: the process, and its container if that is on this server. */
+/** Describes a listener for messages: its process, and its container if that is on this server. */
 function describeHolder({ process, container }: Listener, containers: readonly Container[]): string {
   const holder = containers.find(({ id }) => id === container);
   return holder ? `${process} in container ${holder.name}` : process;
@@ -89,7 +91,7 @@ function describeHolder({ process, container }: Listener, containers: readonly C
 
 function checkContainers({ stack, network, services }: PreflightSpec, { containers }: Facts): PreflightRow[] {
   if (services.length === 0) return [];
-  const wanted = network === undefined ? "absent" : `absent or of network ${network}`;
+  const wanted = network === undefined ? "absent" : `absent or owned by network ${network}`;
   const foreign = containers
     .filter(({ name }) => services.some((service) => service.container === name))
     .filter((one) => one.stack !== stack || one.network !== network)
@@ -98,22 +100,22 @@ function checkContainers({ stack, network, services }: PreflightSpec, { containe
         one.name,
         fail(
           "container",
-          one.network === "" ? "there is one that is not ours" : `belongs to network ${one.network}`,
+          one.network === "" ? "exists and is not managed by this stack" : `belongs to network ${one.network}`,
           wanted,
           one.network === "" ? `rename or remove it: docker rm ${one.name}` : otherState,
         ),
       ),
     );
-  return foreign.length > 0 ? foreign : [pass("container", "names free or ours", wanted)];
+  return foreign.length > 0 ? foreign : [pass("container", "names free or owned by this stack", wanted)];
 }
 
-/** A value that says what the data was made with, and may change: a peer fills a new state database from its blocks. */
+/** A recorded value that may change, because a peer rebuilds a new state database from its blocks. */
 const derived = "stateDatabase";
 
 function checkVolumes({ stack, network, services }: PreflightSpec, { volumes }: Facts): PreflightRow[] {
   const planned = services.flatMap((service) => service.volumes);
   if (planned.length === 0 && volumes.length === 0) return [];
-  const wanted = network === undefined ? "absent" : `absent or of network ${network}`;
+  const wanted = network === undefined ? "absent" : `absent or owned by network ${network}`;
   const wrong = volumes.flatMap(({ name, labels }) => {
     const owner = labels["consortium.network"];
     const plan = planned.find((one) => one.name === name);
@@ -122,9 +124,9 @@ function checkVolumes({ stack, network, services }: PreflightSpec, { volumes }: 
       return [
         fail(
           "volume",
-          owner === undefined ? "there is one that is not ours" : `holds data of network ${owner}`,
+          owner === undefined ? "exists and is not managed by this stack" : `holds data of network ${owner}`,
           wanted,
-          owner === undefined ? "keep its data elsewhere, then docker volume rm it" : otherState,
+          owner === undefined ? "back up its data, then remove it with docker volume rm" : otherState,
         ),
       ].map((row) => about(name, row));
     return Object.entries(plan?.frozen ?? {})
@@ -136,20 +138,20 @@ function checkVolumes({ stack, network, services }: PreflightSpec, { volumes }: 
           name,
           fail(
             "volume",
-            `its data was made with ${key} ${was}`,
+            `its data was created with ${key} ${was}`,
             `${key} ${value}`,
-            `put ${key} back to ${was}; it cannot change while the data is kept`,
+            `set ${key} back to ${was}; it cannot change while the data is retained`,
           ),
         ),
       );
   });
-  return wrong.length > 0 ? wrong : [pass("volume", "names free or ours", wanted)];
+  return wrong.length > 0 ? wrong : [pass("volume", "names free or owned by this stack", wanted)];
 }
 
 function checkReach({ dials }: PreflightSpec, { reach }: Facts): PreflightRow[] {
   if (dials.length === 0) return [];
   const wanted = dials.map(({ name }) => name).join(", ");
-  // A refused connection is an answer of the server itself, so packets get there and back.
+  // A refused connection is a response from the server itself, so it is reachable.
   const missed = dials.filter(({ name }) => reach[name] !== "open" && reach[name] !== "refused");
   if (missed.length === 0) return [pass("reach", "all", wanted)];
   return missed.map(({ name, address }) =>
@@ -158,7 +160,7 @@ function checkReach({ dials }: PreflightSpec, { reach }: Facts): PreflightRow[] 
       fail(
         "reach",
         reach[name] ?? "not tried",
-        `${address} answers`,
+        `${address} responds`,
         `check the route and the firewalls between them, and servers.${name}.address`,
       ),
     ),

@@ -4,10 +4,7 @@ import type { PreflightSpec } from "../specs.js";
 import type { Facts, LinkFacts } from "./facts.js";
 import { fail, type PreflightRow, pass, warn } from "./report.js";
 
-/**
- * Checks the rights of the login, SSH forwarding, and Docker's engine: installed or installable, in a suitable version,
- * reachable.
- */
+/** Checks the user's privileges, SSH forwarding, and that a supported Docker Engine is reachable or installable. */
 export function checkDocker(spec: PreflightSpec, facts: Facts, link: LinkFacts): PreflightRow[] {
   return [
     ...checkRights(facts),
@@ -18,28 +15,28 @@ export function checkDocker(spec: PreflightSpec, facts: Facts, link: LinkFacts):
   ];
 }
 
-/** Checks the rights of a login that is not root. */
+/** Checks the privileges of a user other than root. */
 function checkRights({ user, root, groups }: Facts): PreflightRow[] {
   if (user === "root") return [pass("login", "root", "root, or sudo and the docker group")];
-  // A user who may run a shell or Docker as root may do everything; a longer list would only look narrower.
-  // A directory's login has a domain: sudoers(5) wants a backslash before its special characters.
+  // Running a shell or Docker as root grants everything, so a list of commands would only look narrower.
+  // A directory user's name has a domain; sudoers(5) requires a backslash before its special characters.
   const sudoers = `${user.replaceAll(/[\\@]/g, "\\$&")} ALL=(root) NOPASSWD: ALL`;
   return [
     root
-      ? pass("sudo", `${user} may`, "sudo -n sh -s")
+      ? pass("sudo", `allowed for ${user}`, "sudo -n sh -s")
       : fail(
           "sudo",
-          `${user} may not`,
+          `denied for ${user}`,
           "sudo -n sh -s",
-          `as root there: echo '${sudoers}' >/etc/sudoers.d/consortium && chmod 0440 /etc/sudoers.d/consortium`,
+          `run as root on the server: echo '${sudoers}' >/etc/sudoers.d/consortium && chmod 0440 /etc/sudoers.d/consortium`,
         ),
     groups.includes("docker")
-      ? pass("docker group", `${user} is a member`, "member (equals root)")
+      ? pass("docker group", `${user} is a member`, "member (equivalent to root)")
       : fail(
           "docker group",
-          `${user} is no member`,
-          "member (equals root)",
-          `as root there: groupadd -f docker && usermod -aG docker ${quote(user)}; then end open SSH sessions`,
+          `${user} is not a member`,
+          "member (equivalent to root)",
+          `run as root on the server: groupadd -f docker && usermod -aG docker ${quote(user)}; then close open SSH sessions`,
         ),
   ];
 }
@@ -55,7 +52,7 @@ function checkTcpForwarding({ tcpForwarding }: LinkFacts): PreflightRow {
       );
 }
 
-/** Judged by sshd's own configuration, because a refused socket looks the same as a socket that nobody serves. */
+/** Checks sshd's configuration, because a denied socket is indistinguishable from one without a listener. */
 function checkSocketForwarding({ sshd }: Facts): PreflightRow[] {
   const option = sshd.allowstreamlocalforwarding;
   if (option === undefined) return [];
@@ -78,16 +75,16 @@ function checkEngine({ engine: { minimum, below, reason } }: PreflightSpec, fact
   if (version === undefined)
     return fail(
       "engine",
-      "no Docker engine, and apt knows no docker.io",
+      "no Docker Engine, and apt has no docker.io package",
       wanted,
-      "apt-get update there, or install an engine by hand",
+      "run apt-get update on the server, or install Docker Engine manually",
     );
   if (version === "unlisted")
     return warn(
       "engine",
       "none, and apt has no package lists yet",
       wanted,
-      "apt-get update there shows whether it can be installed",
+      "run apt-get update on the server to check whether it can be installed",
     );
   const state =
     facts.running !== undefined
@@ -103,11 +100,11 @@ function checkEngine({ engine: { minimum, below, reason } }: PreflightSpec, fact
   return pass("engine", found, wanted);
 }
 
-/** Checks Docker's API through the login's own connection, as for every container; only if an engine runs. */
+/** Checks Docker's API through the SSH user's connection, as used for every container. Needs a running engine. */
 function checkApi({ running, user, groups }: Facts, { dockerApi }: LinkFacts): PreflightRow[] {
   if (running === undefined) return [];
-  const wanted = "answers through SSH";
-  if (dockerApi === undefined) return [pass("docker API", "answers", wanted)];
+  const wanted = "responds through SSH";
+  if (dockerApi === undefined) return [pass("docker API", "responds", wanted)];
   const member = user === "root" || groups.includes("docker");
   return [
     fail(
@@ -115,8 +112,8 @@ function checkApi({ running, user, groups }: Facts, { dockerApi }: LinkFacts): P
       dockerApi,
       wanted,
       member
-        ? "check /var/run/docker.sock and AllowStreamLocalForwarding; a new group counts from the next login on"
-        : "add the login to the docker group (see there)",
+        ? "check /var/run/docker.sock and AllowStreamLocalForwarding; a new group takes effect at the next login"
+        : "add the user to the docker group (see the docker group check)",
     ),
   ];
 }

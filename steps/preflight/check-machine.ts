@@ -4,22 +4,20 @@ import { armLevelOf } from "./arm-level.js";
 import type { Facts, LinkFacts } from "./facts.js";
 import { fail, type PreflightRow, pass, warn } from "./report.js";
 
-/** Kernels show less memory, and file systems less space, than the nominal size: firmware and metadata take some. */
+/** Allowance for firmware and metadata, which make reported memory and disk sizes smaller than nominal. */
 const tolerance = 0.07;
 
-/** Certificates are valid from now on, so a server whose clock is behind refuses them. */
+/** Certificates are valid from their creation, so a server whose clock is behind rejects them. */
 const clockWarnSeconds = 1;
 const clockFailSeconds = 5;
 
-/**
- * Free part of a disk that already holds our data. Below the first value the check warns, below the second it fails.
- */
+/** Warning and failure thresholds for the free fraction of a disk that already holds the stack's data. */
 const freeWarn = 0.15;
 const freeFail = 0.05;
 
 const architectures: Readonly<Record<PreflightSpec["arch"], string>> = { amd64: "x86_64", arm64: "aarch64" };
 
-/** Checks operating system, architecture, processors, memory, disk and clock against the stack file. */
+/** Checks operating system, architecture, CPUs, memory, disk and clock against the stack file. */
 export function checkMachine(spec: PreflightSpec, facts: Facts, link: LinkFacts): PreflightRow[] {
   return [
     checkSystem(facts),
@@ -44,7 +42,7 @@ function checkArchitecture({ arch, server }: PreflightSpec, facts: Facts): Prefl
   const wanted = architectures[arch];
   return facts.arch === wanted
     ? pass("architecture", facts.arch, wanted)
-    : fail("architecture", facts.arch, wanted, `correct servers.${server.name}.arch and give images for it`);
+    : fail("architecture", facts.arch, wanted, `correct servers.${server.name}.arch and provide images for it`);
 }
 
 /** Software built for a later level fails with "illegal instruction", minutes after its start. */
@@ -59,7 +57,7 @@ function checkArmLevel({ armLevel, server }: PreflightSpec, { arch, features }: 
           "processor level",
           `ARM${found}`,
           wanted,
-          `say arm64-${found} in servers.${server.name}.arch, so that images for it are chosen, or use a later processor`,
+          `set servers.${server.name}.arch to arm64-${found} to select matching images, or use a newer CPU`,
         ),
   ];
 }
@@ -85,7 +83,7 @@ function checkMemory({ memoryMiB, server, needs, rows }: PreflightSpec, facts: F
 }
 
 function checkDisk(spec: PreflightSpec, { disk, volumes }: Facts): PreflightRow[] {
-  if (!disk) return [fail("disk size", "unknown", gib(spec.diskMiB), "df does not work there; mend it")];
+  if (!disk) return [fail("disk size", "unknown", gib(spec.diskMiB), "fix the df command on the server")];
   const { totalMiB, freeMiB, path } = disk;
   const sizeWanted = gib(spec.diskMiB);
   const size =
@@ -116,8 +114,8 @@ function freeForData({ needs, rows }: PreflightSpec, freeMiB: number): Preflight
 function freeBesideData(totalMiB: number, freeMiB: number): PreflightRow {
   const part = freeMiB / totalMiB;
   const found = `${gib(freeMiB)} (${Math.round(part * 100)} %)`;
-  const wanted = `${freeWarn * 100} % beside our data`;
-  const remedy = "free space or grow the disk: a full one stops the services and may damage their data";
+  const wanted = `${freeWarn * 100} % of the disk`;
+  const remedy = "free space or grow the disk: a full disk stops the services and may corrupt their data";
   if (part < freeFail) return fail("disk free", found, wanted, remedy);
   return part < freeWarn ? warn("disk free", found, wanted, remedy) : pass("disk free", found, wanted);
 }
@@ -126,14 +124,14 @@ function checkClock({ clock: { aheadSeconds, uncertainSeconds } }: LinkFacts): P
   const off = Math.max(0, Math.abs(aheadSeconds) - uncertainSeconds);
   const found = `${off.toFixed(1)} s ${aheadSeconds < 0 ? "behind" : "ahead"}`;
   const wanted = `within ${clockWarnSeconds} s of this machine`;
-  const remedy = "set the clock on both by NTP: apt-get install chrony, then chronyc makestep";
+  const remedy = "synchronise both clocks with NTP: apt-get install chrony, then chronyc makestep";
   if (off > clockFailSeconds) return fail("clock", found, wanted, remedy);
   return off > clockWarnSeconds
     ? warn("clock", found, wanted, remedy)
-    : pass("clock", off === 0 ? "right" : found, wanted);
+    : pass("clock", off === 0 ? "in sync" : found, wanted);
 }
 
-/** A size in GiB with at most one decimal. */
+/** Formats a size in GiB with at most one decimal. */
 function gib(mib: number): string {
   return `${Number((mib / 1024).toFixed(1))} GiB`;
 }

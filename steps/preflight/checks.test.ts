@@ -30,7 +30,7 @@ function openRows(one: Case): string[] {
     );
 }
 
-/** The facts without some of them. */
+/** Returns the facts without the given keys. */
 function without(...keys: readonly (keyof Facts)[]): Facts {
   return Object.fromEntries(
     Object.entries(facts).filter(([key]) => !keys.includes(key as keyof Facts)),
@@ -48,13 +48,13 @@ describe("machine", () => {
     { title: "another system", facts: { os: "rocky 9.4" }, says: ["fail system: rocky 9.4"] },
     { title: "another architecture", facts: { arch: "aarch64" }, says: ["fail architecture: aarch64"] },
     {
-      title: "WeFe with its data in a real folder, on a disk that is as large as its row",
+      title: "WeFe with its data in a real directory, on a disk of the required size",
       facts: { dataRoot: { named: "/data/docker", real: "/data/docker" } },
       spec: { vendorPackage: "wefe", needs: { cpus: 4, memoryMiB: 16_384, diskMiB: 307_200 } },
       says: [],
     },
     {
-      title: "WeFe behind a link",
+      title: "WeFe with its data behind a symbolic link",
       facts: { dataRoot: { named: "/data/docker", real: "/mnt/disk/docker" } },
       spec: { vendorPackage: "wefe" },
       says: ["fail data-root: /data/docker is /mnt/disk/docker"],
@@ -86,22 +86,22 @@ describe("machine", () => {
       says: [],
     },
     {
-      title: "macOS has no os-release and says so by its architecture too",
+      title: "macOS, which has no os-release and reports a different architecture name",
       facts: { arch: "arm64", os: "" },
       spec: { arch: "arm64" },
       says: ["fail system: unknown", "fail architecture: arm64"],
     },
     { title: "arm64 where planned", facts: { arch: "aarch64" }, spec: { arch: "arm64" }, says: [] },
-    { title: "fewer processors than said", facts: { cpus: 2 }, says: ["fail processors: 2"] },
-    { title: "memory 7 % below the label", facts: { memoryMiB: 15_238 }, says: [] },
-    { title: "memory further below", facts: { memoryMiB: 15_237 }, says: ["fail memory: 14.9 GiB"] },
+    { title: "fewer CPUs than declared", facts: { cpus: 2 }, says: ["fail processors: 2"] },
+    { title: "memory 7 % below nominal", facts: { memoryMiB: 15_238 }, says: [] },
+    { title: "memory more than 7 % below", facts: { memoryMiB: 15_237 }, says: ["fail memory: 14.9 GiB"] },
     {
-      title: "a disk smaller than said, and too little of it free",
+      title: "a disk smaller than declared, with too little free space",
       facts: { disk: { totalMiB: 102_400, freeMiB: 51_200, path: "/var/lib/docker" } },
       says: ["fail disk size: 100 GiB at /var/lib/docker", "fail disk free: 50 GiB"],
     },
     {
-      title: "with our data on it, a disk needs less free space",
+      title: "a disk with the stack's data needs less free space",
       facts: {
         disk: { totalMiB: 300_000, freeMiB: 60_000, path: "/" },
         volumes: [{ name: "prod-kafka1-data", labels: { "consortium.network": "3f9a" } }],
@@ -109,7 +109,7 @@ describe("machine", () => {
       says: [],
     },
     {
-      title: "with our data, below 15 % free",
+      title: "a disk with the stack's data and less than 15 % free",
       facts: {
         disk: { totalMiB: 300_000, freeMiB: 30_000, path: "/" },
         volumes: [{ name: "prod-kafka1-data", labels: { "consortium.network": "3f9a" } }],
@@ -117,7 +117,7 @@ describe("machine", () => {
       says: ["warn disk free: 29.3 GiB (10 %)"],
     },
     {
-      title: "with our data, below 5 % free",
+      title: "a disk with the stack's data and less than 5 % free",
       facts: {
         disk: { totalMiB: 300_000, freeMiB: 3000, path: "/" },
         volumes: [{ name: "prod-kafka1-data", labels: { "consortium.network": "3f9a" } }],
@@ -127,7 +127,7 @@ describe("machine", () => {
     { title: "clock 0.9 s off", link: clock(0.9), says: [] },
     { title: "clock 1.5 s ahead", link: clock(1.5), says: ["warn clock: 1.5 s ahead"] },
     { title: "clock 6 s behind", link: clock(-6), says: ["fail clock: 6.0 s behind"] },
-    { title: "a slow answer is not a wrong clock", link: clock(5.5, 5), says: [] },
+    { title: "a slow response does not count as clock skew", link: clock(5.5, 5), says: [] },
   ])("$title: $says", (one) => expect(openRows(one)).toEqual(one.says));
 });
 
@@ -135,35 +135,35 @@ const level = (armLevel: "v8.0" | "v8.2") => ({ arch: "arm64", armLevel }) as co
 const cortexA72 = { arch: "aarch64", features: [["fp", "asimd", "crc32"]] };
 const neoverseN1 = { arch: "aarch64", features: [["fp", "asimd", "atomics", "fphp", "dcpop", "asimddp"]] };
 
-describe("the level of a 64-bit ARM", () => {
+describe("the ARM level", () => {
   test.each<Case>([
-    { title: "as said", facts: cortexA72, spec: level("v8.0"), says: [] },
-    { title: "as said", facts: neoverseN1, spec: level("v8.2"), says: [] },
-    { title: "a later one than said", facts: neoverseN1, spec: level("v8.0"), says: [] },
+    { title: "as declared", facts: cortexA72, spec: level("v8.0"), says: [] },
+    { title: "as declared", facts: neoverseN1, spec: level("v8.2"), says: [] },
+    { title: "later than declared", facts: neoverseN1, spec: level("v8.0"), says: [] },
     {
-      title: "an older one than said",
+      title: "older than declared",
       facts: cortexA72,
       spec: level("v8.2"),
       says: ["fail processor level: ARMv8.0"],
     },
-    { title: "none said", facts: cortexA72, spec: { arch: "arm64" }, says: [] },
-    { title: "no ARM at all", spec: level("v8.2"), says: ["fail architecture: x86_64"] },
+    { title: "not declared", facts: cortexA72, spec: { arch: "arm64" }, says: [] },
+    { title: "not an ARM CPU", spec: level("v8.2"), says: ["fail architecture: x86_64"] },
   ])("$title: $says", (one) => expect(openRows(one)).toEqual(one.says));
 
-  test("the finding says which level to write", () => {
+  test("the remedy names the level to set", () => {
     const { remedy } =
       checkMachine({ ...spec, ...level("v8.2") }, { ...facts, ...cortexA72 }, link).find(
         ({ check }) => check === "processor level",
       ) ?? {};
     expect(remedy).toBe(
-      "say arm64-v8.0 in servers.k1.arch, so that images for it are chosen, or use a later processor",
+      "set servers.k1.arch to arm64-v8.0 to select matching images, or use a newer CPU",
     );
   });
 });
 
 const deploy = { user: "deploy", groups: ["deploy", "docker"] };
 
-describe("Docker and rights", () => {
+describe("Docker and privileges", () => {
   test.each<Case>([
     { title: "deploy with sudo and the group", facts: deploy, says: [] },
     {
@@ -171,8 +171,8 @@ describe("Docker and rights", () => {
       facts: { user: "deploy", groups: ["deploy"], root: false },
       link: { dockerApi: "permission denied" },
       says: [
-        "fail sudo: deploy may not",
-        "fail docker group: deploy is no member",
+        "fail sudo: denied for deploy",
+        "fail docker group: deploy is not a member",
         "fail docker API: permission denied",
       ],
     },
@@ -209,19 +209,19 @@ describe("Docker and rights", () => {
   test.each([
     { title: "stopped", known: without("running"), row: "pass 20.10.24+dfsg1, stopped, will be started" },
     {
-      title: "absent, apt has one",
+      title: "absent but available from apt",
       known: { ...without("running", "engine"), candidate: "26.1.5+dfsg1-9" },
       row: "pass 26.1.5+dfsg1-9, will be installed from apt",
     },
     {
-      title: "absent, apt has no lists",
+      title: "absent while apt has no lists",
       known: { ...without("running", "engine"), candidate: "unlisted" },
       row: "warn none, and apt has no package lists yet",
     },
     {
-      title: "absent, apt has none",
+      title: "absent and unavailable from apt",
       known: without("running", "engine"),
-      row: "fail no Docker engine, and apt knows no docker.io",
+      row: "fail no Docker Engine, and apt has no docker.io package",
     },
   ])("an engine that is $title: $row", ({ known, row }) => {
     const engine = checkDocker(spec, known, link).find(({ check }) => check === "engine");
@@ -232,10 +232,10 @@ describe("Docker and rights", () => {
     { user: "deploy", sudoers: "deploy", word: "deploy" },
     { user: "ann@corp.example", sudoers: "ann\\@corp.example", word: "ann@corp.example" },
     { user: "CORP\\ann", sudoers: "CORP\\\\ann", word: "'CORP\\ann'" },
-  ])("the missing rights of $user are printed as the lines to run", ({ user, sudoers, word }) => {
+  ])("the remedy for the missing privileges of $user lists the commands to run", ({ user, sudoers, word }) => {
     const [sudo, group] = checkDocker(spec, { ...facts, user, groups: [], root: false }, link);
     expect(sudo?.remedy).toBe(
-      `as root there: echo '${sudoers} ALL=(root) NOPASSWD: ALL' >/etc/sudoers.d/consortium && chmod 0440 /etc/sudoers.d/consortium`,
+      `run as root on the server: echo '${sudoers} ALL=(root) NOPASSWD: ALL' >/etc/sudoers.d/consortium && chmod 0440 /etc/sudoers.d/consortium`,
     );
     expect(group?.remedy).toContain(`usermod -aG docker ${word};`);
   });
@@ -244,10 +244,10 @@ describe("Docker and rights", () => {
 const ours = { id: "c1", name: "prod-kafka1", state: "running", stack: "prod", network: "3f9a" };
 const broker = { address: "10.0.1.21", port: 9092, process: "java", container: "c1" };
 
-describe("ports, names, data and reach", () => {
+describe("ports, names, data and reachability", () => {
   test.each<Case>([
     {
-      title: "a port held by our own container",
+      title: "a port held by the service's own container",
       facts: { listeners: [broker], containers: [ours] },
       says: [],
     },
@@ -257,7 +257,7 @@ describe("ports, names, data and reach", () => {
       says: ["fail port 9092: taken by java"],
     },
     {
-      title: "a port held by someone's container",
+      title: "a port held by an unmanaged container",
       facts: { listeners: [broker], containers: [{ ...ours, name: "other", stack: "", network: "" }] },
       says: ["fail port 9092: taken by java in container other"],
     },
@@ -266,16 +266,16 @@ describe("ports, names, data and reach", () => {
       facts: { listeners: [{ address: "127.0.0.1", port: 9092, process: "java" }] },
       says: [],
     },
-    { title: "our own claim", facts: { owner: "3f9a" }, says: [] },
+    { title: "this stack's claim", facts: { owner: "3f9a" }, says: [] },
     {
       title: "another state's claim",
       facts: { owner: "beef" },
       says: ["fail claim: stack prod belongs to another state (network beef)"],
     },
     {
-      title: "a container of our name that is not ours",
+      title: "an unmanaged container with a planned name",
       facts: { containers: [{ ...ours, stack: "", network: "" }] },
-      says: ["fail container prod-kafka1: there is one that is not ours"],
+      says: ["fail container prod-kafka1: exists and is not managed by this stack"],
     },
     {
       title: "a container of another network",
@@ -288,12 +288,12 @@ describe("ports, names, data and reach", () => {
       says: ["fail volume prod-kafka1-data: holds data of network beef"],
     },
     {
-      title: "a volume of our name without labels",
+      title: "an unlabelled volume with a planned name",
       facts: { volumes: [{ name: "prod-kafka1-data", labels: {} }] },
-      says: ["fail volume prod-kafka1-data: there is one that is not ours"],
+      says: ["fail volume prod-kafka1-data: exists and is not managed by this stack"],
     },
     {
-      title: "a volume made with another broker id",
+      title: "a volume created with another broker ID",
       facts: {
         volumes: [
           {
@@ -302,24 +302,24 @@ describe("ports, names, data and reach", () => {
           },
         ],
       },
-      says: ["fail volume prod-kafka1-data: its data was made with broker.id 7"],
+      says: ["fail volume prod-kafka1-data: its data was created with broker.id 7"],
     },
     {
-      title: "a dialled server that refuses the connection is there",
+      title: "a server that refuses the connection is reachable",
       facts: { reach: { zk1: "refused" } },
       says: [],
     },
     {
-      title: "one that does not answer",
+      title: "a server that does not respond",
       facts: { reach: { zk1: "timeout" } },
       says: ["fail reach zk1: timeout"],
     },
-    { title: "one that was not tried", facts: { reach: {} }, says: ["fail reach zk1: not tried"] },
+    { title: "a server that was not tried", facts: { reach: {} }, says: ["fail reach zk1: not tried"] },
   ])("$title: $says", (one) => expect(openRows(one)).toEqual(one.says));
 
-  test("without ss it is said that ports were not looked at", () => {
+  test("the port check warns when ss is not installed", () => {
     const ports = checkClaims(spec, without("listeners")).find(({ check }) => check === "port");
-    expect(`${ports?.verdict} ${ports?.found}`).toBe("warn not known");
+    expect(`${ports?.verdict} ${ports?.found}`).toBe("warn unknown");
   });
 });
 
@@ -342,7 +342,7 @@ describe("bridge networks", () => {
       says: [],
     },
     {
-      title: "our own network, made by an earlier run, and its route",
+      title: "the stack's own network from an earlier run, and its route",
       facts: {
         networks: [docker0, ownBridge],
         routes: [route("br-9c1f5a77d0b2", "172.30.0.0/16"), route("docker0", "172.17.0.0/16")],
@@ -350,7 +350,7 @@ describe("bridge networks", () => {
       says: [],
     },
     {
-      title: "our own network with the subnet that it had before",
+      title: "the stack's own network with its previous subnet",
       facts: {
         networks: [{ ...ownBridge, subnets: ["172.30.0.0/15"] }],
         routes: [route("br-9c1f5a77d0b2", "172.30.0.0/15")],
@@ -358,7 +358,7 @@ describe("bridge networks", () => {
       says: [],
     },
     {
-      title: "a Docker network that holds the subnet is named, not its route too",
+      title: "an overlapping Docker network is reported without its route",
       facts: {
         networks: [{ ...docker0, name: "other", device: "br-1", subnets: ["172.16.0.0/12"] }],
         routes: [route("br-1", "172.16.0.0/12")],
@@ -368,21 +368,21 @@ describe("bridge networks", () => {
     {
       title: "a route into the subnet",
       facts: { routes: [route("tun0", "172.30.4.0/24")] },
-      says: ["fail docker network 172.30.0.0/16: overlaps the route to 172.30.4.0/24 by tun0"],
+      says: ["fail docker network 172.30.0.0/16: overlaps the route to 172.30.4.0/24 via tun0"],
     },
     {
-      title: "a network of our name that is not ours",
+      title: "an unmanaged network with a planned name",
       facts: { networks: [{ ...ownBridge, stack: "", network: "", subnets: ["10.9.0.0/16"] }] },
-      says: ["fail docker network prod-wefe: there is one that is not ours"],
+      says: ["fail docker network prod-wefe: exists and is not managed by this stack"],
     },
     {
-      title: "a network of our name and another state",
+      title: "another state's network with a planned name",
       facts: { networks: [{ ...ownBridge, network: "beef", subnets: ["10.9.0.0/16"] }] },
       says: ["fail docker network prod-wefe: belongs to network beef"],
     },
   ])("$title: $says", (one) => expect(openRows({ ...one, spec: bridged })).toEqual(one.says));
 
-  test("a stack without one is not asked about subnets", () => {
+  test("subnets are not checked for a stack without a bridge network", () => {
     expect(openRows({ title: "", facts: { routes: [route("tun0", "172.30.4.0/24")] }, says: [] })).toEqual(
       [],
     );
@@ -391,7 +391,7 @@ describe("bridge networks", () => {
   const proxy = { address: "10.0.1.21", port: 9092, process: "docker-proxy" };
   test.each<Case>([
     {
-      title: "a port that our own container publishes",
+      title: "a port published by the service's own container",
       facts: {
         listeners: [proxy],
         containers: [ours],
@@ -400,7 +400,7 @@ describe("bridge networks", () => {
       says: [],
     },
     {
-      title: "a port that someone's container publishes",
+      title: "a port published by an unmanaged container",
       facts: {
         listeners: [proxy],
         containers: [{ ...ours, name: "other", stack: "", network: "" }],
@@ -421,7 +421,7 @@ describe("before the first up, when the stack has no network yet", () => {
   test.each<{ title: string; known: Partial<Facts>; says: readonly string[] }>([
     { title: "an unclaimed server", known: {}, says: [] },
     {
-      title: "a claimed one",
+      title: "a claimed server",
       known: { owner: "beef" },
       says: ["claim: stack prod belongs to another state (network beef)"],
     },
@@ -431,9 +431,9 @@ describe("before the first up, when the stack has no network yet", () => {
       says: ["container prod-kafka1: belongs to network beef"],
     },
     {
-      title: "a volume without labels is not taken for ours",
+      title: "an unlabelled volume is treated as unmanaged",
       known: { volumes: [{ name: "prod-kafka1-data", labels: {} }] },
-      says: ["volume prod-kafka1-data: there is one that is not ours"],
+      says: ["volume prod-kafka1-data: exists and is not managed by this stack"],
     },
     {
       title: "a volume of a network",
@@ -450,7 +450,7 @@ describe("before the first up, when the stack has no network yet", () => {
     },
   ])("$title: $says", ({ known, says }) => expect(openRowsBefore(known)).toEqual(says));
 
-  test("a volume without labels leaves the disk judged as one without our data", () => {
+  test("an unlabelled volume does not count as the stack's data in the disk check", () => {
     const volumes = [{ name: "else", labels: {} }];
     const disk = { totalMiB: 300_000, freeMiB: 60_000, path: "/" };
     const free = checkMachine(first, { ...facts, volumes, disk }, link).find(
@@ -460,7 +460,7 @@ describe("before the first up, when the stack has no network yet", () => {
   });
 });
 
-test("every check says what it found where all is well, so that a table of passes is whole", () => {
+test("every passing check reports its found and wanted values", () => {
   const rows = [
     ...checkMachine(spec, facts, link),
     ...checkDocker(spec, facts, link),

@@ -1,29 +1,26 @@
 import { quote } from "../../hosts/ssh/quote.js";
 import type { PreflightSpec } from "../specs.js";
 
-/** Seconds that a dialled server has to answer. */
+/** Timeout for connecting to another server. */
 const reachSeconds = 4;
 
 /**
- * Command that runs the script on its stdin as root if the login may, else as the login itself. The missing right is a
- * finding, not a failure.
+ * A command that runs the script from stdin as root if permitted, otherwise as the SSH user. Missing privileges are
+ * reported as a finding.
  */
 export const factsShell =
   'if [ "$(id -u)" = 0 ]; then sh -s; elif printf : | sudo -n sh -s >/dev/null 2>&1; then sudo -n sh -s; else sh -s; fi';
 
-/** The features of each processor; processors of one kind have the same line. */
+/** Prints the CPU features, one line per CPU type. */
 const armFeatures = `sed -n 's/^Features[[:space:]]*: */features /p' /proc/cpuinfo | sort -u
 `;
 
-/**
- * Docker's data-root, and its real path after links are followed. For folders that do not exist yet, the parent folders
- * decide.
- */
+/** Prints Docker's data-root and its path with symbolic links resolved. The directory need not exist yet. */
 const realPath = `echo "data-root $data"
 echo "data-real $(readlink -m "$data")"
 `;
 
-/** Every Docker network with its subnets and its device, and the ports that containers of the stack publish. */
+/** Returns a script that prints every Docker network with its subnets and device, and the stack's published ports. */
 function bridgeFacts(stack: string): string {
   const label = (name: string) => `{{index .Labels "consortium.${name}"}}`;
   const device = `{{index .Options "com.docker.network.bridge.name"}}`;
@@ -36,13 +33,11 @@ function bridgeFacts(stack: string): string {
 `;
 }
 
-/** The kernel's own table of IPv4 routes: no tool is needed that a server may lack. */
+/** Prints the kernel's IPv4 routing table, without relying on tools that a server may lack. */
 const routes = `awk 'NR > 1 { print "route", $1, $2, $8 }' /proc/net/route
 `;
 
-/**
- * Script that prints facts about a server, one per line, and changes nothing. It leaves out facts that it cannot find.
- */
+/** Returns a read-only script that prints facts about a server, one per line. Unavailable facts are omitted. */
 export function factsScript(spec: PreflightSpec): string {
   const volumes = spec.services.flatMap((service) => service.volumes.map(({ name }) => name));
   return `export LC_ALL=C PATH="$PATH:/usr/sbin:/sbin"

@@ -41,7 +41,7 @@ complete
 `;
 
 describe("the script's output", () => {
-  test("is read fact by fact", () => {
+  test("is parsed fact by fact", () => {
     expect(parseFacts(printed)).toEqual({
       user: "deploy",
       root: true,
@@ -98,14 +98,14 @@ describe("the script's output", () => {
     });
   });
 
-  test("that breaks off is an error with the last line", () => {
-    expect(() => parseFacts("user deploy\nos debian 12\n")).toThrow("broke off after: os debian 12");
+  test("is rejected when truncated, with its last line", () => {
+    expect(() => parseFacts("user deploy\nos debian 12\n")).toThrow("ended early after: os debian 12");
   });
 });
 
-test("the script runs in a POSIX shell and ends with its facts", () => {
+test("the script runs to completion in a POSIX shell", () => {
   const { status, stdout } = spawnSync("/bin/sh", ["-s"], {
-    // A server without anything to dial: the test must not reach out.
+    // No servers to dial: the test must not use the network.
     input: factsScript({
       ...spec,
       dials: [],

@@ -12,18 +12,18 @@ export interface Facts {
   readonly arch: string;
   readonly cpus: number;
   readonly memoryMiB: number;
-  /** Features of each kind of processor from `/proc/cpuinfo` of a 64-bit ARM; read if the stack names an ARM level. */
+  /** Features of each CPU type, from `/proc/cpuinfo` on 64-bit ARM; read if the stack names an ARM level. */
   readonly features: readonly (readonly string[])[];
   readonly disk?: { readonly totalMiB: number; readonly freeMiB: number; readonly path: string };
-  /** Docker's data-root and its real path after links are followed; read if a vendor's package is planned. */
+  /** Docker's data-root and its path with symbolic links resolved; read if a vendor's package is planned. */
   readonly dataRoot?: { readonly named: string; readonly real: string };
   /** Version of the installed Docker engine. */
   readonly engine?: string;
   /** Version that apt would install if there is no engine; `unlisted` when apt has no package lists yet. */
   readonly candidate?: string;
-  /** Version of the engine that runs. */
+  /** Version of the running engine. */
   readonly running?: string;
-  /** TCP sockets that listen, or `undefined` when the server has no `ss`. */
+  /** Listening TCP sockets, or `undefined` when the server has no `ss`. */
   readonly listeners?: readonly Listener[];
   readonly containers: readonly Container[];
   readonly volumes: readonly Volume[];
@@ -36,7 +36,7 @@ export interface Facts {
   }[];
   /** IPv4 routes, including the default route; read if bridge networks are planned. */
   readonly routes: readonly Route[];
-  /** Network id of the owner claim. */
+  /** Network ID of the owner claim. */
   readonly owner?: string;
   /** Options of its sshd, lower case. */
   readonly sshd: Readonly<Record<string, string>>;
@@ -49,7 +49,7 @@ export interface Listener {
   readonly address: string;
   readonly port: number;
   readonly process: string;
-  /** Id of the container it runs in. */
+  /** ID of the container it runs in. */
   readonly container?: string;
 }
 
@@ -76,7 +76,7 @@ export interface DockerNetwork {
   readonly subnets: readonly string[];
 }
 
-/** Where the kernel sends packets for a network. */
+/** A kernel route. */
 export interface Route {
   readonly device: string;
   readonly to: Network;
@@ -84,18 +84,18 @@ export interface Route {
 
 /** Facts that come from the connection, not from the script. */
 export interface LinkFacts {
-  /** The server's clock minus ours, and the uncertainty of that difference (half the round trip). */
+  /** The server's clock minus the local clock, and the uncertainty of that difference (half the round trip). */
   readonly clock: { readonly aheadSeconds: number; readonly uncertainSeconds: number };
-  /** Why a TCP connection could not be forwarded; undefined when it could. */
+  /** The reason why TCP forwarding failed; undefined when it works. */
   readonly tcpForwarding?: string;
-  /** Why Docker's API could not be reached through the login; undefined when it could. */
+  /** The reason why the SSH user cannot reach Docker's API; undefined when it is reachable. */
   readonly dockerApi?: string;
 }
 
-/** Reads the facts script's output. @throws Error when the script broke off. */
+/** Parses the facts script's output. @throws Error when the output is truncated. */
 export function parseFacts(printed: string): Facts {
   const lines = printed.trimEnd().split("\n");
-  if (lines.at(-1) !== "complete") throw new Error(`the checking script broke off after: ${lines.at(-1)}`);
+  if (lines.at(-1) !== "complete") throw new Error(`the preflight script ended early after: ${lines.at(-1)}`);
   const all = (word: string) =>
     lines.filter((line) => line.startsWith(`${word} `)).map((line) => line.slice(word.length + 1).trim());
   const one = (word: string) => all(word)[0] ?? "";
@@ -179,7 +179,7 @@ function anyAddress(address: string): string {
 }
 
 function readNetwork(line: string): DockerNetwork {
-  // Docker prints "<no value>" for a label or option that is not there.
+  // Docker prints "<no value>" for a missing label or option.
   const [id = "", name = "", stack = "", network = "", device = "", subnets = ""] = line
     .split("|")
     .map((part) => part.replace("<no value>", "").trim());
@@ -192,7 +192,7 @@ function readNetwork(line: string): DockerNetwork {
   };
 }
 
-/** A destination of `/proc/net/route`: address and mask in hex, last byte first (amd64 and arm64 are little-endian). */
+/** Parses a destination of `/proc/net/route`: address and mask in hex, little-endian on both amd64 and arm64. */
 function routed(destination: string, mask: string): Network {
   const number = (hex: string) =>
     (hex.match(/../g) ?? []).reduceRight((sum, byte) => sum * 256 + Number.parseInt(byte, 16), 0);

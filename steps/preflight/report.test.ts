@@ -10,7 +10,7 @@ test.each([
   { rows: [good, good], verdict: "pass" },
   { rows: [good, odd], verdict: "warn" },
   { rows: [odd, bad, good], verdict: "fail" },
-])("one failure is worse than a warning, and that than a pass: $verdict", ({ rows, verdict }) => {
+])("a failure outranks a warning, and a warning outranks a pass: $verdict", ({ rows, verdict }) => {
   expect(
     worst([
       { server: "k1", rows: [good] },
@@ -33,7 +33,7 @@ test("the table shows every server's rows, the worst first", () => {
   ]);
 });
 
-test("what passed is left out where only the rest is wanted", () => {
+test("open reports omit passed rows", () => {
   const reports = [
     { server: "k1", rows: [good, odd] },
     { server: "k2", rows: [good] },
@@ -41,7 +41,7 @@ test("what passed is left out where only the rest is wanted", () => {
   expect(openReports(reports)).toEqual([{ server: "k1", rows: [odd] }]);
 });
 
-test("rows are counted by what came of them", () => {
+test("rows are counted by verdict", () => {
   expect(countReports([{ server: "k1", rows: [good, odd, bad] }])).toBe(
     "1 server: 1 passed, 1 warning, 1 failed",
   );

@@ -11,27 +11,27 @@ export interface PreflightRow {
   readonly verdict: Verdict;
   readonly found: string;
   readonly wanted: string;
-  /** What to do; empty when it passed. */
+  /** Empty when the check passed. */
   readonly remedy: string;
 }
 
-/** What preflight found on one server: every check that was made, passed or not. */
+/** The results of all preflight checks on one server. */
 export interface PreflightReport {
   readonly server: string;
   readonly rows: readonly PreflightRow[];
 }
 
-/** A row that passed. */
+/** Creates a passing row. */
 export function pass(check: CheckName, found: string, wanted: string): PreflightRow {
   return { check, verdict: "pass", found, wanted, remedy: "" };
 }
 
-/** A warning: the server may be used. */
+/** Creates a warning row. The server may still be used. */
 export function warn(check: CheckName, found: string, wanted: string, remedy: string): PreflightRow {
   return { check, verdict: "warn", found, wanted, remedy };
 }
 
-/** A failure: no server is changed. */
+/** Creates a failing row, which prevents changes to any server. */
 export function fail(check: CheckName, found: string, wanted: string, remedy: string): PreflightRow {
   return { check, verdict: "fail", found, wanted, remedy };
 }
@@ -43,20 +43,20 @@ export function about(subject: string | number, row: PreflightRow): PreflightRow
 
 const rank: Readonly<Record<Verdict, number>> = { fail: 0, warn: 1, pass: 2 };
 
-/** The worst verdict among the rows of all reports; `pass` when there is none. */
+/** Returns the worst verdict in the reports, or `pass` when they have no rows. */
 export function worst(reports: readonly PreflightReport[]): Verdict {
   const verdicts = reports.flatMap(({ rows }) => rows.map(({ verdict }) => verdict));
   return verdicts.reduce<Verdict>((a, b) => (rank[b] < rank[a] ? b : a), "pass");
 }
 
-/** The reports without passed rows, and without servers on which everything passed. */
+/** Returns the reports without passed rows, and without servers on which everything passed. */
 export function openReports(reports: readonly PreflightReport[]): PreflightReport[] {
   return reports
     .map((report) => ({ ...report, rows: report.rows.filter(({ verdict }) => verdict !== "pass") }))
     .filter(({ rows }) => rows.length > 0);
 }
 
-/** `13 servers: 215 passed, 1 warning, 0 failed`. */
+/** Summarises the reports, e.g. `13 servers: 215 passed, 1 warning, 0 failed`. */
 export function countReports(reports: readonly PreflightReport[]): string {
   const count = (verdict: Verdict) =>
     reports.flatMap(({ rows }) => rows).filter((row) => row.verdict === verdict).length;
@@ -77,7 +77,7 @@ export type ReportCells = readonly [
   remedy: string,
 ];
 
-/** The rows of all servers, the worst first within a server. */
+/** Returns the rows of all servers, the worst first within a server. */
 export function reportCells(reports: readonly PreflightReport[]): ReportCells[] {
   return reports.flatMap(({ server, rows }) =>
     [...rows]
@@ -95,7 +95,7 @@ export function reportCells(reports: readonly PreflightReport[]): ReportCells[] 
   );
 }
 
-/** The rows of all servers as one table, the worst first within a server. */
+/** Renders the rows of all servers as one table, the worst first within a server. */
 export function renderReports(reports: readonly PreflightReport[]): string {
   const table: readonly (readonly string[])[] = [columns, ...reportCells(reports)];
   const widths = columns.map((_, column) => Math.max(...table.map((row) => row[column]?.length ?? 0)));

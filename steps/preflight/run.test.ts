@@ -27,7 +27,7 @@ const specOf = (ssh: typeof server.target) => ({
   dials: [],
 });
 
-test("a server that is reached is asked everything, and each row bears a documented check", async () => {
+test("all checks run on a reachable server, and each row is a documented check", async () => {
   const { rows } = await runPreflight(specOf(server.target));
   const names = rows.map(({ check }) => check);
   expect(names.filter((name) => !Object.hasOwn(checks, name))).toEqual([]);
@@ -46,11 +46,11 @@ test("a server that is reached is asked everything, and each row bears a documen
   expect(rows[0]).toMatchObject({ check: "ssh", verdict: "pass" });
 });
 
-test("another host key than the pinned one is the only row, and a failure", async () => {
+test("a host key mismatch yields a single failed row", async () => {
   const other = await startServer({ authorized: agent.publicKey });
   const { rows } = await runPreflight(specOf({ ...server.target, hostKey: other.target.hostKey }));
   await other.close();
   expect(rows.map(({ check, verdict, found }) => `${verdict} ${check}: ${found}`)).toEqual([
-    "fail ssh: another host key",
+    "fail ssh: host key mismatch",
   ]);
 });

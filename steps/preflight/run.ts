@@ -9,16 +9,13 @@ import { type LinkFacts, parseFacts } from "./facts.js";
 import { factsScript, factsShell } from "./facts-script.js";
 import { fail, type PreflightReport, pass } from "./report.js";
 
-/** Time limit of the script in seconds. It dials every server for 4 s at most, all at the same time. */
+/** Timeout of the script. It dials all servers concurrently, for at most 4 s. */
 const scriptSeconds = 60;
 
-/** Number of clock requests. The quickest answer counts; the first one is often late. */
+/** Number of clock samples. The fastest response is used, because the first is often slow. */
 const clockSamples = 3;
 
-/**
- * Checks one server and changes nothing on it. Never throws for a server that cannot be reached or shows another host
- * key: that is a row of the report too.
- */
+/** Checks one server, read-only. An unreachable server or a host key mismatch yields a failed row, not an error. */
 export async function runPreflight(spec: PreflightSpec): Promise<PreflightReport> {
   const server = spec.server.name;
   let link: Link;
@@ -47,7 +44,7 @@ export async function runPreflight(spec: PreflightSpec): Promise<PreflightReport
     };
   } catch (error) {
     const text = error instanceof Error ? error.message : String(error);
-    return { server, rows: [fail("ssh", "broke off while checking", "a stable connection", text)] };
+    return { server, rows: [fail("ssh", "interrupted during the checks", "a stable connection", text)] };
   } finally {
     await link.close();
   }
@@ -55,9 +52,9 @@ export async function runPreflight(spec: PreflightSpec): Promise<PreflightReport
 
 function wordsFor({ failure }: SshError): string {
   const words: Partial<Record<SshError["failure"], string>> = {
-    unreachable: "does not answer",
-    "host-key": "another host key",
-    authentication: "refuses our keys",
+    unreachable: "does not respond",
+    "host-key": "host key mismatch",
+    authentication: "rejects the SSH keys",
   };
   return words[failure] ?? failure;
 }
@@ -69,14 +66,14 @@ async function linkFacts(link: Link, sshPort: number): Promise<LinkFacts> {
       socket.destroy();
       return undefined;
     },
-    // It does not matter whether something listens there.
+    // Only a denied forwarding matters, not whether the port is open.
     (error: Error) => (/AllowTcpForwarding|prohibited/i.test(error.message) ? shortReason(error) : undefined),
   );
   const docker = await link
     .connectUnix(dockerSocket)
     .then((socket) => httpGet(socket, "docker", "/_ping"))
     .then(
-      ({ status }) => (status === 200 ? undefined : `answers ${status}`),
+      ({ status }) => (status === 200 ? undefined : `returns ${status}`),
       (error: unknown) => shortReason(error),
     );
   return {

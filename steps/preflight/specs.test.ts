@@ -26,7 +26,7 @@ test("a server is checked for its own services and for the servers they dial, an
   expect(spec.dials.map(({ name }) => name).sort()).toEqual(["k2", "k3", "k4", "zk1", "zk2", "zk3"]);
 });
 
-test("a change of a service asks its server again, and no other", () => {
+test("a service change alters the spec of its own server only", () => {
   const planned = (edit: (stack: ReturnType<typeof manualStack>) => void) => {
     const stack = manualStack();
     edit(stack);
@@ -44,7 +44,7 @@ test("a change of a service asks its server again, and no other", () => {
   expect(changed).toEqual(["p1"]);
 });
 
-test("bridge networks and the processor's level are told to their own server, and only where there are any", () => {
+test("bridge networks and the ARM level appear only in the spec of their own server", () => {
   const plan = planNetwork(settingsOf(manualStack()), { stack: "prod" });
   const bridged: Plan = {
     ...plan,
@@ -63,7 +63,7 @@ test("bridge networks and the processor's level are told to their own server, an
   ]);
 });
 
-test("wefe-flow is looked for where a member is, and not on the union's server", async () => {
+test("wefe-flow is checked on a member's server, but not on the union's server", async () => {
   const { plan } = await planOf(wefeStack());
   expect(plan.servers.map((server) => [server.name, preflightSpec(plan, server, "3f9a").wefeFlow])).toEqual([
     ["m1", true],

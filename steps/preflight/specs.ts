@@ -7,7 +7,7 @@ import { enginesOf, kinds } from "../../topology/networks.js";
 import { sha256 } from "../../topology/sha256.js";
 import type { PreflightSpec } from "../specs.js";
 
-/** The preflight spec of one server of a plan. `networkId` is undefined before the first `up`. */
+/** Builds the preflight spec of one server of a plan. `networkId` is undefined before the first `up`. */
 export function preflightSpec(
   plan: Plan,
   server: PlannedServer,

@@ -10,8 +10,8 @@ export interface PreflightResult {
 }
 
 /**
- * Checks every server that is about to change, all at the same time, before any server is changed. All findings come in
- * one table. A server whose plan has not changed since its last pass is not checked again.
+ * Checks all servers that are about to change, concurrently and before any change. Reports all findings in one table.
+ * A server whose plan has not changed since its last pass is not checked again.
  */
 export const preflight: Step<{ readonly servers: readonly PreflightSpec[] }> = {
   async run({ servers }) {
@@ -28,7 +28,7 @@ export const preflight: Step<{ readonly servers: readonly PreflightSpec[] }> = {
   },
 };
 
-/** The servers whose specs differ from those that passed last time. */
+/** Returns the servers whose specs differ from those that passed last time. */
 export function dueServers(
   servers: readonly PreflightSpec[],
   previous: PreflightResult | undefined,
@@ -36,12 +36,12 @@ export function dueServers(
   return servers.filter((spec) => previous?.passed[spec.server.name] !== digestOf(spec));
 }
 
-/** The output of the last successful run; undefined in the first run. */
+/** Parses the output of the last successful run; undefined in the first run. */
 function previousResult(stdout: string | undefined): PreflightResult | undefined {
   return stdout === undefined || stdout === "" ? undefined : (JSON.parse(stdout) as PreflightResult);
 }
 
-/** Digest of what is checked on a server. */
+/** Returns the digest of a server's preflight spec. */
 export function digestOf(spec: PreflightSpec): string {
   return createHash("sha256").update(JSON.stringify(spec)).digest("hex").slice(0, 16);
 }

@@ -1,7 +1,7 @@
 import type { PreflightSpec } from "../specs.js";
 import type { Facts, LinkFacts } from "./facts.js";
 
-/** For the tests of this folder: a server that will run one broker, and one that passes every check. */
+/** Test fixtures: the spec of a server for one broker, and facts that pass every check. */
 
 export const spec: PreflightSpec = {
   step: "preflight",

@@ -3,18 +3,18 @@ import type { SshTarget } from "../../hosts/ssh/target.js";
 
 export interface RemoveArgs {
   readonly stack: string;
-  /** Docker's data-root, used if we install the engine. An existing engine keeps its own. */
+  /** Docker's data-root, used if the stack installs Docker Engine. An existing engine keeps its own. */
   readonly dataRoot?: string;
-  /** Our own registry as written in image references, `host:port`. */
+  /** The stack's registry as written in image references, `host:port`. */
   readonly registry?: string;
 }
 
 /**
- * Command that removes what `prepareScript` made for the stack and prints what stays. It does not read standard
- * input, because that still holds the preparing script when the engine deletes the resource. It removes nothing while
- * containers or volumes of the stack are on the server. The reason: a replaced resource is deleted after its successor
- * has prepared the server and while everything runs, and the script has no other way to notice that. When a stack or a
- * server is removed, its containers are gone before.
+ * Returns a command that removes what `prepareScript` created for the stack and prints what remains. It does not read
+ * standard input, which still holds the prepare script when Pulumi deletes the resource. It removes nothing while the
+ * server has containers or volumes of the stack: that is its only way to detect a replacement, in which the old
+ * resource is deleted after its successor has prepared the server. When a stack or a server is removed, its containers
+ * are deleted first.
  * @param root prefix of every path: "" on a server, a temporary directory in tests.
  */
 export function removeScript(args: RemoveArgs, target: SshTarget, root = ""): string {
@@ -23,7 +23,7 @@ export function removeScript(args: RemoveArgs, target: SshTarget, root = ""): st
   const label = quote(`label=consortium.stack=${args.stack}`);
   const script = [
     "set -eu",
-    // Each in its own assignment, so that an engine that does not answer ends the script before anything is removed.
+    // Separate assignments, so that an unresponsive engine aborts the script before anything is removed.
     "left=",
     "if command -v docker >/dev/null 2>&1; then",
     `  containers=$(docker ps --all --quiet --filter ${label})`,

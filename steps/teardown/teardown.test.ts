@@ -13,7 +13,7 @@ afterEach(() => {
   rmSync(root, { recursive: true });
 });
 
-/** Runs the command with a Docker that answers as told; every call is noted. */
+/** Runs the command with the given Docker stub, and records every call. */
 function run(docker: string): { code: number | null; out: string; calls: string[] } {
   writeFileSync(join(root, "docker"), `#!/bin/sh\necho "$*" >>${root}/calls\n${docker}\n`, { mode: 0o755 });
   const { status, stdout } = spawnSync("/bin/sh", ["-c", removeVolumesCommand("prod", "3f9a", "root")], {
@@ -30,7 +30,7 @@ function run(docker: string): { code: number | null; out: string; calls: string[
 
 const filters = "--filter label=consortium.stack=prod --filter label=consortium.network=3f9a";
 
-test("volumes of the stack's own network go, after containers and Docker networks that a killed run left", () => {
+test("the network's volumes are removed after containers and Docker networks left by a killed run", () => {
   const answers =
     'case "$1 $2" in "ps -aq") echo c1 ;; "network ls") echo n1 ;; "network rm") echo n1 ;; "volume ls") printf "prod-kafka1-data\\nprod-registry-data\\n" ;; "volume rm") echo "$3" ;; esac';
   expect(run(answers)).toEqual({
@@ -48,11 +48,11 @@ test("volumes of the stack's own network go, after containers and Docker network
   });
 });
 
-test("a server with nothing left is done", () => {
+test("removal succeeds on a server with nothing left", () => {
   expect(run("")).toMatchObject({ code: 0, out: "" });
 });
 
-test("an engine that does not answer is a failure, not an empty server", () => {
+test("an unresponsive engine is a failure, not an empty server", () => {
   expect(run("exit 1")).toMatchObject({ code: 1, calls: [`ps -aq ${filters}`] });
 });
 
@@ -60,13 +60,13 @@ test("a volume that cannot be removed is a failure", () => {
   expect(run('case "$1 $2" in "volume ls") echo v ;; "volume rm") exit 1 ;; esac').code).toBe(1);
 });
 
-test("a login that is not root goes through sudo, for every call", () => {
+test("a user other than root uses sudo for every call", () => {
   const command = removeVolumesCommand("prod", "3f9a", "deploy");
   expect(command.match(/docker (ps|rm|network|volume)/g)).toHaveLength(6);
   expect(command.match(/sudo -n docker (ps|rm|network|volume)/g)).toHaveLength(6);
 });
 
-test("kept data is not touched: no server is reached", async () => {
+test("no server is contacted when the data is retained", async () => {
   const server = {
     name: "k1",
     address: "192.0.2.1",

@@ -5,7 +5,7 @@ import { quote } from "../../hosts/ssh/quote.js";
 import type { Step } from "../step.js";
 import { removeScript } from "./remove-script.js";
 
-/** What happens to the data when the stack is destroyed. */
+/** The data policy for destroying a stack. */
 export interface TeardownSpec {
   readonly stack: string;
   readonly network: string;
@@ -16,16 +16,16 @@ export interface TeardownSpec {
 }
 
 /**
- * Command that removes this network's volumes from a server and prints their names; missing volumes are no error. It
- * runs after the containers and Docker networks of the state are deleted. A container or Docker network that still
- * exists was left behind by a killed run, and is removed first.
+ * Returns a command that removes this network's volumes from a server and prints their names; missing volumes are
+ * ignored. It runs after the containers and Docker networks in the state are deleted. Any that still exist were left
+ * behind by a killed run, and are removed first.
  */
 export function removeVolumesCommand(stack: string, network: string, user: string): string {
   const docker = user === "root" ? "docker" : "sudo -n docker";
   const filters = [`consortium.stack=${stack}`, `consortium.network=${network}`]
     .map((label) => `--filter ${quote(`label=${label}`)}`)
     .join(" ");
-  // In assignments: there an engine that does not answer ends the script; in the list of a loop it would not.
+  // Assignments make an unresponsive engine abort the script; a substitution in a loop's list would not.
   return [
     "set -eu",
     // The first update may have failed before it installed Docker.

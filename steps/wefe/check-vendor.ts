@@ -4,12 +4,12 @@ import type { PreflightSpec } from "../specs.js";
 
 declare module "../specs.js" {
   interface PreflightSpec {
-    /** WeFe's flow will run there: its image needs a newer system than the others. */
+    /** Set if wefe-flow will run on the server. Its image needs a newer OS than the other images. */
     readonly wefeFlow?: true;
   }
 }
 
-/** Checks the demands of WeFe's manual on a server, besides its hardware row. */
+/** Checks WeFe's server requirements other than hardware. */
 export function checkVendor(
   { vendorPackage, wefeFlow, arch, server }: PreflightSpec,
   facts: Facts,
@@ -21,11 +21,11 @@ export function checkVendor(
   ];
 }
 
-/** Manual 2.2: the folder of Docker's data must not be a symbolic link. A disk that is linked to /data makes it one. */
+/** WeFe documentation, 2.2: Docker's data directory must not be behind a symbolic link, such as a linked /data. */
 function checkDataRoot(server: string, { dataRoot }: Facts): PreflightRow[] {
   if (dataRoot === undefined) return [];
   const { named, real } = dataRoot;
-  const wanted = "a folder that no symbolic link leads to (WeFe manual, 2.2)";
+  const wanted = "a path without symbolic links (WeFe documentation, 2.2)";
   return [
     named === real
       ? pass("data-root", named, wanted)
@@ -33,24 +33,24 @@ function checkDataRoot(server: string, { dataRoot }: Facts): PreflightRow[] {
           "data-root",
           `${named} is ${real}`,
           wanted,
-          `write servers.${server}.dataRoot: ${real}, or mount the disk at /data instead of linking it`,
+          `set servers.${server}.dataRoot: ${real}, or mount the disk at /data instead of linking it`,
         ),
   ];
 }
 
 /**
- * Manual 7.11: on ARM the flow's Python image fails on a system as old as Ubuntu 18.04, and runs on Ubuntu 22 or later.
- * It says nothing about the versions between and about Debian, so these neither pass nor fail.
+ * WeFe documentation, 7.11: on ARM, the Python image of wefe-flow fails on Ubuntu 18.04 and runs on Ubuntu 22 or later.
+ * The versions in between and Debian are not covered, so they only cause a warning.
  */
 function checkFlowSystem({ os }: Facts): PreflightRow {
   const [system = "", version = ""] = os.split(" ");
-  const wanted = "on ARM Ubuntu 22 or later (WeFe manual, 7.11)";
+  const wanted = "Ubuntu 22 or later on ARM (WeFe documentation, 7.11)";
   return system === "ubuntu" && Number.parseFloat(version) >= 22
     ? pass("system for wefe-flow", os, wanted)
     : warn(
         "system for wefe-flow",
         os,
         wanted,
-        "where wefe-flow ends with an ImportError, upgrade the system, or put wefe-python37-debain-buster:1.0-arm64 into wefe-flow/docker-compose.yml of the package",
+        "if wefe-flow exits with an ImportError, upgrade the OS, or use wefe-python37-debain-buster:1.0-arm64 in the package's wefe-flow/docker-compose.yml",
       );
 }

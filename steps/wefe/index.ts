@@ -1,7 +1,7 @@
 import type { KindSteps } from "../kind.js";
 import { checkVendor } from "./check-vendor.js";
 
-/** The steps of WeFe. */
+/** The steps of a WeFe network. */
 export const wefeSteps: KindSteps = {
   preflight: checkVendor,
   steps: {

@@ -4,14 +4,14 @@ import { Links } from "../../hosts/links.js";
 import { rootOrganizationId as id } from "../../topology/wefe/root-organization.js";
 import type { Step } from "../step.js";
 
-/** `wefe-root-organization`: sets the name of IAM's root organisation in a member's MySQL (manual 7.5). */
+/** `wefe-root-organization`: names IAM's root organisation in a member's MySQL (WeFe documentation, 7.5). */
 export interface RootOrganizationSpec {
   readonly step: "wefe-root-organization";
   readonly server: Host;
   /** MySQL's container. */
   readonly container: string;
   readonly name: string;
-  /** Id of the container: the step runs again for a new container, because its data may be new too. */
+  /** ID of the container. The step runs again for a new container, because its data may be new too. */
   readonly id: string;
 }
 
@@ -22,7 +22,7 @@ export interface RootOrganizationSpec {
 export const mysqlClient =
   'MYSQL_PWD="$MYSQL_ROOT_PASSWORD" exec mysql --batch --raw --skip-column-names -uroot welab_iam';
 
-/** Sets the name and reads it back as proof. A second run changes nothing. */
+/** Sets the name and verifies it by reading it back. Idempotent. */
 export const rootOrganization: Step<RootOrganizationSpec> = {
   run: ({ server, container, name }) =>
     Links.during(async (links) => {
@@ -35,19 +35,16 @@ export const rootOrganization: Step<RootOrganizationSpec> = {
     }),
 };
 
-/**
- * What is wrong with the name that was read back, as `mysql --batch --raw` prints it; undefined when it is the wanted
- * one.
- */
+/** Compares the output of `mysql --batch --raw` with the desired name. Returns the problem, or undefined. */
 export function misnamed(output: string, name: string): string | undefined {
   const found = output.replace(/\n$/, "");
   if (found === name) return undefined;
   return found === ""
     ? `welab_iam.org_info has no row ${id}, so the root organisation cannot be named. Start IAM once, then run pulumi up again`
-    : `MySQL keeps the root organisation's name as ${JSON.stringify(found)} instead of ${JSON.stringify(name)}. Choose a name that its column org_info.org_name can hold`;
+    : `MySQL stored the root organisation's name as ${JSON.stringify(found)} instead of ${JSON.stringify(name)}. Choose a name that its column org_info.org_name can hold`;
 }
 
-/** SQL that names the root organisation and reads it back. */
+/** Returns SQL that sets the root organisation's name and reads it back. */
 export function renameSql(name: string): string {
   const text = `'${name.replaceAll("\\", "\\\\").replaceAll("'", "''")}'`;
   return [

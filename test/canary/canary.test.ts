@@ -11,7 +11,7 @@ const gives = (text: string) => words.some((word) => text.includes(word));
 
 describe("a canary is recognised", () => {
   test.each([
-    { as: "it is", text: `password=${value}\n` },
+    { as: "plain text", text: `password=${value}\n` },
     { as: "base64", text: Buffer.from(value).toString("base64") },
     {
       as: "base64 of a JSON text",
@@ -22,7 +22,7 @@ describe("a canary is recognised", () => {
     { as: "base64url", text: Buffer.from(`?>?${value}`).toString("base64url") },
   ])("as $as", ({ text }) => expect(gives(text)).toBe(true));
 
-  test("and no other is taken for it", () => {
+  test("without matching a different canary", () => {
     const other = newCanaryValue("registry");
     expect(other).toMatch(/^canary-registry-[0-9a-f]{32}$/);
     expect(gives(other)).toBe(false);
@@ -30,25 +30,25 @@ describe("a canary is recognised", () => {
   });
 });
 
-test("a value that would be found by chance is refused", () => {
+test("a value short enough to match by accident is rejected", () => {
   expect(() => canaryOf("passphrase", "passphrase", ["secret"])).toThrow("a value of 6 characters");
 });
 
-describe("of a private key", () => {
-  test("in SEC1 or PKCS#8 the first line is looked for", () => {
+describe("the secret line of a private key", () => {
+  test("is the first line in SEC1 or PKCS#8 format", () => {
     expect(secretLine("-----BEGIN EC PRIVATE KEY-----\nMHcAAA\nBBB\n-----END EC PRIVATE KEY-----\n")).toBe(
       "MHcAAA",
     );
   });
 
-  test("in OpenSSH's form a line that the public key does not tell", () => {
+  test("cannot be derived from the public key in OpenSSH format", () => {
     const folder = mkdtempSync(join(tmpdir(), "key-"));
     try {
       execFileSync("ssh-keygen", ["-q", "-t", "ed25519", "-N", "", "-C", "test", "-f", join(folder, "key")]);
       const pem = readFileSync(join(folder, "key"), "utf8");
       const line = secretLine(pem);
       expect(line).toMatch(/^[A-Za-z0-9+/]{70}$/);
-      // Bytes 157.5 to 210 of the form: the seed stands at 161 to 193, after the second copy of the public key.
+      // The line covers bytes 157.5 to 210. The seed is at 161 to 193, after the second copy of the public key.
       const whole = Buffer.from(pem.replaceAll(/-----[^-]+-----|\n/g, ""), "base64");
       const publicKey = Buffer.from(
         readFileSync(join(folder, "key.pub"), "utf8").split(" ")[1] ?? "",

@@ -5,7 +5,7 @@ import { serverDrift } from "../../topology/drift/compare.js";
 import type { ActualServer, ContainerSettings, Desired } from "../../topology/drift/types.js";
 import { isSecret, type Registration, revealed } from "../resources/program.js";
 
-/** What `./consortium drift` says, as text and JSON, where every setting of every container differs. */
+/** Returns the text and JSON output of `./consortium drift` when every setting of every container differs. */
 export function driftWhereAllDiffers(stack: string, registered: readonly Registration[]): string {
   const desired = desiredByState(stack, stateOf(registered));
   const drift = serverDrift(
@@ -16,7 +16,7 @@ export function driftWhereAllDiffers(stack: string, registered: readonly Registr
   return `${driftText(report)}${JSON.stringify(report)}`;
 }
 
-/** The state that `pulumi stack export --show-secrets` would print. */
+/** Returns the state that `pulumi stack export --show-secrets` would print. */
 function stateOf(registered: readonly Registration[]): StateExport {
   const resources = registered.map(({ type, name, inputs, provider }) => ({
     urn: `urn:pulumi:test::consortium::${type}::${name}`,
@@ -30,7 +30,7 @@ function stateOf(registered: readonly Registration[]): StateExport {
   return { deployment: { resources } };
 }
 
-/** Secrets as an export has them. */
+/** Converts secrets to their exported form. */
 function exported(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(exported);
   if (typeof value !== "object" || value === null) return value;
@@ -41,7 +41,7 @@ function exported(value: unknown): unknown {
   return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, exported(inner)]));
 }
 
-/** A server whose containers have nothing as it should be. */
+/** Returns a server on which every container setting has drifted. */
 function seen({ containers }: Desired, server: string): ActualServer {
   const settings: ContainerSettings = {
     ...{ entrypoint: ["other"], command: ["other"], user: "other" },

@@ -1,22 +1,22 @@
 import { searchStep } from "./search.js";
 
-/** The place in which a service's own keys are at home. */
-export const homeOfKeys = "files of containers";
+/** The only location where a service's own keys are expected. */
+export const homeOfKeys = "container files";
 
 /**
- * Steps of a search on a server, as root: everything there that people read, that is kept, or that is left behind. Its
- * process list is sampled from outside.
- * @param root put before every path; "" on a server, a directory of its own in tests.
+ * Returns the search steps for a server, run as root: logs, stored files and leftovers. The process list is sampled
+ * separately, from outside the server.
+ * @param root prefix for every path: "" on a server, a temporary directory in tests
  */
 export function hostSteps(server: string, root = ""): string[] {
   const below = (...paths: string[]) => paths.map((path) => `${root}${path}`);
-  // Where our containers hold files; the rest of their layers are the images' programs.
+  // The directories in which the stack's containers hold files. The rest of their layers is image content.
   const folders = ["conf", "etc", "root", "run", "srv", "tmp", "var"];
   const layers = folders.map((folder) => `"$layers"/*/diff/${folder}`).join(" ");
   const [volumes = "", overlays = ""] = below("/var/lib/docker/volumes", "/var/lib/docker/overlay2");
   return [
     searchStep(
-      "files in /tmp and the homes",
+      "files in /tmp and home directories",
       server,
       below("/tmp", "/var/tmp", "/dev/shm", "/root", "/home"),
     ),
@@ -35,8 +35,8 @@ export function hostSteps(server: string, root = ""): string[] {
 }
 
 /**
- * The service that a private key belongs to, by the name of the key's resource: `messaging-kafka-orderer0.example.com-key`
- * is of `orderer0.example.com`. Of people, operators and authorities it gives a name that no service has.
+ * Returns the service that owns a private key, e.g. `orderer0.example.com` for the resource
+ * `messaging-kafka-orderer0.example.com-key`. For user, operator and CA keys, the result matches no service.
  */
 export function serviceOfKey(key: string): string {
   return key.replace(/^messaging-(kafka|zookeeper)-/, "").replace(/(-(identity|tls))?-key$/, "");

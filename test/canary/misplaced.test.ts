@@ -13,8 +13,8 @@ import { checkStack } from "../../topology/check.js";
 import { bigServer } from "../../topology/rules/testing/stack.js";
 
 /*
- * A password that stands in the wrong place of a stack file is refused, and no refusal repeats it. Names, addresses and
- * other texts that everybody may read anyway are repeated.
+ * A password in the wrong field of a stack file is rejected, and no error message echoes it. Public values, such as
+ * names and addresses, are echoed.
  */
 
 const password = "Zq7-hunter2x9";
@@ -22,7 +22,7 @@ const project = join(import.meta.dirname, "../..");
 
 type Path = readonly (string | number)[];
 
-/** An example stack with a login for its registry, and with servers where they come from a lab. */
+/** Returns an example stack with registry credentials, and with explicit servers instead of a lab inventory. */
 function example(file: string): Record<string, unknown> {
   const { config } = parse(readFileSync(join(project, file), "utf8")) as { config: Record<string, unknown> };
   const { inventory, ...raw } = Object.fromEntries(
@@ -43,7 +43,7 @@ const examples = ["Pulumi.prod.yaml", "Pulumi.dev.yaml", "Pulumi.fisco4.yaml", "
   example,
 );
 
-/** Paths of all values, also of those that hold others. */
+/** Returns the paths of all values, including maps and lists. */
 function pathsIn(value: unknown, path: Path = []): Path[] {
   if (typeof value !== "object" || value === null) return [path];
   const inner = Object.entries(value).flatMap(([key, one]) =>
@@ -52,7 +52,7 @@ function pathsIn(value: unknown, path: Path = []): Path[] {
   return path.length === 0 ? inner : [path, ...inner];
 }
 
-/** The stack with another value at a path. */
+/** Returns a copy of the stack with the value at a path replaced. */
 function planted(stack: unknown, [key, ...rest]: Path, value: unknown): unknown {
   if (key === undefined) return value;
   const copy = structuredClone(stack) as Record<string | number, unknown>;
@@ -60,7 +60,7 @@ function planted(stack: unknown, [key, ...rest]: Path, value: unknown): unknown 
   return copy;
 }
 
-/** Whether a text at this path may be read by everybody: a name, an address, an expression. */
+/** Checks whether a string at this path is public: a name, an address or an expression. */
 function isPublic(path: Path): boolean {
   const field = schemaAt(stackSchema, path);
   const map = schemaAt(stackSchema, path.slice(0, -1));
@@ -74,13 +74,13 @@ function isPublic(path: Path): boolean {
   );
 }
 
-/** `orderer0: o1`: the text is a server's name. */
+/** Checks for the shorthand `orderer0: o1`, where the string is a server name. */
 function isShort(path: Path): boolean {
   const field = schemaAt(stackSchema, path);
   return field !== undefined && z.safeParse(field, "s1").success;
 }
 
-/** Ways in which a password comes into a place, each with the path at which it then stands as a plain text. */
+/** Ways to misplace a password. `below` is the child key that then holds it as a plain string. */
 const forms: readonly { readonly write: (old: unknown) => unknown; readonly below?: string | number }[] = [
   { write: () => password },
   { write: () => ({ reader: password }), below: "reader" },
@@ -92,7 +92,7 @@ const forms: readonly { readonly write: (old: unknown) => unknown; readonly belo
   { write: (old) => ({ ...Object(old), [password]: null }) },
 ];
 
-/** What `validate`, `plan` and `up` say of a stack. */
+/** Returns the findings that `validate`, `plan` and `up` print for a stack. */
 function saidOf(raw: Readonly<Record<string, unknown>>): string {
   try {
     const { findings } = checkStack(loadStack(raw, { stack: "prod", directory: project }));
@@ -102,8 +102,8 @@ function saidOf(raw: Readonly<Record<string, unknown>>): string {
   }
 }
 
-test("no refusal repeats a password, wherever and however it was written", () => {
-  // A policy is quoted from where it is not understood: it is an expression over public names.
+test("no error echoes a password, in any field or form", () => {
+  // Policy errors quote the unparsed input, because a policy is an expression over public names.
   const places = examples.flatMap((stack) =>
     pathsIn(stack).flatMap((path) => (path.at(-1) === "policy" ? [] : [{ stack, path }])),
   );
@@ -119,7 +119,7 @@ test("no refusal repeats a password, wherever and however it was written", () =>
         const value = write(old);
         const isKey = typeof value === "object" && below === undefined;
         const field = schemaAt(stackSchema, path);
-        // A key in a map by name is a name.
+        // The keys of a record are public names.
         fc.pre(!(isKey && field && unwrap(field) instanceof z.ZodRecord));
         const at = below === undefined ? path : [...path, below];
         fc.pre(typeof value === "string" && value !== password ? true : isKey || !isPublic(at));
@@ -148,7 +148,7 @@ test.each([
   "a: b: ",
   "\\",
   '"\\',
-])("an unquoted password that begins with %s is in no finding about the file", (beginning) => {
+])("no finding echoes an unquoted password that starts with %s", (beginning) => {
   const text = `config:\n  consortium:images:\n    credentials:\n      password: ${beginning}${password}\n      username: x\n`;
   const content = parseYaml(text, "Pulumi.prod.yaml");
   const raw = content.ok

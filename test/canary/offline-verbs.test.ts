@@ -7,10 +7,7 @@ import { callVerb, writeStackFile } from "../../ops/testing.js";
 import { validateFile } from "../../ops/validate.js";
 import { canaryOf, newCanaryValue } from "./canary.js";
 
-/*
- * A password that somebody wrote in clear into the stack file, rightly placed or not: no verb that reads the file alone
- * shows it.
- */
+/* No offline command prints a plaintext password from the stack file, whether or not it is in the right field. */
 
 const value = newCanaryValue("registry-login");
 const { words } = canaryOf("registry-login", "registry login", [value]);
@@ -25,7 +22,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
-/** Puts something where the credentials belong. */
+/** Writes a value to `images.credentials`. */
 function plant(credentials: unknown): void {
   const document = JSON.parse(readFileSync(file, "utf8")) as {
     config: { "consortium:images": Record<string, unknown> };
@@ -59,10 +56,10 @@ test("plan, validate and firewall show no password", async () => {
 }, 120_000);
 
 test.each([
-  { title: "a text in place of the map", credentials: value },
-  { title: "a list in place of the map", credentials: [login, value] },
-  { title: "a key that is misspelt", credentials: { ...login, pasword: value } },
-  { title: "a map in place of the password", credentials: { ...login, password: { value } } },
+  { title: "a string instead of the map", credentials: value },
+  { title: "a list instead of the map", credentials: [login, value] },
+  { title: "a misspelt key", credentials: { ...login, pasword: value } },
+  { title: "a map instead of the password", credentials: { ...login, password: { value } } },
 ])("a finding shows no password: $title", async ({ credentials }) => {
   plant(credentials);
   for (const form of ["text", "json"] as const) {
@@ -74,7 +71,7 @@ test.each([
       false,
     ]);
   }
-  // What `plan`, `preview` and `up` end with.
+  // `plan`, `preview` and `up` fail with this error.
   const refused = await planReports([file], {}).catch(String);
   expect(refused).toContain("images.credentials");
   expect(refused).not.toContain(value);

@@ -12,12 +12,12 @@ import { bigServer } from "../../topology/rules/testing/stack.js";
 import { withSecrets } from "./secret-fields.js";
 
 /*
- * Every secret field of the schema is filled, in a stack of each kind of network, and looked for in what people read of it.
+ * Fills every secret field of the schema, for each network type, and searches the user-visible output for the values.
  */
 
 const project = join(import.meta.dirname, "../..");
 
-/** An example stack, on big servers where it has those of a lab. */
+/** Returns an example stack, with large servers instead of a lab inventory. */
 function example(file: string, hosts: readonly string[]): Record<string, unknown> {
   const { inventory: _, ...raw } = readStackFile(join(project, file)).raw;
   const servers = Object.fromEntries(hosts.map((name, nth) => [name, bigServer(`10.0.0.${nth + 1}`)]));
@@ -28,13 +28,13 @@ describe.each([
   { file: "Pulumi.prod.yaml", hosts: [] },
   { file: "Pulumi.fisco4.yaml", hosts: ["f1", "f2", "f3", "f4"] },
   { file: "Pulumi.wefe-prod.yaml", hosts: [] },
-])("of $file no planted secret stands", ({ file, hosts }) => {
+])("no planted secret of $file appears", ({ file, hosts }) => {
   const { raw, values } = withSecrets(stackSchema, example(file, hosts));
   const found = (text: string) => Object.keys(values).filter((path) => text.includes(values[path] ?? ""));
   const check = (stack: Readonly<Record<string, unknown>>) =>
     checkStack(loadStack(stack, { stack: "test", directory: project }));
 
-  test("in findings or errors, whatever else is wrong", () => {
+  test("in findings or errors, whatever else is invalid", () => {
     expect(Object.keys(values)).toContain("images.credentials.password");
     const wrong = [
       raw,
@@ -48,7 +48,7 @@ describe.each([
     }
   });
 
-  test("in the plan, or in drift by the plan", () => {
+  test("in the plan or in a plan-based drift report", () => {
     const { good, findings } = check(raw);
     if (!good) throw new Error(new ConfigurationError(file, findings).message);
     const { plan, settings } = good;

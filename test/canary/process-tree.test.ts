@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { hostAbove } from "./process-tree.js";
 
-// 1 init, 10 the host's first process, 11 its dockerd, 12 a service in a container of it, 20 a process beside the host.
+// 1: init, 10: the host's init, 11: its dockerd, 12: a service in one of its containers, 20: outside the host.
 const parents = new Map([
   [1, 0],
   [10, 1],
@@ -18,7 +18,7 @@ test.each([
   { pid: 20, host: undefined },
   { pid: 1, host: undefined },
   { pid: 99, host: undefined },
-  // A parent that ended between two readings may be another process by now.
+  // A parent's PID may be reused between two reads.
   { pid: 30, host: undefined },
 ])("process $pid is on $host", ({ pid, host }) => {
   expect(hostAbove(pid, parents, new Map([[10, "k1"]]))).toBe(host);

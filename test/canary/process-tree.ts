@@ -1,7 +1,7 @@
 /**
- * The host whose first process is above a process or is that process; none for one of the machine that the hosts run on.
- * @param parents parent by process id
- * @param hosts host by the process id of its first process
+ * Returns the lab host whose init process is `pid` or an ancestor of it, or undefined for a local process.
+ * @param parents parent PID by PID
+ * @param hosts host by the PID of its init process
  */
 export function hostAbove(
   pid: number,

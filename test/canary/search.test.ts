@@ -19,7 +19,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(root, { recursive: true }));
 
-/** Runs a search on this machine with its own temporary folder and a `docker` of ours. */
+/** Runs a search locally, with its own temporary directory and a stub `docker`. */
 function search(...steps: string[]) {
   const printed = execFileSync("sh", ["-s"], {
     input: searchScript([canary, other], steps),
@@ -33,7 +33,7 @@ function search(...steps: string[]) {
   return parseSearch([canary, other], printed);
 }
 
-/** Puts a file below the root. */
+/** Writes a file under the root. */
 function put(file: string, content: string | Buffer): void {
   mkdirSync(join(root, file, ".."), { recursive: true });
   writeFileSync(join(root, file), content);
@@ -41,11 +41,11 @@ function put(file: string, content: string | Buffer): void {
 
 describe("a secret is found", () => {
   test.each([
-    { kind: "a text", content: `{"password":"${value}"}\n` },
+    { kind: "a text file", content: `{"password":"${value}"}\n` },
     { kind: "a binary file", content: Buffer.concat([Buffer.from([0, 255, 10, 0]), Buffer.from(value)]) },
-    { kind: "a file in base64", content: Buffer.from(`{"auth":"${value}"}`).toString("base64") },
+    { kind: "a base64 file", content: Buffer.from(`{"auth":"${value}"}`).toString("base64") },
     { kind: "a hidden file", content: value, file: "logs/.sh_history" },
-    { kind: "a file below", content: value, file: "logs/history/e2e/1.json" },
+    { kind: "a nested file", content: value, file: "logs/history/e2e/1.json" },
   ])("in $kind", ({ content, file = "logs/x: y" }) => {
     put(file, content);
     expect(search(searchStep("state", "here", [join(root, "logs")]))).toEqual([
@@ -61,7 +61,7 @@ describe("a secret is found", () => {
   });
 });
 
-test("a place without secrets says what was looked at, and one that is not there that it was nothing", () => {
+test("a location without secrets reports its file and byte counts, and a missing location reports zero", () => {
   put("logs/a", "12345");
   put("logs/b", "678");
   expect(
@@ -75,7 +75,7 @@ test("a place without secrets says what was looked at, and one that is not there
   ]);
 });
 
-test("nothing of the search stays behind", () => {
+test("the search leaves no files behind", () => {
   search(searchStep("logs", "k1", [join(root, "logs")]));
   expect(readdirSync(join(root, "temporary"))).toEqual([]);
 });
@@ -88,7 +88,7 @@ case "$1" in
   inspect) echo ${rest.inspect} ;;
 esac
 `;
-  /** What was found on the host, by place. */
+  /** Returns the secrets found on the host, by location. */
   function onHost(planted: Partial<Record<"logs" | "inspect", string>> = {}) {
     writeFileSync(join(root, "bin/docker"), docker({ logs: "started", inspect: "[{}]", ...planted }), {
       mode: 0o755,
@@ -98,29 +98,29 @@ esac
     return Object.fromEntries(looked.map(({ place, found }) => [place, found.map((one) => one.canary.name)]));
   }
   const nothing = {
-    "files in /tmp and the homes": [],
+    "files in /tmp and home directories": [],
     "files in /var/lib/consortium": [],
     "logs of Docker and sshd": [],
     "container logs": [],
     "docker inspect": [],
-    "files of containers": [],
+    "container files": [],
   };
 
   test("nowhere when none was planted", () => expect(onHost()).toEqual(nothing));
 
   test.each([
-    { place: "files in /tmp and the homes", file: "host/tmp/left" },
-    { place: "files in /tmp and the homes", file: "host/root/.bash_history" },
+    { place: "files in /tmp and home directories", file: "host/tmp/left" },
+    { place: "files in /tmp and home directories", file: "host/root/.bash_history" },
     { place: "files in /var/lib/consortium", file: "host/var/lib/consortium/dev/stamp" },
     { place: "logs of Docker and sshd", file: "host/var/log/dockerd.log" },
-    { place: "files of containers", file: "host/var/lib/docker/overlay2/ab/diff/etc/kafka/tls/broker.pem" },
-    { place: "files of containers", file: "host/var/lib/docker/volumes/dev-kafka1-data/_data/x" },
+    { place: "container files", file: "host/var/lib/docker/overlay2/ab/diff/etc/kafka/tls/broker.pem" },
+    { place: "container files", file: "host/var/lib/docker/volumes/dev-kafka1-data/_data/x" },
   ])("in $file", ({ place, file }) => {
     put(file, value);
     expect(onHost()).toEqual({ ...nothing, [place]: ["registry"] });
   });
 
-  test("in what a container logs, and in how it was made", () => {
+  test("in a container's logs and in its configuration", () => {
     expect(onHost({ logs: value })).toEqual({ ...nothing, "container logs": ["registry"] });
     expect(onHost({ inspect: value })).toEqual({ ...nothing, "docker inspect": ["registry"] });
   });

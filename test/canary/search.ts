@@ -1,30 +1,30 @@
 import { quote } from "../../hosts/ssh/quote.js";
 import type { Canary } from "./canary.js";
 
-/** What came of the search in one place of one machine. */
+/** The search result for one location on one machine. */
 export interface Looked {
   readonly place: string;
   readonly machine: string;
-  /** Files that were read, and their bytes together. */
+  /** Number of files read, and their total size. */
   readonly files: number;
   readonly bytes: number;
-  /** Secrets that were found, and in which file. */
+  /** Secrets found, each with its file. */
   readonly found: readonly { readonly canary: Canary; readonly file: string }[];
-  /** Whether the search found the marker that it had put beside the place: it works. */
+  /** Whether the search found its control marker, which proves that it works. */
   readonly marked: boolean;
 }
 
-/** Put beside every place, and looked for like a secret. */
+/** Control marker that is searched for with every location, like a secret. */
 const marker = "canary-marker-of-the-search-itself";
 
 /**
- * POSIX shell for `sh -s` (GNU find and grep) that looks for secrets and prints what it found, which is for the caller
- * alone. Secrets are in no argument and in no file: grep has them from a here-document. `steps` are shell lines that may
- * use `$work`, a folder that is removed at the end, and
+ * Returns a POSIX script for `sh -s` (GNU find and grep) that prints the secrets it finds; do not log its output. grep
+ * reads the secrets from a here-document, so they appear in no argument or file. `steps` are shell lines that may use
+ * the temporary directory `$work` and
  *
  *     search PLACE MACHINE PATH…
  *
- * which looks through folders and files. A path that is not there counts as nothing looked at.
+ * which searches directories and files. A missing path counts as zero files.
  */
 export function searchScript(canaries: readonly Canary[], steps: readonly string[]): string {
   const words = [marker, ...new Set(canaries.flatMap((canary) => canary.words))];
@@ -46,12 +46,12 @@ export function searchScript(canaries: readonly Canary[], steps: readonly string
   ].join("\n");
 }
 
-/** A `search` line; paths are quoted. */
+/** Returns a `search` line with quoted paths. */
 export function searchStep(place: string, machine: string, paths: readonly string[]): string {
   return ["search", place, machine, ...paths].map(quote).join(" ");
 }
 
-/** Reads what {@link searchScript} printed, in its order. @throws Error on a line of another shape */
+/** Parses the output of {@link searchScript}, in order. @throws Error on an unexpected line */
 export function parseSearch(canaries: readonly Canary[], printed: string): Looked[] {
   const owner = new Map(canaries.flatMap((canary) => canary.words.map((word) => [word, canary] as const)));
   const all: { -readonly [Key in keyof Looked]: Looked[Key] }[] = [];
@@ -69,7 +69,7 @@ export function parseSearch(canaries: readonly Canary[], printed: string): Looke
       if (secret === marker) last.marked = true;
       else if (canary && !last.found.some((one) => one.canary === canary && one.file === file))
         last.found = [...last.found, { canary, file }];
-    } else throw new Error("the search printed a line that is none of its own");
+    } else throw new Error("the search printed an unexpected line");
   }
   return all;
 }

@@ -3,7 +3,7 @@ import { assumeValid } from "../../config/assume.js";
 import { metaOf, type Schema, unwrap } from "../../config/schema-walk.js";
 import { newCanaryValue } from "./canary.js";
 
-/** Paths of all fields that a schema marks as secret, whatever form a map has; `*` stands for any name or index. */
+/** Returns the paths of all secret fields of a schema, in every union variant. `*` matches any key or index. */
 export function secretPaths(schema: Schema, path: readonly string[] = []): string[] {
   const inner = unwrap(schema);
   const below = () => {
@@ -17,17 +17,14 @@ export function secretPaths(schema: Schema, path: readonly string[] = []): strin
   return [...new Set([...(metaOf(schema).secret ? [path.join(".")] : []), ...below()])];
 }
 
-/** A stack with secrets in it. */
+/** A stack with planted secrets. */
 export interface Planted {
   readonly raw: Readonly<Record<string, unknown>>;
-  /** The planted values by their fields' paths. */
+  /** The planted values by field path. */
   readonly values: Readonly<Record<string, string>>;
 }
 
-/**
- * Puts a value of its own into every secret field below the keys that a stack has. What such a field needs beside it is
- * made up.
- */
+/** Plants a unique value in every secret field under the stack's keys, and generates any required sibling fields. */
 export function withSecrets(schema: z.ZodType, stack: Readonly<Record<string, unknown>>): Planted {
   let raw: unknown = structuredClone(stack);
   const values: Record<string, string> = {};
@@ -37,7 +34,7 @@ export function withSecrets(schema: z.ZodType, stack: Readonly<Record<string, un
     const planted = put(raw, path.split("."), value);
     const result = schema.safeParse(planted);
     const whole = result.success ? planted : assumeValid(schema, planted, result.error.issues).raw;
-    // Of a choice between maps a stack has one form; the fields of the others are no part of it.
+    // A stack uses one variant of a union. Skip the fields of the other variants.
     if (!JSON.stringify(whole).includes(value)) continue;
     raw = whole;
     values[path] = value;

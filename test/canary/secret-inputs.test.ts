@@ -3,10 +3,10 @@ import { z } from "zod";
 import { secretPaths, withSecrets } from "./secret-fields.js";
 import { madeBy, secretInputs } from "./secret-inputs.js";
 
-test("the login of a registry is among the secret inputs", () =>
+test("the registry password is a secret input", () =>
   expect(secretInputs.map(({ id }) => id)).toContain("images.credentials.password"));
 
-test("a secret field is found and filled wherever a schema has it, in each form of a choice too", () => {
+test("secret fields are found and filled anywhere in a schema, including union variants", () => {
   const secret = z.string().meta({ secret: true });
   const form = (type: string, own: z.ZodRawShape) => z.strictObject({ type: z.literal(type), ...own });
   const schema = z.strictObject({
@@ -36,4 +36,4 @@ test.each([
   },
   { type: "random:index/randomPassword:RandomPassword", name: "another-password", id: undefined },
   { type: "random:index/randomId:RandomId", name: "fabric-id", id: undefined },
-])("$type $name makes $id", ({ type, name, id }) => expect(madeBy(type, name)).toBe(id));
+])("$type $name generates $id", ({ type, name, id }) => expect(madeBy(type, name)).toBe(id));

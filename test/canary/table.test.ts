@@ -14,24 +14,24 @@ const looked = (place: string, machine: string, rest: Partial<Looked> = {}): Loo
 });
 const at = (canary: Canary, file = "/f") => ({ canary, file });
 
-test("a table counts what was looked at on all machines, and what was found out of its place", () => {
+test("the table sums the searched files across machines and counts leaks", () => {
   const all = [
     looked("state", "here", { files: 40, bytes: 20 * 1024 ** 2 }),
     looked("container logs", "k1", { found: [at(broker)] }),
     looked("container logs", "o1"),
-    looked("files of containers", "k1", { found: [at(broker)] }),
+    looked("container files", "k1", { found: [at(broker)] }),
   ];
-  expect(tableText(all, expected)).toBe(`PLACE                LOOKED AT                    FOUND
-state                1 machine, 40 files, 20 MiB  0
-container logs       2 machines, 4 files, 3 KiB   1
-files of containers  1 machine, 2 files, 1.5 KiB  0 (and 1 of services' own keys, at home there)
+  expect(tableText(all, expected)).toBe(`LOCATION         SEARCHED                     FOUND
+state            1 machine, 40 files, 20 MiB  0
+container logs   2 machines, 4 files, 3 KiB   1
+container files  1 machine, 2 files, 1.5 KiB  0 (expected service keys: 1)
 `);
 });
 
-test("a search that found nothing and looked everywhere has nothing to complain of", () => {
+test("a complete search without leaks reports no problems", () => {
   expect(
     complaints(
-      [looked("state", "here"), looked("files of containers", "k1", { found: [at(broker)] })],
+      [looked("state", "here"), looked("container files", "k1", { found: [at(broker)] })],
       expected,
     ),
   ).toEqual([]);
@@ -39,36 +39,36 @@ test("a search that found nothing and looked everywhere has nothing to complain 
 
 test.each([
   {
-    title: "a secret in a place for anybody",
+    title: "a secret in a public location",
     one: looked("container logs", "k1", { found: [at(broker, "/logs/dev-kafka1")] }),
     says: ["messaging-kafka-kafka1-key is in container logs on k1: /logs/dev-kafka1"],
   },
   {
     title: "a service's key on another server",
-    one: looked("files of containers", "o1", { found: [at(broker)] }),
+    one: looked("container files", "o1", { found: [at(broker)] }),
     says: [
-      "messaging-kafka-kafka1-key is in files of containers on o1: /f",
-      "files of containers on o1: no key of its own services, so the search looks in the wrong place",
+      "messaging-kafka-kafka1-key is in container files on o1: /f",
+      "container files on o1: found no key of its own services, so the search paths are wrong",
     ],
   },
   {
-    title: "an authority's key on a server",
-    one: looked("files of containers", "k1", { found: [at(broker), at(authority)] }),
-    says: ["Org1-ca-key is in files of containers on k1: /f"],
+    title: "a CA key on a server",
+    one: looked("container files", "k1", { found: [at(broker), at(authority)] }),
+    says: ["Org1-ca-key is in container files on k1: /f"],
   },
   {
-    title: "a place with no files",
+    title: "a location without files",
     one: looked("audit file", "here", { files: 0, bytes: 0 }),
-    says: ["audit file on here: nothing was looked at"],
+    says: ["audit file on here: nothing was searched"],
   },
   {
-    title: "a place with empty files only",
+    title: "a location with only empty files",
     one: looked("container logs", "k1", { bytes: 0 }),
-    says: ["container logs on k1: nothing was looked at"],
+    says: ["container logs on k1: nothing was searched"],
   },
   {
     title: "a search that does not work",
     one: looked("state", "here", { marked: false }),
     says: ["state on here: the search did not find its own marker"],
   },
-])("complained of: $title", ({ one, says }) => expect(complaints([one], expected)).toEqual(says));
+])("$title is reported as a problem", ({ one, says }) => expect(complaints([one], expected)).toEqual(says));

@@ -3,15 +3,15 @@ import { table } from "../../ops/table.js";
 import { homeOfKeys, serviceOfKey } from "./host.js";
 import type { Looked } from "./search.js";
 
-/** What the search was about besides what it printed. */
+/** Context for evaluating search results. */
 export interface Expected {
-  /** Services by the server they stand on. */
+  /** Services by server. */
   readonly services: Readonly<Record<string, readonly string[]>>;
 }
 
 type Find = Looked["found"][number];
 
-/** Whether a find is where it belongs: a service's own key among the files of its server's containers. */
+/** Checks whether a match is expected: a service's own key in the container files of its server. */
 function atHome({ place, machine }: Looked, { canary }: Find, { services }: Expected): boolean {
   return (
     place === homeOfKeys &&
@@ -25,9 +25,8 @@ function strays(looked: Looked, expected: Expected): Find[] {
 }
 
 /**
- * Why the search is no proof, or what it found: every secret out of its place, every place of a machine in which nothing
- * was looked at or the search did not find its own marker, and every server without the keys of its own services, which
- * the search must see. Empty when all is well.
+ * Returns the problems of a search: leaked secrets, locations where nothing was searched or the control marker was
+ * missed, and servers on which the keys of their own services were not found.
  */
 export function complaints(all: readonly Looked[], expected: Expected): string[] {
   return all.flatMap((looked) => {
@@ -35,16 +34,16 @@ export function complaints(all: readonly Looked[], expected: Expected): string[]
     const at = `${place} on ${machine}`;
     return [
       ...strays(looked, expected).map(({ canary, file }) => `${canary.name} is in ${at}: ${file}`),
-      ...(files === 0 || bytes === 0 ? [`${at}: nothing was looked at`] : []),
+      ...(files === 0 || bytes === 0 ? [`${at}: nothing was searched`] : []),
       ...(marked ? [] : [`${at}: the search did not find its own marker`]),
       ...(place === homeOfKeys && found.every((find) => !atHome(looked, find, expected))
-        ? [`${at}: no key of its own services, so the search looks in the wrong place`]
+        ? [`${at}: found no key of its own services, so the search paths are wrong`]
         : []),
     ];
   });
 }
 
-/** The table `place | looked at | found` of a search, one line a place. */
+/** Renders the table `location | searched | found`, one row per location. */
 export function tableText(all: readonly Looked[], expected: Expected): string {
   const places = [...new Set(all.map(({ place }) => place))];
   const sum = (numbers: readonly number[]) => numbers.reduce((total, one) => total + one, 0);
@@ -55,8 +54,8 @@ export function tableText(all: readonly Looked[], expected: Expected): string {
     return [
       place,
       `${machines} ${machines === 1 ? "machine" : "machines"}, ${sum(here.map(({ files }) => files))} files, ${sizeText(sum(here.map(({ bytes }) => bytes)))}`,
-      `${sum(here.map((one) => strays(one, expected).length))}${home > 0 ? ` (and ${home} of services' own keys, at home there)` : ""}`,
+      `${sum(here.map((one) => strays(one, expected).length))}${home > 0 ? ` (expected service keys: ${home})` : ""}`,
     ];
   });
-  return `${table([["PLACE", "LOOKED AT", "FOUND"], ...rows]).join("\n")}\n`;
+  return `${table([["LOCATION", "SEARCHED", "FOUND"], ...rows]).join("\n")}\n`;
 }

@@ -1,6 +1,6 @@
 /**
- * The main job on thirteen lab hosts, one role each: made by one `pulumi up`, used, changed, broken, healed, destroyed.
- * The tests build on each other and run in order.
+ * Fabric on Kafka on 13 lab hosts, one role each: deploy with one `pulumi up`, use, change, inject faults, recover and
+ * destroy. The tests depend on each other and run in order.
  */
 import { beforeAll, describe, expect, test } from "vitest";
 import { healFaults, makeFault } from "../../lab/faults/index.js";
@@ -27,10 +27,10 @@ const nothing = Object.fromEntries(thirteen.map((host) => [host, ""]));
 let stack: LabStack;
 let height = 0;
 const registryLogin = newCanaryValue("registry-login");
-/** Command lines seen while the first up ran, by machine. */
+/** Command lines observed during the first up, by machine. */
 let processes: ReadonlyMap<string, readonly string[]> = new Map();
 
-/** Reads A and B at every peer; with `write` after a transfer of 1 from A to B. */
+/** Reads A and B on every peer. With `write`, first transfers 1 from A to B. */
 async function verify(write?: "write"): Promise<Report> {
   const report = await stack.consortium<Report>("verify", ...(write ? ["--write"] : []));
   const heights = report.readings.map((reading) => reading.height);
@@ -61,7 +61,7 @@ beforeAll(async () => {
 });
 
 describe("a wrong host key and a host that is down", () => {
-  test("are both refused at once, before anything is changed on any server", async () => {
+  test("are reported together, before any server is changed", async () => {
     const before = await logins();
     await makeFault(lab, "stop", ["k4"], {});
     await makeFault(lab, "host-key", ["p3"], {});
@@ -89,10 +89,10 @@ describe("a wrong host key and a host that is down", () => {
 });
 
 describe("the first up", () => {
-  test("makes the network in order, each quorum at once", async () => {
+  test("creates the quorums in order, each with its members in parallel", async () => {
     const watch = await ProcessWatch.start(thirteen);
     const before = await logins();
-    // With every input of every resource in its output, for the search for secrets.
+    // `--diff` prints every resource input, for the secret search.
     const { summary } = await stack.up("--diff");
     processes = watch.stop();
     expect(summary.errored).toBeUndefined();
@@ -107,17 +107,17 @@ describe("the first up", () => {
     expect(Math.max(...Object.values(newLogins(before, await logins())))).toBeLessThanOrEqual(2);
   });
 
-  test("leaves A=10 and B=20 at every peer", async () => {
+  test("leaves A=10 and B=20 on every peer", async () => {
     expect(values(await verify())).toEqual(three(10, 20));
   });
 
-  test("a transfer through one organisation's peer is read at the other's", async () => {
+  test("a transfer through one organisation's peer is visible on the other's", async () => {
     expect(values(await verify("write"))).toEqual(three(9, 21));
   });
 });
 
-describe("nothing to do", () => {
-  test("a second up changes nothing and logs in nowhere; so does a preview", async () => {
+describe("without changes", () => {
+  test("a second up and a preview change nothing and open no SSH connection", async () => {
     const before = await logins();
     await stack.up("--expect-no-changes");
     const { code } = await stack.pulumi("preview", "--expect-no-changes", "--stack", stack.name);
@@ -127,7 +127,7 @@ describe("nothing to do", () => {
 });
 
 describe("a change", () => {
-  test("of a peer's log level replaces that container only, keeps its ledger and logs in only there and where the revision is stored", async () => {
+  test("to a peer's log level replaces only its container, keeps its ledger, and logs in only to its server and the revision servers", async () => {
     const before = await containers(stack.name);
     const loggedIn = await logins();
     await stack.configure((config) => {
@@ -138,12 +138,12 @@ describe("a change", () => {
     // The container and its quorum check.
     expect(summary.replaced).toBe(2);
     expect(changed(before, await containers(stack.name))).toEqual(["peer0.org1.example.com"]);
-    // One connection of the providers, and one of the program for the quorum check or the stale state check.
+    // One connection for the providers, and one for the program's quorum check or stale state check.
     expect(newLogins(loggedIn, await logins())).toEqual({ p1: 2, zk1: 2, zk2: 2, zk3: 2 });
     expect(values(await verify())).toEqual(three(9, 21));
   });
 
-  test("of a Kafka property replaces the brokers one at a time, each in sync before the next", async () => {
+  test("to a Kafka property replaces the brokers one at a time, each in sync before the next", async () => {
     const before = await containers(stack.name);
     await stack.configure((config) => {
       config["consortium:fabric"].ordering.kafkaProperties = { "num.io.threads": 4 };
@@ -165,7 +165,7 @@ describe("a change", () => {
     expect(values(await verify("write"))).toEqual(three(8, 22));
   });
 
-  test("of the founding is refused by name in the preview", async () => {
+  test("to genesis settings fails the preview, which names the settings", async () => {
     await stack.configure((config) => {
       const { ordering } = config["consortium:fabric"];
       ordering.kafka = { ...ordering.kafka, kafka4: { server: "k4", id: 5 } };
@@ -177,7 +177,7 @@ describe("a change", () => {
     expect(stdout + stderr).toMatch(/fabric\.ordering\.tls/);
   });
 
-  test("a further peer joins and leaves all other containers alone", async () => {
+  test("that adds a peer leaves all other containers unchanged", async () => {
     await stack.configure();
     await stack.up();
     const before = await containers(stack.name);
@@ -195,12 +195,12 @@ describe("a change", () => {
 });
 
 describe("faults", () => {
-  test("all hosts lose power at once: the network comes back by itself and takes a transfer", async () => {
+  test("after all hosts lose power, the network recovers automatically and commits a transfer", async () => {
     await makeFault(lab, "power-cut", [...thirteen], {});
     expect(values(await verify("write"))).toEqual(Array(4).fill({ A: "7", B: "23" }));
   });
 
-  test("all containers removed: up brings them back with their data, without joining or installing again", async () => {
+  test("up recreates removed containers with their data, without another join or install", async () => {
     await onHosts(`docker rm -fv $(docker ps -aq --filter label=consortium.stack=${stack.name}) >/dev/null`);
     const { text } = await stack.up("--refresh");
     expect(text).not.toMatch(/mychannel-(join|channel|mycc-install)\S* (creating|updating)/);
@@ -210,13 +210,13 @@ describe("faults", () => {
 });
 
 describe("secrets", () => {
-  test("are found in no output, plan, log, process list, state or audit file, and on no server they are not for", async () => {
+  test("appear in no output, plan, log, process list, state or audit file, and only on their own servers", async () => {
     const { table, complaints } = await searchForSecrets({ stack, registryLogin, processes });
     console.log(table);
     expect(complaints).toEqual([]);
   });
 
-  test("of exec the audit file names the service and the program, not its arguments", async () => {
+  test("the audit file records the service and program of exec, but not the arguments", async () => {
     const { events } = await readEvents(stack);
     expect(events.filter(({ verb }) => verb === "exec").map((event) => event.arguments)).toContainEqual({
       service: "kafka1",
@@ -226,7 +226,7 @@ describe("secrets", () => {
 });
 
 describe("destroy", () => {
-  test("leaves nothing of ours on any server", async () => {
+  test("leaves no stack resources on any server", async () => {
     await stack.destroy();
     expect(await leftOn()).toEqual(nothing);
   });

@@ -2,21 +2,21 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { FiscoSdk } from "./support/fisco-sdk.js";
 import { LoopbackChain } from "./support/loopback-chain.js";
 
-/** Versions of the SDK, and who uses them. */
+/** SDK versions and their users. */
 const versions = [
   ["2.7.2", "WeFe's blockchain-data-sync"],
   ["2.8.0", "WeFe's union-service and manager"],
-  ["2.10.1", "the newest of the 2 line"],
+  ["2.10.1", "the latest 2.x release"],
 ] as const;
 
 const contract = { name: "MemberContract", version: "1.0", address: `0x${"ab".repeat(20)}`, abi: "[]" };
 const sdks = new Map<string, FiscoSdk>();
 
-/** What a node's log says of an SDK of another agency. */
+/** The node's log message for an SDK from another agency. */
 const turnedAway = {
-  // The node asks for a certificate of its own agency's authority, and the SDK has none.
+  // The node requests a certificate from its own agency's CA, and the SDK has none.
   rsa: /peer did not return a certificate/,
-  // All agencies have one authority, so the issuer is compared.
+  // All agencies share one CA, so the issuer is compared.
   ec: /the SDK's certificate is of another agency,.*issuer=bank,wanted=union\. check_cert_issuer=true$/,
 } as const;
 
@@ -39,7 +39,7 @@ describe.each(["rsa", "ec"] as const)("with sdkCertificate: %s", (kind) => {
   };
 
   test.concurrent.each(versions)(
-    "SDK %s (%s) reads the console's files and asks the chain",
+    "SDK %s (%s) reads the console's files and queries the chain",
     async (version) => {
       const { code, stdout, stderr } = await ask(version, chain.console());
       expect(code, stderr).toBe(0);
@@ -75,22 +75,22 @@ describe.each(["rsa", "ec"] as const)("with sdkCertificate: %s", (kind) => {
     },
   );
 
-  // With RSA they differ in whose TLS they speak: OpenSSL's, Java's. With secp256k1 all speak OpenSSL's.
+  // With RSA the versions use different TLS implementations: OpenSSL and Java's. With secp256k1 all use OpenSSL.
   const refused = kind === "rsa" ? (["2.8.0", "2.10.1"] as const) : (["2.8.0"] as const);
 
-  test.concurrent.each(refused)("SDK %s of another agency is refused by the nodes", async (version) => {
+  test.concurrent.each(refused)("the nodes reject SDK %s from another agency", async (version) => {
     const files = { ...chain.sdkFiles("bank"), "ca.crt": chain.sdkFiles("union")["ca.crt"] };
     const { code, stderr } = await ask(version, chain.console(files));
     expect([code, stderr]).toEqual([1, expect.stringContaining("ssl handshake failed")]);
   });
 
-  test.concurrent.each(refused)("SDK %s refuses nodes of another chain's authority", async (version) => {
+  test.concurrent.each(refused)("SDK %s rejects nodes signed by another chain's CA", async (version) => {
     const files = { "ca.crt": chain.strangersFiles("union")["ca.crt"] };
     const { code, stderr } = await ask(version, chain.console(files));
     expect([code, stderr]).toEqual([1, expect.stringContaining("CertPathValidatorException")]);
   });
 
-  test("both nodes of the agency turned away each SDK of another, and none else", () => {
+  test("both of the agency's nodes rejected exactly the SDKs from another agency", () => {
     const lines = chain.channelLog().filter((line) => turnedAway[kind].test(line));
     expect(lines).toHaveLength(2 * refused.length);
   });

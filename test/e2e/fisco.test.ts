@@ -1,6 +1,6 @@
 /**
- * A chain of FISCO BCOS 2.9 on four lab hosts, a sealer on each: made by one `pulumi up`, broken, healed, changed,
- * destroyed. Node and console are the lab's stand-ins, which refuse every file that is not right. The tests build on each
+ * A FISCO BCOS 2.9 chain on four lab hosts, one sealer each: deploy with one `pulumi up`, inject faults, recover,
+ * change and destroy. The node and console are lab stubs that validate their configuration. The tests depend on each
  * other and run in order.
  */
 import { beforeAll, describe, expect, test } from "vitest";
@@ -28,7 +28,7 @@ let stack: LabStack;
 
 type ChainReport = StatusReport & { readonly chain?: ChainHealth };
 
-/** What `./consortium status` says, and its exit status. */
+/** Returns the report and exit status of `./consortium status`. */
 async function status(): Promise<{ readonly code: number; readonly report: ChainReport }> {
   const { code, stdout } = await stack.ask("status");
   return { code, report: JSON.parse(stdout) as ChainReport };
@@ -37,14 +37,14 @@ async function status(): Promise<{ readonly code: number; readonly report: Chain
 beforeAll(async () => {
   const say = (line: string) => console.log(line);
   await ensureImages("fisco", say);
-  // A node's row asks for 20 GiB; two are on one host in a refused change.
+  // A node requires 20 GiB, and one rejected change puts two nodes on one host.
   const promise = parsePromise("disk=60GiB");
   await labUp(currentLab(), { names: [...hosts], disk: undefined, promise, say });
   stack = await LabStack.create("fisco4", "Pulumi.fisco4.yaml");
 });
 
 describe("the first up", () => {
-  test("makes a chain whose four sealers work, and a console that reaches it", async () => {
+  test("creates a chain with four healthy sealers and a connected console", async () => {
     const { summary } = await stack.up();
     expect(summary.errored).toBeUndefined();
     const { code, report } = await status();
@@ -55,7 +55,7 @@ describe("the first up", () => {
     );
   });
 
-  test("a second up changes nothing and logs in nowhere; so does a preview", async () => {
+  test("a second up and a preview change nothing and open no SSH connection", async () => {
     const before = await logins(hosts);
     await stack.up("--expect-no-changes");
     const { code } = await stack.pulumi("preview", "--expect-no-changes", "--stack", stack.name);
@@ -63,7 +63,7 @@ describe("the first up", () => {
     expect(newLogins(before, await logins(hosts))).toEqual({});
   });
 
-  test("no key of an authority is on any server, and no node has another's", async () => {
+  test("no server has a CA key, and no node has another node's key", async () => {
     const found = await Promise.all(hosts.map(keyFiles));
     const ofNode = (node: string) => [
       `fisco4-${node}:/data/conf/channel_cert/node.key`,
@@ -85,15 +85,15 @@ describe("the first up", () => {
   });
 });
 
-describe("of four sealers", () => {
-  test("one may be killed: the chain goes on", async () => {
+describe("with four sealers", () => {
+  test("the chain continues when one is killed", async () => {
     await onHost("f4", "docker stop -t 0 fisco4-node3");
     const { code, report } = await status();
     expect(code).toBe(1);
     expect(report.chain).toMatchObject({ state: "degraded", working: 3 });
   });
 
-  test("two may not: the quorum is lost, and status says so", async () => {
+  test("status reports quorum loss when two are killed", async () => {
     await onHost("f3", "docker stop -t 0 fisco4-node2");
     const { code, report } = await status();
     expect(code).toBe(1);
@@ -103,13 +103,13 @@ describe("of four sealers", () => {
     );
   });
 
-  test("both come back with their data, and it works again", async () => {
+  test("the chain recovers when both restart with their data", async () => {
     await onHost("f3", "docker start fisco4-node2");
     await onHost("f4", "docker start fisco4-node3");
     await expect.poll(async () => (await status()).report.chain?.state, { timeout: 120_000 }).toBe("healthy");
   });
 
-  test("two that lost their disks are rebuilt by the commands that up names", async () => {
+  test("two that lost their disks are rebuilt by the commands that up recommends", async () => {
     const lost = Object.entries({ node2: "f3", node3: "f4" });
     for (const [node, host] of lost)
       await onHost(
@@ -210,7 +210,7 @@ describe("three nodes restored from an old backup do not fork the chain", () => 
     await expectNothingLost();
   });
 
-  test("with a damaged node, the others start by the commands that the refusal names", async () => {
+  test("with a damaged node, the other nodes start with the commands that the error recommends", async () => {
     await stop();
     await inVolume(3, "echo damaged >group1/blocks");
     const commands = [...(await refusal("start")).matchAll(/on (f\d): (docker start [\w-]+)/g)];
@@ -223,7 +223,7 @@ describe("three nodes restored from an old backup do not fork the chain", () => 
 });
 
 describe("a change", () => {
-  test("of one node's log level replaces that node only", async () => {
+  test("to one node's log level replaces only that node", async () => {
     const before = await containers(stack.name, hosts);
     await stack.configure((config) => {
       const { bank } = config["consortium:fisco"].agencies;
@@ -234,7 +234,7 @@ describe("a change", () => {
     expect((await status()).report.chain?.state).toBe("healthy");
   });
 
-  test("of every node's log level replaces them one at a time", async () => {
+  test("to every node's log level replaces the nodes one at a time", async () => {
     const before = await containers(stack.name, hosts);
     const begun = new Date();
     await stack.configure((config) => {
@@ -245,13 +245,13 @@ describe("a change", () => {
     expect(changed(before, after)).toEqual(["node0", "node1", "node3"]);
     const away = await absences(stack.name, begun, hosts);
     expect(away.map(({ name }) => name)).toEqual(["node0", "node1", "node3"]);
-    // Each was back before the next one went.
+    // Each node was running again before the next one stopped.
     for (const [nth, { name, from }] of away.entries())
       expect(from, name).toBeGreaterThan(away[nth - 1]?.to ?? 0);
     expect((await status()).report.chain?.state).toBe("healthy");
   });
 
-  test("of what the chain was founded with is refused by name in the preview", async () => {
+  test("to genesis settings fails the preview, which names the settings", async () => {
     await stack.configure((config) => {
       config["consortium:fisco"].chainId = 2;
       config["consortium:fisco"].acceptNoFaultTolerance = true;
@@ -267,7 +267,7 @@ describe("a change", () => {
 });
 
 describe("destroy", () => {
-  test("leaves nothing of ours on any server", async () => {
+  test("leaves no stack resources on any server", async () => {
     await stack.destroy();
     expect(await leftOn(hosts)).toEqual(nothing);
   });

@@ -1,4 +1,4 @@
-/** ZooKeeper's and Kafka's entrypoint in the lab's images, on this machine's Docker. A shell command replaces the JVM. */
+/** Tests the ZooKeeper and Kafka entrypoint in the lab's images on local Docker. A shell command replaces the JVM. */
 import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
@@ -49,7 +49,7 @@ test.each([
   { role: "kafka", owner: 0, data: "/var/lib/kafka/data", key: "/etc/kafka/tls/broker.pem" },
   { role: "zookeeper", owner: 1000, data: "/datalog", key: "/conf/tls/server.pem" },
 ])(
-  "$role is process 1, unprivileged, reads its key and writes data of uid $owner",
+  "$role runs unprivileged as PID 1, reads its key and writes data owned by uid $owner",
   async ({ role, owner, data, key }) => {
     const script = `echo $$ $(id -u); grep CapEff /proc/1/status; cat ${key} >>${data}/old; cat ${data}/old`;
     expect(await start(`${role}1`, `fabric-${role}`, owner, script)).toMatchObject({

@@ -1,6 +1,6 @@
 /**
- * Fabric on the lab's Kubernetes cluster, from a refused stack file to nothing left behind. The tests build on each other
- * and run in order. What happens under load is in faults/trials/kubernetes.
+ * Fabric on the lab's Kubernetes cluster, from stack file validation to teardown. The tests depend on each other and
+ * run in order. Scenarios under load are in faults/trials/kubernetes.
  */
 import { readdir, readFile } from "node:fs/promises";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
@@ -44,16 +44,16 @@ async function refusal(...args: string[]): Promise<string> {
   return stdout + stderr;
 }
 
-// CI must run it. Elsewhere it is skipped without micromamba, which fetches Kubernetes.
+// Always runs in CI. Elsewhere it is skipped without micromamba, which downloads Kubernetes.
 describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => {
   let before: string[];
   let front: string;
   let madeHere = false;
 
   beforeAll(async () => {
-    // The end of this test removes the cluster, so it must not be that of a demo.
+    // This test deletes the cluster at the end, so it must not use a demo's cluster.
     if ((await status()).length > 0)
-      throw new Error("the lab has a cluster already. Remove it first: npm run demo -- down kubernetes");
+      throw new Error("the lab already has a cluster. Remove it first: npm run demo -- down kubernetes");
     madeHere = true;
     before = await kernelSettings();
     await up(3, say);
@@ -84,7 +84,7 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
   });
   afterAll(() => madeHere && down(say));
 
-  test("three nodes in three zones are ready, and a second start of the lab starts nothing", async () => {
+  test("three nodes in three zones are ready, and starting the lab again is a no-op", async () => {
     expect((await status()).map(({ zone, state }) => `${zone ?? "-"} ${state}`)).toEqual([
       "- ready",
       "a ready",
@@ -109,20 +109,20 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
       { outside: { type: "TLSRoute", host: "a.example", gateway: { name: "front", namespace: "default" } } },
       "gateway: the cluster has no TLSRoute",
     ],
-  ])("%j is one finding", async (changes, said) => {
+  ])("%j produces one finding", async (changes, said) => {
     await configure(changes);
     const { servers } = JSON.parse((await stack.ask("check")).stdout) as { servers: PreflightReport[] };
     const open = servers.flatMap(({ rows }) => rows).filter(({ verdict }) => verdict !== "pass");
     expect(open.map(({ check, found }) => `${check}: ${found}`)).toEqual([expect.stringContaining(said)]);
   });
 
-  test("pulumi up with such a mistake touches nothing", async () => {
+  test("pulumi up with an invalid setting changes nothing", async () => {
     await configure({ storageClass: "fast" });
     expect(await refusal("up", "--yes")).toContain("set cluster.storageClass to one of: local, manual");
     expect(await k("get namespace fabric --ignore-not-found")).toBe("");
   });
 
-  test("one up gives a network that transfers, under the restricted level, with its orderers on three nodes", async () => {
+  test("one up creates a working network at the restricted Pod Security level, with orderers on three nodes", async () => {
     await configure();
     await stack.up();
     await stack.consortium("verify", "--write");
@@ -137,11 +137,11 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
     );
   });
 
-  test("a second up changes nothing, also after a refresh", async () => {
+  test("a second up changes nothing, even after a refresh", async () => {
     expect(Object.keys((await stack.up("--refresh")).summary)).toEqual(["unchanged"]);
   });
 
-  test("exec, logs and stats reach into a pod, which is not root and cannot write to its image", async () => {
+  test("exec, logs and stats work on a pod, which runs as non-root with a read-only root file system", async () => {
     const ran = await stack.verb(
       "exec",
       ...stack.chosen,
@@ -164,7 +164,7 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
     );
   });
 
-  test("changes by hand are drift, and up --refresh mends them without a new pod", async () => {
+  test("manual changes are reported as drift, and up --refresh repairs them without replacing a pod", async () => {
     const pods = await podIds();
     await k("delete networkpolicy/orderer0-example-com");
     await k('patch pdb/consortium-orderers --patch={"spec":{"minAvailable":0}}');
@@ -178,7 +178,7 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
     expect(await podIds()).toBe(pods);
   });
 
-  test("lost records show in status and drift, and come back as docs/networks/kubernetes.md says", async () => {
+  test("status and drift report lost records, which are restored as docs/networks/kubernetes.md describes", async () => {
     const network = await k("get configmap/consortium-records --output=jsonpath={.data.network}");
     await k("delete configmap/consortium-records");
     for (const verb of ["status", "drift"])
@@ -196,7 +196,7 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
     ).toHaveLength(9);
   });
 
-  test("the preview refuses another namespace and a smaller volume", async () => {
+  test("the preview rejects a namespace change and a smaller volume", async () => {
     await configure({ namespace: "other" });
     expect(await refusal("preview")).toContain("a running network cannot move");
     await configure({ disks: { peer: "512MiB" } });
@@ -204,22 +204,22 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
     await configure();
   });
 
-  test("a client with nothing but the bundle commits through a load balancer", async () => {
+  test("a client with only the bundle commits through a load balancer", async () => {
     expect(await callWithBundle(stack)).toMatch(/\.2\d\d:7051$/);
   });
 
-  test("and through one port of a gateway, which tells the nodes apart by SNI", async () => {
+  test("a client commits through one gateway port, which routes to the nodes by SNI", async () => {
     await startGateway(say);
     await configure({
       outside: { type: "TLSRoute", host: front, gateway: { name: "front", namespace: "default" } },
     });
     await stack.up();
     expect(await callWithBundle(stack)).toBe(`grpcs://${front}:443`);
-    // It dials every peer and orderer there, and looks who answers.
+    // `status` connects to every peer and orderer at that address and checks which one responds.
     expect((await stack.consortium<StatusReport>("status")).alarms).not.toHaveProperty("outside-address");
   });
 
-  test("and through a port of the nodes; with the same host no pod is replaced", async () => {
+  test("a client commits through a NodePort; with the same host, no pod is replaced", async () => {
     const pods = await podIds();
     await configure({ outside: { type: "NodePort", host: front } });
     await stack.up();
@@ -227,7 +227,7 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
     expect(await podIds()).toBe(pods);
   });
 
-  test("no key and no token is in what was printed, in the state, or in an object that is no Secret", async () => {
+  test("no key or token appears in the output, the state, or any object other than a Secret", async () => {
     const held = JSON.parse(await k("get secrets --output=json")) as {
       items: { data: Record<string, string> }[];
     };
@@ -251,7 +251,7 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
     await expect.poll(() => k("get pv --output=name"), { timeout: 60_000 }).toBe("");
   });
 
-  test("the lab's end leaves nothing on this machine", async () => {
+  test("stopping the lab leaves nothing on this machine", async () => {
     await down(say);
     expect(await Promise.all([...machines, theSwitch].map(processesOf))).toEqual(Array(5).fill([]));
     const groups = await readdir("/sys/fs/cgroup", { recursive: true });

@@ -35,7 +35,7 @@ let server: MachineServer;
 let agent: TestAgent;
 let base: Spec;
 
-/** What `pulumi` said and how it ended. */
+/** The output and exit status of `pulumi`. */
 interface Outcome {
   readonly code: number;
   readonly text: string;
@@ -149,13 +149,13 @@ function state(): string {
   return readFileSync(join(work, "state/.pulumi/stacks/t/test.json"), "utf8");
 }
 
-/** The outcome's text in the failure, since a status alone says nothing. */
+/** Asserts success. A failure includes the output, because the status alone is not informative. */
 function succeeded(outcome: Outcome): void {
   expect(outcome.code, outcome.text).toBe(0);
 }
 
-describe("a stack on the stand-in plugins, over SSH to a real sshd and Docker", () => {
-  test("preview reaches no server and warns of nothing", async () => {
+describe("a stack on the fallback providers, over SSH to a real sshd and Docker", () => {
+  test("preview connects to no server and prints no warning", async () => {
     set();
     const outcome = await pulumi("preview", "--stack", "test");
     succeeded(outcome);
@@ -163,7 +163,7 @@ describe("a stack on the stand-in plugins, over SSH to a real sshd and Docker", 
     expect(await server.logins()).toBe(0);
   });
 
-  test("the first up makes everything with one login on the server", async () => {
+  test("the first up creates everything with one SSH login", async () => {
     const outcome = await up();
     succeeded(outcome);
     expect(outcome.text).not.toMatch(/warning/i);
@@ -179,7 +179,7 @@ describe("a stack on the stand-in plugins, over SSH to a real sshd and Docker", 
     expect(readFileSync(join(work, "scratch/deep/copied"), "utf8")).toBe("copied");
   });
 
-  test("outputs: commands ran where they should, the certificate chain holds", async () => {
+  test("the outputs show that commands ran on the right machine and the certificate chain is valid", async () => {
     const outcome = await pulumi("stack", "output", "--json", "--show-secrets", "--stack", "test");
     const outputs = JSON.parse(outcome.text) as Record<string, string>;
     expect(outputs.remoteOutput).toBe("remote red");
@@ -189,18 +189,18 @@ describe("a stack on the stand-in plugins, over SSH to a real sshd and Docker", 
     expect(outputs.containerId).toBe(docker("inspect", "-f", "{{.Id}}", first));
   });
 
-  test("no secret is in the state in clear", () => {
+  test("the state contains no plaintext secret", () => {
     expect(state()).not.toContain(marker);
     expect(state()).not.toContain("PRIVATE KEY");
     expect(state()).toContain("BEGIN CERTIFICATE");
   });
 
-  test("a second up changes nothing and logs in nowhere", async () => {
+  test("a second up changes nothing and opens no SSH connection", async () => {
     succeeded(await up("--expect-no-changes"));
     expect(await server.logins()).toBe(1);
   });
 
-  test("refresh finds nothing changed", async () => {
+  test("refresh finds no changes", async () => {
     succeeded(await pulumi("refresh", "--yes", "--skip-preview", "--expect-no-changes", "--stack", "test"));
   });
 
@@ -213,7 +213,7 @@ describe("a stack on the stand-in plugins, over SSH to a real sshd and Docker", 
     expect(docker("inspect", "-f", "{{.Id}} {{.HostConfig.Memory}}", first)).toBe(`${before} 50331648`);
   });
 
-  test("an environment change replaces the container, the old one first, and keeps the volume", async () => {
+  test("an environment change deletes the container before replacing it, and keeps the volume", async () => {
     docker("exec", first, "sh", "-c", "echo kept > /data/mine");
     set({ memory: 48, colour: "blue" });
     const outcome = await up();
@@ -223,7 +223,7 @@ describe("a stack on the stand-in plugins, over SSH to a real sshd and Docker", 
     expect(docker("inspect", "-f", "{{json .Config.Env}}", first)).toContain('"COLOUR=blue"');
   });
 
-  test("a container removed by hand is found by refresh and made again", async () => {
+  test("refresh detects a manually removed container, and up recreates it", async () => {
     docker("rm", "-f", second);
     const refreshed = await pulumi("refresh", "--yes", "--skip-preview", "--stack", "test");
     succeeded(refreshed);
@@ -234,7 +234,7 @@ describe("a stack on the stand-in plugins, over SSH to a real sshd and Docker", 
     expect(docker("inspect", "-f", "{{.State.Running}}", second)).toBe("true");
   });
 
-  test("a container stopped by hand is found by refresh and started again, the same one", async () => {
+  test("refresh detects a manually stopped container, and up starts the same container", async () => {
     const before = docker("inspect", "-f", "{{.Id}}", second);
     docker("kill", second);
     succeeded(await pulumi("refresh", "--yes", "--skip-preview", "--stack", "test"));
@@ -243,7 +243,7 @@ describe("a stack on the stand-in plugins, over SSH to a real sshd and Docker", 
     expect(docker("inspect", "-f", "{{.Id}} {{.State.Running}}", second)).toBe(`${before} true`);
   });
 
-  test("a container that does not become healthy fails with its name, stays in the state, and heals", async () => {
+  test("an unhealthy container fails the update by name, stays in the state, and recovers", async () => {
     set({ healthyFile: "/nowhere", waitTimeout: 3 });
     const failed = await up();
     expect(failed.code).not.toBe(0);
@@ -254,7 +254,7 @@ describe("a stack on the stand-in plugins, over SSH to a real sshd and Docker", 
     expect(state()).not.toContain('"initErrors"');
   });
 
-  test("an interrupt in a health wait ends the run within 5 s, and the next run goes on", async () => {
+  test("an interrupt during a health wait stops the update within 5 s, and the next update succeeds", async () => {
     set({ healthyFile: "/nowhere" });
     const { child, outcome, text } = start(["up", "--yes", "--skip-preview", "--stack", "test"]);
     const deadline = Date.now() + 60_000;
@@ -262,7 +262,7 @@ describe("a stack on the stand-in plugins, over SSH to a real sshd and Docker", 
       docker("inspect", "-f", "{{.State.Status}}{{.State.Health.Status}}", first) !== "runningstarting" ||
       !/first .*creat/.test(text())
     ) {
-      if (Date.now() > deadline) throw new Error(`no health wait was seen:\n${text()}`);
+      if (Date.now() > deadline) throw new Error(`the health wait did not start:\n${text()}`);
       await sleep(100);
     }
     const interrupted = Date.now();
@@ -275,7 +275,7 @@ describe("a stack on the stand-in plugins, over SSH to a real sshd and Docker", 
     succeeded(await up());
   });
 
-  test("a container that is not ours is never taken over", async () => {
+  test("an unmanaged container is never adopted", async () => {
     set({ second: false });
     succeeded(await up());
     docker("run", "-d", "--name", second, image, "sleep", "1000");
@@ -291,7 +291,7 @@ describe("a stack on the stand-in plugins, over SSH to a real sshd and Docker", 
     docker("rm", "-f", second);
   });
 
-  test("a resource type outside the subset is refused by name", async () => {
+  test("an unsupported resource type is rejected by name", async () => {
     set({ unsupported: true });
     const outcome = await pulumi("preview", "--stack", "test");
     expect(outcome.code).not.toBe(0);
@@ -310,7 +310,7 @@ describe("a stack on the stand-in plugins, over SSH to a real sshd and Docker", 
     );
   });
 
-  test("destroy leaves nothing, though a container was removed by hand before", async () => {
+  test("destroy leaves nothing, even if a container was removed manually", async () => {
     set();
     succeeded(await up());
     docker("rm", "-f", second);
@@ -321,7 +321,7 @@ describe("a stack on the stand-in plugins, over SSH to a real sshd and Docker", 
     expect(docker("image", "ls", "-q", image)).not.toBe("");
   });
 
-  test("the plugins end when their run directory is taken away", async () => {
+  test("the plugins exit when their run directory is deleted", async () => {
     const temporary = join(work, "taken");
     mkdirSync(temporary);
     const [random] = (await buildPlugins(join(work, "built"))).providers.filter(

@@ -1,6 +1,6 @@
 /**
- * Fabric on Raft on four lab hosts, the demo's network: made by one `pulumi up`, used, bereft of its leader, then of a
- * leader's disk, healed each time, and destroyed. The tests build on each other and run in order.
+ * The demo network, Fabric on Raft on four lab hosts: deploy with one `pulumi up`, use, recover from losing the leader
+ * and then a leader's disk, and destroy. The tests depend on each other and run in order.
  */
 import { beforeAll, describe, expect, test } from "vitest";
 import { up as labUp } from "../../lab/hosts.js";
@@ -28,13 +28,13 @@ let leader = "";
 
 type RaftReport = StatusReport & { readonly raft?: RaftStatus };
 
-/** What `./consortium status` says, and its exit status. */
+/** Returns the report and exit status of `./consortium status`. */
 async function status(): Promise<{ readonly code: number; readonly report: RaftReport }> {
   const { code, stdout } = await stack.ask("status");
   return { code, report: JSON.parse(stdout) as RaftReport };
 }
 
-/** A and B at every peer; with `write` after a transfer of 1 from A to B. */
+/** Reads A and B on every peer. With `write`, first transfers 1 from A to B. */
 async function values(write?: "write"): Promise<readonly Readonly<Record<string, string>>[]> {
   const { readings } = await stack.consortium<{
     readonly readings: readonly { readonly values: Readonly<Record<string, string>> }[];
@@ -51,12 +51,12 @@ beforeAll(async () => {
     say: (line) => console.log(line),
   });
   stack = await LabStack.create("raft", "Pulumi.dev.yaml");
-  // They must not look like a change in any run below.
+  // Daemon defaults must not cause a diff in any update below.
   return setDaemonDefaults("s2");
 });
 
 describe("the first up", () => {
-  test("makes a network whose orderers follow one leader", async () => {
+  test("creates a network whose orderers follow one leader", async () => {
     const { summary } = await stack.up();
     expect(summary.errored).toBeUndefined();
     const { code, report } = await status();
@@ -68,12 +68,12 @@ describe("the first up", () => {
     leader = report.raft?.channels.mychannel?.leader ?? "";
   });
 
-  test("a transfer through one organisation's peer is read at the other's", async () => {
+  test("a transfer through one organisation's peer is visible on the other's", async () => {
     expect(await values()).toEqual(three(10, 20));
     expect(await values("write")).toEqual(three(9, 21));
   });
 
-  test("a second up changes nothing and logs in nowhere", async () => {
+  test("a second up changes nothing and opens no SSH connection", async () => {
     const before = await logins(hosts);
     await stack.up("--expect-no-changes");
     expect(newLogins(before, await logins(hosts))).toEqual({});
@@ -81,7 +81,7 @@ describe("the first up", () => {
 });
 
 describe("the leader's container is removed", () => {
-  test("the others elect another and go on; status names what is missing", async () => {
+  test("the remaining orderers elect a new leader, and status reports the missing one", async () => {
     const gone = (await containers(stack.name, hosts))[leader];
     if (!gone) throw new Error(`no container of ${leader}`);
     await onHost(gone.host, `docker rm -fv ${gone.id} >/dev/null`);
@@ -96,7 +96,7 @@ describe("the leader's container is removed", () => {
     expect(await values("write")).toEqual(three(8, 22));
   });
 
-  test("up --refresh makes it again on its data, and nothing else", async () => {
+  test("up --refresh recreates only that container, with its data", async () => {
     const before = await containers(stack.name, hosts);
     const { text } = await stack.up("--refresh");
     expect(changed(before, await containers(stack.name, hosts))).toEqual([leader]);
@@ -110,7 +110,7 @@ describe("the leader's container is removed", () => {
 });
 
 describe("the leader's disk is lost", () => {
-  test("one command lets it begin anew, with a vote", async () => {
+  test("one command rebuilds the orderer as a voting member", async () => {
     const { leader: lost = "" } = (await status()).report.raft?.channels.mychannel ?? {};
     const gone = (await containers(stack.name, hosts))[lost];
     if (!gone) throw new Error(`no container of ${lost}`);
@@ -128,12 +128,12 @@ describe("the leader's disk is lost", () => {
   });
 });
 
-test("a client with nothing but the SDK bundle commits", async () => {
+test("a client with only the SDK bundle commits", async () => {
   expect(await callWithBundle(stack)).toMatch(/^grpcs:\/\/[\d.]+:7051$/);
 });
 
 describe("destroy", () => {
-  test("leaves nothing of ours on any server", async () => {
+  test("leaves no stack resources on any server", async () => {
     await stack.destroy();
     expect(await leftOn(hosts)).toEqual(nothing);
   });

@@ -1,7 +1,7 @@
 /**
- * `Pulumi.wefe-demo.yaml` on two lab hosts: a union with its chain, and a member, from the lab's fixture of the vendor's
- * package. Its closed services are the lab's stand-ins, which end when a file, a name or a service that they need is
- * wrong. The tests build on each other and run in order.
+ * `Pulumi.wefe-demo.yaml` on two lab hosts: a union with its chain, and a member, from the lab's fixture of the
+ * vendor's package. Closed-source services are replaced by stubs that exit if a required file, name or service is
+ * wrong. The tests depend on each other and run in order.
  */
 import { writeFile } from "node:fs/promises";
 import { relative } from "node:path";
@@ -24,7 +24,7 @@ let inventory: Inventory;
 const addressOf = (host: string) => inventory[host]?.address ?? "";
 const now = () => containers(stack.name, hosts);
 
-/** What a service answers to somebody who is not on its server. */
+/** Fetches a service's response from outside its server. */
 async function alive(url: string): Promise<unknown> {
   const answer = await fetch(url, { signal: AbortSignal.timeout(10_000) });
   return answer.json();
@@ -49,7 +49,7 @@ beforeAll(async () => {
   inventory = await labUp(currentLab(), {
     names: [...hosts],
     disk: undefined,
-    // What the manual asks of a member, and its optional services on top; no machine of the tests has it.
+    // WeFe's requirements for a member with its optional services. No test machine really has this capacity.
     promise: parsePromise("cpus=9,memory=36GiB,disk=300GiB"),
     say,
   });
@@ -57,7 +57,7 @@ beforeAll(async () => {
 });
 
 describe("the first up", () => {
-  test("ends with union and board alive", async () => {
+  test("leaves the union and board services running", async () => {
     const { summary } = await stack.up();
     expect(summary.errored).toBeUndefined();
     expect(await alive(`http://${addressOf("u1")}:8086/union-service/service/alive`)).toMatchObject({
@@ -70,7 +70,7 @@ describe("the first up", () => {
     expect([code, report.findings]).toEqual([0, []]);
   });
 
-  test("starts in the manual's order", async () => {
+  test("starts the services in WeFe's documented order", async () => {
     const seen = await now();
     const made = (name: string) => seen[name]?.created ?? Number.NaN;
     for (const [before, after] of [
@@ -91,7 +91,7 @@ describe("the first up", () => {
     expect(found.match(/0x[0-9a-f]{40}/g)).toHaveLength(1);
   });
 
-  test("a second up changes nothing and logs in nowhere; so does a preview", async () => {
+  test("a second up and a preview change nothing and open no SSH connection", async () => {
     const before = await logins(hosts);
     await stack.up("--expect-no-changes");
     const { code } = await stack.pulumi("preview", "--expect-no-changes", "--stack", stack.name);
@@ -108,7 +108,7 @@ describe("data", () => {
       `docker rm -f $(docker ps -aq --filter label=consortium.stack=${stack.name}) > /dev/null`,
       hosts,
     );
-    // A chain of two nodes gets the start check too.
+    // The start check also runs for a two-node chain.
     const created = `docker events --filter event=create --format '{{.Actor.Attributes.name}}'`;
     await onHost("u1", `${created} >/tmp/created 2>&1 </dev/null & echo $! >/tmp/events.pid`);
     await stack.up("--refresh");
@@ -127,8 +127,8 @@ describe("data", () => {
   });
 });
 
-describe("another address of the union", () => {
-  test("rewires the services that use it, and no other, the union before the member", async () => {
+describe("changing the union's address", () => {
+  test("replaces only the services that use it, the union's before the member's", async () => {
     const own = addressOf("u1");
     const other = own.replace(/\d+$/, (last) => String(Number(last) + 100));
     await onHost("u1", `ip address add ${other}/24 dev eth0`);
@@ -157,7 +157,7 @@ describe("another address of the union", () => {
   });
 });
 
-describe("data that is lost", () => {
+describe("lost data", () => {
   const mysql = () => `${stack.name}-alpha-mysql`;
   const volume = () => `$(docker volume ls -q --filter name=^${mysql()}-data-mysql)`;
   const folder = () => `$(docker volume inspect --format '{{.Mountpoint}}' ${volume()})`;
@@ -175,7 +175,7 @@ describe("data that is lost", () => {
     expect(await onHost("m1", `ls -A ${folder()}`)).toBe("");
   };
 
-  test("is not initialised again while there may be a backup, which is put back", async () => {
+  test("is not reinitialised automatically, so a backup can be restored", async () => {
     await onHost(
       "m1",
       `docker rm -f ${mysql()} > /dev/null; cp -a ${folder()} /root/backup; find ${folder()} -mindepth 1 -delete`,
@@ -186,7 +186,7 @@ describe("data that is lost", () => {
     expect(await sql("SELECT n FROM wefe_board.kept")).toBe("42\n");
   });
 
-  test("is begun anew when somebody accepts it, once", async () => {
+  test("is reinitialised once after the user accepts the loss", async () => {
     await onHost("m1", `docker rm -f ${mysql()} > /dev/null; docker volume rm ${volume()} > /dev/null`);
     await refused();
     await onHost("m1", `touch "/var/lib/consortium/${stack.name}/filled/${volume()}.accept-empty"`);
@@ -200,7 +200,7 @@ describe("data that is lost", () => {
 });
 
 describe("destroy", () => {
-  test("leaves nothing of ours on any server", async () => {
+  test("leaves no stack resources on any server", async () => {
     await stack.destroy();
     expect(await leftOn(hosts)).toEqual(nothing);
   });

@@ -14,8 +14,8 @@ const transaction = (account: string, outcome: Outcome): Transaction => ({
 const clean = { lost: [], differing: [], unexplained: [], unknownPresent: 0, unknownAbsent: 0 };
 
 test.each([
-  { title: "there is not", accounts: {} },
-  { title: "has another amount", accounts: { a: "8" } },
+  { title: "lacks", accounts: {} },
+  { title: "holds with a different amount", accounts: { a: "8" } },
 ])("a committed account that one peer $title is lost", ({ accounts }) => {
   const found = audit(
     [transaction("a", "committed")],
@@ -27,7 +27,7 @@ test.each([
   expect(found).toEqual({ ...clean, lost: [{ account: "a", peers: ["bar"] }] });
 });
 
-test("committed accounts that every peer holds are fine", () => {
+test("committed accounts that every peer holds pass the audit", () => {
   const accounts = { a: "7", b: "7" };
   const found = audit(
     [transaction("a", "committed"), transaction("b", "committed")],
@@ -39,7 +39,7 @@ test("committed accounts that every peer holds are fine", () => {
   expect(found).toEqual(clean);
 });
 
-test("unknown transactions are counted by what the ledgers say, and are no loss", () => {
+test("unknown transactions are counted as present or absent, not as lost", () => {
   const found = audit(
     [transaction("there", "unknown"), transaction("not", "unknown"), transaction("neither", "unknown")],
     [

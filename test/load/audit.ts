@@ -1,28 +1,27 @@
 import type { Transaction } from "./record.js";
 
-/** What one peer's ledger holds: amount by account, as text; an account that is not there is left out. */
+/** One peer's ledger: the amount by account, as a string. Missing accounts are omitted. */
 export interface LedgerReading {
   readonly peer: string;
   readonly accounts: Readonly<Record<string, string>>;
 }
 
-/** What the ledgers say of what the clients believe. */
+/** The result of comparing client records with the ledgers. */
 export interface Audit {
-  /** Committed transactions that at least one peer's ledger does not show, with the peers. Must be empty. */
+  /** Committed transactions missing from at least one ledger, with the affected peers. Must be empty. */
   readonly lost: readonly { readonly account: string; readonly peers: readonly string[] }[];
-  /** Accounts on which the peers differ although no client saw a commit. Must be empty. */
+  /** Accounts on which the peers differ although no client observed a commit. Must be empty. */
   readonly differing: readonly string[];
-  /** Transactions never endorsed that are in a ledger all the same. Must be empty. */
+  /** Transactions that are in a ledger although they were never endorsed. Must be empty. */
   readonly unexplained: readonly string[];
-  /** Of the unknown transactions: how many all ledgers hold, and how many none does. */
+  /** Counts of unknown transactions that are in all ledgers, and in none. */
   readonly unknownPresent: number;
   readonly unknownAbsent: number;
 }
 
 /**
- * Compares what the clients saw with the ledgers of all peers: whatever was committed must be read at each of them with
- * its very amount.
- * @throws Error when no ledger was read: nothing lost would then mean nothing
+ * Compares client records with the ledgers: every peer must hold each committed transaction with its exact amount.
+ * @throws Error if no ledger was read, because the audit would then pass trivially
  */
 export function audit(transactions: readonly Transaction[], readings: readonly LedgerReading[]): Audit {
   if (readings.length === 0) throw new Error("no peer's ledger was read");

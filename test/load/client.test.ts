@@ -3,7 +3,7 @@ import { LoadClient, type Through } from "./client.js";
 import type { Transaction } from "./record.js";
 
 const destination = { channel: "mychannel", chaincode: "mycc" };
-/** One transaction at a time, and little waiting. */
+/** One transaction at a time, with short timeouts. */
 const patience = { lanes: 1, restMs: 2, laneWaitMs: 1_000, statusMs: 40, settleMs: 40 };
 
 interface Does {
@@ -12,7 +12,7 @@ interface Does {
   readonly status: number | Error;
 }
 
-/** A peer that does as told and notes what it was asked. */
+/** A fake peer with scripted responses that records its calls. */
 class ToldPeer implements Through {
   readonly asked: string[] = [];
   readonly name: string;
@@ -25,7 +25,7 @@ class ToldPeer implements Through {
 
   async endorse(_channel: string, _chaincode: string, call: readonly [string, ...string[]]) {
     this.asked.push(`endorse ${call.join(" ")}`);
-    // As long as a network takes: a client of peers that answer at once would never come to an end.
+    // Simulate latency: with instant responses the client's loop would never yield.
     await new Promise((resolve) => setTimeout(resolve, 3));
     const { endorse } = this.#does;
     if (endorse) throw endorse;
@@ -46,7 +46,7 @@ class ToldPeer implements Through {
   }
 }
 
-/** Lets a client send until it has sent something, and gives its first transaction. */
+/** Runs a client briefly and returns its first transaction. */
 async function first(...peers: ToldPeer[]): Promise<Transaction | undefined> {
   const client = new LoadClient("Org1", "a", peers, destination, patience);
   await new Promise((resolve) => setTimeout(resolve, 1));
@@ -54,7 +54,7 @@ async function first(...peers: ToldPeer[]): Promise<Transaction | undefined> {
   return (await client.settled()).find(({ account }) => account === "a-1");
 }
 
-test("a transaction is committed when its status was read as VALID", async () => {
+test("a transaction is committed when its status is VALID", async () => {
   const peer = new ToldPeer("own", { status: 0 });
   expect(await first(peer)).toMatchObject({
     client: "Org1",
@@ -66,9 +66,9 @@ test("a transaction is committed when its status was read as VALID", async () =>
 });
 
 test.each([
-  { code: 11, why: "whose chaincode got a new definition before it was ordered" },
-  { code: 10, why: "that was endorsed by the policy before" },
-])("one $why is sent again", async ({ code }) => {
+  { code: 11, why: "whose chaincode was redefined before ordering" },
+  { code: 10, why: "that was endorsed under the previous policy" },
+])("a transaction $why is resent", async ({ code }) => {
   const codes = [code];
   const peer = new ToldPeer("own", {
     get status() {
@@ -78,7 +78,7 @@ test.each([
   expect(await first(peer)).toMatchObject({ account: "a-1", outcome: "committed", overtaken: 1 });
 });
 
-test("one whose chaincode got a new definition while it was endorsed is sent again", async () => {
+test("a transaction whose chaincode was redefined during endorsement is resent", async () => {
   const errors = [new Error("definition for chaincode 'mycc' changed during invoke")];
   const peer = new ToldPeer("own", {
     get endorse() {
@@ -89,27 +89,27 @@ test("one whose chaincode got a new definition while it was endorsed is sent aga
   expect(await first(peer)).toMatchObject({ account: "a-1", outcome: "committed", overtaken: 1 });
 });
 
-test("one that the ledger calls invalid is not committed", async () => {
+test("a transaction that fails validation is not committed", async () => {
   expect(await first(new ToldPeer("own", { status: 10 }))).toMatchObject({
     outcome: "invalid",
     reason: "validation code 10",
   });
 });
 
-test("a peer that is away costs nothing while another one endorses", async () => {
+test("an unreachable peer causes no failure if another peer endorses", async () => {
   const own = new ToldPeer("own", { endorse: new Error("14 UNAVAILABLE: ECONNREFUSED"), status: 0 });
   const other = new ToldPeer("other", { status: 0 });
   expect(await first(own, other)).toMatchObject({ account: "a-1", outcome: "committed" });
   expect(own.asked).toHaveLength(1);
 });
 
-test("one that was not endorsed was refused, and no orderer has seen it", async () => {
+test("an unendorsed transaction is refused and never submitted", async () => {
   const peer = new ToldPeer("own", { endorse: new Error("no chaincode"), status: 0 });
   expect(await first(peer)).toMatchObject({ outcome: "refused", reason: "own: no chaincode" });
   expect(peer.asked.some((asked) => asked.startsWith("submit"))).toBe(false);
 });
 
-test("one that no orderer promised is not sent again; the ledger is asked, here through another peer", async () => {
+test("an unacknowledged submission is not resent; its status is read through another peer", async () => {
   const own = new ToldPeer("own", { submit: new Error("no orderer"), status: new Error("away") });
   const other = new ToldPeer("other", { status: 0 });
   expect(await first(own, other)).toMatchObject({ account: "a-1", outcome: "committed" });
@@ -118,7 +118,7 @@ test("one that no orderer promised is not sent again; the ledger is asked, here 
   expect(other.asked).toContain("status id of a-1");
 });
 
-test("one whose status cannot be read is unknown, never committed", async () => {
+test("a transaction whose status cannot be read is unknown, never committed", async () => {
   const peer = new ToldPeer("own", { status: new Error("deadline exceeded") });
   expect(await first(peer)).toMatchObject({ outcome: "unknown", reason: "own: deadline exceeded" });
 });
@@ -127,7 +127,7 @@ test.each([
   { refusals: 2, outcome: "committed", overtaken: 2 },
   { refusals: 99, outcome: "refused", overtaken: 16 },
 ])(
-  "peers have not heard of each other's chaincode, $refusals times: $outcome",
+  "a transaction rejected $refusals times while gossip spreads a chaincode definition is $outcome",
   async ({ refusals, ...end }) => {
     const errors = Array<Error>(refusals).fill(
       new Error("required chaincodes are not installed on sufficient peers"),

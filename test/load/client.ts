@@ -4,30 +4,30 @@ import type { GatewayPeer } from "./gateway-peer.js";
 import { PeerChoice } from "./peer-choice.js";
 import type { Transaction } from "./record.js";
 
-/** What a client sends its transactions to. */
+/** The target of a client's transactions. */
 export interface Destination {
   readonly channel: string;
   /** A chaincode with the function `init ACCOUNT AMOUNT`, which writes an account of any name. */
   readonly chaincode: string;
 }
 
-/** How much a client does at the same time, and how long it waits. */
+/** A client's concurrency and timeouts. */
 export interface Patience {
-  /** Transactions under way at the same time. */
+  /** Number of concurrent transactions. */
   readonly lanes: number;
-  /** Rest after a transaction that was not taken: an application does not hammer a network that is down. */
+  /** Backoff after a transaction that was not accepted. */
   readonly restMs: number;
-  /** A lane goes on with its next transaction when a commit takes longer; the status is still waited for. */
+  /** After this time a lane sends its next transaction, while the status is awaited in the background. */
   readonly laneWaitMs: number;
-  /** How long a transaction's status is asked for, over all peers, before it counts as unknown. */
+  /** Timeout for reading a transaction's status, across all peers, before it counts as unknown. */
   readonly statusMs: number;
-  /** How long it is still asked for after the end: the network has committed later ones by then. */
+  /** Remaining status timeout after `stop`. The network has committed later transactions by then. */
   readonly settleMs: number;
 }
 
 const usual: Patience = { lanes: 4, restMs: 500, laneWaitMs: 5_000, statusMs: 180_000, settleMs: 30_000 };
 
-/** What a client needs of a peer. */
+/** The peer methods that a client uses. */
 export type Through = Pick<GatewayPeer, "name" | "endorse" | "commitStatus">;
 
 const {
@@ -36,31 +36,31 @@ const {
   ENDORSEMENT_POLICY_FAILURE: unmet,
 } = peer.TxValidationCode;
 
-/** A peer's words for a call that it ended because the chaincode got a new definition. */
+/** The peer's error for a call aborted by a new chaincode definition. */
 const redefined = /definition for chaincode .* changed during invoke/;
 
 /**
- * The gateway's words while it has not heard that other peers have a new definition. They tell it only after the commit, every 4 s
- * (Fabric, `peer.gossip.publishStateInfoInterval`), so no order of an upgrade avoids this.
+ * The gateway's error until it learns that other peers have a new definition. Peers publish it only after the commit,
+ * every 4 s (Fabric, `peer.gossip.publishStateInfoInterval`), so no upgrade order avoids this.
  */
 const notHeardYet = /required chaincodes are not installed on sufficient peers/;
-/** How often such a call is made again, each time after a rest: for two rounds of gossip. */
+/** Retries for that error, each after a backoff. Covers two gossip rounds. */
 const rests = 16;
 
-/** The gateway's words for a peer that is away, or one whose chaincode is. */
+/** The gateway's error for an unreachable peer or chaincode. */
 const away = /^14 UNAVAILABLE/;
 
-/** Peers that are asked to endorse a transaction before it is given up. */
+/** Maximum number of peers to try for an endorsement. */
 const tries = 3;
 
-/** A transaction that is under way. */
+/** A transaction in flight. */
 type Sent = Omit<Transaction, "ended" | "outcome">;
 
 /**
- * An application of one organisation: sends one transaction after the other on a few lanes, each writing an account of
- * its own, through the first peer that answers. What no peer endorses is given up, and what was sent to the orderers is
- * only asked about. One thing is sent again, as applications do: what Fabric refused because the chaincode got a new
- * definition meanwhile. Nobody else writes its account, so no other conflict is possible.
+ * Simulates one organisation's application. Each lane sends transactions in sequence through the first available peer,
+ * and each transaction writes its own account. Unendorsed transactions are dropped; submitted ones are only polled.
+ * Like a real application, it resends a transaction that Fabric rejected because the chaincode was redefined. No other
+ * conflict is possible, because each account has one writer.
  */
 export class LoadClient {
   readonly name: string;
@@ -75,8 +75,8 @@ export class LoadClient {
   #number = 0;
 
   /**
-   * @param prefix what the names of its accounts begin with; no other client's may
-   * @param peers the peers it may use, its own organisation's first
+   * @param prefix account name prefix, unique to this client
+   * @param peers the available peers, its own organisation's first
    */
   constructor(
     name: string,
@@ -98,12 +98,12 @@ export class LoadClient {
     return this.#transactions.filter(({ outcome }) => outcome === "committed").length;
   }
 
-  /** Sends nothing more. */
+  /** Stops sending. */
   stop(): void {
     this.#stoppedAt = Date.now();
   }
 
-  /** After `stop`: waits until the outcome of everything sent is known or given up. */
+  /** Waits, after `stop`, until every transaction has an outcome or has timed out. */
   async settled(): Promise<readonly Transaction[]> {
     await Promise.all(this.#lanes);
     while (this.#waiting.size > 0) await Promise.all(this.#waiting);
@@ -118,7 +118,7 @@ export class LoadClient {
     }
   }
 
-  /** Sends one transaction. `not taken`: nothing waits for a commit. */
+  /** Sends one transaction. `not taken`: there is no commit to wait for. */
   #send(): Promise<"not taken" | { readonly known: Promise<void> }> {
     const amount = ++this.#number;
     return this.#submit({
@@ -152,7 +152,7 @@ export class LoadClient {
       if (id === undefined) {
         this.#transactions.push({ ...sent, ended: Date.now(), outcome: "refused", reason });
       } else {
-        // The orderers may have taken it all the same. The lane does not wait for what nobody promised.
+        // The orderers may still have accepted it, but the lane does not wait for an unacknowledged transaction.
         void this.#follow({ ...sent, id, reason });
       }
       return "not taken";
@@ -172,7 +172,7 @@ export class LoadClient {
       const through = this.#peers.at(Date.now());
       try {
         const code = await through.commitStatus(this.#destination.channel, sent.id);
-        // Endorsed by the old policy, it is judged by the new one. Endorsed by the new one, it has no excuse.
+        // A transaction endorsed under the old policy is validated against the new one, so resend it once.
         if (code === conflict || (code === unmet && !sent.overtaken)) {
           const next = await this.#submit(again(sent));
           if (next !== "not taken") await next.known;
@@ -189,7 +189,7 @@ export class LoadClient {
         await pause(this.#patience.restMs);
       }
     }
-    // Why it was not sent says more than that its status never came.
+    // The submit error is more informative than the status timeout.
     const gaveUp = sent.reason ?? reason;
     this.#transactions.push({
       ...sent,
@@ -200,12 +200,12 @@ export class LoadClient {
   }
 }
 
-/** The same transaction, to be endorsed anew. */
+/** Returns the same transaction for a new endorsement. */
 function again({ client, account, amount, begun, overtaken = 0 }: Sent): Sent {
   return { client, account, amount, begun, overtaken: overtaken + 1 };
 }
 
-/** A gateway error with what the nodes behind it said. */
+/** Formats a gateway error with the details from the nodes behind it. */
 function reasonOf(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
   const details = "details" in error && Array.isArray(error.details) ? (error.details as unknown[]) : [];

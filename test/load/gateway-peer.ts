@@ -4,7 +4,7 @@ import { connect, type Gateway, hash, type Signer, signers } from "@hyperledger/
 import { gateway as gatewayProto, msp, peer } from "@hyperledger/fabric-protos";
 import type { FabricNode, OperatedOrganization } from "../../steps/fabric/specs.js";
 
-/** Somebody who signs: a person of an organisation. */
+/** The signing identity of an organisation's user. */
 export interface Person {
   readonly mspId: string;
   /** PEM. */
@@ -13,23 +13,23 @@ export interface Person {
   readonly key: string;
 }
 
-/** A peer as an application dials it: the node, and the CA that its TLS certificate must come from. */
+/** A peer's endpoint and the CA that must have issued its TLS certificate. */
 export interface DialledPeer extends FabricNode {
   /** PEM. */
   readonly tlsCaCertificate: string;
 }
 
-/** Seconds that each call may take. A healthy network on two cores answers each within one; a commit waits for a block. */
+/** Timeouts per call. A healthy network on two CPUs responds within a second; a commit waits for a block. */
 export const callSeconds = { endorse: 10, submit: 10, status: 15, query: 10 } as const;
 
-/** A transaction that peers have endorsed and no orderer has seen. */
+/** An endorsed transaction that has not been submitted. */
 export interface Endorsed {
   getTransactionId(): string;
-  /** Sends it to the orderers. @throws Error when none said that it took it; one may have taken it all the same */
+  /** Submits it to the orderers. @throws Error if none acknowledged it, although one may have accepted it */
   submit(): Promise<unknown>;
 }
 
-/** A person's connection to one peer, for the peer's Gateway service and for questions to that very peer. */
+/** A user's connection to one peer, for its Gateway service and for direct queries. */
 export class GatewayPeer {
   readonly name: string;
   readonly #client: grpc.Client;
@@ -46,7 +46,7 @@ export class GatewayPeer {
       {
         "grpc.ssl_target_name_override": node.name,
         "grpc.default_authority": node.name,
-        // A peer that came back is used again at once, not after grpc's two minutes.
+        // Reconnect quickly to a recovered peer. gRPC's default backoff grows to two minutes.
         "grpc.initial_reconnect_backoff_ms": 500,
         "grpc.max_reconnect_backoff_ms": 2_000,
       },
@@ -63,7 +63,7 @@ export class GatewayPeer {
     });
   }
 
-  /** Has a call endorsed. @throws GatewayError: nothing was sent to an orderer */
+  /** Requests endorsement of a call. @throws GatewayError; nothing was sent to an orderer */
   async endorse(channel: string, chaincode: string, call: readonly [string, ...string[]]): Promise<Endorsed> {
     const [name, ...args] = call;
     const proposal = this.#gateway
@@ -75,8 +75,8 @@ export class GatewayPeer {
 
   /**
    * Waits until this peer has the transaction in its ledger.
-   * @returns its validation code as Fabric numbers them, 0 is VALID
-   * @throws GatewayError when it does not come within the time of one call
+   * @returns Fabric's validation code; 0 is VALID
+   * @throws GatewayError if the call times out
    */
   async commitStatus(channel: string, transactionId: string): Promise<number> {
     const creator = new msp.SerializedIdentity();
@@ -93,8 +93,8 @@ export class GatewayPeer {
   }
 
   /**
-   * Asks the chaincode at this very peer, past its Gateway service, which would choose a peer itself.
-   * @returns the answer, or the chaincode's own refusal
+   * Queries the chaincode on this peer directly, bypassing the Gateway service, which would choose a peer itself.
+   * @returns the response, or the chaincode's error
    */
   async query(
     channel: string,
@@ -134,14 +134,14 @@ export class GatewayPeer {
         (error, response) => {
           if (error) reject(error);
           else if (response) resolve(response);
-          else reject(new Error("an empty answer"));
+          else reject(new Error("empty response"));
         },
       );
     });
   }
 }
 
-/** The peers of an organisation as an application dials them. */
+/** Returns the endpoints of an organisation's peers. */
 export function peersOf(organization: OperatedOrganization): DialledPeer[] {
   const { tlsCaCertificate, peers } = organization;
   return peers.map((node) => ({ ...node, tlsCaCertificate }));

@@ -5,15 +5,12 @@ import { LoadClient } from "./client.js";
 import { type DialledPeer, GatewayPeer, peersOf } from "./gateway-peer.js";
 import type { LoadRecord } from "./record.js";
 
-/** Who acts for an organisation: its first ordinary user. */
+/** The identity used for each organisation: its first non-admin user. */
 const person = "User1";
-/** Questions to one peer at the same time. */
+/** Concurrent queries per peer. */
 const questions = 8;
 
-/**
- * Applications that use a running network, one for each organisation of a channel, side by side; and the comparison of
- * what they saw with every peer's ledger.
- */
+/** Runs one application per organisation of a channel, in parallel, and audits their records against every ledger. */
 export class Load {
   readonly #name: string;
   #clients: readonly LoadClient[];
@@ -24,9 +21,9 @@ export class Load {
   readonly #begun = Date.now();
 
   /**
-   * Begins at once.
-   * @param name what the accounts' names begin with; a new one each time
-   * @throws Error when the network has no channel with a chaincode
+   * Starts the load immediately.
+   * @param name account name prefix, unique to each run
+   * @throws Error if the network has no channel with a chaincode
    */
   constructor(name: string, operations: Operations) {
     const channel = operations.channels.find(({ chaincodes }) => chaincodes.length > 0);
@@ -55,7 +52,7 @@ export class Load {
     });
   }
 
-  /** Waits until every client has seen `count` commits more. @throws Error after `seconds` */
+  /** Waits until every client has observed `count` more commits. @throws Error after `seconds` */
   async commits(count: number, seconds: number): Promise<void> {
     const wanted = this.#clients.map((client) => ({ client, commits: client.committed + count }));
     const deadline = Date.now() + seconds * 1000;
@@ -64,13 +61,13 @@ export class Load {
       if (behind.length === 0) return;
       if (Date.now() > deadline) {
         const names = behind.map(({ client }) => client.name).join(", ");
-        throw new Error(`no ${count} commits within ${seconds} s seen by ${names}`);
+        throw new Error(`${names}: fewer than ${count} commits within ${seconds} s`);
       }
       await pause(100);
     }
   }
 
-  /** Ends it and waits until every transaction's outcome is known or given up. */
+  /** Stops the load and waits until every transaction has an outcome or has timed out. */
   async stop(): Promise<LoadRecord> {
     for (const client of this.#clients) client.stop();
     const ended = Date.now();
@@ -81,9 +78,9 @@ export class Load {
   }
 
   /**
-   * Reads every account of a record at every peer, and compares. A peer that was away may still be catching up: what it
-   * lacks is asked again until `seconds` have passed.
-   * @param now the network as it is now: a peer that came meanwhile must have everything, too
+   * Compares every account of a record with every peer's ledger. Retries for up to `seconds`, because a peer that was
+   * down may still be catching up.
+   * @param now the current network: peers added during the load must also have every transaction
    */
   async audit({ transactions }: LoadRecord, now: Operations, seconds: number): Promise<Audit> {
     const joined = now.channels.find(({ name }) => name === this.#destination.channel)?.peers ?? [];
@@ -137,7 +134,7 @@ export class Load {
           const told = await connection.query(channel, chaincode, ["query", account]);
           if ("answer" in told) return told.answer;
           if (told.refused.includes("no account")) return undefined;
-          // A chaincode that has not come back yet is refused too.
+          // The query also fails while the chaincode is still restarting.
           throw new Error(`${connection.name}, query ${account}: ${told.refused}`);
         });
         if (amount !== undefined) read[account] = amount;
@@ -148,7 +145,7 @@ export class Load {
   }
 }
 
-/** Asks again while the peer does not answer, until the deadline. */
+/** Retries a query until it succeeds or the deadline passes. */
 async function patiently<T>(deadline: number, ask: () => Promise<T>): Promise<T> {
   for (;;) {
     try {

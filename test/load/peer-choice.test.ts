@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { PeerChoice } from "./peer-choice.js";
 
-test("the own organisation's peer is used as long as it answers, and again ten seconds after it failed", () => {
+test("the organisation's own peer is used until it fails, and again ten seconds later", () => {
   const choice = new PeerChoice(["own", "other"]);
   expect(choice.at(0)).toBe("own");
   choice.failed("own", 1_000);

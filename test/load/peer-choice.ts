@@ -1,9 +1,9 @@
-/** Milliseconds a peer that failed is passed over, while another one is left. */
+/** Time for which a failed peer is skipped, if another peer is available. */
 export const avoidMs = 10_000;
 
 /**
- * Which peer an application uses next: the first of its list that has not failed lately, else the one whose failure is
- * longest ago. The list begins with the application's own organisation's peers.
+ * Selects an application's next peer: the first without a recent failure, otherwise the least recently failed.
+ * The list starts with the peers of the application's own organisation.
  */
 export class PeerChoice<Peer> {
   readonly #peers: readonly { readonly peer: Peer; failedAt: number }[];
@@ -14,14 +14,14 @@ export class PeerChoice<Peer> {
     this.#peers = peers.map((peer) => ({ peer, failedAt: Number.NEGATIVE_INFINITY }));
   }
 
-  /** The peer to use at a moment, in milliseconds. */
+  /** Returns the peer to use at a given time in milliseconds. */
   at(now: number): Peer {
     const fresh = this.#peers.find(({ failedAt }) => now - failedAt >= avoidMs);
     const chosen = fresh ?? this.#peers.reduce((one, other) => (other.failedAt < one.failedAt ? other : one));
     return chosen.peer;
   }
 
-  /** Notes that a peer failed at a moment. */
+  /** Records a peer's failure at a given time. */
   failed(peer: Peer, now: number): void {
     for (const entry of this.#peers) if (entry.peer === peer) entry.failedAt = now;
   }

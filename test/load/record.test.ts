@@ -12,7 +12,7 @@ const transaction = (client: string, ended: number, outcome: Outcome = "committe
 
 test.each([
   {
-    title: "is the worst client's, though the other one went on",
+    title: "is the worst client's, even if another client kept committing",
     transactions: [transaction("Org1", 2_000), transaction("Org1", 9_000), transaction("Org5", 5_000)],
     gap: 7_000,
   },
@@ -27,7 +27,7 @@ test.each([
     gap: 7_500,
   },
   {
-    title: "is not ended by a transaction that was refused, invalid or lost sight of",
+    title: "is not ended by a refused, invalid or unknown transaction",
     transactions: [
       transaction("Org1", 1_000),
       transaction("Org1", 3_000, "refused"),
@@ -47,7 +47,7 @@ test.each([
   expect(longestGap({ begun: 0, ended: 10_000, transactions })).toBe(gap);
 });
 
-test("every outcome is counted, those that did not happen too", () => {
+test("every outcome is counted, including those with a count of zero", () => {
   const transactions = [
     transaction("Org1", 1),
     transaction("Org5", 2),
@@ -57,7 +57,7 @@ test("every outcome is counted, those that did not happen too", () => {
   expect(countOutcomes(transactions)).toEqual({ committed: 2, invalid: 0, refused: 1, unknown: 1 });
 });
 
-test("a part of a record has the commits seen in it, and the failures begun in it", () => {
+test("a time slice includes commits by their end time and failures by their start time", () => {
   const inside = [transaction("Org1", 1_050), transaction("Org1", 2_050, "unknown")];
   const outside = [transaction("Org1", 1_050, "refused"), transaction("Org1", 2_050)];
   const record = { begun: 0, ended: 10_000, transactions: [...inside, ...outside] };

@@ -1,39 +1,39 @@
 /**
- * What became of a transaction:
+ * The outcome of a transaction:
  *
- * - `committed`: its commit status was read as VALID;
- * - `invalid`: it is in the ledger and was found invalid;
- * - `refused`: it was not endorsed, hence sent to no orderer;
- * - `unknown`: it was sent, and no commit status was read: it may be in the ledger or not.
+ * - `committed`: its commit status was VALID;
+ * - `invalid`: it is in the ledger but failed validation;
+ * - `refused`: it was not endorsed and therefore not submitted;
+ * - `unknown`: it was submitted but its commit status was not read, so it may or may not be in the ledger.
  */
 export type Outcome = "committed" | "invalid" | "refused" | "unknown";
 
-/** A transaction as the client that sent it saw it. Times are milliseconds since the epoch. */
+/** A transaction as its client observed it. Times are milliseconds since the epoch. */
 export interface Transaction {
   /** Name of the client's organisation. */
   readonly client: string;
-  /** Account that it wrote, its own. */
+  /** The unique account that it wrote. */
   readonly account: string;
   readonly amount: number;
   readonly id?: string;
   readonly begun: number;
-  /** When the outcome was known. */
+  /** Time at which the outcome was known. */
   readonly ended: number;
   readonly outcome: Outcome;
-  /** How often it was sent again because its chaincode got a new definition meanwhile. */
+  /** Number of resends caused by a new chaincode definition. */
   readonly overtaken?: number;
-  /** Why it was not committed, in Fabric's words. */
+  /** Fabric's error, if it was not committed. */
   readonly reason?: string;
 }
 
-/** What clients did from `begun` until `ended`; transactions under way then were waited for. */
+/** All transactions from `begun` to `ended`, including those still in flight at the end. */
 export interface LoadRecord {
   readonly begun: number;
   readonly ended: number;
   readonly transactions: readonly Transaction[];
 }
 
-/** How many transactions ended in each way. */
+/** Counts transactions by outcome. */
 export function countOutcomes(transactions: readonly Transaction[]): Record<Outcome, number> {
   const counts = { committed: 0, invalid: 0, refused: 0, unknown: 0 };
   for (const { outcome } of transactions) counts[outcome] += 1;
@@ -41,8 +41,8 @@ export function countOutcomes(transactions: readonly Transaction[]): Record<Outc
 }
 
 /**
- * The longest time in which a client saw no commit, in milliseconds, of all clients the worst. The times before a
- * client's first commit and after its last one count too; a client without a commit was without for the whole time.
+ * Returns the longest interval without a commit for any one client, in milliseconds. It includes the time before the
+ * first commit and after the last. For a client without commits it is the whole duration.
  */
 export function longestGap({ begun, ended, transactions }: LoadRecord): number {
   const clients = [...new Set(transactions.map(({ client }) => client))];
@@ -59,7 +59,7 @@ export function longestGap({ begun, ended, transactions }: LoadRecord): number {
   );
 }
 
-/** The part of a record between two moments. A commit counts when it was seen, a failure when its call was begun. */
+/** Returns a time slice of a record. Commits are selected by their end time, failures by their start time. */
 export function between({ transactions }: LoadRecord, begun: number, ended: number): LoadRecord {
   const at = (one: Transaction) => (one.outcome === "committed" ? one.ended : one.begun);
   return { begun, ended, transactions: transactions.filter((one) => at(one) >= begun && at(one) < ended) };

@@ -12,8 +12,8 @@ import { inClear, type Registration, runProgram } from "./program.js";
 import { referencedStack } from "./stack.js";
 
 /*
- * Every secret input of a stack, those that no lab has included (CouchDB), planted in the real program under mocks and
- * looked for in everything of it that is not secret. Generated keys and passwords are the mocks' `KEY of`, `PASSWORD of`.
+ * Plants every secret input, including those the lab lacks (CouchDB), in the real program under mocks and searches all
+ * non-secret values for it. The mocks generate keys and passwords as `KEY of` and `PASSWORD of`.
  */
 
 const word = /canary-[a-z-]+|(KEY|PASSWORD) of [^"\\]*/g;
@@ -41,11 +41,11 @@ beforeAll(async () => {
   all = await runProgram("test", { ...stack }, {}, [], outputs);
 }, 120_000);
 
-/** Secrets in a value, once each. */
+/** Returns the distinct secrets in a value. */
 const found = (value: unknown) => [...new Set(JSON.stringify(value ?? null).match(word) ?? [])].sort();
 
 describe("the list of secret inputs", () => {
-  test("names every resource that makes a key or a password", () => {
+  test("includes every resource that generates a key or a password", () => {
     const makers = all.filter(({ type }) => /privateKey|password/i.test(type));
     expect(
       makers.filter(({ type, name }) => madeBy(type, name) === undefined).map(({ name }) => name),
@@ -55,16 +55,16 @@ describe("the list of secret inputs", () => {
     );
   });
 
-  test("has what no lab run can be given looked for here", () => {
+  test("has no entry that both the lab run and this test omit", () => {
     const offline = secretInputs.filter(({ lab }) => typeof lab !== "string").map(({ id }) => id);
     expect(offline).toEqual(["couchdb-password"]);
   });
 });
 
-describe("every kind of secret arrives, as a secret,", () => {
+describe("every secret reaches its resource marked as secret:", () => {
   test.each([
     {
-      kind: "login of the user's registry at each server's Docker",
+      kind: "the user's registry login in each server's Docker provider",
       text: "canary-images-credentials-password",
       type: /^pulumi:providers:docker$/,
     },
@@ -100,47 +100,47 @@ describe("every kind of secret arrives, as a secret,", () => {
   });
 });
 
-describe("no secret stands", () => {
+describe("no secret appears", () => {
   test("in a plain property of any resource", () => {
     for (const { name, type, inputs } of all)
       expect([type, name, found(inClear(inputs))]).toEqual([type, name, []]);
   });
 
-  test("in a container's variables, arguments, labels or health check, not even as a secret: docker inspect shows them", () => {
+  test("in a container's environment, arguments, labels or health check, even marked as secret: docker inspect shows them", () => {
     for (const { name, inputs } of all.filter(({ type }) => type.endsWith(":Container"))) {
       const { uploads: _files, ...rest } = inputs;
       expect([name, found(rest)]).toEqual([name, []]);
     }
   });
 
-  test("in a step's specification, environment or command line, not even as a secret: process lists show them", () => {
+  test("in a step's spec, environment or command line, even marked as secret: process lists show them", () => {
     for (const { name, inputs } of all.filter(({ type }) => type.startsWith("command:"))) {
       const { stdin: _secrets, ...rest } = inputs;
       expect([name, found(rest)]).toEqual([name, []]);
     }
   });
 
-  test("in what drift says, where everything differs", () => {
+  test("in a drift report in which every setting differs", () => {
     const text = driftWhereAllDiffers("test", all);
     expect(text.includes("test-orderer0.example.com env FABRIC_LOGGING_SPEC")).toBe(true);
     expect(found(text)).toEqual([]);
   });
 
-  test("in a name, an alias or what a resource waits for", () => {
+  test("in a name, an alias or a dependency", () => {
     for (const { inputs: _inputs, ...rest } of all) expect(found(rest)).toEqual([]);
   });
 
-  test("in the plan that people review", () => {
+  test("in the plan files", () => {
     const { good } = checkStack(loadStack({ ...stack }, { stack: "test", directory: "." }));
-    if (!good) throw new Error("the stack must be good");
+    if (!good) throw new Error("the stack must be valid");
     const files = planFiles({ plan: good.plan, images: good.settings.images, files: ["Pulumi.test.yaml"] });
     expect(Object.keys(files)).toHaveLength(14);
     expect(found(files)).toEqual([]);
   });
 });
 
-describe("an output of the stack", () => {
-  /** What an output holds, and whether the engine is told that it is secret. */
+describe("a stack output", () => {
+  /** Resolves an output to its value and whether it is marked as secret. */
   async function settled(output: unknown): Promise<{ readonly secret: boolean; readonly value: unknown }> {
     const known: pulumi.Output<unknown> = pulumi.output(output);
     const value = new Promise<unknown>((resolve) => known.apply(resolve));
@@ -157,7 +157,7 @@ describe("an output of the stack", () => {
     }
   });
 
-  test("that is not secret holds none", async () => {
+  test("that is not secret contains no secret", async () => {
     const open = Object.keys(outputs).filter((name) => !secretOutputs.includes(name));
     expect(open.sort()).toEqual(["certificates", "connectionProfiles", "endpoints", "flows", "versions"]);
     for (const name of open) {

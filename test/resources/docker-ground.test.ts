@@ -5,7 +5,7 @@ import { planWithoutFabric } from "../../topology/testing/bridged.js";
 import { type Registration, underMocks } from "./program.js";
 
 let all: Registration[] = [];
-/** Two of one last word, as a vendor's compose files may have them. */
+/** Two images with the same last path segment, as in a vendor's compose files. */
 const imageOf: Readonly<Record<string, string>> = { mysql: "wefe/store:5.7", redis: "bitnami/store:7" };
 
 beforeAll(async () => {
@@ -46,14 +46,14 @@ function named(type: string, name: string): Registration {
   return found;
 }
 
-test("a stack without a Fabric network stands at the top of its state", () => {
+test("a stack without a Fabric network has its resources at the top level of the state", () => {
   const places = all
     .filter(({ parent }) => parent === "" || parent.endsWith("::prod-prod"))
     .map(({ name }) => name);
   expect(places.sort()).toEqual(["images", "network-id", "network-teardown", "p1", "package", "preflight"]);
 });
 
-test("a Docker network goes to its server's engine, with the stack's labels and the subnet's first address", () => {
+test("a Docker network is created on its server, with the stack's labels and the subnet's first address as gateway", () => {
   const network = named("docker:index/network:Network", "prod-wefe-on-p1");
   expect(network?.ignoreChanges).toEqual(["options"]);
   expect(network).toMatchObject({
@@ -76,7 +76,7 @@ test("a Docker network goes to its server's engine, with the stack's labels and 
 
 const container = "docker:index/container:Container";
 
-test("its services take the network's name from it, so that they go before it is made anew", () => {
+test("services take the network name from its resource, so they are deleted before it is recreated", () => {
   const { inputs, dependsOn } = named(container, "prod-mysql");
   expect(dependsOn).toContain("prod-wefe-on-p1");
   expect(inputs).toMatchObject({
@@ -89,7 +89,7 @@ test("its services take the network's name from it, so that they go before it is
   });
 });
 
-test("a service gets what its package asks for, and digests of its placed files as a label", () => {
+test("a service gets its package's settings, and a label with the digest of its uploaded files", () => {
   const { inputs } = named(container, "prod-mysql");
   expect(inputs).toMatchObject({
     command: ["--skip-name-resolve"],
@@ -122,7 +122,7 @@ test("a service gets what its package asks for, and digests of its placed files 
   expect(inputs.labels).toContainEqual({ label: "consortium.files", value: "5eed" });
 });
 
-test("a service that asks for nothing has the arguments that every service had", () => {
+test("a service without options gets only the default arguments", () => {
   expect(Object.keys(named(container, "prod-redis").inputs).sort()).toEqual([
     "cpus",
     "destroyGraceSeconds",
@@ -144,7 +144,7 @@ test("a service that asks for nothing has the arguments that every service had",
   expect(named(container, "prod-redis").inputs).toMatchObject({ networkMode: "host", volumes: [] });
 });
 
-test("two images of one last word are two, and each service runs its own", () => {
+test("two images with the same last path segment stay distinct, and each service runs its own", () => {
   const type = "docker:index/remoteImage:RemoteImage";
   expect(
     all.find((one) => one.type === type && one.aliases.join().endsWith("::wefe/store:5.7-on-p1"))?.inputs,

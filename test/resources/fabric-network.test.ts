@@ -27,7 +27,7 @@ function named(name: string): Registration {
 }
 
 describe("a container", () => {
-  test("goes to its own server's engine", () => {
+  test("is created on its own server's engine", () => {
     expect(Object.fromEntries(ofType(container).map(({ name, provider }) => [name, provider]))).toEqual({
       "test-bar.org5.example.com": "p3-docker",
       "test-couchdb-peer0.org1.example.com": "p1-docker",
@@ -49,7 +49,7 @@ describe("a container", () => {
     });
   });
 
-  test("is removed before its successor is made, also for fields that Docker cannot change in place", () => {
+  test("is deleted before its replacement is created, also for fields that Docker cannot update in place", () => {
     for (const { name, deleteBeforeReplace, replaceOnChanges } of ofType(container))
       expect([name, deleteBeforeReplace, replaceOnChanges]).toEqual([
         name,
@@ -58,9 +58,9 @@ describe("a container", () => {
       ]);
   });
 
-  // The engine removes first what takes something from a container that it replaces: between members of a quorum that
-  // would be the whole quorum at once. A peer has to stop before its state database.
-  test("takes nothing from another container, but a peer the id of its state database", () => {
+  // Pulumi first deletes the dependents of a container that it replaces, which for quorum members would be the whole
+  // quorum at once. A peer must stop before its state database.
+  test("uses no output of another container, except that a peer uses its state database's id", () => {
     const taken = { "test-peer0.org1.example.com": ["test-couchdb-peer0.org1.example.com"] };
     const names = ofType(container).map(({ name }) => name);
     const from = (part: (one: Registration) => (other: string) => boolean) =>
@@ -85,7 +85,7 @@ describe("a container", () => {
     ).toEqual(taken);
   });
 
-  test("of a state database is replaced in its peer's turn, and the peer starts after it", () => {
+  test("of a state database is replaced together with its peer, which starts after it", () => {
     const gates = (name: string) => named(name).dependsOn.filter((other) => /-(ready|in-sync)$/.test(other));
     const database = "couchdb-peer0.org1.example.com";
     expect(gates(`test-${database}`)).toEqual(["peers-Org1-ready"]);
@@ -123,7 +123,7 @@ describe("data", () => {
       expect([name, retainOnDelete, protect]).toEqual([name, true, false]);
   });
 
-  test("goes when the stack is destroyed: the teardown is deleted last, and depends on no server or key", () => {
+  test("is deleted on destroy: the teardown is deleted last and depends on no server or key", () => {
     const { inputs, dependsOn } = named("fabric-teardown");
     expect(inputs).toMatchObject({ delete: "node steps/run.mjs teardown" });
     expect(inputs).not.toHaveProperty("create");
@@ -179,7 +179,7 @@ describe("a key or password", () => {
       JSON.stringify(inClear(inputs)).match(/(KEY|PASSWORD) of/g),
     ]);
     expect(seen.filter(([, found]) => found)).toEqual([]);
-    // The check would be empty if no secret arrived at all.
+    // The check above would pass trivially if there were no secrets.
     expect(JSON.stringify(all.map(({ inputs }) => inputs))).toMatch(/KEY of .*PASSWORD of /s);
   });
 
@@ -210,7 +210,7 @@ describe("a key or password", () => {
       expect([name, keysOf(name)]).toEqual([name, expected[name] ?? []]);
   });
 
-  test("of a certificate authority reaches no container and no step", () => {
+  test("of a CA reaches no container and no step", () => {
     const text = JSON.stringify(
       all.filter(({ type }) => !type.startsWith("tls:")).map(({ inputs }) => inputs),
     );
@@ -229,8 +229,8 @@ test("a step's command is the same on every machine", () => {
   }
 });
 
-// A stack may begin without a Fabric network, with everything at the top of its state, and get one later.
-test("what every network stands on keeps its state when a Fabric network comes to a stack", () => {
+// A stack may start without a Fabric network, with all resources at the top level of its state, and add one later.
+test("shared resources keep their state when a Fabric network is added to a stack", () => {
   const servers = ["k1", "k2", "k3", "k4", "o1", "o2", "o3", "p1", "p2", "p3", "zk1", "zk2", "zk3"];
   expect(
     Object.fromEntries(

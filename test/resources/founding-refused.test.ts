@@ -9,15 +9,15 @@ import { referencedStack } from "./stack.js";
 
 const rejections = collectRejections();
 
-test("a system channel that the state was not founded with is refused before any server is touched", async () => {
+test("a system channel that differs from the genesis settings is rejected before any server is changed", async () => {
   const stack = referencedStack();
   const { good } = checkStack(loadStack({ ...stack }, { stack: "test", directory: "." }));
-  if (!good || !hasFabric(good.plan)) throw new Error("the stack must be good");
+  if (!good || !hasFabric(good.plan)) throw new Error("the stack must be valid");
   const founded = foundingOf(good.plan);
   const other = { ...founded, systemChannel: "other-channel" };
   const old = { "fabric-genesis": { environment: { CONSORTIUM_STEP: JSON.stringify({ founding: other }) } } };
 
-  // A refused program never ends under mocks: what waits for the refused value waits for ever.
+  // A rejected program never exits under mocks: dependents of the rejected value wait forever.
   const registered: Registration[] = [];
   void runProgram("test", stack, old, registered);
   await vi.waitUntil(() => rejections().length > 0, { timeout: 60_000, interval: 100 });

@@ -10,10 +10,10 @@ import { collectRejections } from "./rejections.js";
 
 const rejections = collectRejections();
 
-/** The manual's network with a system channel of this name. */
+/** Returns the reference network's plan with the given system channel name. */
 function planWith(systemChannel: string) {
   const { fabric, ...stack } = manualStack();
-  if (!fabric) throw new Error("the manual has a Fabric network");
+  if (!fabric) throw new Error("the reference stack must have a Fabric network");
   const ordering = { ...fabric.ordering, systemChannel };
   return fabricPlanOf({ ...stack, fabric: { ...fabric, ordering } }, "prod");
 }
@@ -27,7 +27,7 @@ const transition: Transition<FabricFounding> = {
   to: { systemChannel: "second" },
 };
 
-/** A network of a state that was founded with one name and went over to another, as a configuration wants it now. */
+/** Registers genesis settings with a recorded rename of the system channel, configured with `systemChannel`. */
 function network(name: string, systemChannel: string) {
   return new Founding("consortium:fabric:Founding", name, {
     plan: planWith(systemChannel),
@@ -43,10 +43,10 @@ const stateOf = (name: string) => ({
   [`${name}-transition-1`]: { stdout: JSON.stringify(transition) },
 });
 
-test("a configuration has to agree with what the transitions left, not with the first day", async () => {
+test("a configuration must match the genesis settings after all transitions, not the original ones", async () => {
   const passed: string[] = [];
   const pass = (one: Founding<FabricFounding>) => one.checked(pulumi.output("passed"));
-  // A refused program never ends under mocks: what waits for the refused value waits for ever.
+  // A rejected program never exits under mocks: dependents of the rejected value wait forever.
   void underMocks(
     "prod",
     async () => {

@@ -4,7 +4,7 @@ import { fabricPlanOf } from "../../topology/testing/stack.js";
 import { runProgram } from "./program.js";
 import { referencedStack } from "./stack.js";
 
-test("a broker that came after the first day gets partitions when the orderers know its name", async () => {
+test("a broker added after bootstrap gets partitions once the orderers can resolve its name", async () => {
   const stack = referencedStack();
   const today = foundingOf(fabricPlanOf(stack, "test"));
   const { kafka4: _later, ...kafka } = today.kafka;

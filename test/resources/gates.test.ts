@@ -18,9 +18,9 @@ const made = (name: string) => {
   return found;
 };
 
-// A quorum waits as a whole: its members wait for its ready gate, and that waits for what came before.
+// A quorum waits as a whole: its members depend on its ready gate, which depends on the previous phase.
 test.each(plan.services.map((service) => [service.name, service] as const))(
-  "the program makes %s wait for what its plan says, and proves it as its plan says",
+  "%s has the dependencies and the readiness gate that its plan specifies",
   (_name, service) => {
     const { after, proof, quorum } = gateOf(plan, service);
     const container = made(service.container);
@@ -35,8 +35,8 @@ test.each(plan.services.map((service) => [service.name, service] as const))(
   },
 );
 
-// A committed definition that is approved again takes effect at once, so the new program must listen by then.
-test("an organisation approves a chaincode when its own servers of it listen", () => {
+// Re-approving a committed definition takes effect immediately, so the new chaincode server must be listening.
+test("an organisation approves a chaincode once its own chaincode servers are listening", () => {
   const waits = (organization: string) =>
     made(`mychannel-mycc-approve-${organization}`).dependsOn.filter((name) => name.endsWith("-ready"));
   expect(waits("Org1")).toEqual(["mycc-mychannel-peer0.org1.example.com-ready"]);

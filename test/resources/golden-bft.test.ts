@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { goldenOf } from "./golden.js";
 import { expectPins } from "./pins.js";
 
-test("the program registers for test/stacks/bft.yaml what plans/bft/resources.md and test/pins/bft.yaml say", async () => {
+test("test/stacks/bft.yaml matches plans/bft/resources.md and test/pins/bft.yaml", async () => {
   const { resources, pins } = await goldenOf("test/stacks/bft.yaml");
   await expect(resources).toMatchFileSnapshot("../../plans/bft/resources.md");
   expectPins("test/pins/bft.yaml", pins);

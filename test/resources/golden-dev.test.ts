@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { goldenOf } from "./golden.js";
 import { expectPins } from "./pins.js";
 
-test("the program registers for Pulumi.dev.yaml what plans/dev/resources.md and test/pins/dev.yaml say", async () => {
+test("Pulumi.dev.yaml matches plans/dev/resources.md and test/pins/dev.yaml", async () => {
   const { resources, pins } = await goldenOf("Pulumi.dev.yaml");
   await expect(resources).toMatchFileSnapshot("../../plans/dev/resources.md");
   expectPins("test/pins/dev.yaml", pins);

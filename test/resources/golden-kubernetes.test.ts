@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { goldenOf } from "./golden.js";
 import { expectPins } from "./pins.js";
 
-test("the program registers for Pulumi.kubernetes.yaml what plans/kubernetes/resources.md and test/pins/kubernetes.yaml say", async () => {
+test("Pulumi.kubernetes.yaml matches plans/kubernetes/resources.md and test/pins/kubernetes.yaml", async () => {
   const { resources, pins } = await goldenOf("Pulumi.kubernetes.yaml");
   await expect(resources).toMatchFileSnapshot("../../plans/kubernetes/resources.md");
   expectPins("test/pins/kubernetes.yaml", pins);

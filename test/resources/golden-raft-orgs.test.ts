@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { goldenOf } from "./golden.js";
 import { expectPins } from "./pins.js";
 
-test("the program registers for test/stacks/raft-orgs.yaml what plans/raft-orgs/resources.md and test/pins/raft-orgs.yaml say", async () => {
+test("test/stacks/raft-orgs.yaml matches plans/raft-orgs/resources.md and test/pins/raft-orgs.yaml", async () => {
   const { resources, pins } = await goldenOf("test/stacks/raft-orgs.yaml");
   await expect(resources).toMatchFileSnapshot("../../plans/raft-orgs/resources.md");
   expectPins("test/pins/raft-orgs.yaml", pins);

@@ -28,12 +28,12 @@ test.each([
   ["index.ts", "ts"],
   ["Pulumi.yaml", "yaml"],
   ["package.json", "json"],
-])("docs/guides/import.md shows docs/examples/import/%s as it is", (file, language) => {
+])("docs/guides/import.md quotes docs/examples/import/%s verbatim", (file, language) => {
   const text = readFileSync(join(docs, "examples/import", file), "utf8");
   expect(page).toContain(`\`\`\`${language}\n${text}\`\`\`\n`);
 });
 
-test("a network without Fabric stands in the component with what belongs to the stack as a whole", () => {
+test("a non-Fabric network and the stack-wide resources are children of the component", () => {
   const below = all.filter(({ parent }) => parent.endsWith("::chain"));
   expect(below.map(({ name }) => name).sort()).toEqual([
     "f1",
@@ -51,20 +51,20 @@ test("a network without Fabric stands in the component with what belongs to the 
   expect(below.flatMap(({ aliases }) => aliases)).toEqual([]);
 });
 
-test("the registry's password reaches the servers as the secret that it is", () => {
+test("the registry password reaches the servers marked as secret", () => {
   const { registryAuth } = named("f1-docker").inputs;
   expect(isSecret(registryAuth)).toBe(true);
   expect(JSON.stringify(revealed(registryAuth))).toContain("open sesame");
 });
 
-test("a record of the DNS is made when the whole network works", () => {
+test("a DNS record is created once the whole network is ready", () => {
   const { inputs, dependsOn, parent } = named("node0-name");
   expect(inputs.create).toContain("update add node0.chain.example.com. 300 A 198.51.100.31");
   expect(dependsOn).toEqual(expect.arrayContaining(["fisco-formed", "fisco-console-ready"]));
   expect(parent).not.toContain("consortium:");
 });
 
-test("the program gives out what the network tells it", async () => {
+test("the program exports the network's outputs", async () => {
   expect(exported.endpoints).toEqual({
     node0: "198.51.100.31:20200",
     node1: "198.51.100.32:20200",

@@ -7,7 +7,7 @@ import { readStackFile } from "../../config/load.js";
 import { pinsOf } from "./pins.js";
 import { type Registration, underMocks } from "./program.js";
 
-/* Pulumi.prod.yaml's settings as an object, in the program of somebody else. */
+/* Passes the settings of Pulumi.prod.yaml as an object from an external Pulumi program. */
 
 const project = join(import.meta.dirname, "../..");
 const settings = readStackFile(join(project, "Pulumi.prod.yaml")).raw as unknown as ConsortiumSettings;
@@ -49,7 +49,7 @@ beforeAll(async () => {
   );
 }, 120_000);
 
-test("bad settings are refused with every finding, before any resource is registered", () => {
+test("invalid settings are rejected with all findings, before any resource is registered", () => {
   expect(refusal).toBeInstanceOf(SettingsError);
   expect(pulumi.RunError.isInstance(refusal)).toBe(true);
   const { findings, message } = refusal as SettingsError;
@@ -62,7 +62,7 @@ test("bad settings are refused with every finding, before any resource is regist
   expect(madeByRefused).toEqual([]);
 });
 
-test("everything stands below the component, and the component where it was put", () => {
+test("all resources are descendants of the component, which has the given parent", () => {
   const parentOf = new Map(
     all.map(({ type, name, parent }) => [`${type.split("$").at(-1)}::${name}`, parent]),
   );
@@ -88,7 +88,7 @@ test("every resource has the inputs that the stack file's program gives it", () 
   expect(pinsOf(own, [])).toBe(readFileSync(join(project, "test/pins/prod.yaml"), "utf8"));
 });
 
-test("the program has the stack's outputs and the flows", () => {
+test("the component exposes the stack's outputs and the flows", () => {
   expect(Object.keys(network.outputs).sort()).toEqual([
     "certificates",
     "connectionProfiles",
@@ -102,7 +102,7 @@ test("the program has the stack's outputs and the flows", () => {
   expect(network.outputs.flows.length).toBeGreaterThan(0);
 });
 
-test("a second one in the same program is refused", () => {
+test("a second component in the same program is rejected", () => {
   expect(pulumi.RunError.isInstance(second)).toBe(true);
   expect((second as Error).message).toBe(
     "Consortium other: this program has one already, network, and their resources would have the same names. Put it into a program of its own",

@@ -27,8 +27,8 @@ test("with data: keep every volume, the CA keys, the network's id and the genesi
   });
 });
 
-// `pulumi destroy --exclude-protected` keeps what protected resources depend on, and a component's dependencies count.
-test("with data: keep nothing that is protected holds a container", () => {
+// `pulumi destroy --exclude-protected` keeps the dependencies of protected resources, including their components'.
+test("with data: keep no protected resource depends on a container", () => {
   const seen = new Set<Registration>();
   const follow = (one: Registration) => {
     if (seen.has(one)) return;

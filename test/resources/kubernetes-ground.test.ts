@@ -22,21 +22,21 @@ beforeAll(async () => {
   });
 });
 
-test("no resource takes data with it: claims are protected and retained, and the namespace is retained", () => {
+test("no deletion loses data: claims are protected and retained, and the namespace is retained", () => {
   expect(
     ofKind("PersistentVolumeClaim").map(({ protect, retainOnDelete }) => protect && retainOnDelete),
   ).toEqual(Array(16).fill(true));
   expect(ofKind("Namespace")).toMatchObject([{ retainOnDelete: true }]);
 });
 
-test("no secret is in clear, and nothing of the operator's machine is an input", () => {
+test("no input contains a plaintext secret or a path on the operator's machine", () => {
   expect(ofKind("Secret").map(({ inputs }) => isSecret(inputs.data))).toEqual(Array(14).fill(true));
   expect(JSON.stringify(registered.map(({ inputs }) => inClear(inputs)))).not.toMatch(
     /KEY of|hunter22|home\/ann/,
   );
 });
 
-test("nothing of a member changes before the one ahead of it is in sync", () => {
+test("no resource of a member changes before the previous member is in sync", () => {
   expect(before("kafka2-revision")).toEqual([expect.arrayContaining(["kafka1-in-sync"])]);
   expect(
     before("kafka2").map((names) => names.includes("kafka2-revision") || names.includes("kafka2")),
@@ -45,7 +45,7 @@ test("nothing of a member changes before the one ahead of it is in sync", () => 
   expect(before("kafka2-in-sync")).toEqual([expect.arrayContaining(["kafka2-pod"])]);
 });
 
-test("images are pulled by digest, with the login", () => {
+test("images are pulled by digest, with the registry credentials", () => {
   const spec = {
     imagePullSecrets: [{ name: "consortium-registry" }],
     containers: [

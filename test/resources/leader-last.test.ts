@@ -2,9 +2,9 @@ import { expect, test } from "vitest";
 import { runProgram } from "./program.js";
 import { referencedStack } from "./stack.js";
 
-test("orderers on Raft take their turns in the order that the ready gate left in the state", async () => {
+test("Raft orderers are updated in the order that the ready gate stored in the state", async () => {
   const stack = referencedStack();
-  if (!stack.fabric) throw new Error("the manual has a Fabric network");
+  if (!stack.fabric) throw new Error("the reference stack must have a Fabric network");
   const { organization, orderers } = stack.fabric.ordering;
   const fabric = { ...stack.fabric, ordering: { type: "etcdraft", organization, orderers } };
   const order = ["orderer1.example.com", "orderer2.example.com", "orderer0.example.com"];

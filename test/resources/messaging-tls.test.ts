@@ -24,7 +24,7 @@ const keysIn = (value: unknown) =>
 const textIn = (value: unknown): string =>
   typeof value === "object" && value !== null && "value" in value ? String(value.value) : String(value);
 
-describe("a key of ZooKeeper or Kafka", () => {
+describe("a ZooKeeper or Kafka key", () => {
   test.each([
     { container: "test-zookeeper1", keys: ["KEY of messaging-zookeeper-zookeeper1-key"] },
     {
@@ -33,11 +33,11 @@ describe("a key of ZooKeeper or Kafka", () => {
     },
     { container: "test-orderer0.example.com", keys: ["KEY of messaging-kafka-orderer0.example.com-key"] },
     { container: "test-peer0.org1.example.com", keys: [] },
-  ])("reaches $container only when it is its own", ({ container, keys }) => {
+  ])("reaches $container only if it belongs to that container", ({ container, keys }) => {
     expect(keysIn(named(container).inputs)).toEqual(keys);
   });
 
-  test("goes into a container as a file of mode 0600, never as a variable or an argument", () => {
+  test("is passed as a file with mode 0600, never as an environment variable or argument", () => {
     for (const { inputs } of all.filter(({ type }) => type === "docker:index/container:Container")) {
       const { uploads: _files, ...rest } = inputs;
       expect(keysIn(rest)).toEqual([]);
@@ -58,7 +58,7 @@ describe("a key of ZooKeeper or Kafka", () => {
     );
   });
 
-  test("of an authority reaches no container and no step", () => {
+  test("of a CA reaches no container and no step", () => {
     const outside = all.filter(({ type }) => !type.startsWith("tls:")).map(({ inputs }) => inputs);
     expect(keysIn(outside)).not.toEqual([]);
     expect(keysIn(outside).filter((key) => key.includes("-ca-key"))).toEqual([]);
@@ -79,7 +79,7 @@ describe("a gate", () => {
     if (keys.length > 0) expect(isSecret(stdin)).toBe(true);
   });
 
-  test("knows from its public part that the port asks for certificates", () => {
+  test("has a public spec that marks the port as requiring client certificates", () => {
     const { CONSORTIUM_STEP } = named("kafka-formed").inputs.environment as Record<string, unknown>;
     const { quorum } = JSON.parse(textIn(CONSORTIUM_STEP)) as {
       quorum: { members: { authority?: string }[] };
@@ -88,7 +88,7 @@ describe("a gate", () => {
   });
 });
 
-test("one who only dials has a certificate that nobody takes for a server's", () => {
+test("a client-only certificate is not valid for server authentication", () => {
   const uses = (name: string) => named(name).inputs.allowedUses;
   expect(uses("messaging-kafka-orderer0.example.com-cert")).toEqual(["digital_signature", "client_auth"]);
   expect(uses("messaging-zookeeper-kafka1-cert")).toEqual(["digital_signature", "client_auth"]);

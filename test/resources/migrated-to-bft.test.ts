@@ -8,9 +8,9 @@ import { referencedStack } from "./stack.js";
 
 const rejections = collectRejections();
 
-test("a state that was founded on Raft goes on with a stack file for BFT, and there was no system channel", async () => {
+test("a network migrated from Raft accepts a BFT stack file, without a system channel step", async () => {
   const { fabric, ...stack } = referencedStack();
-  if (!fabric) throw new Error("the manual has a Fabric network");
+  if (!fabric) throw new Error("the reference stack must have a Fabric network");
   const { organization } = fabric.ordering;
   const orderers = { orderer0: "o1", orderer1: "o2", orderer2: "o3", orderer3: "p1" };
   const on = (type: "etcdraft" | "BFT") => ({

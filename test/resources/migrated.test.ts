@@ -8,9 +8,9 @@ import { referencedStack } from "./stack.js";
 
 const rejections = collectRejections();
 
-test("a state that was founded on Kafka goes on with a stack file for Raft, and keeps the proof", async () => {
+test("a network migrated from Kafka accepts a Raft stack file and retains the transition record", async () => {
   const kafka = referencedStack();
-  if (!kafka.fabric) throw new Error("the manual has a Fabric network");
+  if (!kafka.fabric) throw new Error("the reference stack must have a Fabric network");
   const { organization, orderers } = kafka.fabric.ordering;
   const ordering = { type: "etcdraft", organization, orderers } as const;
   const raft = { ...kafka, data: "keep" as const, accept: [], fabric: { ...kafka.fabric, ordering } };
@@ -29,7 +29,7 @@ test("a state that was founded on Kafka goes on with a stack file for Raft, and 
   expect(names).toContain("mychannel-config");
   const firstBlock = registered.find(({ name }) => name === "mychannel-genesis");
   expect(firstBlock?.inputs.create).toMatch(/ first-block$/);
-  // What is protected keeps all that it depends on from being taken down.
+  // A protected resource would prevent all its dependencies from being destroyed.
   expect(firstBlock).toMatchObject({
     protect: false,
     dependsOn: expect.arrayContaining(["orderers-formed"]),

@@ -16,17 +16,17 @@ afterEach(() => {
   rmSync(folder, { recursive: true });
 });
 
-test("a pin that moved is refused with the command that writes it, and the file stays", () => {
+test("a changed pin fails with the command that updates it, and the file is unchanged", () => {
   writeFileSync(file, "kafka1: 0123\n");
   expect(() => expectPins(file, "kafka1: 4567\n")).toThrow("CONSORTIUM_WRITE_PINS=1 npx vitest run");
   expect(readFileSync(file, "utf8")).toBe("kafka1: 0123\n");
 });
 
-test("a stack without pins yet is told the same", () => {
+test("a stack without a pin file fails with the same command", () => {
   expect(() => expectPins(file, "kafka1: 4567\n")).toThrow("CONSORTIUM_WRITE_PINS=1 npx vitest run");
 });
 
-test("pins are written where that is asked for, and hold then", () => {
+test("pins are written on request and match afterwards", () => {
   vi.stubEnv("CONSORTIUM_WRITE_PINS", "1");
   expectPins(file, "kafka1: 4567\n");
   vi.stubEnv("CONSORTIUM_WRITE_PINS", undefined);
@@ -35,7 +35,7 @@ test("pins are written where that is asked for, and hold then", () => {
 });
 
 test.each(readdirSync(import.meta.dirname).filter((name) => name.startsWith("golden-")))(
-  "%s leaves only the resources to vitest, whose -u writes",
+  "%s uses a vitest snapshot only for the resources, so -u cannot update the pins",
   (name) => {
     const text = readFileSync(join(import.meta.dirname, name), "utf8");
     expect(text.match(/expect\(.*\)\.toMatch\w+/g)).toEqual(["expect(resources).toMatchFileSnapshot"]);

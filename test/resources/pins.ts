@@ -8,24 +8,24 @@ import { type Registration, revealed } from "./program.js";
 
 const project = resolve(import.meta.dirname, "../..");
 
-/** The one way to write pins: what vitest's `-u` renews moves with every wanted change, and a pin by decision only. */
+/** The only way to write pins. Unlike snapshots, which vitest's `-u` updates, a pin must change deliberately. */
 const writing = "CONSORTIUM_WRITE_PINS";
 
-/** Holds pins against a file of the project. */
+/** Compares pins with a project file. */
 export function expectPins(file: string, pins: string): void {
   const path = resolve(project, file);
   if (process.env[writing] === "1") {
     writeFileSync(path, pins);
     return;
   }
-  const advice = `${file} differs: running networks get an update, or roll. If that is decided, write it: ${writing}=1 npx vitest run --project program test/resources/golden`;
+  const advice = `${file} differs: running networks would be updated or restarted. If that is intended, run: ${writing}=1 npx vitest run --project program test/resources/golden`;
   expect(pins, advice).toBe(existsSync(path) ? readFileSync(path, "utf8") : "");
 }
 
 /**
- * Hashes of what a state holds of each resource: its inputs, and of a container the label by which it is told from
- * others. A hash that moves means that running networks get an update or roll, so it moves by decision only.
- * @param temporary paths in the inputs that are others in the next run or checkout
+ * Returns a hash of each resource's inputs and, for a container, its spec label. A changed hash means an update or a
+ * rolling restart of running networks, so it must be deliberate.
+ * @param temporary paths in the inputs that vary between runs or checkouts
  */
 export function pinsOf(registered: readonly Registration[], temporary: readonly string[]): string {
   const made = registered.filter(
@@ -42,14 +42,14 @@ export function pinsOf(registered: readonly Registration[], temporary: readonly 
 function pinOf({ name, inputs }: Registration, temporary: readonly string[]): string {
   const text = temporary.reduce(
     (known, path) => known.replaceAll(path, "TEMPORARY"),
-    // The revision's digest covers the whole plan, temporary paths included. The other pins say what changed.
+    // The revision's digest covers the whole plan, including temporary paths. The other pins show what changed.
     canonical(revealed(inputs)).replace(name === "revision" ? /digest\W+\w+/ : "", ""),
   );
   const spec = /\{"label":"consortium.spec","value":"([0-9a-f]+)"\}/.exec(text)?.[1];
   return [sha256(text).slice(0, 16), ...(spec === undefined ? [] : [`spec ${spec}`])].join(" ");
 }
 
-/** JSON with the keys in order: their order in the program says nothing. */
+/** Serialises to JSON with sorted keys, because key order is not significant. */
 function canonical(value: unknown): string {
   return JSON.stringify(value, (_, inner: unknown) =>
     typeof inner === "object" && inner !== null && !Array.isArray(inner)

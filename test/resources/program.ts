@@ -16,13 +16,13 @@ export interface Registration {
   readonly deleteBeforeReplace: boolean;
   readonly replaceOnChanges: readonly string[];
   readonly ignoreChanges: readonly string[];
-  /** Other names that it may have in a state: `parent::name`, without a parent at the top of the stack. */
+  /** Aliases as `parent::name`. The parent is empty at the top level of the stack. */
   readonly aliases: readonly string[];
-  /** URN of the component it stands in; components are named `type::name` at its end. */
+  /** URN of its parent component, which ends in `type::name`. */
   readonly parent: string;
-  /** Names of the resources it waits for. */
+  /** Names of its dependencies. */
   readonly dependsOn: readonly string[];
-  /** Names of the hooks that run before it is made. */
+  /** Names of the hooks that run before it is created. */
   readonly beforeCreate: readonly string[];
 }
 
@@ -49,7 +49,7 @@ interface AliasRequest {
 const marker = "4dabf18193072939515e22adb298388d";
 const secretMark = "1b47061264138c4ac30d75fd1eb44270";
 
-// Mocks know no hooks (pulumi#20874); they are accepted and never run.
+// Mocks do not support hooks (pulumi#20874), so hooks are accepted and never run.
 const accept = (_request: unknown, done: (error: null, response: object) => void) => done(null, {});
 Object.assign(MockMonitor.prototype, { registerResourceHook: accept, registerErrorHook: accept });
 
@@ -60,18 +60,18 @@ MockMonitor.prototype.registerResource = function (request: RegisterRequest, cal
   return register.call(this, request, callback);
 };
 
-// The program looks at the ssh settings of its machine; those of whoever runs the tests must not count.
+// The program reads the local ssh configuration, which must not affect the tests.
 process.env.PATH = `${join(import.meta.dirname, "../../components/server/bin")}:${process.env.PATH}`;
 
 const rsaKey = testRsaKey();
 
 const nameOf = (urn: string) => urn.split("::").at(-1) ?? urn;
 
-/** What the engine would know after a resource was made, as far as the program reads it. */
+/** Returns the mock outputs of a created resource, limited to those that the program reads. */
 function made(type: string, name: string, inputs: Record<string, unknown>): Record<string, unknown> {
   switch (type) {
     case "tls:index/privateKey:PrivateKey":
-      // Certificates that we issue ourselves are made of it, so it must be one; all are the same.
+      // The program issues certificates with this key, so it must be valid. All resources share one key.
       if (inputs.algorithm === "RSA") return { ...inputs, privateKeyPem: rsaKey };
       return { ...inputs, privateKeyPem: `KEY of ${name}`, privateKeyPemPkcs8: `KEY of ${name}` };
     case "tls:index/certRequest:CertRequest":
@@ -102,7 +102,7 @@ function made(type: string, name: string, inputs: Record<string, unknown>): Reco
   }
 }
 
-// The engine marks what the SDK names; the mocks leave it to us.
+// The real engine marks additionalSecretOutputs as secret; the mocks do not.
 function withSecrets(state: Record<string, unknown>, names: readonly string[]): Record<string, unknown> {
   return Object.fromEntries(
     Object.entries(state).map(([key, value]) => [
@@ -117,12 +117,12 @@ function aliasText(alias: AliasRequest): string {
   return spec ? `${spec.getParenturn()}::${spec.getName()}` : alias.getUrn();
 }
 
-/** Values that the state holds already, by resource name: what `ignoreChanges` keeps. */
+/** Existing state values by resource name, as `ignoreChanges` would retain them. */
 export type OldState = Readonly<Record<string, Readonly<Record<string, unknown>>>>;
 
 /**
  * Runs the real program with a stack's configuration under mocks and returns what it registered, by type and name.
- * @param registrations filled as the program goes on, for one that never ends
+ * @param registrations filled incrementally, for a program that never exits
  * @param outputs filled with the stack's outputs by name
  */
 export function runProgram(
@@ -151,9 +151,9 @@ export function runProgram(
 }
 
 /**
- * Runs a part of the program under mocks and returns what it registered, by type and name. Once a process: the engine's
- * side of the SDK cannot be started over.
- * @param registrations filled as it goes on, for one that never ends
+ * Runs part of the program under mocks and returns its registrations, sorted by type and name. Call it only once per
+ * process: the SDK's runtime cannot be restarted.
+ * @param registrations filled incrementally, for a program that never exits
  */
 export async function underMocks(
   stack: string,
@@ -197,12 +197,12 @@ export async function underMocks(
   return registrations.sort((a, b) => `${a.type} ${a.name}`.localeCompare(`${b.type} ${b.name}`, "en"));
 }
 
-/** Whether a value is marked as secret for the engine. */
+/** Checks whether a value is marked as secret. */
 export function isSecret(value: unknown): boolean {
   return typeof value === "object" && value !== null && marker in value;
 }
 
-/** A value with everything in it in clear. */
+/** Returns a value with all secrets unwrapped. */
 export function revealed(value: unknown): unknown {
   if (isSecret(value)) return revealed((value as { readonly value?: unknown }).value);
   if (Array.isArray(value)) return value.map(revealed);
@@ -210,7 +210,7 @@ export function revealed(value: unknown): unknown {
   return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, revealed(inner)]));
 }
 
-/** A value without everything in it that is marked as secret. */
+/** Returns a value with all secrets masked. */
 export function inClear(value: unknown): unknown {
   if (isSecret(value)) return "[secret]";
   if (Array.isArray(value)) return value.map(inClear);

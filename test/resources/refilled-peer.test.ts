@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import { runProgram } from "./program.js";
 import { referencedStack } from "./stack.js";
 
-// The steps run again when their input changes. A peer that lost its ledger has left its channels and has no chaincode.
-test("a peer that was filled again is joined, gets its chaincodes and is asked; other organisations are left alone", async () => {
+// Steps re-run when their input changes. A peer that lost its ledger has no channels and no chaincode.
+test("a rebuilt peer rejoins, gets its chaincodes and is smoke-tested; other organisations are unchanged", async () => {
   const refilled = { "bar.org5.example.com": "2026-05-05T00:00:00.000Z" };
   const all = await runProgram("test", referencedStack(), {
     "peers-Org5-formed": { stdout: JSON.stringify({ quorum: "peers-Org5", members: [], refilled }) },

@@ -1,8 +1,8 @@
 import { afterEach, beforeEach } from "vitest";
 
 /**
- * What stopped the test's program: the SDK reports it as rejections that nobody awaits, and ends the process on them.
- * @returns their messages so far
+ * Collects the program's errors, which the SDK reports as unhandled rejections that would terminate the process.
+ * @returns a function that returns their messages so far
  */
 export function collectRejections(): () => string[] {
   const reasons: unknown[] = [];

@@ -11,7 +11,7 @@ const images = [
   "mycc",
 ];
 
-/** The manual's network with every image by digest, so that no archive is read. */
+/** Returns the reference network with every image referenced by digest, so that no archive is read. */
 export function referencedStack(): ManualStack {
   return {
     ...manualStack(),

@@ -58,7 +58,7 @@ test.each(["revision", "mychannel-config", "mychannel-mycc-approve-Org1", "test-
   (name) => expect(all.find((one) => one.name === name)?.beforeCreate[0]).toBe("current-state"),
 );
 
-test("a stale state refuses the deletion of a quorum member, with one check for all", async () => {
+test("a stale state blocks the deletion of quorum members, and is checked only once", async () => {
   for (const quorum of ["orderers", "peers-Org5"])
     await expect(deletionChecks.get(quorum)?.({ name: "any" } as GateMember)).rejects.toThrow("is stale");
   expect(ran).toEqual(["check-revision"]);

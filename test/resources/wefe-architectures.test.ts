@@ -10,7 +10,7 @@ import { sha256 } from "../../topology/sha256.js";
 import { wefeStack } from "../../topology/wefe/testing/stack.js";
 import { type Registration, runProgram } from "./program.js";
 
-/* A federation whose union stands on x86_64 and whose member on ARM: both run the package's nginx. */
+/* A federation with its union on x86_64 and its member on ARM. Both run the package's nginx. */
 
 const nginx = "wefe-fixture/nginx:1.22";
 let folder = "";
@@ -61,7 +61,7 @@ const digestIn = async (archive: string) =>
   (await readImages(at(archive))).find(({ tags }) => tags.includes(nginx))?.manifestDigest;
 const named = (type: string, name: string) => all.find((one) => one.type === type && one.name === name);
 
-test("each server pulls the image of its own architecture, by the name that both have", async () => {
+test("each server pulls the image for its own architecture, under the same name", async () => {
   for (const [server, archive] of [
     ["u1", "amd64.tar"],
     ["m1", "arm64.tar"],
@@ -73,13 +73,13 @@ test("each server pulls the image of its own architecture, by the name that both
   expect(await digestIn("amd64.tar")).not.toBe(await digestIn("arm64.tar"));
 });
 
-test("containers run the one of their server", () => {
+test("each container runs its server's image", () => {
   const container = "docker:index/container:Container";
   expect(named(container, "test-union-wefe-manager-website")?.inputs.image).toBe(`sha256:${nginx}-on-u1`);
   expect(named(container, "test-alpha-iam-web")?.inputs.image).toBe(`sha256:${nginx}-on-m1`);
 });
 
-test("both archives are sent to the registry, each image under its own digest", async () => {
+test("both archives are pushed to the registry, each image under its own digest", async () => {
   const push = named("command:local:Command", "images-push");
   const environment = push?.inputs.environment as { readonly CONSORTIUM_STEP: string };
   const { images } = JSON.parse(environment.CONSORTIUM_STEP) as {
@@ -92,7 +92,7 @@ test("both archives are sent to the registry, each image under its own digest", 
   expect(new Set(images.map(({ manifestDigest }) => manifestDigest)).size).toBe(images.length);
 });
 
-test("before a container with data is made its data is asked for, and its gate stamps that data", () => {
+test("a container's volumes are checked before it is created, and its gate writes their markers", () => {
   const guarded = all
     .filter(({ type, parent }) => type.endsWith(":Container") && parent.includes("wefe:Federation"))
     .map(({ name, provider, inputs, beforeCreate }) => {

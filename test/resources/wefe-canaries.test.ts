@@ -8,14 +8,14 @@ import { driftWhereAllDiffers } from "../canary/differing.js";
 import { inClear, type Registration, underMocks } from "./program.js";
 
 /*
- * Passwords of a vendor's package, planted wherever a compose file or a properties file may have one, and looked for in
- * everything that people read, that is kept, or that a process list shows.
+ * Plants passwords everywhere a vendor's compose or properties file may have one, and searches for them in everything
+ * that is displayed, stored, or visible in a process list.
  */
 
 const word = /canary-[a-z]+-[0-9a-f]{8}|wefe2020|wefepass/g;
 const canary = (name: string) => `canary-${name}-0011aabb`;
 
-/** The lab's fixture with a password at every place. */
+/** Returns the lab's fixture with a password in every location. */
 function planted(read: VendorPackage): VendorPackage {
   const check = { intervalSeconds: 10, timeoutSeconds: 5, retries: 3, startSeconds: 0 };
   return {
@@ -81,21 +81,21 @@ function named(name: string): Registration {
   return one;
 }
 
-describe("a password of the package arrives, as a secret,", () => {
+describe("a package password reaches its resource marked as secret", () => {
   test.each([
     { at: "in a variable", name: "prod-alpha-mysql", field: "envs", text: canary("env") },
     { at: "in a URL in a variable", name: "prod-alpha-mysql", field: "envs", text: canary("url") },
     { at: "in a health check", name: "prod-alpha-mysql", field: "healthcheck", text: canary("check") },
     { at: "in a command", name: "prod-alpha-redis", field: "command", text: canary("command") },
     { at: "in an entry point", name: "prod-alpha-redis", field: "entrypoints", text: canary("entry") },
-    { at: "in a file that is set", name: "m1-wefe-files", field: "stdin", text: canary("properties") },
+    { at: "in an edited file", name: "m1-wefe-files", field: "stdin", text: canary("properties") },
   ])("$at", ({ name, field, text }) => {
     const { inputs } = named(name);
     expect(JSON.stringify(inputs[field])).toContain(text);
     expect(found(inClear(inputs))).toEqual([]);
   });
 
-  test("whole, and in the form that Docker takes", () => {
+  test("intact, in the format that Docker expects", () => {
     const { inputs } = named("prod-alpha-mysql");
     const text = JSON.stringify(inputs.envs);
     expect(text).toContain(`"MYSQL_ROOT_PASSWORD=${canary("env")}"`);
@@ -105,7 +105,7 @@ describe("a password of the package arrives, as a secret,", () => {
     );
   });
 
-  test("and nothing of a service without one is secret", () => {
+  test("and a service without a password has no secret inputs", () => {
     for (const name of ["prod-alpha-nacos", "prod-union-mongo", "prod-alpha-wefe-board-service"]) {
       const { inputs } = named(name);
       expect([name, inputs]).toEqual([name, inClear(inputs)]);
@@ -113,10 +113,10 @@ describe("a password of the package arrives, as a secret,", () => {
   });
 });
 
-describe("no password of the package stands", () => {
+describe("no package password appears", () => {
   test("in the plan", () => expect(found(plan)).toEqual([]));
 
-  test("in the plan that people review", () => {
+  test("in the plan files", () => {
     const files = planFiles({ plan, images: settingsOf(stack).images, files: ["Pulumi.prod.yaml"] });
     expect(found(files)).toEqual([]);
     expect(files["m1.yaml"]).toContain(
@@ -130,18 +130,18 @@ describe("no password of the package stands", () => {
       expect([type, name, found(inClear(inputs))]).toEqual([type, name, []]);
   });
 
-  test("in a label, a name or what a resource waits for", () => {
+  test("in a label, a name or a dependency", () => {
     for (const { inputs, ...rest } of all) expect(found([rest, inputs.labels])).toEqual([]);
   });
 
-  test("in a step's specification or command line, not even as a secret: process lists show them", () => {
+  test("in a step's spec or command line, even marked as secret: process lists show them", () => {
     for (const { name, inputs } of all.filter(({ type }) => type.startsWith("command:"))) {
       const { stdin: _secrets, ...rest } = inputs;
       expect([name, found(rest)]).toEqual([name, []]);
     }
   });
 
-  test("in what drift says, where everything differs", () => {
+  test("in a drift report in which every setting differs", () => {
     const text = driftWhereAllDiffers("prod", all);
     expect(text.includes('"prod-alpha-mysql env MYSQL_ROOT_PASSWORD","expected":"[secret]"')).toBe(true);
     expect(text.includes('"prod-alpha-redis command","expected":"[secret]","found":"[secret] differs"')).toBe(
@@ -153,7 +153,7 @@ describe("no password of the package stands", () => {
   test("in an output", () => expect(found(outputs)).toEqual([]));
 });
 
-test("IAM's root organisation is named after IAM and MySQL work", () => {
+test("IAM's root organisation is named once IAM and MySQL are ready", () => {
   const { inputs, dependsOn } = named("alpha-root-organization");
   expect(dependsOn).toEqual(expect.arrayContaining(["alpha-mysql-ready", "alpha-welab-iam-ready"]));
   expect(JSON.parse(String((inputs.environment as Record<string, string>).CONSORTIUM_STEP))).toMatchObject({

@@ -1,4 +1,4 @@
-# Everything a person can get wrong, in one file: the test expects all of it in one answer.
+# Many user errors in one file. The test expects all of them to be reported at once.
 hostKey: &key ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIEXAMPLEexampleEXAMPLEexampleEXAMPLEexampleK
 config:
   consortium:tier: production
@@ -30,18 +30,18 @@ config:
     references: { fabric-peer: "registry.example.com/fabric-peer:latest" } # no digest
     archives: images
   consortium:fabric:
-    version: "3.0" # not built, and without Kafka
+    version: "3.0" # unsupported, and has no Kafka ordering
     ordering:
       type: kafka
       organization: { domain: example.com }
       zookeeper: # an even number, an unknown server
         zookeeper1: { server: zk1, id: 1 }
         zookeeper2: { server: zk9, id: 2 }
-      kafka: # too few for 3 copies, an id twice
+      kafka: # too few for 3 replicas, a duplicate id
         kafka1: { server: k1, id: 1 }
         kafka2: { server: k2, id: 1 }
         kafka3: { server: k3, id: 3 }
-      orderers: # a port twice on a server
+      orderers: # a duplicate port on one server
         orderer0: { server: o2, port: 7050 }
         orderer1: { server: o2, port: 7050 }
         orderer2: o3

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../consortium.schema.json
-# Fabric 3.1 on BFT on four lab hosts. Its programs must be brought: npm run lab -- images --fabric-programs FOLDER
+# Fabric 3.1 on BFT on four lab hosts. Supply its binaries first: npm run lab -- images --fabric-programs FOLDER
 config:
   consortium:tier: trial
   consortium:data: delete

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../consortium.schema.json
-# The manual's 13 servers as lab hosts, one role each; the registry stands beside the first orderer.
+# The 13-server reference topology on lab hosts, one role each. The registry shares the first orderer's host.
 config:
   consortium:tier: trial
   consortium:data: delete
@@ -13,7 +13,7 @@ config:
     ordering:
       type: kafka
       organization: { name: OrdererOrg, mspId: OrdererMSP, domain: example.com }
-      # As in economy and production: orderers, brokers and ZooKeeper know one another by certificate.
+      # As in the economy and production tiers: orderers, brokers and ZooKeeper use mutual TLS.
       tls: true
       zookeeper:
         zookeeper1: { server: zk1, id: 1 }

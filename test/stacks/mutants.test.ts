@@ -10,10 +10,10 @@ import { planFiles } from "../../topology/plan-text/plan-text.js";
 
 const project = join(import.meta.dirname, "../..");
 
-/** The same mutants in every run: nobody's change fails by chance. Other seeds find what is still wrong. */
+/** A fixed seed keeps the test deterministic. Use other seeds to find more bugs. */
 const seed = 1;
 
-/** Every example stack, with the servers that its plan is made with. */
+/** Every example stack, with the inventory that its plan is generated from. */
 const examples = ["", "test/stacks"].flatMap((folder) =>
   readdirSync(join(project, folder))
     .filter((name) => /\.yaml$/.test(name) && !/^(Pulumi|bad)\.yaml$/.test(name))
@@ -25,7 +25,7 @@ const examples = ["", "test/stacks"].flatMap((folder) =>
     }),
 );
 
-/** Values and names that somebody may write by mistake, or to see what happens. */
+/** Values and names that a user might enter by mistake or as an experiment. */
 const odd: readonly unknown[] = [
   ...[null, true, "", " ", "yes", "none", "~", 0, -1, 22, 0.5, 1e26, [], [null], {}, { a: { b: 1 } }],
   ...["constructor", "toString", "__proto__", "hasOwnProperty", "clients", "operator", "registry", "union"],
@@ -37,14 +37,14 @@ const oddNames = odd.filter((value): value is string => typeof value === "string
 type Keys = readonly (string | number)[];
 type Change = (value: unknown) => unknown;
 
-/** Every place of a value, its own included. */
+/** Returns every path in a value, including the root. */
 function placesIn(value: unknown, path: Keys = []): Keys[] {
   if (typeof value !== "object" || value === null) return [path];
   const inner = Array.isArray(value) ? value.map((item, nth) => [nth, item] as const) : Object.entries(value);
   return [path, ...inner.flatMap(([key, item]) => placesIn(item, [...path, key]))];
 }
 
-/** A copy with the value at a place changed. `undefined` removes it. */
+/** Returns a copy with the value at a path changed. `undefined` removes it. */
 function changed(value: unknown, [key, ...rest]: Keys, change: Change): unknown {
   if (key === undefined) return change(value);
   if (Array.isArray(value))
@@ -93,7 +93,7 @@ function judge({ stack, raw }: { readonly stack: string; readonly raw: Readonly<
   return checkStack(loadStack(raw, { stack, directory: project }));
 }
 
-test("a mutant of an example is planned as a whole, or refused with path and remedy", {
+test("a mutated example is either fully planned or rejected with a path and a remedy", {
   timeout: 600_000,
 }, () => {
   fc.assert(
@@ -110,21 +110,21 @@ test("a mutant of an example is planned as a whole, or refused with path and rem
   );
 });
 
-/** The value that a remedy proposes. */
+/** Returns the value that a remedy proposes. */
 function proposed({ remedy }: Finding): unknown {
   const text = /^(?:put it in quotes:|write it like|add it, e\.g\.|did you mean) (.*?)\??$/.exec(remedy)?.[1];
-  // A policy stands there without quotes.
+  // Policies are printed without quotes.
   return text?.startsWith("OR(") ? text : JSON.parse(text ?? "null");
 }
 
-/** The keys of a finding's path, as `formatPath` wrote it. */
+/** Parses a finding's path, as formatted by `formatPath`, into keys. */
 function keysOf(path: string): Keys {
   return [...path.matchAll(/\["(?:[^"\\]|\\.)*"\]|\[(\d+)\]|[^.[\]]+/g)].map(([text, index]) =>
     index !== undefined ? Number(index) : text.startsWith("[") ? String(JSON.parse(text)[0]) : text,
   );
 }
 
-test("a value that a remedy proposes is accepted in its place", { timeout: 600_000 }, () => {
+test("a value that a remedy proposes resolves the finding", { timeout: 600_000 }, () => {
   fc.assert(
     fc.property(mutants, ({ stack, raw }) => {
       for (const finding of judge({ stack, raw }).findings) {

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../consortium.schema.json
-# Fabric on Raft with orderers of two organisations on four lab hosts: OrdererOrg runs orderers alone, Org1 has peers too.
+# Fabric on Raft on four lab hosts, with orderers from two organisations: OrdererOrg, and Org1, which also has peers.
 config:
   consortium:tier: trial
   consortium:data: delete

@@ -7,7 +7,7 @@ import { bigServer } from "../../topology/rules/testing/stack.js";
 
 const project = join(import.meta.dirname, "../..");
 
-/** The example as it is, with small hosts in place of those that the lab writes. */
+/** Validates an example stack, with small hosts instead of the lab inventory. */
 function judge(
   file: string,
   hosts: readonly string[] | undefined,
@@ -25,7 +25,7 @@ const demo = ["s1", "s2", "s3", "s4"];
 const kafkaDemo = ["b1", "b2", "b3", "b4"];
 const thirteen = ["zk1", "zk2", "zk3", "k1", "k2", "k3", "k4", "o1", "o2", "o3", "p1", "p2", "p3"];
 
-/** Stack files, and the schema that each names for editors. */
+/** Stack files and the editor schema that each references. */
 const schemas = ["", "bench", "test/stacks"].flatMap((folder) =>
   readdirSync(join(project, folder))
     .filter((name) => name.endsWith(".yaml"))
@@ -37,7 +37,7 @@ const schemas = ["", "bench", "test/stacks"].flatMap((folder) =>
     }),
 );
 
-test.each(schemas)("the schema that $file names is there: $schema", ({ file, schema }) => {
+test.each(schemas)("the schema that $file references exists: $schema", ({ file, schema }) => {
   expect(existsSync(join(project, dirname(file), schema))).toBe(true);
 });
 
@@ -48,17 +48,17 @@ test.each([
   { file: "test/stacks/lab13.yaml", hosts: thirteen, services: 17, warnings: [] },
   { file: "test/stacks/raft-orgs.yaml", hosts: demo, services: 10, warnings: [] },
   { file: "test/stacks/bft.yaml", hosts: demo, services: 11, warnings: [] },
-])("$file is good, on small lab hosts too", ({ file, hosts, services, warnings }) => {
+])("$file is valid, even on small lab hosts", ({ file, hosts, services, warnings }) => {
   const { findings, good } = judge(file, hosts);
   expect(findings.map(({ rule }) => rule)).toEqual(warnings);
   expect(good?.plan.services).toHaveLength(services);
 });
 
-/** The federations by their files alone: what their packages bring is not here. */
+/** Validates only the WeFe stack files, without the contents of their packages. */
 test.each([
   { file: "Pulumi.wefe-prod.yaml", hosts: undefined, nodes: ["node0", "node1", "node2", "node3"] },
   { file: "Pulumi.wefe-demo.yaml", hosts: ["u1", "m1"], nodes: ["node0", "node1"] },
-])("$file is good", ({ file, hosts, nodes }) => {
+])("$file is valid", ({ file, hosts, nodes }) => {
   const { findings, good } = judge(file, hosts, { cpus: 16, memory: "64GiB", disk: "500GiB" });
   expect(findings).toEqual([]);
   expect(good?.plan.services.filter(({ role }) => role === "fisco-node").map(({ name }) => name)).toEqual(
@@ -66,7 +66,7 @@ test.each([
   );
 });
 
-test("the demo of Kafka and the lab's 13 hosts run the network of the production example", () => {
+test("the Kafka demo and the 13-host lab stack run the same network as the production example", () => {
   const names = (file: string, hosts: readonly string[] | undefined) =>
     judge(file, hosts)
       // A chaincode's port, which is in its name, depends on the tier.

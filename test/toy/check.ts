@@ -1,4 +1,4 @@
-/** Runs in a copy of the checkout that has the toy kind: prints what each floor makes of a stack with a toy network. */
+/** Runs in a copy of the checkout with the toy network type added. Prints each layer's output for a toy stack. */
 import { loadStack } from "../../config/load.js";
 import { askerOf, networkSteps } from "../../steps/networks.js";
 import { checkStack } from "../../topology/check.js";

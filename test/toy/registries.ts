@@ -1,7 +1,7 @@
-/** A change of a registry: text that is there once, and what stands there with the toy kind. */
+/** An edit to a registry: a string that occurs exactly once, and its replacement. */
 export type Edit = readonly [find: string, put: string];
 
-/** What the toy kind changes outside its own rooms: lines of four registries, and of nothing else. */
+/** The only changes that the toy network type needs outside its own modules: a few lines in four registries. */
 export const edits: Readonly<Record<string, readonly Edit[]>> = {
   "config/networks.ts": [
     [

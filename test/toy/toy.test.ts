@@ -40,7 +40,7 @@ beforeAll(() => {
 
 afterAll(() => rmSync(copy, { recursive: true }));
 
-test("another kind of network touches its own rooms and a few lines of four registries", () => {
+test("a new network type needs only its own modules and a few lines in four registries", () => {
   expect(changed).toEqual({
     "config/networks.ts": 4,
     "topology/networks.ts": 2,
@@ -49,7 +49,7 @@ test("another kind of network touches its own rooms and a few lines of four regi
   });
 });
 
-test("with it every floor knows the toys: rule, plan, sizes, flows, order, page, quorum, step and component", () => {
+test("every layer supports the new type: rule, plan, sizes, flows, order, page, quorum, step and component", () => {
   const said = execFileSync(process.execPath, ["--import", "tsx", "test/toy/check.ts"], {
     cwd: copy,
     encoding: "utf8",
@@ -75,7 +75,7 @@ test("with it every floor knows the toys: rule, plan, sizes, flows, order, page,
   });
 }, 120_000);
 
-test("and its types fit", () => {
+test("the new network type passes the type check", () => {
   writeFileSync(
     join(copy, "tsconfig.json"),
     JSON.stringify({

@@ -10,9 +10,9 @@ import org.fisco.bcos.sdk.contract.precompiled.cns.CnsService;
 import org.fisco.bcos.sdk.model.NodeVersion.ClientVersion;
 
 /**
- * Asks a chain by FISCO BCOS's own Java SDK what an application asks first, and prints what it read and was answered as
- * one JSON object. Arguments: path of config.toml, group, name of a contract in the name service. Whatever the SDK throws
- * ends it with status 1.
+ * Queries a chain with the FISCO BCOS Java SDK, as an application would at start-up, and prints the configuration and
+ * responses as one JSON object. Arguments: path of config.toml, group, name of a contract in the name service. Exits
+ * with status 1 if the SDK throws.
  */
 public final class AskChain {
   public static void main(String[] arguments) throws Exception {
@@ -30,7 +30,7 @@ public final class AskChain {
     } catch (Throwable thrown) {
       thrown.printStackTrace();
     }
-    // Threads of the SDK outlive stopAll, and one that failed to connect leaves some too.
+    // SDK threads outlive stopAll, and also remain after a failed connection.
     System.exit(status);
   }
 

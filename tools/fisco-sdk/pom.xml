@@ -5,7 +5,7 @@
   <version>1</version>
   <packaging>pom</packaging>
   <properties>
-    <!-- The newest of the 2 line; test/e2e/fisco-sdk.test.ts asks for older ones too, by -Dsdk.version. -->
+    <!-- The latest 2.x release. test/e2e/fisco-sdk.test.ts also tests older ones with -Dsdk.version. -->
     <sdk.version>2.10.1</sdk.version>
   </properties>
   <dependencies>
@@ -14,7 +14,7 @@
       <artifactId>fisco-bcos-java-sdk</artifactId>
       <version>${sdk.version}</version>
       <exclusions>
-        <!-- Older ones bring a logger of their own. -->
+        <!-- Older versions include their own logger. -->
         <exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-log4j12</artifactId></exclusion>
         <exclusion><groupId>log4j</groupId><artifactId>log4j</artifactId></exclusion>
       </exclusions>

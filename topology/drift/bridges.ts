@@ -1,6 +1,6 @@
 import type { ActualBridge, ActualServers, Desired, Drift } from "./types.js";
 
-/** Docker networks that are missing, that differ from what was created, or that the state does not know. */
+/** Reports Docker networks that are missing, modified or not in the state. */
 export function bridgeDrift({ stack, network, bridges }: Desired, seen: ActualServers): Drift[] {
   const wanted = bridges.flatMap((one) => {
     const server = seen[one.server];
@@ -17,7 +17,7 @@ export function bridgeDrift({ stack, network, bridges }: Desired, seen: ActualSe
           name,
           expected: "none",
           found: "a Docker network with the stack's label",
-          remedy: `./consortium repair --stack ${stack} removes what a killed run left behind`,
+          remedy: `./consortium repair --stack ${stack} removes leftovers from an interrupted run`,
         }),
       ),
   );
@@ -32,17 +32,17 @@ function differences(
   const drift = (expected: string, is: string, remedy: string): Drift[] => [
     { server, kind: "bridge", name, expected, found: is, remedy },
   ];
-  if (found === undefined) return drift("there", "missing", "pulumi up --refresh makes it again");
+  if (found === undefined) return drift("present", "missing", "pulumi up --refresh recreates it");
   if (network !== undefined && found.network !== network)
     return drift(
       `network ${network}`,
-      found.network === "" ? "no network's label" : `network ${found.network}`,
-      `made by somebody else; on ${server}: docker network rm ${name}; then pulumi up --refresh`,
+      found.network === "" ? "no network label" : `network ${found.network}`,
+      `created externally; on ${server}: docker network rm ${name}; then pulumi up --refresh`,
     );
   if (found.subnet === subnet) return [];
   return drift(
     `subnet ${subnet}`,
     `subnet ${found.subnet}`,
-    `pulumi up --replace '**::${name}-on-${server}' makes it again, with the services that are in it`,
+    `pulumi up --replace '**::${name}-on-${server}' recreates it and its services`,
   );
 }

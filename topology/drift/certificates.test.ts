@@ -6,11 +6,11 @@ const now = new Date("2026-06-01T00:00:00Z");
 test.each([
   { end: "2027-06-01T00:00:00Z", found: [] },
   { end: "2026-07-01T00:00:01Z", found: [] },
-  { end: "2026-06-30T12:00:00Z", found: ["ends in 29 days, 2026-06-30T12:00:00Z"] },
-  { end: "2026-06-01T00:00:00Z", found: ["ended 2026-06-01T00:00:00Z"] },
-  { end: "2025-06-01T00:00:00Z", found: ["ended 2025-06-01T00:00:00Z"] },
-  { end: "soon", found: ["no date: soon"] },
-])("on 2026-06-01 a certificate until $end shows $found", ({ end, found }) => {
+  { end: "2026-06-30T12:00:00Z", found: ["expires in 29 days, 2026-06-30T12:00:00Z"] },
+  { end: "2026-06-01T00:00:00Z", found: ["expired 2026-06-01T00:00:00Z"] },
+  { end: "2025-06-01T00:00:00Z", found: ["expired 2025-06-01T00:00:00Z"] },
+  { end: "soon", found: ["invalid date: soon"] },
+])("on 2026-06-01 a certificate valid until $end reports $found", ({ end, found }) => {
   expect(certificateDrift({ "peer0 tls": end }, now).map((one) => one.found)).toEqual(found);
 });
 

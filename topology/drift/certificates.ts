@@ -2,13 +2,13 @@ import { defaultLifetime, type Lifetime } from "../model/lifetime.js";
 import { kinds } from "../networks.js";
 import type { Drift } from "./types.js";
 
-/** How many days before it expires a certificate is reported: once half of its renewal period has passed. Default 30. */
+/** Returns the warning threshold in days before expiry: half the renewal period, 30 by default. */
 export function warningDays(name: string, lifetime: Lifetime): number {
   const renewedByHand = kinds.some((kind) => kind.renewal?.(name) !== undefined);
   return (renewedByHand ? defaultLifetime : lifetime).renewBeforeHours / 2 / 24;
 }
 
-/** How a new end date is given to a certificate. @param name as in the stack's output */
+/** Returns the instructions for renewing a certificate. @param name as in the stack output */
 export function renewalOf(name: string): string {
   const own = kinds.map((kind) => kind.renewal?.(name)).find((way) => way !== undefined);
   return own ?? "pulumi up renews it with the same key";
@@ -17,8 +17,8 @@ export function renewalOf(name: string): string {
 const dayMs = 24 * 3600 * 1000;
 
 /**
- * Certificates that have ended or will end soon.
- * @param certificates end of validity by name, ISO 8601. An end that is no valid date is reported too.
+ * Reports certificates that have expired or expire soon.
+ * @param certificates expiry dates by name, ISO 8601. Invalid dates are reported too.
  */
 export function certificateDrift(
   certificates: Readonly<Record<string, string>>,
@@ -31,10 +31,10 @@ export function certificateDrift(
     if (left > days) return [];
     const found =
       left <= 0
-        ? `ended ${end}`
+        ? `expired ${end}`
         : Number.isNaN(left)
-          ? `no date: ${end}`
-          : `ends in ${Math.floor(left)} days, ${end}`;
+          ? `invalid date: ${end}`
+          : `expires in ${Math.floor(left)} days, ${end}`;
     return [
       {
         server: "-",

@@ -32,7 +32,7 @@ const kafka: ActualContainer = {
   status: "running",
   exitCode: 0,
   role: "kafka",
-  // What the image brings besides is no drift.
+  // Additional variables from the image are not drift.
   settings: { ...settings, env: { ...settings.env, PATH: "/bin" } },
 };
 
@@ -60,9 +60,9 @@ const container = (changed: Partial<ActualContainer>) => ({
 const set = (changed: Partial<ContainerSettings>) =>
   container({ settings: { ...kafka.settings, ...changed } });
 
-test("servers as they were made show nothing", () => expect(found({})).toEqual([]));
+test("unchanged servers have no drift", () => expect(found({})).toEqual([]));
 
-test("a server that was not seen shows nothing: that is said elsewhere", () =>
+test("a server that was not inspected has no drift", () =>
   expect(serverDrift(desired, {})).toEqual([]));
 
 describe("a container", () => {
@@ -83,43 +83,43 @@ describe("a container", () => {
       drift: ["container", "prod-kafka1", "running", "paused"],
     },
     {
-      title: "was made by hand under the same name",
+      title: "was recreated manually under the same name",
       changed: container({ id: "ffffffffffffffff" }),
-      drift: ["container", "prod-kafka1", "container c1c1c1c1c1c1", "another one of this name, ffffffffffff"],
+      drift: ["container", "prod-kafka1", "container c1c1c1c1c1c1", "a different container with this name, ffffffffffff"],
     },
     {
-      title: "has another memory limit",
+      title: "has a different memory limit",
       changed: set({ memoryMiB: 512 }),
       drift: ["container", "prod-kafka1 memory", "1024 MiB", "512 MiB"],
     },
     {
-      title: "has other processors",
+      title: "has a different CPU limit",
       changed: set({ cpus: 2 }),
       drift: ["container", "prod-kafka1 cpus", "1.5", "2"],
     },
     {
-      title: "is no longer restarted",
+      title: "has a different restart policy",
       changed: set({ restart: "no" }),
       drift: ["container", "prod-kafka1 restart", "unless-stopped", "no"],
     },
     {
-      title: "has a file with another content",
+      title: "has a modified file",
       changed: { files: { "prod-kafka1": { "/etc/key": "bb22" } } },
-      drift: ["file", "prod-kafka1:/etc/key", "its content as applied", "another content"],
+      drift: ["file", "prod-kafka1:/etc/key", "the applied content", "different content"],
     },
     {
       title: "has lost a file",
       changed: { files: {} },
-      drift: ["file", "prod-kafka1:/etc/key", "its content as applied", "missing"],
+      drift: ["file", "prod-kafka1:/etc/key", "the applied content", "missing"],
     },
     {
-      title: "is ours and the state does not know it",
+      title: "has the stack's label but is not in the state",
       changed: { containers: { "prod-kafka1": kafka, "prod-kafka9": kafka } },
       drift: ["container", "prod-kafka9", "none", "running"],
     },
   ])("$title", ({ changed, drift }) => expect(found(changed)).toEqual([drift]));
 
-  test("whose variables or command hold a secret is compared by them, and they are not shown", () => {
+  test("with secrets in its environment or command is compared without showing them", () => {
     const [first] = desired.containers;
     if (!first) throw new Error("no container");
     const env = { PASSWORD: "old", GONE: "old" };
@@ -143,7 +143,7 @@ describe("a container", () => {
     expect(found(set({ env, command: ["-p", "old"] }), wanted)).toEqual([]);
   });
 
-  test("that may do more on its server than was applied is shown, one line each", () => {
+  test("with more privileges than were applied reports each on its own line", () => {
     const rights = { privileged: "no", processes: "its own" };
     const wanted = {
       ...desired,
@@ -157,12 +157,12 @@ describe("a container", () => {
     ]);
   });
 
-  test("that is stopped because the network sleeps is no drift; a missing one is", () => {
+  test("that is stopped during hibernation is not drift, but a missing one is", () => {
     expect(found({ ...container({ status: "exited" }), power: "hibernated" })).toEqual([]);
     expect(found({ containers: {}, power: "hibernated" })).toHaveLength(1);
   });
 
-  test("of a running admin operation is no drift", () => {
+  test("of a running admin operation is not drift", () => {
     const admin = { ...kafka, role: "admin" };
     expect(found({ containers: { "prod-kafka1": kafka, "prod-admin-Org1": admin } })).toEqual([]);
   });
@@ -189,14 +189,14 @@ describe("an image or a volume", () => {
       drift: ["image", "10.0.0.1:5000/kafka@sha256:aaa", "aaa", "missing"],
     },
     {
-      title: "is another one under the reference",
+      title: "resolves to a different image",
       changed: { images: { "10.0.0.1:5000/kafka@sha256:aaa": "sha256:bbb" } },
       drift: ["image", "10.0.0.1:5000/kafka@sha256:aaa", "aaa", "bbb"],
     },
     {
-      title: "is lost",
+      title: "is deleted",
       changed: { volumes: {} },
-      drift: ["volume", "prod-kafka1-data", "there", "missing"],
+      drift: ["volume", "prod-kafka1-data", "present", "missing"],
     },
     {
       title: "belongs to another network",
@@ -204,9 +204,9 @@ describe("an image or a volume", () => {
       drift: ["volume", "prod-kafka1-data", "network 3f9a", "network beef"],
     },
     {
-      title: "was made by hand",
+      title: "was created manually",
       changed: { volumes: { "prod-kafka1-data": "" } },
-      drift: ["volume", "prod-kafka1-data", "network 3f9a", "no network's label"],
+      drift: ["volume", "prod-kafka1-data", "network 3f9a", "no network label"],
     },
   ])("$title", ({ changed, drift }) => expect(found(changed)).toEqual([drift]));
 });
@@ -217,17 +217,17 @@ describe("a Docker network", () => {
     {
       title: "is missing",
       changed: { bridges: {} },
-      drift: ["bridge", "prod-wefe", "there", "missing"],
+      drift: ["bridge", "prod-wefe", "present", "missing"],
     },
     {
-      title: "has another subnet",
+      title: "has a different subnet",
       changed: { bridges: { "prod-wefe": { ...wefe, subnet: "172.31.0.0/16" } } },
       drift: ["bridge", "prod-wefe", "subnet 172.30.0.0/16", "subnet 172.31.0.0/16"],
     },
     {
-      title: "was made by somebody else",
+      title: "was created externally",
       changed: { bridges: { "prod-wefe": { ...wefe, network: "" } } },
-      drift: ["bridge", "prod-wefe", "network 3f9a", "no network's label"],
+      drift: ["bridge", "prod-wefe", "network 3f9a", "no network label"],
     },
     {
       title: "belongs to another network",
@@ -235,7 +235,7 @@ describe("a Docker network", () => {
       drift: ["bridge", "prod-wefe", "network 3f9a", "network beef"],
     },
     {
-      title: "is ours and the state does not know it",
+      title: "has the stack's label but is not in the state",
       changed: { bridges: { "prod-wefe": wefe, "prod-old": wefe } },
       drift: ["bridge", "prod-old", "none", "a Docker network with the stack's label"],
     },
@@ -267,53 +267,53 @@ test("a service in a Docker network is compared by network, published ports and 
 describe("on the host itself", () => {
   test.each<{ title: string; changed: Partial<ActualServer>; drift: unknown }>([
     {
-      title: "the script never ran, or its stamp was lost",
+      title: "the script never ran, or its marker was lost",
       changed: { scripts: {} },
-      drift: ["host", "preparing script", "stamp 5c5c", "no stamp"],
+      drift: ["host", "preparation script", "marker 5c5c", "no marker"],
     },
     {
       title: "another script ran last",
       changed: { scripts: { prepare: "6d6d" } },
-      drift: ["host", "preparing script", "stamp 5c5c", "stamp 6d6d"],
+      drift: ["host", "preparation script", "marker 5c5c", "marker 6d6d"],
     },
     {
       title: "a file that the script wrote was changed",
       changed: {
         stamped: [{ path: "/etc/docker/daemon.json", stamp: "prepare", stamped: "ca01", now: "dead" }],
       },
-      drift: ["host", "/etc/docker/daemon.json", "its content as applied", "another content"],
+      drift: ["host", "/etc/docker/daemon.json", "the applied content", "different content"],
     },
     {
-      title: "a file that the script wrote is gone",
+      title: "a file that the script wrote is missing",
       changed: { stamped: [{ path: "/etc/docker/daemon.json", stamp: "prepare", stamped: "ca01" }] },
-      drift: ["host", "/etc/docker/daemon.json", "its content as applied", "missing"],
+      drift: ["host", "/etc/docker/daemon.json", "the applied content", "missing"],
     },
     {
-      title: "the engine is no longer held",
+      title: "the Docker package is no longer held",
       changed: { holds: { "docker.io": false } },
       drift: ["host", "package docker.io", "held at its version", "not held"],
     },
     {
-      title: "the formed stamp is lost",
+      title: "the bootstrap marker is lost",
       changed: { formed: {} },
-      drift: ["host", "formed stamp of kafka", "network 3f9a", "missing"],
+      drift: ["host", "bootstrap marker of kafka", "network 3f9a", "missing"],
     },
     {
-      title: "the claim is another state's",
+      title: "another state has claimed the server",
       changed: { owner: "beef" },
       drift: ["host", "claim", "network 3f9a", "network beef"],
     },
   ])("$title", ({ changed, drift }) => expect(found(changed)).toEqual([drift]));
 });
 
-test("a limit is put back on the living container", () => {
+test("a limit is restored on the running container", () => {
   const [drift] = serverDrift(desired, { k1: { ...good, ...set({ memoryMiB: 512 }) } });
   expect(drift?.remedy).toBe(
     "on k1: docker update --memory 1024m --memory-swap 1024m --cpus 1.5 --restart unless-stopped prod-kafka1",
   );
 });
 
-test("a limit of processors where none should be is put back by a new container, as docker update takes no 0", () => {
+test("an unwanted CPU limit requires a new container, because docker update ignores 0", () => {
   const [one] = desired.containers;
   if (!one) throw new Error("there is a container");
   const unlimited = { ...desired, containers: [{ ...one, settings: { ...settings, cpus: 0 } }] };
@@ -327,12 +327,12 @@ test("a limit of processors where none should be is put back by a new container,
 });
 
 test.each([
-  ["prepare", "./consortium repair --stack prod runs the preparing script again"],
+  ["prepare", "./consortium repair --stack prod reruns the preparation script"],
   [
     "placed-wefe",
-    "pulumi up --replace '**::k1-wefe-files' places it again; then ./consortium restart --stack prod 'server:k1', for services read it when they start",
+    "pulumi up --replace '**::k1-wefe-files' uploads it again; then ./consortium restart --stack prod 'server:k1', because services read it at startup",
   ],
-])("a file of the stamp %s is put back by what wrote it", (stamp, remedy) => {
+])("a file in the marker %s is restored by the step that wrote it", (stamp, remedy) => {
   const stamped = [{ path: "/opt/wefe/board/config", stamp, stamped: "ca01" }];
   expect(serverDrift(desired, { k1: { ...good, stamped } })).toMatchObject([{ remedy }]);
 });

@@ -4,7 +4,7 @@ import { containerDrift } from "./containers.js";
 import { hostDrift } from "./host.js";
 import type { ActualServers, Desired, Drift } from "./types.js";
 
-/** All differences between the servers and what was applied. A server that was not seen has none. */
+/** Returns all differences between the servers and the applied state. Servers that were not inspected are skipped. */
 export function serverDrift(desired: Desired, seen: ActualServers): Drift[] {
   return inOrder([
     ...containerDrift(desired, seen),
@@ -13,7 +13,7 @@ export function serverDrift(desired: Desired, seen: ActualServers): Drift[] {
   ]);
 }
 
-/** Drift sorted by server, then name: the same order on every machine. */
+/** Sorts drift by server, then name, independent of locale. */
 export function inOrder(drift: readonly Drift[]): Drift[] {
   return [...drift].sort((a, b) => byName(a.server, b.server) || byName(a.name, b.name));
 }

@@ -9,7 +9,7 @@ import type {
   Drift,
 } from "./types.js";
 
-/** Containers that are missing, do not run, were changed, or are not in the state. */
+/** Reports containers that are missing, not running, modified or not in the state. */
 export function containerDrift({ stack, containers }: Desired, seen: ActualServers): Drift[] {
   const ours = containers.flatMap((wanted) => {
     const server = seen[wanted.server];
@@ -33,7 +33,7 @@ function missing({ server, name }: DesiredContainer): Drift {
     name,
     expected: "running",
     found: "missing",
-    remedy: "pulumi up --refresh makes it again on its volume",
+    remedy: "pulumi up --refresh recreates it with its existing volume",
   };
 }
 
@@ -41,7 +41,7 @@ function stateOf({ server, name }: DesiredContainer, { status, exitCode }: Actua
   if (status === "running") return [];
   const remedies: Readonly<Record<string, string>> = {
     paused: `on ${server}: docker unpause ${name}`,
-    restarting: `it ends again and again; on ${server}: docker logs --tail 50 ${name}`,
+    restarting: `it is in a crash loop; on ${server}: docker logs --tail 50 ${name}`,
   };
   return [
     {
@@ -66,8 +66,8 @@ function changes(
         kind: "container",
         name,
         expected: `container ${id.slice(0, 12)}`,
-        found: `another one of this name, ${found.id.slice(0, 12)}`,
-        remedy: `made by hand; on ${server}: docker rm -f ${name}; then pulumi up --refresh`,
+        found: `a different container with this name, ${found.id.slice(0, 12)}`,
+        remedy: `created manually; on ${server}: docker rm -f ${name}; then pulumi up --refresh`,
       },
     ];
   const has = new Map(flat(found.settings).map(({ setting, value }) => [setting, value]));
@@ -91,9 +91,7 @@ function changes(
 /** Settings that Docker can change on a running container. */
 const inPlace = new Set(["memory", "cpus", "restart"]);
 
-/**
- * Without a processor limit, `docker update` has no value to set: it cannot remove a limit that should not be there.
- */
+/** Checks whether a setting can be restored in place. `docker update` cannot remove a CPU limit. */
 function isInPlace(setting: string, { cpus }: ContainerSettings): boolean {
   return inPlace.has(setting) && !(setting === "cpus" && cpus === 0);
 }
@@ -103,14 +101,14 @@ function updateCommand(name: string, { memoryMiB, cpus, restart }: ContainerSett
   return `docker update ${limits} --restart ${restart} ${name}`;
 }
 
-/** One setting as text, with the field that it comes from. */
+/** One setting as text, with its source field. */
 interface Flat {
   readonly field: keyof ContainerSettings;
   readonly setting: string;
   readonly value: string;
 }
 
-/** Every setting as one text, so that one difference is one line. */
+/** Flattens the settings to strings, so that each difference is one line. */
 function flat(settings: ContainerSettings): Flat[] {
   const { image, spec, entrypoint, command, user, network, bridges, memoryMiB, cpus, restart } = settings;
   const one = (field: keyof ContainerSettings, value: string | undefined, setting: string = field): Flat[] =>
@@ -145,11 +143,11 @@ function files(wanted: DesiredContainer, found: Readonly<Record<string, string>>
       kind: "file",
       name: `${wanted.name}:${path}`,
       ...fileDrift(found[path]),
-      remedy: `pulumi up --replace '**::${wanted.name}' makes the container again with its files`,
+      remedy: `pulumi up --replace '**::${wanted.name}' recreates the container with its files`,
     }));
 }
 
-/** Containers with our label that are not in the state. Those of running admin operations come and go. */
+/** Reports containers with the stack's label that are not in the state. Ignores temporary admin containers. */
 function unknown(stack: string, containers: readonly DesiredContainer[], seen: ActualServers): Drift[] {
   const known = new Set(containers.map(({ server, name }) => `${server} ${name}`));
   return Object.entries(seen).flatMap(([server, found]) =>
@@ -161,7 +159,7 @@ function unknown(stack: string, containers: readonly DesiredContainer[], seen: A
         name,
         expected: "none",
         found: status,
-        remedy: `./consortium repair --stack ${stack} removes what a killed run left behind`,
+        remedy: `./consortium repair --stack ${stack} removes leftovers from an interrupted run`,
       })),
   );
 }

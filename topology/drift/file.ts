@@ -1,10 +1,9 @@
 import type { Drift } from "./types.js";
 
 /**
- * How a difference in a file is told. Not by hashes: with that of a file that holds a short password, the password could be
- * guessed.
- * @param now hash of the file as it is; undefined when it is gone
+ * Describes a file difference without hashes, because the hash of a file with a short password could be brute-forced.
+ * @param now current hash of the file; undefined if it is missing
  */
 export function fileDrift(now: string | undefined): Pick<Drift, "expected" | "found"> {
-  return { expected: "its content as applied", found: now === undefined ? "missing" : "another content" };
+  return { expected: "the applied content", found: now === undefined ? "missing" : "different content" };
 }

@@ -8,7 +8,7 @@ import { desiredByPlan } from "./from-plan.js";
 
 const desired = desiredByPlan(planNetwork(settingsOf(manualStack()), { stack: "prod" }));
 
-test("every service of the plan is wanted on its server, with what the plan alone knows", () => {
+test("every planned service is expected on its server, with only the settings known from the plan", () => {
   const orderer = desired.containers.find(({ name }) => name === "prod-orderer0.example.com");
   expect(orderer).toMatchObject({
     server: "o1",
@@ -19,19 +19,19 @@ test("every service of the plan is wanted on its server, with what the plan alon
   expect(orderer?.settings.env.ORDERER_GENERAL_LOCALMSPID).toBe("OrdererMSP");
 });
 
-test("only public files are compared: keys are known to the state alone", () => {
+test("only public files are compared, because keys exist only in the state", () => {
   const orderer = desired.containers.find(({ name }) => name === "prod-orderer0.example.com");
   expect(Object.keys(orderer?.files ?? {})).toEqual(["/etc/hyperledger/orderer/msp/config.yaml"]);
 });
 
-test("volumes are wanted, images and stamps cannot be", () => {
+test("volumes are expected, but images and markers are not", () => {
   expect(desired.volumes).toContainEqual({ server: "zk1", name: "prod-zookeeper1-data" });
   expect(desired.images).toEqual([]);
   expect(desired.hosts).toContainEqual({ server: "k1", formed: [] });
   expect(desired.network).toBeUndefined();
 });
 
-test("a service in a Docker network is wanted with its network, published ports and binds", () => {
+test("a service in a Docker network is expected with its network, published ports and binds", () => {
   const { containers, bridges } = desiredByPlan(planWithoutFabric());
   expect(containers.map(({ name, settings }) => ({ name, ...settings }))).toMatchObject([
     {
@@ -46,7 +46,7 @@ test("a service in a Docker network is wanted with its network, published ports 
   expect(bridges).toEqual([{ server: "p1", name: "prod-wefe", subnet: "172.30.0.0/16" }]);
 });
 
-test("a command with a password is neither compared nor printed, and a weight is no limit of processors", async () => {
+test("a command with a password is neither compared nor printed, and a CPU weight is not a limit", async () => {
   const password = "kei3Aeth0ohp";
   const { plan } = await planOf(wefeStack(), (read) => ({
     ...read,

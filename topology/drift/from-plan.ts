@@ -6,8 +6,8 @@ import { bindText } from "./bind-text.js";
 import type { Desired, DesiredContainer } from "./types.js";
 
 /**
- * What the servers should have, by the plan alone. Without a state the image ids, keys and the network's id are not
- * known, so they are not compared.
+ * Returns the desired state from the plan alone. Image IDs, keys and the network ID exist only in the state, so they
+ * are not compared.
  */
 export function desiredByPlan(plan: Plan): Desired {
   return {
@@ -20,7 +20,7 @@ export function desiredByPlan(plan: Plan): Desired {
   };
 }
 
-/** How other machines reach a service: on its server's own network, or through ports that Docker publishes. */
+/** Returns a service's network settings: host networking, or a bridge with published ports. */
 function connectionOf({ bridge, ports, binds = [] }: PlannedService) {
   return {
     network: bridge ? "bridge" : "host",
@@ -44,15 +44,14 @@ function containerByPlan(service: PlannedService): DesiredContainer {
     server,
     name: container,
     settings: {
-      // A command with a password is masked in the plan. A comparison would find a difference and print the whole
-      // command.
+      // A command with a password is masked in the plan. Comparing it would report drift and print the command.
       ...(command.length > 0 && secrets?.command === undefined ? { command } : {}),
       env,
       hosts,
       volumes: Object.fromEntries(volumes.map(({ name, path }) => [path, name])),
       ...connectionOf(service),
       memoryMiB: limits.memoryMiB,
-      // Services with a weight have no processor limit, so Docker reports 0.
+      // Services with a weight have no CPU limit, so Docker reports 0.
       cpus: limits.cpuWeight === undefined ? Number(cpusText(limits.cpus)) : 0,
       restart: "unless-stopped",
     },

@@ -1,7 +1,7 @@
 import { fileDrift } from "./file.js";
 import type { ActualServer, ActualServers, Desired, DesiredHost, Drift } from "./types.js";
 
-/** Drift of images, of volumes, and of files that our scripts wrote on the servers. */
+/** Reports drift of images, volumes and files written by host scripts. */
 export function hostDrift(desired: Desired, seen: ActualServers): Drift[] {
   const on = <T extends { readonly server: string }>(
     things: readonly T[],
@@ -23,9 +23,9 @@ function imageDrift({ server, reference, id }: Desired["images"][number], { imag
       server,
       kind: "image",
       name: reference,
-      expected: id === undefined ? "there" : short(id),
+      expected: id === undefined ? "present" : short(id),
       found: found === undefined ? "missing" : short(found),
-      remedy: "pulumi up --refresh brings it again",
+      remedy: "pulumi up --refresh restores it",
     },
   ];
 }
@@ -41,21 +41,21 @@ function volumeDrift(
   ];
   if (found === undefined)
     return drift(
-      "there",
+      "present",
       "missing",
-      "its data is gone: see docs/guides/teardown.md, Lost data, before the next pulumi up",
+      "its data is lost: see docs/guides/teardown.md, Lost data, before the next pulumi up",
     );
   if (network === undefined || found === network) return [];
   return drift(
     `network ${network}`,
-    found === "" ? "no network's label" : `network ${found}`,
-    "data of another network: find out who made the volume before anything starts on it",
+    found === "" ? "no network label" : `network ${found}`,
+    "the volume holds another network's data: identify its owner before starting any service on it",
   );
 }
 
 function scriptDrift(host: DesiredHost, found: ActualServer, { stack, network }: Desired): Drift[] {
   const { server } = host;
-  const again = `./consortium repair --stack ${stack} runs the preparing script again`;
+  const again = `./consortium repair --stack ${stack} reruns the preparation script`;
   const drift = (name: string, expected: string, seen: string, remedy: string): Drift => ({
     server,
     kind: "host",
@@ -73,16 +73,16 @@ function scriptDrift(host: DesiredHost, found: ActualServer, { stack, network }:
             "claim",
             `network ${network}`,
             found.owner === undefined ? "none" : `network ${found.owner}`,
-            found.owner === undefined ? again : "another state has claimed this server: use one of the two",
+            found.owner === undefined ? again : "another state has claimed this server: use only one of the two states",
           ),
         ]),
     ...(host.script === undefined || script === host.script
       ? []
       : [
           drift(
-            "preparing script",
-            `stamp ${short(host.script)}`,
-            script ? `stamp ${short(script)}` : "no stamp",
+            "preparation script",
+            `marker ${short(host.script)}`,
+            script ? `marker ${short(script)}` : "no marker",
             again,
           ),
         ]),
@@ -101,21 +101,21 @@ function scriptDrift(host: DesiredHost, found: ActualServer, { stack, network }:
       .filter((quorum) => found.formed[quorum] !== network)
       .map((quorum) =>
         drift(
-          `formed stamp of ${quorum}`,
+          `bootstrap marker of ${quorum}`,
           `network ${network}`,
           found.formed[quorum] === undefined ? "missing" : `network ${found.formed[quorum]}`,
-          `pulumi up --replace '**::${quorum}-formed' proves the quorum and writes it again`,
+          `pulumi up --replace '**::${quorum}-formed' verifies the quorum and rewrites the marker`,
         ),
       ),
   ];
 }
 
-/** The command that puts a file of a vendor's package back. Undefined for a file of the preparing script. */
+/** Returns the command that restores a vendor package file, or undefined for a file of the preparation script. */
 function placedAgain(stack: string, server: string, stamp: string): string | undefined {
   const [, name] = /^placed-(.+)$/.exec(stamp) ?? [];
   return name === undefined
     ? undefined
-    : `pulumi up --replace '**::${server}-${name}-files' places it again; then ./consortium restart --stack ${stack} 'server:${server}', for services read it when they start`;
+    : `pulumi up --replace '**::${server}-${name}-files' uploads it again; then ./consortium restart --stack ${stack} 'server:${server}', because services read it at startup`;
 }
 
 function short(hash: string): string {

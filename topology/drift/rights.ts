@@ -1,7 +1,7 @@
 import { capabilityNames } from "../as-read.js";
 import { byName } from "../names.js";
 
-/** What a container may do on its server, as a state or Docker gives it. What is absent was not asked for. */
+/** The host privileges of a container, from the state or from Docker. Absent fields were not requested. */
 export interface Rights {
   readonly privileged?: boolean | undefined;
   /** Capabilities, with or without `CAP_`. */
@@ -9,21 +9,21 @@ export interface Rights {
   readonly dropped?: readonly string[] | null | undefined;
   readonly devices?: readonly Device[] | null | undefined;
   readonly securityOptions?: readonly string[] | null | undefined;
-  /** `host`: it sees the server's processes. */
+  /** `host` shares the server's PID namespace. */
   readonly pidMode?: string | undefined;
 }
 
-/** A device of the server. Its path in the container is the same unless it is given; permissions are `rwm`. */
+/** A host device. The container path defaults to the host path, and the permissions to `rwm`. */
 export interface Device {
   readonly from: string;
   readonly path?: string | undefined;
   readonly permissions?: string | undefined;
 }
 
-/** The security option that Docker itself adds to a container that is privileged or sees the server's processes. */
+/** The security option that Docker adds to a container that is privileged or shares the host PID namespace. */
 const addedByDocker = "label=disable";
 
-/** Every right as a text, in the form that both sides of the comparison have. */
+/** Formats each privilege as a string, normalised for comparison. */
 export function rightsText({
   privileged = false,
   added,

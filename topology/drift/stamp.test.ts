@@ -4,7 +4,7 @@ import { stampFolder, stampOf, writeStamp } from "./stamp.js";
 
 const hash = "a".repeat(64);
 
-test("a stamp names the script, its files by hash and what it held", () => {
+test("a marker lists the script, its files by hash and the held packages", () => {
   // printf content | sha256sum
   expect(
     writeStamp("/f", "prepare", { script: hash, files: { "/etc/x": "content" }, holds: ["docker.io"] }),
@@ -14,7 +14,7 @@ test("a stamp names the script, its files by hash and what it held", () => {
 });
 
 test.each(["/var/lib/consortium/prod/stamps", "/tmp/it's here"])(
-  "the hash is found again in a script's text, by the stamp's name (%s)",
+  "the hash is extracted from a script by marker name (%s)",
   (folder) => {
     const script = `set -eu\n${writeStamp(folder, "engine", { script: "b".repeat(64) })}\n${writeStamp(folder, "prepare", { script: hash })}\n`;
     expect(stampOf(script, "prepare")).toBe(hash);
@@ -22,10 +22,10 @@ test.each(["/var/lib/consortium/prod/stamps", "/tmp/it's here"])(
   },
 );
 
-test("a script of a release that stamped nothing has no hash", () =>
+test("a script from a release without markers has no hash", () =>
   expect(stampOf("set -eu\necho ready\n", "prepare")).toBeUndefined());
 
-test("a stack's stamps stand in its own folder", () =>
+test("each stack has its own marker directory", () =>
   expect(stampFolder("prod")).toBe("/var/lib/consortium/prod/stamps"));
 
 test("the hash of a text is sha256 in hex", () =>

@@ -1,25 +1,25 @@
 import { quote } from "../../hosts/ssh/quote.js";
 import { sha256 } from "../sha256.js";
 
-/** The record that a script leaves on a server about itself. A later check compares the server with it. */
+/** The marker that a script leaves on a server. Drift detection compares the server with it. */
 export interface ScriptStamp {
   /** Hash of the script, which shows which script ran last. */
   readonly script: string;
   /** Files it wrote: path → content. */
   readonly files?: Readonly<Record<string, string>>;
-  /** Packages that it holds at their installed version. */
+  /** Packages held at their installed version. */
   readonly holds?: readonly string[];
 }
 
-/** Folder of a stack's stamps, on every server. */
+/** Returns the directory of a stack's markers on every server. */
 export function stampFolder(stack: string, root = ""): string {
   return `${root}/var/lib/consortium/${stack}/stamps`;
 }
 
 /**
- * Shell commands that write a stamp atomically. The folder must exist. The stamp's content is known before the script
- * runs.
- * @param name the stamp's file, e.g. `prepare`.
+ * Returns shell commands that write a marker atomically. The directory must exist. The content is computed before the
+ * script runs.
+ * @param name the marker's file name, e.g. `prepare`
  */
 export function writeStamp(
   folder: string,
@@ -35,7 +35,7 @@ export function writeStamp(
   return [`printf '%s\\n' ${lines.map(quote).join(" ")} >${file}.$$`, `mv ${file}.$$ ${file}`].join("\n");
 }
 
-/** The hash that a script will stamp under this name, read from its text. Undefined when it writes no such stamp. */
+/** Extracts the hash that a script writes to the named marker. Returns undefined if it writes none. */
 export function stampOf(script: string, name: string): string | undefined {
   // In the output of writeStamp, the hash and the file's path are on one line.
   const line = script

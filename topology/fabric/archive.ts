@@ -1,16 +1,15 @@
 import { crc32 } from "node:zlib";
 import { blockBytes, fileHeader } from "../tar-header.js";
 
-/** A file of an archive, by its name. */
+/** A named file in an archive. */
 export interface ArchiveFile {
   readonly name: string;
   readonly content: Uint8Array;
 }
 
 /**
- * A tar archive (ustar) in the given order, with every field that could differ between machines set to a constant:
- * mode 0644, owner 0, time 0.
- * @throws Error on a name that is too long for a header
+ * Creates a reproducible tar archive (ustar) in the given order, with mode 0644, owner 0 and mtime 0.
+ * @throws Error if a name is too long for a header
  */
 export function tar(files: readonly ArchiveFile[]): Uint8Array {
   const parts = files.flatMap(({ name, content }) => [
@@ -23,9 +22,8 @@ export function tar(files: readonly ArchiveFile[]): Uint8Array {
 }
 
 /**
- * A gzip file that stores its content uncompressed (RFC 1952, RFC 1951 3.2.4). It has no name and no time, and there is
- * no compressor whose version could change the bytes: identical bytes on every machine matter, and size does not,
- * because a package is about a kilobyte.
+ * Creates a gzip file with uncompressed content (RFC 1952, RFC 1951 3.2.4) and no name or time. A compressor's version
+ * could change the bytes, which must be identical on every machine. Size is irrelevant: a package is about 1 KB.
  */
 export function gzipStored(content: Uint8Array): Uint8Array {
   const parts: Uint8Array[] = [Buffer.from([0x1f, 0x8b, 8, 0, 0, 0, 0, 0, 0, 0xff])];

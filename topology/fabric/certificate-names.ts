@@ -7,8 +7,8 @@ export interface CertificateNames {
 }
 
 /**
- * The SAN of a node's TLS certificate: its full name, its first label, and its server's addresses. A connection to the
- * node under any other name fails (Fabric has ignored the common name since 2.0).
+ * Returns the SANs of a node's TLS certificate: its full name, its first label and its server's addresses. Connections
+ * under any other name fail (Fabric has ignored the common name since 2.0).
  */
 export function certificateNames(node: string, addresses: readonly string[]): CertificateNames {
   const names = [node, node.split(".")[0] ?? node, ...addresses.filter((address) => !isIP(address))];

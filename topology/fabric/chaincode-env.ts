@@ -1,4 +1,4 @@
-/** What a chaincode's server must know. */
+/** The parameters of a chaincode server. */
 export interface ServedChaincode {
   readonly port: number;
   readonly packageId: string;
@@ -7,8 +7,8 @@ export interface ServedChaincode {
 }
 
 /**
- * Variables by which a chaincode runs as a server. Go programs and the start command of Node read `CHAINCODE_ID`, the
- * Java shim `CORE_CHAINCODE_ID_NAME`. All three shims answer `getMspId` from `CORE_PEER_LOCALMSPID`.
+ * Returns the environment of a chaincode server. Go programs and Node's start command read `CHAINCODE_ID`; the Java
+ * shim reads `CORE_CHAINCODE_ID_NAME`. All three shims take `getMspId` from `CORE_PEER_LOCALMSPID`.
  *
  * Source: Fabric docs, cc_basic.md; fabric-chaincode-java, ChaincodeBase.java; fabric-chaincode-node, stub.js;
  * fabric-chaincode-go, shim/stub.go.

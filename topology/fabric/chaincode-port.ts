@@ -5,17 +5,17 @@ import type { StoredResource } from "../model/stored-resource.js";
 import { sha256 } from "../sha256.js";
 import type { PlannedChaincode } from "./types.js";
 
-/** 21000 to 29999: hardly a service listens there, and Linux gives ports from 32768 on to outgoing connections. */
+/** 21000 to 29999: rarely used by services, and below Linux's ephemeral port range, which starts at 32768. */
 const range = { first: 21_000, count: 9_000 };
 
 /**
- * The port of a chaincode's servers. Another program gets another port, and with it a container and a package of its
- * own, so that it runs beside the one that is in use until the channel has its definition.
+ * Returns the port of a chaincode's servers. A new build gets a new port, and so its own container and package. It runs
+ * alongside the current build until its definition is committed.
  *
- * - A written port serves odd definitions, the next one even definitions.
- * - Otherwise the port follows from what runs. A definition with only another policy keeps its port and its containers.
+ * - An explicit port serves odd sequences, and the next port serves even sequences.
+ * - Otherwise the port derives from the build. A policy-only change keeps the port and the containers.
  *
- * @param runs everything that the containers and the package are made of
+ * @param runs all inputs of the containers and the package
  */
 export function chaincodePort({ port, sequence }: ChaincodeSettings, runs: object): number {
   if (port !== undefined) return sequence % 2 === 1 ? port : port + 1;
@@ -26,7 +26,7 @@ type Approval = Pick<PlannedChaincode, "channel" | "port" | "build" | "packageId
   readonly chaincode: { readonly name: string };
 };
 
-/** The image IDs of the approved builds, by image name. */
+/** Returns the image IDs of the approved builds, by image name. */
 export function approvedBuilds(state: readonly Partial<StoredResource>[]): Record<string, string> {
   return Object.assign(
     {},
@@ -34,7 +34,7 @@ export function approvedBuilds(state: readonly Partial<StoredResource>[]): Recor
   );
 }
 
-/** Errors for new builds that would take the port, and so the containers, of an approved build. */
+/** Returns errors for new builds that would take over the port, and so the containers, of an approved build. */
 export function replacedInPlace(
   chaincodes: readonly PlannedChaincode[],
   state: readonly StoredResource[],
@@ -55,14 +55,14 @@ export function replacedInPlace(
       rule: "chaincode-in-place",
       severity: "error",
       message:
-        "the new image, version or env would replace the serving containers before it has started once",
+        "the new image, version or env would replace the serving containers before the new build has started",
       found: String(port),
       allowed: "a port that the serving version does not use",
       remedy: "if `port` is set, remove it or raise `sequence` by one; otherwise set it to a free port",
     }));
 }
 
-/** Warnings for new builds of approved chaincodes that no `check` will call. */
+/** Returns warnings for new builds of approved chaincodes that have no `check`. */
 export function uncheckedBuilds(
   chaincodes: readonly PlannedChaincode[],
   state: readonly StoredResource[],
@@ -86,9 +86,9 @@ export function uncheckedBuilds(
       rule: "chaincode-unchecked",
       severity: "warning",
       message:
-        "the build changes and nothing calls it: if it listens but fails its calls, the update still succeeds and deletes the serving containers",
+        "the new build has no check: if it listens but its calls fail, the update still succeeds and deletes the serving containers",
       found: "nothing",
-      allowed: "a query that the chaincode must answer",
+      allowed: "a query that must succeed",
       remedy: "set `check` to a query, e.g. { function: query, args: [A] }",
     }));
 }

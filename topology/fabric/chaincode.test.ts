@@ -7,7 +7,7 @@ import { hasFabric } from "./with-fabric.js";
 
 const reference = (digit: string) => `registry.example.com/mycc@sha256:${digit.repeat(64)}`;
 
-/** The manual's chaincode with changes and no written port, as planned beside Org1's peer. */
+/** Plans the sample chaincode for Org1's peer, with changes and no explicit port. */
 function planned(changes: Readonly<Record<string, unknown>> = {}, imageIds: Record<string, string> = {}) {
   const own = Object.entries({ port: undefined, ...changes }).map(([key, value]) => [
     key.includes(".") ? key : `fabric.channels.mychannel.chaincodes.mycc.${key}`,
@@ -21,7 +21,7 @@ function planned(changes: Readonly<Record<string, unknown>> = {}, imageIds: Reco
   return { service, chaincode, port: chaincode.port };
 }
 
-describe("the program that runs decides the port, the service and the package", () => {
+describe("the build determines the port, the service and the package", () => {
   const before = planned();
 
   test.each([
@@ -30,7 +30,7 @@ describe("the program that runs decides the port, the service and the package", 
     { env: { LEVEL: "debug" } },
     { "images.references.mycc": reference("a") },
     { indexes: { byOwner: { fields: ["owner"] } } },
-  ])("another one stands beside it: %j", (changes) => {
+  ])("a different build runs alongside: %j", (changes) => {
     const after = planned(changes);
     expect(after.service.name).not.toBe(before.service.name);
     expect(after.port).not.toBe(before.port);
@@ -41,13 +41,13 @@ describe("the program that runs decides the port, the service and the package", 
     { sequence: 2 },
     { policy: "AND('Org1MSP.peer','Org5MSP.peer')", sequence: 2 },
     { check: undefined },
-  ])("the same one stays as it is: %j", (changes) => {
+  ])("the same build is unchanged: %j", (changes) => {
     const after = planned(changes);
     expect(after.service).toEqual(before.service);
     expect(after.chaincode.packageId).toBe(before.chaincode.packageId);
   });
 
-  test("another build in an archive of the same name runs beside it", () => {
+  test("a different build in an archive of the same name runs alongside", () => {
     const build = (id: string) => planned({ image: "own" }, { own: id });
     const [first, second] = [build("aaaaaaaaaaaa"), build("bbbbbbbbbbbb")];
     expect(second.service.name).not.toBe(first.service.name);
@@ -75,7 +75,7 @@ test.each([
   { sequence: 2, port: 10_000, name: "mycc-10000-mychannel-peer0.org1.example.com" },
   { sequence: 3, port: 9999, name: "mycc-mychannel-peer0.org1.example.com" },
 ])(
-  "a written port and the next one serve definitions in turn: $sequence at $port",
+  "definitions alternate between an explicit port and the next: $sequence at $port",
   ({ sequence, port, name }) => {
     const { service, ...after } = planned({ port: 9999, sequence });
     expect(after.port).toBe(port);
@@ -83,7 +83,7 @@ test.each([
   },
 );
 
-test("a chaincode with its own memory gets it, and its server must have it", () => {
+test("a chaincode's memory setting sets its limit and counts towards the server's requirements", () => {
   const memory = { "fabric.channels.mychannel.chaincodes.mycc.memory": "1GiB" };
   const plan = planNetwork(settingsWith({ tier: "trial", ...memory }), { stack: "test" });
   const own = plan.services.filter(({ role }) => role === "chaincode");
@@ -93,7 +93,7 @@ test("a chaincode with its own memory gets it, and its server must have it", () 
   );
 });
 
-test("a chaincode gets what Go, Node and Java read as a server, and its own environment", () => {
+test("a chaincode gets the Go, Node and Java server variables and its own env", () => {
   const { service, chaincode, port } = planned({ env: { LEVEL: "debug" } });
   expect(service.env).toEqual({
     CHAINCODE_SERVER_ADDRESS: `0.0.0.0:${port}`,
@@ -110,7 +110,7 @@ test.each([
   { changes: { image: "other", sequence: 2 }, errors: 0 },
   { changes: { image: "other", port: undefined }, errors: 0 },
   { changes: { memory: "1GiB" }, errors: 0 },
-])("a new build may not take the approved build's written port: $changes", ({ changes, errors }) => {
+])("a new build may not take the approved build's explicit port: $changes", ({ changes, errors }) => {
   const { chaincode } = planned({ port: 9999 });
   const environment = { CONSORTIUM_STEP: JSON.stringify({ ...chaincode, chaincode }) };
   const outputs = { create: "node steps/run.mjs approve-chaincode", environment };
@@ -123,7 +123,7 @@ test.each([
   { changes: { image: "other" }, warnings: 0 },
   { changes: { memory: "1GiB", check: undefined }, warnings: 0 },
   { changes: { check: undefined }, approval: { build: undefined }, warnings: 0 },
-])("a new build without a check is warned of: $changes", ({ changes, approval, warnings }) => {
+])("a new build without a check produces a warning: $changes", ({ changes, approval, warnings }) => {
   const { chaincode } = planned();
   const environment = { CONSORTIUM_STEP: JSON.stringify({ ...chaincode, chaincode, ...approval }) };
   const outputs = { create: "node steps/run.mjs approve-chaincode", environment };

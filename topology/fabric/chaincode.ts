@@ -12,7 +12,7 @@ import type { PeerMember } from "./peer.js";
 import type { PeerOnServer } from "./peer-on-server.js";
 import type { PlannedChaincode, PlannedChannel } from "./types.js";
 
-/** What each of a chaincode's servers may use. */
+/** Returns the resource limits of each chaincode server. */
 function limitsOfChaincode(context: FabricContext, { memory }: ChaincodeSettings): Limits {
   const limits = limitsOf(context, "chaincode");
   return memory === undefined ? limits : { ...limits, memoryMiB: Math.floor(memory / 1024 ** 2) };
@@ -62,8 +62,8 @@ function planChaincode(
 }
 
 /**
- * Name of a chaincode's service beside a peer. It includes the channel, because two channels may run the same program,
- * and the port, so that a new program is another service. A written port is left out: services were called so before.
+ * Returns the name of a peer's chaincode service. It includes the channel, since two channels may run the same
+ * chaincode, and the port, so that a new build is a new service. An explicit port is omitted for compatibility.
  */
 function serviceName(
   { channel, name, port }: Pick<PlannedChaincode, "channel" | "name" | "port">,
@@ -73,7 +73,7 @@ function serviceName(
   return [name, ...(port === written.port ? [] : [port]), channel, peer.name].join("-");
 }
 
-/** The channels with their chaincodes, in order of name. */
+/** Plans the channels and their chaincodes, sorted by name. */
 export function planChannels(context: FabricContext, peers: readonly PeerOnServer[]): PlannedChannel[] {
   return sortedEntries(context.fabric.channels).map(([channel, settings]) => {
     const joining = peers.filter((peer) => joins(peer, settings));
@@ -101,15 +101,14 @@ function agreementIn({ policies, acls }: ChannelSettings): Pick<PlannedChannel, 
   return { agreement: { policies, ...(acls ? { acls } : {}) } };
 }
 
-/** Physical name of the Docker network for chaincodes, the same on all servers. */
+/** Returns the physical name of the chaincode Docker network, which is the same on all servers. */
 function chaincodeNetwork({ stack }: FabricContext): string {
   return `${stack}-chaincode`;
 }
 
 /**
- * A Docker network for the chaincodes on each server that has some. Chaincode is the one program that the members of a
- * channel write themselves. It must not reach what listens for its server alone, such as a peer's database, nor another
- * chaincode.
+ * Plans a Docker network on each server that runs chaincode. Chaincode is the only code that channel members write, so
+ * it must not reach host-local services, such as a peer's database, or other chaincodes.
  */
 export function chaincodeBridges(
   context: FabricContext,
@@ -124,9 +123,7 @@ export function chaincodeBridges(
   }));
 }
 
-/**
- * A channel's chaincodes as services: one beside each peer of its organisations, which alone dials it.
- */
+/** Plans one service per chaincode and channel peer. Only that peer connects to it. */
 export function planChaincodeServices(
   context: FabricContext,
   channels: readonly PlannedChannel[],

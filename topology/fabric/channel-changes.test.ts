@@ -46,7 +46,7 @@ test.each<{ edit: Partial<Genesis>; lines: string[] }>([
       "administrators who sign: Org1MSP, Org5MSP",
     ],
   },
-])("a preview says $lines", ({ edit, lines }) => {
+])("a preview prints $lines", ({ edit, lines }) => {
   expect(previewUpdate(history, { ...raftChannel, ...edit }, "application", admins)).toEqual(lines);
 });
 
@@ -59,13 +59,13 @@ test("a preview shows the revert of a failed change", () => {
 
 test.each([
   { title: "it is still in the stack", signers: ["Org1MSP", "Org5MSP", "OrdererMSP"], refused: false },
-  { title: "its keys are gone", signers: ["Org1MSP", "OrdererMSP"], refused: true },
+  { title: "its keys are deleted", signers: ["Org1MSP", "OrdererMSP"], refused: true },
 ])("one of two organisations leaves, and $title: refused $refused", ({ signers, refused }) => {
   const now = { ...before, organizations: ["Org1MSP"] };
   expect(cannotSign(before, now, signers) !== undefined).toBe(refused);
 });
 
-test("one of three may leave with its keys: the other two are a majority", () => {
+test("one of three organisations may leave with its keys, because two are a majority", () => {
   const three = { ...before, organizations: ["Org1MSP", "Org5MSP", "Org7MSP"] };
   expect(cannotSign(three, before, ["Org1MSP", "Org5MSP", "OrdererMSP"])).toBeUndefined();
 });
@@ -73,10 +73,10 @@ test("one of three may leave with its keys: the other two are a majority", () =>
 test.each([
   { from: "2.4", to: "2.5", consensus: "kafka", refused: undefined },
   { from: "2.4", to: "3.1", consensus: "etcdraft", refused: undefined },
-  { from: "2.5", to: "3.1", consensus: "kafka", refused: "through Kafka" },
-  { from: "2.5", to: "2.4", consensus: "etcdraft", refused: 'Put back: version: "2.5"' },
-  { from: "3.1", to: "2.5", consensus: "etcdraft", refused: 'Put back: version: "3.1"' },
-])("Fabric $from to $to, before on $consensus: refused $refused", ({ from, to, consensus, refused }) => {
+  { from: "2.5", to: "3.1", consensus: "kafka", refused: "uses Kafka ordering" },
+  { from: "2.5", to: "2.4", consensus: "etcdraft", refused: 'Restore version: "2.5"' },
+  { from: "3.1", to: "2.5", consensus: "etcdraft", refused: 'Restore version: "3.1"' },
+])("Fabric $from on $consensus to $to: refused $refused", ({ from, to, consensus, refused }) => {
   const said = cannotClimb({ ...before, version: from, consensus }, { ...before, version: to });
   if (refused === undefined) expect(said).toBeUndefined();
   else expect(said).toContain(refused);

@@ -17,7 +17,7 @@ import {
 import { type Applied, nextRevisions, pendingSettings, type Revisions } from "./managed.js";
 import { isFabric3 } from "./versions.js";
 
-/** What decides whether a channel's configuration can change. */
+/** The properties that determine whether a channel's configuration can change. */
 export interface ChannelFacts {
   /** MSP ids of its organisations. */
   readonly organizations: readonly string[];
@@ -26,12 +26,12 @@ export interface ChannelFacts {
   /** `name:port` of its brokers in order of id. None unless it is on Kafka. */
   readonly brokers: readonly string[];
   readonly version: string;
-  /** How its orderers agree. */
+  /** The consensus type. */
   readonly consensus: string;
   readonly agreement?: Agreement;
 }
 
-/** The facts of a channel as the stack describes it. */
+/** Returns the facts of a channel as the stack describes it. */
 export function channelFacts({ organizations, ordering, version, agreement }: Genesis): ChannelFacts {
   return {
     organizations: organizations.map(({ mspId }) => mspId),
@@ -43,7 +43,7 @@ export function channelFacts({ organizations, ordering, version, agreement }: Ge
   };
 }
 
-/** What the state holds about a channel's earlier updates. */
+/** The stored state of a channel's earlier updates. */
 export interface ChannelHistory {
   /** The input of the last successful update. */
   readonly wanted: Genesis;
@@ -54,7 +54,7 @@ export interface ChannelHistory {
 }
 
 /**
- * A line for each setting that the next update of a channel may change, and one for who signs.
+ * Returns one line per setting that a channel's next update may change, and one that lists the signers.
  * @param now may hold `unknownCertificate`
  * @param admins MSP ids of the organisations whose keys the stack holds
  */
@@ -93,18 +93,18 @@ export function previewUpdate(
   ];
 }
 
-/** Why a channel cannot go from one version of Fabric to another. Undefined when it can. */
+/** Returns why a channel cannot change its Fabric version, or undefined if it can. */
 export function cannotClimb(before: ChannelFacts, now: ChannelFacts): string | undefined {
   if (compareVersions(now.version, before.version) < 0)
-    return `its capabilities are those of Fabric ${before.version}, and they never fall: older nodes would end. Put back: version: "${before.version}"`;
+    return `it has the capabilities of Fabric ${before.version}, which cannot be lowered: older nodes would exit. Restore version: "${before.version}"`;
   if (before.consensus === "kafka" && isFabric3(now.version))
-    return `its orderers agree through Kafka, which Fabric ${now.version} cannot read. Take version: "2.5" and run pulumi up first, then raise the version`;
+    return `it uses Kafka ordering, which Fabric ${now.version} does not support. Set version: "2.5" and run pulumi up first, then raise the version`;
   return undefined;
 }
 
 /**
- * Why a channel's brokers cannot change so. Brokers take their turns in order of id, and a new one must come last: the others
- * can resolve its name only after their own turn. Undefined when they can.
+ * Returns why a channel's brokers cannot change this way, or undefined if they can. Brokers are updated in id order. A
+ * new broker must be last, because existing brokers can resolve its name only after their own update.
  */
 export function cannotChangeBrokers(before: ChannelFacts, now: ChannelFacts): string | undefined {
   const names = ({ brokers }: ChannelFacts) => brokers.map((address) => address.split(":")[0]);
@@ -114,8 +114,8 @@ export function cannotChangeBrokers(before: ChannelFacts, now: ChannelFacts): st
 }
 
 /**
- * Why the stack cannot sign a change: a majority of the channel's present administrators must agree, and the keys of an
- * organisation that was taken out of the stack are gone. Undefined when it can.
+ * Returns why the stack cannot sign a change, or undefined if it can. A majority of the channel's current admins must
+ * sign, and removing an organisation from the stack deletes its keys.
  * @param signers MSP ids of the organisations in the stack
  */
 export function cannotSign(
@@ -124,7 +124,7 @@ export function cannotSign(
   signers: readonly string[],
 ): string | undefined {
   for (const list of ["organizations", "ordering"] as const) {
-    // Another rule than a majority: the step reads it from the channel.
+    // For a custom policy, the step reads the policy from the channel.
     if (list === "organizations" && before.agreement?.policies.Admins !== undefined) continue;
     const present = before[list];
     const gone = present.filter((mspId) => !signers.includes(mspId));
@@ -132,8 +132,8 @@ export function cannotSign(
     if (gone.length === 0 || present.length - gone.length >= needed) continue;
     if (now[list].join() === present.join()) continue;
     return (
-      `${gone.join(", ")} cannot leave the channel and the stack at once: ${needed} of ${present.join(", ")} must sign, and its keys would be gone. ` +
-      "Put it back, take it out of the channel only, run pulumi up, and remove it then"
+      `${gone.join(", ")} cannot leave the channel and the stack at once: ${needed} of ${present.join(", ")} must sign, and its keys would be deleted. ` +
+      "Restore it, remove it from the channel only, run pulumi up, then remove it from the stack"
     );
   }
   return undefined;

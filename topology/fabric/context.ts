@@ -1,7 +1,7 @@
 import type { FabricSettings } from "../../config/fabric/schema.js";
 import type { StackContext } from "../context.js";
 
-/** What the planner of every role of a Fabric network needs to know. */
+/** The context shared by the planners of all Fabric roles. */
 export interface FabricContext extends StackContext {
   readonly fabric: FabricSettings;
 }

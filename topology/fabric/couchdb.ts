@@ -5,7 +5,7 @@ import { material } from "./material.js";
 import type { PeerOnServer } from "./peer-on-server.js";
 import { rolePorts } from "./roles.js";
 
-/** The state database of one peer, on the peer's server. Only that server can reach it. */
+/** The state database of one peer. It runs on the peer's server and is reachable only from there. */
 export interface CouchDB extends PlannedService {
   readonly httpPort: number;
 }
@@ -13,7 +13,7 @@ export interface CouchDB extends PlannedService {
 /** Login name the peer uses; the password is generated. */
 export const couchdbUser = "fabric";
 
-/** CouchDB beside a peer, tuned as Fabric's own image was (n=1, q=8, max_dbs_open=8000). */
+/** Plans a peer's CouchDB, tuned like Fabric's former image (n=1, q=8, max_dbs_open=8000). */
 export function planCouchDB(context: FabricContext, peer: PeerOnServer): CouchDB {
   const name = `couchdb-${peer.name}`;
   const http = context.ports.allocate(peer.server, rolePorts.couchdb.http);
@@ -40,8 +40,8 @@ export function planCouchDB(context: FabricContext, peer: PeerOnServer): CouchDB
         },
       },
       {
-        // The last of its files: at its start CouchDB writes a hash of the password there. The official image makes it
-        // readable for every user in the container.
+        // The last configuration file: CouchDB writes the password hash to it at startup. The official image makes it
+        // world-readable in the container.
         path: "/opt/couchdb/etc/local.d/docker.ini",
         mode: "0600",
         source: { kind: "material", name: material.couchdbAdmins(peer.name) },

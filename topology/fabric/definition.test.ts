@@ -19,18 +19,18 @@ test.each([
   },
   {
     change: { version: "1.1", policy: "OR('Org1MSP.peer')" },
-    refused: "sequence 3 is committed with another content (version, policy); raise sequence to 4",
+    refused: "sequence 3 is committed with different content (version, policy); raise sequence to 4",
   },
   { change: { sequence: 2 }, refused: "sequence 2 is lower than the committed 3; raise sequence to 4" },
-  { change: { sequence: 5 }, refused: "sequence 5 skips some: committed is 3; set sequence to 4" },
+  { change: { sequence: 5 }, refused: "sequence 5 leaves a gap: committed is 3; set sequence to 4" },
   { change: { sequence: 4, collections: [prices, { ...prices, name: "more" }] }, refused: undefined },
   {
     change: { sequence: 4, collections: [] },
-    refused: "collection prices is missing, and Fabric removes none; put it back",
+    refused: "collection prices is missing, and Fabric cannot remove a collection; restore it",
   },
   {
     change: { sequence: 4, collections: [{ ...prices, blockToLive: 5 }] },
-    refused: "blockToLive of collection prices never changes; put back 100",
+    refused: "blockToLive of collection prices is immutable; restore 100",
   },
 ])("after sequence 3, $change: $refused", ({ change, refused }) => {
   expect(cannotFollow(wantedDefinition({ ...committed, ...change }), wantedDefinition(committed))).toBe(
@@ -38,7 +38,7 @@ test.each([
   );
 });
 
-test("a preview says what a new definition changes", () => {
+test("a preview lists the changes of a new definition", () => {
   expect(definitionChanges(committed, committed)).toEqual([]);
   const now = {
     ...committed,

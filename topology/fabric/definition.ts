@@ -1,7 +1,7 @@
 import { parseSignaturePolicy, type SignatureTree } from "./blocks/policy-text.js";
 import type { PlannedChaincode } from "./types.js";
 
-/** What a channel commits of a chaincode. */
+/** The fields of a chaincode that are committed to a channel. */
 export type DefinedChaincode = Pick<
   PlannedChaincode,
   "name" | "version" | "sequence" | "policy" | "init" | "collections"
@@ -10,25 +10,25 @@ export type DefinedChaincode = Pick<
 /** The compared parts of a definition. */
 export interface Definition {
   readonly sequence: number;
-  /** Version, policy, collections and the need of `init`, in one normal form. */
+  /** Version, policy, collections and `initRequired`, in normal form. */
   readonly content: string;
 }
 
 /** A policy in normal form: the required signatures, or the path of a channel policy. */
 export type NormalPolicy = SignatureTree | { readonly channel: string };
 
-/** The policy of a definition that names none. */
+/** The policy of a definition that specifies none. */
 export const defaultPolicy = "/Channel/Application/Endorsement";
 
 /**
- * Whether Fabric itself enforces `init`. Only for the first definition: a later definition must not need or repeat it,
- * so that the data stays.
+ * Returns whether Fabric enforces `init`. Only the first definition does: repeating it for a later one could overwrite
+ * the data.
  */
 export function initRequired(chaincode: Pick<DefinedChaincode, "init" | "sequence">): boolean {
   return chaincode.init !== undefined && chaincode.sequence === 1;
 }
 
-/** The wanted definition, in normal form. @throws Error on a policy that cannot be read */
+/** Returns the desired definition in normal form. @throws Error if a policy is invalid */
 export function wantedDefinition(chaincode: DefinedChaincode): Definition {
   return {
     sequence: chaincode.sequence,
@@ -41,12 +41,12 @@ export function wantedDefinition(chaincode: DefinedChaincode): Definition {
   };
 }
 
-/** Reads a policy from its text. @throws Error on one that cannot be read */
+/** Parses a policy. @throws Error if it is invalid */
 export function readPolicy(text: string): NormalPolicy {
   return text.startsWith("/") ? { channel: text } : parseSignaturePolicy(text);
 }
 
-/** A collection as Fabric's collections file has it. */
+/** A collection in the format of Fabric's collections file. */
 interface WrittenCollection {
   readonly name: string;
   readonly policy: string;
@@ -58,7 +58,7 @@ interface WrittenCollection {
   readonly endorsementPolicy?: { readonly signaturePolicy?: string; readonly channelConfigPolicy?: string };
 }
 
-/** A collection in normal form, with the defaults that `peer` fills in (internal/peer/chaincode/common.go). */
+/** Normalises a collection with the defaults that `peer` applies (internal/peer/chaincode/common.go). */
 export function normalCollection(written: Readonly<Record<string, unknown>>) {
   const given = written as unknown as WrittenCollection;
   const { signaturePolicy, channelConfigPolicy } = given.endorsementPolicy ?? {};
@@ -75,36 +75,36 @@ export function normalCollection(written: Readonly<Record<string, unknown>>) {
   };
 }
 
-/** Why a definition cannot follow the committed one, with what to do. Undefined when it can. */
+/** Returns why a definition cannot succeed the committed one, with a remedy, or undefined if it can. */
 export function cannotFollow(wanted: Definition, committed: Definition | undefined): string | undefined {
   const now = committed?.sequence ?? 0;
   if (wanted.sequence < now)
     return `sequence ${wanted.sequence} is lower than the committed ${now}; raise sequence to ${now + 1}`;
   if (wanted.sequence === now && wanted.content !== committed?.content)
     return (
-      `sequence ${now} is committed with another content (${difference(committed?.content, wanted.content)}); ` +
+      `sequence ${now} is committed with different content (${difference(committed?.content, wanted.content)}); ` +
       `raise sequence to ${now + 1}`
     );
   if (wanted.sequence > now + 1)
-    return `sequence ${wanted.sequence} skips some: committed is ${now || "none"}; set sequence to ${now + 1}`;
+    return `sequence ${wanted.sequence} leaves a gap: committed is ${now || "none"}; set sequence to ${now + 1}`;
   return committed && lostCollection(wanted, committed);
 }
 
-/** The keys in which two normal forms differ. */
+/** Returns the keys in which two normal forms differ. */
 function difference(a: string | undefined, b: string): string {
   const [one, other] = [a ?? "{}", b].map((text) => JSON.parse(text) as Record<string, unknown>);
   const keys = Object.keys({ ...one, ...other });
   return keys.filter((key) => JSON.stringify(one?.[key]) !== JSON.stringify(other?.[key])).join(", ");
 }
 
-/** Fabric keeps a collection and the life of its data for ever (core/chaincode/lifecycle/scc.go). */
+/** Fabric rejects removing a collection or changing its `blockToLive` (core/chaincode/lifecycle/scc.go). */
 function lostCollection(wanted: Definition, committed: Definition): string | undefined {
   const kept = collectionsIn(wanted);
   for (const { name, blockToLive } of collectionsIn(committed)) {
     const found = kept.find((one) => one.name === name);
-    if (!found) return `collection ${name} is missing, and Fabric removes none; put it back`;
+    if (!found) return `collection ${name} is missing, and Fabric cannot remove a collection; restore it`;
     if (found.blockToLive !== blockToLive)
-      return `blockToLive of collection ${name} never changes; put back ${blockToLive}`;
+      return `blockToLive of collection ${name} is immutable; restore ${blockToLive}`;
   }
   return undefined;
 }
@@ -116,7 +116,7 @@ function collectionsIn({ content }: Definition) {
   return collections;
 }
 
-/** What a new definition changes, a line each. */
+/** Returns one line per change in a new definition. */
 export function definitionChanges(before: DefinedChaincode, now: DefinedChaincode): string[] {
   const collections = new Map(before.collections.map((one) => [one.name, one]));
   return [

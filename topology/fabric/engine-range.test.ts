@@ -16,7 +16,7 @@ test.each([
   expect(range.below).toBe(below);
 });
 
-test("a stack without Fabric wants no more of an engine than that it is not too old", () => {
+test("a stack without Fabric requires only the minimum engine version", () => {
   expect(enginesOf({ networks: {} } as Plan)).toEqual({
     minimum: "20.10",
     reason: "the oldest that networks were run on",

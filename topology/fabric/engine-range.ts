@@ -1,9 +1,9 @@
 import { compareVersions, type EngineRange, oldestEngine } from "../engine-range.js";
 
 /**
- * Docker engines that a Fabric version runs on. Chaincode that the peer builds through Docker fails on engine 29
- * ("broken pipe") before Fabric 2.5.15 and, in the 3.x line, before 3.1.4 (hyperledger/fabric#5350). Chaincode as a
- * service does not use the engine.
+ * Returns the Docker Engine versions that a Fabric version supports. Chaincode that the peer builds through Docker
+ * fails on engine 29 ("broken pipe") before Fabric 2.5.15 and, in the 3.x line, before 3.1.4 (hyperledger/fabric#5350).
+ * Chaincode as a service does not use the engine.
  */
 export function engineRange(fabricVersion: string, chaincode: "service" | "docker-built"): EngineRange {
   if (chaincode === "service")

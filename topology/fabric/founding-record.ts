@@ -5,28 +5,26 @@ import type { OrderingPlan } from "./types.js";
 import type { PlanWithFabric } from "./with-fabric.js";
 
 /**
- * The values that a network was founded with and that its data now depends on. The record is kept with the genesis
- * block, so a change is refused in the preview, before anything runs.
+ * The genesis settings of a network, on which its data depends. The record is stored with the genesis block, so a
+ * change is refused in the preview, before anything runs.
  */
 export interface FabricFounding {
-  /** What it runs on. Absent: servers. */
+  /** The deployment target. Absent for servers. */
   readonly ground?: string;
-  /** How the orderers agree. Absent: on Kafka. */
+  /** The consensus type. Absent on Kafka. */
   readonly consensus?: "etcdraft" | "BFT";
-  /** On Kafka only, as all values up to `kafka`. */
+  /** Kafka only, like all values up to `kafka`. */
   readonly systemChannel?: string;
   readonly batch: OrderingPlan["batch"];
   readonly ordererMspId?: string;
-  /**
-   * How orderers, brokers and ZooKeeper communicate. Absent in records from before TLS could be chosen: they are plain.
-   */
+  /** Transport between orderers, brokers and ZooKeeper. Absent in records that predate the TLS option: plain. */
   readonly messaging?: "plain" | "mutual TLS";
   /** Stateful members of the ordering service: each one's server and id. */
   readonly zookeeper: Readonly<Record<string, string>>;
   readonly kafka: Readonly<Record<string, string>>;
   readonly orderers: Readonly<Record<string, string>>;
   readonly organizations: Readonly<Record<string, string>>;
-  /** Peers at the founding. More peers may be added later. */
+  /** The initial peers. More may be added later. */
   readonly peers: Readonly<Record<string, string>>;
 }
 
@@ -37,7 +35,7 @@ const byRole = (plan: Plan, role: PlannedService["role"], describe: (service: Pl
       .map((service) => [service.name, describe(service)]),
   );
 
-/** The founding record of a plan. */
+/** Returns the genesis settings of a plan. */
 export function foundingOf(plan: PlanWithFabric): FabricFounding {
   const frozen = (service: PlannedService, key: string) =>
     service.volumes.map((volume) => volume.frozen[key]).find((value) => value !== undefined) ?? "";

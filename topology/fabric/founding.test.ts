@@ -9,11 +9,11 @@ const founded = recordOf(manualStack());
 
 type Fabric = ManualStack["fabric"];
 
-describe("what a running network allows", () => {
+describe("changes to a running network", () => {
   test.each<{ change: string; edit: (fabric: Fabric) => void; refused: string[] }>([
-    { change: "nothing", edit: () => {}, refused: [] },
+    { change: "an unchanged stack is allowed", edit: () => {}, refused: [] },
     {
-      change: "a further peer",
+      change: "adding a peer is allowed",
       edit: (fabric) => {
         const org = fabric.organizations.Org1;
         if (org) org.peers = { ...org.peers, peer1: "zk1" };
@@ -21,7 +21,7 @@ describe("what a running network allows", () => {
       refused: [],
     },
     {
-      change: "a further organisation",
+      change: "adding an organisation is allowed",
       edit: (fabric) => {
         fabric.organizations.Org6 = {
           domain: "org6.example.com",
@@ -32,21 +32,21 @@ describe("what a running network allows", () => {
       refused: [],
     },
     {
-      change: "a further channel",
+      change: "adding a channel is allowed",
       edit: (fabric) => {
         if (fabric.channels) fabric.channels.second = { organizations: ["Org1"] };
       },
       refused: [],
     },
     {
-      change: "a further orderer",
+      change: "adding an orderer is allowed",
       edit: (fabric) => {
         fabric.ordering.orderers.orderer3 = "zk1";
       },
       refused: [],
     },
     {
-      change: "an organisation that leaves a channel and the network",
+      change: "removing an organisation from a channel and the network is allowed",
       edit: (fabric) => {
         delete fabric.organizations.Org5;
         const { mychannel } = fabric.channels ?? {};
@@ -55,28 +55,28 @@ describe("what a running network allows", () => {
       refused: [],
     },
     {
-      change: "a channel that is gone",
+      change: "removing a channel is allowed",
       edit: (fabric) => {
         fabric.channels = {};
       },
       refused: [],
     },
     {
-      change: "a further broker",
+      change: "adding a broker is allowed",
       edit: (fabric) => {
         if (fabric.ordering.kafka) fabric.ordering.kafka.kafka5 = { server: "zk1", id: 5 };
       },
       refused: [],
     },
     {
-      change: "another broker id",
+      change: "changing a broker id is refused",
       edit: (fabric) => {
         if (fabric.ordering.kafka) fabric.ordering.kafka.kafka4 = { server: "k4", id: 9 };
       },
       refused: ["fabric.ordering.kafka.kafka4"],
     },
     {
-      change: "a peer on another server",
+      change: "moving a peer to another server is refused",
       edit: (fabric) => {
         const org = fabric.organizations.Org1;
         if (org) org.peers = { peer0: "zk1" };
@@ -84,7 +84,7 @@ describe("what a running network allows", () => {
       refused: ["fabric.organizations.*.peers.peer0.org1.example.com"],
     },
     {
-      change: "another state database",
+      change: "changing the state database is allowed",
       edit: (fabric) => {
         const org = fabric.organizations.Org1;
         if (org) org.stateDatabase = "couchdb";
@@ -92,21 +92,21 @@ describe("what a running network allows", () => {
       refused: [],
     },
     {
-      change: "the tier's default written out",
+      change: "setting the tier's default explicitly is allowed",
       edit: (fabric) => {
         fabric.ordering.tls = false;
       },
       refused: [],
     },
     {
-      change: "TLS for Kafka and ZooKeeper",
+      change: "enabling TLS for Kafka and ZooKeeper is refused",
       edit: (fabric) => {
         fabric.ordering.tls = true;
       },
       refused: ["fabric.ordering.tls"],
     },
     {
-      change: "another batch timeout and size",
+      change: "changing the batch timeout and size is allowed",
       edit: (fabric) => {
         fabric.ordering.batch = { timeout: "1s", maxMessageCount: 20 };
       },
@@ -117,7 +117,7 @@ describe("what a running network allows", () => {
     if (input.fabric) edit(input.fabric);
     const findings = compareFounding(founded, recordOf(input));
     expect(findings.map((finding) => finding.path).sort()).toEqual([...refused].sort());
-    for (const finding of findings) expect(finding.remedy).toMatch(/put it back|put back|take it out/);
+    for (const finding of findings) expect(finding.remedy).toMatch(/^(restore|remove it)/);
   });
 });
 
@@ -125,12 +125,12 @@ describe("plain or TLS between orderers, brokers and ZooKeeper", () => {
   const production = { ...manualStack(), tier: "production" as const };
   const asFounded = (record: typeof founded) => compareFounding(record, recordOf(production));
 
-  test("a network founded on TLS stays there", () => {
+  test("a network created with TLS keeps it", () => {
     expect(recordOf(production).messaging).toBe("mutual TLS");
     expect(asFounded(recordOf(production))).toEqual([]);
   });
 
-  test("one founded before there was a choice is plain, and the default of its tier does not change it", () => {
+  test("a network that predates the TLS option stays plain regardless of its tier's default", () => {
     const { messaging: _unsaid, ...record } = recordOf(production);
     expect(
       asFounded(record).map(({ path, found, allowed, remedy }) => [path, found, allowed, remedy]),
@@ -139,7 +139,7 @@ describe("plain or TLS between orderers, brokers and ZooKeeper", () => {
         "fabric.ordering.tls",
         "mutual TLS",
         "plain",
-        "put back: tls: false; changing it would stop ZooKeeper, the brokers and the orderers together, which is not built yet (a network founded anew may choose; docs/networks/fabric-kafka.md)",
+        "restore tls: false; changing it requires stopping ZooKeeper, the brokers and the orderers together, which is not supported (a new network can use either; docs/networks/fabric-kafka.md)",
       ],
     ]);
   });

@@ -3,15 +3,15 @@ import { type KindFounding, valuesNow } from "../founding.js";
 import { type FabricFounding, foundingOf } from "./founding-record.js";
 import { hasFabric } from "./with-fabric.js";
 
-/** A running network may only be changed in ways that its data can follow. */
+/** Changes to a running network must be compatible with its data. */
 export const foundingRule = {
   id: "founded",
   severity: "error",
-  holds: "what a network's data depends on is what it was founded with",
-  source: "own: the genesis block, ids and ledgers are made once",
+  holds: "the genesis settings that a network's data depends on do not change",
+  source: "own: the genesis block, ids and ledgers are created once",
 } as const satisfies RuleDescription;
 
-/** Members of a network of one kind, and how they may change once it runs. */
+/** A type of network member, and the changes allowed while the network runs. */
 interface Kind {
   readonly path: string;
   readonly what: string;
@@ -22,7 +22,7 @@ interface Kind {
   readonly shrinks?: true;
   /** Part of the record that may differ. */
   readonly free?: RegExp;
-  /** How to get what the program does not do. */
+  /** The workaround for an unsupported change. */
   readonly instead: string;
 }
 
@@ -32,14 +32,14 @@ const kinds: Record<"zookeeper" | "kafka" | "orderers" | "organizations" | "peer
     what: "ZooKeeper server",
     article: "a",
     instead:
-      "by hand: ZooKeeper 3.8's `reconfig`, or a rolling restart with the new list; keep the founding members in the stack",
+      "use ZooKeeper 3.8's `reconfig` manually, or a rolling restart with the new list; keep the original members in the stack",
   },
   kafka: {
     path: "fabric.ordering.kafka",
     what: "broker",
     article: "a",
     grows: true,
-    instead: "partitions name a broker by its id; a new machine takes over by ./consortium forget",
+    instead: "partitions reference a broker by its id; to replace its machine, use ./consortium forget",
   },
   orderers: {
     path: "fabric.ordering.orderers",
@@ -47,7 +47,7 @@ const kinds: Record<"zookeeper" | "kafka" | "orderers" | "organizations" | "peer
     article: "an",
     grows: true,
     shrinks: true,
-    instead: "an orderer keeps its server; to move it, add one under another name, then take the old one out",
+    instead: "an orderer cannot change servers; add one with another name, then remove the old one",
   },
   organizations: {
     path: "fabric.organizations",
@@ -55,7 +55,7 @@ const kinds: Record<"zookeeper" | "kafka" | "orderers" | "organizations" | "peer
     article: "an",
     grows: true,
     shrinks: true,
-    instead: "its members' certificates hold both values; add an organisation under another name instead",
+    instead: "its members' certificates contain both values; add an organisation with another name instead",
   },
   peers: {
     path: "fabric.organizations.*.peers",
@@ -63,15 +63,15 @@ const kinds: Record<"zookeeper" | "kafka" | "orderers" | "organizations" | "peer
     article: "a",
     grows: true,
     shrinks: true,
-    // A peer makes its state database anew from its blocks.
+    // A peer rebuilds its state database from its blocks.
     free: /, state database .*$/,
-    instead: "a peer keeps its server; to move it, add one under another name, then take the old one out",
+    instead: "a peer cannot change servers; add one with another name, then remove the old one",
   },
 };
 
 /**
- * Where the wanted network contradicts the founded one: what its data depends on, and what the program cannot change on a
- * running network.
+ * Returns the conflicts between the desired network and its genesis settings: values that its data depends on, and
+ * changes that are not supported on a running network.
  */
 export function compareFounding(founded: FabricFounding, wanted: FabricFounding): Finding[] {
   const findings: Finding[] = [];
@@ -90,10 +90,10 @@ export function compareFounding(founded: FabricFounding, wanted: FabricFounding)
     const [stood, stands] = [founded.ground ?? "servers", wanted.ground ?? "servers"];
     refuse(
       "cluster",
-      "a running network cannot move: its ledgers stay where they are, and its channels hold its addresses",
+      "a running network cannot move: its ledgers stay in place, and its channels contain its addresses",
       stands,
       stood,
-      `put back: ${stood}; found the other network in a stack of its own (docs/networks/kubernetes.md)`,
+      `restore ${stood}; create the new network in a separate stack (docs/networks/kubernetes.md)`,
     );
     return findings;
   }
@@ -102,10 +102,10 @@ export function compareFounding(founded: FabricFounding, wanted: FabricFounding)
   if (ran !== runs) {
     refuse(
       "fabric.ordering.type",
-      "the orderers of a running network agree as they did on its first day",
+      "the consensus type of a running network changes only through a migration",
       runs,
       ran,
-      `put back: type: ${ran}; a network goes from Kafka to Raft by ./consortium migrate raft, and from Raft to BFT by ./consortium migrate bft`,
+      `restore type: ${ran}; use ./consortium migrate raft for Kafka to Raft, and ./consortium migrate bft for Raft to BFT`,
     );
     return findings;
   }
@@ -120,31 +120,31 @@ export function compareFounding(founded: FabricFounding, wanted: FabricFounding)
         if (kind.shrinks) continue;
         refuse(
           path,
-          `${what} ${name} of the running network is gone from the stack; its data would be orphaned`,
+          `${what} ${name} of the running network is missing from the stack; its data would be orphaned`,
           "absent",
           before ?? "",
-          `put it back; removing ${article} ${what} is not built yet (${instead})`,
+          `restore it; removing ${article} ${what} is not supported (${instead})`,
         );
       } else if (before === undefined) {
         if (kind.grows) continue;
         refuse(
           path,
-          `adding ${article} ${what} to a running network is not built yet`,
+          `adding ${article} ${what} to a running network is not supported`,
           name,
           Object.keys(was).join(", "),
-          `take it out again; ${instead}`,
+          `remove it; ${instead}`,
         );
       } else
         refuse(
           path,
-          `${what} ${name} is fixed once the network runs`,
+          `${what} ${name} is immutable in a running network`,
           now,
           before,
-          `put back: ${before}; ${instead}`,
+          `restore ${before}; ${instead}`,
         );
     }
   }
-  // All that follows belongs to Kafka. A network that has left it keeps its first day's values.
+  // The remaining values apply to Kafka only. A migrated network retains its original ones.
   if (runs !== "kafka") return findings;
   const scalars = [
     ["fabric.ordering.systemChannel", "systemChannel"],
@@ -153,22 +153,22 @@ export function compareFounding(founded: FabricFounding, wanted: FabricFounding)
   for (const [path, field] of scalars) {
     const { [field]: was = "" } = founded;
     const { [field]: is = "" } = wanted;
-    if (was !== is) refuse(path, "fixed by the genesis block", is, was, `put back: ${was}`);
+    if (was !== is) refuse(path, "fixed by the genesis block", is, was, `restore ${was}`);
   }
   const { messaging: was = "plain" } = founded;
   const { messaging: is = "plain" } = wanted;
   if (was !== is)
     refuse(
       "fabric.ordering.tls",
-      "members with and without TLS do not understand each other, so they cannot change one at a time",
+      "members with and without TLS cannot communicate, so a rolling update is not possible",
       is,
       was,
-      `put back: tls: ${was === "mutual TLS"}; changing it would stop ZooKeeper, the brokers and the orderers together, which is not built yet (a network founded anew may choose; docs/networks/fabric-kafka.md)`,
+      `restore tls: ${was === "mutual TLS"}; changing it requires stopping ZooKeeper, the brokers and the orderers together, which is not supported (a new network can use either; docs/networks/fabric-kafka.md)`,
     );
   return findings;
 }
 
-/** How Fabric networks read and compare founding values. */
+/** Reads and compares the genesis settings of Fabric networks. */
 export const fabricFounding: KindFounding<FabricFounding> = {
   of: (plan) => (hasFabric(plan) ? foundingOf(plan) : undefined),
   compare: (recorded, wanted) => compareFounding(valuesNow(recorded), wanted),

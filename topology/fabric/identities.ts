@@ -12,7 +12,7 @@ import type { PlannedChannel } from "./types.js";
 const inTwoUpdates = (what: string) =>
   `to replace it, add another ${what} and remove this one in two separate updates`;
 
-/** The organisations and nodes of a Fabric network. */
+/** Returns the organisations and nodes of a Fabric network. */
 export function fabricIdentities(fabric: FabricSettings, plan: Plan): PlannedIdentity[] {
   const organizations = everyOrganization(fabric).flatMap(({ name, mspId, domain, path, nodes }) => [
     {
@@ -30,7 +30,7 @@ export function fabricIdentities(fabric: FabricSettings, plan: Plan): PlannedIde
         within: [`organisation ${name}`],
         instead: inTwoUpdates(node.role),
         ports: { port: "grpc" },
-        reason: "the other nodes know it by its certificate and endpoint, and its server holds its ledger",
+        reason: "the other nodes identify it by its certificate and endpoint, and its server holds its ledger",
       }),
     ),
   ]);
@@ -45,7 +45,7 @@ export function fabricIdentities(fabric: FabricSettings, plan: Plan): PlannedIde
       }),
     ),
   );
-  // BFT cannot shrink below four orderers, so one that lost its disk can only be swapped within a single update.
+  // BFT needs at least four orderers, so one that lost its disk can only be swapped within a single update.
   const orderers = plan.services.filter(({ role }) => role === "orderer").map(({ name }) => `node ${name}`);
   const swappable = fabric.ordering.type === "BFT" && orderers.length === 4 ? orderers : [];
   return [...organizations, ...messaging].map((one) =>
@@ -60,7 +60,7 @@ export function fabricIdentities(fabric: FabricSettings, plan: Plan): PlannedIde
   );
 }
 
-/** The organisations that have a CA in the state. */
+/** Returns the organisations that have a CA in the state. */
 export function storedOrganizations(state: readonly StoredResource[]): Identity[] {
   return state.flatMap(({ urn, outputs }) => {
     const name = /:Organization\$.*:SelfSignedCert::(.+)-tlsca-cert$/.exec(urn)?.[1];
@@ -82,8 +82,8 @@ const chaincodeIdentity = (channel: string, name: string): Identity => ({
 });
 
 /**
- * Errors for an update that removes one channel and adds another, or does so with a channel's chaincodes. Only joined
- * channels and committed chaincodes count, so a name can still be corrected after an update that failed earlier.
+ * Returns errors for an update that removes one channel and adds another, or does so with a channel's chaincodes. Only
+ * joined channels and committed chaincodes count, so a name can still be corrected after a failed update.
  */
 export function channelRenames(
   channels: readonly PlannedChannel[],

@@ -3,7 +3,7 @@ import { type Needed, referenced } from "../rules/rule.js";
 import { clustersOf } from "./ordering/clusters.js";
 import { everyOrderer } from "./organizations.js";
 
-/** Images that the services of a Fabric network run. */
+/** Returns the images that a Fabric network needs. */
 export function imagesOf(fabric: FabricSettings): Needed[] {
   const { ordering, organizations, channels } = fabric;
   const peers = Object.values(organizations).filter(

@@ -35,13 +35,13 @@ const updatesIn = (state: State) =>
 const recordIn = (state: State) =>
   (state.find(({ name }) => name === formerChannelsName)?.outputs.input ?? {}) as Channels;
 
-/** MSP ids that the channel's next update removes unless the stack file lists them. */
+/** Returns the MSP ids that the channel's next update removes unless the stack file lists them. */
 const managedIn = (state: State, channel: string) =>
   updatesIn(state).find((one) => one.channel === channel)?.managed?.organizations ?? [];
 
 /**
- * The channels that ever left the stack file, this run included. The record only grows. It does not follow a channel while
- * that is in the file, because each update would then cause a change in the next one.
+ * Returns all channels ever removed from the stack file, including in this run. The record is append-only. It does not
+ * track channels that are still in the stack file, because each update would then cause a change in the next one.
  */
 export function formerChannels(plan: PlanWithFabric, state: State): Channels {
   const channels = { ...recordIn(state) };
@@ -59,7 +59,7 @@ export function formerChannels(plan: PlanWithFabric, state: State): Channels {
   return Object.fromEntries(Object.entries(channels).sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-/** The hash of a channel's block 0 in the state. A channel that returned has an older block than the one created for it. */
+/** Returns the stored hash of a channel's block 0. A re-added channel keeps its original block, not the new one. */
 export function recordedGenesisHash(state: State, channel: string): string | undefined {
   const update = updatesIn(state).find((one) => one.channel === channel);
   return (
@@ -70,7 +70,7 @@ export function recordedGenesisHash(state: State, channel: string): string | und
   );
 }
 
-/** The block hash in a step's last result. */
+/** Returns the block hash in a step's last result. */
 export function hashPrintedBy(state: State, step: string): string | undefined {
   const stored = state.find(({ type, name }) => type === "command:local:Command" && name === step);
   return (JSON.parse(String(stored?.outputs.stdout || "{}")) as { readonly hash?: string }).hash;
@@ -79,7 +79,7 @@ export function hashPrintedBy(state: State, step: string): string | undefined {
 const isPlanned = (plan: PlanWithFabric, channel: string) =>
   plan.networks.fabric.channels.some(({ name }) => name === channel);
 
-/** Recorded members that the stack file has not listed since the channel returned. */
+/** Returns the recorded members that the stack file has not listed since the channel was re-added. */
 function unmanagedMembers(state: State, channel: string): [mspId: string, domain: string][] {
   const managed = managedIn(state, channel);
   return Object.entries(recordIn(state)[channel]?.members ?? {}).filter(
@@ -90,7 +90,7 @@ function unmanagedMembers(state: State, channel: string): [mspId: string, domain
 export const organizationInChannel: Rule<{ readonly plan: PlanWithFabric; readonly state: State }> = {
   id: "organization-in-channel",
   severity: "error",
-  holds: "an organisation that leaves the stack stays in no channel",
+  holds: "an organisation is removed from all channels before it leaves the stack",
   source: "own: without its CA key, its certificates can never be revoked",
   check({ plan, state }, at) {
     const { organizations, ordering } = plan.networks.fabric;
@@ -104,7 +104,7 @@ export const organizationInChannel: Rule<{ readonly plan: PlanWithFabric; readon
             message: `${mspId} was removed, but is still a member of channel ${channel}, where its users would stay valid`,
             found: `no organisation with MSP id ${mspId}`,
             allowed: "every organisation that is a member of a channel",
-            remedy: `put the organisation back, list ${channel} with it under channels, and run pulumi up. Then take it out of that channel and run pulumi up. After that, remove both`,
+            remedy: `restore the organisation, list ${channel} with it under channels, and run pulumi up. Then remove it from that channel and run pulumi up. After that, remove both`,
           }),
         ),
     );

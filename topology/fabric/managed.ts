@@ -2,12 +2,12 @@ import { sha256 } from "../sha256.js";
 import { consenterSetting, organizationGroups, type Scope, type Settings } from "./blocks/index.js";
 
 /**
- * `COUNT:CHECKSUM` for every setting that the stack file has or had: how often it changed, and to what. The count makes the
- * revert of a failed change a change too, since the channel may already have taken the failed one.
+ * `COUNT:CHECKSUM` for every current or former setting of the stack file: its change count and latest value. The count
+ * makes reverting a failed change a change too, since the channel may already have applied the failed one.
  */
 export type Revisions = Readonly<Record<string, string>>;
 
-/** What the stack has ever put into a channel. Nothing else is removed from it. */
+/** Everything that the stack has ever added to a channel. Nothing else is removed from it. */
 export interface Managed {
   /** MSP ids. */
   readonly organizations: readonly string[];
@@ -23,12 +23,12 @@ export interface Applied {
 
 const checksum = (value: string | undefined) => (value === undefined ? "" : sha256(value).slice(0, 12));
 
-/** Revisions of the settings that an earlier release applied. Only these have the count 0. */
+/** Returns revisions for the settings that an earlier release applied. Only these have the count 0. */
 export function baselineRevisions(settings: Settings): Revisions {
   return Object.fromEntries(Object.entries(settings).map(([name, value]) => [name, `0:${checksum(value)}`]));
 }
 
-/** The revisions once the stack file has these settings. */
+/** Returns the revisions after the stack file changes to these settings. */
 export function nextRevisions(before: Revisions, settings: Settings): Revisions {
   return Object.fromEntries(
     Object.keys({ ...before, ...settings }).map((name) => {
@@ -39,7 +39,7 @@ export function nextRevisions(before: Revisions, settings: Settings): Revisions 
   );
 }
 
-/** The settings that were edited since the last successful update. The preview shows them, and only they are changed. */
+/** Returns the settings edited since the last successful update. Only these are previewed and changed. */
 export function pendingSettings(revisions: Revisions, applied: Applied): string[] {
   return Object.entries(revisions)
     .filter(([name, is]) => (applied.revisions ? applied.revisions[name] !== is : !is.startsWith("0:")))
@@ -47,7 +47,10 @@ export function pendingSettings(revisions: Revisions, applied: Applied): string[
     .sort();
 }
 
-/** What an update may change. @param applied undefined when its step is created or replaced: all that the stack manages */
+/**
+ * Returns the settings that an update may change.
+ * @param applied undefined if the step is created or replaced; the scope is then everything that the stack manages
+ */
 export function updateScope(
   { organizations, consenters, revisions }: Managed,
   applied: Applied | undefined,
@@ -62,10 +65,10 @@ export function updateScope(
   return (name) => pending.has(name);
 }
 
-/** Anchor peers by organisation, as `host:port` list, with how often the stack file has changed them. */
+/** Anchor peers by organisation, as a `host:port` list with a change count. */
 export type AnchorRevisions = Readonly<Record<string, { readonly peers: string; readonly revision: number }>>;
 
-/** Counts as `nextRevisions` does. Leaving the channel is a change too: the anchor peers go with the organisation. */
+/** Counts changes like `nextRevisions`. Leaving the channel counts too, since it removes the anchor peers. */
 export function nextAnchorRevisions(
   before: AnchorRevisions,
   now: Readonly<Record<string, string>>,

@@ -12,7 +12,7 @@ export const material = {
   crl: (organization: string) => `${organization}/crl`,
   /** Certificate of an organisation's TLS CA. */
   tlsCa: (organization: string) => `${organization}/tlsca`,
-  /** Certificate of the authority whose clients may use the admin port of an organisation's orderers. */
+  /** Certificate of the CA whose clients may use the admin port of an organisation's orderers. */
   adminCa: (organization: string) => `${organization}/adminca`,
   /** Enrollment certificate of an identity, e.g. `peer0.org1.example.com` or `Admin@org1.example.com`. */
   certificate: (identity: string) => `${identity}/msp/cert`,
@@ -23,7 +23,7 @@ export const material = {
   couchdbPassword: (peer: string) => `couchdb/${peer}/password`,
   /** CouchDB's `[admins]` section with that password. */
   couchdbAdmins: (peer: string) => `couchdb/${peer}/admins`,
-  /** Certificate of the authority of a messaging cluster. */
+  /** Certificate of a messaging cluster's CA. */
   clusterCa: (cluster: MessagingCluster) => `messaging/${cluster}/ca`,
   /** Key (PKCS#8) and certificate of a holder in one file, the form of the JVM's PEM key stores. */
   clusterPair: (cluster: MessagingCluster, holder: string) => `messaging/${cluster}/${holder}/pair`,
@@ -32,9 +32,7 @@ export const material = {
   genesisBlock: "genesis",
 } as const;
 
-/**
- * The organisational unit in a certificate decides who is a client, peer, admin or orderer, under any CA of the MSP.
- */
+/** A certificate's OU determines whether it is a client, peer, admin or orderer, under any CA of the MSP. */
 export const nodeOUs = `NodeOUs:
   Enable: true
   ClientOUIdentifier: { OrganizationalUnitIdentifier: client }
@@ -61,7 +59,7 @@ const key = (path: string, name: string): PlannedFile => ({
   source: { kind: "material", name },
 });
 
-/** A node's own MSP and TLS pair under `directory`, and no other node's keys (source: Fabric's local MSP layout). */
+/** Plans a node's local MSP and TLS pair under `directory`, in Fabric's layout and without other nodes' keys. */
 export function nodeFiles(directory: string, organization: string, node: string): PlannedFile[] {
   return [
     text(`${directory}/msp/config.yaml`, nodeOUs),

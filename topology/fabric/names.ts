@@ -3,7 +3,7 @@ import { type Named, named } from "../rules/rule.js";
 import { clustersOf } from "./ordering/clusters.js";
 import { everyOrganization } from "./organizations.js";
 
-/** Names in a Fabric network. The names in one group must differ from one another. */
+/** Returns the names in a Fabric network, in groups within which they must be unique. */
 export function nameSpaces(fabric: FabricSettings): Named[][] {
   const organizations = everyOrganization(fabric);
   return [

@@ -8,7 +8,7 @@ export interface WrittenNode {
   /** Its name below its organisation's domain, e.g. `peer0`. */
   readonly name: string;
   readonly server: string;
-  /** Port that the user wrote, if any. */
+  /** The explicitly configured port, if any. */
   readonly port?: number | undefined;
   readonly logLevel: string;
   /** Path of its entry below `fabric`. */
@@ -28,7 +28,7 @@ export interface WrittenOrganization {
   readonly users: readonly string[];
 }
 
-/** Every organisation of a network: first the one that runs orderers only, if any, then the others by name. */
+/** Returns all organisations: first the orderer-only one, if any, then the others by name. */
 export function everyOrganization({ ordering, organizations }: FabricSettings): WrittenOrganization[] {
   const { organization, orderers } = ordering;
   const own: WrittenOrganization[] = organization
@@ -60,7 +60,7 @@ export function everyOrganization({ ordering, organizations }: FabricSettings): 
   ];
 }
 
-/** Every orderer that is written in the stack, also if its organisation is missing. */
+/** Returns every orderer in the stack file, even if its organisation is missing. */
 export function everyOrderer({ ordering, organizations }: FabricSettings): WrittenNode[] {
   return [
     ...nodes("orderer", ["ordering", "orderers"], ordering.orderers),

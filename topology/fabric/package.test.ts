@@ -24,7 +24,7 @@ async function untar(gzipped: Uint8Array) {
   return files;
 }
 
-test("a package is metadata and code, with nothing of the machine in it", async () => {
+test("a package contains metadata and code, and nothing machine-specific", async () => {
   const outer = await untar(chaincodePackage({ label: "mycc_1.0", port: 9999 }).bytes);
   expect(outer.map(({ name, mtime, uid, mode }) => ({ name, mtime, uid, mode }))).toEqual([
     { name: "metadata.json", mtime: 0, uid: 0, mode: 0o644 },
@@ -46,7 +46,7 @@ test("the id is the label with the hash of the bytes, the same on every machine"
   expect(id).toBe("mycc_1.0:d9accc5df67837e62027106ccad6a9aaa72178702e77770cc3153288643ecffd");
 });
 
-test("indexes are where Fabric's builder looks for them", async () => {
+test("indexes are at the paths that Fabric's builder expects", async () => {
   const indexes = {
     byOwner: { fields: ["docType", "owner"] },
     byPrice: { fields: ["price"], ddoc: "prices", collection: `prices-${"x".repeat(50)}` },
@@ -65,7 +65,7 @@ test("indexes are where Fabric's builder looks for them", async () => {
   ]);
 });
 
-test("another port is another package", () => {
+test("a different port produces a different package", () => {
   const one = chaincodePackage({ label: "mycc_1.0", port: 9999 });
   expect(chaincodePackage({ label: "mycc_1.0", port: 9998 }).id).not.toBe(one.id);
 });
@@ -74,7 +74,7 @@ test.each(["", "_x", "a b", "a/b", "a:b"])("label %j, which Fabric refuses, is r
   expect(() => chaincodePackage({ label, port: 9999 })).toThrow("chaincode label");
 });
 
-test("a gzip file ends with the CRC-32 and the length of its content: the standard's check text", () => {
+test("a gzip file ends with the CRC-32 and length of its content (standard check value)", () => {
   const end = Buffer.from(gzipStored(Buffer.from("123456789"))).subarray(-8);
   expect([end.readUInt32LE(0), end.readUInt32LE(4)]).toEqual([0xcbf43926, 9]);
 });

@@ -3,14 +3,14 @@ import { sortedEntries } from "../names.js";
 import { sha256 } from "../sha256.js";
 import { type ArchiveFile, gzipStored, tar } from "./archive.js";
 
-/** Stands for the `chaincodeHost` that each peer is told. */
+/** Placeholder for each peer's `chaincodeHost`. */
 export const toldHost = "{{.chaincodeHost}}";
 
 /** A chaincode that runs as a service beside its peer. */
 export interface ServicePackage {
   /** `<name>_<version>`. */
   readonly label: string;
-  /** Host of the chaincode's server, made of {@link toldHost}. Default: just that. */
+  /** Host of the chaincode server, as a template with {@link toldHost}. Default: the placeholder alone. */
   readonly host?: string;
   /** Port of that server. */
   readonly port: number;
@@ -61,8 +61,8 @@ export function chaincodePackage({
 }
 
 /**
- * Indexes as files where Fabric's builder looks for them. The peer makes them once the chaincode is committed and
- * installed. Source: Fabric docs, couchdb_tutorial.rst.
+ * Returns the index files at the paths that Fabric's builder expects. The peer creates the indexes once the chaincode
+ * is committed and installed. Source: Fabric docs, couchdb_tutorial.rst.
  */
 function indexFiles(indexes: Readonly<Record<string, IndexSettings>>): ArchiveFile[] {
   return sortedEntries(indexes).map(([name, { fields, ddoc = name, collection }]) => {

@@ -15,9 +15,7 @@ export interface PeerMember extends PlannedService {
   readonly organization: string;
   readonly grpcPort: number;
   readonly operationsPort: number;
-  /**
-   * Where it finds its chaincodes. Each peer has its own value, so that all can use the same ports.
-   */
+  /** The host of its chaincodes. It is unique per peer, so all peers can use the same chaincode ports. */
   readonly chaincodeHost: string;
 }
 
@@ -25,8 +23,8 @@ const directory = "/etc/hyperledger/peer";
 const passwordPath = `${directory}/couchdb-password`;
 
 /**
- * A command of the peer's program in its own container. With CouchDB the process reads the password from a file: it is not
- * in the container's definition.
+ * Returns a `peer node` command for the peer's container. With CouchDB, the process reads the password from a file,
+ * which keeps it out of the container definition.
  */
 export function peerCommand(action: "start" | "rebuild-dbs", withCouchdb: boolean): string[] {
   return withCouchdb
@@ -34,7 +32,7 @@ export function peerCommand(action: "start" | "rebuild-dbs", withCouchdb: boolea
     : ["peer", "node", action];
 }
 
-/** Places every peer of every organisation, in order of organisation, then name. */
+/** Assigns addresses and ports to all peers, sorted by organisation, then name. */
 export function placePeers(context: FabricContext): PeerOnServer[] {
   return sortedEntries(context.fabric.organizations).flatMap(([organization, { domain, peers, anchors }]) =>
     sortedEntries(peers).map(([short, placed]): PeerOnServer => {
@@ -60,24 +58,22 @@ export function placePeers(context: FabricContext): PeerOnServer[] {
 }
 
 /**
- * Number of the loopback address where a peer dials its chaincodes. It follows from the peer's port, so that a further peer
- * moves no other: a peer keeps the address that it knew when a chaincode was installed. The usual ports, 1000 apart, give
- * 1, 2, 3 …
+ * Returns the number of the loopback address at which a peer dials its chaincodes. It derives from the peer's port, so
+ * adding a peer renumbers no other: a peer keeps the address from the time a chaincode was installed. The default
+ * ports, 1000 apart, give 1, 2, 3 …
  */
 function addressNumber(grpc: number): number {
   const steps = (grpc - rolePorts.peer.grpc) / 1000;
   return Number.isInteger(steps) && steps >= 0 ? steps + 1 : grpc;
 }
 
-/** Peers that a new peer contacts first: its organisation's anchors, or itself when there are none. */
+/** Returns a peer's gossip bootstrap list: its organisation's anchor peers, or itself if there are none. */
 function bootstrapOf(peer: PeerOnServer, all: readonly PeerOnServer[]): string {
   const anchors = all.filter((p) => p.anchor && p.organization === peer.organization && p.name !== peer.name);
   return (anchors.length > 0 ? anchors : [peer]).map((p) => `${p.address}:${p.grpc}`).join(" ");
 }
 
-/**
- * One peer. Gossip uses addresses (they are in the certificates), so a new peer does not change the others' containers.
- */
+/** Plans one peer. Gossip uses addresses (which are in the certificates), so a new peer changes no other container. */
 export function planPeer(
   context: FabricContext,
   peer: PeerOnServer,

@@ -4,18 +4,18 @@ import { nodeName } from "../names.js";
 import { type ClusterRole, clustersOf } from "./ordering/clusters.js";
 import { everyOrganization } from "./organizations.js";
 
-/** A service that the user put on a server, and its place in the configuration. */
+/** A service that the user assigned to a server, and its path in the configuration. */
 export interface ServiceOnServer {
   readonly role: ClusterRole | "orderer" | "peer";
   readonly name: string;
   readonly server: string;
-  /** Port that the user wrote, if any. */
+  /** The explicitly configured port, if any. */
   readonly port?: number | undefined;
   /** Path of the entry below the stack's configuration. */
   readonly path: Path;
 }
 
-/** Every service of a Fabric network that the user placed: clusters first, then the nodes of each organisation. */
+/** Returns every service that the user assigned to a server: clusters first, then each organisation's nodes. */
 export function placementsOf(fabric: FabricSettings): ServiceOnServer[] {
   return [
     ...clustersOf(fabric.ordering).flatMap(([role, members]) =>
@@ -35,13 +35,13 @@ export function placementsOf(fabric: FabricSettings): ServiceOnServer[] {
   ];
 }
 
-/** Changes one map of placed services. @param domain of their names; members of ZooKeeper and Kafka have none */
+/** Transforms one map of services. @param domain domain of their names; ZooKeeper and Kafka members have none */
 type NodesEdit = <Node extends { readonly server: string }>(
   nodes: Record<string, Node>,
   domain?: string,
 ) => Record<string, Node>;
 
-/** The settings with every map of placed services changed. */
+/** Applies an edit to every map of services in the settings. */
 export function withNodes(fabric: FabricSettings, edit: NodesEdit): FabricSettings {
   const { ordering, organizations } = fabric;
   return {
@@ -60,7 +60,7 @@ export function withNodes(fabric: FabricSettings, edit: NodesEdit): FabricSettin
   };
 }
 
-/** The settings with each service on the server that `serverOf` gives for its name. */
+/** Returns the settings with each service on the server that `serverOf` returns for its name. */
 export function movedTo(fabric: FabricSettings, serverOf: (service: string) => string): FabricSettings {
   return withNodes(fabric, (nodes, domain) =>
     Object.fromEntries(

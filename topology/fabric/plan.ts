@@ -14,7 +14,7 @@ import { withLocalCrls } from "./pki/revocation.js";
 import { placementsOf } from "./placements.js";
 import type { PlannedOrganization } from "./types.js";
 
-/** Every organisation as planned: first the one that only runs orderers, if any. */
+/** Plans every organisation, starting with the orderer-only one, if any. */
 function planOrganizations(
   context: FabricContext,
   orderers: readonly OrdererMember[],
@@ -115,7 +115,7 @@ function lifetimeOf({ certificates: { duration, renewBefore } }: FabricContext["
   return { durationHours, renewBeforeHours: renewBefore === undefined ? byDefault : renewBefore / hourMs };
 }
 
-/** Who dials orderers by address: each of them the others, and every peer. */
+/** Returns the server pairs that dial by address: every orderer and peer dials every orderer. */
 function dialsOfOrderers(
   orderers: readonly OrdererMember[],
   peers: readonly PeerMember[],

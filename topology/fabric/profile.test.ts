@@ -80,7 +80,7 @@ test("the public part names the organisation's own peers, the orderers and its c
   });
 });
 
-test("the private part adds the users as the Go SDK reads them and the admin as the others do", () => {
+test("the private part adds the users for the Go SDK and the admin for the other SDKs", () => {
   const profile = privateProfile(connectionProfile(plan, organization, "a", "b"), {
     Admin: { certificate: "admin certificate", key: "admin key" },
     User1: { certificate: "user certificate", key: "user key" },

@@ -2,13 +2,13 @@ import type { PlannedService } from "../model/service.js";
 import type { PlannedOrganization } from "./types.js";
 import type { PlanWithFabric } from "./with-fabric.js";
 
-/** How long a client waits, in milliseconds, as in the SDKs' sample profiles. */
+/** Client timeouts in milliseconds, as in the SDKs' sample profiles. */
 const timeout = { peer: { endorser: "300" }, orderer: "300" };
 
-/** A node in a profile. Clients dial its address and check its name, so they need no name service. */
+/** A node in a profile. Clients dial its address and verify its name, so they need no DNS. */
 export interface ProfileNode {
   readonly url: string;
-  /** For clients within its cluster, where `url` is for those outside. */
+  /** The URL for in-cluster clients, when `url` is the external one. */
   readonly insideUrl?: string;
   readonly tlsCACerts: { readonly pem: string };
   readonly grpcOptions: { readonly "ssl-target-name-override": string; readonly hostnameOverride: string };
@@ -59,8 +59,8 @@ interface PeerUse {
 const everyUse: PeerUse = { endorsingPeer: true, chaincodeQuery: true, ledgerQuery: true, eventSource: true };
 
 /**
- * The public part of an organisation's connection profile: its own peers and the orderers, with the certificates of
- * their TLS CAs. Peers of other organisations are found by service discovery.
+ * Builds the public part of an organisation's connection profile: its own peers and the orderers, with their TLS CA
+ * certificates. Peers of other organisations are found by service discovery.
  */
 export function connectionProfile(
   plan: Pick<PlanWithFabric, "stack" | "services" | "networks">,
@@ -99,7 +99,7 @@ export function connectionProfile(
   };
 }
 
-/** The profile for clients outside a cluster. @param outside `host:port` by node; other nodes stay as they are */
+/** Adapts a profile for clients outside a cluster. @param outside `host:port` by node; other nodes are unchanged */
 export function fromOutside(
   profile: ConnectionProfile,
   outside: Readonly<Record<string, string>>,
@@ -120,7 +120,7 @@ export interface ProfileIdentity {
   readonly key: string;
 }
 
-/** The private part: the profile with the organisation's identities. Secret. */
+/** Adds the organisation's identities to a profile. The result is secret. */
 export function privateProfile(
   profile: ConnectionProfile,
   identities: Readonly<Record<string, ProfileIdentity>>,

@@ -9,7 +9,7 @@ export const rolePorts = {
   peer: { grpc: 7051, chaincode: 7052, operations: 9443 },
 } as const;
 
-/** Needed by entrypoints that start as root, give the data to their own user, and go on as that user. */
+/** Capabilities for entrypoints that start as root, chown the data, and drop to their own user. */
 const switchesUser = ["CHOWN", "DAC_OVERRIDE", "FOWNER", "SETGID", "SETUID"];
 
 /** The roles of a Fabric network. */
@@ -55,8 +55,8 @@ export const fabricRoles: Readonly<Record<string, RoleTraits>> = {
     callers: { grpc: ["peer", "clients"] },
     hostOnly: ["chaincode", "operations"],
     health: { port: "operations", path: "/healthz" },
-    // Else /healthz asks for a Docker engine, and never passes. Fabric 2.5.0 ignores an empty variable; there any
-    // value of CORE_VM hides the whole section of core.yaml.
+    // Otherwise /healthz checks for a Docker engine and never passes. Fabric 2.5.0 ignores an empty variable, but
+    // there any value of CORE_VM hides the whole section of core.yaml.
     podEnv: { CORE_VM: "none", CORE_VM_ENDPOINT: "" },
     dataPaths: ({ env }) => [env.CORE_PEER_FILESYSTEMPATH ?? "/var/hyperledger/production"],
   },

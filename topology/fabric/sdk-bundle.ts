@@ -1,7 +1,7 @@
 import { nodeOUs } from "./material.js";
 import type { ConnectionProfile, ProfileIdentity, ProfileNode } from "./profile.js";
 
-/** One identity of an organisation, and what it needs to know of the network. */
+/** One identity of an organisation, with its connection details. */
 export interface Application extends ProfileIdentity {
   readonly user: string;
   /** The organisation's profile, without keys. */
@@ -12,10 +12,10 @@ export interface Application extends ProfileIdentity {
   readonly chaincodes: Readonly<Record<string, readonly string[]>>;
 }
 
-/** The one secret file of a bundle. */
+/** The only secret file of a bundle. */
 export const keyFile = "msp/keystore/key.pem";
 
-/** All that an application needs, by path. Certificates of peers and of orderers lie apart (BCS guide, 2.8). */
+/** Returns an application's files by path. Peer and orderer certificates are separate (Huawei BCS guide, 2.8). */
 export function sdkBundle(application: Application): Record<string, string> {
   const { profile, certificate, key, caCertificate } = application;
   const authorityOf = (nodes: ConnectionProfile["peers"]) => Object.values(nodes)[0]?.tlsCACerts.pem ?? "";
@@ -56,14 +56,14 @@ function readme({ user, profile, chaincodes }: Application): string {
     "| `connection-inside.json` | the same for applications within the cluster. Service discovery works only there |\n";
   return `# ${user} of ${organization}
 
-Whoever has \`${keyFile}\` acts as ${user} of ${profile.organizations[organization]?.mspid}. Keep it secret.
+Anyone with \`${keyFile}\` can act as ${user} of ${profile.organizations[organization]?.mspid}. Keep it secret.
 
-| File | What it is |
+| File | Description |
 |-|-|
 | \`connection.json\` | the connection profile: addresses of the peers and orderers. It holds no key |
-${hasInside(profile) ? inside : ""}| \`msp/\` | the identity, as \`CORE_PEER_MSPCONFIGPATH\` wants it |
-| \`peers/tlsca.pem\` | vouches for the organisation's peers |
-| \`orderers/tlsca.pem\` | vouches for the orderers. A client of Fabric's Gateway does not need it |
+${hasInside(profile) ? inside : ""}| \`msp/\` | the identity, in the layout for \`CORE_PEER_MSPCONFIGPATH\` |
+| \`peers/tlsca.pem\` | the TLS CA certificate of the organisation's peers |
+| \`orderers/tlsca.pem\` | the TLS CA certificate of the orderers. Fabric Gateway clients do not need it |
 
 Channels and their chaincodes:
 
@@ -71,7 +71,7 @@ ${channels.join("\n") || "- none"}
 
 ## A first transaction
 
-Dial a peer's \`url\`, and ask for the peer's name in TLS (SNI). Save this as \`call.mjs\` in this folder:
+Connect to a peer's \`url\` with the peer's name as the TLS server name (SNI). Save this as \`call.mjs\` in this directory:
 
 \`\`\`js
 import { createPrivateKey } from "node:crypto";

@@ -4,7 +4,7 @@ import type { NetworkText } from "../plan-text/text.js";
 import { bftText } from "./ordering/bft/text.js";
 import type { FabricPlan, OrderingPlan, PlannedChannel, PlannedOrganization, RaftPlan } from "./types.js";
 
-/** The text about a Fabric network: its members, its genesis settings and its channels. */
+/** Renders the plan text of a Fabric network: its members, genesis settings and channels. */
 export function fabricText(fabric: FabricPlan): NetworkText {
   return {
     title: `Fabric ${fabric.version}`,
@@ -18,7 +18,7 @@ export function fabricText(fabric: FabricPlan): NetworkText {
     ],
     afterPhases: fabric.channels.map(
       ({ name, chaincodes }) =>
-        `Channel ${name}: made after \`orderers-formed\`, joined by each organisation's formed peers, then anchors${chaincodes.map((chaincode) => `, ${chaincode.name}`).join("")}, proven by \`${name}-smoke\`.\n`,
+        `Channel ${name}: created after \`orderers-formed\`, joined by each organisation's bootstrapped peers, then anchors${chaincodes.map((chaincode) => `, ${chaincode.name}`).join("")}, verified by \`${name}-smoke\`.\n`,
     ),
   };
 }
@@ -61,7 +61,7 @@ function ordering({ consensus, batch, endpoints }: OrderingPlan): string {
           ]),
       ["batch timeout", `${batch.timeoutMs} ms`],
       ["transactions in a block", `at most ${batch.maxMessageCount}`],
-      // Orderers on BFT look at the largest size only.
+      // BFT orderers use only the maximum size.
       ...(consensus.type === "BFT" ? [] : [["block is cut at", formatSize(batch.preferredMaxBytes)]]),
       ["largest block", formatSize(batch.absoluteMaxBytes)],
     ],
@@ -71,8 +71,8 @@ function ordering({ consensus, batch, endpoints }: OrderingPlan): string {
 function raftText(options: RaftPlan["options"]): string {
   const { tickInterval, electionTick, heartbeatTick, maxInflightBlocks, snapshotIntervalSize } = options;
   return [
-    `Raft: a new leader after ${tickInterval * electionTick} ms of silence`,
-    `a sign of life every ${tickInterval * heartbeatTick} ms`,
+    `Raft: a new leader after ${tickInterval * electionTick} ms without a heartbeat`,
+    `a heartbeat every ${tickInterval * heartbeatTick} ms`,
     `${maxInflightBlocks} blocks in flight`,
     `a snapshot every ${formatSize(snapshotIntervalSize)}`,
   ].join(", ");

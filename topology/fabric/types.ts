@@ -3,7 +3,7 @@ import type { BftOrderingSettings, RaftOrderingSettings } from "../../config/fab
 import type { Lifetime } from "../model/lifetime.js";
 import type { Agreement } from "./blocks/index.js";
 
-/** An organisation's public half: enough when nothing is signed for it. A foreign organisation would have only this. */
+/** The public data of an organisation, sufficient unless the stack signs for it. A foreign one has only this. */
 export interface PlannedOrganization {
   readonly name: string;
   readonly mspId: string;
@@ -49,7 +49,7 @@ export interface PlannedChannel {
   readonly organizations: readonly string[];
   /** Services of the peers that join it. */
   readonly peers: readonly string[];
-  /** Absent: all is as in Fabric's examples. */
+  /** Absent: the defaults of Fabric's sample configuration apply. */
   readonly agreement?: Agreement;
   readonly chaincodes: readonly PlannedChaincode[];
 }
@@ -59,7 +59,7 @@ export interface PlannedCertificate {
   readonly cluster: MessagingCluster;
   /** Name of a service, or `operator` for gates and day-2 commands. */
   readonly holder: string;
-  /** Members are dialled and dial; clients only dial. */
+  /** Members act as both server and client. */
   readonly use: "member" | "client";
   /** Names in its SAN. */
   readonly dnsNames: readonly string[];
@@ -70,7 +70,7 @@ export interface PlannedCertificate {
 /** Orderers on Kafka. */
 export interface KafkaPlan {
   readonly type: "kafka";
-  /** Name of the ordering service's own channel. */
+  /** Name of the system channel. */
   readonly systemChannel: string;
   /** `host:port` of every broker, with the names that orderers dial. */
   readonly brokers: readonly string[];
@@ -120,5 +120,5 @@ declare module "../model/plan.js" {
   }
 }
 
-/** The two clusters behind orderers on Kafka. Each trusts only certificates of its own authority. */
+/** The two clusters of Kafka-based ordering. Each trusts only certificates from its own CA. */
 export type MessagingCluster = "zookeeper" | "kafka";

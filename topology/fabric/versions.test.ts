@@ -4,7 +4,7 @@ import { settingsWith } from "../rules/testing/stack.js";
 
 test.each([
   { version: "2.5", bootstrap: "none", gossip: undefined },
-  // 3.0 removed the variable together with the system channel, and its peers ask the orderers for every block.
+  // 3.0 removed the variable together with the system channel, and its peers fetch every block from the orderers.
   { version: "3.1", bootstrap: undefined, gossip: "false" },
 ])(
   "on Raft, Fabric $version: bootstrap method $bootstrap, gossip of blocks $gossip",

@@ -1,6 +1,6 @@
 import { compareVersions } from "../engine-range.js";
 
-/** Fabric 3 has no system channel, and its peers take blocks from the orderers, not from each other. */
+/** Checks for Fabric 3, which has no system channel and whose peers get blocks only from the orderers. */
 export function isFabric3(version: string): boolean {
   return compareVersions(version, "3") >= 0;
 }

@@ -18,6 +18,6 @@ test.each([
   "fe80::1%eth0",
   "10.0.0.1; reboot",
   "",
-])("%j is none: a firewall compares addresses", (text) => {
+])("%j is rejected because it is not an address or network", (text) => {
   expect(addressOrNetwork(text)).toBeUndefined();
 });

@@ -1,8 +1,8 @@
 import { isIP } from "node:net";
 
 /**
- * An address or a network in CIDR notation (`203.0.113.7`, `10.0.0.0/8`, `2001:db8::/32`), returned as written.
- * Undefined for anything else: names are not resolved, because a firewall compares addresses.
+ * Returns the text if it is an address or a CIDR network (`203.0.113.7`, `10.0.0.0/8`, `2001:db8::/32`), otherwise
+ * undefined. Host names are not resolved, because firewalls match addresses.
  */
 export function addressOrNetwork(text: string): string | undefined {
   const [address = "", prefix, ...more] = text.split("/");

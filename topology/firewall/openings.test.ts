@@ -12,7 +12,7 @@ function firewallOf(server: string, outside: Partial<Outside> = {}) {
   return firewallsOf(plan, { operator: [], clients: [], ...outside }).find((one) => one.server === server);
 }
 
-test("a broker lets in the other brokers and the orderers, by address, on its client port alone", () => {
+test("a broker allows the other brokers and the orderers, by address, only on its client port", () => {
   expect(firewallOf("k1", { operator: ["203.0.113.7"] })).toEqual({
     stack: "test",
     server: "k1",
@@ -47,7 +47,7 @@ test("a broker lets in the other brokers and the orderers, by address, on its cl
   });
 });
 
-test("ZooKeeper's own ports are for its ensemble, its client port also for the brokers", () => {
+test("ZooKeeper's internal ports allow the ensemble, and its client port also allows the brokers", () => {
   const names = firewallOf("zk2")?.services.map(({ port, from }) => [
     port,
     from.map(({ name }) => name).join(" "),
@@ -59,7 +59,7 @@ test("ZooKeeper's own ports are for its ensemble, its client port also for the b
   ]);
 });
 
-test("operator and applications are any address until the user says which", () => {
+test("the operator and applications default to any address", () => {
   expect(firewallOf("o1")?.ssh.from[0]).toEqual({ name: "operator", network: "any" });
   expect(firewallOf("o1")?.services[0]?.from[0]).toEqual({ name: "clients", network: "any" });
   const told = firewallOf("o1", { operator: ["203.0.113.7", "2001:db8::/32"], clients: ["10.8.0.0/16"] });
@@ -75,7 +75,7 @@ test("operator and applications are any address until the user says which", () =
   ]);
 });
 
-test("loopback endpoints (operations, admin, chaincode) are in no firewall", () => {
+test("loopback endpoints (operations, admin, chaincode) have no firewall rules", () => {
   const ports = new Set(
     firewallsOf(plan, { operator: [], clients: [] }).flatMap(({ services }) =>
       services.map(({ port }) => port),
@@ -84,7 +84,7 @@ test("loopback endpoints (operations, admin, chaincode) are in no firewall", () 
   expect([...ports].sort()).toEqual([2181, 2888, 3888, 7050, 7051, 9092]);
 });
 
-test("neighbours in a Docker network dial each other at published ports, so their network is let in", () => {
+test("a Docker network is allowed because its services connect to each other through published ports", () => {
   const [server] = firewallsOf(planWithoutFabric(), { operator: [], clients: [] });
   expect(server?.services).toEqual([
     { port: 6379, service: "redis redis", from: [] },
@@ -97,7 +97,7 @@ test("neighbours in a Docker network dial each other at published ports, so thei
   ]);
 });
 
-test("the union's services reach the node beside them, and a member's their data, from Docker's network", async () => {
+test("WeFe services reach the local chain node and their databases from the Docker network", async () => {
   const { plan } = await planOf(wefeStack());
   const firewalls = firewallsOf(plan, { operator: [], clients: ["10.8.0.0/16"] });
   const from = (server: string, port: number) =>
@@ -111,11 +111,11 @@ test("the union's services reach the node beside them, and a member's their data
   expect(from("u1", 8086)).toEqual(["clients 10.8.0.0/16", "m1 10.0.0.2", bridge]);
 });
 
-test("a file says which ports it does not close", async () => {
+test("the generated file lists the ports that it cannot close", async () => {
   const [server] = firewallsOf(planWithoutFabric(), { operator: [], clients: [] });
   if (!server) throw new Error("the plan has a server");
   expect(nftablesOf(server, "accept")).toContain(`
-# Published by Docker, whose own rules let these in from outside whatever stands here: 13306.
-# Restrict them in Docker's chain DOCKER-USER, or in front of the server.
+# Docker publishes these ports, and its rules bypass this file: 13306.
+# Restrict them in the DOCKER-USER chain or in an upstream firewall.
 `);
 });

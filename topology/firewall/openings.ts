@@ -4,48 +4,48 @@ import type { Flow, PlannedServer } from "../model/server.js";
 import type { PlannedService } from "../model/service.js";
 import { byName } from "../names.js";
 
-/** Where connections come from: an address or network in CIDR notation, or `any`. */
+/** A traffic source: an address, a CIDR network or `any`. */
 export interface Source {
-  /** Name of a server as `callerName` gives it, of a Docker network on this server, `operator` or `clients`. */
+  /** A server name as returned by `callerName`, a Docker network on this server, `operator` or `clients`. */
   readonly name: string;
   readonly network: string;
 }
 
-/** One TCP port of a server and who dials it. */
+/** One TCP port of a server with its allowed sources. */
 export interface Opening {
   readonly port: number;
-  /** Service and port name, e.g. `kafka1 client`; `ssh` for the login. */
+  /** Service and port name, e.g. `kafka1 client`, or `ssh`. */
   readonly service: string;
   readonly from: readonly Source[];
-  /** Docker publishes this port: its own rules let outside connections in, whatever the server's input rules say. */
+  /** Set if Docker publishes the port. Docker's rules bypass the server's input rules. */
   readonly published?: true;
 }
 
-/** What one server's firewall must let in. */
+/** The inbound traffic that one server must allow. */
 export interface ServerFirewall {
   readonly stack: string;
   readonly server: string;
-  /** Address at which its services are dialled. */
+  /** Address at which its services are reached. */
   readonly address: string;
-  /** The server's sshd: the operator logs in, and the preflight of other servers tests that it answers. */
+  /** The SSH port, used by the operator and probed by the preflight of other servers. */
   readonly ssh: Opening;
-  /** The network's own ports, in order of port. */
+  /** The network's ports, in ascending order. */
   readonly services: readonly Opening[];
 }
 
-/** Networks that only the user knows. An empty list means any address. */
+/** External source networks, supplied by the user. An empty list means any address. */
 export interface Outside {
-  /** Where logins come from, as the servers see it. Behind a jump host this is the jump host's inner address. */
+  /** Source of SSH connections as seen by the servers. Behind a jump host, this is its internal address. */
   readonly operator: readonly string[];
-  /** Where applications come from. */
+  /** Source of application traffic. */
   readonly clients: readonly string[];
 }
 
-/** The openings of every server of a plan, in the plan's order. */
+/** Returns the firewall of every server, in plan order. */
 export function firewallsOf(plan: Plan, outside: Outside): ServerFirewall[] {
   const { stack, servers, flows } = plan;
   const addresses = new Map(servers.map(({ name, address }) => [name, address]));
-  // A spare server of the inventory runs nothing and so dials nothing.
+  // A spare server in the inventory runs no services, so it opens no connections.
   const serverSource = (name: string): Source[] => {
     const network = addresses.get(name);
     return network === undefined ? [] : [{ name: callerName(name), network }];
@@ -74,14 +74,14 @@ export function firewallsOf(plan: Plan, outside: Outside): ServerFirewall[] {
   }));
 }
 
-/** Sources with those of applications among them, by name; as they are when no application dials. */
+/** Adds the application networks, if any, to the sources and sorts them by name. */
 function withClients(servers: readonly Source[], networks: readonly string[] | undefined): readonly Source[] {
   return networks === undefined
     ? servers
     : [...networksOf("clients", networks), ...servers].sort((a, b) => byName(a.name, b.name));
 }
 
-/** The service that a flow dials. */
+/** Returns the destination service of a flow. */
 function dialledBy({ services }: Plan, { to, service: flow }: Flow): PlannedService | undefined {
   return services.find(
     (service) =>
@@ -90,10 +90,9 @@ function dialledBy({ services }: Plan, { to, service: flow }: Flow): PlannedServ
 }
 
 /**
- * Docker networks on the server itself from which a service is dialled. Their packets reach the input rules as if from
- * outside, with an address of that network. A service in the server's own network is dialled from the Docker networks
- * of its callers' roles. A service in a Docker network is dialled from that same network: its neighbours use the
- * published port.
+ * Returns the local Docker networks from which a service is reached. Their packets pass the input rules like external
+ * traffic, with a source address in that network. A host-network service is reached from its callers' Docker networks.
+ * A bridged service is reached from its own network, because its neighbours use the published port.
  */
 function ownBridges({ services, bridges = [] }: Plan, dialled: PlannedService, flow: Flow): Source[] {
   const port = dialled.ports.find(({ name }) => `${dialled.name} ${name}` === flow.service);
@@ -113,7 +112,7 @@ function ownBridges({ services, bridges = [] }: Plan, dialled: PlannedService, f
 }
 
 /**
- * The opening for ssh. The preflight of a server that dials this one tests its sshd, and fails if the packet is
+ * Returns the SSH rule. The preflight of each server that connects to this one probes sshd, and fails if the packet is
  * dropped.
  */
 function sshOf(
@@ -131,12 +130,12 @@ function networksOf(name: string, networks: readonly string[]): Source[] {
   return networks.length === 0 ? [{ name, network: "any" }] : networks.map((network) => ({ name, network }));
 }
 
-/** Whether anybody may dial the port, so that the rule compares no source. */
+/** Checks whether a port is open to any source. */
 export function isOpenToAny({ from }: Opening): boolean {
   return from.some(({ network }) => network === "any");
 }
 
-/** Ports of a server that Docker publishes, in order. The server's input rules cannot close them to the outside. */
+/** Returns the ports that Docker publishes on a server, in order. Input rules cannot close them. */
 export function publishedPorts({ services }: Pick<ServerFirewall, "services">): number[] {
   return [...new Set(services.filter(({ published }) => published).map(({ port }) => port))];
 }

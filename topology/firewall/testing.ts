@@ -1,6 +1,6 @@
 import type { ServerFirewall } from "./openings.js";
 
-/** A server that runs a broker for two others, one of them with an IPv6 address, and an orderer for applications. */
+/** A server with a broker that two servers connect to (one over IPv6), and an orderer for applications. */
 export const mixedServer: ServerFirewall = {
   stack: "test",
   server: "m1",

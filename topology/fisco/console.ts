@@ -7,16 +7,13 @@ import type { FiscoSdk } from "./types.js";
 /** Name of the console's service. */
 export const consoleName = "fisco-console";
 
-/** The folder of the console in the image: `start.sh`, `apps/`, `lib/` and `contracts/`, as its release unpacks. */
+/** The console's directory in the image. Contains `start.sh`, `apps/`, `lib/` and `contracts/`, as in its release. */
 const folder = "/console";
 
-/**
- * Keeps the container running until SIGTERM and then ends at once: without the trap, a shell as process 1 ignores
- * SIGTERM.
- */
+/** Keeps the container running and exits on SIGTERM. Without the trap, a shell running as PID 1 ignores SIGTERM. */
 const waiting = 'trap "exit 0" TERM; while :; do sleep 3600 & wait $!; done';
 
-/** The console beside its agency's nodes. People run `./start.sh` in it. */
+/** Plans the console, which connects to its agency's nodes. Users run `./start.sh` in it. */
 export function planConsole(
   context: FiscoContext,
   settings: NonNullable<FiscoContext["fisco"]["console"]>,
@@ -61,7 +58,7 @@ function file(name: string, mode: PlannedFile["mode"], source: PlannedFile["sour
   return { path: `${folder}/conf/${name}`, mode, source };
 }
 
-/** `config.toml` of console 2.9, with the keys of its config-example.toml. */
+/** Renders `config.toml` for console 2.9, with the keys of its config-example.toml. */
 function configuration(peers: readonly string[]): string {
   return `[cryptoMaterial]
 certPath = "conf"

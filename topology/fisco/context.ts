@@ -1,7 +1,7 @@
 import type { FiscoSettings } from "../../config/fisco/schema.js";
 import type { StackContext } from "../context.js";
 
-/** What the planner of a FISCO BCOS chain needs to know. */
+/** Input of the FISCO BCOS planner. */
 export interface FiscoContext extends StackContext {
   readonly fisco: FiscoSettings;
 }

@@ -1,8 +1,6 @@
 import type { FiscoPlan } from "./types.js";
 
-/**
- * What a chain was founded with and its data depends on. Kept beside the keys, so that a change shows in the preview.
- */
+/** A chain's immutable genesis settings. Stored with the keys, so that a change is detected during preview. */
 export interface FiscoFounding {
   /** `supported_version`, which must never change. */
   readonly version: string;
@@ -13,20 +11,20 @@ export interface FiscoFounding {
   readonly nodes: Readonly<Record<string, FoundedNode>>;
 }
 
-/** A node as it was founded. */
+/** A node as recorded at genesis. */
 export interface FoundedNode {
   readonly agency: string;
   readonly server: string;
-  /** Its public key, 128 hex digits. It is in block 0. */
+  /** Its public key, 128 hex digits. Part of the genesis block. */
   readonly id: string;
 }
 
-/** What a stack file asks for. A node's key, and so its id, may not exist yet. */
+/** The desired genesis settings. A node's key, and therefore its ID, may not exist yet. */
 export interface WantedFounding extends Omit<FiscoFounding, "nodes"> {
   readonly nodes: Readonly<Record<string, Omit<FoundedNode, "id"> & { readonly id?: string }>>;
 }
 
-/** The founding values of a plan, as far as they are known before any key is generated. */
+/** Returns the genesis settings of a plan that are known before any key is generated. */
 export function wantedFounding({ version, chainId, groupId, genesis, nodes }: FiscoPlan): WantedFounding {
   return {
     version,
@@ -37,7 +35,7 @@ export function wantedFounding({ version, chainId, groupId, genesis, nodes }: Fi
   };
 }
 
-/** The founding record: the values of a plan, with the node ids from the generated keys. */
+/** Adds the node IDs of the generated keys to the desired genesis settings. */
 export function withIds(
   { nodes, ...wanted }: WantedFounding,
   ids: Readonly<Record<string, string>>,

@@ -13,7 +13,7 @@ const founded = recordOf(fourNodes);
 const union = { node0: "u1", node1: "u2" };
 const bank = { node2: "b1", node3: "b2" };
 
-test("the record of a chain", () => {
+test("the record contains the genesis settings and each node's agency and server", () => {
   const { nodes, ...rest } = founded;
   expect(rest).toEqual({
     version: "2.9.1",
@@ -29,9 +29,9 @@ test("the record of a chain", () => {
   ]);
 });
 
-describe("what a running chain allows", () => {
+describe("changes to a running chain", () => {
   test.each<{ change: string; to: Partial<FiscoInput>; refused: string[] }>([
-    { change: "nothing", to: {}, refused: [] },
+    { change: "no change", to: {}, refused: [] },
     { change: "other log settings", to: { logs: { level: "error", keep: "24h" } }, refused: [] },
     { change: "a console", to: { console: { server: "u1", agency: "union" } }, refused: [] },
     { change: "longer certificates", to: { certificates: { validityDays: 7300 } }, refused: [] },
@@ -50,17 +50,17 @@ describe("what a running chain allows", () => {
     { change: "another chain id", to: { chainId: 2 }, refused: ["fisco.chainId"] },
     { change: "another group id", to: { groupId: 2 }, refused: ["fisco.groupId"] },
     {
-      change: "another block 0",
+      change: "other genesis settings",
       to: { genesis: { maxTransactions: 500, gasLimit: 200_000_000, timeout: "5s" } },
       refused: ["fisco.genesis.maxTransactions", "fisco.genesis.gasLimit", "fisco.genesis.timeout"],
     },
     {
-      change: "a further node",
+      change: "an added node",
       to: { agencies: { ...fourNodes.agencies, bank: { nodes: { ...bank, node4: "b3" } } } },
       refused: ["fisco.agencies.bank.nodes.node4"],
     },
     {
-      change: "a node less",
+      change: "a removed node",
       to: { agencies: { ...fourNodes.agencies, bank: { nodes: { node2: "b1" } } } },
       refused: ["fisco.agencies.bank.nodes.node3"],
     },
@@ -81,11 +81,11 @@ describe("what a running chain allows", () => {
     expect(findings.map(({ path }) => path)).toEqual(refused);
     for (const { remedy, rule } of findings) {
       expect(rule).toBe("fisco-founded");
-      expect(remedy).toMatch(/put it back|put back|take it out/);
+      expect(remedy).toMatch(/revert to|restore the node|remove the node/);
     }
   });
 
-  test("what a preview can tell before the keys of new nodes are made", () => {
+  test("a preview detects changes before the keys of new nodes are generated", () => {
     const { fisco } = planOf(
       settingsOf({
         ...fourNodes,
@@ -99,13 +99,13 @@ describe("what a running chain allows", () => {
     ]);
   });
 
-  test("a key that the state has lost", () => {
+  test("a node key lost from the state is reported", () => {
     const node0 = { agency: "union", server: "u1", id: "ab".repeat(64) };
     const wanted = { ...founded, nodes: { ...founded.nodes, node0 } };
     expect(compareFiscoFounding(founded, wanted).map(({ path, remedy }) => [path, remedy])).toEqual([
       [
         "fisco.agencies.union.nodes.node0",
-        "restore the state from a backup: its key is in it and nowhere else but on the node",
+        "restore the state from a backup: the key exists only in the state and on the node",
       ],
     ]);
   });

@@ -8,17 +8,17 @@ import {
   wantedFounding,
 } from "./founding-record.js";
 
-/** A running chain may only be changed in ways that its data can follow. */
+/** Rejects changes that are incompatible with a running chain's data. */
 export const fiscoFoundingRule = {
   id: "fisco-founded",
   severity: "error",
-  holds: "what a chain's data depends on is what it was founded with",
+  holds: "a running chain's genesis settings do not change",
   source: "FISCO-BCOS libledger/LedgerParam.cpp: the genesis mark, compared at every start; own",
 } as const satisfies RuleDescription;
 
-const frozen = "block 0 is made of it, and a node that finds another block 0 than its own does not start";
+const frozen = "it is part of the genesis block, and a node does not start if that block changes";
 
-/** Where the wanted chain contradicts the founded one. */
+/** Returns the conflicts between the desired and the recorded genesis settings. */
 export function compareFiscoFounding(founded: FiscoFounding, wanted: WantedFounding): Finding[] {
   return [
     ...scalars(founded, wanted),
@@ -34,46 +34,45 @@ export function compareFiscoFounding(founded: FiscoFounding, wanted: WantedFound
 
 type Frozen = Omit<FiscoFounding, "nodes">;
 
-/** The single values that must not change: path `fisco.…`, how to read the value from a record, why it stays. */
+/** Compares the immutable scalar settings. */
 function scalars(founded: FiscoFounding, wanted: WantedFounding): Finding[] {
   const rows = [
     {
       path: "fisco.version",
       of: ({ version }: Frozen) => version,
-      why: "supported_version decides how transactions are executed and stored, and must never change",
+      why: "supported_version determines how transactions are executed and stored",
       byHand:
-        "a newer image may run with the old supported_version, which is not built yet (by hand: one node at a time)",
+        "running a newer image with the old supported_version is not supported yet (manually: one node at a time)",
     },
     {
       path: "fisco.chainId",
       of: ({ chainId }: Frozen) => String(chainId),
-      why: "every transaction is signed for it",
-      byHand: "another id is another chain",
+      why: "it is part of every transaction's signature",
+      byHand: "a different ID requires a new chain",
     },
     {
       path: "fisco.groupId",
       of: ({ groupId }: Frozen) => String(groupId),
       why: frozen,
-      byHand: "another group is another ledger",
+      byHand: "a different group is a separate ledger",
     },
     {
       path: "fisco.genesis.maxTransactions",
       of: ({ genesis }: Frozen) => String(genesis.maxTransactions),
       why: frozen,
-      byHand: "a running chain changes it by transaction: setSystemConfigByKey tx_count_limit in the console",
+      byHand: "to change it on a running chain, run setSystemConfigByKey tx_count_limit in the console",
     },
     {
       path: "fisco.genesis.gasLimit",
       of: ({ genesis }: Frozen) => String(genesis.gasLimit),
       why: frozen,
-      byHand: "a running chain changes it by transaction: setSystemConfigByKey tx_gas_limit in the console",
+      byHand: "to change it on a running chain, run setSystemConfigByKey tx_gas_limit in the console",
     },
     {
       path: "fisco.genesis.timeout",
       of: ({ genesis }: Frozen) => `${genesis.timeoutMs / 1000}s`,
       why: frozen,
-      byHand:
-        "a running chain changes it by transaction: setSystemConfigByKey consensus_timeout in the console",
+      byHand: "to change it on a running chain, run setSystemConfigByKey consensus_timeout in the console",
     },
   ];
   return rows
@@ -81,10 +80,10 @@ function scalars(founded: FiscoFounding, wanted: WantedFounding): Finding[] {
     .map(({ path, of, why, byHand }) =>
       refuse(
         path,
-        `fixed once the chain runs: ${why}`,
+        `cannot change on a running chain: ${why}`,
         of(wanted),
         of(founded),
-        `put back: ${of(founded)}; ${byHand}`,
+        `revert to: ${of(founded)}; ${byHand}`,
       ),
     );
 }
@@ -96,26 +95,26 @@ const show = ({ agency, server, id }: FoundedNode) => `agency ${agency}, on ${se
 function gone(name: string, was: FoundedNode): Finding {
   return refuse(
     pathOf(was.agency, name),
-    `node ${name} of the running chain is gone from the stack; it would still count among the sealers`,
+    `node ${name} of the running chain is missing from the stack file; it would still count as a sealer`,
     "absent",
     show(was),
-    "put it back; removing a node is not built yet (by hand, after counting what is left: removeNode in the console, wait for a block, then stop it)",
+    "restore the node; removing one is not supported yet (manually: check the remaining quorum, run removeNode in the console, wait for a block, then stop it)",
   );
 }
 
 function added(name: string, agency: string, known: readonly string[]): Finding {
   return refuse(
     pathOf(agency, name),
-    "adding a node to a running chain is not built yet",
+    "adding a node to a running chain is not supported yet",
     name,
     [...known].sort(byName).join(", "),
-    "take it out again; by hand: start it with the chain's block 0, addObserver in the console, wait for its height, then addSealer",
+    "remove the node; or manually: start it with the chain's genesis block, run addObserver in the console, wait until it has synchronised, then run addSealer",
   );
 }
 
 function changed(name: string, was: FoundedNode, is: WantedFounding["nodes"][string]): Finding[] {
   const path = pathOf(is.agency, name);
-  const back = `put back: ${show(was)}`;
+  const back = `revert to: ${show(was)}`;
   const findings: Finding[] = [];
   if (was.agency !== is.agency)
     findings.push(
@@ -131,20 +130,20 @@ function changed(name: string, was: FoundedNode, is: WantedFounding["nodes"][str
     findings.push(
       refuse(
         `${path}.server`,
-        `node ${name} stays where its data is`,
+        `node ${name} cannot move away from its data`,
         is.server,
         was.server,
-        `${back}; by hand: stop it, move its volume, and never run both`,
+        `${back}; or manually: stop it, move its volume, and never run both instances`,
       ),
     );
   if (is.id !== undefined && was.id !== is.id)
     findings.push(
       refuse(
         path,
-        `node ${name} has another key than the one in block 0`,
+        `the key of node ${name} differs from the one in the genesis block`,
         is.id,
         was.id,
-        "restore the state from a backup: its key is in it and nowhere else but on the node",
+        "restore the state from a backup: the key exists only in the state and on the node",
       ),
     );
   return findings;
@@ -155,7 +154,7 @@ function refuse(path: string, message: string, found: string, allowed: string, r
   return { path, rule, severity, message, found, allowed, remedy };
 }
 
-/** How FISCO BCOS chains read and compare founding values. */
+/** Reads and compares the genesis settings of FISCO BCOS chains. */
 export const fiscoFounding: KindFounding<FiscoFounding, WantedFounding> = {
   of: ({ networks: { fisco } }) => fisco && wantedFounding(fisco),
   compare: (recorded, wanted) => compareFiscoFounding(valuesNow(recorded), wanted),

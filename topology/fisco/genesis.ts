@@ -1,15 +1,15 @@
 import { type IniSection, iniText } from "./ini.js";
 import type { FiscoPlan } from "./types.js";
 
-/** Node ids in the order that every node's genesis file has. Before 2.9 the order was part of the genesis mark. */
+/** Sorts node IDs for the genesis file. Before 2.9 the order was part of the genesis mark. */
 export function sortedNodeIds(ids: readonly string[]): string[] {
   return [...ids].sort();
 }
 
 /**
- * `group.N.genesis`: block 0. It is the same on every node, and frozen once a node has started with it.
- * @param ids node ids of the sealers, in any order
- * @param timestampMs milliseconds since 1970, kept in the state: part of block 0's header
+ * Renders `group.N.genesis`. It is identical on every node, and immutable once a node has started with it.
+ * @param ids node IDs of the sealers, in any order
+ * @param timestampMs milliseconds since 1970, stored in the state; part of the genesis block's header
  */
 export function genesisFile(
   { groupId, genesis }: Pick<FiscoPlan, "groupId" | "genesis">,

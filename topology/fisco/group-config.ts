@@ -1,8 +1,8 @@
 import { iniText } from "./ini.js";
 
 /**
- * `group.N.ini`: how a node takes part in its group, with build_chain.sh's values. It is the same on every node:
- * enable_prepare_with_txsHash and the two settings `…_by_tree` must not differ.
+ * Renders `group.N.ini`, a node's group settings, with build_chain.sh's values. It is identical on every node, because
+ * enable_prepare_with_txsHash and the two `…_by_tree` settings must not differ.
  */
 export function groupConfigFile(): string {
   return iniText({
@@ -34,7 +34,7 @@ export function groupConfigFile(): string {
       ["gossip_interval_ms", 1000],
       ["gossip_peers_number", 3],
     ],
-    // Any key in one of these sections would switch the feature on.
+    // Any key in these sections would enable the feature.
     flow_control: [],
     sdk_allowlist: [],
   });

@@ -3,7 +3,7 @@ import type { Plan } from "../model/plan.js";
 import { groupedBy } from "../services-on.js";
 import { faultTolerance } from "./fault-tolerance.js";
 
-/** The agencies and nodes of a chain. */
+/** Returns the identities of a chain's agencies and nodes. */
 export function fiscoIdentities(plan: Plan): PlannedIdentity[] {
   const nodes = plan.networks.fisco?.nodes ?? [];
   // Without fault tolerance the sealers are only checked together, after all of them have the new endpoint.

@@ -8,7 +8,7 @@ const bytes = (hex: string) => Buffer.from(hex, "hex");
 const order = "fffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8cd0364141";
 
 // The hashes are what sha256sum prints.
-describe("the key that follows from 32 random bytes", () => {
+describe("the key derived from 32 random bytes", () => {
   test.each([
     {
       what: "is the bytes",
@@ -16,17 +16,17 @@ describe("the key that follows from 32 random bytes", () => {
       scalar: "ff".padEnd(64, "0"),
     },
     {
-      what: "is their hash where they begin with a zero byte",
+      what: "is their hash if they start with a zero byte",
       random: "00".padEnd(64, "1"),
       scalar: "94441da038ec4852177a9ae277a5d6105aa08e5f3af069f2afa564f32844edcf",
     },
     {
-      what: "is the bytes where they begin with a zero digit",
+      what: "is the bytes if they start with a zero digit",
       random: "0a".repeat(32),
       scalar: "0a".repeat(32),
     },
     {
-      what: "is their hash where they are not below the curve's order",
+      what: "is their hash if they are not below the curve's order",
       random: order,
       scalar: "3717939056ee94b1054210ce2b27284d9a8ac5e2880e326d53feb8d4cbb89907",
     },
@@ -35,7 +35,7 @@ describe("the key that follows from 32 random bytes", () => {
   });
 });
 
-test("a key is never printed shorter than 64 digits, however many zero bytes the random ones begin with", () => {
+test("a key always has 64 digits, even if the random input starts with zero bytes", () => {
   fc.assert(
     fc.property(
       fc.integer({ min: 0, max: 32 }),
@@ -51,17 +51,17 @@ test("a key is never printed shorter than 64 digits, however many zero bytes the
   );
 });
 
-test("32 bytes, no more and no fewer", () => {
+test("the input must be exactly 32 bytes", () => {
   expect(() => chainKey(new Uint8Array(31))).toThrow("32 random bytes");
 });
 
-test("the same bytes give the same key, another byte another", () => {
+test("the same bytes produce the same key, and different bytes a different key", () => {
   const [one, again, other] = ["11", "11", "12"].map((byte) => nodeId(chainKey(bytes(byte.repeat(32)))));
   expect(one).toBe(again);
   expect(one).not.toBe(other);
 });
 
-describe("read by openssl", () => {
+describe("openssl reads the key", () => {
   /** The lines after a heading of `openssl pkey -text`, without colons. */
   const printed = (text: string, heading: string) => {
     const [, part = ""] = new RegExp(`${heading}:\\n((?: +[0-9a-f:]+\\n)+)`).exec(text) ?? [];
@@ -78,7 +78,7 @@ describe("read by openssl", () => {
     expect(nodeId(key)).toMatch(/^[0-9a-f]{128}$/);
   });
 
-  test("the file is as openssl genpkey writes it", () => {
+  test("the file has the format of openssl genpkey", () => {
     const pem = keyPem(chainKey(bytes("11".repeat(32))));
     expect(openssl(["pkcs8", "-topk8", "-nocrypt", "-in", "node.key"], { "node.key": pem })).toBe(pem);
   });

@@ -2,7 +2,7 @@ import { createPrivateKey } from "node:crypto";
 import { secp256k1 } from "@noble/curves/secp256k1.js";
 import { sha256 } from "../sha256.js";
 
-/** A key on secp256k1, of a node, an agency or the chain. */
+/** A secp256k1 key of a node, an agency or the chain. */
 export interface ChainKey {
   /** 32 bytes. Secret. */
   readonly scalar: Uint8Array;
@@ -11,12 +11,12 @@ export interface ChainKey {
 }
 
 /**
- * The key derived from 32 random bytes. Usually these bytes are the key. One key in 256 begins with a zero byte, and
- * 2.9 refuses it ("Incompleted privateKey!"): it prints the scalar without leading zero bytes and wants 64 digits
- * (FISCO-BCOS libinitializer/SecureInitializer.cpp). Such bytes are hashed until the result is accepted.
+ * Derives a key from 32 random bytes. Usually the bytes are the key. One key in 256 starts with a zero byte, which 2.9
+ * rejects ("Incompleted privateKey!"): it prints the scalar without leading zero bytes and requires 64 digits
+ * (FISCO-BCOS libinitializer/SecureInitializer.cpp). Such input is hashed until the result is valid.
  */
 export function chainKey(random: Uint8Array): ChainKey {
-  if (random.length !== 32) throw new Error(`a key is made of 32 random bytes, not ${random.length}`);
+  if (random.length !== 32) throw new Error(`a key requires 32 random bytes, got ${random.length}`);
   let scalar = Uint8Array.from(random);
   while (scalar[0] === 0 || !secp256k1.utils.isValidSecretKey(scalar)) {
     scalar = Uint8Array.from(Buffer.from(sha256(scalar), "hex"));
@@ -24,12 +24,12 @@ export function chainKey(random: Uint8Array): ChainKey {
   return { scalar, point: secp256k1.getPublicKey(scalar, false) };
 }
 
-/** A node's id: its public point without the leading 04, as 128 lower-case hex digits. */
+/** Returns a node's ID: its public point without the leading 04, as 128 lower-case hex digits. */
 export function nodeId(key: ChainKey): string {
   return Buffer.from(key.point.subarray(1)).toString("hex");
 }
 
-/** The key as `openssl genpkey` writes it, which is what build_chain.sh gives to a node: PKCS#8 in PEM. Secret. */
+/** Returns the key as PKCS#8 PEM, the format that build_chain.sh generates with `openssl genpkey`. Secret. */
 export function keyPem({ scalar, point }: ChainKey): string {
   const part = (bytes: Uint8Array) => Buffer.from(bytes).toString("base64url");
   const key = createPrivateKey({

@@ -12,13 +12,13 @@ import { fiscoStackRules } from "./rules/index.js";
 import { fiscoStatus } from "./status/status.js";
 import { fiscoText } from "./text.js";
 
-/** FISCO BCOS. */
+/** The FISCO BCOS network type. */
 export const fiscoKind: NetworkKind = {
   key: "fisco",
   rules: {
     groups: [
-      { title: "Chains of FISCO BCOS", rules: fiscoStackRules },
-      { title: "A chain that runs", rules: [fiscoFoundingRule] },
+      { title: "FISCO BCOS chains", rules: fiscoStackRules },
+      { title: "Running FISCO BCOS chains", rules: [fiscoFoundingRule] },
     ],
     settings(settings) {
       const { fisco } = settings;
@@ -69,8 +69,7 @@ export const fiscoKind: NetworkKind = {
     const id = certificateIdIn(material);
     return id === undefined ? undefined : certificateName(id);
   },
-  // Certificates are derived from the chain's founding time and `validityDays`: only a different number of days gives
-  // different certificates.
+  // Certificates are derived from the genesis time and `validityDays`, so only changing `validityDays` reissues them.
   renewal: (certificate) =>
     certificate.startsWith("fisco ") ? "raise fisco.certificates.validityDays, then pulumi up" : undefined,
   text: ({ networks: { fisco } }) => fisco && fiscoText(fisco),

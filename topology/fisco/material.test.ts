@@ -3,7 +3,7 @@ import { certificateId } from "./certificates/planned.js";
 import { nodeIds } from "./material.js";
 import { fourNodes, keySources, planOf, settingsOf } from "./testing/chain.js";
 
-test("two nodes with one key are refused: block 0 would have a sealer less", () => {
+test("two nodes with the same key are rejected, because the genesis block would lack a sealer", () => {
   const { fisco } = planOf(settingsOf(fourNodes));
   const { random } = keySources(fisco);
   expect(Object.keys(nodeIds(fisco, { random }))).toEqual(["node0", "node1", "node2", "node3"]);

@@ -4,35 +4,35 @@ import { genesisFile } from "./genesis.js";
 import { chainKey, nodeId } from "./keys.js";
 import type { FiscoPlan } from "./types.js";
 
-/** Names by which planned files refer to content that only Pulumi's state has. */
+/** Names by which planned files refer to content that exists only in the Pulumi state. */
 export const fiscoMaterial = {
-  /** A certificate with its authorities, as a node or an SDK reads it. Takes the certificate's id. */
+  /** A certificate with its CAs, as a node or an SDK reads it. Takes the certificate ID. */
   certificate: (id: string) => `fisco/${id}/certificate`,
   key: (id: string) => `fisco/${id}/key`,
   nodeId: (node: string) => `fisco/${node}/id`,
   genesis: "fisco/genesis",
 } as const;
 
-/** Id of the certificate that material holds. Undefined when it holds none of a chain's. */
+/** Returns the certificate ID in a material name, or undefined if it is not a FISCO BCOS certificate. */
 export function certificateIdIn(material: string): string | undefined {
   return /^fisco\/(.+)\/certificate$/.exec(material)?.[1];
 }
 
-/** Name of a chain's certificate in the stack's outputs and wherever its end date is shown. */
+/** Returns a certificate's name for stack outputs and expiry reports. */
 export function certificateName(id: string): string {
   return `fisco ${id}`;
 }
 
-/** What a chain's material is derived from. It stays in the encrypted state; the authorities' keys never leave it. */
+/** The sources of a chain's material. They stay in the encrypted state, and CA keys never leave it. */
 export interface FiscoSources {
   readonly keys: KeySources;
   /** Start of every certificate's validity. */
   readonly notBefore: Date;
-  /** Time in block 0, in milliseconds since 1970. */
+  /** Genesis block timestamp, in milliseconds since 1970. */
   readonly timestampMs: number;
 }
 
-/** Public identities of a chain's nodes. @throws Error when two are the same: in block 0 they would be one sealer */
+/** Returns the node IDs by name. @throws Error on a duplicate, which the genesis block would count as one sealer */
 export function nodeIds(
   { nodes }: Pick<FiscoPlan, "nodes">,
   { random }: Pick<KeySources, "random">,
@@ -40,19 +40,19 @@ export function nodeIds(
   const owner = new Map<string, string>();
   for (const { name } of nodes) {
     const source = random[certificateId.node(name)];
-    if (source === undefined) throw new Error(`node ${name}: nothing to make its key of`);
+    if (source === undefined) throw new Error(`node ${name}: missing key material`);
     const id = nodeId(chainKey(Buffer.from(source, "hex")));
     const other = owner.get(id);
     if (other !== undefined)
       throw new Error(
-        `nodes ${other} and ${name} have the same key in the state; restore it from a backup from before it was edited`,
+        `nodes ${other} and ${name} have the same key in the state; restore the state from a backup taken before it was edited`,
       );
     owner.set(id, name);
   }
   return Object.fromEntries([...owner].map(([id, name]) => [name, id]));
 }
 
-/** Every name in the result of {@link makeMaterial}, and whether its content is secret. Known before any key exists. */
+/** Lists the names that {@link makeMaterial} returns, and whether each is secret. Needs no keys. */
 export function materialNames(plan: Pick<FiscoPlan, "certificates" | "nodes">): {
   readonly name: string;
   readonly secret: boolean;
@@ -67,8 +67,8 @@ export function materialNames(plan: Pick<FiscoPlan, "certificates" | "nodes">): 
 }
 
 /**
- * Content of every file that names material, by that name. It includes keys, but not those of authorities: no file has
- * them. Pure: the same plan and sources give the same text.
+ * Generates the content of all material, by name. Includes private keys, except those of CAs, which no file contains.
+ * Pure: the same plan and sources produce the same text.
  */
 export function makeMaterial(plan: FiscoPlan, sources: FiscoSources): ReadonlyMap<string, string> {
   const { notBefore, timestampMs } = sources;

@@ -5,12 +5,12 @@ import type { FiscoNode, FiscoPlan } from "./types.js";
 /** The log settings of a node. */
 export interface NodeLog {
   readonly level: string;
-  /** Size at which a log file is closed and a new one begins. */
+  /** Size at which a log file is rotated. */
   readonly maxFileMiB: number;
 }
 
 /**
- * A node's `config.ini` with every value written out, so that nothing depends on a version's defaults.
+ * Renders a node's `config.ini`. Every value is explicit, so that nothing depends on a version's defaults.
  * @param dialled the nodes it dials
  */
 export function nodeConfigFile(
@@ -37,7 +37,7 @@ export function nodeConfigFile(
       ["channel_listen_port", node.channelPort],
       ["jsonrpc_listen_ip", node.rpcAddress],
       ["jsonrpc_listen_port", node.rpcPort],
-      // Groups come from the stack. A group created by RPC would not be managed by anybody.
+      // Groups are defined by the stack. A group created by RPC would be unmanaged.
       ["disable_dynamic_group", true],
       ...threads,
     ],
@@ -49,7 +49,7 @@ export function nodeConfigFile(
       ["enable_compress", true],
       ...peers,
     ],
-    // Any key in one of these sections would switch the feature on.
+    // Any key in these sections would enable the feature.
     certificate_blacklist: [],
     certificate_whitelist: [],
     group: [

@@ -11,7 +11,7 @@ import type { FiscoNode } from "./types.js";
 /** Name of the quorum of a chain's nodes. */
 export const sealerQuorum = "fisco";
 
-/** The node's folder in its container, as with `build_chain.sh -d`. */
+/** The node's directory in its container, as with `build_chain.sh -d`. */
 export const nodeFolder = "/data";
 
 /** The image's own entrypoint (FISCO-BCOS tools/ci/Dockerfile). */
@@ -20,7 +20,7 @@ export const nodeProgram = ["/usr/local/bin/fisco-bcos", "-c", "config.ini"];
 const mebibyte = 1024 ** 2;
 const minuteMs = 60_000;
 
-/** A node's service. */
+/** Plans a node's service. */
 export function planNode(context: FiscoContext, node: FiscoNode, all: readonly FiscoNode[]): PlannedService {
   const { fisco, placement } = context;
   const { logs, groupId } = fisco;
@@ -74,7 +74,7 @@ export function planNode(context: FiscoContext, node: FiscoNode, all: readonly F
       role: "fisco-node",
       beside: all.filter(({ server }) => server === node.server).length,
     }),
-    // RocksDB was seen damaged after SIGKILL (FISCO-BCOS issues 1895, 2203), so the node gets time to stop.
+    // SIGKILL can corrupt RocksDB (FISCO-BCOS issues 1895, 2203), so the node gets a long grace period.
     stopSeconds: 60,
     options: { entrypoint: ["/bin/sh", `${nodeFolder}/run.sh`], workingDir: nodeFolder },
   };

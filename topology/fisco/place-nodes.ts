@@ -4,14 +4,14 @@ import { placementsOf } from "./placements.js";
 import { nodePorts } from "./roles.js";
 import type { FiscoNode } from "./types.js";
 
-/** Claims the ports that the user wrote. */
+/** Reserves the explicitly configured ports. */
 export function claimPorts({ fisco, ports }: Pick<FiscoContext, "fisco" | "ports">): void {
   for (const { settings } of placementsOf(fisco))
     for (const port of [settings.p2pPort, settings.channelPort, settings.rpcPort])
       if (port !== undefined) ports.claim(settings.server, port);
 }
 
-/** Each node's server and ports, and the nodes that it dials. Ports that the user wrote were claimed before. */
+/** Assigns each node its server, its ports and the nodes that it dials. Call {@link claimPorts} first. */
 export function placeNodes({ fisco, ports, placement }: FiscoContext): FiscoNode[] {
   const placements = placementsOf(fisco);
   const own = nodePorts;
@@ -36,10 +36,10 @@ export function placeNodes({ fisco, ports, placement }: FiscoContext): FiscoNode
 }
 
 /**
- * A node dials those before it in the list, and those after it dial it. If two nodes dialled each other at the same
- * moment, each would keep the incoming connection and drop its own as a duplicate, so both connections would end. They
- * would dial again every 10 s, again at the same moment, and a chain of 2 nodes would stand still with "Transaction
- * receipt timeout" (WeFe manual, 7.4; FISCO-BCOS libp2p/Service.cpp: heartBeat, onConnect).
+ * Returns the nodes that a node dials: those before it in the list. If two nodes dialled each other simultaneously,
+ * each would keep the incoming connection and drop its own as a duplicate, closing both. They would retry in lockstep
+ * every 10 s, and a 2-node chain would stall with "Transaction receipt timeout" (WeFe deployment manual, 7.4;
+ * FISCO-BCOS libp2p/Service.cpp: heartBeat, onConnect).
  */
 function dialledBy(names: readonly string[], index: number): string[] {
   return names.slice(0, index);

@@ -2,7 +2,7 @@ import type { Path } from "../../config/findings.js";
 import type { FiscoSettings } from "../../config/fisco/schema.js";
 import { byName } from "../names.js";
 
-/** A node as the user placed it, and its place in the configuration. */
+/** A configured node and its configuration path. */
 export interface NodeOnServer {
   readonly name: string;
   readonly agency: string;
@@ -11,7 +11,7 @@ export interface NodeOnServer {
   readonly path: Path;
 }
 
-/** Every node of a chain, in natural order of names: `node2` before `node10`. */
+/** Lists a chain's nodes in natural order: `node2` before `node10`. */
 export function placementsOf({ agencies }: Pick<FiscoSettings, "agencies">): NodeOnServer[] {
   return Object.entries(agencies)
     .flatMap(([agency, { nodes }]) =>

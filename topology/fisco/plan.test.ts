@@ -13,22 +13,22 @@ function service(plan: { readonly services: readonly PlannedService[] }, name: s
   return found;
 }
 
-/** A text file of a service. */
+/** Returns the content of a service's text file. */
 function fileOf(plan: { readonly services: readonly PlannedService[] }, name: string, path: string): string {
   const source = service(plan, name).files.find((file) => file.path === path)?.source;
   if (source?.kind !== "text") throw new Error(`${name} has no text ${path}`);
   return source.text;
 }
 
-/** The value of a key in a section of an INI file. */
+/** Returns the value of a key in a section of an INI file. */
 function value(ini: string, section: string, key: string): string | undefined {
   const [, part = ""] = ini.split(`[${section}]\n`);
   const lines = part.split("\n[")[0]?.split("\n") ?? [];
   return lines.find((line) => line.startsWith(`${key}=`))?.slice(key.length + 1);
 }
 
-describe("the manual's chain: 2 nodes on one server", () => {
-  test("the second node's ports follow its written one, as build_chain.sh numbers them", () => {
+describe("WeFe's default chain: 2 nodes on one server", () => {
+test("the second node's ports are offset like its configured port, as in build_chain.sh", () => {
     expect(
       wefe.services.map(({ name, ports }) => [name, ports.map((p) => `${p.name} ${p.address}:${p.port}`)]),
     ).toEqual([
@@ -38,17 +38,17 @@ describe("the manual's chain: 2 nodes on one server", () => {
     ]);
   });
 
-  test("only the second dials the first", () => {
+  test("only the second node dials the first", () => {
     expect(value(fileOf(wefe, "node0", "/data/config.ini"), "p2p", "node.0")).toBeUndefined();
     expect(value(fileOf(wefe, "node1", "/data/config.ini"), "p2p", "node.0")).toBe("10.0.0.1:30300");
     expect(value(fileOf(wefe, "node1", "/data/config.ini"), "p2p", "node.1")).toBeUndefined();
   });
 
-  test("neither may fail", () => {
+  test("the chain tolerates no failure", () => {
     expect(wefe.fisco.tolerance).toEqual({ sealers: 2, mayFail: 0, needed: 2 });
   });
 
-  test("sources that another network gives the console change the console alone", () => {
+  test("contract sources from another network change only the console", () => {
     const given = [{ path: "lib/Table.sol", text: "contract Table {}" }];
     const plan = planOf(settingsOf(wefeChain), given);
     expect(fileOf(plan, "fisco-console", "/console/contracts/solidity/lib/Table.sol")).toBe(
@@ -75,7 +75,7 @@ maxBlockingQueueSize = "102400"
   });
 });
 
-describe("a node as planned", () => {
+describe("a planned node", () => {
   const node0 = service(four, "node0");
 
   test("config.ini", () => {
@@ -141,14 +141,14 @@ flush=true
 `);
   });
 
-  test("2.9.0 does not know the thread counts of 2.9.1", () => {
+  test("2.9.0 omits the thread counts introduced in 2.9.1", () => {
     const older = planOf(settingsOf({ ...fourNodes, version: "2.9.0" }));
     const config = fileOf(older, "node0", "/data/config.ini");
     expect(value(config, "rpc", "channel_thread_count")).toBeUndefined();
     expect(value(config, "compatibility", "supported_version")).toBe("2.9.0");
   });
 
-  test("its files, keys for nobody else to read", () => {
+  test("has its files, and only the owner can read keys", () => {
     expect(
       node0.files.map(({ path, mode, source }) =>
         `${mode} ${path} ${source.kind === "text" ? "" : source.name}`.trim(),
@@ -168,13 +168,13 @@ flush=true
     ]);
   });
 
-  test("with keys on secp256k1 for SDKs there is no second set, and the node says so", () => {
+  test("with secp256k1 SDK keys, has no channel certificates and disables the RSA channel", () => {
     const ec = planOf(settingsOf({ ...fourNodes, sdkCertificate: "ec" }));
     expect(service(ec, "node0").files.filter(({ path }) => path.includes("channel_cert"))).toEqual([]);
     expect(value(fileOf(ec, "node0", "/data/config.ini"), "chain", "rsa_crypto_channel")).toBe("false");
   });
 
-  test("its container, its volumes and what is frozen in them", () => {
+  test("has a container and volumes with immutable settings", () => {
     const { files: _files, ports: _ports, limits: _limits, ...rest } = node0;
     expect(rest).toEqual({
       name: "node0",
@@ -201,7 +201,7 @@ flush=true
     });
   });
 
-  test("its own log level, and how the stack keeps logs", () => {
+  test("uses its own log level and the stack's log retention", () => {
     const quiet = planOf(
       settingsOf({
         ...fourNodes,
@@ -250,7 +250,7 @@ test("an agency's applications get their own agency's nodes", () => {
   ]);
 });
 
-/** Chains of 4 to 13 nodes of up to 3 agencies on up to 6 servers, some ports written, in any order. */
+/** Chains of 4 to 13 nodes of up to 3 agencies on up to 6 servers, with some explicit ports, in any order. */
 const chains: fc.Arbitrary<FiscoInput> = fc
   .array(
     fc.record({
@@ -282,15 +282,15 @@ const forAnyChain = (property: (plan: ReturnType<typeof planOf>, input: FiscoInp
     { numRuns: 50 },
   );
 
-describe("whatever 4 to 13 nodes stand wherever", () => {
-  test("no port of a server is given twice", () => {
+describe("for any placement of 4 to 13 nodes", () => {
+test("no port of a server is assigned twice", () => {
     forAnyChain(({ services }) => {
       const given = services.flatMap(({ server, ports }) => ports.map(({ port }) => `${server} ${port}`));
       expect(new Set(given).size).toBe(given.length);
     });
   });
 
-  test("of two nodes exactly one dials the other, where it listens", () => {
+  test("exactly one node of each pair dials the other, at its listen address", () => {
     forAnyChain((plan) => {
       const dialled = (name: string) =>
         [...fileOf(plan, name, "/data/config.ini").matchAll(/^node\.\d+=(.+)$/gm)].map(([, to]) => to ?? "");
@@ -309,7 +309,7 @@ describe("whatever 4 to 13 nodes stand wherever", () => {
     });
   });
 
-  test("every node has the same block 0 and the same group settings", () => {
+  test("every node has the same genesis block and group settings", () => {
     forAnyChain(({ services, fisco }) => {
       const nodes = services.filter(({ role }) => role === "fisco-node");
       expect(nodes.length).toBe(fisco.tolerance.sealers);
@@ -333,7 +333,7 @@ describe("whatever 4 to 13 nodes stand wherever", () => {
     });
   });
 
-  test("the order in which the stack is written does not matter", () => {
+  test("the order of entries in the stack file does not matter", () => {
     fc.assert(
       fc.property(chains, (input) => {
         const reversed = Object.fromEntries(
@@ -355,7 +355,7 @@ describe("the material of a chain", () => {
   const plan = four.fisco;
   const made = makeMaterial(plan, sourcesOf(plan));
 
-  test("is everything that files name", () => {
+  test("covers every name that files reference", () => {
     const named = [four, wefe].flatMap(({ services }) =>
       services.flatMap(({ files }) =>
         files.flatMap(({ source }) => (source.kind === "text" ? [] : [source.name])),
@@ -365,13 +365,13 @@ describe("the material of a chain", () => {
     expect(named.filter((name) => !all.has(name))).toEqual([]);
   });
 
-  test("has no key of an authority", () => {
+  test("contains no CA key", () => {
     const keys = [...made.keys()].filter((name) => name.endsWith("/key"));
     expect(keys.filter((name) => /chain|agency|channel\//.test(name))).toEqual([]);
     expect(keys.length).toBe(10);
   });
 
-  test("block 0 names the nodes by id, sorted, and nothing that the machine's clock says", () => {
+  test("has a genesis block with sorted node IDs that does not depend on the system clock", () => {
     const genesis = made.get("fisco/genesis") ?? "";
     const ids = [...genesis.matchAll(/^node\.(\d+)=([0-9a-f]{128})$/gm)];
     expect(ids.map(([, index]) => index)).toEqual(["0", "1", "2", "3"]);
@@ -404,7 +404,7 @@ enable_free_storage=false
 `);
   });
 
-  test("is the same each time it is made", () => {
+  test("is deterministic", () => {
     expect([...makeMaterial(plan, sourcesOf(plan))]).toEqual([...made]);
   });
 });

@@ -10,7 +10,7 @@ import { claimPorts, placeNodes } from "./place-nodes.js";
 import { planSdk } from "./sdk.js";
 import type { FiscoPlan } from "./types.js";
 
-/** Plans a FISCO BCOS 2.9 chain: its services, and the keys and certificates to be made for them. */
+/** Plans a FISCO BCOS 2.9 chain: its services, keys and certificates. */
 export function fiscoPlanner(context: FiscoContext): NetworkPlanner {
   return { claimPorts: () => claimPorts(context), plan: () => fiscoPart(context) };
 }
@@ -26,7 +26,7 @@ function fiscoPart(context: FiscoContext): NetworkPart {
   };
 }
 
-/** The chain's services and its part of the plan. Ports that the user wrote were claimed before. */
+/** Returns the chain's services and its part of the plan. Call {@link claimPorts} first. */
 export function planFisco(context: FiscoContext): { fisco: FiscoPlan; services: PlannedService[] } {
   const { fisco } = context;
   const nodes = placeNodes(context);

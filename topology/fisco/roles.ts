@@ -1,6 +1,6 @@
 import type { RoleTraits } from "../model/role-traits.js";
 
-/** The ports of a node, unless another service on its server already has them. */
+/** A node's default ports, used unless another service on its server has them. */
 export const nodePorts = { p2p: 30_300, channel: 20_200, rpc: 8545 } as const;
 
 /** The roles of a chain. They dial addresses, so they need no host entries. */

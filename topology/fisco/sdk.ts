@@ -3,7 +3,7 @@ import { certificateId } from "./certificates/planned.js";
 import { fiscoMaterial } from "./material.js";
 import type { FiscoNode, FiscoSdk } from "./types.js";
 
-/** What an agency's applications get, and the nodes they dial: a node accepts SDKs of its own agency only. */
+/** Plans an agency's SDK certificates and endpoints. A node accepts only SDKs of its own agency. */
 export function planSdk(
   agency: string,
   sdkCertificate: "rsa" | "ec",

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { startScript } from "./start-script.js";
 
-test("the script as a node gets it", () => {
+test("the start script has the expected text", () => {
   expect(
     startScript({
       folder: "/data",
@@ -22,7 +22,7 @@ exec /usr/local/bin/fisco-bcos -c config.ini
 `);
 });
 
-/** Stands for the node: tells its process id, and ends of itself when it is told to. */
+/** A stub node: records its PID and exits on SIGTERM. */
 const program = `#!/bin/sh
 trap 'echo ended > ended; exit 0' TERM
 echo $$ > pid
@@ -37,7 +37,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-/** Makes a log file of an age. */
+/** Creates a log file of the given age. */
 function logFile(name: string, ageMinutes: number): void {
   const path = join(folder, "log", name);
   writeFileSync(path, "");
@@ -50,11 +50,11 @@ function start() {
     join(folder, "run.sh"),
     startScript({ folder, program: [join(folder, "program")], keepMinutes: 60 }),
   );
-  // A group of its own, as a container's processes are, which all end with process 1.
+  // A separate process group, so that all processes can be killed together as in a container.
   return spawn("/bin/sh", [join(folder, "run.sh")], { stdio: "ignore", detached: true });
 }
 
-test("the node takes the shell's place and gets SIGTERM; log files that are too old are deleted, nothing else", async () => {
+test("the node replaces the shell and receives SIGTERM, and only expired log files are deleted", async () => {
   logFile("log_2026030100.00.log", 120);
   logFile("log_2026030101.00.log", 30);
   logFile("other.log", 120);
@@ -73,7 +73,7 @@ test("the node takes the shell's place and gets SIGTERM; log files that are too 
     try {
       process.kill(-pid, "SIGKILL");
     } catch {
-      // The group has ended.
+      // The process group has already exited.
     }
   }
 });

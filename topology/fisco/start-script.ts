@@ -1,6 +1,6 @@
-/** What a node's container runs in place of the image's entrypoint. */
+/** Options of the script that replaces the node image's entrypoint. */
 export interface StartScript {
-  /** The node's folder, which contains config.ini. */
+  /** The node's directory, which contains config.ini. */
   readonly folder: string;
   /** Program and arguments; no shell characters. */
   readonly program: readonly string[];
@@ -9,9 +9,9 @@ export interface StartScript {
 }
 
 /**
- * Runs the node and, once an hour beside it, deletes old log files. The node itself never does: one was seen to write
- * 10 to 20 GB a day (FISCO-BCOS issue 443). The node replaces the shell by `exec`, so that it is process 1 and gets
- * SIGTERM; the loop in the background ends with it. `-exec rm` works with every find; busybox's has no `-delete`.
+ * Renders a script that runs the node and deletes old log files hourly. The node never deletes them, and can write
+ * 10 to 20 GB a day (FISCO-BCOS issue 443). `exec` makes the node PID 1, so that it receives SIGTERM; the background
+ * loop exits with it. `-exec rm` is used because busybox's find has no `-delete`.
  */
 export function startScript({ folder, program, keepMinutes }: StartScript): string {
   return `#!/bin/sh

@@ -2,7 +2,7 @@ import { markdownTable } from "../plan-text/markdown.js";
 import type { NetworkText } from "../plan-text/text.js";
 import type { FiscoPlan } from "./types.js";
 
-/** The text about a chain: its agencies and nodes, how many may fail, and its genesis settings. */
+/** Describes a chain: its agencies, nodes, fault tolerance and genesis settings. */
 export function fiscoText(fisco: FiscoPlan): NetworkText {
   return {
     title: `FISCO BCOS ${fisco.version}`,
@@ -36,11 +36,11 @@ function chain({ tolerance, chainId, groupId, genesis, sdkCertificate, validityD
     [
       ["sealers", `${sealers}, of which ${mayFail} may fail: ${needed} must agree on a block`],
       ["chain, group (frozen)", `${chainId}, ${groupId}`],
-      ["transactions in a block (frozen)", `at most ${genesis.maxTransactions}`],
-      ["gas of a transaction (frozen)", `at most ${genesis.gasLimit}`],
-      ["time for a block (frozen)", `${genesis.timeoutMs / 1000} s`],
-      ["SDKs' certificates", sdkCertificate],
-      ["certificates are valid", `${validityDays} days`],
+      ["transactions per block (frozen)", `at most ${genesis.maxTransactions}`],
+      ["gas per transaction (frozen)", `at most ${genesis.gasLimit}`],
+      ["consensus timeout (frozen)", `${genesis.timeoutMs / 1000} s`],
+      ["SDK certificates", sdkCertificate],
+      ["certificate validity", `${validityDays} days`],
     ],
   );
 }

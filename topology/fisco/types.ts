@@ -1,13 +1,13 @@
-/** A FISCO BCOS chain as plain data: what is known before any machine is reached and before any key is made. */
+/** A FISCO BCOS chain as plain data, known before any server is contacted or any key is generated. */
 import type { SubjectName } from "./certificates/subject.js";
 
-/** How many sealers may fail (PBFT: n ≥ 3f + 1), and how many must then work together. */
+/** The fault tolerance of a PBFT chain (n ≥ 3f + 1). */
 export interface FaultTolerance {
   /** n: nodes that seal blocks. */
   readonly sealers: number;
-  /** f: how many of them may fail. */
+  /** f: the number of tolerated failures. */
   readonly mayFail: number;
-  /** n - f: how many must be connected and working for the chain to go on. */
+  /** n - f: the number of connected, active sealers that the chain requires. */
   readonly needed: number;
 }
 
@@ -29,7 +29,7 @@ export interface FiscoNode {
   readonly dials: readonly string[];
 }
 
-/** What an agency's applications need to reach the chain. They may dial their own agency's nodes only. */
+/** Connection settings for an agency's applications, which may dial only their own agency's nodes. */
 export interface FiscoSdk {
   readonly agency: string;
   /** `address:port` of the agency's nodes' channel ports. */
@@ -38,10 +38,10 @@ export interface FiscoSdk {
   readonly material: { readonly ca: string; readonly certificate: string; readonly key: string };
 }
 
-/** What a certificate is for. certificates/profiles.ts has the extensions for each use. */
+/** The purpose of a certificate. certificates/profiles.ts defines the extensions for each. */
 export type CertificateUse = "authority" | "node" | "channel";
 
-/** One certificate to be issued, with its issuer. Authorities come before what they sign. */
+/** A certificate to be issued, with its issuer. CAs precede the certificates that they sign. */
 export interface PlannedFiscoCertificate {
   /** Unique in the chain, e.g. `chain`, `agency/union`, `node/node0`. Its key has the same id. */
   readonly id: string;
@@ -52,7 +52,7 @@ export interface PlannedFiscoCertificate {
   readonly issuer: string;
 }
 
-/** The settings in block 0 besides the nodes' ids. Frozen. */
+/** The genesis block's settings other than the node IDs. Immutable. */
 export interface GenesisSettings {
   readonly maxTransactions: number;
   readonly gasLimit: number;
@@ -65,7 +65,7 @@ export interface FiscoPlan {
   readonly chainId: number;
   readonly groupId: number;
   readonly agencies: readonly { readonly name: string; readonly nodes: readonly string[] }[];
-  /** In order of their names. All of them seal. */
+  /** Sorted by name. All are sealers. */
   readonly nodes: readonly FiscoNode[];
   readonly tolerance: FaultTolerance;
   readonly genesis: GenesisSettings;

@@ -8,42 +8,42 @@ export interface Range {
 
 /** A layer as stored in the archive. */
 export interface ArchiveLayer extends Range {
-  /** Digest of the uncompressed layer, as the image's configuration names it. */
+  /** Digest of the uncompressed layer, as listed in the image configuration. */
   readonly diffId: string;
   /** Digest of the bytes in the archive: the diff id, unless the layer is compressed. */
   readonly digest: string;
   readonly mediaType: LayerMediaType;
 }
 
-/** An image in a `docker save` archive: all that is needed to deliver it, except the content. */
+/** The metadata needed to deliver an image from a `docker save` archive. */
 export interface ArchiveImage {
   /** The file's name without `.tar`. */
   readonly name: string;
-  /** Checksum of the configuration, `sha256:…`: the image id on every engine that has the image. */
+  /** Digest of the configuration, `sha256:…`. This is the image ID in Docker. */
   readonly id: string;
   readonly config: Range;
-  /** From the lowest layer up. */
+  /** Base layer first. */
   readonly layers: readonly ArchiveLayer[];
   /** Text of the manifest under which it is pushed. */
   readonly manifest: string;
   /** Digest of that manifest, `sha256:…`. */
   readonly manifestDigest: string;
-  /** As Go names it: `amd64`, `arm64`. */
+  /** The GOARCH name: `amd64`, `arm64`. */
   readonly architecture: string;
   /** Sum of configuration and layers, in bytes. */
   readonly bytes: number;
 }
 
-/** An image with the names that its archive gives it. */
+/** An image with its tags from the archive. */
 export interface TaggedImage extends ArchiveImage {
   /** As `docker save` writes them: `mysql:5.7.24`, `registry.example.com/a/b:1`. Empty for an untagged image. */
   readonly tags: readonly string[];
 }
 
-/** What the directory of archives has for an image's name. */
+/** The result of looking up an image name in the archive directory. */
 export type ArchiveLookup =
   | { readonly kind: "image"; readonly path: string; readonly image: TaggedImage }
-  /** The file is there but cannot be delivered. */
+  /** The file exists but cannot be delivered. */
   | { readonly kind: "unusable"; readonly path: string; readonly problem: string; readonly remedy: string }
-  /** `instead` is a compressed file of that name, when there is one. */
+  /** `instead` is a compressed file with the same name, if one exists. */
   | { readonly kind: "missing"; readonly path: string; readonly instead?: string };

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { type CatalogueInput, referencesByName, resolveImages } from "./catalogue.js";
 
-/* An image of a vendor's archives, one for each architecture. */
+/* Tests for a vendor image with one archive per architecture. */
 
 const pinned = `registry.example.com/mysql@sha256:${"e".repeat(64)}`;
 
@@ -37,7 +37,7 @@ const servers = [
 const byArchitecture = [mysql(name, "amd64", "a", "x86.tar"), mysql(name, "arm64", "b", "arm.tar")];
 const need = { name, servers, isRegistry: false };
 
-test("an image of two archives is pushed once each under its own digest, and each server pulls that of its architecture", () => {
+test("each architecture's image is pushed once under its own digest and pulled by the matching servers", () => {
   const { images, findings } = resolve({ needed: [need], byArchitecture, registry: "10.0.0.1:5000" });
   expect(findings).toEqual([]);
   expect(images).toEqual([
@@ -68,7 +68,7 @@ test("an image of two archives is pushed once each under its own digest, and eac
   });
 });
 
-test("an image of two archives is loaded under tags that differ, where the stack has no registry", () => {
+test("without a registry, each architecture's image is loaded under a different tag", () => {
   const { images } = resolve({ needed: [need], byArchitecture });
   expect(images.map(({ reference, servers: on }) => [reference, on])).toEqual([
     ["consortium.invalid/wefe/mysql-5.7:aaaaaaaaaaaa", ["m1", "m3"]],
@@ -76,12 +76,12 @@ test("an image of two archives is loaded under tags that differ, where the stack
   ]);
 });
 
-test("an image of two archives is called as ever where only servers of one architecture run it", () => {
+test("an image keeps its plain name if only one architecture runs it", () => {
   const { images } = resolve({ needed: [{ ...need, servers: servers.slice(0, 1) }], byArchitecture });
   expect(referencesByName(images)).toEqual({ [name]: "consortium.invalid/wefe/mysql-5.7:aaaaaaaaaaaa" });
 });
 
-test("archives leave servers of an architecture that none of them is for to the directory of archives", () => {
+test("servers without a matching vendor archive fall back to the archive directory", () => {
   const { images, findings } = resolve({
     needed: [need],
     byArchitecture: byArchitecture.slice(0, 1),
@@ -91,7 +91,7 @@ test("archives leave servers of an architecture that none of them is for to the 
   expect(images).toMatchObject([{ archive: "x86.tar" }, { archive: "images/mysql.tar", servers: ["m2"] }]);
 });
 
-test("no archive is looked into where the stack gives a reference", () => {
+test("archives are not read if the stack has a reference", () => {
   const { images } = resolve({
     needed: [need],
     byArchitecture,

@@ -29,8 +29,8 @@ function resolve(input: Partial<CatalogueInput>) {
   return resolveImages({ settings: { references: {} }, needed: [peer], archives: {}, ...input });
 }
 
-describe("where an image comes from", () => {
-  test("the user's registry, when it is named there, whatever archives there are", () => {
+describe("image source", () => {
+  test("a reference to the user's registry takes precedence over archives", () => {
     const settings = { archives: "images", references: { "fabric-peer": pinned } };
     expect(resolve({ settings, archives: { "fabric-peer": archive("fabric-peer") } })).toEqual({
       findings: [],
@@ -38,12 +38,12 @@ describe("where an image comes from", () => {
     });
   });
 
-  test("a service may name a reference itself", () => {
+  test("a service may specify a reference directly", () => {
     const { images } = resolve({ needed: [{ ...peer, name: pinned }] });
     expect(images[0]).toMatchObject({ kind: "reference", reference: pinned });
   });
 
-  test("the stack's registry, by the digest of the manifest that will be pushed", () => {
+  test("an archived image is pulled from the stack's registry by manifest digest", () => {
     const { images } = resolve({
       registry: "10.0.1.31:5000",
       archives: { "fabric-peer": archive("fabric-peer") },
@@ -61,7 +61,7 @@ describe("where an image comes from", () => {
     ]);
   });
 
-  test("loaded under a tag with its id, when the stack has no registry", () => {
+  test("without a registry, an image is loaded under a tag that contains its ID", () => {
     const { images } = resolve({ archives: { "fabric-peer": archive("fabric-peer") } });
     expect(images).toEqual([
       {
@@ -75,7 +75,7 @@ describe("where an image comes from", () => {
     ]);
   });
 
-  test("the registry's own image is loaded: it cannot come from itself", () => {
+  test("the registry's own image is loaded directly", () => {
     const { images } = resolve({
       needed: [registry],
       registry: "10.0.1.31:5000",
@@ -87,26 +87,26 @@ describe("where an image comes from", () => {
     });
   });
 
-  test("capitals in a name become lower case where the engine wants it", () => {
+  test("image names are lower-cased for Docker", () => {
     expect(loadedTag("MyCC", id)).toBe("consortium.invalid/mycc:0a1b2c3d4e5f");
   });
 });
 
-test("archives are read only for what the user's registry does not have", () => {
+test("archives are read only for images without a reference", () => {
   const needed = [peer, { ...peer, name: "fabric-kafka" }, { ...peer, name: pinned }];
   expect(archivesToRead({ references: { "fabric-kafka": pinned } }, needed)).toEqual(["fabric-peer"]);
 });
 
 describe("findings", () => {
-  test("no archives and no reference: both ways are named", () => {
+  test("without archives or a reference, the remedy lists both options", () => {
     expect(resolve({}).findings).toEqual([
       {
         path: "images.references.fabric-peer",
         rule: "image-missing",
         severity: "error",
-        message: "nothing says where image fabric-peer comes from",
+        message: "no source is configured for image fabric-peer",
         remedy:
-          "name it by digest (registry/name@sha256:…), or put fabric-peer.tar (docker save) into a directory and name that in images.archives",
+          "set a reference by digest (registry/name@sha256:…), or put fabric-peer.tar (docker save) in a directory and set images.archives to it",
       },
     ]);
   });
@@ -119,15 +119,15 @@ describe("findings", () => {
         path: "images.archives",
         rule: "image-missing",
         severity: "error",
-        message: "nothing says where image fabric-peer comes from",
+        message: "no source is configured for image fabric-peer",
         found: "no file images/fabric-peer.tar",
         remedy:
-          "put it there: docker save -o fabric-peer.tar IMAGE, or name it by digest: images.references.fabric-peer",
+          "create it: docker save -o fabric-peer.tar IMAGE, or pin it by digest in images.references.fabric-peer",
       },
     ]);
   });
 
-  test("only a compressed archive is there", () => {
+  test("only a compressed archive exists", () => {
     const archives = {
       "fabric-peer": { kind: "missing", path: "images/fabric-peer.tar", instead: "fabric-peer.tgz" },
     } as const;
@@ -136,12 +136,12 @@ describe("findings", () => {
         rule: "image-missing",
         found: "fabric-peer.tgz",
         remedy:
-          "unpack it: gunzip < fabric-peer.tgz > fabric-peer.tar, or name it by digest: images.references.fabric-peer",
+          "unpack it: gunzip < fabric-peer.tgz > fabric-peer.tar, or pin it by digest in images.references.fabric-peer",
       },
     ]);
   });
 
-  test("an archive that cannot be delivered says why", () => {
+  test("an unusable archive is reported with the reason", () => {
     const archives = {
       "fabric-peer": {
         kind: "unusable",
@@ -160,7 +160,7 @@ describe("findings", () => {
     ]);
   });
 
-  test("a registry at an IPv6 address", () => {
+  test("a registry at an IPv6 address is rejected", () => {
     const archives = { "fabric-peer": archive("fabric-peer") };
     expect(resolve({ registry: "fd00::1:5000", archives }).findings).toMatchObject([
       { path: "images.registry.server", rule: "image-registry", found: "fd00::1:5000" },
@@ -168,7 +168,7 @@ describe("findings", () => {
     expect(resolve({ registry: "10.0.0.1:5000", archives }).findings).toEqual([]);
   });
 
-  test("every server of another architecture than the archive's is named", () => {
+  test("every server that does not match the archive's architecture is reported", () => {
     const servers = [
       { name: "p1", arch: "amd64" },
       { name: "p2", arch: "arm64" },

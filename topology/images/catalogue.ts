@@ -12,18 +12,16 @@ interface Delivered {
   readonly reference: string;
   /** Servers that run it, by name. */
   readonly servers: readonly string[];
-  /**
-   * Architecture of these servers. Present when servers of another architecture get another image under the same name.
-   */
+  /** Architecture of these servers. Set if other architectures use a different image under the same name. */
   readonly architecture?: string;
 }
 
-/** An image from the user's registry: there is nothing to deliver. */
+/** An image from the user's registry. It needs no delivery. */
 export interface ReferencedImage extends Delivered {
   readonly kind: "reference";
 }
 
-/** An image from an archive: pushed once to the stack's registry, from where servers pull it by digest. */
+/** An archived image that is pushed once to the stack's registry and pulled by digest. */
 export interface RegistryImage extends Delivered {
   readonly kind: "registry";
   /** The archive, relative to the project. */
@@ -32,14 +30,14 @@ export interface RegistryImage extends Delivered {
   readonly manifestDigest: string;
 }
 
-/** An image from an archive: loaded into each server, under a tag that contains its id. */
+/** An archived image that is loaded on each server, under a tag that contains its ID. */
 export interface LoadedImage extends Delivered {
   readonly kind: "loaded";
   readonly archive: string;
   readonly id: string;
 }
 
-/** How an image gets to its servers. */
+/** An image with its delivery method. */
 export type ResolvedImage = ReferencedImage | RegistryImage | LoadedImage;
 
 export interface CatalogueInput {
@@ -60,50 +58,50 @@ export interface ArchitectureLookup {
   readonly lookup: ArchiveLookup;
 }
 
-/** The images of a stack, and why some cannot be delivered. */
+/** The images of a stack, and findings for those that cannot be delivered. */
 export interface Catalogue {
-  /** On one server a name means one image. Servers of different architectures may have different images under it. */
+  /** Names are unique per server. Different architectures may use different images under one name. */
   readonly images: readonly ResolvedImage[];
   readonly findings: readonly Finding[];
 }
 
-/** What `pulumi preview` and `up` check about the archives themselves. `validate` does not read archives. */
+/** Archive checks run by `pulumi preview` and `up`. `validate` does not read archives. */
 export const imageRules = [
   {
     id: "image-missing",
     severity: "error",
-    holds: "an image without a reference has its archive NAME.tar",
+    holds: "every image without a reference has an archive NAME.tar",
     source: "own",
   },
   {
     id: "image-archive",
     severity: "error",
-    holds: "an archive is a whole image as `docker save` writes it",
-    source: "own: read before anything is sent",
+    holds: "each archive is a complete image in `docker save` format",
+    source: "own: archives are checked before any upload",
   },
   {
     id: "image-architecture",
     severity: "error",
-    holds: "an archive's image is for the architecture of the servers that run it",
+    holds: "each archived image matches the architecture of the servers that run it",
     source: "own",
   },
   {
     id: "image-registry",
     severity: "error",
-    holds: "our own registry stands at an IPv4 address",
-    source: "measured with engine 20.10: image references have no place for IPv6",
+    holds: "the stack's registry has an IPv4 address",
+    source: "tested with Docker Engine 20.10: image references cannot contain IPv6 addresses",
   },
 ] as const satisfies readonly RuleDescription[];
 
-/** A finding of one of them. */
+/** A finding of an image rule. */
 type ImageFinding = Finding & { readonly rule: (typeof imageRules)[number]["id"] };
 
-/** Names of images that must come from archives: the name is no reference, and the user gave none for it. */
+/** Returns the names of the images that have no reference and must come from archives. */
 export function archivesToRead(settings: ImageSettings, needed: readonly NeededImage[]): string[] {
   return needed.filter(({ name }) => referenceOf(settings, name) === undefined).map(({ name }) => name);
 }
 
-/** Decides where every needed image comes from. References take precedence over archives. */
+/** Resolves the source of every required image. References take precedence over archives. */
 export function resolveImages(input: CatalogueInput): Catalogue {
   const images: ResolvedImage[] = [];
   const findings: Finding[] = input.registry?.match(/:.*:/) ? [ipv6Registry(input.registry)] : [];
@@ -119,7 +117,7 @@ export function resolveImages(input: CatalogueInput): Catalogue {
   return { images, findings };
 }
 
-/** Each image's reference by its name. If servers have different images under a name, one entry per architecture. */
+/** Returns references by image name, with one entry per architecture if the images differ. */
 export function referencesByName(images: readonly ResolvedImage[]): Record<string, string> {
   return Object.fromEntries(
     images.map(({ name, reference, architecture }) => [
@@ -129,7 +127,7 @@ export function referencesByName(images: readonly ResolvedImage[]): Record<strin
   );
 }
 
-/** Splits a need by the architectures of its servers if their images come from separate archives. */
+/** Splits a required image by server architecture if it comes from separate archives. */
 function partsOf({ settings, byArchitecture = [] }: CatalogueInput, need: NeededImage): NeededImage[] {
   const own = byArchitecture.some(({ name }) => name === need.name);
   if (!own || referenceOf(settings, need.name) !== undefined) return [need];
@@ -140,20 +138,21 @@ function partsOf({ settings, byArchitecture = [] }: CatalogueInput, need: Needed
 }
 
 /**
- * The name of a loaded image. It contains the id, so a different image gets a different name. Nobody can own a host below
- * `.invalid` (RFC 2606): an engine that lost the image can get no other one under this name.
+ * Returns the tag of a loaded image. It contains the ID, so each image has a unique tag. The `.invalid` domain is
+ * reserved (RFC 2606), so Docker can never pull a different image under this name.
  */
 export function loadedTag(name: string, id: string): string {
   return `consortium.invalid/${repository(name)}:${shortId(id)}`;
 }
 
-/** An image ID as `docker images` prints it: 12 hex digits. */
+/** Returns an image ID as `docker images` prints it: 12 hex digits. */
 export function shortId(id: string): string {
   return id.replace("sha256:", "").slice(0, 12);
 }
 
 /**
- * An image's name in the stack's registry. The engine allows lower case only, and reads what follows a colon as a tag.
+ * Returns an image's repository name in the stack's registry. Docker requires lower case and treats a colon as the
+ * start of a tag.
  */
 export function repository(name: string): string {
   return name.toLowerCase().replaceAll(":", "-");
@@ -203,11 +202,11 @@ function ipv6Registry(address: string): ImageFinding {
     path: "images.registry.server",
     rule: "image-registry",
     severity: "error",
-    message: "an engine cannot pull from a registry at an IPv6 address",
+    message: "Docker cannot pull from a registry at an IPv6 address",
     found: address,
     allowed: "a server with an IPv4 address",
     remedy:
-      "run the registry on a server with an IPv4 address, or leave images.registry out: images are loaded then",
+      "run the registry on a server with an IPv4 address, or omit images.registry to load images directly",
   };
 }
 
@@ -216,7 +215,7 @@ function notFound(
   name: string,
   lookup: Exclude<ArchiveLookup, { kind: "image" }> | undefined,
 ): Finding {
-  const orReference = `or name it by digest: images.references.${name}`;
+  const orReference = `or pin it by digest in images.references.${name}`;
   if (lookup?.kind === "unusable")
     return {
       path: "images.archives",
@@ -231,7 +230,7 @@ function notFound(
       path: "images.archives",
       rule: "image-missing",
       severity: "error",
-      message: `image ${name} is there only as a compressed archive`,
+      message: `image ${name} exists only as a compressed archive`,
       found: lookup.instead,
       allowed: basename(lookup.path),
       remedy: `unpack it: ${unpack(lookup.instead)} > ${basename(lookup.path)}, ${orReference}`,
@@ -241,12 +240,12 @@ function notFound(
     path: directory === undefined ? `images.references.${name}` : "images.archives",
     rule: "image-missing",
     severity: "error",
-    message: `nothing says where image ${name} comes from`,
+    message: `no source is configured for image ${name}`,
     ...(lookup === undefined ? {} : { found: `no file ${lookup.path}` }),
     remedy:
       directory === undefined
-        ? `name it by digest (registry/name@sha256:…), or put ${name}.tar (docker save) into a directory and name that in images.archives`
-        : `put it there: docker save -o ${name}.tar IMAGE, ${orReference}`,
+        ? `set a reference by digest (registry/name@sha256:…), or put ${name}.tar (docker save) in a directory and set images.archives to it`
+        : `create it: docker save -o ${name}.tar IMAGE, ${orReference}`,
   };
 }
 
@@ -264,6 +263,6 @@ function wrongArchitectures(need: NeededImage, image: ArchiveImage, path: string
       message: `the archive of image ${need.name} is for ${image.architecture}, server ${name} is ${arch}`,
       found: path,
       allowed: arch,
-      remedy: `save the image for ${arch} (docker pull --platform linux/${arch} IMAGE, then docker save), or name a multi-platform image in images.references.${need.name}`,
+      remedy: `save the image for ${arch} (docker pull --platform linux/${arch} IMAGE, then docker save), or set a multi-platform image in images.references.${need.name}`,
     }));
 }

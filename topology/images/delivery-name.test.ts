@@ -15,11 +15,11 @@ test.each([
   { image: "wefe/mysql:5.7", others: ["bitnami/mysql:8"], name: "wefe/mysql:5.7" },
   { image: "bitnami/mysql:8", others: ["wefe/mysql:5.7", "mysql"], name: "bitnami/mysql:8" },
   { image: "mysql", others: ["mysql:5.7"], name: "mysql" },
-])("$image beside $others is called $name", ({ image, others, name }) => {
+])("$image alongside $others is named $name", ({ image, others, name }) => {
   expect(deliveryName(image, others)).toBe(name);
 });
 
-test("no two images of a server are called alike", () => {
+test("the images of a server have unique names", () => {
   const digest = fc.constantFrom("a", "b").map((digit) => `@sha256:${digit.repeat(64)}`);
   const tag = fc.constantFrom("", ":1", ":2");
   const folder = fc.constantFrom("", "x/", "registry.example.com/x/");

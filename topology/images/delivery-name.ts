@@ -1,18 +1,17 @@
 import { sha256 } from "../sha256.js";
 
 /**
- * Resource name of an image, e.g. `mycc-1f0c3a9e`. A new reference must be a new resource: replacing one leaves a pending
- * delete of the old image after a failed update, and Docker refuses that delete once a rollback uses the image again.
+ * Returns the resource name of an image, e.g. `mycc-1f0c3a9e`. A new reference must be a new resource: after a failed
+ * update, a replacement leaves a pending delete of the old image, which Docker rejects once a rollback uses that image.
  */
 export function imageResourceName(reference: string): string {
   return `${repositoryName(reference)}-${sha256(reference).slice(0, 8)}`;
 }
 
 /**
- * The resource name in older states, kept as an alias. A name without a digest is used as it is:
- * `wefe/mysql:5.7` and `bitnami/mysql:8` differ. An image named by digest gets the last part of its name, as in earlier
- * versions, so that running networks keep their resources; only if another image has that name does it get its full
- * name.
+ * Returns the resource name used in older states, kept as an alias. A name without a digest is unchanged, so
+ * `wefe/mysql:5.7` and `bitnami/mysql:8` differ. A reference by digest is shortened to its last path segment, unless
+ * another image has that name.
  * @param others names of all images of the server, possibly including this one
  */
 export function deliveryName(image: string, others: readonly string[]): string {
@@ -25,7 +24,7 @@ export function deliveryName(image: string, others: readonly string[]): string {
   return taken ? image : short;
 }
 
-/** The last part of a reference by digest, without its tag. Undefined for other names. */
+/** Returns the last path segment of a reference by digest, without its tag. Undefined for other names. */
 function lastWord(image: string): string | undefined {
   return image.includes("@") ? repositoryName(image) : undefined;
 }

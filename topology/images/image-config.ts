@@ -1,10 +1,10 @@
-/** The parts of an image's configuration that its delivery needs. */
+/** The parts of an image configuration that are needed for delivery. */
 export interface ImageConfig {
-  /** As Go names it: `amd64`, `arm64`. */
+  /** The GOARCH name: `amd64`, `arm64`. */
   readonly architecture: string;
-  /** As Go names it: `linux`. */
+  /** The GOOS name: `linux`. */
   readonly os: string;
-  /** Digests of the uncompressed layers, from the lowest up. */
+  /** Digests of the uncompressed layers, base layer first. */
   readonly diffIds: readonly string[];
 }
 

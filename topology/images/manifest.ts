@@ -11,7 +11,7 @@ export const mediaTypes = {
 
 export type LayerMediaType = typeof mediaTypes.plainLayer | typeof mediaTypes.gzipLayer;
 
-/** Describes a blob of an image by its content. */
+/** Content descriptor of an image blob. */
 export interface Descriptor {
   /** `sha256:` and 64 hex digits. */
   readonly digest: string;
@@ -19,12 +19,12 @@ export interface Descriptor {
   readonly size: number;
 }
 
-/** `sha256:` and the checksum of the bytes in hex. */
+/** Returns `sha256:` followed by the hex checksum. */
 export function digestOf(bytes: string | Uint8Array): string {
   return `sha256:${sha256(bytes)}`;
 }
 
-/** The manifest's text. The same blobs give the same text on every machine, because servers pull by its digest. */
+/** Renders the manifest. The text must be deterministic, because servers pull by its digest. */
 export function imageManifest(
   config: Descriptor,
   layers: readonly (Descriptor & { readonly mediaType: LayerMediaType })[],

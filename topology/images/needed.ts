@@ -1,17 +1,17 @@
 import type { Plan } from "../model/plan.js";
 import { byName } from "../names.js";
 
-/** An image that some service of the plan runs, and the servers that run it. */
+/** An image that the plan requires, and the servers that run it. */
 export interface NeededImage {
   /** Name in the catalogue, or a reference by digest. */
   readonly name: string;
-  /** Servers that run it, by name. None on a cluster, whose nodes the plan does not know. */
+  /** Servers that run it. Empty on a cluster, whose nodes are not part of the plan. */
   readonly servers: readonly { readonly name: string; readonly arch: string }[];
-  /** Whether it is the image of our own registry, which cannot be pulled from that registry. */
+  /** Whether it is the image of the stack's registry, which cannot be pulled from that registry. */
   readonly isRegistry: boolean;
 }
 
-/** The images of a plan, each once, ordered by name. */
+/** Returns the distinct images of a plan, ordered by name. */
 export function neededImages(plan: Pick<Plan, "services" | "servers" | "cluster">): NeededImage[] {
   const archOf = new Map(plan.servers.map(({ name, arch }) => [name, arch]));
   return [...new Set(plan.services.map(({ image }) => image))].sort(byName).map((name) => {

@@ -20,12 +20,12 @@ test.each([
   },
   { written: `mysql@${digest}`, path: "mysql", tag: "latest", digest },
   { written: `mysql:8@${digest}`, path: "mysql", tag: "8", digest },
-])("$written in its parts", ({ written, ...name }) => {
+])("$written is parsed into its parts", ({ written, ...name }) => {
   expect(imageName(written)).toEqual(name);
 });
 
 test.each(["", "MySQL", "a//b", "a b", "mysql:", "mysql@sha256:12", "-a"])(
-  "%j is no image's name",
+  "%j is not a valid image name",
   (written) => {
     expect(imageName(written)).toBeUndefined();
   },

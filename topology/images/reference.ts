@@ -1,17 +1,17 @@
 /** The parts of an image's name. */
 export interface ImageName {
-  /** E.g. `registry.example.com:5000`. Absent when the name leaves it to the engine. */
+  /** Registry host, e.g. `registry.example.com:5000`. Absent for the default registry. */
   readonly registry?: string;
-  /** E.g. `mysql`, `wefe/mongo`. Without the owner `library`, which the engine adds to names without an owner. */
+  /** Repository path, e.g. `mysql`, `wefe/mongo`, without the implicit `library` namespace. */
   readonly path: string;
   readonly tag: string;
-  /** `sha256:…` if the name has a digest. The tag is then without meaning. */
+  /** `sha256:…` if the name has a digest. The tag is then ignored. */
   readonly digest?: string;
 }
 
 /**
- * Reads an image's name as the engine does (github.com/distribution/reference, ParseNormalizedNamed). The first part is
- * a registry if it looks like a host. The tag is `latest` by default. Returns undefined for an invalid name.
+ * Parses an image name as Docker does (github.com/distribution/reference, ParseNormalizedNamed). The first segment is a
+ * registry if it looks like a host. The tag defaults to `latest`. Returns undefined for an invalid name.
  */
 export function imageName(written: string): ImageName | undefined {
   const match = /^([^@\s]+?)(?::([\w][\w.-]{0,127}))?(?:@(sha256:[0-9a-f]{64}))?$/.exec(written);
@@ -31,8 +31,8 @@ export function imageName(written: string): ImageName | undefined {
 }
 
 /**
- * Whether two written names mean the same image. A name without a registry matches any registry: archives contain the
- * registry from which the engine pulled the image, and compose files leave it out.
+ * Checks whether two names refer to the same image. A name without a registry matches any registry, because archives
+ * record the source registry and Compose files omit it.
  */
 export function sameImage(a: string, b: string): boolean {
   const [one, other] = [imageName(a), imageName(b)];

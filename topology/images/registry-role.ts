@@ -6,7 +6,7 @@ export const registryRole = "registry";
 /** The registry starts before everything else. */
 export const registryPhase = "registry";
 
-/** Every server pulls its images from it. */
+/** Traits of the registry, from which every server pulls its images. */
 export const registryTraits: RoleTraits = {
   title: "Registry",
   callers: { registry: ["everyone"] },

@@ -9,7 +9,7 @@ function planned(images: object) {
   return planNetwork(settings, { stack: "demo" }).services.filter(({ role }) => role === "registry");
 }
 
-test("a stack has its own registry only when it names a server for it", () => {
+test("a stack has a registry only if it sets a server for it", () => {
   expect(planned({ archives: "images" })).toEqual([]);
 });
 
@@ -56,7 +56,7 @@ auth:
   });
 });
 
-test("image references name the registry by address and port", () => {
+test("image references use the registry's address and port", () => {
   const [registry] = planned({ archives: "images", registry: { server: "k1", port: 5443 } });
   if (!registry) throw new Error("no registry");
   expect(registryAddress(registry)).toBe("10.0.0.14:5443");

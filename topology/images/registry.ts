@@ -4,7 +4,7 @@ import { registryPhase, registryRole } from "./registry-role.js";
 
 /** Names of the registry's certificate, key and passwords. The components create their content. */
 export const registryMaterial = {
-  /** Certificate of the authority that signs the registry's certificate. */
+  /** Certificate of the CA that signs the registry's certificate. */
   ca: "registry/ca",
   /** The registry's certificate, with the server's address in the SAN. */
   certificate: "registry/tls/cert",
@@ -18,7 +18,7 @@ export const registryUsername = "consortium";
 
 const directory = "/etc/consortium-registry";
 
-/** The stack's own registry (CNCF distribution). Undefined when the settings name no server for it. */
+/** Plans the stack's registry (CNCF Distribution). Returns undefined if none is configured. */
 export function planRegistry(context: StackBase): PlannedService | undefined {
   const settings = context.settings.images.registry;
   if (!settings) return undefined;
@@ -54,7 +54,7 @@ export function planRegistry(context: StackBase): PlannedService | undefined {
   };
 }
 
-/** `address:port` as image references and `certs.d` name the registry. */
+/** Returns the registry's `address:port`, as used in image references and `certs.d`. */
 export function registryAddress(service: PlannedService): string {
   const [port] = service.ports;
   if (!port) throw new Error(`${service.name} has no port`);
@@ -65,7 +65,7 @@ function material(path: string, mode: "0600" | "0644", name: string) {
   return { path, mode, source: { kind: "material", name } } as const;
 }
 
-/** The complete configuration. The one in the image is not used. */
+/** Renders the complete configuration, which replaces the image's default. */
 function configuration(address: string, port: number): string {
   return `version: 0.1
 log:

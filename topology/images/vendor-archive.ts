@@ -4,7 +4,7 @@ import type { TaggedImage } from "./archive-image.js";
 export interface VendorArchive {
   /** Path as written in the stack file. */
   readonly path: string;
-  /** Architecture under which the stack lists it, in Go's terms. */
+  /** The GOARCH name under which the stack lists it. */
   readonly arch: "amd64" | "arm64";
   readonly images: readonly Pick<TaggedImage, "tags" | "id" | "architecture" | "manifestDigest">[];
 }

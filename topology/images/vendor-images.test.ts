@@ -40,14 +40,14 @@ test.each([
     ],
   },
   { name: "wefe/board:3.8", arches: ["amd64"], found: [{ ...inX86, id: "b1" }] },
-])("$name on servers with $arches is found for each", ({ name, arches, found }) => {
+])("$name is found for each of the architectures $arches", ({ name, arches, found }) => {
   expect(vendorImages([need(name, ...arches)], archives)).toEqual({
     images: found.map((one) => ({ name, ...one })),
     rest: [],
   });
 });
 
-test("of an image for several architectures in one archive the fitting one is taken", () => {
+test("the matching image is selected from a multi-architecture archive", () => {
   const both = [image("redis:6", "r2", "arm64"), image("redis:6", "r1")];
   const listed = (["amd64", "arm64"] as const).map((arch) => ({ path: "both.tar", arch, images: both }));
   expect(vendorImages([need("redis:6", "amd64", "arm64")], listed).images).toEqual([
@@ -61,7 +61,7 @@ test.each([
   { name: "wefe/board:3.8", arches: ["arm64"], found: 0 },
   { name: "wefe/board:3.8", arches: ["amd64", "arm64"], found: 1 },
 ])(
-  "$name on servers with $arches is, where no archive holds it, somebody else's",
+  "$name on $arches is left to other sources if no vendor archive has it",
   ({ name, arches, found }) => {
     const { images, rest } = vendorImages([need(name, ...arches)], archives);
     expect(images).toHaveLength(found);

@@ -2,7 +2,7 @@ import type { NeededImage } from "./needed.js";
 import { sameImage } from "./reference.js";
 import type { VendorArchive } from "./vendor-archive.js";
 
-/** The image of a name for servers of one architecture: a vendor's archive, and the image's id in it. */
+/** A vendor image for one architecture: its archive and image ID. */
 export interface VendorImage {
   readonly name: string;
   readonly architecture: VendorArchive["arch"];
@@ -12,9 +12,9 @@ export interface VendorImage {
 }
 
 /**
- * Finds the images that services run in the vendor's archives. For each architecture only the archives listed for it
- * are searched. Images in none of them are returned as `rest`, for those who know other archives: a missing image of
- * the vendor's own was already reported when the federation was planned.
+ * Finds the required images in the vendor's archives, searching only those listed for each architecture. Images that
+ * are not found are returned as `rest`, to be resolved from other sources. Missing vendor images were already reported
+ * when the federation was planned.
  */
 export function vendorImages(
   needed: readonly NeededImage[],

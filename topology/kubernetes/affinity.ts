@@ -22,8 +22,8 @@ const preferring = (weight: number, ...terms: Term[]) => ({
 });
 
 /**
- * Where a pod runs, so that a lost node takes one member of a quorum at most. Members keep apart. A pod that works for
- * a member shares its node: else one node could take the chaincodes of all peers.
+ * Returns a pod's affinity, so that a node failure affects at most one member of a quorum. Members run on separate
+ * nodes. A pod that serves a member runs on that member's node; otherwise one node could host all chaincodes.
  */
 export function affinityOf({ spread }: Pick<PlannedCluster, "spread">, { name, labels }: PlannedPod) {
   const { [label.quorum]: quorum = name, [label.serves]: served } = labels;
@@ -37,7 +37,7 @@ export function affinityOf({ spread }: Pick<PlannedCluster, "spread">, { name, l
       spread === "required"
         ? { ...requiring(otherNode), ...preferring(100, otherZone) }
         : preferring(100, otherNode, otherZone),
-    // A new pod of a member returns to those that work for it.
+    // A recreated member prefers the node of the pods that serve it.
     podAffinity: preferring(50, term(node, label.serves, name)),
   };
 }

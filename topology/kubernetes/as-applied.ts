@@ -1,10 +1,10 @@
 /**
- * A live object, cut down to the fields that were applied: what the cluster has added is no difference. Further items of
- * a list are one, so they stay.
+ * Reduces a live object to the applied fields, so that fields added by the cluster are not drift. Additional list items
+ * are drift, so they are kept.
  */
 export function asApplied(applied: unknown, live: unknown): unknown {
   if (Array.isArray(applied))
-    // The API server leaves out empty lists.
+    // The API server omits empty lists.
     return (Array.isArray(live) ? live : []).map((item, index) => asApplied(applied[index], item));
   if (!isMap(applied) || !isMap(live)) return live;
   return Object.fromEntries(
@@ -14,7 +14,7 @@ export function asApplied(applied: unknown, live: unknown): unknown {
   );
 }
 
-/** Paths at which a live object is not as it was applied. Never the values: they may be keys. */
+/** Returns the paths at which a live object differs from the applied one. Omits the values, which may be keys. */
 export function changedPaths(applied: unknown, live: unknown, path = ""): string[] {
   const seen = asApplied(applied, live);
   if (!isMap(applied) || !isMap(seen)) return applied === seen ? [] : [path];

@@ -7,35 +7,35 @@ import { objectName } from "../placement/kubernetes.js";
 import { keptVolumes } from "../rules/data-volume.js";
 import { cpuQuantity, sizeQuantity } from "./quantity.js";
 
-/** Where a container's image comes from. */
+/** A container's image and pull policy. */
 export interface PodImage {
   readonly image: string;
   readonly imagePullPolicy: "IfNotPresent" | "Never";
 }
 
 /**
- * Seconds before a pod with data counts as ready. A drain takes the next member then, and no probe sees whether this one
- * has caught up. Twice the longest election of Raft by default.
+ * Seconds before a pod with data counts as ready: twice Raft's maximum default election timeout. A drain then evicts
+ * the next member, and no probe detects whether this one has caught up.
  */
 export const catchUpSeconds = 20;
 
-/** Key of a file in its pod's Secret. */
+/** Returns the key of a file in its pod's Secret. */
 export function fileKey({ path }: PlannedFile): string {
   return path.slice(1).replaceAll("/", "_");
 }
 
-/** Name of a data volume within its pod. */
+/** Returns the name of a data volume within its pod. */
 export function mountName({ container, volumes }: PlannedService, volume: PlannedVolume): string {
   return `${container}-${volumes.indexOf(volume)}`;
 }
 
-/** Requests all of the memory and half of the processors: a lack of processors only slows a pod down. */
+/** Requests the full memory limit and half the CPU limit: a CPU shortage only slows a pod down. */
 function resourcesOf({ limits: { cpus, memoryMiB } }: PlannedService) {
   const memory = sizeQuantity(memoryMiB);
   return { requests: { cpu: cpuQuantity(cpus / 2), memory }, limits: { cpu: cpuQuantity(cpus), memory } };
 }
 
-/** The container of a service. */
+/** Returns the container spec of a service. */
 export function containerOf(service: PlannedService, image: PodImage) {
   const { writes = [], podEnv } = traitsOf(service.role);
   return {
@@ -43,7 +43,7 @@ export function containerOf(service: PlannedService, image: PodImage) {
     name: service.container,
     ...(service.options?.entrypoint ? { command: service.options.entrypoint.map(literal) } : {}),
     ...(service.command.length > 0 ? { args: service.command.map(literal) } : {}),
-    // Its user has no home in the image.
+    // The pod's user has no home directory in the image.
     env: sortedEntries({ HOME: "/tmp", ...service.env, ...podEnv }).map(([name, value]) =>
       value === "" ? { name } : { name, value: literal(value) },
     ),
@@ -56,7 +56,7 @@ export function containerOf(service: PlannedService, image: PodImage) {
         mountPath: path,
         subPath: service.container + path,
       })),
-      // One by one: such files keep their content until the container ends, whatever becomes of the Secret.
+      // subPath mounts keep their content until the container exits, even if the Secret changes.
       ...service.files
         .filter((file) => !isWritten(service, file))
         .map((file) => ({ name: "files", mountPath: file.path, subPath: fileKey(file), readOnly: true })),
@@ -65,8 +65,8 @@ export function containerOf(service: PlannedService, image: PodImage) {
 }
 
 /**
- * The init container of a service with data. Kubernetes starts pods without asking our gates, so this refuses a volume
- * that has lost its data. It also copies what the service writes to: folders of the image, and our files in them.
+ * Returns the init container of a service with data. Kubernetes starts pods without running the gates, so it rejects a
+ * volume that has lost its data. It also copies the service's writable image directories and the files placed in them.
  */
 export function preparerFor(service: PlannedService, image: PodImage) {
   const { writes = [] } = traitsOf(service.role);
@@ -117,7 +117,7 @@ function common(service: PlannedService, image: PodImage) {
   };
 }
 
-/** In a folder of the volume: its root may hold `lost+found`, which looks like data, and with which Kafka does not start. */
+/** Mounts a subdirectory: the volume root may contain `lost+found`, which looks like data and breaks Kafka. */
 function dataMounts(service: PlannedService) {
   return service.volumes.map((volume) => ({
     name: mountName(service, volume),
@@ -130,7 +130,7 @@ function isWritten({ role }: PlannedService, { path }: PlannedFile): boolean {
   return (traitsOf(role).writes ?? []).some((folder) => path.startsWith(`${folder}/`));
 }
 
-/** No probe ends a container: a node that reads its ledger again for an hour must not be killed for it. */
+/** Returns only a readiness probe: a liveness probe could kill a node that is replaying its ledger. */
 function probesOf({ role, ports, volumes }: PlannedService) {
   const { health } = traitsOf(role);
   const dialled = ports.find(({ exposure }) => exposure !== "loopback");
@@ -146,7 +146,7 @@ function probesOf({ role, ports, volumes }: PlannedService) {
   };
 }
 
-/** Kubernetes replaces `$(NAME)` in arguments and variables, and reads `$$` as `$`. */
+/** Escapes `$`. Kubernetes expands `$(NAME)` in arguments and variables, and reads `$$` as `$`. */
 export function literal(text: string): string {
   return text.split("$").join("$$");
 }

@@ -4,12 +4,12 @@ import { imageText } from "../plan-text/server-file.js";
 import type { PodImage } from "./containers.js";
 import type { PodImages } from "./workloads.js";
 
-/** A reference by digest is pulled. Anything else must be on the node: nobody may serve another image under its name. */
+/** Pulls only references by digest. Other images must be on the node, so that no registry can substitute them. */
 function podImage(image: string): PodImage {
   return { image, imagePullPolicy: image.includes("@sha256:") ? "IfNotPresent" : "Never" };
 }
 
-/** The images that pods run. One from an archive is named by its id. */
+/** Returns the pod images. An archived image is referenced by its ID. */
 export function resolvedImages(images: readonly ResolvedImage[], login: object | undefined): PodImages {
   return {
     login: login !== undefined,
@@ -21,7 +21,7 @@ export function resolvedImages(images: readonly ResolvedImage[], login: object |
   };
 }
 
-/** The same without reading an archive: its path stands for its id. */
+/** Returns the pod images without reading archives: the archive path replaces the ID. */
 export function writtenImages(images: ImageSettings): PodImages {
   return { login: images.credentials !== undefined, of: ({ image }) => podImage(imageText(images, image)) };
 }

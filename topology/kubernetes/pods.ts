@@ -7,16 +7,16 @@ import type { PlannedService } from "../model/service.js";
 import { objectName } from "../placement/kubernetes.js";
 import { servicesOn } from "../services-on.js";
 
-/** A pod with what runs in it. */
+/** A pod with its services. */
 export interface PlannedPod extends Pod {
-  /** The service that it is there for. */
+  /** The main service. */
   readonly main: PlannedService;
-  /** Services that start before that one and stop after it. */
+  /** Sidecars, which start before the main service and stop after it. */
   readonly companions: readonly PlannedService[];
   readonly labels: Readonly<Record<string, string>>;
 }
 
-/** The pod of this name. @throws Error for one that is not in the plan */
+/** Returns the named pod. @throws Error if it is not in the plan */
 export function podOf({ stack, cluster, services, quorums }: ClusterPlan, name: string): PlannedPod {
   const pod = cluster.pods.find((one) => one.name === name);
   const inside = servicesOn(services, name);
@@ -35,19 +35,19 @@ export function podOf({ stack, cluster, services, quorums }: ClusterPlan, name: 
   return { ...pod, main, companions, labels };
 }
 
-/** All pods, in the order of their phases. */
+/** Returns all pods, in phase order. */
 export function podsOf(plan: ClusterPlan): PlannedPod[] {
   return plan.cluster.pods.map(({ name }) => podOf(plan, name));
 }
 
-/** A name as the value of a label: at most 63 characters, a letter or digit at both ends. */
+/** Converts a name to a label value: at most 63 characters, alphanumeric at both ends. */
 export function labelValue(name: string): string {
   return objectName(name)
     .slice(0, 63)
     .replaceAll(/^-+|-+$/g, "");
 }
 
-/** Size of each volume of a service, in MiB. */
+/** Returns the size of each volume of a service, in MiB. */
 export function volumeMiB({ tier, cluster }: ClusterPlan, { role, volumes }: PlannedService): number {
   const written = cluster.disks[role];
   return Math.ceil(

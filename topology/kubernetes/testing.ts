@@ -6,7 +6,7 @@ import { writtenImages } from "./images.js";
 
 type Changes = Readonly<Record<string, unknown>>;
 
-/** The manual's network on a cluster, with values set by path, after all checks. */
+/** Validates the reference network on a cluster, with values overridden by path. */
 export function checkedOnCluster(changes: Changes = {}): CheckedStack {
   const raw = stackWith({
     servers: undefined,
@@ -17,12 +17,12 @@ export function checkedOnCluster(changes: Changes = {}): CheckedStack {
   return checkStack(loadStack(raw, { stack: "prod", directory: "/" }));
 }
 
-/** Its plan. @throws Error with the findings when there is none */
+/** Plans the reference network on a cluster. @throws Error with the findings if it is invalid */
 export function clusterPlan(changes: Changes = {}): ClusterPlan {
   const { good, findings } = checkedOnCluster(changes);
   if (good && hasCluster(good.plan)) return good.plan;
   throw new Error(JSON.stringify(findings));
 }
 
-/** Its images. */
+/** The pod images of the reference network. */
 export const images = writtenImages({ archives: "images", references: {} });

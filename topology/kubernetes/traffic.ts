@@ -5,28 +5,28 @@ import type { PlannedPort } from "../model/service.js";
 import { traitsOf } from "../networks.js";
 import type { PlannedPod } from "./pods.js";
 
-/** Ports of a pod that other pods dial. */
+/** Returns the ports that other pods connect to. */
 function dialledPorts({ main }: PlannedPod): PlannedPort[] {
   return main.ports.filter(({ exposure }) => exposure !== "loopback");
 }
 
-/** The port of a pod that applications dial, if it has one. */
+/** Returns the port that applications connect to, if any. */
 export function clientPort(pod: PlannedPod): PlannedPort | undefined {
   return dialledPorts(pod).find((port) => callersOf(pod.main.role, port).includes("clients"));
 }
 
-/** The Service of a pod. @param ports default: all that other pods dial */
+/** Returns the Service spec of a pod. @param ports default: all ports that other pods connect to */
 export function serviceSpec(pod: PlannedPod, ports: readonly PlannedPort[] = dialledPorts(pod)) {
   return {
     selector: { [label.pod]: pod.name },
     ...(traitsOf(pod.main.role).reverseLookup ? { clusterIP: "None" } : {}),
-    // Members must find each other to become ready, and there is no other pod to choose.
+    // Members must reach each other to become ready, and the Service has no other pod.
     ...(pod.workload === "StatefulSet" ? { publishNotReadyAddresses: true } : {}),
     ports: ports.map(({ name, port }) => ({ name, port, targetPort: name })),
   };
 }
 
-/** A route that passes TLS through. Clients ask for the node's own name, so they need no name service. */
+/** Returns a TLS passthrough route. Clients send the node's name as SNI, so they need no DNS entry. */
 export function routeSpec(
   pod: PlannedPod,
   { port }: PlannedPort,
@@ -40,8 +40,8 @@ export function routeSpec(
 }
 
 /**
- * Who may dial a pod: the callers of the plan's flows. By role, so that a further member changes no other policy. A pod
- * that works for another one is dialled by that one alone, and dials nobody.
+ * Returns a pod's NetworkPolicy, which allows the callers in the plan's flows. It selects by role, so adding a member
+ * changes no other policy. A pod that serves another accepts only that pod and has no egress.
  */
 export function policySpec(pod: PlannedPod) {
   const pods = (key: string, value: string) => ({ podSelector: { matchLabels: { [key]: value } } });
@@ -54,7 +54,7 @@ export function policySpec(pod: PlannedPod) {
       const callers = callersOf(pod.main.role, port);
       if (callers.includes("clients")) return [{ ports }];
       const from = served ? [pods(label.pod, served)] : callers.map((role) => pods(label.role, role));
-      // An empty list would let everybody in.
+      // An empty list would allow all sources.
       return from.length === 0 ? [] : [{ ports, from }];
     }),
   };

@@ -1,10 +1,10 @@
 import type { V1PersistentVolumeClaimSpec, V1PodSpec } from "@kubernetes/client-node";
 import { readQuantity } from "./quantity.js";
 
-/** Processors, bytes and counts, by their names in a ResourceQuota. */
+/** CPUs, bytes and counts, by ResourceQuota name. */
 export type Usage = Readonly<Record<string, number>>;
 
-/** What a quota counts for these pods and claims. */
+/** Returns the quota usage of these pods and claims. */
 export function usageOf(pods: readonly V1PodSpec[], claims: readonly V1PersistentVolumeClaimSpec[]): Usage {
   const running = pods.flatMap(({ containers, initContainers = [] }) => [
     ...containers,

@@ -33,7 +33,7 @@ test.each([
   { filled: "yes", holds: true, status: 0 },
   { filled: "yes", holds: false, status: 3 },
 ])(
-  "recorded as filled '$filled', holding data $holds: the init container ends with $status",
+  "with filled='$filled' and data present=$holds, the init container exits with $status",
   ({ filled, holds, status }) => {
     const folder = mkdtempSync(join(tmpdir(), "volume-"));
     if (holds) writeFileSync(join(folder, ".lock"), "");
@@ -48,7 +48,7 @@ test.each([
   },
 );
 
-test("a further peer, a larger disk and another class change no pod and no policy", () => {
+test("adding a peer or changing disk size or storage class changes no pod or policy", () => {
   const grown = clusterPlan({
     ...withCouchdb,
     "fabric.organizations.Org5.peers.alpha": "cluster",
@@ -68,7 +68,7 @@ test.each([
   ["orderer", ["7050 anybody"]],
   ["peer", ["7051 anybody"]],
   ["chaincode", [expect.stringMatching(/^\d+ bar-org5-example-com$/)]],
-])("who may dial a pod of %s", (role, expected) => {
+])("a %s pod allows only its callers", (role, expected) => {
   const { ingress, policyTypes } = policySpec(
     podOf(plan, plan.services.find((one) => one.role === role)?.server ?? ""),
   );
@@ -93,11 +93,11 @@ test("a chaincode runs on the node of its peer", () => {
   });
 });
 
-test("a budget lets one member go", () => {
+test("a disruption budget allows one member to be evicted", () => {
   expect(plan.quorums.map((quorum) => budgetSpec(quorum).minAvailable)).toEqual([2, 3, 2, 0, 1]);
 });
 
-test("members need nodes of their own unless the stack only prefers that", () => {
+test("members require separate nodes unless spread is preferred", () => {
   const required = "podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution";
   expect(specOf("kafka1").affinity).toHaveProperty(required);
   expect(specOf("kafka1", clusterPlan({ "cluster.spread": "preferred" })).affinity).not.toHaveProperty(
@@ -117,7 +117,7 @@ test.each([
   expect(readQuantity(text)).toBe(figure);
 });
 
-test("quantities are read back as they were meant", () => {
+test("quantities round-trip", () => {
   fc.assert(
     fc.property(fc.integer({ min: 1, max: 9000 }), fc.constantFrom(1, 1024, 1024 ** 2), (count, unit) => {
       expect(readQuantity(sizeQuantity(count * unit))).toBe(count * unit * 1024 ** 2);

@@ -9,17 +9,17 @@ import { containerOf, mountName, type PodImage, preparerFor } from "./containers
 import { labelValue, type PlannedPod, volumeMiB } from "./pods.js";
 import { sizeQuantity } from "./quantity.js";
 
-/** The images of a stack, as pods name them. */
+/** The image references used in pod specs. */
 export interface PodImages {
   of(service: PlannedService): PodImage;
-  /** Whether they are pulled with a login. */
+  /** Whether pulling requires credentials. */
   readonly login: boolean;
 }
 
-/** The Secret with the login for the user's registry. */
+/** The pull Secret for the user's registry. */
 export const loginSecret = "consortium-registry";
 
-/** What a pod runs. It passes the restricted level of pod security. */
+/** Returns a pod spec that meets the restricted Pod Security Standard. */
 export function podSpec(plan: ClusterPlan, pod: PlannedPod, images: PodImages) {
   const { user, nodes } = plan.cluster;
   const all = [...pod.companions, pod.main];
@@ -68,7 +68,7 @@ export function podSpec(plan: ClusterPlan, pod: PlannedPod, images: PodImages) {
 }
 
 /**
- * A Deployment of one pod. `replicas` is left to its default, so that `./consortium stop` is no change of the stack.
+ * Returns a single-pod Deployment spec. `replicas` is omitted, so that `./consortium stop` causes no diff.
  * @param hash of everything that defines the pod
  */
 export function deploymentSpec<Hash>(plan: ClusterPlan, pod: PlannedPod, images: PodImages, hash: Hash) {
@@ -81,18 +81,18 @@ export function deploymentSpec<Hash>(plan: ClusterPlan, pod: PlannedPod, images:
   };
 }
 
-/** A StatefulSet of one pod. A change of it replaces nothing: our gate deletes the pod when its quorum can spare it. */
+/** Returns a single-pod StatefulSet spec. A gate deletes the outdated pod once its quorum can tolerate it. */
 export function statefulSetSpec<Hash>(plan: ClusterPlan, pod: PlannedPod, images: PodImages, hash: Hash) {
   return {
     serviceName: pod.name,
     updateStrategy: { type: "OnDelete" },
-    // In order, a pod that is not ready could not be stopped.
+    // With OrderedReady, a pod that is not ready could not be stopped.
     podManagementPolicy: "Parallel",
     ...deploymentSpec(plan, pod, images, hash),
   };
 }
 
-/** The claim for a volume of a service. */
+/** Returns the PersistentVolumeClaim spec for a service's volume. */
 export function claimSpec(plan: ClusterPlan, service: PlannedService) {
   const { storageClass } = plan.cluster;
   return {
@@ -102,7 +102,7 @@ export function claimSpec(plan: ClusterPlan, service: PlannedService) {
   };
 }
 
-/** A drain takes one member at a time, as our gates do. Not `maxUnavailable`: it would not count one that was stopped. */
+/** Limits a drain to one member at a time. Uses `minAvailable`, because `maxUnavailable` ignores stopped members. */
 export function budgetSpec({ name, members }: PlannedQuorum) {
   return {
     minAvailable: members.length - 1,
@@ -111,9 +111,9 @@ export function budgetSpec({ name, members }: PlannedQuorum) {
 }
 
 /**
- * The budget of a pod that works for a quorum member, such as a chaincode, and of its counterparts at the other members.
- * Without it a drain keeps the last member and evicts what that member needs. Each version has its own port, hence its own budget.
- * @returns it for the first of these services only, and not for a single one, which would block every drain
+ * Returns the disruption budget for pods that serve the members of a quorum, such as chaincodes. Without it, a drain
+ * keeps the last member but evicts the pod it depends on. Each version has its own port and budget.
+ * @returns the budget for the first service of the group only; none for a single service, as it would block every drain
  */
 export function guestBudget({ quorums, services }: ClusterPlan, service: PlannedService) {
   const quorumOf = ({ belongsTo }: PlannedService) =>

@@ -4,6 +4,6 @@ import type { ClusterTarget, Pod } from "../../hosts/pod.js";
 /** The cluster that a stack runs on. */
 export interface PlannedCluster extends Omit<ClusterSettings, keyof ClusterTarget> {
   readonly target: ClusterTarget;
-  /** A service names its pod in `server`. */
+  /** A service references its pod in `server`. */
   readonly pods: readonly Pod[];
 }

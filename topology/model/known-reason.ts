@@ -1,7 +1,7 @@
-/** A reason for which a program ends, and that we can name better than the program does. */
+/** A known exit cause, with a clearer explanation than the process logs. */
 export interface KnownReason {
-  /** What the program logs. */
+  /** The log pattern. */
   readonly said: RegExp;
-  /** What that means, as a sentence without a full stop. */
+  /** The explanation, as a sentence without a full stop. */
   readonly means: string;
 }

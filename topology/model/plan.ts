@@ -1,6 +1,6 @@
 /**
- * The planned network as plain data: everything that can be known before any machine is reached. Nothing here is
- * secret; keys and passwords appear as references that the components resolve.
+ * The planned network as plain data, computed without contacting any machine. It contains no secrets: keys and
+ * passwords are references that the components resolve.
  */
 
 import type { Tier } from "../../config/words.js";
@@ -10,11 +10,10 @@ import type { Flow, PlannedBridge, PlannedServer } from "./server.js";
 import type { PlannedService } from "./service.js";
 
 /**
- * The parts of a plan that only one kind of network has, by the kind's key. A part is absent when the stack has no such
- * network, or when a package that it needs was not read. Each kind declares its part in its own `types.ts`; the core
- * names none.
+ * The type-specific parts of a plan, by network key. A part is absent if the stack has no such network or a required
+ * package was not read. Each network type declares its part in its own `types.ts`.
  */
-// biome-ignore lint/suspicious/noEmptyInterface: kinds fill it
+// biome-ignore lint/suspicious/noEmptyInterface: extended by each network type
 export interface Networks {}
 
 /** The whole plan of a stack. */
@@ -26,21 +25,21 @@ export interface Plan {
   readonly servers: readonly PlannedServer[];
   /** Absent on servers. */
   readonly cluster?: PlannedCluster;
-  /** Every service, also those of the quorums, ordered by phase, then name. */
+  /** All services, including quorum members, ordered by phase, then name. */
   readonly services: readonly PlannedService[];
-  /** The quorums of every network, in the order in which a roll goes through them. */
+  /** The quorums of all networks, in rolling update order. */
   readonly quorums: readonly PlannedQuorum[];
-  /** Absent where every service uses its server's own network. */
+  /** Absent if all services use host networking. */
   readonly bridges?: readonly PlannedBridge[];
   readonly flows: readonly Flow[];
-  /** What only one kind of network has, by its key. */
+  /** The type-specific parts, by network key. */
   readonly networks: Networks;
 }
 
 /** The plan of a stack that runs on a cluster. */
 export type ClusterPlan = Plan & { readonly cluster: PlannedCluster };
 
-/** Whether a stack runs on a cluster. */
+/** Checks whether a stack runs on a cluster. */
 export function hasCluster(plan: Plan): plan is ClusterPlan {
   return plan.cluster !== undefined;
 }

@@ -4,9 +4,9 @@ import type { PlannedService } from "./service.js";
 export interface PlannedQuorum {
   /** Unique in the stack, e.g. `zookeeper`, `peers-Org1`. */
   readonly name: string;
-  /** What its members are, e.g. `kafka`. Names the rules of the quorum, which its kind of network has. */
+  /** The member type, e.g. `kafka`. Selects the quorum rules of its network type. */
   readonly kind: string;
   readonly members: readonly PlannedService[];
-  /** Kafka: copies of a partition that must stay in sync. */
+  /** Kafka: minimum number of in-sync replicas per partition. */
   readonly minInSync?: number;
 }

@@ -1,13 +1,13 @@
 import type { ArmLevel } from "../../config/processor.js";
 import type { SshTarget } from "../../hosts/ssh/target.js";
 
-/** A connection that a server's firewall must let in. */
+/** A connection that a server's firewall must allow. */
 export interface Flow {
-  /** Server whose service is dialled. */
+  /** Destination server. */
   readonly to: string;
-  /** Servers that dial it, by name. */
+  /** Source servers, by name. */
   readonly from: readonly string[];
-  /** Applications dial it too, from machines that the stack does not know. */
+  /** Set if applications also connect, from machines outside the stack. */
   readonly clients?: true;
   readonly port: number;
   /** Service and port name, e.g. `kafka1 client`. */
@@ -16,32 +16,30 @@ export interface Flow {
 
 export interface PlannedServer {
   readonly name: string;
-  /** Where its services are dialled. */
+  /** Address at which its services are reached. */
   readonly address: string;
   readonly ssh: SshTarget;
   readonly arch: "amd64" | "arm64";
-  /**
-   * Oldest level of the architecture that the server has, as stated: newer software ends with "illegal instruction".
-   */
+  /** Declared minimum architecture level. Software built for a newer level fails with "illegal instruction". */
   readonly armLevel?: ArmLevel;
   readonly zone?: string;
   readonly cpus: number;
   readonly memoryMiB: number;
   readonly diskMiB: number;
   readonly dataRoot?: string;
-  /** Sum of what its services need. */
+  /** Total requirements of its services. */
   readonly needs: { readonly cpus: number; readonly memoryMiB: number; readonly diskMiB: number };
-  /** Names of the servers its services dial; preflight checks that they are reached. */
+  /** Servers that its services connect to. Preflight checks that they are reachable. */
   readonly dials: readonly string[];
 }
 
-/** A Docker bridge network on one server. Its services find each other by name and are reached by published ports. */
+/** A Docker bridge network on one server. Its services resolve each other by name and publish their ports. */
 export interface PlannedBridge {
   readonly server: string;
-  /** Physical name, which services name in `bridge.network`. */
+  /** Physical name, referenced by services in `bridge.network`. */
   readonly name: string;
   /** IPv4 network in CIDR notation, e.g. `172.30.0.0/16`. */
   readonly subnet: string;
-  /** Its services cannot reach each other. Absent: they can. */
+  /** Set if its services are isolated from each other. */
   readonly apart?: true;
 }

@@ -1,27 +1,24 @@
-/**
- * Who may reach a port: other servers of the network (bound to the private address), only its own server, or whoever
- * reaches any address of the server, as a vendor's package publishes its ports.
- */
+/** The binding of a port: the server's private address, loopback, or all addresses (as in vendor packages). */
 export type Exposure = "private" | "loopback" | "public";
 
 export interface PlannedPort {
-  /** What it serves, e.g. `client`, `quorum`, `operations`. */
+  /** The port's purpose, e.g. `client`, `quorum`, `operations`. */
   readonly name: string;
   readonly port: number;
   readonly exposure: Exposure;
-  /** Where it is dialled: the address of its server or pod, a loopback one, or `0.0.0.0` where it is public. */
+  /** Address to connect to: that of its server or pod, a loopback address, or `0.0.0.0` if public. */
   readonly address: string;
   /** Port in the container, when it is on a bridge network. Absent: the service itself listens on `port`. */
   readonly target?: number;
-  /** Roles that dial it in this network, besides those that dial the port in every network. */
+  /** Additional calling roles in this network, beyond the role's default callers. */
   readonly callers?: readonly string[];
-  /** Cluster whose authority must have signed a client's certificate. Absent: no client certificate is asked for. */
+  /** Cluster whose CA must have signed the client certificate. Absent if no client certificate is required. */
   readonly authority?: string;
 }
 
 /**
- * Where a file's content comes from: `text` is public and stands in the plan; `material` names a certificate, key
- * or password, e.g. `orderer0.example.com/tls/key` or `couchdb/peer0.org1.example.com`; `block` names a frozen
+ * The source of a file's content. `text` is public and stored in the plan. `material` references a certificate, key or
+ * password, e.g. `orderer0.example.com/tls/key` or `couchdb/peer0.org1.example.com`. `block` references an immutable
  * binary such as the genesis block (uploaded as base64).
  */
 export type FileSource =
@@ -37,11 +34,11 @@ export interface PlannedFile {
   readonly source: FileSource;
 }
 
-/** Where a volume is mounted. */
+/** A mount point of a volume. */
 export interface VolumeMount {
   /** Absolute path in the container. */
   readonly path: string;
-  /** `read` when the service may only read it. Absent: it may also write. */
+  /** `read` for a read-only mount. Default: read-write. */
   readonly access?: "read";
 }
 
@@ -49,13 +46,13 @@ export interface VolumeMount {
 export interface PlannedVolume extends VolumeMount {
   /** Physical name, unique on its server and stable for the life of the network. */
   readonly name: string;
-  /** Further places at which the same data is mounted. */
+  /** Additional mount points of the same volume. */
   readonly alsoAt?: readonly VolumeMount[];
-  /** Values that are frozen with the data, e.g. `{ "broker.id": "1" }`; a change is refused. */
+  /** Settings that are immutable once the volume has data, e.g. `{ "broker.id": "1" }`. */
   readonly frozen: Readonly<Record<string, string>>;
 }
 
-/** A file or folder of the server that a container sees. We place its content, or it is part of the system. */
+/** A bind mount of a host file or directory, either uploaded by the stack or part of the system. */
 export interface PlannedBind {
   /** Absolute path on the server. */
   readonly from: string;
@@ -64,22 +61,22 @@ export interface PlannedBind {
   readonly access: "read" | "write";
 }
 
-/** A command by which Docker itself judges a container, as the package's author wrote it. */
+/** A Docker health check, as defined in the vendor package. */
 export interface Healthcheck {
   /** `["CMD", …]` or `["CMD-SHELL", text]`. */
   readonly test: readonly string[];
   readonly intervalSeconds: number;
   readonly timeoutSeconds: number;
   readonly retries: number;
-  /** Failures before this are not counted. */
+  /** Start period, during which failures are not counted. */
   readonly startSeconds: number;
 }
 
-/** How a service that belongs to no quorum proves that it serves; asked from its own server. */
+/** A readiness check for a service outside any quorum. It runs on the service's server. */
 export type ReadyCheck =
-  /** Something accepts connections there. Behind a published port that is Docker itself, so it proves little. */
+  /** The port accepts connections. For a published port, this only shows that Docker is listening. */
   | { readonly kind: "tcp"; readonly host: string; readonly port: number }
-  /** Answers with status 200 and, where given, a body that matches this expression. */
+  /** The endpoint returns 200 and, if `matches` is set, a matching body. */
   | {
       readonly kind: "http";
       readonly host: string;
@@ -87,16 +84,14 @@ export type ReadyCheck =
       readonly path: string;
       readonly matches?: string;
     }
-  /**
-   * As `tcp`, but dialled from its container's network with the server's own programs, as its neighbours there dial it.
-   */
+  /** Like `tcp`, but connects from the container's network namespace, using the server's tools. */
   | { readonly kind: "inside"; readonly host: string; readonly port: number }
-  /** Its program accepts connections in its container, whatever Docker does at the published port. */
+  /** The process listens inside its container, regardless of the published port. */
   | { readonly kind: "listens"; readonly port: number }
   /** A command in its container prints a line that matches this expression. Its exit status is ignored. */
   | { readonly kind: "command"; readonly command: readonly string[]; readonly matches: string };
 
-/** Docker options that a package may ask for, besides what all our services have. Absent: Docker's default. */
+/** Additional Docker options that a package may request. Absent options use Docker's default. */
 export interface ContainerOptions {
   readonly entrypoint?: readonly string[];
   readonly workingDir?: string;
@@ -105,9 +100,9 @@ export interface ContainerOptions {
   readonly privileged?: true;
   readonly init?: true;
   readonly tty?: true;
-  /** Standard input stays open although nobody writes to it. */
+  /** Keeps standard input open. */
   readonly stdin?: true;
-  /** The image's file system cannot be written; volumes and tmpfs can. */
+  /** Read-only root file system. Volumes and tmpfs mounts stay writable. */
   readonly readOnly?: true;
   readonly capabilities?: { readonly add: readonly string[]; readonly drop: readonly string[] };
   readonly devices?: readonly {
@@ -119,9 +114,9 @@ export interface ContainerOptions {
   readonly shmMiB?: number;
   readonly stopSignal?: string;
   readonly sysctls?: Readonly<Record<string, string>>;
-  /** Mount points in memory, each with its options, e.g. `size=64m`. */
+  /** tmpfs mounts with their options, e.g. `size=64m`. */
   readonly tmpfs?: Readonly<Record<string, string>>;
-  /** By name. `nofile` is not here: see `openFiles` in the limits. */
+  /** Ulimits by name. For `nofile`, see `openFiles` in the limits. */
   readonly ulimits?: Readonly<Record<string, { readonly soft: number; readonly hard: number }>>;
   readonly dns?: readonly string[];
   readonly groups?: readonly string[];
@@ -129,22 +124,22 @@ export interface ContainerOptions {
 
 export interface Limits {
   readonly memoryMiB: number;
-  /** Processors, as Docker's `--cpus`. With a `cpuWeight` this is only the planned figure, not a limit. */
+  /** CPUs, as in Docker's `--cpus`. With `cpuWeight`, this is a planning value and not a limit. */
   readonly cpus: number;
-  /** As Docker's `--cpu-shares`: its share when processors are short. */
+  /** Share under CPU contention, as in Docker's `--cpu-shares`. */
   readonly cpuWeight?: number;
-  /** JVM heap, where there is one. */
+  /** JVM heap size, if applicable. */
   readonly heapMiB?: number;
-  /** Files and connections it may hold open (`nofile`). */
+  /** Maximum number of open files and connections (`nofile`). */
   readonly openFiles: number;
 }
 
 /**
- * Parts of a service in which a vendor's package has a password. Each names the material that holds the whole part;
- * words of a command are kept there as JSON. The plan shows these words masked, and does not show the variables at all.
+ * The parts of a vendor service that contain a password. Each references the material that stores the whole part;
+ * command arguments are stored as JSON. The plan masks these arguments and omits the variables.
  */
 export interface ServiceSecrets {
-  /** Variables besides `env`: name → material. */
+  /** Variables in addition to `env`: name → material. */
   readonly env: Readonly<Record<string, string>>;
   readonly command?: string;
   readonly entrypoint?: string;
@@ -158,19 +153,19 @@ export interface PlannedService {
   readonly name: string;
   /** Physical container name: `<stack>-<name>`; in a pod, its role. */
   readonly container: string;
-  /** The organisation, agency or federation member that owns it. Absent for what all share, such as the registry. */
+  /** The owning organisation, agency or federation member. Absent for shared services such as the registry. */
   readonly owner?: string;
-  /** The only service that it works for, e.g. the peer of a state database. */
+  /** The service that it is dedicated to, e.g. the peer of a state database. */
   readonly belongsTo?: string;
-  /** The number by which the other members of its quorum know it, such as Kafka's `broker.id`. */
+  /** Its numeric ID in its quorum, such as Kafka's `broker.id`. */
   readonly memberId?: number;
   /** One of its keys was revoked. Until it is replaced, members that already have the CRL may reject it. */
   readonly rekeyed?: true;
-  /** What must be ready before it starts: names of quorums, of services, or of steps of its network. */
+  /** Quorums, services or network steps that must be ready before it starts, by name. */
   readonly after?: readonly string[];
-  /** The gate that proves that it works, if this is not its own gate. */
+  /** The gate that verifies it, if different from the default. */
   readonly proof?: string;
-  /** What it is in its network, e.g. `kafka`. Its kind of network holds the role's traits. */
+  /** Its role, e.g. `kafka`. The network type defines the role's traits. */
   readonly role: string;
   /** Services of one phase may start together; the next phase starts when all of them are ready. */
   readonly phase: string;
@@ -182,7 +177,7 @@ export interface PlannedService {
   readonly env: Readonly<Record<string, string>>;
   /** Entries of the Java properties file among its `files`. The rendered plan lists them for review. */
   readonly properties?: Readonly<Record<string, string>>;
-  /** Names it dials by configuration, resolved by host entries: name → address. */
+  /** Host entries for the names that it connects to: name → address. */
   readonly hosts: Readonly<Record<string, string>>;
   readonly volumes: readonly PlannedVolume[];
   readonly files: readonly PlannedFile[];
@@ -190,10 +185,10 @@ export interface PlannedService {
   readonly limits: Limits;
   /** Time between SIGTERM and SIGKILL. */
   readonly stopSeconds: number;
-  /** The bridge network of its server that it uses, and its names there. Absent: it uses the server's own network. */
+  /** Its bridge network and aliases. Absent with host networking. */
   readonly bridge?: { readonly network: string; readonly aliases: readonly string[] };
   readonly binds?: readonly PlannedBind[];
-  /** Digest of the files placed on the server for it. A change replaces the container: a restart would not apply it. */
+  /** Digest of the files uploaded to the server for it. A change replaces the container; a restart is not enough. */
   readonly placed?: string;
   /**
    * Names of the material among those files. When its content changes (a renewed certificate), the container is
@@ -203,6 +198,6 @@ export interface PlannedService {
   readonly healthcheck?: Healthcheck;
   readonly secrets?: ServiceSecrets;
   readonly options?: ContainerOptions;
-  /** The service serves when all of these hold. */
+  /** The service is ready when all of these checks pass. */
   readonly ready?: readonly ReadyCheck[];
 }

@@ -1,6 +1,6 @@
 import type { StoredResource } from "./stored-resource.js";
 
-/** The last successful runs of a step program, e.g. `formed`: their specs and what they printed. */
+/** Returns the spec and output of the last successful runs of a step, e.g. `formed`. */
 export function storedSteps<Spec>(
   state: readonly Partial<Pick<StoredResource, "outputs">>[],
   step: string,
@@ -13,7 +13,7 @@ export function storedSteps<Spec>(
   });
 }
 
-/** The random ID of a state's network; undefined when none was created. */
+/** Returns the random network ID in a state, or undefined if none was created. */
 export function networkIdIn(state: readonly Partial<StoredResource>[]): string | undefined {
   const id = state.find(
     ({ type, urn = "" }) => type === "random:index/randomId:RandomId" && /::(fabric|network)-id$/.test(urn),

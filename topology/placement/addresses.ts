@@ -1,7 +1,7 @@
 import type { Plan } from "../model/plan.js";
 import { onCluster } from "./kubernetes.js";
 
-/** Every name and address under which services and applications dial a server or pod. */
+/** Returns all names and addresses at which services and applications reach a server or pod. */
 export function addressesOf(
   { servers, cluster }: Pick<Plan, "servers" | "cluster">,
   server: string,
@@ -14,7 +14,7 @@ export function addressesOf(
   ];
 }
 
-/** What a stack runs on, in words, if not on servers. Data does not move from one to another. */
+/** Describes the deployment target, or returns undefined for servers. Data cannot move between targets. */
 export function groundOf({ cluster }: Pick<Plan, "cluster">): string | undefined {
   return cluster && `namespace ${cluster.target.namespace}`;
 }

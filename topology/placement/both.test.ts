@@ -6,7 +6,7 @@ import type { Plan } from "../model/plan.js";
 
 const directory = join(import.meta.dirname, "../..");
 
-/** A stack file as it is, and with a cluster in place of its servers and its registry. */
+/** Validates a stack file as written, and with a cluster in place of its servers and registry. */
 function onBoth(file: string) {
   const { stack, raw } = readStackFile(join(directory, file));
   const { servers, inventory, ...rest } = raw;
@@ -18,11 +18,11 @@ function onBoth(file: string) {
   };
 }
 
-/** Lines of server.properties and zoo.cfg that say where a member listens. */
+/** Lines of server.properties and zoo.cfg that depend on placement. */
 const placementProperties =
   /^(listeners|broker\.rack|secureClientPort\w*|quorumListenOnAllIPs|server\.\d+)=.*\n/gm;
 
-/** All that makes the network. An address is replaced by the node that it leads to; a chaincode's package is one. */
+/** Returns the placement-independent part of a plan. Addresses become node names; chaincode packages are omitted. */
 function networkOf({ services, quorums, networks }: Plan): unknown {
   const nodeAt = (host: string, port: number) =>
     services.find(({ name, ports }) =>
@@ -75,7 +75,7 @@ test.each([
 test.each([
   ["Pulumi.fisco4.yaml", ["fisco"]],
   ["Pulumi.wefe-prod.yaml", ["fisco", "wefe"]],
-])("%s is refused on a cluster, once for each network", (file, paths) => {
+])("%s is rejected on a cluster, once for each network", (file, paths) => {
   const errors = onBoth(file).cluster.findings.filter(({ severity }) => severity === "error");
   expect(errors.map(({ path, rule }) => [path, rule])).toEqual(paths.map((path) => [path, "servers-only"]));
 });

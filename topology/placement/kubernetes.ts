@@ -7,12 +7,12 @@ import type { Placement } from "./placement.js";
 const loopback = "127.0.0.1";
 const everywhere = "0.0.0.0";
 
-/** A name as Kubernetes allows it: `peer0.org1.example.com` is `peer0-org1-example-com`. */
+/** Converts a name to a Kubernetes object name: `peer0.org1.example.com` becomes `peer0-org1-example-com`. */
 export function objectName(name: string): string {
   return name.toLowerCase().replaceAll(/[^a-z0-9]/g, "-");
 }
 
-/** Services in pods. Each pod has a Service of its own name; containers of one pod meet on loopback. */
+/** Returns the placement for a cluster. Each pod has a Service of the same name; its containers share loopback. */
 export function onCluster({ namespace, domain }: Pick<ClusterSettings, "namespace" | "domain">): Placement {
   const addressOf = (pod: string) => `${pod}.${namespace}.svc`;
   const hostOf = (base: string, port: number) => `${base}-${port}`;
@@ -24,11 +24,11 @@ export function onCluster({ namespace, domain }: Pick<ClusterSettings, "namespac
   });
   return {
     addressOf,
-    // The last is the name of the pod's own address. ZooKeeper looks it up when another member dials it.
+    // The last name is the pod's PTR record, which ZooKeeper looks up when another member connects.
     namesOf: (pod) => [addressOf(pod), `${addressOf(pod)}.${domain}`, `${pod}-0.${addressOf(pod)}.${domain}`],
     ownAddress: () => loopback,
     listenAddress: () => everywhere,
-    // The kubelet asks from outside the pod. A NetworkPolicy keeps other pods away.
+    // The kubelet probes from outside the pod. A NetworkPolicy blocks other pods.
     probedAddress: everywhere,
     nameOf: ({ server }) => addressOf(server),
     containerOf: ({ role }) => role,
@@ -46,7 +46,7 @@ export function onCluster({ namespace, domain }: Pick<ClusterSettings, "namespac
   };
 }
 
-/** The cluster with the pods of these services. A pod with data keeps its identity: it is a StatefulSet of one. */
+/** Plans the pods for these services. A pod with data is a single-replica StatefulSet, for a stable identity. */
 export function planCluster(
   { context, namespace, ...settings }: ClusterSettings,
   services: readonly PlannedService[],

@@ -1,41 +1,40 @@
 import type { PlannedPort, PlannedService } from "../model/service.js";
 
 /**
- * Where services listen, and how one service reaches another. Planners ask this and write no address themselves. On
- * servers the answers are the servers' addresses; in a cluster a pod takes the place of a server, and they are names of
- * Services.
+ * Determines where services listen and how they reach each other. Planners get all addresses from it. On servers, these
+ * are server addresses. On a cluster, a pod replaces a server and they are Service names.
  */
 export interface Placement {
-  /** Where other servers' services dial a service on this server. @throws Error for an unknown server */
+  /** Returns the address at which remote services reach this server. @throws Error for an unknown server */
   addressOf(server: string): string;
-  /** That address, and every other name under which the server is seen: what certificates must hold. */
+  /** Returns that address and all other names of the server. Certificates must include them. */
   namesOf(server: string): readonly string[];
-  /** The address that it binds for them. */
+  /** Returns the bind address for remote connections. */
   listenAddress(server: string): string;
-  /** The address that it binds for whoever asks for its health. */
+  /** The bind address for health probes. */
   readonly probedAddress: string;
-  /** The name under which others find a service, given its {@link hostEntries}. */
+  /** Returns the name at which other services reach a service, given its {@link hostEntries}. */
   nameOf(service: Pick<PlannedService, "name" | "server">): string;
-  /** Name of a service's container. */
+  /** Returns the name of a service's container. */
   containerOf(service: PlannedService): string;
   readonly guests: Guests;
-  /** Where a service listens for its own server only. */
+  /** Returns the bind address for local connections. */
   ownAddress(): string;
-  /** A port that other servers dial. */
+  /** Returns a port that other servers connect to. */
   sharedPort(name: string, server: string, port: number): PlannedPort;
-  /** A port that only its own server dials. */
+  /** Returns a port for local connections only. */
   ownPort(name: string, port: number): PlannedPort;
-  /** Host entries under which services are found, in the order given: name → address. */
+  /** Returns the host entries for these services, in the given order: name → address. */
   hostEntries(dialled: readonly { readonly name: string; readonly server: string }[]): Record<string, string>;
 }
 
-/** Where guests run: programs that only one service dials and that must not share its network, such as chaincodes. */
+/** Placement of guests: network-isolated processes that only one service connects to, such as chaincodes. */
 export interface Guests {
-  /** What a service is told once to find all its guests. @param number tells the services of one server apart */
+  /** Returns the base address of a service's guests. @param number distinguishes the services on one server */
   baseOf(server: string, number: number): string;
-  /** The host at which it dials the guest with this port. */
+  /** Returns the host of the guest with this port. */
   hostOf(base: string, port: number): string;
-  /** @param bridge the Docker network that keeps it apart on a server */
+  /** @param bridge the Docker network that isolates the guest on a server */
   place(
     guest: {
       readonly server: string;

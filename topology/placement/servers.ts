@@ -1,7 +1,7 @@
 import type { StackSettings } from "../../config/schema.js";
 import type { Placement } from "./placement.js";
 
-/** Services on plain servers: each uses its server's own network and address. */
+/** Returns the placement for servers: each service uses its server's host network and address. */
 export function onServers(servers: StackSettings["servers"] = {}): Placement {
   const ownAddress = (number = 1) => `127.0.${number >> 8}.${number & 255}`;
   const addressOf = (server: string): string => {

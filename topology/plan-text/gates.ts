@@ -1,17 +1,17 @@
 import type { Plan } from "../model/plan.js";
 import type { PlannedService } from "../model/service.js";
 
-/** The place of a service in the order of start, by the gates' names in previews. */
+/** The position of a service in the start order, using the gate names shown in previews. */
 export interface ServiceGate {
-  /** Gates that must pass before it starts, besides the preflight of all servers. */
+  /** Gates that must pass before it starts, in addition to preflight. */
   readonly after: readonly string[];
-  /** The gate that proves that it works. */
+  /** The gate that verifies it. */
   readonly proof: string;
   /** Quorum whose members are replaced one at a time, each in sync before the next. */
   readonly quorum?: string;
 }
 
-/** What a service waits for, and the gate that waits for it. test/resources compares this with the program. */
+/** Returns the gates before and after a service. test/resources compares them with the Pulumi program. */
 export function gateOf(plan: Plan, service: PlannedService): ServiceGate {
   const quorum = plan.quorums.find(({ members }) => members.some(({ name }) => name === service.name));
   return {
@@ -21,7 +21,7 @@ export function gateOf(plan: Plan, service: PlannedService): ServiceGate {
   };
 }
 
-/** The gate of a quorum or a service. A step of a network is its own gate. */
+/** Returns the gate of a quorum or service. A network step is its own gate. */
 function gateNamed({ quorums, services }: Plan, name: string): string {
   if (quorums.some((quorum) => quorum.name === name)) return `${name}-formed`;
   return services.some((service) => service.name === name) ? `${name}-ready` : name;

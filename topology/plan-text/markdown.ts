@@ -1,12 +1,9 @@
-/**
- * A Markdown table. The columns are not padded: otherwise a longer word would change every row, and people review the
- * differences.
- */
+/** Renders a Markdown table. Columns are not padded, so that a longer cell does not change every row in a diff. */
 export function markdownTable(head: readonly string[], rows: readonly (readonly string[])[]): string {
   return [head, head.map(() => "---"), ...rows].map((row) => `| ${row.map(cell).join(" | ")} |\n`).join("");
 }
 
-/** Text as code. Backticks inside are kept. */
+/** Renders inline code, preserving backticks. */
 export function code(text: string): string {
   return text.includes("`") ? `\`\` ${text} \`\`` : `\`${text}\``;
 }

@@ -15,7 +15,7 @@ test("each role is a group with its ports, from applications down to ZooKeeper",
   ]);
 });
 
-test("an arrow goes from who dials to who is dialled, with the ports", () => {
+test("an arrow points from caller to destination and lists the ports", () => {
   const images = { archives: "images", registry: { server: "o1" } };
   expect(linesOf({ images, "fabric.ordering.orderers.orderer2": { server: "o3", port: 17050 } })).toEqual(
     expect.arrayContaining([
@@ -28,8 +28,8 @@ test("an arrow goes from who dials to who is dialled, with the ports", () => {
   );
 });
 
-// Mermaid reads `x--` as the beginning of an arrow, and a node that begins with `end` as the end of a group.
-test("names with hyphens, or that begin with a keyword, are nodes all the same", () => {
+// Mermaid parses `x--` as the start of an arrow, and a node that starts with `end` as the end of a group.
+test("names with hyphens or a leading keyword are valid nodes", () => {
   const orderers = { "end--1": "o1", orderer1: "o2", orderer2: "o3" };
   expect(linesOf({ "fabric.ordering.orderers": orderers })).toContain(
     '    orderer_end__1.example.com["end--1.example.com<br/>on o1"]',

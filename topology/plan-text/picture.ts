@@ -4,7 +4,7 @@ import type { PlannedService } from "../model/service.js";
 import { byName } from "../names.js";
 import { knownRoles, traitsOf } from "../networks.js";
 
-/** A Mermaid picture of connections between services: grouped by role, with an arrow from the service that dials. */
+/** Renders a Mermaid diagram of the connections between services, grouped by role. */
 export function picture({ services, cluster }: Plan): string {
   const dialled = services.filter(
     (service) => service.belongsTo === undefined && privatePorts(service).length > 0,
@@ -38,10 +38,7 @@ function groupOf(role: string, services: readonly PlannedService[]): string[] {
   ];
 }
 
-/**
- * Arrows into a role, one from each kind of caller. Arrows between members of a role would only hide these, so there
- * are none.
- */
+/** Returns one arrow per calling role. Arrows between members of the same role are omitted for readability. */
 function arrowsTo(role: string, services: readonly PlannedService[]): string[] {
   const ports = services.filter((service) => service.role === role).flatMap(privatePorts);
   const callers = new Map<string, Set<number>>();
@@ -63,7 +60,7 @@ function isRole(caller: string): boolean {
   return knownRoles.has(caller);
 }
 
-/** Ports that other services dial. For a vendor's package, only the ports whose callers are known. */
+/** Returns the ports that other services connect to. For a vendor package, only those with known callers. */
 function privatePorts({ role, ports }: PlannedService) {
   return ports.filter(
     (port) => port.exposure !== "loopback" && (!traitsOf(role).published || callersOf(role, port).length > 0),
@@ -71,8 +68,8 @@ function privatePorts({ role, ports }: PlannedService) {
 }
 
 /**
- * A node's id. Hyphens are replaced, because one may begin an arrow; names have no underscore, so ids stay unique. The
- * role in front keeps a name like `end` from being read as a keyword.
+ * Returns a Mermaid node ID. Hyphens could start an arrow, so they become underscores, which names never contain. The
+ * role prefix prevents a name like `end` from being parsed as a keyword.
  */
 function nodeId({ role, name }: PlannedService): string {
   return `${role}_${name.replaceAll("-", "_")}`;

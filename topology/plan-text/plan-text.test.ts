@@ -4,7 +4,7 @@ import { settingsWith } from "../rules/testing/stack.js";
 import { planWithoutFabric } from "../testing/bridged.js";
 import { isPlanFile, planFiles } from "./plan-text.js";
 
-/** The files of the manual's network on 13 big servers, with changes to its stack by path. */
+/** Renders the plan files of the reference network on 13 large servers, with values overridden by path. */
 function filesWith(changes: Readonly<Record<string, unknown>> = {}): Readonly<Record<string, string>> {
   const settings = settingsWith(changes);
   const plan = planNetwork(settings, { stack: "test" });
@@ -13,7 +13,7 @@ function filesWith(changes: Readonly<Record<string, unknown>> = {}): Readonly<Re
 
 const before = filesWith();
 
-/** Lines that only one of the two plans has, by file; `-` is the old plan's. */
+/** Returns the lines unique to either plan, by file. `-` marks the old plan. */
 function differences(after: Readonly<Record<string, string>>): Record<string, string[]> {
   const only = (sign: string, text: string | undefined, other: string | undefined) => {
     const others = new Set(other?.split("\n"));
@@ -30,22 +30,22 @@ function differences(after: Readonly<Record<string, string>>): Record<string, st
   );
 }
 
-test("there is a file for each server and a page for the network, each known as ours", () => {
+test("each server and the network get a file that is recognised as generated", () => {
   const servers = "k1 k2 k3 k4 o1 o2 o3 p1 p2 p3 zk1 zk2 zk3".split(" ").map((name) => `${name}.yaml`);
   expect(Object.keys(before)).toEqual([...servers, "network.md"]);
   expect(Object.values(before).filter((text) => !isPlanFile(text))).toEqual([]);
   expect(isPlanFile("servers: {}\n")).toBe(false);
 });
 
-describe("a small change of the configuration is a small difference", () => {
-  test("a peer's log level: one line of its server", () => {
+describe("a small configuration change produces a small diff", () => {
+  test("a peer's log level changes one line for its server", () => {
     const peer0 = { server: "p1", logLevel: "gossip=debug:info" };
     expect(differences(filesWith({ "fabric.organizations.Org1.peers": { peer0 } }))).toEqual({
       "p1.yaml": ["-      FABRIC_LOGGING_SPEC: info", "+      FABRIC_LOGGING_SPEC: gossip=debug:info"],
     });
   });
 
-  test("a Kafka property: its line and the file's checksum on each broker's server", () => {
+  test("a Kafka property changes its line and the file checksum for each broker", () => {
     const line = [
       expect.stringMatching(/^- .*server.properties: 0644 sha256:/),
       '+      num.io.threads: "16"',
@@ -59,11 +59,11 @@ describe("a small change of the configuration is a small difference", () => {
     });
   });
 
-  test("another peer: its server and the network", () => {
+  test("a new peer changes its server's file and the network page", () => {
     const peers = { foo27: "p2", bar: "p3", peer1: "p1" };
     const found = differences(filesWith({ "fabric.organizations.Org5.peers": peers }));
     expect(Object.keys(found)).toEqual(["network.md", "p1.yaml"]);
-    // The server's own figures: it holds more. Of what ran there before, nothing changes.
+    // Only the server's totals change. Existing services are unchanged.
     expect(found["p1.yaml"]?.filter((line) => line.startsWith("-"))).toEqual([
       "-  cpus: 3.5",
       "-  memory: 6656MiB",
@@ -71,7 +71,7 @@ describe("a small change of the configuration is a small difference", () => {
     ]);
   });
 
-  test("another server with a peer: a new file and the network", () => {
+  test("a new server with a peer adds a file and changes the network page", () => {
     const found = differences(
       filesWith({
         "servers.p4": {
@@ -87,7 +87,7 @@ describe("a small change of the configuration is a small difference", () => {
     expect(found["p4.yaml"]?.filter((line) => line.startsWith("-"))).toEqual([]);
   });
 
-  test("an image by another digest: one line of each server that runs it", () => {
+  test("a new image digest changes one line for each server that runs it", () => {
     const reference = (digit: string) => `registry.example.com/fabric-orderer@sha256:${digit.repeat(64)}`;
     const found = differences(
       filesWith({ images: { archives: "images", references: { "fabric-orderer": reference("a") } } }),
@@ -97,7 +97,7 @@ describe("a small change of the configuration is a small difference", () => {
   });
 });
 
-test("the order in which a map was written does not matter", () => {
+test("the key order of a map does not matter", () => {
   const peers = { "fabric.organizations.Org5.peers": { bar: "p3", foo27: "p2" } };
   expect(filesWith(peers)).toEqual(before);
   const servers = Object.fromEntries(Object.entries(settingsWith().servers).reverse());
@@ -105,7 +105,7 @@ test("the order in which a map was written does not matter", () => {
   expect(planFiles({ plan, images: settingsWith().images, files: ["Pulumi.test.yaml"] })).toEqual(before);
 });
 
-test("keys and passwords stand there by name, public text by its hash", () => {
+test("keys and passwords appear by name, public text by hash", () => {
   const text = filesWith({ "fabric.organizations.Org1.stateDatabase": "couchdb" })["p1.yaml"] ?? "";
   const files = text.split("\n").filter((line) => /^ {6}\/\S+: 0\d{3} /.test(line));
   expect(files.map((line) => line.trim())).toEqual([
@@ -124,13 +124,13 @@ test("keys and passwords stand there by name, public text by its hash", () => {
   ]);
 });
 
-test("a password that stands in the stack file is in no plan", () => {
+test("a password from the stack file never appears in the plan", () => {
   const credentials = { address: "registry.example.com", username: "reader", password: "CANARY-7f3a" };
   const files = filesWith({ images: { archives: "images", credentials } });
   expect(files).toEqual(before);
 });
 
-test("a service says what it waits for: its phase's gates, and a peer its own CouchDB", () => {
+test("a service lists the gates of its phase, and a peer also lists its CouchDB", () => {
   const files = filesWith({ "fabric.organizations.Org1.stateDatabase": "couchdb" });
   const gate = (name: string, service: string) =>
     new RegExp(`^ {2}${service}:$.*?^ {4}gate:\\n(( {6}[^\\n]*\\n)+)`, "ms").exec(files[name] ?? "")?.[1];
@@ -145,7 +145,7 @@ test("a service says what it waits for: its phase's gates, and a peer its own Co
   );
 });
 
-test("an IPv6 address stands in brackets before a port", () => {
+test("an IPv6 address is bracketed before a port", () => {
   const p1 = { ...settingsWith().servers.p1, address: "2001:db8::21", memory: "64GiB", disk: "1TiB" };
   const text = filesWith({ "servers.p1": p1 })["p1.yaml"];
   expect(text).toContain("login: root@[2001:db8::21]:22\n");
@@ -159,7 +159,7 @@ describe("a stack without a Fabric network", () => {
     files: ["Pulumi.prod.yaml"],
   });
 
-  test("has a page without what is Fabric's, and with its Docker networks", () => {
+  test("has a page with its Docker networks and without Fabric sections", () => {
     const lines = (files["network.md"] ?? "").split("\n");
     expect(lines.filter((line) => line.startsWith("## "))).toEqual([
       "## Servers",
@@ -172,7 +172,7 @@ describe("a stack without a Fabric network", () => {
     expect(lines).toContain("| p1 | prod-wefe | 172.30.0.0/16 |");
   });
 
-  test("shows what a service asks for besides, and of one that asks for nothing what it always showed", () => {
+  test("shows additional options only for services that have them", () => {
     expect(files["p1.yaml"]?.split("\n").slice(14)).toEqual([
       "dockerNetworks:",
       "  prod-wefe: 172.30.0.0/16",
@@ -183,7 +183,7 @@ describe("a stack without a Fabric network", () => {
       "    image: images/mysql.tar",
       "    command:",
       "      - --skip-name-resolve",
-      "    user: as the image says",
+      "    user: image default",
       "    network: prod-wefe",
       "    aliases:",
       "      - db",
@@ -226,7 +226,7 @@ describe("a stack without a Fabric network", () => {
       "    container: prod-redis",
       "    role: couchdb",
       "    image: images/redis.tar",
-      "    user: as the image says",
+      "    user: image default",
       "    network: host",
       "    restart: unless-stopped",
       "    stopAfter: 10s",

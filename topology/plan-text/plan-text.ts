@@ -7,8 +7,8 @@ import { type PlanSource, serverFile, serverFileMark } from "./server-file.js";
 export type { PlanSource } from "./server-file.js";
 
 /**
- * A plan as files for review, by file name: one `<server>.yaml` for each server or pod, and `network.md`. The same plan gives
- * the same text on every machine. Secrets appear by name only.
+ * Renders a plan as files for review: one `<server>.yaml` per server or pod, and `network.md`. The output is
+ * deterministic. Secrets appear by name only.
  */
 export function planFiles(source: PlanSource): Readonly<Record<string, string>> {
   const { plan } = source;
@@ -22,7 +22,7 @@ export function planFiles(source: PlanSource): Readonly<Record<string, string>> 
   };
 }
 
-/** Whether {@link planFiles} made this text, so that the file may be removed when its server is gone. */
+/** Checks whether {@link planFiles} generated this text, so that a stale file can be deleted. */
 export function isPlanFile(text: string): boolean {
   return [serverFileMark, podFileMark, networkPageMark].some((mark) => text.startsWith(mark));
 }

@@ -18,7 +18,7 @@ function forAnyStack(property: (stack: ManualStack, plan: Plan) => void): void {
   );
 }
 
-test("no address of a server has a port twice", () => {
+test("no address and port of a server is bound twice", () => {
   forAnyStack((_, { services }) => {
     const bound = services.flatMap(({ server, ports }) =>
       ports.map(({ address, port }) => `${server} ${address}:${port}`),
@@ -27,7 +27,7 @@ test("no address of a server has a port twice", () => {
   });
 });
 
-test("a port that the user wrote is the broker's", () => {
+test("a broker gets its explicit port", () => {
   forAnyStack((stack, { services }) => {
     for (const [name, { port }] of Object.entries(stack.fabric.ordering.kafka ?? {}))
       if (port !== undefined)
@@ -37,7 +37,7 @@ test("a port that the user wrote is the broker's", () => {
   });
 });
 
-/** Everything that the stack places, as `server service`. */
+/** Returns all services that the stack defines, as `server service`. */
 function placements({ fabric, images }: ManualStack): string[] {
   const server = (entry: unknown) =>
     typeof entry === "string" ? entry : (entry as { server: string }).server;
@@ -61,9 +61,9 @@ function placements({ fabric, images }: ManualStack): string[] {
   ];
 }
 
-test("every service stands on the server that the stack names, and there is no other", () => {
+test("exactly the defined services are planned, each on its configured server", () => {
   forAnyStack((stack, { services, servers }) => {
-    // A chaincode's port follows from its definition and stands in its name.
+    // A chaincode's name contains its port, which is derived from its definition.
     const planned = services.map(({ server, name }) => `${server} ${name.replace(/^mycc-\d+-/, "mycc-")}`);
     expect(planned.sort()).toEqual(placements(stack).sort());
     expect(servers.map(({ name }) => name).sort()).toEqual(
@@ -72,7 +72,7 @@ test("every service stands on the server that the stack names, and there is no o
   });
 });
 
-test("the order in which the stack is written does not matter", () => {
+test("the key order of the stack does not matter", () => {
   fc.assert(
     fc.property(stacks, fc.integer({ min: 1, max: 1000 }), (stack, seed) => {
       expect(planOf(shuffled(stack, seed))).toEqual(planOf(stack));
@@ -81,14 +81,14 @@ test("the order in which the stack is written does not matter", () => {
   );
 });
 
-test("the rules that guard the planner find nothing in its plans", () => {
+test("generated plans pass the planner's consistency rules", () => {
   forAnyStack((stack, plan) => {
     const found = checkPlan(plan, { ...settingsOf(stack), servers: {} });
     expect(found.map(({ rule, found: what }) => `${rule}: ${what}`)).toEqual([]);
   });
 });
 
-test("a firewall lets in only what listens at the server's own address, and nothing from the server itself", () => {
+test("a firewall allows only ports bound to the server's address, and never lists the server itself", () => {
   forAnyStack((_, { flows, services, servers }) => {
     for (const { to, from, port } of flows) {
       const address = servers.find(({ name }) => name === to)?.address;
@@ -101,7 +101,7 @@ test("a firewall lets in only what listens at the server's own address, and noth
   });
 });
 
-/** Names of services that differ between two plans, those of one of them included. */
+/** Returns the services that differ between two plans, including added and removed ones. */
 function touched(before: Plan, after: Plan): string[] {
   const find = ({ services }: Plan, name: string): PlannedService | undefined =>
     services.find((service) => service.name === name);
@@ -111,7 +111,7 @@ function touched(before: Plan, after: Plan): string[] {
   );
 }
 
-/** The stack with another entry for one peer. */
+/** Returns the stack with one peer's entry replaced. */
 function withPeer(stack: ManualStack, organization: string, peer: string, entry: object): ManualStack {
   const changed = structuredClone(stack);
   const peers = changed.fabric.organizations[organization]?.peers;
@@ -128,7 +128,7 @@ test("a peer's log level changes that peer and nothing else", () => {
   });
 });
 
-test("a new peer on a server of its own changes no service that was there", () => {
+test("a new peer on a new server changes no existing service", () => {
   forAnyStack((stack, plan) => {
     const name = "s8";
     const roomier = structuredClone(stack);
@@ -145,7 +145,7 @@ test("a new peer on a server of its own changes no service that was there", () =
   });
 });
 
-/** The stack with the port of every peer written, each once. */
+/** Returns the stack with a unique explicit port for every peer. */
 function withPorts(stack: ManualStack): ManualStack {
   const written = structuredClone(stack);
   let port = 21_000;
@@ -156,11 +156,11 @@ function withPorts(stack: ManualStack): ManualStack {
   return written;
 }
 
-test("where peers' ports are written, a new peer changes services of its own server only", () => {
+test("with explicit peer ports, a new peer changes only services on its own server", () => {
   forAnyStack((stack) => {
     const written = withPorts(stack);
     const before = planOf(written);
-    // Its name comes before all the others'.
+    // Its name sorts first.
     const after = planOf(withPeer(written, "Org1", "added", { server: "s0", port: 21_999 }));
     const elsewhere = before.services.filter(({ server }) => server !== "s0").map(({ name }) => name);
     expect(touched(before, after).filter((name) => elsewhere.includes(name))).toEqual([]);

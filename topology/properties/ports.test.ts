@@ -5,7 +5,7 @@ import { PortPlan } from "../ports.js";
 const servers = fc.constantFrom("a", "b", "c");
 const preferred = fc.constantFrom(2181, 7050, 7051, 7053, 8443, 9092, 9443);
 
-test("what is allocated is never given twice on a server, whatever was claimed before", () => {
+test("allocated ports are unique per server and never collide with claimed ports", () => {
   fc.assert(
     fc.property(
       fc.array(fc.tuple(servers, fc.integer({ min: 1, max: 20_000 })), { maxLength: 20 }),
@@ -21,7 +21,7 @@ test("what is allocated is never given twice on a server, whatever was claimed b
   );
 });
 
-test("the first of a role gets its own port, the next ones 1000 more each", () => {
+test("the first instance gets the default port, and each further one 1000 more", () => {
   fc.assert(
     fc.property(preferred, fc.integer({ min: 1, max: 10 }), (port, count) => {
       const ports = new PortPlan();

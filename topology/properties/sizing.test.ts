@@ -15,7 +15,7 @@ const plans: fc.Arbitrary<Plan> = stacks.map((stack) => planNetwork(settingsOf(s
 
 const sum = (numbers: readonly number[]) => numbers.reduce((total, one) => total + one, 0);
 
-test("what the servers need together is what the services need together, none twice and none left out", () => {
+test("the total requirements of the servers equal those of the services", () => {
   fc.assert(
     fc.property(plans, ({ tier, servers, services }) => {
       for (const figure of ["cpus", "memoryMiB", "diskMiB"] as const) {
@@ -32,7 +32,7 @@ test("what the servers need together is what the services need together, none tw
   );
 });
 
-test("a service gets what its server was asked for", () => {
+test("the limits of a server's services add up to its requirements", () => {
   fc.assert(
     fc.property(plans, ({ servers, services }) => {
       for (const { name, needs } of servers) {
@@ -45,7 +45,7 @@ test("a service gets what its server was asked for", () => {
   );
 });
 
-test("a JVM's heap leaves its container at least as much again", () => {
+test("a JVM container's memory limit is at least twice its heap", () => {
   fc.assert(
     fc.property(plans, ({ services }) => {
       for (const { limits } of services)
@@ -55,7 +55,7 @@ test("a JVM's heap leaves its container at least as much again", () => {
   );
 });
 
-test("a server of exactly the needed size fits, and one that lacks a mebibyte or a processor does not", () => {
+test("a server of exactly the required size fits, and one with 1 MiB or 1 CPU less does not", () => {
   fc.assert(
     fc.property(plans, fc.nat(), (plan, pick) => {
       const server = plan.servers[pick % plan.servers.length];
@@ -81,7 +81,7 @@ test("a server of exactly the needed size fits, and one that lacks a mebibyte or
   );
 });
 
-test("a size that is written can be read, and is the same", () => {
+test("a formatted size round-trips", () => {
   fc.assert(
     fc.property(fc.integer({ min: 0, max: 8 * 1024 * 1024 }), (mebibytes) => {
       expect(parseSize(formatSize(mebibytes * MiB))).toBe(mebibytes * MiB);

@@ -4,7 +4,7 @@ import type { ManualStack } from "../testing/stack.js";
 
 const hostKey = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIExampleExampleExampleExampleExampleExampleE";
 
-/** Servers by name, s0 upwards, all of them large. */
+/** Returns large servers named s0, s1, and so on. */
 export function serversNamed(count: number): NonNullable<StackInput["servers"]> {
   return Object.fromEntries(
     Array.from({ length: count }, (_, index) => [
@@ -14,7 +14,7 @@ export function serversNamed(count: number): NonNullable<StackInput["servers"]> 
   );
 }
 
-/** `count` names of a kind, each on one of the servers. */
+/** Generates `count` names with a prefix, each on one of the servers. */
 function placed(kind: string, count: fc.Arbitrary<number>, server: fc.Arbitrary<string>) {
   return count.chain((many) =>
     fc
@@ -23,7 +23,7 @@ function placed(kind: string, count: fc.Arbitrary<number>, server: fc.Arbitrary<
   );
 }
 
-/** Members of a cluster, with ids in the order of names, each with or without a port that the user wrote. */
+/** Returns cluster members with sequential IDs and optional explicit ports. */
 function numbered(entries: readonly [string, string][], ports: readonly (number | undefined)[]) {
   return Object.fromEntries(
     entries.map(([name, server], index) => {
@@ -33,7 +33,7 @@ function numbered(entries: readonly [string, string][], ports: readonly (number 
   );
 }
 
-/** Ports that a user may write. Some are default ports of other roles, which then have to move. */
+/** Explicit ports. Some are default ports of other roles, which must then be reallocated. */
 const ownPorts = fc.shuffledSubarray(
   [9092, 10_092, 2181, 2888, 7050, 7051, 7052, 8443, 9443, 5984, 20_100, 20_101],
   {
@@ -97,7 +97,7 @@ export const stacks: fc.Arbitrary<ManualStack> = fc.integer({ min: 1, max: 8 }).
     });
 });
 
-/** The same value with the keys of every map in another order, which the seed determines. */
+/** Returns the value with the keys of every map shuffled by the seed. */
 export function shuffled<T>(value: T, seed: number): T {
   if (Array.isArray(value)) return value.map((item: unknown) => shuffled(item, seed)) as T;
   if (typeof value !== "object" || value === null) return value;

@@ -1,6 +1,6 @@
 import type { Health, Heights, Unmet } from "./rules.js";
 
-/** For every ledger the higher of both heights. */
+/** Returns the greater of both heights for every ledger. */
 export function highest(one: Heights, other: Heights): Heights {
   const ledgers = [...new Set([...Object.keys(one), ...Object.keys(other)])];
   return Object.fromEntries(
@@ -8,19 +8,19 @@ export function highest(one: Heights, other: Heights): Heights {
   );
 }
 
-/** A member's own heights. Empty when it keeps no ledger or does not answer. */
+/** Returns a member's heights. Empty if it has no ledger or does not respond. */
 export function heightsOf(health: Health, member: string): Heights {
   return health.members[member]?.heights ?? {};
 }
 
-/** The highest block of each ledger that the other members have. */
+/** Returns the greatest height of each ledger among the other members. */
 export function heightsOfOthers(health: Health, member: string): Heights {
   return Object.entries(health.members)
     .filter(([name]) => name !== member)
     .reduce<Heights>((found, [, { heights = {} }]) => highest(found, heights), {});
 }
 
-/** The ledgers in which a member has not reached the target height. */
+/** Returns the ledgers in which a member has not reached the target height. */
 export function tooLow({ rules }: Health, member: string, heights: Heights, target: Heights): Unmet[] {
   return Object.entries(target)
     .filter(([ledger, height]) => (heights[ledger] ?? 0) < height)

@@ -5,26 +5,26 @@ import { cannotGoOn, notFormed, notInSync, plannedAfter } from "./in-sync.js";
 import type { Health, Unmet } from "./rules.js";
 import { brokers, ensemble, gossiping, ledgers, quorumOf, sealers } from "./testing.js";
 
-/** The verdict after a member of three in the planned order. */
+/** Returns the unmet conditions after updating one of three members in the planned order. */
 function goOn(member: string, now: string): readonly Unmet[] {
   const quorum = quorumOf(3);
   return cannotGoOn(quorum, member, ensemble(now), { target: {}, after: plannedAfter(quorum, member) });
 }
 
-/** `yes`, or the first condition that is not met, with its member. */
+/** Returns `yes`, or the first unmet condition with its member. */
 function say(unmet: readonly Unmet[]): string {
   const [first] = unmet;
   return first ? `${first.member}: ${first.condition}` : "yes";
 }
 
-describe("a ZooKeeper server is in sync under exactly one leader that it follows, or is", () => {
+describe("a ZooKeeper server is in sync if it is or follows the only leader", () => {
   test.each([
     { now: "LFF", says: "yes" },
     { now: "FLF", says: "yes" },
     { now: "FLx", says: "yes" },
     { now: "FFs", says: "1: 0 leaders (1 follower, 2 follower)" },
     { now: "LLF", says: "1: 2 leaders (1 leader, 2 leader, 3 follower)" },
-    { now: "sLF", says: "1: runs and does not serve yet (connection refused)" },
+    { now: "sLF", says: "1: is running but not ready (connection refused)" },
     { now: "xLF", says: "1: its container is absent" },
     { now: "SLF", says: "1: is standalone, not a follower (1 standalone, 2 leader, 3 follower)" },
     { now: "S", says: "yes" },
@@ -32,19 +32,19 @@ describe("a ZooKeeper server is in sync under exactly one leader that it follows
     expect(say(notInSync(quorumOf(now.length), "1", ensemble(now), {}))).toBe(says);
   });
 
-  test("a leader that does not count it among its synced followers holds it back", () => {
+  test("a server is not in sync until the leader counts it as a synced follower", () => {
     expect(say(notInSync(quorumOf(3), "1", ensemble("FLF", 1), {}))).toBe("2: leads 1 synced followers of 2");
     expect(say(notInSync(quorumOf(3), "1", ensemble("FLF", 2), {}))).toBe("yes");
   });
 });
 
-describe("a sealer is in sync with the others' height, connected to them, and while consensus moves", () => {
+describe("a sealer is in sync if it is at the others' height, is connected to them, and consensus progresses", () => {
   test.each([
     { now: "mmmm", target: 5, says: "yes" },
     { now: "mmmm", target: 6, says: "1: group 1: height 5 of 6" },
     { now: "ammm", target: 5, says: "1: is connected to 0 of 3 other sealers that are up" },
     { now: "immm", target: 5, says: "1: takes no part in consensus: height and view stand still" },
-    { now: "smmm", target: 5, says: "1: runs and does not serve yet (connection refused)" },
+    { now: "smmm", target: 5, says: "1: is running but not ready (connection refused)" },
     { now: "xmmm", target: 5, says: "1: its container is absent" },
     { now: "mmmx", target: 5, says: "yes" },
     { now: "iixx", target: 5, says: "yes" },
@@ -57,12 +57,12 @@ describe("a sealer is in sync with the others' height, connected to them, and wh
     { now: "mmma", says: "1: is connected to 2 of 3 other sealers that are up" },
     { now: "iiii", says: "1: takes no part in consensus: height and view stand still" },
     { now: "mmmx", says: "4: its container is absent" },
-  ])("$now formed: $says", ({ now, says }) => {
+  ])("$now bootstrapped: $says", ({ now, says }) => {
     expect(say(notFormed(quorumOf(now.length), sealers(now)))).toBe(says);
   });
 });
 
-describe("a broker is in sync when it is registered and every copy on brokers that are up is in sync", () => {
+describe("a broker is in sync when it is registered and all replicas on live brokers are in sync", () => {
   test.each([
     { up: "1234", copies: ["ch: 123/123"], says: "yes" },
     { up: "1234", copies: [], says: "yes" },
@@ -94,7 +94,7 @@ describe("a broker is in sync when it is registered and every copy on brokers th
   });
 });
 
-describe("orderers and peers are in sync at the heights the others had", () => {
+describe("orderers and peers are in sync once they reach the other members' earlier heights", () => {
   test.each([
     { kind: "orderer" as const, own: { sys: 3, ch: 9 }, says: "yes" },
     { kind: "orderer" as const, own: { sys: 3, ch: 10 }, says: "yes" },
@@ -113,13 +113,13 @@ describe("orderers and peers are in sync at the heights the others had", () => {
     expect(say(notInSync(quorumOf(2), "1", ledgers(kind, own, {}), { sys: 3, ch: 9 }))).toBe(says);
   });
 
-  test("the target is the highest of the others, not one's own", () => {
+  test("the target is the greatest height among the other members", () => {
     const health = ledgers("orderer", { ch: 99 }, { ch: 7, sys: 2 }, { ch: 9 });
     expect(heightsOfOthers(health, "1")).toEqual({ ch: 9, sys: 2 });
   });
 });
 
-describe("a peer is in sync when its gossip knows as many peers as another member's does", () => {
+describe("a peer is in sync when gossip has discovered as many peers as on another member", () => {
   test.each<{ known: (number | undefined)[]; says: string }>([
     { known: [2, 2], says: "yes" },
     { known: [3, 2], says: "yes" },
@@ -132,7 +132,7 @@ describe("a peer is in sync when its gossip knows as many peers as another membe
   });
 });
 
-test("a copy that catches up shows how far it is, so that a gate sees progress", () => {
+test("a replica that is catching up reports its progress to the gate", () => {
   const seen = brokers(3, "123", "ch: 123/12");
   const third = seen.members["3"];
   if (!third?.view) throw new Error("no third broker");
@@ -160,10 +160,10 @@ describe("the gate after a member leaves the quorum check to the next member", (
   });
 });
 
-describe("a chain that can miss no sealer has nothing to wait for between two of them but that each runs", () => {
+describe("on a chain without fault tolerance, the gate between sealers only waits for each to run", () => {
   test.each([
     { now: "am", member: "1", says: "yes" },
-    { now: "sm", member: "1", says: "1: runs and does not serve yet (connection refused)" },
+    { now: "sm", member: "1", says: "1: is running but not ready (connection refused)" },
     { now: "aa", member: "2", says: "2: is connected to 0 of 1 other sealers that are up" },
     { now: "ammm", member: "1", says: "1: is connected to 0 of 3 other sealers that are up" },
   ])("$now after $member: $says", ({ now, member, says }) => {
@@ -173,17 +173,17 @@ describe("a chain that can miss no sealer has nothing to wait for between two of
   });
 });
 
-describe("a roll does not wait where the next container is absent: making it takes nothing away", () => {
+describe("a rolling update does not wait if the next container is absent", () => {
   test.each([
     { now: "sxx", member: "1", says: "yes" },
     { now: "LFx", member: "2", says: "yes" },
-    { now: "sLF", member: "1", says: "1: runs and does not serve yet (connection refused)" },
+    { now: "sLF", member: "1", says: "1: is running but not ready (connection refused)" },
   ])("$now after $member: $says", ({ now, member, says }) => {
     expect(say(goOn(member, now))).toBe(says);
   });
 });
 
-describe("a quorum is formed when every member is up and in sync", () => {
+describe("a quorum is bootstrapped when every member is up and in sync", () => {
   test.each<{ size: number; health: Health; says: string }>([
     { size: 3, health: ensemble("LFF", 2), says: "yes" },
     { size: 3, health: ensemble("LFF", 1), says: "1: leads 1 synced followers of 2" },

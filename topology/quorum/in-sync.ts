@@ -2,17 +2,17 @@ import { downMembers, isBroken, isUp, whyDown } from "./health.js";
 import { inTurn } from "./rollout.js";
 import type { Health, Heights, Quorum, Unmet } from "./rules.js";
 
-/** What keeps a member from being back in its quorum. Empty when it is back. */
+/** Returns the unmet conditions for a member to be in sync. Empty if it is. */
 export function notInSync(quorum: Quorum, name: string, health: Health, target: Heights): readonly Unmet[] {
   const member = quorum.members.find((one) => one.name === name);
-  if (!member) throw new Error(`${name} is no member of the quorum`);
+  if (!member) throw new Error(`${name} is not a member of the quorum`);
   if (!isUp(member, health)) return [{ member: name, condition: whyDown(member, health) }];
   return health.rules.notBack(quorum, member, health, target);
 }
 
 /**
- * What keeps a rolling update from continuing past a member. The quorum check for the next member is not part of this: it
- * runs immediately before that member stops.
+ * Returns the conditions that block a rolling update after a member. The quorum check for the next member is not
+ * included: it runs immediately before that member stops.
  */
 export function cannotGoOn(
   quorum: Quorum,
@@ -22,9 +22,9 @@ export function cannotGoOn(
 ): readonly Unmet[] {
   const [next] = after;
   if (next === undefined) return notInSync(quorum, name, health, target);
-  // With several broken members, none may get in sync until the others are replaced too, and replacing them costs nothing.
+  // With several broken members, none may sync until all are replaced, and replacing them is harmless.
   if (["absent", "exited", "restarting"].includes(health.members[next]?.container.status ?? "")) return [];
-  // A renewed member rejects those whose certificates have expired, so it may not even serve until they are renewed too.
+  // A renewed member rejects members with expired certificates, so it may not be ready until they are renewed too.
   const renewing = after.some((other) => health.members[other]?.expired) && isBroken(quorum, next, health);
   if (renewing && health.members[name]?.container.status === "running") return [];
   if (isBroken(quorum, next, health) || health.rules.provedTogether?.(quorum, health))
@@ -33,15 +33,15 @@ export function cannotGoOn(
 }
 
 /**
- * The members that `pulumi up` may replace after this one.
- * @param order of the rollout. Default: the planned one
+ * Returns the members that `pulumi up` may replace after this one.
+ * @param order the rollout order. Default: the planned order
  */
 export function plannedAfter({ members }: Quorum, name: string, order?: readonly string[]): string[] {
   const turns = inTurn(members, order);
   return turns.slice(turns.indexOf(name) + 1);
 }
 
-/** What keeps a quorum from being whole. It is whole when every member is up and, if members replicate, in sync. */
+/** Returns the unmet conditions for a healthy quorum: every member is up and, if it replicates, in sync. */
 export function notFormed(quorum: Quorum, health: Health): readonly Unmet[] {
   const down = downMembers(quorum, health);
   return down.length > 0 ? down : health.rules.notWhole(quorum, health);

@@ -1,6 +1,6 @@
 import { interruption, type Loss, left, noLoss, refusal, type Walk } from "./rules.js";
 
-/** What a quorum that needs a majority loses while these members are away. @param what its members in messages */
+/** Returns the impact on a majority quorum while these members are down. @param what the members' display name */
 export function majorityLoss(
   away: readonly string[],
   walk: Pick<Walk, "quorum" | "up" | "idle">,
@@ -11,9 +11,9 @@ export function majorityLoss(
 }
 
 /**
- * What a quorum loses while these members are away, if it works with `needed` members or more.
- * @param because what the number is, e.g. `a majority is`
- * @param what its members in messages
+ * Returns the impact while these members are down, for a quorum that requires `needed` members.
+ * @param because describes the threshold, e.g. `a majority is`
+ * @param what the members' display name
  */
 export function lossBelow(
   needed: number,

@@ -3,50 +3,50 @@ import { lossOfStopping, mayRestart, obstaclesToStopping, unavoidableOutage } fr
 import type { Health } from "./rules.js";
 import { brokers, ensemble, ledgers, quorumOf, saying, sealers } from "./testing.js";
 
-/** `ok`, `ok, interrupted`, or the refusal; the members go in the order in which they are written. */
+/** Returns `ok`, `ok, interrupted` or the refusal. Members are restarted in the given order. */
 function verdict(size: number, health: Health, changing: string, minInSync?: number): string {
   const permission = mayRestart(quorumOf(size, minInSync), health, [...changing]);
   if (!permission.ok) return permission.refused;
   return permission.warnings.length > 0 ? "ok, interrupted" : "ok";
 }
 
-describe("ZooKeeper keeps a majority while one member is away", () => {
+describe("ZooKeeper keeps a majority while one member is down", () => {
   test.each([
     { now: "LFF", changing: "123", says: "ok" },
     { now: "LFF", changing: "", says: "ok" },
     { now: "LFx", changing: "3", says: "ok" },
     { now: "xFL", changing: "123", says: "ok" },
-    { now: "LFx", changing: "1", says: "1 cannot be spared now: 1 of 3 would be left, a majority is 2" },
-    { now: "LFx", changing: "123", says: "1 cannot be spared now: 1 of 3 would be left, a majority is 2" },
-    // One whose server does not answer is not brought back by the walk.
-    { now: "LF?", changing: "321", says: "2 cannot be spared now: 1 of 3 would be left, a majority is 2" },
-    { now: "LFs", changing: "2", says: "2 cannot be spared now: 1 of 3 would be left, a majority is 2" },
+    { now: "LFx", changing: "1", says: "1 cannot be stopped now: 1 of 3 would be left, a majority is 2" },
+    { now: "LFx", changing: "123", says: "1 cannot be stopped now: 1 of 3 would be left, a majority is 2" },
+    // The simulation does not recover a member on an unreachable server.
+    { now: "LF?", changing: "321", says: "2 cannot be stopped now: 1 of 3 would be left, a majority is 2" },
+    { now: "LFs", changing: "2", says: "2 cannot be stopped now: 1 of 3 would be left, a majority is 2" },
     { now: "xxx", changing: "123", says: "ok" },
     { now: "ssF", changing: "12", says: "ok" },
     { now: "LFFFx", changing: "1234", says: "ok" },
     { now: "LFFxx", changing: "45", says: "ok" },
-    { now: "LFFxx", changing: "1", says: "1 cannot be spared now: 2 of 5 would be left, a majority is 3" },
+    { now: "LFFxx", changing: "1", says: "1 cannot be stopped now: 2 of 5 would be left, a majority is 3" },
     { now: "S", changing: "1", says: "ok, interrupted" },
     { now: "LF", changing: "12", says: "ok, interrupted" },
-    { now: "Lx", changing: "1", says: "1 cannot be spared now: 0 of 2 would be left, a majority is 2" },
+    { now: "Lx", changing: "1", says: "1 cannot be stopped now: 0 of 2 would be left, a majority is 2" },
   ])("$now, replacing $changing: $says", ({ now, changing, says }) => {
     expect(verdict(now.length, ensemble(now), changing)).toBe(says);
   });
 });
 
-describe("a chain keeps n - f sealers while one is away, f = (n - 1) / 3 rounded down", () => {
+describe("a chain keeps n - f sealers while one is down, f = (n - 1) / 3 rounded down", () => {
   test.each([
     { now: "mmmm", changing: "1234", says: "ok" },
     { now: "mmmx", changing: "4", says: "ok" },
     {
       now: "mmmx",
       changing: "1",
-      says: "1 cannot be spared now: 2 of 4 would be left, 3 must agree on a block",
+      says: "1 cannot be stopped now: 2 of 4 would be left, 3 must agree on a block",
     },
     {
       now: "mmms",
       changing: "1",
-      says: "1 cannot be spared now: 2 of 4 would be left, 3 must agree on a block",
+      says: "1 cannot be stopped now: 2 of 4 would be left, 3 must agree on a block",
     },
     { now: "mmmx", changing: "41", says: "ok" },
     { now: "xxxx", changing: "1234", says: "ok" },
@@ -54,7 +54,7 @@ describe("a chain keeps n - f sealers while one is away, f = (n - 1) / 3 rounded
     {
       now: "mmmmmxx",
       changing: "1",
-      says: "1 cannot be spared now: 4 of 7 would be left, 5 must agree on a block",
+      says: "1 cannot be stopped now: 4 of 7 would be left, 5 must agree on a block",
     },
     { now: "mm", changing: "12", says: "ok, interrupted" },
     { now: "m", changing: "1", says: "ok, interrupted" },
@@ -65,13 +65,13 @@ describe("a chain keeps n - f sealers while one is away, f = (n - 1) / 3 rounded
     {
       now: "mmma",
       changing: "1",
-      says: "1 cannot be spared now: 2 of 4 would be left, 3 must agree on a block",
+      says: "1 cannot be stopped now: 2 of 4 would be left, 3 must agree on a block",
     },
     { now: "mmma", changing: "41", says: "ok" },
     {
       now: "mmmb",
       changing: "1",
-      says: "1 cannot be spared now: 2 of 4 would be left, 3 must agree on a block",
+      says: "1 cannot be stopped now: 2 of 4 would be left, 3 must agree on a block",
     },
     { now: "mmmb", changing: "4", says: "ok" },
   ])("$now, replacing $changing: $says", ({ now, changing, says }) => {
@@ -82,13 +82,13 @@ describe("a chain keeps n - f sealers while one is away, f = (n - 1) / 3 rounded
     { now: "mmma", first: "4 (is connected to 0 other sealers, 2 are needed)" },
     { now: "mmmb", first: "4 (has height 9 of 20)" },
     { now: "mmmx", first: "4" },
-  ])("$now: bring back first $first", ({ now, first }) => {
+  ])("$now: restore first $first", ({ now, first }) => {
     expect(mayRestart(quorumOf(4), sealers(now, 20), ["1"])).toMatchObject({
-      remedy: `bring back first: ${first}`,
+      remedy: `restore first: ${first}`,
     });
   });
 
-  test("by the chain's own list: of four of which one was removed none can be missed", () => {
+  test("the on-chain sealer list counts: with one of four removed, there is no fault tolerance", () => {
     const left = ["1", "2", "3"];
     const says = Object.fromEntries(
       ["1", "2", "3", "4"].map((name) => [
@@ -99,7 +99,7 @@ describe("a chain keeps n - f sealers while one is away, f = (n - 1) / 3 rounded
     const health = saying(sealers("mmmm"), says);
     expect(mayRestart(quorumOf(4), health, ["1"])).toEqual({
       ok: true,
-      warnings: ["3 sealers cannot miss one: the service is interrupted while one is away"],
+      warnings: ["3 sealers have no fault tolerance: the service is unavailable while one is down"],
     });
     expect(mayRestart(quorumOf(4), health, ["4"])).toEqual({ ok: true, warnings: [] });
   });
@@ -107,18 +107,18 @@ describe("a chain keeps n - f sealers while one is away, f = (n - 1) / 3 rounded
   test.each([
     { added: "connected", peers: ["5"], now: "mmmm", says: "ok" },
     {
-      added: "away",
+      added: "down",
       peers: [],
       now: "mmmm",
-      says: "1 cannot be spared now: 3 of 5 would be left, 4 must agree on a block",
+      says: "1 cannot be stopped now: 3 of 5 would be left, 4 must agree on a block",
     },
     {
-      added: "connected, or the silent member is",
+      added: "connected, or mistaken for the unresponsive member",
       peers: ["5"],
       now: "mmms",
-      says: "1 cannot be spared now: 2 of 5 would be left, 4 must agree on a block",
+      says: "1 cannot be stopped now: 2 of 5 would be left, 4 must agree on a block",
     },
-  ])("one that was added counts while it is connected: $added of $now: $says", ({ peers, now, says }) => {
+  ])("an added sealer counts while it is connected: $added of $now: $says", ({ peers, now, says }) => {
     const own = ["1", "2", "3", "4"].filter((_, i) => now[i] === "m");
     const all = Object.fromEntries(
       own.map((name) => [
@@ -130,7 +130,7 @@ describe("a chain keeps n - f sealers while one is away, f = (n - 1) / 3 rounded
   });
 });
 
-describe("Kafka keeps enough copies in sync while one broker is away", () => {
+describe("Kafka keeps enough in-sync replicas while one broker is down", () => {
   test.each([
     { up: "1234", copies: ["ch: 123/123", "sys: 234/234"], changing: "1234", says: "ok" },
     { up: "1234", copies: [], changing: "1234", says: "ok" },
@@ -139,7 +139,7 @@ describe("Kafka keeps enough copies in sync while one broker is away", () => {
       up: "1234",
       copies: ["ch: 123/12"],
       changing: "4",
-      says: "4 cannot be spared now: ch-0 is still being copied to 3",
+      says: "4 cannot be stopped now: ch-0 is still being copied to 3",
     },
     { up: "123", copies: ["ch: 124/12"], changing: "4", says: "ok" },
     { up: "123", copies: ["ch: 123/123"], changing: "1", says: "ok" },
@@ -147,41 +147,41 @@ describe("Kafka keeps enough copies in sync while one broker is away", () => {
       up: "123",
       copies: ["ch: 124/12"],
       changing: "1",
-      says: "1 cannot be spared now: ch-0 would have 1 in-sync copies, 2 must stay",
+      says: "1 cannot be stopped now: ch-0 would have 1 in-sync copies, 2 must stay",
     },
     { up: "234", copies: ["ch: 124/24"], changing: "1234", says: "ok" },
     {
       up: "123",
       copies: ["ch: 124/12"],
       changing: "1234",
-      says: "1 cannot be spared now: ch-0 would have 1 in-sync copies, 2 must stay",
+      says: "1 cannot be stopped now: ch-0 would have 1 in-sync copies, 2 must stay",
     },
-    { up: "4", copies: [], changing: "4", says: "4 cannot be spared now: no other broker is up" },
+    { up: "4", copies: [], changing: "4", says: "4 cannot be stopped now: no other broker is up" },
   ])("up $up, $copies, replacing $changing: $says", ({ up, copies, changing, says }) => {
     expect(verdict(4, brokers(4, up, ...copies), changing, 2)).toBe(says);
   });
 
-  test("the order counts: a broker that is down goes first, and its copies count as back", () => {
+  test("order matters: once a down broker is restarted first, its replicas count as in sync", () => {
     const health = brokers(4, "123", "ch: 124/12");
     expect(verdict(4, health, "4123", 2)).toBe("ok");
     expect(verdict(4, health, "1423", 2)).toBe(
-      "1 cannot be spared now: ch-0 would have 1 in-sync copies, 2 must stay",
+      "1 cannot be stopped now: ch-0 would have 1 in-sync copies, 2 must stay",
     );
   });
 
-  test("a single broker has no copy to spare and is interrupted", () => {
+  test("restarting a single broker interrupts the service", () => {
     expect(verdict(1, brokers(1, "1", "ch: 1/1"), "1", 1)).toBe("ok, interrupted");
   });
 
-  test("topics made without spare copies do not block a roll for ever", () => {
+  test("topics without spare replicas do not block a rolling update", () => {
     expect(verdict(3, brokers(3, "123", "ch: 12/12"), "123", 2)).toBe("ok, interrupted");
   });
 
-  test("brokers that see the copies differently count as not in sync", () => {
+  test("replicas on which the brokers disagree count as out of sync", () => {
     const agreeing = brokers(3, "123", "ch: 123/123");
     const late = brokers(3, "123", "ch: 123/12");
     const health = { ...agreeing, members: { ...agreeing.members, ...pick(late.members, "2") } };
-    expect(verdict(3, health, "1", 2)).toBe("1 cannot be spared now: ch-0 is still being copied to 3");
+    expect(verdict(3, health, "1", 2)).toBe("1 cannot be stopped now: ch-0 is still being copied to 3");
   });
 });
 
@@ -198,7 +198,7 @@ describe("orderers on Kafka and peers need another one up", () => {
       kind: "orderer" as const,
       now: [{ ch: 5 }, undefined, undefined],
       changing: "123",
-      says: "1 cannot be spared now: no other orderer is up",
+      says: "1 cannot be stopped now: no other orderer is up",
     },
     { kind: "orderer" as const, now: [undefined, { ch: 5 }, undefined], changing: "123", says: "ok" },
     { kind: "peer" as const, now: [{}, {}], changing: "12", says: "ok" },
@@ -207,28 +207,28 @@ describe("orderers on Kafka and peers need another one up", () => {
       kind: "orderer" as const,
       now: [{ ch: 5 }, "starting" as const],
       changing: "1",
-      says: "1 cannot be spared now: no other orderer is up",
+      says: "1 cannot be stopped now: no other orderer is up",
     },
     {
       kind: "peer" as const,
       now: [{}, undefined],
       changing: "1",
-      says: "1 cannot be spared now: no other peer is up",
+      says: "1 cannot be stopped now: no other peer is up",
     },
   ])("$kind $now, replacing $changing: $says", ({ kind, now, changing, says }) => {
     expect(verdict(now.length, ledgers(kind, ...now), changing)).toBe(says);
   });
 });
 
-test("a refusal names the members to bring back", () => {
+test("a refusal lists the members to restore", () => {
   expect(mayRestart(quorumOf(3), ensemble("LFs"), ["1"])).toEqual({
     ok: false,
-    refused: "1 cannot be spared now: 1 of 3 would be left, a majority is 2",
-    remedy: "bring back first: 3",
+    refused: "1 cannot be stopped now: 1 of 3 would be left, a majority is 2",
+    remedy: "restore first: 3",
   });
 });
 
-describe("members that are stopped stay away together, and are no loss when they are down already", () => {
+describe("stopped members are down simultaneously, and those already down have no impact", () => {
   test.each<{ title: string; size: number; health: Health; stopping: string; loses: string[] }>([
     { title: "1 of 3 ZooKeeper servers", size: 3, health: ensemble("LFF"), stopping: "1", loses: [] },
     {
@@ -251,7 +251,7 @@ describe("members that are stopped stay away together, and are no loss when they
       size: 1,
       health: ensemble("S"),
       stopping: "1",
-      loses: ["there is only one, so the service is interrupted while it is away"],
+      loses: ["there is only one member, so the service is unavailable while it is down"],
     },
     {
       title: "1 broker of 4",
@@ -309,19 +309,19 @@ describe("members that are stopped stay away together, and are no loss when they
 
 test.each([
   {
-    title: "a broker that never catches up may go",
+    title: "a broker that never catches up may be restarted",
     up: "1234",
     partition: "ch: 123/12",
     going: "3",
     says: "ok",
   },
-  { title: "and the others after it", up: "1234", partition: "ch: 123/12", going: "312", says: "ok" },
+  { title: "the other brokers may be restarted after it", up: "1234", partition: "ch: 123/12", going: "312", says: "ok" },
   {
     title: "a killed broker that is still in the ISR does not count",
     up: "124",
     partition: "ch: 123/123",
     going: "1",
-    says: "1 cannot be spared now: ch-0 would have 1 in-sync copies, 2 must stay",
+    says: "1 cannot be stopped now: ch-0 would have 1 in-sync copies, 2 must stay",
   },
 ])("$title", ({ up, partition, going, says }) => {
   expect(verdict(4, brokers(4, up, partition), going, 2)).toBe(says);

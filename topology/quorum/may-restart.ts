@@ -1,20 +1,19 @@
 import { degradedMembers, downMembers, isUp, whyDown } from "./health.js";
 import { type Health, interruption, type Loss, type Quorum, type QuorumRules, type Unmet } from "./rules.js";
 
-/** Whether members may be taken down and brought back one after the other. */
+/** The verdict on restarting members one at a time. */
 export type Permission =
   | {
       readonly ok: true;
-      /** Interruptions that cannot be avoided, because the quorum is too small to spare a member. */
+      /** Unavoidable interruptions, because the quorum is too small to tolerate a member being down. */
       readonly warnings: readonly string[];
     }
   | { readonly ok: false; readonly refused: string; readonly remedy: string };
 
 /**
- * May these members be replaced or restarted, one at a time, in this order? The walk is simulated: a member that is
- * broken may always go and counts as up afterwards. A member that is up may go only if the rest keeps the quorum
- * meanwhile. A member that could not be seen stays down. A quorum that can never spare a member (one or two ZooKeeper servers, a single broker) may go, with a
- * warning that the service is interrupted.
+ * Simulates restarting these members one at a time, in order. A broken member may always restart and counts as up
+ * afterwards. A healthy member may restart only if the rest keep the quorum. An unreachable member stays down. A quorum
+ * without fault tolerance (one or two ZooKeeper servers, a single broker) may restart, with an outage warning.
  */
 export function mayRestart(quorum: Quorum, health: Health, order: readonly string[]): Permission {
   const up = upMembers(quorum, health);
@@ -33,18 +32,18 @@ export function mayRestart(quorum: Quorum, health: Health, order: readonly strin
         });
         return {
           ok: false,
-          refused: `${name} cannot be spared now: ${loss.refused}`,
+          refused: `${name} cannot be stopped now: ${loss.refused}`,
           remedy:
             missing.length > 0
-              ? `bring back first: ${missing.join(", ")}`
-              : (loss.remedy ?? "wait until the copies have caught up"),
+              ? `restore first: ${missing.join(", ")}`
+              : (loss.remedy ?? "wait until the replicas have caught up"),
         };
       }
       for (const warning of loss.warnings) warnings.add(warning);
     }
-    // What its restart repairs shows only afterwards, in the check before the next member.
+    // The effect of restarting a degraded member is known only at the check before the next member.
     if (degraded.includes(name)) break;
-    // Nobody brings back a member whose server does not answer.
+    // A member on an unreachable server does not recover.
     if (health.members[name]?.container.status === "unknown") continue;
     up.add(name);
     idle.delete(name);
@@ -53,8 +52,8 @@ export function mayRestart(quorum: Quorum, health: Health, order: readonly strin
 }
 
 /**
- * What the quorum loses if these members are stopped and stay away together. Empty when the rest goes on. Members that
- * are down already count as no loss.
+ * Returns the impact of stopping these members simultaneously. Empty if the quorum keeps working. Members that are
+ * already down have no impact.
  */
 export function lossOfStopping(
   quorum: Quorum,
@@ -69,16 +68,13 @@ export function lossOfStopping(
   return refused === undefined ? warnings : [refused];
 }
 
-/**
- * What the quorum loses while this member is away, whether it is up now or not: what the members that are up besides it
- * cannot do.
- */
+/** Returns the impact of this member being down, regardless of its current state. */
 export function lossWithout(quorum: Quorum, health: Health, name: string): Loss {
   const up = upMembers(quorum, health).add(name);
   return health.rules.lossWithout([name], { quorum, health, up, idle: idleMembers(quorum, health) });
 }
 
-/** Whether a member that the quorum cannot spare runs and failed this probe. It may only be slow. */
+/** Checks whether a member that the quorum depends on is running but failed this probe. It may only be slow. */
 export function unconfirmedFailure(quorum: Quorum, health: Health, name: string): boolean {
   const member = quorum.members.find((one) => one.name === name);
   const { container, expired } = health.members[name] ?? {};
@@ -86,7 +82,7 @@ export function unconfirmedFailure(quorum: Quorum, health: Health, name: string)
   return lossWithout(quorum, health, name).refused !== undefined;
 }
 
-/** Why a member may not stop now. For one that was removed from the quorum, the remaining members must work without it. */
+/** Returns the reasons a member may not stop now. For a removed member, the rest must work without it. */
 export function obstaclesToStopping(quorum: Quorum, health: Health, name: string): readonly Unmet[] {
   const down = downMembers(quorum, health);
   if (quorum.members.every((member) => member.name !== name)) {
@@ -105,7 +101,7 @@ export function obstaclesToStopping(quorum: Quorum, health: Health, name: string
     : [{ member: "refused", condition: `${permission.refused}; ${permission.remedy}` }, ...down];
 }
 
-/** Why even a healthy quorum of this size stops serving while a member is replaced. Undefined if it keeps serving. */
+/** Returns why even a healthy quorum of this size is unavailable while a member is replaced, or undefined. */
 export function unavoidableOutage(quorum: Quorum, rules: QuorumRules): string | undefined {
   const names = quorum.members.map(({ name }) => name);
   const walk = { quorum, health: { rules, members: {} }, up: new Set(names), idle: new Map() };

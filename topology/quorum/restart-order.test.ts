@@ -9,7 +9,7 @@ function order(size: number, health: Health, chosen: string): string {
     .join("");
 }
 
-describe("members that are not ready go first, the leader last, the others in the planned order", () => {
+describe("unready members restart first, the leader last, and the rest in planned order", () => {
   test.each<{ title: string; size: number; health: Health; chosen: string; order: string }>([
     { title: "LFF", size: 3, health: ensemble("LFF"), chosen: "123", order: "231" },
     { title: "FFL", size: 3, health: ensemble("FFL"), chosen: "123", order: "123" },
@@ -22,7 +22,7 @@ describe("members that are not ready go first, the leader last, the others in th
     { title: "controller 2, 1 down", size: 4, health: brokers(4, "234"), chosen: "1234", order: "1342" },
     { title: "orderers", size: 3, health: ledgers("orderer", {}, {}, {}), chosen: "123", order: "123" },
     {
-      title: "an orderer that starts",
+      title: "a starting orderer",
       size: 3,
       health: ledgers("orderer", {}, {}, "starting"),
       chosen: "123",
@@ -40,10 +40,10 @@ describe("members that are not ready go first, the leader last, the others in th
   });
 });
 
-test("every member's place has a reason", () => {
+test("every position has a reason", () => {
   expect(restartOrder(quorumOf(4), brokers(4, "234"), ["1", "2", "3"])).toEqual([
-    { member: "1", reason: "not ready, so first: its container is absent" },
-    { member: "3", reason: "serves, in planned order" },
-    { member: "2", reason: "controller, so last" },
+    { member: "1", reason: "first (not ready): its container is absent" },
+    { member: "3", reason: "healthy, in planned order" },
+    { member: "2", reason: "last (controller)" },
   ]);
 });

@@ -1,16 +1,16 @@
 import { degradedMembers, isBroken, leaderOf, whyDown } from "./health.js";
 import type { Health, Quorum } from "./rules.js";
 
-/** A member's place in the order of a restart, with the reason for it. */
+/** A member's position in the restart order, with the reason. */
 export interface Turn {
   readonly member: string;
   readonly reason: string;
 }
 
 /**
- * The order in which members are restarted. First those that are not ready: restarting them costs nothing. Then those
- * that serve, in the planned order. Last the leader, so that leadership moves once and not with every restart.
- * @param chosen names of members of the quorum.
+ * Returns the restart order: unready members first, because restarting them is harmless; then healthy members in
+ * planned order; the leader last, so that leadership changes only once.
+ * @param chosen names of quorum members
  */
 export function restartOrder(quorum: Quorum, health: Health, chosen: readonly string[]): readonly Turn[] {
   const members = quorum.members.filter(({ name }) => chosen.includes(name));
@@ -21,17 +21,17 @@ export function restartOrder(quorum: Quorum, health: Health, chosen: readonly st
   return [
     ...unready.map((member) => ({
       member: member.name,
-      reason: `not ready, so first: ${health.rules.idle?.(quorum, health).get(member.name) ?? whyDown(member, health)}`,
+      reason: `first (not ready): ${health.rules.idle?.(quorum, health).get(member.name) ?? whyDown(member, health)}`,
     })),
-    ...degraded.map((member) => ({ member, reason: "partly out of sync, so before the healthy ones" })),
+    ...degraded.map((member) => ({ member, reason: "before healthy members (partly out of sync)" })),
     ...ready
       .filter(({ name }) => name !== leader)
-      .map(({ name }) => ({ member: name, reason: "serves, in planned order" })),
+      .map(({ name }) => ({ member: name, reason: "healthy, in planned order" })),
     ...ready
       .filter(({ name }) => name === leader)
       .map(({ name }) => ({
         member: name,
-        reason: `${health.rules.leaderTitle ?? "leader"}, so last`,
+        reason: `last (${health.rules.leaderTitle ?? "leader"})`,
       })),
   ];
 }

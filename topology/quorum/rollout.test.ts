@@ -5,7 +5,7 @@ import type { Health } from "./rules.js";
 
 const members = [{ name: "peer0" }, { name: "peer1" }];
 
-test("members take their turns as planned unless an order was chosen", () => {
+test("members are updated in planned order unless an order is given", () => {
   expect(inTurn(members)).toEqual(["peer0", "peer1"]);
   expect(inTurn(members, ["peer1", "peer0"])).toEqual(["peer1", "peer0"]);
 });
@@ -13,12 +13,12 @@ test("members take their turns as planned unless an order was chosen", () => {
 test.each([
   {
     joining: ["peer1"],
-    permission: { ok: false, remedy: "take two runs: first add peer1, then make the other change" },
+    permission: { ok: false, remedy: "use two updates: first add peer1, then make the other change" },
   },
-  // The broken one goes first.
+  // The broken member is updated first.
   { joining: [], permission: { ok: true } },
 ])(
-  "the only peer that runs is to be replaced, and $joining is new: $permission.ok",
+  "replacing the only running peer while adding $joining is allowed: $permission.ok",
   ({ joining, permission }) => {
     const health: Health<PeerAnswer> = {
       rules: peerRules,

@@ -3,15 +3,15 @@ import { mayRestart, type Permission } from "./may-restart.js";
 import { restartOrder } from "./restart-order.js";
 import type { Health, Member, Quorum } from "./rules.js";
 
-/** What one `pulumi up` does to a formed quorum, by the members' names. */
+/** The changes of one `pulumi up` to a bootstrapped quorum, by member name. */
 export interface Rollout {
   /** Members whose container is created or replaced. */
   readonly changing: readonly string[];
-  /** Members that the quorum did not have before. */
+  /** New members. */
   readonly joining: readonly string[];
 }
 
-/** Names of all members in the order in which they take their turns. Undefined: the planned one. */
+/** Returns all member names in rollout order, or undefined for the planned order. */
 export function rolloutOrder(quorum: Quorum, health: Health): string[] | undefined {
   const all = quorum.members.map(({ name }) => name);
   const healthy =
@@ -20,47 +20,47 @@ export function rolloutOrder(quorum: Quorum, health: Health): string[] | undefin
   return restartOrder(quorum, health, all).map(({ member }) => member);
 }
 
-/** The members' names in the order of {@link rolloutOrder}. */
+/** Returns the member names in the order of {@link rolloutOrder}. */
 export function inTurn(members: readonly Pick<Member, "name">[], order: readonly string[] = []): string[] {
   return members.map(({ name }) => name).sort((one, other) => order.indexOf(one) - order.indexOf(other));
 }
 
-/** Whether the quorum goes on working through all of a rollout. */
+/** Checks whether the quorum stays available throughout a rollout. */
 export function mayRollOut(quorum: Quorum, health: Health, rollout: Rollout): Permission {
   const { changing } = rollout;
   const statusOf = (name: string) => health.members[name]?.container.status;
-  // One that an interrupted run has made is past this question.
+  // A member that an interrupted run already created no longer counts as joining.
   const joining = rollout.joining.filter((name) => statusOf(name) === "absent");
   const stayDown = quorum.members
     .map(({ name }) => name)
     .filter((name) => isBroken(quorum, name, health))
     .filter((name) => !changing.includes(name) || statusOf(name) === "unknown");
-  // A further vote raises the majority before its owner can help: 2 of 3 work, 2 of 4 do not.
+  // A new voter raises the majority before it can participate: 2 of 3 is a majority, 2 of 4 is not.
   if (health.rules.voteless && joining.length > 0 && stayDown.length > 0)
     return {
       ok: false,
       refused: `${joining.join(", ")} cannot join while a member is down`,
-      remedy: `bring back first, or take out of the stack in a run of its own: ${stayDown.join(", ")}`,
+      remedy: `restore first, or remove from the stack in a separate update: ${stayDown.join(", ")}`,
     };
   const turns = inTurn(quorum.members, rolloutOrder(quorum, health));
-  // A new peer joins its channels only after the rolling update, so it is no spare during it.
+  // A new peer joins its channels only after the rolling update, so it provides no redundancy during it.
   const useless = health.rules.voteless ? [] : joining;
   const permission = mayRestart(
     quorum,
     health,
     turns.filter((name) => changing.includes(name) && !useless.includes(name)),
   );
-  // A container that an interrupted update deleted must come back. The quorum check still protects the others.
+  // A container deleted by an interrupted update must be recreated. The quorum check still protects the others.
   const missing = changing.some((name) => statusOf(name) === "absent" && !rollout.joining.includes(name));
   if (!permission.ok && missing && joining.length === 0) return { ok: true, warnings: [permission.refused] };
   if (permission.ok || joining.length === 0 || stayDown.length > 0) return permission;
   return {
     ...permission,
-    remedy: `take two runs: first add ${joining.join(", ")}, then make the other change`,
+    remedy: `use two updates: first add ${joining.join(", ")}, then make the other change`,
   };
 }
 
-/** Members whose container is absent or has another specification, and those whose specification is not given. */
+/** Returns the members whose container is absent or has a different spec, or whose spec is unknown. */
 export function changingMembers(
   { members }: { readonly members: readonly { readonly name: string; readonly spec?: string }[] },
   health: Health,

@@ -13,7 +13,7 @@ import type { SealerAnswer, SealerHealth } from "../fisco/quorum/consensus.js";
 import { sealerRules } from "../fisco/quorum/sealer.js";
 import type { Health, Quorum } from "./rules.js";
 
-/** Builders for the tables of this folder's tests: what a healthy or broken quorum looks like. */
+/** Builders of healthy and broken quorums for the tests in this directory. */
 
 export const running: ContainerState = { status: "running", restarts: 0 };
 export const gone: ContainerState = { status: "absent", restarts: 0 };
@@ -24,7 +24,10 @@ export function quorumOf(size: number, minInSync?: number): Quorum {
   return minInSync === undefined ? { members } : { members, minInSync };
 }
 
-/** An ensemble as letters: `L` leader, `F` follower, `S` standalone, `s` starting, `x` container absent, `?` server silent. */
+/**
+ * Builds an ensemble from letters: `L` leader, `F` follower, `S` standalone, `s` starting, `x` container absent, `?`
+ * server unreachable.
+ */
 export function ensemble(modes: string, syncedFollowers?: number): Health {
   const answers: Record<string, ZooKeeperAnswer> = {
     L: {
@@ -83,8 +86,8 @@ export function ledgers(
 }
 
 /**
- * Peers of one channel `ch` at height 5, given how many other peers each knows by gossip. `undefined`: it does not
- * report this.
+ * Builds peers on channel `ch` at height 5, given how many peers each has discovered by gossip (`undefined`: not
+ * reported).
  */
 export function gossiping(...known: (number | undefined)[]): Health {
   const members = known.map((count, i): [string, PeerAnswer] => [
@@ -100,9 +103,9 @@ export function gossiping(...known: (number | undefined)[]): Health {
 }
 
 /**
- * Sealers of one chain as letters: `m` moves and is connected to all that are up; `i` is like `m` but does not move;
- * `a` runs and is connected to none; `b` is connected and 11 blocks behind; `s` is starting; `x` has no container. All
- * others have the given height.
+ * Builds sealers from letters: `m` progresses and is connected to all live sealers; `i` is like `m` but stalled; `a`
+ * runs but is disconnected; `b` is connected and 11 blocks behind; `s` is starting; `x` has no container. All others
+ * have the given height.
  */
 export function sealers(letters: string, height = 5): SealerHealth {
   const connected = [...letters].filter((letter) => "mib".includes(letter)).length - 1;
@@ -124,10 +127,7 @@ export function sealers(letters: string, height = 5): SealerHealth {
   return { rules: sealerRules, members: Object.fromEntries(members) };
 }
 
-/**
- * Sealers whose readings differ from those of {@link sealers}: by name, what each reports about itself. Its id is its
- * name.
- */
+/** Overrides the sealer and peer lists that members of {@link sealers} report. A member's node ID is its name. */
 export function saying(
   health: SealerHealth,
   says: Readonly<Record<string, Pick<NodeAnswers, "sealers" | "peers">>>,

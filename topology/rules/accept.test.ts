@@ -22,13 +22,13 @@ test.each([
   { accepted: ["kafka-plaintext"], says: [] },
   {
     accepted: ["id-twice"],
-    says: ["accept[0]: an error cannot be accepted: remove it and correct what the error says"],
+    says: ["accept[0]: an error cannot be accepted: remove it and fix the error"],
   },
   {
     accepted: ["kafka-plaintxt"],
-    says: ['accept[0]: not the id of a warning: did you mean "kafka-plaintext"?'],
+    says: ['accept[0]: not a warning ID: did you mean "kafka-plaintext"?'],
   },
-  { accepted: ["single-zone", "zzz"], says: ["accept[1]: not the id of a warning: remove it"] },
+  { accepted: ["single-zone", "zzz"], says: ["accept[1]: not a warning ID: remove it"] },
 ])("accepting $accepted: $says", ({ accepted, says }) => {
   const found = runRules([acceptRule(known)], accepted, ["accept"]);
   expect(found.map(({ path, message, remedy }) => `${path}: ${message}: ${remedy}`)).toEqual(says);
@@ -39,17 +39,17 @@ test.each([
   { accepted: ["kafka-plaintext"], paths: [] },
   { accepted: ["kafka-plaintext", "single-zone"], paths: ["[1]"] },
   { accepted: ["kafka-plaintext", "kafka-plaintext"], paths: ["[1]"] },
-])("with kafka-plaintext found, accepting $accepted is too much at: $paths", ({ accepted, paths }) => {
+])("with a kafka-plaintext finding, accepting $accepted is redundant at: $paths", ({ accepted, paths }) => {
   const findings = [{ rule: "kafka-plaintext" }];
   expect(runRules([acceptUnused], { accepted, findings }).map(({ path }) => path)).toEqual(paths);
 });
 
-test("an accepted warning is not shown again, an error of the same id is", () => {
+test("an accepted warning is suppressed, but an error with the same ID is not", () => {
   const found = [finding("kafka-plaintext", "warning"), finding("kafka-plaintext", "error")];
   expect(settleAccepted(found, ["kafka-plaintext"])).toEqual([finding("kafka-plaintext", "error")]);
 });
 
-test("an entry that accepts nothing is a warning, and not judged while there are errors", () => {
+test("an unused entry is a warning, reported only when there are no errors", () => {
   const rulesOf = (found: readonly Finding[]) =>
     settleAccepted(found, ["single-zone"]).map(({ rule }) => rule);
   expect(rulesOf([])).toEqual(["accept-unused"]);

@@ -1,7 +1,7 @@
 import { type Finding, hasErrors, type RuleDescription, suggestion } from "../../config/findings.js";
 import { type Rule, runRules } from "./rule.js";
 
-/** `accept` may only name warnings that exist: errors cannot be accepted, and a misspelt id would accept nothing. */
+/** Returns the rule that `accept` lists only existing warnings. A misspelt ID would have no effect. */
 export function acceptRule(
   known: readonly Pick<RuleDescription, "id" | "severity">[],
 ): Rule<readonly string[]> {
@@ -9,19 +9,19 @@ export function acceptRule(
   return {
     id: "accept",
     severity: "error",
-    holds: "`accept` names warnings that exist; an error cannot be accepted",
-    source: "own: a stack with an error is never brought up",
+    holds: "`accept` lists only the IDs of warnings; errors cannot be accepted",
+    source: "own: a stack with an error is never deployed",
     check(accepted, at) {
       return accepted.flatMap((id, index) => {
         if (warnings.includes(id)) return [];
         const isError = known.some((rule) => rule.id === id);
         return [
           at([index], {
-            message: isError ? "an error cannot be accepted" : "not the id of a warning",
+            message: isError ? "an error cannot be accepted" : "not a warning ID",
             found: id,
             allowed: [...warnings].sort().join(", "),
             remedy: isError
-              ? "remove it and correct what the error says"
+              ? "remove it and fix the error"
               : (suggestion(id, warnings) ?? "remove it"),
           }),
         ];
@@ -37,24 +37,24 @@ export interface Acceptance {
 }
 
 /**
- * Every accepted warning occurs. An unused entry does no harm today, so it is only a warning. But if the warning came
- * back for another reason, the entry would hide it before anybody has read it.
+ * An unused entry is harmless now, so it is only a warning. But it would hide the warning if it later occurred for
+ * another reason.
  */
 export const acceptUnused: Rule<Acceptance> = {
   id: "accept-unused",
   severity: "warning",
-  holds: "each entry of `accept` names a warning that the stack has, once",
-  source: "own: an entry that outlives its warning would hide the next one unread",
+  holds: "each `accept` entry is unique and matches a warning that the stack produces",
+  source: "own: a stale entry would hide a future warning",
   check({ accepted, findings }, at) {
     return accepted.flatMap((id, index) => {
       const again = accepted.indexOf(id) !== index;
       if (!again && findings.some(({ rule }) => rule === id)) return [];
       return [
         at([index], {
-          message: again ? "accepted twice" : "accepts a warning that this stack does not have",
+          message: again ? "duplicate entry" : "the stack does not produce this warning",
           found: id,
-          allowed: "warnings that validate shows for this stack, each once",
-          remedy: "remove it; write it again when the warning occurs and was read",
+          allowed: "warnings that validate reports for this stack, each listed once",
+          remedy: "remove it; add it again if the warning occurs and you have reviewed it",
         }),
       ];
     });
@@ -62,8 +62,8 @@ export const acceptUnused: Rule<Acceptance> = {
 };
 
 /**
- * The findings without the accepted warnings, plus what is wrong with the list of accepted ones. Unused entries are
- * reported only for a stack without errors: an error may keep other rules from running.
+ * Removes accepted warnings and reports unused `accept` entries. Those are reported only if there are no errors,
+ * because an error may prevent other rules from running.
  */
 export function settleAccepted(findings: readonly Finding[], accepted: readonly string[]): Finding[] {
   const unused = hasErrors(findings) ? [] : runRules([acceptUnused], { accepted, findings }, ["accept"]);

@@ -15,7 +15,7 @@ test.each([
   { address: "::", ok: false },
   { address: "fe80::1", ok: false },
   { address: "ff02::1", ok: false },
-])("other servers can dial the address $address: $ok", ({ address, ok }) => {
+])("other servers can reach the address $address: $ok", ({ address, ok }) => {
   const settings = settingsWith({ "servers.k1.address": address });
   expect(pathsOf(addressUsable, settings)).toEqual(ok ? [] : ["servers.k1.address"]);
 });

@@ -4,8 +4,8 @@ import type { ArchiveLookup } from "../images/archive-image.js";
 import { kinds } from "../networks.js";
 
 /**
- * Judges images from archives by the names that the archives give them, as the rules judge references: an archive of
- * another version is refused before anything is sent.
+ * Validates archived images by their tags, using the rules for references. An archive of the wrong version is rejected
+ * before any upload.
  * @param archives by name in the catalogue
  */
 export function checkArchivedImages(
@@ -25,7 +25,7 @@ export function checkArchivedImages(
       const name = /^images\.references\.(.+)$/.exec(finding.path)?.[1];
       const archive = name === undefined ? undefined : archives[name];
       if (!archive) return [];
-      const remedy = `put the fitting image into ${archive.path} (docker save), or name another folder in images.archives`;
+      const remedy = `save the correct image to ${archive.path} (docker save), or set images.archives to another directory`;
       return [{ ...finding, path: "images.archives", remedy }];
     });
 }

@@ -23,7 +23,7 @@ test.each([
   expect(complaints.map((one) => one.found)).toEqual(found);
 });
 
-test("a stack without Docker networks has nothing to judge", () => {
+test("a stack without Docker networks has no findings", () => {
   const { bridges: _, ...plan } = planWithoutFabric();
   expect(runRules([bridgeSubnet], plan)).toEqual([]);
 });

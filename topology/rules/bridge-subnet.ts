@@ -4,15 +4,15 @@ import { groupedBy, servicesOn } from "../services-on.js";
 import type { Rule } from "./rule.js";
 
 /**
- * A bridge network takes its whole subnet from its server: the server can no longer reach other machines with an
- * address in it. What the servers themselves route is checked by preflight.
+ * A bridge network shadows its whole subnet: the server can no longer reach other machines in it. Preflight checks the
+ * servers' existing routes.
  */
 export const bridgeSubnet: Rule<Plan> = {
   id: "bridge-subnet",
   severity: "error",
   holds:
-    "the subnet of a Docker network is an IPv4 network that holds no server's address and overlaps no other Docker network of its server",
-  source: "WeFe deployment manual, 7.12",
+    "each Docker network has an IPv4 subnet that contains no server address and overlaps no other Docker network on its server",
+  source: "WeFe deployment manual, section 7.12",
   check({ bridges = [], servers, services }, at) {
     const hosts = servers.map((host) => ({ ...host, network: parseNetwork(host.address) }));
     // Most Docker networks have the same subnet.
@@ -25,17 +25,17 @@ export const bridgeSubnet: Rule<Plan> = {
           message: `Docker network ${name} cannot have subnet ${subnet}`,
           found,
           allowed,
-          remedy: "choose another subnet, e.g. 172.30.0.0/16 or a part of 10.0.0.0/8 that nothing uses",
+          remedy: "choose another subnet, e.g. 172.30.0.0/16 or an unused part of 10.0.0.0/8",
         });
       const wanted = parseNetwork(subnet);
       const members = servicesOn(services, server).filter((one) => one.bridge?.network === name).length;
-      // Besides the services' addresses there are three more: the network's own, Docker's and the last one.
+      // Three more addresses are reserved: network, gateway and broadcast.
       const widest = Math.min(28, 32 - Math.ceil(Math.log2(members + 3)));
       if (!wanted || wanted.bits > widest)
         return [
           complain(
             subnet,
-            `an IPv4 network in CIDR notation with room for the services, /${widest} at least`,
+            `an IPv4 network in CIDR notation, /${widest} or larger to fit the services`,
           ),
         ];
       const clashes = (network: Network | undefined) => network !== undefined && overlaps(network, wanted);
@@ -47,7 +47,7 @@ export const bridgeSubnet: Rule<Plan> = {
         .filter((other) => clashes(parseNetwork(other.subnet)));
       return [
         ...hidden.map((one) =>
-          complain(`server ${one.name} at ${one.address}`, "a subnet without the address of a server"),
+          complain(`server ${one.name} at ${one.address}`, "a subnet that contains no server address"),
         ),
         ...others.map((one) =>
           complain(`Docker network ${one.name}, ${one.subnet}`, "subnets that do not overlap"),

@@ -5,13 +5,13 @@ import { inPods } from "../placement/in-pods.js";
 import { groupedBy } from "../services-on.js";
 import { type Rule, repeated } from "./rule.js";
 
-/** A StatefulSet labels its pod with its own name, a hyphen and a hash of up to 10 characters. A label has 63. */
+/** A StatefulSet labels its pod with its name, a hyphen and a hash of up to 10 characters. Labels allow 63. */
 const longestName = 52;
 
 const serversOnly: Rule<LoadedSettings> = {
   id: "servers-only",
   severity: "error",
-  holds: "a stack on a cluster has nothing that needs servers",
+  holds: "a stack on a cluster uses no feature that requires servers",
   source: "own",
   check(settings, at) {
     if (!settings.cluster) return [];
@@ -22,7 +22,7 @@ const serversOnly: Rule<LoadedSettings> = {
         at([key], {
           ...about,
           message: "this network runs on servers only",
-          remedy: "move it to a stack of its own with servers",
+          remedy: "move it to a separate stack with servers",
         }),
       );
     if (!settings.images.registry) return networks;
@@ -30,8 +30,8 @@ const serversOnly: Rule<LoadedSettings> = {
       ...networks,
       at(["images", "registry"], {
         ...about,
-        message: "the nodes of a cluster would not trust our own registry",
-        remedy: "remove it; name the images in images.references, or import the archives on every node",
+        message: "cluster nodes do not trust the stack's registry",
+        remedy: "remove it; list the images in images.references, or import the archives on every node",
       }),
     ];
   },
@@ -40,13 +40,13 @@ const serversOnly: Rule<LoadedSettings> = {
 const podName: Rule<LoadedSettings> = {
   id: "pod-name",
   severity: "error",
-  holds: `on a cluster a node's full name begins with a letter, has at most ${longestName} characters, and is its own when dots become hyphens`,
+  holds: `on a cluster, each node's full name starts with a letter, has at most ${longestName} characters, and stays unique when dots become hyphens`,
   source: "Kubernetes: Service names are RFC 1035 labels; the label controller-revision-hash of StatefulSets",
   check(settings, at) {
     if (!settings.cluster) return [];
     const pods = kinds.filter(({ moved }) => moved).flatMap((kind) => kind.servers(inPods(settings)));
     const twice = repeated(pods, ({ server }) => server).flatMap(([, ...later]) => later);
-    // Nodes of one list share their domain, so one that is too long is one mistake.
+    // Nodes in one list share their domain, so only the longest name is reported.
     const lists = groupedBy(pods, ({ path }) => path.slice(0, -2).join());
     const longest = [...lists.values()].map((list) =>
       list.reduce((one, other) => (other.server.length > one.server.length ? other : one)),
@@ -58,14 +58,14 @@ const podName: Rule<LoadedSettings> = {
       const surplus = pod.server.length - longestName;
       if (surplus > 0 && longest.includes(pod))
         return refuse(
-          "the name of its pod is too long",
+          "the pod name is too long",
           `at most ${longestName} characters`,
           `shorten its name or its domain by ${surplus}`,
         );
       if (!/^[a-z]/.test(pod.server))
-        return refuse("a Service cannot have this name", "a letter first", "rename it");
+        return refuse("invalid Service name", "a name that starts with a letter", "rename it");
       return twice.includes(pod)
-        ? refuse("two pods would be called alike", "one pod of a name", "rename it")
+        ? refuse("duplicate pod name", "a unique name for each pod", "rename it")
         : [];
     });
   },
@@ -74,7 +74,7 @@ const podName: Rule<LoadedSettings> = {
 const diskRole: Rule<LoadedSettings> = {
   id: "disk-role",
   severity: "error",
-  holds: "`cluster.disks` names roles that keep data",
+  holds: "`cluster.disks` lists only roles that store data",
   source: "own",
   check({ cluster }, at) {
     const known = kinds
@@ -84,7 +84,7 @@ const diskRole: Rule<LoadedSettings> = {
       .filter((role) => !known.includes(role))
       .map((role) =>
         at(["cluster", "disks", role], {
-          message: "no such role keeps data",
+          message: "not a role that stores data",
           found: role,
           allowed: known.join(", "),
           remedy: suggestion(role, known) ?? "remove it",
@@ -93,5 +93,5 @@ const diskRole: Rule<LoadedSettings> = {
   },
 };
 
-/** Rules about a stack that runs on a cluster. What the cluster itself must be like, preflight asks it. */
+/** Rules for stacks on a cluster. Preflight checks the cluster itself. */
 export const clusterRules: readonly Rule<LoadedSettings>[] = [serversOnly, podName, diskRole];

@@ -44,6 +44,6 @@ test("two services never share a volume", () => {
   const volumes = [{ name: "test-kafka1-data", path: "/var/lib/kafka/data", frozen: {} }];
   const plan = planWith("kafka2", () => ({ server: "k1", volumes }));
   expect(runRules([dataVolume], plan).map(({ path, found }) => `${path}: ${found}`)).toEqual([
-    "servers.k1: volume test-kafka1-data, which is kafka1's",
+    "servers.k1: volume test-kafka1-data, which belongs to kafka1",
   ]);
 });

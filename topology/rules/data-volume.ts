@@ -3,12 +3,12 @@ import type { PlannedService, PlannedVolume } from "../model/service.js";
 import { traitsOf } from "../networks.js";
 import type { Rule } from "./rule.js";
 
-/** Paths at which a service keeps data that must outlive its container. */
+/** Returns the paths of a service's persistent data. */
 function dataPaths(service: PlannedService): readonly string[] {
   return traitsOf(service.role).dataPaths?.(service) ?? [];
 }
 
-/** Volumes that hold data the service must not lose. Others, e.g. for logs, may be empty. */
+/** Returns the volumes with persistent data. Other volumes, e.g. for logs, may be empty. */
 export function keptVolumes(service: PlannedService): PlannedVolume[] {
   const paths = dataPaths(service);
   return service.volumes.filter((volume) => paths.some((path) => holds(volume, path)));
@@ -18,12 +18,12 @@ function holds(volume: PlannedVolume, path: string): boolean {
   return path === volume.path || path.startsWith(`${volume.path}/`);
 }
 
-/** Data that a service must not lose is in a volume: every change of its settings replaces the container. */
+/** Persistent data must be on a volume, because every settings change replaces the container. */
 export const dataVolume: Rule<Plan> = {
   id: "data-volume",
   severity: "error",
-  holds: "every path at which a service keeps data is a volume's, and no two services share a volume",
-  source: "the images' own defaults (fabric-zookeeper, fabric-kafka, fabric-orderer, fabric-peer, couchdb)",
+  holds: "every data path of a service is on a volume, and no two services share a volume",
+  source: "image defaults (fabric-zookeeper, fabric-kafka, fabric-orderer, fabric-peer, couchdb)",
   check({ services }, at) {
     const owners = new Map<string, string>();
     return services.flatMap((service) => {
@@ -34,14 +34,14 @@ export const dataVolume: Rule<Plan> = {
         const key = `${service.server} ${name}`;
         const owner = owners.get(key);
         owners.set(key, service.name);
-        return owner === undefined ? [] : [`volume ${name}, which is ${owner}'s`];
+        return owner === undefined ? [] : [`volume ${name}, which belongs to ${owner}`];
       });
       return [...missing.map((path) => `${path} in the container`), ...shared].map((found) =>
         at(["servers", service.server], {
-          message: `${service.name} would lose its data with its container`,
+          message: `${service.name} would lose its data when its container is replaced`,
           found,
-          allowed: "a volume of its own at each path where it keeps data",
-          remedy: "report it: the plan made this by itself",
+          allowed: "a dedicated volume for each data path",
+          remedy: "report this as a bug: the planner generated this value",
         }),
       );
     });

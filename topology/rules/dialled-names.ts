@@ -5,14 +5,14 @@ import { groupedBy } from "../services-on.js";
 import type { Rule } from "./rule.js";
 
 /**
- * Every service can resolve the names it dials. Clients reach a broker by its advertised name, not by the bootstrap
- * address.
+ * Every service must resolve the names it connects to. Clients reach a broker by its advertised name, not by the
+ * bootstrap address.
  */
 export const hostEntries: Rule<Plan> = {
   id: "host-entries",
   severity: "error",
-  holds: "every service has host entries for the names that it dials, and each points to the right server",
-  source: "Fabric docs, kafka.rst: clients go on to the advertised names; own",
+  holds: "every service has a correct host entry for each name that it connects to",
+  source: "Fabric docs, kafka.rst: clients connect to the advertised names; own",
   check({ services, servers }, at) {
     const addressOf = new Map(servers.map(({ name, address }) => [name, address]));
     const byRole = groupedBy(services, ({ role }) => role);
@@ -27,10 +27,10 @@ export const hostEntries: Rule<Plan> = {
         .filter(({ name, server }) => service.hosts[name] !== addressOf.get(server))
         .map((dialled) =>
           at(["servers", service.server], {
-            message: `${service.name} does not find ${dialled.name}`,
+            message: `${service.name} cannot resolve ${dialled.name}`,
             found: service.hosts[dialled.name] ?? "no host entry",
             allowed: addressOf.get(dialled.server) ?? `the address of ${dialled.server}`,
-            remedy: "report it: the plan made this by itself",
+            remedy: "report this as a bug: the planner generated this value",
           }),
         ),
     );

@@ -14,7 +14,7 @@ test.each([
   "ip6-localhost",
   "ip6-allnodes",
   "host.docker.internal",
-])("%s leads elsewhere", (name) => {
+])("%s bypasses its host entry", (name) => {
   expect(misleading(name)).toBeTypeOf("string");
 });
 
@@ -28,6 +28,6 @@ test.each([
   "localhost.example.com",
   "internal",
   "x-1",
-])("%s leads where its host entry says", (name) => {
+])("%s resolves through its host entry", (name) => {
   expect(misleading(name)).toBeUndefined();
 });

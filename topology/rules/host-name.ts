@@ -1,4 +1,4 @@
-/** Names that Docker writes into every container's /etc/hosts, in front of our own entries. */
+/** Names that Docker writes to every container's /etc/hosts, before the planned entries. */
 const written = /^(localhost|ip6-(localhost|loopback|localnet|mcastprefix|allnodes|allrouters))$/;
 
 /** Domains whose names resolve without /etc/hosts: RFC 6761, and Docker Desktop's own. */
@@ -7,9 +7,9 @@ const reserved = /(^|\.)(localhost|docker\.internal)$/;
 /** Up to four numbers are an IPv4 address in a short form: `1` is 0.0.0.1 (inet_aton, Java's InetAddress). */
 const numbers = /^(\d+|0x[0-9a-f]*)(\.(\d+|0x[0-9a-f]*)){0,3}$/;
 
-/** Why a name does not lead to the address in its host entry. Undefined when it does. */
+/** Returns why a name would not resolve through its host entry, or undefined if it does. */
 export function misleading(host: string): string | undefined {
   const name = host.toLowerCase();
-  if (numbers.test(name)) return "programs read it as an IP address";
-  return written.test(name) || reserved.test(name) ? "it always means the machine itself" : undefined;
+  if (numbers.test(name)) return "it is parsed as an IP address";
+  return written.test(name) || reserved.test(name) ? "it always resolves to the local machine" : undefined;
 }

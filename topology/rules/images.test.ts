@@ -40,7 +40,7 @@ test.each([
     console: true,
     paths: ["fisco-console"],
   },
-])("a chain's images have a source, too: $images, console $console", ({ images, console, paths }) => {
+])("a chain's images also need a source: $images, console $console", ({ images, console, paths }) => {
   const { console: one, ...nodes } = wefeChain;
   const stack = settingsOf(wefeStack({}, { images, fisco: console ? { ...nodes, console: one } : nodes }));
   expect(runRules([imageSource], stack).map(({ path }) => path)).toEqual(
@@ -52,7 +52,7 @@ test.each([
   { images: { archives: "images", registry: { server: "o1" } }, paths: [] },
   { images: { archives: "images" }, paths: [] },
   { images: { registry: { server: "o1" } }, paths: ["images.registry"] },
-])("a registry is there for archives: $images", ({ images, paths }) => {
+])("a registry requires archives: $images", ({ images, paths }) => {
   expect(pathsOf(registryUnused, settingsWith({ images }) as FabricStack)).toEqual(paths);
 });
 
@@ -67,15 +67,15 @@ test.each([
 const sha256 = "0".repeat(64);
 const both = { amd64: [{ path: "x86.tar", sha256 }], arm64: [{ path: "arm.tar", sha256 }] };
 test.each([
-  { why: "members of another architecture than the union", on: "m1", images: both, paths: [] },
+  { why: "members on a different architecture from the union", on: "m1", images: both, paths: [] },
   {
-    why: "a node of the chain on another architecture",
+    why: "a chain node on a different architecture",
     on: "f1",
     images: both,
     paths: ["images.archives"],
   },
   {
-    why: "members whose images are in the directory, too",
+    why: "members whose images also come from the archive directory",
     on: "m1",
     images: {},
     paths: ["images.archives"],

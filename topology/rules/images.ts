@@ -4,12 +4,11 @@ import { kinds } from "../networks.js";
 import { type Needed, type Rule, referenced } from "./rule.js";
 import { serversNamed } from "./servers-named.js";
 
-/** Every image that a service needs comes from an archive or is named by digest. */
 export const imageSource: Rule<LoadedSettings> = {
   id: "image-source",
   severity: "error",
-  holds: "every image that a service runs comes from an archive or is named by digest",
-  source: "own: `latest` and moving tags run what nobody reviewed",
+  holds: "every image comes from an archive or is pinned by digest",
+  source: "own: `latest` and other mutable tags can run unreviewed images",
   check(stack, at) {
     const { images } = stack;
     if (images.archives !== undefined) return [];
@@ -26,32 +25,31 @@ export const imageSource: Rule<LoadedSettings> = {
   },
 };
 
-/** Our own registry serves images that came as archives. Without archives it would be empty. */
+/** The stack's registry serves only archived images. Without archives it would be empty. */
 export const registryUnused: Rule<LoadedSettings> = {
   id: "registry-unused",
   needsServers: true,
   severity: "warning",
-  holds: "our own registry has archives to serve",
+  holds: "the stack's registry has archives to serve",
   source: "own",
   check(stack, at) {
     const { images } = stack;
     if (!images.registry || images.archives !== undefined || hasOwnArchives(stack)) return [];
     return [
       at(["images", "registry"], {
-        message: "a registry that nothing is sent to",
+        message: "the registry is unused",
         found: `registry on ${images.registry.server}, no archives`,
         allowed: "a registry together with archives",
-        remedy: "name the directory in images.archives, or remove the registry",
+        remedy: "set images.archives, or remove the registry",
       }),
     ];
   },
 };
 
-/** The servers that get images from archives have one architecture: an archive holds an image for one. */
 export const archiveArchitecture: Rule<LoadedSettings> = {
   id: "archive-architecture",
   severity: "error",
-  holds: "archives hold one architecture, so the servers they go to have one",
+  holds: "all servers that receive archived images have the same architecture",
   source: "own",
   check(stack, at) {
     const { images, servers } = stack;
@@ -61,10 +59,10 @@ export const archiveArchitecture: Rule<LoadedSettings> = {
     if (architectures.length < 2) return [];
     return [
       at(["images", "archives"], {
-        message: "archives are for one architecture, the servers have two",
+        message: "archives support one architecture, but the servers have two",
         found: architectures.join(" and "),
         allowed: "servers of one architecture, or images by reference",
-        remedy: "name images of several architectures in images.references instead",
+        remedy: "use multi-platform images in images.references instead",
       }),
     ];
   },
@@ -74,14 +72,12 @@ function hasOwnArchives(stack: LoadedSettings): boolean {
   return kinds.some((kind) => kind.hasOwnArchives?.(stack));
 }
 
-/**
- * Servers that the directory's archives go to. A vendor's services have archives of their own for each architecture.
- */
+/** Returns the servers that receive images from the archive directory. Vendor services have their own archives. */
 function serversOfArchives(stack: LoadedSettings): string[] {
   return hasOwnArchives(stack) ? serversNamed(stack).map(({ server }) => server) : Object.keys(stack.servers);
 }
 
-/** Images that services need. Not those of a vendor's services: their archives are listed with its package. */
+/** Returns the required images, excluding those of vendor services, which are listed with the package. */
 function neededBy(stack: LoadedSettings): Needed[] {
   return [
     ...(stack.images.registry ? [referenced("registry")] : []),

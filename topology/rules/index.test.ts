@@ -4,11 +4,11 @@ import { repeated } from "./rule.js";
 
 const rules = ruleGroups.flatMap((group) => group.rules);
 
-test("no two rules have the same id, or accept would name two", () => {
+test("rule IDs are unique", () => {
   expect(repeated(rules, ({ id }) => id)).toEqual([]);
 });
 
-test("every rule says what holds, and where that comes from", () => {
+test("every rule has a description and a source", () => {
   for (const { id, holds, source } of rules) {
     expect(id).toMatch(/^[a-z][a-z-]+[a-z]$/);
     expect(holds, id).toMatch(/^.{10,}[^.]$/);
@@ -16,7 +16,7 @@ test("every rule says what holds, and where that comes from", () => {
   }
 });
 
-test("the warnings that a stack may accept", () => {
+test("exactly these warnings can be accepted", () => {
   const warnings = rules.filter(({ severity }) => severity === "warning").map(({ id }) => id);
   expect(warnings.sort()).toEqual([
     "accept-unused",

@@ -37,7 +37,7 @@ const stackRules: readonly Rule<LoadedSettings>[] = [
   networkMissing,
 ];
 
-/** Rules about placement and images that hold for every kind of network. */
+/** Placement and image rules for all network types. */
 const placementRules: readonly Rule<LoadedSettings>[] = [
   unknownServer,
   nameTwice,
@@ -47,10 +47,10 @@ const placementRules: readonly Rule<LoadedSettings>[] = [
   ...clusterRules,
 ];
 
-/** Rules about the plan that judge names, ports and sizes, which may be the user's mistake. */
+/** Plan rules for names, ports and sizes, which detect user errors. */
 const planRules: readonly Rule<Plan>[] = [serviceTwice, portTwice, portOwn, serverFits, bridgeSubnet];
 
-/** Rules that guard the planner itself. They know a service by its name, so each must have one of its own. */
+/** Consistency rules for the planner itself. They require unique service names. */
 const plannerRules: readonly Rule<Plan>[] = [portExposure, dataVolume, hostEntries];
 
 const ofKinds = kinds.flatMap(({ rules: { groups } }) => groups);
@@ -70,18 +70,18 @@ const needServers = new Set(judged.filter(({ needsServers }) => needsServers).ma
 
 /** All rules. */
 export const ruleGroups: readonly RuleGroup[] = [
-  { title: "Servers and the stack as a whole", rules: [...stackRules, accepting, acceptUnused] },
+  { title: "Servers and stack", rules: [...stackRules, accepting, acceptUnused] },
   { title: "Placement and images", rules: placementRules },
   ...ofKinds,
-  { title: "The plan that follows", rules: [...planRules, ...plannerRules] },
-  { title: "Image archives, read by pulumi preview and up", rules: imageRules },
+  { title: "Generated plan", rules: [...planRules, ...plannerRules] },
+  { title: "Image archives, checked by pulumi preview and up", rules: imageRules },
   { title: "Changes to a deployed stack, checked by pulumi preview and up", rules: [identityRule] },
-  { title: "The file and the schema", rules: schemaRules },
+  { title: "File and schema", rules: schemaRules },
 ];
 
 /**
- * Judges settings by every rule that needs no plan. Accepted warnings are not removed here.
- * @param assumed places where stand-ins replace what the schema refused; findings about them are dropped
+ * Validates settings against all rules that need no plan. Accepted warnings are not removed here.
+ * @param assumed paths that hold placeholders for invalid values; findings at these paths are dropped
  */
 export function checkSettings(settings: LoadedSettings, assumed: readonly Path[] = []): Finding[] {
   const findings = [
@@ -97,7 +97,7 @@ export function checkSettings(settings: LoadedSettings, assumed: readonly Path[]
   );
 }
 
-/** Judges a plan by the rules that need every service with its ports and limits. */
+/** Validates a plan against the rules that need all services with their ports and limits. */
 export function checkPlan(plan: Plan, settings: LoadedSettings, assumed: readonly Path[] = []): Finding[] {
   const findings = runRules(planRules, plan);
   const guarded = findings.some(({ rule }) => rule === serviceTwice.id)

@@ -12,6 +12,6 @@ test.each([
     change: { "servers.k1.ssh": { jump: "other" }, "jumpHosts.bastion": bastion },
     paths: ["servers.k1.ssh.jump"],
   },
-])("a server's jump host is described: %j", ({ change, paths }) => {
+])("a server's jump host must be defined: %j", ({ change, paths }) => {
   expect(pathsOf(jumpHost, settingsWith(change))).toEqual(paths);
 });

@@ -16,6 +16,6 @@ test.each([
   // k1's address is 198.51.100.14.
   { change: at({}, { host: "198.51.100.14" }), paths: ["servers.k2.ssh.host"] },
   { change: { "servers.k2.address": "198.51.100.14" }, paths: [] },
-])("each server has a login of its own: %j", ({ change, paths }) => {
+])("each server has a unique SSH endpoint: %j", ({ change, paths }) => {
   expect(pathsOf(loginTwice, settingsWith(change))).toEqual(paths);
 });

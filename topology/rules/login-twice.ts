@@ -1,12 +1,11 @@
 import type { LoadedSettings } from "../../config/load.js";
 import { type Rule, repeated } from "./rule.js";
 
-/** No two servers share a login: both would be the same machine. */
 export const loginTwice: Rule<LoadedSettings> = {
   id: "login-twice",
   severity: "error",
-  holds: "each server is logged in to at a place of its own",
-  source: "own: two entries for one machine would both change it",
+  holds: "each server has a unique SSH endpoint",
+  source: "own: two entries for one machine would make conflicting changes",
   check({ servers }, at) {
     const logins = Object.entries(servers).map(([name, { address, ssh }]) => ({
       name,
@@ -19,10 +18,10 @@ export const loginTwice: Rule<LoadedSettings> = {
       .flatMap(([first, ...others]) =>
         others.map(({ name, login }) =>
           at(["servers", name, "ssh", "host"], {
-            message: "the login of another server",
-            found: `${login}, which is also ${first?.name}'s`,
-            allowed: "a host, a port or a jump host of its own",
-            remedy: "correct one of the two, or keep one server and place the roles of both on it",
+            message: "duplicate SSH endpoint",
+            found: `${login}, also used by ${first?.name}`,
+            allowed: "a unique combination of host, port and jump host",
+            remedy: "correct one of the entries, or merge them into one server",
           }),
         ),
       );

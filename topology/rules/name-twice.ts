@@ -2,15 +2,12 @@ import type { LoadedSettings } from "../../config/load.js";
 import { kinds } from "../networks.js";
 import { named, type Rule, repeated } from "./rule.js";
 
-/**
- * Names that become host names, container names or certificates differ in more than upper and lower case: DNS and some
- * file systems do not distinguish `Kafka1` from `kafka1`.
- */
+/** DNS and some file systems do not distinguish `Kafka1` from `kafka1`. */
 export const nameTwice: Rule<LoadedSettings> = {
   id: "name-twice",
   severity: "error",
-  holds: "names differ in more than case where they become host names, containers or certificates",
-  source: "DNS does not tell capitals from small letters",
+  holds: "names used in host names, container names or certificates are unique, ignoring case",
+  source: "DNS is case-insensitive",
   check(settings, at) {
     const spaces = [
       named(["servers"], settings.servers),
@@ -21,9 +18,9 @@ export const nameTwice: Rule<LoadedSettings> = {
       .flatMap(([first, ...others]) =>
         others.map(({ name, path }) =>
           at(path, {
-            message: "a name that is taken",
+            message: "duplicate name",
             found: name,
-            allowed: `names that differ in more than case; ${first?.name} is there already`,
+            allowed: `names that are unique, ignoring case; ${first?.name} already exists`,
             remedy: "rename one of the two",
           }),
         ),

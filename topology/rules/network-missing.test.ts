@@ -5,6 +5,6 @@ import { pathsOf, settingsWith } from "./testing/stack.js";
 test.each([
   { change: {}, paths: [] },
   { change: { fabric: undefined }, paths: ["fabric"] },
-])("a stack describes a network: %j", ({ change, paths }) => {
+])("a stack must define a network: %j", ({ change, paths }) => {
   expect(pathsOf(networkMissing, settingsWith(change))).toEqual(paths);
 });

@@ -4,10 +4,10 @@ import { loadStack } from "../../config/load.js";
 import { checkStack } from "../check.js";
 import { stackWith } from "./testing/stack.js";
 
-/** Names that every JavaScript object knows. */
+/** Properties that every JavaScript object inherits. */
 const names = ["constructor", "toString", "valueOf", "hasOwnProperty"];
 
-/** Places that name something which stands elsewhere in the file. */
+/** Paths whose values reference another entry in the stack file. */
 const references = [
   "fabric.channels.mychannel.chaincodes.mycc.image",
   "fabric.ordering.orderers.orderer0",
@@ -17,7 +17,7 @@ const references = [
 ];
 
 test.each(names.flatMap((name) => references.map((path) => ({ name, path }))))(
-  "nothing is called $name, so $path cannot name it",
+  "the undefined name $name is rejected at $path",
   ({ name, path }) => {
     const changes = { "images.archives": undefined, "images.references": {}, [path]: name };
     const { findings, good } = checkStack(

@@ -4,7 +4,7 @@ import { portExposure } from "./port-exposure.js";
 import { planWith } from "./testing/plan.js";
 import { pathsOf, settingsWith } from "./testing/stack.js";
 
-/** The port of that name, elsewhere. */
+/** Returns a plan with the named port rebound. */
 const moved = (service: string, name: string, to: { readonly address?: string; readonly port?: number }) =>
   planWith(service, ({ ports }) => ({
     ports: ports.map((port) => (port.name === name ? { ...port, ...to } : port)),
@@ -31,7 +31,7 @@ test.each([
   { peers: 56, paths: [] },
   { peers: 57, paths: ["servers.p1"] },
 ])("$peers peers on one server have ports below 65536: $paths", ({ peers, paths }) => {
-  // The 57th operations port would be 9443 + 56 * 1000 = 65443; the 58th 66443. peer0 stands there already.
+  // The 57th operations port would be 9443 + 56 * 1000 = 65443; the 58th 66443. peer0 is already on that server.
   const more = Object.fromEntries(Array.from({ length: peers }, (_, n) => [`extra${n}`, "p1"]));
   const settings = settingsWith({ "fabric.organizations.Org1.peers": { peer0: "p1", ...more } });
   expect(pathsOf(portExposure, planNetwork(settings, { stack: "test" }))).toEqual(paths);

@@ -3,12 +3,12 @@ import type { PlannedPort, PlannedService } from "../model/service.js";
 import { traitsOf } from "../networks.js";
 import type { Rule } from "./rule.js";
 
-/** Every port is bound to one address: its server's own, or a loopback one when no other server has to reach it. */
+/** Every port binds to one address: the server's, or loopback if no other server needs to reach it. */
 export const portExposure: Rule<Plan> = {
   id: "port-exposure",
   severity: "error",
   holds:
-    "admin, operations, chaincode, CouchDB and JSON-RPC ports listen on loopback, those that a vendor's package publishes everywhere on all addresses, the others on their server's own address; all of them are 1 to 65535",
+    "all ports are in the range 1 to 65535; admin, operations, chaincode, CouchDB and JSON-RPC ports bind to loopback; public ports of a vendor package bind to all addresses; all others bind to the server's address",
   source: "Fabric docs, couchdb_as_state_database.rst (do not publish 5984) and operations_service.rst; own",
   check({ services, servers }, at) {
     const addressOf = new Map(servers.map(({ name, address }) => [name, address]));
@@ -19,13 +19,13 @@ export const portExposure: Rule<Plan> = {
           if (allowed === undefined) return [];
           return [
             at(["servers", service.server], {
-              message: `a port of ${service.name} is bound where it must not be`,
+              message: `a port of ${service.name} has an invalid binding`,
               found: `${port.name} at ${port.address}:${port.port}`,
               allowed,
               remedy:
                 port.port > 65535
-                  ? "put fewer services of this role on the server, or write their ports"
-                  : "report it: the plan made this by itself",
+                  ? "run fewer services of this role on the server, or set their ports explicitly"
+                  : "report this as a bug: the planner generated this value",
             }),
           ];
         }),

@@ -11,7 +11,7 @@ test.each([
   { change: peerAt(2376), paths: ["servers.p1"] },
   { change: { ...peerAt(2222), "servers.p1.ssh": { port: 2222 } }, paths: ["servers.p1"] },
   { change: { ...peerAt(2222), "servers.p1.ssh": { host: "203.0.113.7", port: 2222 } }, paths: [] },
-])("a server's own ports stay its own: %j", ({ change, paths }) => {
+])("services cannot use the SSH or Docker ports: %j", ({ change, paths }) => {
   const plan = planNetwork(settingsWith(change), { stack: "test" });
   expect(pathsOf(portOwn, plan)).toEqual(paths);
 });

@@ -2,14 +2,14 @@ import type { Plan } from "../model/plan.js";
 import type { PlannedServer } from "../model/server.js";
 import type { Rule } from "./rule.js";
 
-/** Ports at which an engine serves its API where somebody has opened it to the network. */
+/** Ports of the Docker API, if it is exposed over TCP. */
 const dockerPorts: readonly number[] = [2375, 2376];
 
-/** A server's own programs keep their ports: without sshd nobody can log in again. */
+/** A service on the SSH port could lock users out of the server. */
 export const portOwn: Rule<Plan> = {
   id: "port-own",
   severity: "error",
-  holds: "no service listens at the port of its server's sshd or Docker engine",
+  holds: "no service uses the SSH or Docker API port of its server",
   source: "own; IANA: docker 2375, docker-s 2376",
   check({ services, servers }, at) {
     const serverOf = new Map(servers.map((server) => [server.name, server]));
@@ -20,17 +20,17 @@ export const portOwn: Rule<Plan> = {
         .filter(({ port }) => taken.includes(port))
         .map(({ name, port }) =>
           at(["servers", service.server], {
-            message: `${service.name} (${name}) would listen where the server's own programs do`,
+            message: `${service.name} (${name}) uses a port reserved for SSH or Docker`,
             found: String(port),
-            allowed: `any port but ${taken.join(", ")}`,
-            remedy: "write another `port` for it, or leave it out to get the next free one",
+            allowed: `any port except ${taken.join(", ")}`,
+            remedy: "set a different `port`, or omit it to use the next free port",
           }),
         );
     });
   },
 };
 
-/** Behind a port forwarding, the port of the login is not the one at which sshd listens. */
+/** Returns the reserved ports. Behind port forwarding, the configured SSH port is not the one that sshd listens on. */
 function ownPorts({ address, ssh }: PlannedServer): readonly number[] {
   return [ssh.host === address ? ssh.port : 22, ...dockerPorts];
 }

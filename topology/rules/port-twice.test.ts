@@ -28,7 +28,7 @@ test.each([
   { change: { "fabric.organizations.Org1.peers.peer1": "p1" }, paths: [] },
   { change: { "fabric.channels.mychannel.chaincodes": twoChaincodes() }, paths: [] },
   { change: { "fabric.channels.mychannel.chaincodes": twoChaincodes(9999, 9998) }, paths: [] },
-  // One mistake, although it shows beside each of the three peers.
+  // Reported once, although it affects all three peers.
   { change: { "fabric.channels.mychannel.chaincodes": twoChaincodes(9999, 9999) }, paths: ["servers.p3"] },
   {
     change: {

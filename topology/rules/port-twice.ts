@@ -8,11 +8,11 @@ interface Claim {
   readonly port: PlannedPort;
 }
 
-/** Each port of a server belongs to one service. Allocated ports never collide; ports that the user wrote may. */
+/** Allocated ports never collide, but explicit ports may. */
 export const portTwice: Rule<Plan> = {
   id: "port-twice",
   severity: "error",
-  holds: "a port of a server belongs to one service",
+  holds: "each port of a server is used by only one service",
   source: "own",
   check({ services, cluster }, at) {
     const claims = services.flatMap((service) => service.ports.map((port): Claim => ({ service, port })));
@@ -27,16 +27,16 @@ export const portTwice: Rule<Plan> = {
         found: `${first?.port.address}:${first?.port.port} by ${group
           .map(({ service, port }) => `${service.name} (${port.name})`)
           .join(" and ")}${others.length > 0 ? `, and likewise on ${others.join(", ")}` : ""}`,
-        allowed: "one service at each port",
-        remedy: "write another `port` for one of them, or leave it out where it is written",
+        allowed: "one service per port",
+        remedy: "set a different `port` for one of them, or remove the explicit port",
       });
     });
   },
 };
 
 /**
- * What makes two collisions one mistake. Services that belong to others, such as chaincodes, stand beside each of these
- * with the same port.
+ * Returns a key that groups collisions with the same cause. Dependent services such as chaincodes use the same port
+ * next to each owner.
  */
 function settingOf(group: readonly Claim[]): string {
   const beside = group.every(({ service }) => service.belongsTo !== undefined);
@@ -44,7 +44,7 @@ function settingOf(group: readonly Claim[]): string {
   return beside ? same.join() : group.map(({ service }) => service.name).join();
 }
 
-/** Those claims of one port that collide: at the same address, or with a claim that takes all addresses. */
+/** Returns the claims of one port that collide: on the same address, or with a claim on all addresses. */
 function colliding(claims: readonly Claim[]): Claim[][] {
   const everywhere = claims.some(({ port }) => port.address === "0.0.0.0");
   return repeated(claims, ({ port: { address } }) =>

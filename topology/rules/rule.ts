@@ -1,11 +1,11 @@
 import { type Finding, formatPath, type Path, type RuleDescription } from "../../config/findings.js";
 import { groupedBy } from "../services-on.js";
 
-/** What a rule has to say about one place. */
+/** A rule violation at one path. */
 export interface Complaint {
-  /** What is wrong, without a full stop. */
+  /** The problem, without a full stop. */
   readonly message: string;
-  /** What was found, as the user would recognise it. */
+  /** The actual value, in a form that the user recognises. */
   readonly found: string;
   readonly allowed: string;
   readonly remedy: string;
@@ -17,32 +17,32 @@ export interface RuleGroup {
   readonly rules: readonly RuleDescription[];
 }
 
-/** A name, and where it stands in the configuration. */
+/** A name with its path in the configuration. */
 export interface Named {
   readonly name: string;
   readonly path: Path;
 }
 
-/** The keys of a map of the configuration as names. */
+/** Returns the keys of a configuration map as names. */
 export function named(base: Path, map: Readonly<Record<string, unknown>>): Named[] {
   return Object.keys(map).map((name) => ({ name, path: [...base, name] }));
 }
 
-/** An image that some service will run: its name in the catalogue, and where in the settings the need comes from. */
+/** A required image: its catalogue name and the path of the setting that requires it. */
 export interface Needed extends Named {
   /** Each build of the image is a separate service, so planning needs its image ID. */
   readonly byContent?: true;
 }
 
-/** The need for an image that is in the catalogue. */
+/** Returns the requirement for a catalogue image. */
 export function referenced(name: string): Needed {
   return { name, path: ["images", "references", name] };
 }
 
-/** Makes a finding of the running rule, at a path relative to the rule's subject. */
+/** Creates a finding of the current rule, at a path relative to the rule's subject. */
 export type At = (path: Path, complaint: Complaint) => Finding;
 
-/** One rule about a part of the configuration: a pure function, tested as a table. */
+/** A validation rule for part of the configuration, as a pure function. */
 export interface Rule<Subject> extends RuleDescription {
   check(subject: Subject, at: At): readonly Finding[];
 }
@@ -63,7 +63,7 @@ export function runRules<Subject>(
   );
 }
 
-/** Groups of two or more items with the same key, in the order given. */
+/** Returns the groups of two or more items with the same key, in input order. */
 export function repeated<T>(items: readonly T[], keyOf: (item: T) => string): T[][] {
   return [...groupedBy(items, keyOf).values()].filter((group) => group.length > 1);
 }

@@ -4,7 +4,7 @@ import { runRules } from "./rule.js";
 import { serverFits } from "./server-fits.js";
 import { pathsOf, settingsWith } from "./testing/stack.js";
 
-// production/peer: 3 processors, 6 GiB, 200 GiB; production/chaincode: 0.5, 512 MiB, 1 GiB; the system keeps 512 MiB.
+// production/peer: 3 CPUs, 6 GiB, 200 GiB; production/chaincode: 0.5, 512 MiB, 1 GiB; system reserve: 512 MiB.
 test.each([
   { cpus: 4, memory: "7GiB", disk: "201GiB", paths: [] },
   { cpus: 3, memory: "7GiB", disk: "201GiB", paths: ["servers.p1.cpus"] },
@@ -17,7 +17,7 @@ test.each([
     paths: ["servers.p1.cpus", "servers.p1.memory", "servers.p1.disk"],
   },
 ])(
-  "a production peer and its chaincode on $cpus processors, $memory, $disk: $paths",
+  "a production peer and its chaincode on $cpus CPUs, $memory, $disk: $paths",
   ({ cpus, memory, disk, paths }) => {
     const settings = settingsWith({
       "servers.p1.cpus": cpus,
@@ -28,7 +28,7 @@ test.each([
   },
 );
 
-test("the finding names the tier's rows and how often each is there", () => {
+test("the finding lists the tier rows with their counts", () => {
   const settings = settingsWith({
     "servers.k1.memory": "8GiB",
     "fabric.ordering.kafka.kafka2": { server: "k1", id: 2 },
@@ -50,9 +50,9 @@ test("a server that runs nothing may be of any size", () => {
 });
 
 test.each([
-  { tier: "production", remedy: "or a lower tier than production" },
-  { tier: "trial", remedy: "or take a larger one" },
-])("the remedy in $tier can be applied: $remedy", ({ tier, remedy }) => {
+  { tier: "production", remedy: "or choose a lower tier than production" },
+  { tier: "trial", remedy: "or use a larger server" },
+])("the remedy in $tier is applicable: $remedy", ({ tier, remedy }) => {
   const settings = settingsWith({ tier, "servers.p1.memory": "600MiB" });
   const [finding] = runRules([serverFits], planNetwork(settings, { stack: "test" }));
   expect(finding?.remedy).toMatch(new RegExp(`${remedy}$`));

@@ -8,17 +8,17 @@ import type { Rule } from "./rule.js";
 const MiB = 1024 ** 2;
 
 const figures = [
-  { key: "cpus", of: "cpus", show: (amount: number) => `${amount} processors`, what: "processors" },
+  { key: "cpus", of: "cpus", show: (amount: number) => `${amount} CPUs`, what: "CPUs" },
   { key: "memory", of: "memoryMiB", show: (amount: number) => formatSize(amount * MiB), what: "memory" },
   { key: "disk", of: "diskMiB", show: (amount: number) => formatSize(amount * MiB), what: "disk" },
 ] as const;
 
-/** A server has what its services need: the sum of their tier rows is within what the user says the server has. */
+/** Compares the sum of the services' tier rows with the server's declared capacity. */
 export const serverFits: Rule<Plan> = {
   id: "server-fits",
   severity: "error",
-  holds: "a server has what its services need together, by the tier's rows, and what the system keeps",
-  source: "the tier tables in configuration.md, which name their own sources",
+  holds: "each server has enough CPUs, memory and disk for its services in the selected tier, plus the system reserve",
+  source: "the tier tables in configuration.md, which list their sources",
   check(plan, at) {
     return plan.servers.flatMap((server) => {
       const { rows, system } = needsOf(plan, server.name);
@@ -27,18 +27,18 @@ export const serverFits: Rule<Plan> = {
         const reserved = of === "memoryMiB" && system === "besides" ? reserveFor(plan.tier).memoryMiB : 0;
         const needed = server.needs[of] + reserved;
         if (needed <= server[of]) return [];
-        // The rule wefe-hardware reports a server that does not meet even the first row, from the manual's table.
+        // The wefe-hardware rule reports a server that is below WeFe's own minimum (the first row).
         if (system === "included" && (rows[0]?.[of] ?? 0) > server[of]) return [];
         const kept = reserved > 0 ? `, ${show(reserved)} for the system` : "";
         return [
           at(["servers", server.name, key], {
-            message: `too little ${what} for what it runs`,
+            message: `not enough ${what} for the server's services`,
             found: show(server[of]),
             allowed: `${show(needed)} or more: ${sumOf(rows, of, show)}${kept}`,
             remedy:
               plan.tier === "trial"
-                ? "move a service to another server, or take a larger one"
-                : `move a service to another server, take a larger one, or a lower tier than ${plan.tier}`,
+                ? "move a service to another server, or use a larger server"
+                : `move a service to another server, use a larger server, or choose a lower tier than ${plan.tier}`,
           }),
         ];
       });

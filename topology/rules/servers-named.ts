@@ -2,7 +2,7 @@ import type { LoadedSettings } from "../../config/load.js";
 import type { ServerNamed } from "../kind.js";
 import { kinds } from "../networks.js";
 
-/** Every place where the settings name a server for one service or for the registry. */
+/** Returns all server references in the settings, including the registry's. */
 export function serversNamed(settings: LoadedSettings): ServerNamed[] {
   const { registry } = settings.images;
   return [

@@ -8,11 +8,11 @@ const rulesOf = (changes: Readonly<Record<string, unknown>>) => {
   return [...new Set(checkStack(loaded).findings.map(({ rule }) => rule))];
 };
 
-test("a missing inventory is one mistake: the names of its servers are none", () => {
+test("a missing inventory is reported once, without unknown-server findings", () => {
   expect(rulesOf({ servers: undefined, inventory: "hosts.yaml" })).toEqual(["file"]);
   expect(rulesOf({ servers: undefined })).toEqual(["servers-missing"]);
 });
 
-test("a stack that names no server at all has unknown ones", () => {
+test("an empty server map produces unknown-server findings", () => {
   expect(rulesOf({ servers: {} })).toContain("unknown-server");
 });

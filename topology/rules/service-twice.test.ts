@@ -30,6 +30,6 @@ test.each([
     },
     paths: ["fabric"],
   },
-])("services have names of their own: %j", ({ change, paths }) => {
+])("service names must be unique: %j", ({ change, paths }) => {
   expect(pathsOf(serviceTwice, planNetwork(settingsWith(change), { stack: "test" }))).toEqual(paths);
 });

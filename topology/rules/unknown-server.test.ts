@@ -22,6 +22,6 @@ test.each([
   },
   { change: { "images.registry": { server: "reg" } }, paths: ["images.registry.server"] },
   { change: { "images.registry": { server: "reg" }, fabric: undefined }, paths: ["images.registry.server"] },
-])("a service stands on a server the stack knows: %j", ({ change, paths }) => {
+])("a service must reference a defined server: %j", ({ change, paths }) => {
   expect(pathsOf(unknownServer, settingsWith(change))).toEqual(paths);
 });

@@ -3,11 +3,10 @@ import { notKnown } from "./not-known.js";
 import type { Rule } from "./rule.js";
 import { serversNamed } from "./servers-named.js";
 
-/** Every service is on a server that the stack knows. */
 export const unknownServer: Rule<LoadedSettings> = {
   id: "unknown-server",
   severity: "error",
-  holds: "every service stands on a server that the stack knows",
+  holds: "every service references a server that the stack defines",
   source: "own",
   needsServers: true,
   check(settings, at) {

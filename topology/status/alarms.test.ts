@@ -26,7 +26,7 @@ test.each<[Partial<ServerLook>, ...string[]]>([
   expect(Object.keys(alarms)).toEqual(expected.map((one) => one.split(" ")[1]));
 });
 
-test("a node is named once for all its pods", () => {
+test("a node is reported once for all its pods", () => {
   const pod = look({ node: "n1", memoryPercent: 85 });
   expect(machinesAtRisk({ servers: { one: pod, other: pod } }).map(({ subject }) => subject)).toEqual([
     "node n1",

@@ -1,81 +1,81 @@
-/** A kind of trouble, with what usually causes it and what to do. */
+/** The typical cause of an alarm and the recommended action. */
 export interface AlarmText {
   readonly cause: string;
   readonly action: string;
 }
 
-/** Alarms by their names. A name never changes: scripts look for it. */
+/** Alarms by name. Names are stable, because scripts depend on them. */
 export type Alarms = Readonly<Record<string, AlarmText>>;
 
-/** The alarms of every network. Most are those of the BCS guide, table 2-9 and chapter 3.1.1. */
+/** Alarms common to all networks. Most follow the Huawei BCS user guide, table 2-9 and section 3.1.1. */
 export const commonAlarms = {
   unreachable: {
     cause:
-      "the server or the cluster's API is down, or the way to it, or the login; the network may still work",
-    action: "./consortium check says which",
+      "the server or cluster API is down or unreachable, or authentication failed; the network may still be working",
+    action: "run ./consortium check to find the cause",
   },
   "node-down": {
     cause: "the machine or its container engine is down",
-    action: "bring it back; its services start by themselves",
+    action: "restore it; its services start automatically",
   },
   "node-restarted": {
-    cause: "the machine was restarted or lost its power in the last 10 minutes",
-    action: "if nobody meant that, read its system log",
+    cause: "the machine restarted or lost power in the last 10 minutes",
+    action: "if this was unexpected, check its system log",
   },
   "node-memory": {
-    cause: "over 80 % of the machine's memory is in use; over 90 % the kernel may soon kill programs",
-    action: "./consortium stats shows our share; move other programs away, or add memory",
+    cause: "memory usage exceeds 80 %; above 90 % the kernel may start killing processes",
+    action: "check the stack's usage with ./consortium stats; move other workloads or add memory",
   },
   "disk-full": {
-    cause: "ledgers only grow, and a node stops when its disk is full",
-    action: "grow the disk; on a cluster raise cluster.disks.ROLE and run pulumi up",
+    cause: "ledgers grow continuously, and a node stops when its disk is full",
+    action: "expand the disk; on a cluster, increase cluster.disks.ROLE and run pulumi up",
   },
   scheduling: {
-    cause: "no node has room for the pod, is free of its quorum, and reaches its volume",
-    action: "uncordon or add a node; a local volume needs its own node",
+    cause: "no node meets the pod's resource, anti-affinity and volume requirements",
+    action: "uncordon or add a node; a local volume requires its original node",
   },
   "image-pull": {
     cause:
-      "the node cannot get the image: wrong reference or login, no way to the registry, or an archive that was not imported",
-    action: "mend that, or put the former image back into the stack file and run pulumi up",
+      "the node cannot pull the image: wrong reference or credentials, unreachable registry, or an archive that was not imported",
+    action: "fix the cause, or restore the previous image in the stack file and run pulumi up",
   },
   "create-failed": {
     cause:
-      "the container was removed or cannot be made: a volume or file is missing, or a quota or policy forbids it",
+      "the container was removed or cannot be created: a volume or file is missing, or a quota or policy blocks it",
     action:
       "fix the reported cause, then run pulumi up --refresh: it recreates the container, or prints the recovery command for a lost volume",
   },
   "volume-emptied": {
-    cause: "its data is gone, and an empty member under an old name can harm the others",
+    cause: "the service's data is lost, and an empty member with an existing identity can harm the quorum",
     action: "./consortium replace SERVICE",
   },
   "claim-terminating": {
-    cause: "its PersistentVolumeClaim was deleted; Kubernetes releases the volume as soon as the pod ends",
+    cause: "its PersistentVolumeClaim was deleted; Kubernetes releases the volume as soon as the pod terminates",
     action:
       "do not delete the pod or drain its node; run the commands in the finding, which retain the volume and bind it again",
   },
   "ledger-fork": {
-    cause: "nodes were started from old data, so they disagree on blocks; this does not heal by itself",
+    cause: "nodes were started from stale data and have conflicting blocks; this does not resolve automatically",
     action: "stop the applications, delete no data, and follow docs/guides/recover-quorum.md",
   },
   "start-failed": {
-    cause: "the program ends again and again: wrong settings or version, damaged data, or too little memory",
-    action: "./consortium logs SERVICE; after a change, take that back and run pulumi up",
+    cause: "the container is in a crash loop: wrong settings or version, corrupt data, or insufficient memory",
+    action: "./consortium logs SERVICE; if a change caused it, revert the change and run pulumi up",
   },
-  stopped: { cause: "somebody has stopped it", action: "./consortium start SERVICE" },
+  stopped: { cause: "the container was stopped manually", action: "./consortium start SERVICE" },
   restarted: {
-    cause: "the program ended in the last 10 minutes and was started again",
-    action: "if it happens again, compare its memory with its limit: ./consortium stats",
+    cause: "the container exited and was restarted in the last 10 minutes",
+    action: "if it recurs, compare its memory usage with its limit: ./consortium stats",
   },
   unhealthy: {
-    cause: "it does not serve: it is still starting, overloaded, or lacks a service that it needs",
+    cause: "the service is not ready: it is starting, overloaded, or missing a dependency",
     action: "./consortium logs SERVICE; if it hangs, ./consortium restart SERVICE",
   },
   "outside-address": {
-    cause: "the address for applications is gone or leads elsewhere, or only this machine has no way to it",
-    action: "pulumi up --refresh, with the right cluster.outside; then hand out ./consortium sdk again",
+    cause: "the external address is missing, points elsewhere, or is unreachable from this machine",
+    action: "check cluster.outside and run pulumi up --refresh; then redistribute the output of ./consortium sdk",
   },
 } as const satisfies Alarms;
 
-/** Name of one of them. */
+/** The name of a common alarm. */
 export type CommonAlarm = keyof typeof commonAlarms;

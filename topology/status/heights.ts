@@ -2,7 +2,7 @@ import { isUp } from "../quorum/health.js";
 import { heightsOf as ofMember } from "../quorum/heights.js";
 import type { SeenQuorum } from "./seen.js";
 
-/** Block heights by ledger, then by member, of all members that are up and keep ledgers. */
+/** Returns the block heights of all live members, by ledger, then by member. */
 export function heightsOf(quorums: readonly SeenQuorum[]): Record<string, Record<string, number>> {
   const byLedger: Record<string, Record<string, number>> = {};
   for (const { quorum, health } of quorums)
@@ -12,7 +12,7 @@ export function heightsOf(quorums: readonly SeenQuorum[]): Record<string, Record
   return byLedger;
 }
 
-/** The highest block of each ledger that any member has. */
+/** Returns the greatest height of each ledger across all members. */
 export function highestOf(quorums: readonly SeenQuorum[]): Record<string, number> {
   return Object.fromEntries(
     Object.entries(heightsOf(quorums)).map(([ledger, heights]) => [

@@ -8,7 +8,7 @@ import { statusOf } from "./judge.js";
 import type { Seen, SeenQuorum } from "./seen.js";
 import { container, findings, look, plan, quorum, seen, whole, withServer } from "./testing.js";
 
-test("a network of which nothing is wrong is good", () => {
+test("a network without problems is healthy", () => {
   const report = statusOf(plan, plan.services, seen());
   expect(report.good).toBe(true);
   expect(report.findings).toEqual([]);
@@ -27,7 +27,7 @@ test("a network of which nothing is wrong is good", () => {
 });
 
 describe("a server", () => {
-  test("that does not answer is said once, and its services are unknown", () => {
+  test("that is unreachable is reported once, and its services are unknown", () => {
     const { k1, ...servers } = whole();
     const given = { servers, away: { k1: "10.0.0.14: cannot be reached" } };
     expect(findings(given)).toEqual(["bad k1: 10.0.0.14: cannot be reached"]);
@@ -36,20 +36,20 @@ describe("a server", () => {
     expect(report.services.find(({ service }) => service === "kafka1")).toMatchObject({
       state: "unknown",
       level: "bad",
-      says: "its server does not answer",
+      says: "its server does not respond",
     });
-    expect(report.notShown).toEqual(["what only k1 could tell"]);
+    expect(report.notShown).toEqual(["data from k1 (no response)"]);
   });
 
-  test("whose engine does not answer still shows its full disk", () => {
+  test("whose Docker does not respond still reports its full disk", () => {
     const servers = withServer("k1", {
       containers: [],
       engineProblem: "no answer within 20 s",
       disks: [{ path: "/var/lib/docker", sizeKiB: 4_194_304, freeKiB: 1024, usedPercent: 100, volumes: [] }],
     });
     expect(findings({ servers })).toEqual([
-      "bad k1: Docker's engine does not answer: no answer within 20 s",
-      "bad k1: /var/lib/docker is 100 % full, 1 MiB free: make room or grow it",
+      "bad k1: Docker does not respond: no answer within 20 s",
+      "bad k1: /var/lib/docker is 100 % full, 1 MiB free: free up space or expand it",
     ]);
   });
 });
@@ -62,7 +62,7 @@ describe("a container", () => {
     },
     {
       as: { status: "exited", exitCode: 2, startProblem: "no space left on device" },
-      says: "bad kafka1 on k1: exited, exit status 2; Docker gave up: no space left on device; when mended: ./consortium start",
+      says: "bad kafka1 on k1: exited, exit status 2; Docker cannot start it: no space left on device; fix the cause, then run ./consortium start",
     },
     { as: { status: "restarting", exitCode: 1 }, says: "bad kafka1 on k1: restarting, exit status 1" },
     { as: { health: "unhealthy" }, says: "bad kafka1 on k1: Docker's health check fails" },
@@ -75,13 +75,13 @@ describe("a container", () => {
     expect(findings({ servers })).toEqual(says === undefined ? [] : [says]);
   });
 
-  test("that is absent is not good", () => {
+  test("that is absent is unhealthy", () => {
     expect(findings({ servers: withServer("k1", { containers: [] }) })).toEqual([
       "bad kafka1 on k1: its container is absent",
     ]);
   });
 
-  test("of the stack that no plan knows is a warning, one of an admin operation is none", () => {
+  test("that is not in the plan is a warning, unless it belongs to an admin operation", () => {
     const servers = withServer("k1", {
       containers: [
         container("dev-kafka1"),
@@ -90,19 +90,19 @@ describe("a container", () => {
       ],
     });
     expect(findings({ servers })).toEqual([
-      "warn dev-kafka9 on k1: carries the stack's label and is not in its plan; see ./consortium drift",
+      "warn dev-kafka9 on k1: has the stack's label but is not in the plan; see ./consortium drift",
     ]);
   });
 });
 
 describe("ZooKeeper", () => {
-  test("shows who leads and who follows", () => {
+  test("reports the leader and followers", () => {
     const report = statusOf(plan, plan.services, seen({ quorums: [quorum("zookeeper", ensemble("FLF"))] }));
     expect(report.zookeeper).toEqual({ leader: "2", followers: ["1", "3"] });
     expect(report.good).toBe(true);
   });
 
-  test("without a leader is not good", () => {
+  test("without a leader is unhealthy", () => {
     expect(findings({ quorums: [quorum("zookeeper", ensemble("FFF"))] })).toEqual([
       "bad zookeeper: 1: 0 leaders (1 follower, 2 follower, 3 follower)",
     ]);
@@ -110,7 +110,7 @@ describe("ZooKeeper", () => {
 });
 
 describe("Kafka", () => {
-  test("shows controller, brokers and copies", () => {
+  test("reports controller, brokers and replicas", () => {
     const health = brokers(4, "1234", "ch: 123/123", "sys: 234/234");
     const report = statusOf(plan, plan.services, seen({ quorums: [quorum("kafka", health, 2)] }));
     expect(report.kafka).toEqual({
@@ -124,7 +124,7 @@ describe("Kafka", () => {
     });
   });
 
-  test("a broker that is away leaves partitions under-replicated, and too many stop them", () => {
+  test("a down broker leaves partitions under-replicated, and too many block writes", () => {
     expect(findings({ quorums: [quorum("kafka", brokers(4, "14", "ch: 124/14", "sys: 234/4"), 2)] })).toEqual(
       [
         "bad kafka: 2: its container is absent",
@@ -136,7 +136,7 @@ describe("Kafka", () => {
   });
 });
 
-/** Peers that serve, by their heights. */
+/** Returns healthy peers at the given heights. */
 function peersAt(heights: Readonly<Record<string, Heights>>): Health<PeerAnswer> {
   const answer = (own: Heights): PeerAnswer => ({
     container: { status: "running", restarts: 0 },
@@ -158,20 +158,20 @@ describe("ledgers", () => {
     { bar: { mychannel: 8 }, says: [] },
     { bar: { mychannel: 7 }, says: ["bad bar.org5.example.com: channel mychannel: height 7 of 8"] },
     { bar: {}, says: ["bad bar.org5.example.com: has not joined channel mychannel; pulumi up joins it"] },
-  ])("$bar where 8 was the highest at the beginning: $says", ({ bar, says }) => {
+  ])("$bar with an initial maximum height of 8: $says", ({ bar, says }) => {
     expect(findings({ quorums: [peers(bar)], heights: { mychannel: 8 } })).toEqual(says);
   });
 
-  test("heights stand by channel and service", () => {
+  test("heights are grouped by channel and service", () => {
     const { heights } = statusOf(plan, plan.services, seen({ quorums: [peers({ mychannel: 9 })] }));
     expect(heights).toEqual({ mychannel: { "foo27.org5.example.com": 9, "bar.org5.example.com": 9 } });
   });
 });
 
-test("a CouchDB that does not answer makes its service not good", () => {
+test("an unresponsive CouchDB is unhealthy", () => {
   const input = manualStack();
   const org1 = input.fabric?.organizations?.Org1;
-  if (!org1) throw new Error("the manual's stack has no Org1");
+  if (!org1) throw new Error("the reference stack has no Org1");
   const stack = {
     ...input,
     fabric: {
@@ -188,7 +188,7 @@ test("a CouchDB that does not answer makes its service not good", () => {
   ]);
 });
 
-test("a chaincode that listens is good only when it answers calls, not when that check was skipped", () => {
+test("a listening chaincode is healthy only if it responds to calls, not if that check was skipped", () => {
   const service = "mycc-mychannel-peer0.org1.example.com";
   const services = plan.services.filter(({ name }) => name === service);
   const judged = (rest: Partial<Seen>) => {
@@ -214,17 +214,17 @@ describe("a file system with data", () => {
     { usedPercent: 84, says: [], good: true },
     {
       usedPercent: 85,
-      says: ["warn k1: /data is 85 % full, 700 MiB free: make room or grow it"],
+      says: ["warn k1: /data is 85 % full, 700 MiB free: free up space or expand it"],
       good: true,
     },
     {
       usedPercent: 94,
-      says: ["warn k1: /data is 94 % full, 700 MiB free: make room or grow it"],
+      says: ["warn k1: /data is 94 % full, 700 MiB free: free up space or expand it"],
       good: true,
     },
     {
       usedPercent: 95,
-      says: ["bad k1: /data is 95 % full, 700 MiB free: make room or grow it"],
+      says: ["bad k1: /data is 95 % full, 700 MiB free: free up space or expand it"],
       good: false,
     },
   ])("$usedPercent % used: $says", ({ usedPercent, says, good }) => {
@@ -250,20 +250,20 @@ describe("a certificate", () => {
     {
       notAfter: "2025-06-30T23:00:00.000Z",
       says: [
-        "warn certificate peer0.org1.example.com tls: ends in 29 days, 2025-06-30T23:00:00.000Z; pulumi up renews it with the same key",
+        "warn certificate peer0.org1.example.com tls: expires in 29 days, 2025-06-30T23:00:00.000Z; pulumi up renews it with the same key",
       ],
     },
     {
       notAfter: "2025-05-31T00:00:00.000Z",
       says: [
-        "bad certificate peer0.org1.example.com tls: ended 2025-05-31T00:00:00.000Z; pulumi up renews it with the same key",
+        "bad certificate peer0.org1.example.com tls: expired 2025-05-31T00:00:00.000Z; pulumi up renews it with the same key",
       ],
     },
   ])("until $notAfter on 1 June: $says", ({ notAfter, says }) => {
     expect(findings({ servers: at(notAfter) })).toEqual(says);
   });
 
-  test("counts as its server holds it; the outputs add what stands on none, soonest end first", () => {
+  test("is read from its server if present, otherwise from the outputs, and sorted by expiry", () => {
     const { certificates } = statusOf(
       plan,
       plan.services,
@@ -289,9 +289,9 @@ describe("a certificate", () => {
   });
 });
 
-test("without the stack's outputs it says what is not shown", () => {
+test("without the stack outputs, the report lists what was not checked", () => {
   const { outputs: _, ...rest } = seen();
   expect(statusOf(plan, plan.services, rest).notShown).toEqual([
-    "certificates of people and authorities that stand on no server: the stack's outputs could not be read",
+    "user and CA certificates that are not on any server: the stack's outputs could not be read",
   ]);
 });

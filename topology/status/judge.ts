@@ -18,17 +18,15 @@ import { serviceStatus } from "./services.js";
 import { sleepOf } from "./sleep.js";
 import { alarms, kindStatuses } from "./statuses.js";
 
-/**
- * Percent of a data volume's file system in use: at `warn` somebody should act, at `bad` the service is about to stop.
- */
+/** Disk usage thresholds in percent: `warn` needs attention, and at `bad` the service is about to stop. */
 export const diskPercent = { warn: 85, bad: 95 } as const;
 
 const dayMs = 24 * 3600 * 1000;
 
 /**
- * The status of a network, from one look at it.
- * @param services the ones that were asked for. A quorum is judged as a whole if one of its members is among them.
- * @param examined what was found by looking into services and dialling them
+ * Evaluates the status of a network from one observation.
+ * @param services the selected services. A quorum is evaluated as a whole if any of its members is selected.
+ * @param examined findings from inspecting and probing the services
  */
 export function statusOf(
   plan: Plan,
@@ -40,10 +38,10 @@ export function statusOf(
   const certificates = certificatesOf(plan, seen);
   const disks = disksOf(seen);
   const hibernated = sleepOf(seen);
-  // In a hibernated network no quorum is up, and that is as it should be.
+  // In a hibernated network, all quorums are expected to be down.
   const quorums = hibernated ? [] : seen.quorums;
   const awake = { ...seen, quorums };
-  // After a fork, a lower height is no lag that waiting or a restart would fix.
+  // After a fork, a lower height is not lag that waiting or a restart would fix.
   const forked = examined.some(({ alarm }) => alarm === "ledger-fork");
   const findings = [
     ...Object.entries(seen.away).map(
@@ -94,14 +92,14 @@ function enginesDown({ servers }: Seen): StatusFinding[] {
           {
             level: "bad",
             subject: server,
-            says: `Docker's engine does not answer: ${engineProblem}`,
+            says: `Docker does not respond: ${engineProblem}`,
             alarm: "node-down",
           },
         ],
   );
 }
 
-/** If a server or its engine does not answer, this is reported once and not for each of its services. */
+/** Reports unhealthy services. An unresponsive server or Docker daemon is reported once elsewhere, not per service. */
 function servicesNotGood(statuses: readonly ServiceStatus[], { servers }: Seen): StatusFinding[] {
   return statuses
     .filter(({ server }) => servers[server] !== undefined && servers[server].engineProblem === undefined)
@@ -130,7 +128,7 @@ function quorumsNotWhole(
   );
 }
 
-/** Services that already have a bad finding. */
+/** Returns the services that already have a `bad` finding. */
 function badServices(statuses: readonly ServiceStatus[]): ReadonlySet<string> {
   return new Set(statuses.filter(({ level }) => level === "bad").map(({ service }) => service));
 }
@@ -156,14 +154,14 @@ function disksFull(disks: readonly DiskStatus[]): StatusFinding[] {
           {
             level,
             subject: server,
-            says: `${path} is ${usedPercent} % full, ${Math.floor(freeKiB / 1024)} MiB free: make room or grow it`,
+            says: `${path} is ${usedPercent} % full, ${Math.floor(freeKiB / 1024)} MiB free: free up space or expand it`,
             alarm: "disk-full",
           },
         ],
   );
 }
 
-/** Certificates as the servers hold them. The outputs add those on no server, such as people's certificates. */
+/** Returns the certificates found on the servers, plus those only in the outputs, such as user certificates. */
 function certificatesOf(plan: Plan, { servers, outputs, now }: Seen): CertificateStatus[] {
   const ends = new Map(Object.entries(outputs?.certificates ?? {}));
   const held = new Map<string, string>();
@@ -191,13 +189,13 @@ function certificatesEnding(certificates: readonly CertificateStatus[]): StatusF
           {
             level,
             subject: `certificate ${name}`,
-            says: `${level === "bad" ? "ended" : `ends in ${daysLeft} days,`} ${notAfter}; ${renewalOf(name)}`,
+            says: `${level === "bad" ? "expired" : `expires in ${daysLeft} days,`} ${notAfter}; ${renewalOf(name)}`,
           },
         ],
   );
 }
 
-/** Containers with the stack's label that are not in the plan. Those of admin operations come and go. */
+/** Reports containers with the stack's label that are not in the plan. Ignores temporary admin containers. */
 function strangers({ services }: Plan, { servers }: Seen): StatusFinding[] {
   const planned = new Set(services.map(({ server, container }) => `${server} ${container}`));
   return Object.entries(servers).flatMap(([server, { containers }]) =>
@@ -207,7 +205,7 @@ function strangers({ services }: Plan, { servers }: Seen): StatusFinding[] {
         ({ name }): StatusFinding => ({
           level: "warn",
           subject: `${name} on ${server}`,
-          says: "carries the stack's label and is not in its plan; see ./consortium drift",
+          says: "has the stack's label but is not in the plan; see ./consortium drift",
         }),
       ),
   );
@@ -222,9 +220,9 @@ function notShown({ outputs, servers, away, notAsked = [] }: Seen): string[] {
     ...(outputs?.certificates
       ? []
       : [
-          "certificates of people and authorities that stand on no server: the stack's outputs could not be read",
+          "user and CA certificates that are not on any server: the stack's outputs could not be read",
         ]),
     ...notAsked,
-    ...(silent.length === 0 ? [] : [`what only ${silent.join(", ")} could tell`]),
+    ...(silent.length === 0 ? [] : [`data from ${silent.join(", ")} (no response)`]),
   ];
 }

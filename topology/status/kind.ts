@@ -3,21 +3,21 @@ import type { Alarms } from "./alarms.js";
 import type { StatusFinding } from "./report.js";
 import type { Seen } from "./seen.js";
 
-/** What a look at the quorums alone found. */
+/** The observed state of the quorums only. */
 export type SeenQuorums = Pick<Seen, "quorums" | "heights">;
 
-/** What a kind of network adds to the status of a stack. Pure. */
+/** A network type's contribution to the stack status. All functions are pure. */
 export interface KindStatus {
-  /** Kinds of quorums that it judges as a whole: one member being away need not be bad. */
+  /** Quorum types that it evaluates as a whole, where one member being down is not necessarily `bad`. */
   readonly judges?: readonly string[];
   /** The alarms that only its findings raise. */
   readonly alarms?: Alarms;
-  /** Its own parts of the report, by key, e.g. `kafka`. Empty when the stack has no network of this kind. */
+  /** Returns its parts of the report by key, e.g. `kafka`. Empty if the stack has no such network. */
   parts(plan: Plan, seen: Seen): Readonly<Record<string, unknown>>;
-  /** Those parts as text for people, one line each. */
+  /** Renders those parts as text, one line each. */
   lines(parts: Readonly<Record<string, unknown>>): readonly string[];
-  /** Its findings. @param said services that already have a bad finding */
+  /** Returns its findings. @param said services that already have a `bad` finding */
   findings(plan: Plan, seen: Seen, said: ReadonlySet<string>): readonly StatusFinding[];
-  /** Ledgers below the height that they should have. Under load, a second look may show that they have reached it. */
+  /** Reports lagging ledgers. Under load, a second probe may show that they have caught up. */
   behind?(plan: Plan, seen: SeenQuorums): readonly StatusFinding[];
 }

@@ -2,10 +2,10 @@ import type { StatusFinding } from "./report.js";
 import type { Seen } from "./seen.js";
 import { settledSeconds } from "./services.js";
 
-/** Percent of a machine's memory in use. Source: BCS guide, table 2-9. */
+/** Memory usage thresholds in percent. Source: Huawei BCS user guide, table 2-9. */
 const memoryLevels = { warn: 80, bad: 90 } as const;
 
-/** Servers and nodes that are short of memory or were just restarted. A node is named once for all its pods. */
+/** Reports servers and nodes that are low on memory or recently restarted. Each node is reported once. */
 export function machinesAtRisk({ servers }: Pick<Seen, "servers">): StatusFinding[] {
   const found = Object.entries(servers).flatMap(
     ([server, { node, memoryPercent = 0, bootedSeconds = settledSeconds }]) => {

@@ -1,16 +1,16 @@
 import type { Alarms } from "./alarms.js";
 import type { SeenSleep } from "./seen.js";
 
-/** How good something is. `warn` asks for attention; only `bad` makes the network not good. */
+/** A health level. `warn` needs attention; only `bad` makes the network unhealthy. */
 export type Level = "good" | "warn" | "bad";
 
-/** Something that is not as it should be. */
+/** A health problem. */
 export interface StatusFinding {
   readonly level: "warn" | "bad";
   /** Server, service, partition or certificate. */
   readonly subject: string;
   readonly says: string;
-  /** Name of the alarm that it raises. Absent where it says itself what to do. */
+  /** Name of the alarm that it raises. Absent if the finding includes its own remedy. */
   readonly alarm?: string;
 }
 
@@ -19,16 +19,16 @@ export interface ServiceStatus {
   readonly service: string;
   readonly role: string;
   readonly server: string;
-  /** Docker's name for the container's state, `absent`, or `unknown` when the server or its engine does not answer. */
+  /** Docker's container state, `absent`, or `unknown` if the server or Docker does not respond. */
   readonly state: string;
   readonly level: Level;
-  /** Its part in its network, `leader`, `controller` or `serves`; or `asleep`; or what is wrong with it. */
+  /** Its current role (`leader`, `controller`, `serves`), `asleep`, or a description of its problem. */
   readonly says: string;
   /** Name of the alarm that it raises. */
   readonly alarm?: string;
   readonly restarts?: number;
   readonly upSeconds?: number;
-  /** The image's planned name, and the beginning of the id that runs. */
+  /** The planned image name and the short ID of the running image. */
   readonly image: string;
 }
 
@@ -48,22 +48,22 @@ export interface DiskStatus {
   readonly level: Level;
 }
 
-/** The status of a network. Each kind of network adds its own parts, such as `kafka`. */
+/** The status of a network. Each network type adds its own parts, such as `kafka`. */
 export interface StatusReport extends Readonly<Record<string, unknown>> {
   readonly stack: string;
-  /** Whether the network serves as planned. False for a hibernated network, and when a check was skipped (`notShown`). */
+  /** Whether the network is healthy. False if it is hibernated or a check was skipped (`notShown`). */
   readonly good: boolean;
-  /** When it was hibernated, and by whom. Absent when it is awake. */
+  /** The time and user of the hibernation. Absent if the network is awake. */
   readonly hibernated?: SeenSleep;
   readonly services: readonly ServiceStatus[];
   /** Block heights by ledger, then by member. */
   readonly heights: Readonly<Record<string, Readonly<Record<string, number>>>>;
-  /** Ordered by end of validity, the earliest first. */
+  /** Ordered by expiry, earliest first. */
   readonly certificates: readonly CertificateStatus[];
   readonly disks: readonly DiskStatus[];
   readonly findings: readonly StatusFinding[];
   /** Cause and action of the alarms that the findings raise. */
   readonly alarms: Alarms;
-  /** What could not be looked at, with the reason. */
+  /** Skipped checks, with the reason. */
   readonly notShown: readonly string[];
 }

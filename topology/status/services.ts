@@ -6,17 +6,17 @@ import type { Level, ServiceStatus } from "./report.js";
 import type { Seen, SeenContainer } from "./seen.js";
 import { sleepOf } from "./sleep.js";
 
-/** If Docker restarted a container no longer ago than this, it may be restarting again and again. */
+/** A container that restarted within this many seconds may be in a crash loop. */
 export const settledSeconds = 600;
 
-/** One planned service as it was seen. */
+/** Returns the status of one planned service. */
 export function serviceStatus(service: PlannedService, seen: Seen): ServiceStatus {
   const { name, role, server } = service;
   const look = seen.servers[server];
   const container = look?.containers.find((one) => one.name === service.container);
   const unknown = look === undefined || look.engineProblem !== undefined;
   const verdict = unknown
-    ? { level: "bad" as const, says: look ? "its engine does not answer" : "its server does not answer" }
+    ? { level: "bad" as const, says: look ? "Docker does not respond" : "its server does not respond" }
     : judged(service, container, seen);
   return {
     service: name,
@@ -41,11 +41,11 @@ function judged(service: PlannedService, container: SeenContainer | undefined, s
   const sleeps = sleepOf(seen) !== undefined;
   if (sleeps && !runs(container)) return { level: "good", says: "asleep" };
   if (sleeps)
-    return { level: "bad", says: "runs although the network is hibernated; ./consortium wake goes on" };
+    return { level: "bad", says: "is running although the network is hibernated; run ./consortium wake" };
   if (container.obstacle)
     return { level: "bad", says: container.obstacle.says, alarm: container.obstacle.kind };
   if (container.status === "waiting")
-    return { level: "bad", says: "its pod is starting or ending", alarm: "unhealthy" };
+    return { level: "bad", says: "its pod is starting or terminating", alarm: "unhealthy" };
   if (container.status !== "running") {
     const why = container.outOfMemory ? " (its memory limit was reached)" : "";
     const problem = container.startProblem;
@@ -55,7 +55,7 @@ function judged(service: PlannedService, container: SeenContainer | undefined, s
         : problem === undefined
           ? "stopped"
           : "create-failed";
-    const next = problem === undefined ? "" : `; Docker gave up: ${problem}; when mended: ./consortium start`;
+    const next = problem === undefined ? "" : `; Docker cannot start it: ${problem}; fix the cause, then run ./consortium start`;
     return {
       level: "bad",
       says: `${container.status}, exit status ${container.exitCode}${why}${next}`,
@@ -67,7 +67,7 @@ function judged(service: PlannedService, container: SeenContainer | undefined, s
   if (trouble !== undefined) return { level: "bad", says: trouble, alarm: "unhealthy" };
   if (container.health === "unhealthy")
     return { level: "bad", says: `${runner}'s health check fails`, alarm: "unhealthy" };
-  // Docker may run its first health check long after our ready check. Our check, if there is one, decides.
+  // Docker may run its first health check long after the readiness check, so the latter takes precedence.
   if (container.health === "starting" && !service.ready?.length)
     return { level: "warn", says: "Docker's health check has not passed yet" };
   if (container.restarts > 0 && (container.upSeconds ?? 0) < settledSeconds)
@@ -79,12 +79,12 @@ function judged(service: PlannedService, container: SeenContainer | undefined, s
   return { level: "good", says: partOf(service, seen) };
 }
 
-/** Whether Docker runs the container, or tries to. */
+/** Checks whether the container is running, restarting or paused. */
 function runs({ status }: SeenContainer): boolean {
   return status === "running" || status === "restarting" || status === "paused";
 }
 
-/** What keeps a running service from serving. */
+/** Returns why a running service is not ready. */
 function troubleOf({ name }: PlannedService, seen: Seen): string | undefined {
   const unmet = seen.quorums
     .flatMap(({ quorum, health }) => downMembers(quorum, health))
@@ -92,7 +92,7 @@ function troubleOf({ name }: PlannedService, seen: Seen): string | undefined {
   return unmet?.condition ?? seen.unanswered[name];
 }
 
-/** The part of a healthy service in its network. */
+/** Returns the current role of a healthy service. */
 function partOf({ name, role, ready = [] }: PlannedService, seen: Seen): string {
   const own = seen.quorums.find(({ quorum }) => quorum.members.some((member) => member.name === name));
   const member = own?.quorum.members.find((one) => one.name === name);
@@ -102,12 +102,12 @@ function partOf({ name, role, ready = [] }: PlannedService, seen: Seen): string 
   return traitsOf(role).asked || ready.length > 0 ? "answers" : "runs";
 }
 
-/** A catalogue name unchanged; a reference without its registry and digest. */
+/** Strips the registry and digest from a reference. A catalogue name is unchanged. */
 function shortImage(image: string): string {
   return image.replace(/@sha256:.*$/, "").replace(/^.*\//, "");
 }
 
-/** The first 12 digits of an image id, as Docker shows it. */
+/** Returns the first 12 digits of an image ID, as Docker shows it. */
 function shortId(id: string): string {
   return id.replace(/^sha256:/, "").slice(0, 12);
 }

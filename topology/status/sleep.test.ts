@@ -4,9 +4,9 @@ import { statusOf } from "./judge.js";
 import type { SeenQuorum } from "./seen.js";
 import { findings, plan, quorum, seen, whole } from "./testing.js";
 
-describe("a network that sleeps", () => {
+describe("a hibernated network", () => {
   const sleep = { since: "2026-01-02T03:04:05.000Z", by: "anna@desk" };
-  /** Every server with its containers stopped and the record of the sleep. */
+  /** Returns all servers with stopped containers and the hibernation record. */
   const asleep = () =>
     Object.fromEntries(
       Object.entries(whole()).map(([name, one]) => [
@@ -24,7 +24,7 @@ describe("a network that sleeps", () => {
     );
   const stopped: SeenQuorum = quorum("zookeeper", ensemble("xxx"));
 
-  test("has nothing wrong with it, and is not good", () => {
+  test("has no findings but is not healthy", () => {
     const report = statusOf(plan, plan.services, seen({ servers: asleep(), quorums: [stopped] }));
     expect(report.findings).toEqual([]);
     expect(report).toMatchObject({ good: false, hibernated: sleep });
@@ -34,7 +34,7 @@ describe("a network that sleeps", () => {
     );
   });
 
-  test("is still judged by what is absent, what runs, and servers that do not answer", () => {
+  test("still reports absent containers, running containers and unreachable servers", () => {
     const { k1, k2, p1, ...servers } = asleep();
     if (!k2 || !p1) throw new Error("no such servers");
     expect(
@@ -49,12 +49,12 @@ describe("a network that sleeps", () => {
     ).toEqual([
       "bad k1: cannot be reached",
       "bad kafka2 on k2: its container is absent",
-      "bad peer0.org1.example.com on p1: runs although the network is hibernated; ./consortium wake goes on",
-      "bad mycc-mychannel-peer0.org1.example.com on p1: runs although the network is hibernated; ./consortium wake goes on",
+      "bad peer0.org1.example.com on p1: is running although the network is hibernated; run ./consortium wake",
+      "bad mycc-mychannel-peer0.org1.example.com on p1: is running although the network is hibernated; run ./consortium wake",
     ]);
   });
 
-  test("of which servers keep different records sleeps since the latest", () => {
+  test("uses the latest record if the servers disagree", () => {
     const { k1, ...servers } = asleep();
     if (!k1) throw new Error("no such server");
     const later = { since: "2026-02-02T03:04:05.000Z", by: "ben@desk" };

@@ -1,6 +1,6 @@
 import type { Seen, SeenSleep } from "./seen.js";
 
-/** The hibernation record of a network: the latest one if servers differ. Undefined when it is awake. */
+/** Returns the latest hibernation record of a network, or undefined if it is awake. */
 export function sleepOf({ servers }: Pick<Seen, "servers">): SeenSleep | undefined {
   return Object.values(servers)
     .flatMap(({ sleep }) => sleep ?? [])

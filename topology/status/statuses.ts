@@ -1,7 +1,7 @@
 import { kinds } from "../networks.js";
 import { type Alarms, commonAlarms } from "./alarms.js";
 
-/** What each kind of network adds to a stack's status. */
+/** The status contributions of all network types. */
 export const kindStatuses = kinds.flatMap(({ status }) => status ?? []);
 
 /** Every alarm that a finding may raise. */

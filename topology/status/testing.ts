@@ -5,12 +5,12 @@ import { manualStack, settingsOf } from "../testing/stack.js";
 import { statusOf } from "./judge.js";
 import type { Seen, SeenContainer, SeenQuorum, ServerLook } from "./seen.js";
 
-/** Builders for the tests in this folder: looks at the manual's network. */
+/** Builders of observed state for the tests in this directory. */
 
-/** The network of the manual. */
+/** The reference network. */
 export const plan = planNetwork(settingsOf(manualStack()), { stack: "dev" });
 
-/** A container that runs without problems. */
+/** Returns a healthy running container. */
 export function container(name: string, rest: Partial<SeenContainer> = {}): SeenContainer {
   return {
     name,
@@ -24,12 +24,12 @@ export function container(name: string, rest: Partial<SeenContainer> = {}): Seen
   };
 }
 
-/** A look at a server on which nothing was found. */
+/** Returns the observed state of an empty server. */
 export function look(rest: Partial<ServerLook> = {}): ServerLook {
   return { containers: [], disks: [], certificates: [], ...rest };
 }
 
-/** A look at every server: all containers run, and nothing else was found. */
+/** Returns the observed state of all servers, with all containers running. */
 export function whole(): Record<string, ServerLook> {
   return Object.fromEntries(
     plan.servers.map(({ name }) => [
@@ -43,7 +43,7 @@ export function whole(): Record<string, ServerLook> {
   );
 }
 
-/** A look that found no problem. */
+/** Returns an observation without problems. */
 export function seen(rest: Partial<Seen> = {}): Seen {
   return {
     servers: whole(),
@@ -57,20 +57,20 @@ export function seen(rest: Partial<Seen> = {}): Seen {
   };
 }
 
-/** The report's findings, `level subject: says`. */
+/** Returns the report's findings as `level subject: says`. */
 export function findings(given: Partial<Seen>): string[] {
   return statusOf(plan, plan.services, seen(given)).findings.map(
     ({ level, subject, says }) => `${level} ${subject}: ${says}`,
   );
 }
 
-/** The whole network, with one server's look changed. */
+/** Returns all servers, with one server's observed state overridden. */
 export function withServer(server: string, of: Partial<ServerLook>): Record<string, ServerLook> {
   const all = whole();
   return { ...all, [server]: { ...(all[server] ?? look()), ...of } };
 }
 
-/** A quorum with the members in this health. */
+/** Returns a quorum with the given health. */
 export function quorum(name: string, health: Health, minInSync?: number): SeenQuorum {
   return { name, quorum: quorumOf(Object.keys(health.members).length, minInSync), health };
 }

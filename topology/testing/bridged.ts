@@ -5,8 +5,8 @@ import type { PlannedService } from "../model/service.js";
 import { thirteenServers } from "./stack.js";
 
 /**
- * A service that uses every option a package may ask for. It has one of Fabric's roles because every role needs rows,
- * callers and rules; nothing else of Fabric is used here.
+ * A service that uses every option a package may request. It borrows a Fabric role, because every role needs tier rows,
+ * callers and rules.
  */
 export const bridgedService: PlannedService = {
   name: "mysql",
@@ -52,7 +52,7 @@ export const bridgedService: PlannedService = {
   },
 };
 
-/** A service on the same server that uses the server's own network. */
+/** A service on the same server that uses host networking. */
 export const plainService: PlannedService = {
   name: "redis",
   container: "prod-redis",
@@ -70,11 +70,11 @@ export const plainService: PlannedService = {
   stopSeconds: 10,
 };
 
-/** A plan without a Fabric network: services of a package on one server, one of them in a Docker network. */
+/** Returns a plan without Fabric: two package services on one server, one of them in a Docker network. */
 export function planWithoutFabric(): Plan {
   const services = [bridgedService, plainService];
   const p1 = thirteenServers().p1;
-  if (!p1) throw new Error("the manual has a server p1");
+  if (!p1) throw new Error("the reference stack has no server p1");
   const server: PlannedServer = {
     name: "p1",
     address: p1.address,

@@ -5,7 +5,7 @@ import { planNetwork } from "../plan.js";
 
 const hostKey = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIExampleExampleExampleExampleExampleExampleE";
 
-/** Thirteen servers as the manual names them, 10.0.0.11 to 10.0.0.23. */
+/** Returns the thirteen servers of the reference network, 10.0.0.11 to 10.0.0.23. */
 export function thirteenServers(): NonNullable<StackInput["servers"]> {
   const names = ["zk1", "zk2", "zk3", "k1", "k2", "k3", "k4", "o1", "o2", "o3", "p1", "p2", "p3"];
   return Object.fromEntries(
@@ -28,7 +28,7 @@ export type ManualStack = StackInput & {
   fabric: NonNullable<StackInput["fabric"]> & { ordering: KafkaOrderingInput };
 };
 
-/** The manual's network as input for a stack. */
+/** Returns the stack input of the reference network: Kafka ordering and two peer organisations. */
 export function manualStack(): ManualStack {
   return {
     tier: "trial",
@@ -67,7 +67,7 @@ export function manualStack(): ManualStack {
               policy: "OR('Org1MSP.peer','Org5MSP.peer')",
               init: { function: "init", args: ["A", "10", "B", "20"] },
               check: { function: "query", args: ["A"] },
-              // Written, so that the names of its services are short and the same in every tier.
+              // An explicit port keeps the service names short and identical in every tier.
               port: 9999,
             },
           },
@@ -77,7 +77,7 @@ export function manualStack(): ManualStack {
   };
 }
 
-/** A stack with a CouchDB beside each peer of Org1. */
+/** Returns the stack with CouchDB for each peer of Org1. */
 export function withCouchdb<Stack extends StackInput>(stack: Stack): Stack {
   const Org1 = stack.fabric?.organizations.Org1;
   if (!stack.fabric || !Org1) throw new Error("the stack has no Org1");
@@ -88,14 +88,14 @@ export function withCouchdb<Stack extends StackInput>(stack: Stack): Stack {
   return { ...stack, fabric: { ...stack.fabric, organizations } };
 }
 
-/** The plan of a stack that has a Fabric network. */
+/** Plans a stack that has a Fabric network. */
 export function fabricPlanOf(input: StackInput, stack: string): PlanWithFabric {
   const plan = planNetwork(settingsOf(input), { stack });
   if (!hasFabric(plan)) throw new Error("the stack has no Fabric network");
   return plan;
 }
 
-/** Settings from a stack's input, as the loader returns them for a valid one. */
+/** Parses a valid stack input into settings. */
 export function settingsOf(input: StackInput): StackSettings {
   return stackSchema.parse(input);
 }

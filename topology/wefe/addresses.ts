@@ -16,18 +16,18 @@ export interface UnionChain {
 /** The addresses of everything that a federation dials. */
 export interface Whereabouts {
   readonly addressOf: (server: string) => string;
-  /** The union's own side, if it is placed in this stack. */
+  /** The union's side, if this stack deploys it. */
   readonly union?: PlacedSide;
   readonly unionUrl: string;
   readonly unionExisting: PlacedSide["existing"];
   readonly chain?: UnionChain;
 }
 
-/** Port and path at which a union answers (manual 3.3). */
+/** Port and path of the union service (WeFe deployment manual, 3.3). */
 export const unionPort = 8086;
 export const unionPath = "/union-service/";
 
-/** A federation's addresses, from the stack file and the chain's plan. */
+/** Resolves a federation's addresses from the stack file and the chain's plan. */
 export function whereaboutsOf(
   wefe: WefeSettings,
   union: PlacedSide | undefined,
@@ -54,8 +54,8 @@ export function whereaboutsOf(
 }
 
 /**
- * The chain that the union dials. Nodes accept SDKs of their own agency only. The console's agency is used, because it
- * deploys the union's contracts. Of its nodes, the one beside the union is dialled, otherwise the first.
+ * Selects the node that the union dials. Nodes accept only SDKs of their own agency. The console's agency is used,
+ * because it deploys the union's contracts. Its node on the union's server is preferred, otherwise its first node.
  */
 function chainOf(
   { nodes, sdks, groupId }: FiscoPlan,
@@ -69,7 +69,7 @@ function chainOf(
   return node && sdk ? { node, sdk, groupId } : undefined;
 }
 
-/** The addresses for one side from which values in the package's files are derived. */
+/** Returns the addresses from which the values in one side's package files are derived. */
 export function addressesFor(side: PlacedSide, where: Whereabouts): WefeAddresses {
   const chain = side.side === "union" ? addressOfMiddleware("chain", side, where) : undefined;
   return {
@@ -85,7 +85,7 @@ export type HostAnswer =
   | { readonly kind: "address"; readonly address: string }
   /** The name is not known. */
   | { readonly kind: "unknown" }
-  /** The name means the chain of a union that has none. The rule wefe-chain-missing reports this. */
+  /** The name refers to the chain, but the union has none. Reported by the rule wefe-chain-missing. */
   | { readonly kind: "no-chain" };
 
 /** Resolves a name in `extra_hosts` by the catalogue. `written` is the value in the vendor's file. */
@@ -99,9 +99,9 @@ export function resolveHost(name: string, written: string, side: PlacedSide, whe
 }
 
 /**
- * Where a side finds its middleware: the one that already exists, otherwise the one that its own server or the union's
- * publishes. If an existing union is known by name only, the union's names in a member's files lead to the member's own
- * server, as `init compose --all` writes them (manual 4).
+ * Returns the address of a side's middleware: an existing instance, otherwise the one on its own or the union's server.
+ * If an existing union is known only by host name, the union's names in a member's files resolve to the member's own
+ * server, as with `init compose --all` (WeFe deployment manual, 4).
  */
 function addressOfMiddleware(what: Middleware, side: PlacedSide, where: Whereabouts): string | undefined {
   const given = side.existing[what];
@@ -114,7 +114,7 @@ function addressOfMiddleware(what: Middleware, side: PlacedSide, where: Whereabo
   return hostOf(where.unionUrl) ?? where.addressOf(side.server);
 }
 
-/** The address in a URL. Undefined when the URL has a name, because a host entry cannot hold a name. */
+/** Returns the IP address in a URL, or undefined for a host name, which a host entry cannot point to. */
 function hostOf(url: string): string | undefined {
   const host = URL.canParse(url) ? new URL(url).hostname.replace(/^\[|\]$/g, "") : "";
   return isIP(host) === 0 ? undefined : host;

@@ -6,9 +6,9 @@ import type { PlacedSide } from "./sides.js";
 import type { WefeHandStep } from "./types.js";
 
 /**
- * The steps that people must do by hand, in their order: the product keeps these settings in databases behind its own
- * pages. Contains only what the manuals and their pictures show. Values that only the pages show are named, never
- * invented.
+ * Returns the manual setup steps, in order. WeFe stores these settings in databases behind its web UI. Only steps from
+ * the vendor's documentation are listed; values that only the UI shows are named, not given. The texts are part of the
+ * plan digest, so changing one reruns the revision step.
  * @param named members whose root organisation is named automatically
  */
 export function byHandSteps(

@@ -7,7 +7,7 @@ import { planOf, settingsOf, wefeStack } from "./testing/stack.js";
 
 const GiB = 1024;
 
-/** The union's row, with a chain of so many nodes on its server. */
+/** Returns a stack with the given number of chain nodes on the union's server. */
 function besideUnion(tier: CommonTier, nodes: number) {
   const names = Array.from({ length: nodes }, (_, index) => `node${index}`);
   return wefeStack(
@@ -33,7 +33,7 @@ test.each([
   ["production", 2, 2.5 * GiB, 32],
   ["production", 4, 1.25 * GiB, 32],
 ] as const)(
-  "%s, %i nodes beside the union: %d MiB each, and the server needs %d GiB",
+  "%s, %i nodes on the union's server: %d MiB each, and the server needs %d GiB",
   async (tier, nodes, each, needed) => {
     const { plan } = await planOf(besideUnion(tier, nodes));
     const given = plan.services
@@ -45,7 +45,7 @@ test.each([
 );
 
 test.each(["trial", "economy", "production"] as const)(
-  "%s: the limits on the server of the union and the manual's two nodes are within its row",
+  "%s: the union and WeFe's default two nodes fit within the union's sizing",
   async (tier) => {
     const { plan } = await planOf(besideUnion(tier, 2));
     const given = plan.services
@@ -55,7 +55,7 @@ test.each(["trial", "economy", "production"] as const)(
   },
 );
 
-test("more nodes than the row has room for are named with what they need", async () => {
+test("nodes that exceed the union's sizing are reported with the extra memory", async () => {
   const stack = besideUnion("economy", 4);
   const { plan } = await planOf({
     ...stack,
@@ -67,11 +67,11 @@ test("more nodes than the row has room for are named with what they need", async
   const [finding, ...others] = runRules([serverFits], plan).filter(({ path }) => path.includes("u1"));
   expect(others).toEqual([]);
   expect(finding?.allowed).toBe(
-    "17152MiB or more: economy/wefe union 16GiB, node0, node1, node2, node3, fisco-console: more than the union's row leaves 768MiB",
+    "17152MiB or more: economy/wefe union 16GiB, node0, node1, node2, node3, fisco-console: excess over the union's sizing 768MiB",
   );
 });
 
-test("a node on another server keeps its tier's figure", () => {
+test("a node on another server keeps its tier's limits", () => {
   const { tier, wefe } = settingsOf(besideUnion("production", 2));
   const limits = { memoryMiB: 8 * GiB, cpus: 4, openFiles: 1 };
   expect(limitsBesideUnion(limits, { tier, wefe }, { server: "m1", role: "fisco-node", beside: 1 })).toEqual(

@@ -5,8 +5,8 @@ import type { Shared } from "../context.js";
 import type { Limits } from "../model/service.js";
 
 /**
- * Limits of a chain's node. On the union's server its nodes divide what the manual's row leaves for them, because this
- * row includes the chain. On other servers the limits stay as they are.
+ * Returns a chain node's limits. WeFe's sizing for a union includes the chain, so nodes on the union's server share
+ * the remaining memory. Limits on other servers are unchanged.
  */
 export function limitsBesideUnion(
   limits: Limits,

@@ -7,19 +7,19 @@ const sync = "wefe-blockchain-data-sync/solidity/source";
 
 test.each([
   {
-    rule: "a contract is found by its name, wherever it lies",
+    rule: "a contract is found by name in any directory",
     files: { [`${console}/A.sol`]: "contract A {}" },
     contracts: ["A.sol"],
     findings: [],
   },
   {
-    rule: "copies of one source are one",
+    rule: "identical files count as one",
     files: { [`${console}/A.sol`]: "contract A {}", [`${sync}/A.sol`]: "contract A {}" },
     contracts: ["A.sol"],
     findings: [],
   },
   {
-    rule: "what it imports comes with it, and what that imports",
+    rule: "imports are included transitively",
     files: {
       [`${sync}/A.sol`]: 'import "./Table.sol";',
       [`${sync}/Table.sol`]: 'import "./lib/Entry.sol";',
@@ -28,33 +28,33 @@ test.each([
     contracts: ["A.sol", "lib/Entry.sol", "Table.sol"],
     findings: [],
   },
-  { rule: "one that is missing is refused", files: {}, contracts: [], findings: ["error no file A.sol"] },
+  { rule: "a missing contract is rejected", files: {}, contracts: [], findings: ["error no file A.sol"] },
   {
-    rule: "two that differ are refused",
+    rule: "two different files of the same name are rejected",
     files: { [`${console}/A.sol`]: "contract A {}", [`${sync}/A.sol`]: "contract A { uint b; }" },
     contracts: [],
     findings: [`error ${console}/A.sol, ${sync}/A.sol`],
   },
   {
-    rule: "an import that the package lacks may be the console's own, and is told",
+    rule: "a missing import is a warning, because the console may provide it",
     files: { [`${console}/A.sol`]: 'import "./Table.sol";' },
     contracts: ["A.sol"],
     findings: [`warning import "./Table.sol"; no file ${console}/Table.sol`],
   },
   {
-    rule: "an import from above the folder has no place in the console",
+    rule: "an import from a parent directory is rejected",
     files: { [`${console}/A.sol`]: 'import "../Table.sol";', "fisco/console/contracts/Table.sol": "" },
     contracts: ["A.sol"],
     findings: ['error import "../Table.sol"'],
   },
   {
-    rule: "an import by no path of the package is refused",
+    rule: "an import that is not a relative path is rejected",
     files: { [`${console}/A.sol`]: 'import "http://example.com/Table.sol";' },
     contracts: ["A.sol"],
     findings: ['error import "http://example.com/Table.sol"'],
   },
   {
-    rule: "a link counts as what it points to",
+    rule: "a link is resolved to its target",
     files: {
       [`${sync}/A.sol`]: "contract A {}",
       [`${console}/A.sol`]: { link: `../../../../${sync}/A.sol` },
@@ -68,7 +68,7 @@ test.each([
   expect(result.findings.map(({ severity, found }) => `${severity} ${found}`)).toEqual(findings);
 });
 
-test("contracts of several folders whose imports of one name differ are refused", () => {
+test("contracts that import different files of the same name are rejected", () => {
   const { findings } = findContracts(
     packageOf({
       "mysql/docker-compose.yml": "",

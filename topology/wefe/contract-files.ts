@@ -10,7 +10,7 @@ import type { PackageEntry, PackageFiles } from "./package/types.js";
 import { importsOf } from "./solidity-imports.js";
 import type { VendorPackage } from "./types.js";
 
-/** Sources of the union's contracts for the chain's console, and findings about those in the package. */
+/** The union's contract sources for the console, and findings about them. */
 export interface ContractFiles {
   readonly contracts: readonly SourceText[];
   readonly findings: readonly Finding[];
@@ -18,7 +18,7 @@ export interface ContractFiles {
 
 const none: ContractFiles = { contracts: [], findings: [] };
 
-/** The contracts to deploy on the stack's own chain: those of a union that is placed here. Otherwise none. */
+/** Returns the contracts to deploy if the stack has both the union and its chain. Otherwise returns none. */
 export function contractFilesOf(
   wefe: WefeSettings | undefined,
   vendorPackage: Pick<VendorPackage, "files"> | undefined,
@@ -29,9 +29,8 @@ export function contractFilesOf(
 }
 
 /**
- * Finds the sources of contracts by name: `NAME.sol`, anywhere in the package, with everything that it imports by
- * relative path. All are put into the console's one folder, where it looks for a contract's imports (FISCO BCOS, manual
- * of the console, `deploy`).
+ * Finds `NAME.sol` anywhere in the package, with all its relative imports. All files go into the single directory in
+ * which the console resolves imports (FISCO BCOS console documentation, `deploy`).
  */
 export function findContracts(files: PackageFiles, names: readonly string[]): ContractFiles {
   const found = new Map<string, SourceText & { readonly from: string }>();
@@ -69,7 +68,7 @@ export function findContracts(files: PackageFiles, names: readonly string[]): Co
   };
 }
 
-/** Paths of the package's files with a name. Of files with the same content, only the first. */
+/** Returns the paths of the package's files with the given name, deduplicated by content. */
 function sourcesOf(files: PackageFiles, name: string): string[] {
   const first = new Map<string, string>();
   for (const { path } of files.entries.values()) {
@@ -82,10 +81,10 @@ function sourcesOf(files: PackageFiles, name: string): string[] {
 
 function missing(name: string): Finding {
   return settingFinding("wefe-contract-source", "wefe.package", {
-    message: `the package has no source of the contract ${name.replace(/\.sol$/, "")}, without which the union's services end`,
+    message: `the package has no source for the contract ${name.replace(/\.sol$/, "")}, which the union's services require`,
     found: `no file ${name}`,
-    allowed: `${name}, in any folder`,
-    remedy: "get the whole package, or use a chain that has the contracts (wefe.union.existing.fisco)",
+    allowed: `${name}, in any directory`,
+    remedy: "get the complete package, or use a chain that has the contracts (wefe.union.existing.fisco)",
   });
 }
 
@@ -93,26 +92,26 @@ function twice(name: string, paths: readonly string[]): Finding {
   return settingFinding("wefe-contract-source", "wefe.package", {
     message: `the package has several files ${name}, and they differ`,
     found: paths.join(", "),
-    allowed: "one, or copies of one",
+    allowed: "one file, or identical files",
     remedy:
-      "ask the vendor which of them is deployed; unpack the package, leave that one in it, and name the folder in wefe.package.path",
+      "ask the vendor which one to deploy; extract the package, keep only that file, and set wefe.package.path to the directory",
   });
 }
 
 function elsewhere(file: string, written: string): Finding {
   return settingFinding("wefe-contract-source", `wefe.package: ${file}`, {
-    message: "the contract imports a file that does not lie beside or below it",
+    message: "the contract imports a file outside its directory",
     found: `import "${written}"`,
     allowed: `import "./NAME.sol"`,
-    remedy: "ask the vendor how it is deployed: the console compiles what lies in one folder",
+    remedy: "ask the vendor how to deploy it: the console compiles only files in one directory",
   });
 }
 
 function notThere(file: string, written: string, source: string): Finding {
   return settingFinding("wefe-contract-import", `wefe.package: ${file}`, {
-    message: "the contract imports a file that the package does not have",
+    message: "the contract imports a file that is not in the package",
     found: `import "${written}"; no file ${source}`,
     remedy:
-      "accept it where the console's own release brings the file, as it does Table.sol; else it does not compile",
+      "accept this warning if the console's release includes the file (e.g. Table.sol); otherwise compilation fails",
   });
 }

@@ -9,13 +9,13 @@ describe("sources of the contracts that the union's services look up", () => {
       .filter(({ path }) => path.endsWith(".sol"))
       .map(({ path, mode }) => [path, mode]);
 
-  test("are the package's, and lie in the console", async () => {
+  test("are copied from the package into the console", async () => {
     const { plan } = await planOf(wefeStack());
     expect(sourcesIn(plan)).toHaveLength(15);
     expect(sourcesIn(plan)[0]).toEqual([`${solidity}/BloomFilterContract.sol`, "0644"]);
   });
 
-  test("make the console anew when they change, and nothing else", async () => {
+  test("recreate only the console when they change", async () => {
     const { plan: before } = await planOf(wefeStack());
     const { plan: after } = await planOf(wefeStack(), (read) => {
       const changed = (text: string | undefined) =>
@@ -28,7 +28,7 @@ describe("sources of the contracts that the union's services look up", () => {
     expect(changed.map(({ name }) => name)).toEqual(["fisco-console"]);
   });
 
-  test("are not looked for where the chain is there already", async () => {
+  test("are not required with an existing chain", async () => {
     const existing = { fisco: "10.9.9.9" };
     const { plan, findings } = await planOf(wefeStack({ union: { server: "u1", existing } }), (read) => ({
       ...read,
@@ -41,7 +41,7 @@ describe("sources of the contracts that the union's services look up", () => {
     expect(sourcesIn(plan)).toEqual([]);
   });
 
-  test("that are missing are named", async () => {
+  test("are reported if missing", async () => {
     const { findings } = await planOf(wefeStack(), (read) => ({
       ...read,
       files: {

@@ -3,7 +3,7 @@
  * ContractName.java). We assume that 3.8 looks up the same ones.
  */
 
-/** Contracts that the union service looks up. It ends when one is missing. */
+/** Contracts that the union service looks up. It exits if one is missing. */
 const ofUnion = [
   "MemberContract",
   "DataSetContract",
@@ -37,5 +37,5 @@ export const unionContracts: readonly string[] = [...new Set<string>([...ofUnion
 /** The step that deploys the contracts. Services that look them up start after it. */
 export const contractsStep = "wefe-contracts";
 
-/** Version under which they are registered, as in the manual's picture of `queryCNS MemberContract`. */
+/** The registered version, as in the WeFe deployment manual's screenshot of `queryCNS MemberContract`. */
 export const contractVersion = "v3.8.0";

@@ -71,7 +71,7 @@ test.each([
   expect(maskText(text)).toBe(masked);
 });
 
-test("a known value is masked wherever it stands, and words stay words", () => {
+test("a known value is masked everywhere, and word boundaries are preserved", () => {
   expect(maskWords(["CMD", "check", "wefepass", "--as", "xwefepassx"], ["wefepass"])).toEqual([
     "CMD",
     "check",
@@ -88,6 +88,6 @@ test("a known value is masked wherever it stands, and words stay words", () => {
 });
 
 test.each(["a", "a.", "a ", "a:", "a://", "mysql ", "redis-cli ", "mongo ", " -u", "basic ", "a='", " "])(
-  "a text of a million times %j takes no time",
+  "a million characters of repeated %j are processed quickly",
   (part) => expect(maskText(part.repeat(1e6 / part.length))).toBe(part.repeat(1e6 / part.length)),
 );

@@ -1,26 +1,26 @@
 /**
- * Decides which parts of a vendor's package are passwords, keys or tokens. The package is closed, so names decide. In
- * doubt a value counts as a credential: it is then only hidden, and still works.
+ * Detects passwords, keys and tokens in a vendor's package. The package is closed source, so detection is by name.
+ * Ambiguous values count as credentials: they are only hidden, and still work.
  */
 
 /** Words in a key that mean a credential, also at the end of a longer word (`MYSQLPASSWORD`, `requirepass`). */
 const wordPattern =
   /(?:passwords?|passwd|passphrase|pwd|secrets?|tokens?|credentials?|apikey|accesskey)$|^(?:pass|private|auth|authorization|masterauth)$|(?<!by|com)pass$/;
 
-/** Kinds of `key` that are no credentials: a public key, a primary key, a key of a map. */
+/** Words that make a following `key` a credential, unlike a public key, a primary key or a map key. */
 const keyKinds =
   /^(?:access|aes|api|app|des|encrypt|encryption|jwt|master|private|rsa|secret|sign|signing|sm4|ssh)$/;
 
-/** Values that mean yes or no, e.g. of `MYSQL_ALLOW_EMPTY_PASSWORD`. */
+/** Boolean values, e.g. of `MYSQL_ALLOW_EMPTY_PASSWORD`. */
 const answers = /^(?:true|false|yes|no|on|off)$/i;
 
-/** A variable that a shell or a framework fills in: the credential itself is elsewhere. */
+/** A variable reference that a shell or a framework expands. The credential itself is elsewhere. */
 const reference = /^["']?(?:\$\w+|\$?\$\{[^}]*\}|\$\([^)]*\))["']?$/;
 
-/** nginx directives that pass a request on. */
+/** nginx directives that forward a request. */
 const nginxPass = /\b(?:proxy|fastcgi|grpc|scgi|uwsgi)_pass$/;
 
-/** Whether a key of an environment, a properties file or an option names a credential. */
+/** Checks whether an environment variable, property or option name denotes a credential. */
 export function namesCredential(key: string): boolean {
   if (nginxPass.test(key)) return false;
   const words = key
@@ -33,11 +33,11 @@ export function namesCredential(key: string): boolean {
   );
 }
 
-/** Whether the value of a key is a credential or contains one. */
+/** Checks whether the value of a key is or contains a credential. */
 export function isCredential(key: string, value: string): boolean {
   if (maskText(value) !== value) return true;
   if (value === "" || answers.test(value) || reference.test(value)) return false;
-  // The path of a credential is no credential: `MYSQL_ROOT_PASSWORD_FILE=/run/secrets/root`.
+  // The path to a credential is not itself secret: `MYSQL_ROOT_PASSWORD_FILE=/run/secrets/root`.
   const place = /(?:file|path|dir|folder|location)$/i.test(key) && /^(?:[\w.-]*:)?\.{0,2}\//.test(value);
   return namesCredential(key) && !place;
 }
@@ -47,8 +47,7 @@ const mask = "***";
 
 /**
  * Patterns that find a credential in a text, e.g. a command, a URL or Java options. The last group is the credential.
- * Each begins where a word begins and ends before its own next beginning, so that a long text takes no longer than its
- * length.
+ * Each starts at a word boundary and ends before its next possible start, so that matching takes linear time.
  */
 const places: readonly RegExp[] = [
   // scheme://user:PASSWORD@host
@@ -64,13 +63,13 @@ const places: readonly RegExp[] = [
   /(\b(?:basic|bearer)\s+)([\w+/=.~-]{8,})/gi,
 ];
 
-/** What stands before the value of `key=value`, `key: value` and `--key value`, anywhere in a text. */
+/** The key and separator of `key=value`, `key: value` and `--key value`, anywhere in a text. */
 const keys = /(?<![\w.-])([\w.-]+)(["']?[^\S\n]*[=:][^\S\n]*|\s+)/g;
 
 /** A value after its key. */
 const values = /"[^"\n]*"|'[^'\n]*'|[^\s&;,"'})]+/y;
 
-/** The text, with every credential masked that can be recognised by its form. */
+/** Masks every credential that can be recognised by a pattern. */
 export function maskText(text: string): string {
   const byForm = places.reduce(
     (masked, place) =>
@@ -105,14 +104,11 @@ function valueAt(text: string, from: number): string {
   return values.exec(text)?.[0] ?? "";
 }
 
-/**
- * Separates a command's words while it is searched as one text. A blank character, so that an option's value is still
- * found.
- */
+/** Joins a command's words for matching. It is whitespace, so that an option's value is still found. */
 const between = "\f";
 
 /**
- * A command with every credential masked: those recognised by their form, and the known ones.
+ * Masks the credentials in a command: those that match a pattern, and the known values.
  * @param known values that are credentials
  */
 export function maskWords(words: readonly string[], known: Iterable<string>): string[] {

@@ -11,7 +11,7 @@ import { wefeRoles } from "./roles.js";
 import { wefeStackRules } from "./rules/index.js";
 import { wefeText } from "./text.js";
 
-/** WeFe. Its sides have a rule of their own for unknown servers, and its package brings archives of its images. */
+/** The WeFe network type. It has its own rule for unknown servers, and its images come from the package's archives. */
 export const wefeKind: NetworkKind = {
   key: "wefe",
   rules: {
@@ -19,7 +19,7 @@ export const wefeKind: NetworkKind = {
       { title: "WeFe federations", rules: wefeStackRules },
       {
         title:
-          "A vendor's package, read wherever its stack is planned; its image archives by pulumi preview and up",
+          "Vendor packages (image archives are checked only by pulumi preview and up)",
         rules: [...packageRules, ...wefePlanRules],
       },
     ],
@@ -43,7 +43,7 @@ export const wefeKind: NetworkKind = {
   },
   planner(context) {
     const { wefe } = context.settings;
-    // Without the package, a federation's services are not known: only its settings are judged.
+    // Without the package, the services are unknown, so only the settings are validated.
     const vendorPackage = context.packages.wefe;
     return wefe && vendorPackage && wefePlanner({ ...context, wefe, vendorPackage });
   },

@@ -3,21 +3,18 @@ import type { PlannedService } from "../model/service.js";
 import type { NeedRow, OwnNeeds } from "../need.js";
 import type { WefePlan, WefeSidePlan } from "./types.js";
 
-/** Docker's data folder in the vendor's package (manual 2.2, `.archives/docker.daemon.json`). */
+/** Docker's data root in the vendor's package (WeFe deployment manual, 2.2; `.archives/docker.daemon.json`). */
 export const wefeDataRoot = "/data/docker";
 
-/**
- * Roles that fit into the union's row while there is room: the manual includes the chain in the union's services
- * (section 3).
- */
+/** Roles that count towards the union's sizing, which includes the chain (WeFe deployment manual, 3). */
 const insideUnion: readonly string[] = ["registry", "fisco-node", "fisco-console"];
 
-/** The sides of a federation that are placed in this stack, union first. */
+/** Returns the sides that this stack deploys, union first. */
 export function placedSides({ union, members }: Pick<WefePlan, "union" | "members">): WefeSidePlan[] {
   return [...(union.kind === "placed" ? [union] : []), ...members];
 }
 
-/** What a server with a side of a federation needs. Undefined for other servers. */
+/** Returns the resource requirements of a server with a WeFe side, or undefined for other servers. */
 export function wefeNeedsOf(
   wefe: Pick<WefePlan, "union" | "members">,
   services: readonly PlannedService[],
@@ -47,19 +44,16 @@ export function wefeNeedsOf(
   };
 }
 
-/** Memory that services in the union's row need beyond what the row has for them. Processors are shared by weight. */
+/** Returns the memory that those roles need beyond the union's sizing. CPUs are shared by weight. */
 function beyondUnion({ server, tier }: WefeSidePlan, services: readonly PlannedService[]): NeedRow[] {
   const beside = services.filter(({ role, server: at }) => at === server && insideUnion.includes(role));
   const memoryMiB = beside.reduce((sum, { limits }) => sum + limits.memoryMiB, 0) - roomBesideUnion(tier);
   if (memoryMiB <= 0) return [];
   const names = beside.map(({ name }) => name).join(", ");
-  return [{ name: `${names}: more than the union's row leaves`, count: 1, cpus: 0, memoryMiB, diskMiB: 0 }];
+  return [{ name: `${names}: excess over the union's sizing`, count: 1, cpus: 0, memoryMiB, diskMiB: 0 }];
 }
 
-/**
- * Name of the row for the sides on one server, in messages, e.g. `trial/wefe union` or `trial/wefe union + trial/wefe
- * member`.
- */
+/** Returns the sizing name for the sides on one server, e.g. `trial/wefe union + trial/wefe member`. */
 export function sideRowName(sides: readonly { readonly side: WefeSide; readonly tier: string }[]): string {
   return sides.map(({ side, tier }) => `${tier}/wefe ${side}`).join(" + ");
 }

@@ -16,8 +16,8 @@ const asksUnion = new Set(
 );
 
 /**
- * For each service, those that must be ready before it: the ones that it needs by the catalogue or by its compose file,
- * all of the last stage before its own, and, if it calls the union, the union's own service.
+ * Returns each service's startup dependencies: those from the catalogue and its compose file, all services of the
+ * previous stage, and the union service if it calls the union.
  */
 export function orderOf(services: readonly SideService[]): Record<string, readonly string[]> {
   return Object.fromEntries(services.map((one) => [one.name, [...before(one, services)].sort(byName)]));
@@ -50,8 +50,8 @@ function before(one: SideService, all: readonly SideService[]): Set<string> {
 }
 
 /**
- * Findings for a circle in the order: none of its services could ever start. Stages and needs cannot form a circle, so
- * at least one `depends_on` is part of it.
+ * Reports a dependency cycle, in which no service could start. Stages and catalogue dependencies are acyclic, so a
+ * cycle includes at least one `depends_on`.
  */
 export function circleFindings(
   services: readonly SideService[],
@@ -68,15 +68,15 @@ export function circleFindings(
   if (vendor === undefined) return [];
   return [
     keyFinding("compose-dependency", vendor.place, `services.${vendor.name}.depends_on`, {
-      message: `${vendor.name} waits for itself, so that nothing of the circle could start`,
+      message: `${vendor.name} is part of a dependency cycle`,
       found: [first, second, ...others, first].join(" waits for "),
       allowed: "services that start before it",
-      remedy: `take ${vendorOf(second)?.name} out of depends_on: services start in the order data, services, followers, websites`,
+      remedy: `remove ${vendorOf(second)?.name} from depends_on: services start in the order data, services, followers, websites`,
     }),
   ];
 }
 
-/** Names that wait for each other in a circle, each for the next. Empty when there is no circle. */
+/** Returns the names in a dependency cycle, each waiting for the next. Empty if there is no cycle. */
 function circleIn(after: Readonly<Record<string, readonly string[]>>): readonly string[] {
   const waiting = new Map(Object.entries(after));
   for (let size = -1; size !== waiting.size; ) {
@@ -94,9 +94,9 @@ function circleIn(after: Readonly<Record<string, readonly string[]>>): readonly 
 }
 
 /**
- * How a service proves that it serves: by HTTP if a path is known, otherwise its port must accept connections. Behind a
- * published port that is Docker itself, so the package's own health check of the container proves more. If containers
- * cannot reach their own server (manual 7.6), the first such check shows it.
+ * Returns a service's readiness checks: HTTP if a path is known, otherwise TCP. On a published port Docker itself
+ * accepts the connection, so the package's container health check is more meaningful. The first `inside` check detects
+ * containers that cannot reach their own server (WeFe deployment manual, 7.6).
  * @param own address of its server
  */
 export function readyChecks(
@@ -120,7 +120,7 @@ export function readyChecks(
       ]
     : [
         { kind: "tcp", ...at },
-        // Services with data start first. Containers on the same server dial them at the server's address.
+        // Data services start first. Containers on the same server dial them at the server's address.
         ...(catalogue.stage === "data" && vendor.attachment.kind === "bridge"
           ? [{ kind: "inside" as const, ...at }]
           : []),

@@ -14,7 +14,7 @@ import { overlayService } from "./settings.js";
 import type { SideService } from "./side-service.js";
 import type { PlacedConfig, WefeChange, WefePlacement } from "./types.js";
 
-/** A service, and the files that are placed for it on its server. */
+/** A service, and the files that are uploaded to its server for it. */
 export interface PlacedService extends ServicePlan {
   /** Paths in the package that it mounts. */
   readonly sources: readonly string[];
@@ -88,7 +88,7 @@ function placed(
   };
 }
 
-/** Everything that is placed on one server, for all its services. */
+/** Combines the files that all services of one server need. */
 export function placementOf(
   files: PackageFiles,
   server: string,
@@ -101,7 +101,7 @@ export function placementOf(
   return { server, root: packageRoot, sources, texts, digest: digestOf(files, sources, texts) };
 }
 
-/** One text for each path: two services may mount the same file. */
+/** Deduplicates texts by path: two services may mount the same file. */
 function byPath(texts: readonly PlacedConfig[]): PlacedConfig[] {
   return [...new Map(texts.map((text) => [text.path, text])).values()];
 }
@@ -116,7 +116,7 @@ interface Configs {
 
 const noConfigs: Configs = { texts: [], uploaded: [], instead: [], changes: [], findings: [] };
 
-/** The files of a service that are changed here, and the certificates that it needs for the chain. */
+/** Returns a service's changed files, and the certificates that it needs for the chain. */
 function configsOf(files: PackageFiles, one: SideService, where: Whereabouts): Configs {
   const { side, catalogue, vendor, name } = one;
   const dialsChain = side.side === "union" && catalogue.needs.some(({ service }) => service === "chain");
@@ -163,17 +163,17 @@ function configsOf(files: PackageFiles, one: SideService, where: Whereabouts): C
 /** The character that replaces bytes that are not UTF-8. */
 const undecoded = "\ufffd";
 
-/** Writing the text again would lose these bytes. A file that is not changed is placed as it is. */
+/** Reports a changed file that is not UTF-8: rewriting would corrupt it. Unchanged files are uploaded as they are. */
 function notUtf8(file: string, text: string): Finding {
   const line = text.slice(0, text.indexOf(undecoded)).split("\n").length;
   return keyFinding("overlay-encoding", { file, line }, "", {
-    message: "is not UTF-8, so that a value in it cannot be set without spoiling the rest",
+    message: "is not UTF-8, so setting a value would corrupt the file",
     remedy:
-      "write the file as UTF-8 in the package: iconv -f GB18030 -t UTF-8, for one with Chinese comments",
+      "convert the file in the package to UTF-8, e.g. for Chinese comments: iconv -f GB18030 -t UTF-8",
   });
 }
 
-/** The mode that the file has in the package. A file that only root may read stays so. */
+/** Returns the file's mode in the package. A file that only its owner may read stays private. */
 function modeOf(files: PackageFiles, path: string): PlacedConfig["mode"] {
   const entry = entryAt(files, path);
   const mode = entry?.kind === "file" ? entry.mode : 0o644;
@@ -193,14 +193,12 @@ function unmounted({ vendor }: SideService, texts: readonly PlacedConfig[]): Fin
     wefeFinding("wefe-config-unmounted", vendor.place, `services.${vendor.name}.volumes`, {
       message: `${vendor.name} does not mount ${path}, in which an address is set`,
       found: vendor.mounts.map((mount) => `${mount.source}:${mount.path}`).join(", ") || "no mount",
-      remedy: "look how this release gives the file to its service; it may lie in the image",
+      remedy: "check how this release provides the file to the service; it may be in the image",
     }),
   );
 }
 
-/**
- * Digest of everything below some paths of the package, as it will be placed. Material counts by name, not by content.
- */
+/** Computes a digest of the files to upload below the given paths. Material counts by name, not by content. */
 function digestOf(
   files: Pick<PackageFiles, "entries">,
   sources: readonly string[],

@@ -43,7 +43,7 @@ describe("properties", () => {
     ),
   });
 
-  test("every service once, on its side's server, with every host entry an address that is dialled", async () => {
+  test("every service is planned once, and no host entry is a loopback address", async () => {
     await fc.assert(
       fc.asyncProperty(federations, async (shape) => {
         const { plan, findings } = await planOf(wefeStack(inputOf(shape)));
@@ -81,7 +81,7 @@ describe("properties", () => {
     return plan.services;
   };
 
-  /** Names of the services that differ in what `of` takes of them. */
+  /** Returns the names of the services for which `of` differs. */
   const changedIn = (
     before: Plan["services"],
     after: Plan["services"],
@@ -92,11 +92,11 @@ describe("properties", () => {
       .map(({ name }) => name)
       .sort();
 
-  /** Where a service listens, and where it is asked whether it serves: of its own server, whoever uses it. */
+  /** A service's listen and readiness addresses, which depend only on its own server. */
   const listens = ({ ports, ready }: PlannedService) => ({ ports, ready });
   const uses = ({ ports: _, ready: __, ...rest }: PlannedService) => rest;
 
-  test("another address of the union changes the services that use it, and no other", async () => {
+  test("changing the union's address changes only the services that use it", async () => {
     await fc.assert(
       fc.asyncProperty(
         fc.integer({ min: 1, max: 3 }),
@@ -107,18 +107,18 @@ describe("properties", () => {
           const names = Array.from({ length: members }, (_, index) => `member${index}`);
           expect(changedIn(before, after, uses)).toEqual(
             [
-              // Of a member: who asks the union, and who sends the manager's requests there.
+              // Member services that call the union or proxy the manager's requests to it.
               ...names.flatMap((name) => [
                 `${name}-iam-portal-web`,
                 `${name}-wefe-board-service`,
                 `${name}-wefe-gateway`,
               ]),
-              // Of the chain and the union: who dials an address of its own server. Mongo dials nobody.
+              // Chain and union services that dial their own server. Mongo dials nothing.
               ...["fisco-console", "node0", "node1", "union-wefe-blockchain-data-sync"],
               ...["union-wefe-manager-service", "union-wefe-manager-website", "union-wefe-union-service"],
             ].sort(),
           );
-          // Whatever listens on the union's address, or is asked there, is the union's own.
+          // Only the union's own services listen or are probed on its address.
           expect(changedIn(before, after, listens).filter((name) => name.startsWith("member"))).toEqual([]);
           expect(changedIn(before, after, listens)).toContain("union-mongo");
         },
@@ -127,7 +127,7 @@ describe("properties", () => {
     );
   });
 
-  /** Whether everything can start: nothing waits for itself. */
+  /** Checks that all services can start, i.e. that there is no dependency cycle. */
   function runs(after: Readonly<Record<string, readonly string[]>>): boolean {
     const started = new Set<string>();
     for (const _ of Object.keys(after))

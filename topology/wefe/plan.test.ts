@@ -54,7 +54,7 @@ test("each value that derives from an address is set in the file that the servic
   ]);
 });
 
-test("a service is what its compose file says, in its side's part of the row", async () => {
+test("a service follows its compose file, within its share of the side's sizing", async () => {
   const { plan } = await planOf(wefeStack());
   expect(serviceOf(plan, "alpha-wefe-board-service")).toMatchObject({
     container: "prod-alpha-wefe-board-service",
@@ -95,10 +95,10 @@ test("a service is what its compose file says, in its side's part of the row", a
   expect(serviceOf(plan, "alpha-iam-portal-web").role).toBe("wefe-website");
 });
 
-test("the union's service serves when it answers as the manual says (3.3)", async () => {
+test("the union service is ready when it responds as documented (WeFe deployment manual, 3.3)", async () => {
   const { plan } = await planOf(wefeStack());
   const [check] = serviceOf(plan, "union-wefe-union-service").ready ?? [];
-  if (check?.kind !== "http") throw new Error("it is not asked over HTTP");
+  if (check?.kind !== "http") throw new Error("expected an HTTP check");
   expect(check).toMatchObject({ host: "10.0.0.1", port: 8086, path: "/union-service/service/alive" });
   const well = (body: string) => new RegExp(check.matches ?? "").test(body);
   expect(well('{"code":0,"data":null,"message":null,"spend":1}')).toBe(true);
@@ -107,7 +107,7 @@ test("the union's service serves when it answers as the manual says (3.3)", asyn
   expect(well("<html></html>")).toBe(false);
 });
 
-test("the certificates of the chain's SDK go where the service's properties look for them", async () => {
+test("SDK certificates are uploaded to the directory that the service's properties specify", async () => {
   const { wefe } = await planOf(wefeStack());
   const placed = wefe.placements.find(({ server }) => server === "u1")?.texts ?? [];
   expect(
@@ -128,7 +128,7 @@ test("the certificates of the chain's SDK go where the service's properties look
   ]);
 });
 
-test("data that a service only reads stays so", async () => {
+test("read-only data stays read-only", async () => {
   const { plan } = await planOf(wefeStack(), (read) => ({
     ...read,
     services: read.services.map((one) => ({
@@ -144,7 +144,7 @@ test("data that a service only reads stays so", async () => {
   expect(serviceOf(plan, "alpha-wefe-board-service").volumes.every((one) => !("access" in one))).toBe(true);
 });
 
-/** The fixture with other text in one file. */
+/** Returns a function that edits one file of the fixture. */
 function edited(file: string, edit: (text: string) => string) {
   return (read: Awaited<ReturnType<typeof fixturePackage>>) => ({
     ...read,
@@ -160,8 +160,8 @@ function edited(file: string, edit: (text: string) => string) {
 
 const unionProperties = "wefe-union-service/config/application.properties";
 
-describe("where certificates go", () => {
-  test("properties that name no folder are refused", async () => {
+describe("SDK certificate location", () => {
+test("properties without a certificate directory are rejected", async () => {
     const { findings } = await planOf(
       wefeStack(),
       edited(unionProperties, (text) => text.replace(/^.*certPath.*$/m, "")),
@@ -171,7 +171,7 @@ describe("where certificates go", () => {
     ]);
   });
 
-  test("a folder that the package does not bring gets them in the container, and is no volume", async () => {
+  test("certificates for a directory outside the package are uploaded into the container", async () => {
     const { plan, findings } = await planOf(
       wefeStack(),
       edited(unionProperties, (text) => text.replace("/opt/service/cert", "/opt/service/other")),
@@ -184,7 +184,7 @@ describe("where certificates go", () => {
     ]);
   });
 
-  test("a chain that is there already needs none of ours", async () => {
+  test("no certificates are uploaded for an existing chain", async () => {
     const { wefe, plan, findings } = await planOf(
       wefeStack({ union: { server: "u1", existing: { fisco: "10.9.9.9", mongodb: "10.9.9.8" } } }),
     );
@@ -234,7 +234,7 @@ test.each([
   },
 );
 
-test("a group of the chain that is not the first is set wherever a service of the union has a key for it", async () => {
+test("a non-default group ID is set in every union service that has a key for it", async () => {
   const { wefe } = await planOf(wefeStack({}, { fisco: { ...wefeChain, groupId: 2 } }));
   const set = wefe.changes.filter(({ to, file }) => to === "2" && file.endsWith(".properties"));
   expect(set.map(({ service, key }) => `${service} ${key}`)).toEqual([
@@ -245,7 +245,7 @@ test("a group of the chain that is not the first is set wherever a service of th
   ]);
 });
 
-/** The fixture with services that depend on others besides. */
+/** Returns a function that sets dependencies in the fixture. */
 function depending(on: Readonly<Record<string, string>>) {
   return (read: Awaited<ReturnType<typeof fixturePackage>>) => ({
     ...read,
@@ -258,21 +258,21 @@ function depending(on: Readonly<Record<string, string>>) {
   });
 }
 
-describe("a circle of services that wait for each other is refused where a compose file makes it", () => {
+describe("a dependency cycle is reported at the compose file that causes it", () => {
   test.each([
     {
       title: "against the stages",
       on: { mysql: "wefe-board-service" },
       path: "wefe.package: mysql/docker-compose.yml:4 services.mysql.depends_on",
       found: /^alpha-mysql waits for alpha-wefe-board-service waits for alpha-mysql$/,
-      remedy: /^take wefe-board-service out of depends_on/,
+      remedy: /^remove wefe-board-service from depends_on/,
     },
     {
       title: "among services of a stage",
       on: { redis: "nacos", nacos: "redis" },
       path: "wefe.package: redis/docker-compose.yml:4 services.redis.depends_on",
       found: /^alpha-redis waits for alpha-nacos waits for alpha-redis$/,
-      remedy: /^take nacos out of depends_on/,
+      remedy: /^remove nacos from depends_on/,
     },
   ])("$title", async ({ on, path, found, remedy }) => {
     const { findings } = await planOf(wefeStack(), depending(on));
@@ -287,14 +287,14 @@ describe("a circle of services that wait for each other is refused where a compo
     ]);
   });
 
-  test("what is in the order of the stages is none", async () => {
+  test("dependencies that follow the stage order are not a cycle", async () => {
     const { findings } = await planOf(wefeStack(), depending({ "wefe-flow": "mysql", nacos: "mysql" }));
     expect(findings).toEqual([]);
   });
 });
 
-describe("what is wrong with a package", () => {
-  test("a file that is not UTF-8 is not written again", async () => {
+describe("package validation", () => {
+test("a file that is not UTF-8 is not rewritten", async () => {
     const spoil = edited(unionProperties, (text) => `# first\n# \ufffd\ufffd\n${text}`);
     const { findings } = await planOf(wefeStack(), spoil);
     expect(findings).toMatchObject([
@@ -302,7 +302,7 @@ describe("what is wrong with a package", () => {
     ]);
   });
 
-  test("a service's folder is missing", async () => {
+  test("a missing service directory is reported", async () => {
     const { findings } = await planOf(
       wefeStack({ members: { alpha: { server: "m1", optional: ["flsql"] } } }),
     );
@@ -310,12 +310,12 @@ describe("what is wrong with a package", () => {
       ["wefe-tee-attestation", "wefe-tee-server", "wefe-flsql-service"].map((name) => [
         "wefe-service-missing",
         "wefe.members.alpha",
-        `the package describes no service ${name}`,
+        `the package defines no service ${name}`,
       ]),
     );
   });
 
-  test("a host name that nobody knows", async () => {
+  test("an unknown host name is reported", async () => {
     const { findings } = await planOf(wefeStack(), (read) => ({
       ...read,
       services: read.services.map((one) =>
@@ -328,7 +328,7 @@ describe("what is wrong with a package", () => {
   });
 
   test.each([
-    { title: "every image is there", tags: undefined, arches: ["amd64"] as const, rules: [] },
+    { title: "every image is present", tags: undefined, arches: ["amd64"] as const, rules: [] },
     {
       title: "no archive for the architecture",
       tags: undefined,
@@ -347,7 +347,7 @@ describe("what is wrong with a package", () => {
     expect([...new Set(findings.map(({ rule }) => rule))]).toEqual(rules);
   });
 
-  test("an image of another architecture than its archive is listed for", async () => {
+  test("an image of the wrong architecture for its archive is reported", async () => {
     const { findings } = await planOf(wefeStack({ members: {} }), (read) => ({
       ...read,
       archives: archivesOf(
@@ -360,7 +360,7 @@ describe("what is wrong with a package", () => {
     expect([...new Set(findings.map(({ rule }) => rule))]).toEqual(["package-image-architecture"]);
   });
 
-  test("data of two services at one path", async () => {
+  test("two services with data at the same path get a warning", async () => {
     const { findings } = await planOf(wefeStack(), (read) => {
       const shared = read.services.find(({ name }) => name === "wefe-board-service")?.mounts ?? [];
       return {
@@ -397,7 +397,7 @@ describe("what is wrong with a package", () => {
     for (const { path, alsoAt } of volumes) expect(alsoAt).toEqual([{ path: `/also${path}` }]);
   });
 
-  test("no subnet anywhere", async () => {
+  test("a subnet is required in the package or the stack file", async () => {
     const none = await planOf(wefeStack(), (read) => ({ ...read, networks: [] }));
     expect(none.findings.map(({ rule, path }) => [rule, path])).toEqual([["wefe-network", "wefe.subnet"]]);
     const own = await planOf(wefeStack({ subnet: "172.31.0.0/16" }), (read) => ({ ...read, networks: [] }));
@@ -405,7 +405,7 @@ describe("what is wrong with a package", () => {
   });
 });
 
-test("on an ARM before v8.2 the manual's older images run, and the plan says so", async () => {
+test("ARM before v8.2 uses the vendor's older images, and the plan records the change", async () => {
   const servers = serversOf({ u1: undefined, m1: undefined });
   const arm = (level: string) =>
     Object.fromEntries(
@@ -440,7 +440,7 @@ test("on an ARM before v8.2 the manual's older images run, and the plan says so"
   });
 });
 
-test("both sides on one server share a Docker network and a row, and the manager's pages stay where they are", async () => {
+test("both sides on one server share a Docker network and sizing, and the portal's proxy is unchanged", async () => {
   const { plan, wefe, findings } = await planOf(wefeStack({ members: { alpha: { server: "u1" } } }));
   expect(findings).toEqual([]);
   expect(plan.bridges).toEqual([{ server: "u1", name: "prod-wefe", subnet: "172.30.0.0/16" }]);
@@ -452,7 +452,7 @@ test("both sides on one server share a Docker network and a row, and the manager
   expect(runRules([portTwice, bridgeSubnet], plan)).toEqual([]);
 });
 
-test("each side has its own tier; optional parts come on top of a member's row", async () => {
+test("each side has its own tier, and optional parts add to a member's sizing", async () => {
   const { plan } = await planOf(
     wefeStack({
       union: { server: "u1", tier: "economy" },
@@ -465,7 +465,7 @@ test("each side has its own tier; optional parts come on top of a member's row",
   ]);
 });
 
-test("a union that is there already is asked, and nothing of its side is made", async () => {
+test("an existing union is used, and none of its services is created", async () => {
   const url = "http://10.0.0.9:8086/union-service/";
   const { plan, wefe, findings } = await planOf(wefeStack({ union: { url } }, { fisco: undefined }));
   expect(findings).toEqual([]);
@@ -477,7 +477,7 @@ test("a union that is there already is asked, and nothing of its side is made", 
   ]);
 });
 
-test("names of a union that is known by its name lead to the member's own server, as the manual writes them", async () => {
+test("if the union's URL has a host name, its middleware names resolve to the member's own server", async () => {
   const { plan, findings } = await planOf(
     wefeStack({ union: { url: "https://public.example/union-service/" } }, { fisco: undefined }),
     (read) => ({
@@ -528,16 +528,16 @@ describe("a file that is changed for one service", () => {
     { mounted: boardConfig, anew: true },
     { mounted: `${boardConfig}/application.properties`, anew: true },
     { mounted: "wefe-board-service/docker-compose.yml", anew: false },
-  ])("makes another one that mounts $mounted anew: $anew", async ({ mounted, anew }) => {
+  ])("recreates another service that mounts $mounted: $anew", async ({ mounted, anew }) => {
     const before = await placedOf("http://10.0.0.8:8086/union-service/", mounted);
     const after = await placedOf("http://10.0.0.9:8086/union-service/", mounted);
     expect(after.placed !== before.placed).toBe(anew);
-    // It is placed once, however many mount it.
+    // The file is uploaded once, however many services mount it.
     expect(after.texts).toEqual([...new Set(after.texts)]);
   });
 });
 
-test("flows: what the manual knows of, and nothing else from outside", async () => {
+test("only the flows in WeFe's documentation are allowed from other servers", async () => {
   const { plan } = await planOf(wefeStack({ members: { alpha: { server: "m1" }, beta: { server: "m2" } } }));
   expect(
     flowsOutput(plan.flows)
@@ -561,7 +561,7 @@ test("flows: what the manual knows of, and nothing else from outside", async () 
   ]);
 });
 
-test("the registry's port 5000 meets the flow's on a member's server, and not on the union's", async () => {
+test("the registry's port 5000 conflicts with wefe-flow on a member's server, but not on the union's", async () => {
   const withRegistry = async (server: string) => {
     const { plan } = await planOf(wefeStack({}, { images: { archives: "images", registry: { server } } }));
     return runRules([portTwice], plan).map(({ path, found }) => [path, found]);
@@ -572,7 +572,7 @@ test("the registry's port 5000 meets the flow's on a member's server, and not on
   expect(await withRegistry("u1")).toEqual([]);
 });
 
-test("a written port of the chain meets a service's of the union", async () => {
+test("an explicit chain port that conflicts with a union service is reported", async () => {
   const agencies = { union: { nodes: { node0: { server: "u1", channelPort: 8086 } } } };
   const { plan } = await planOf(
     wefeStack({}, { fisco: { version: "2.9.1", agencies, console: { server: "u1", agency: "union" } } }),
@@ -587,7 +587,7 @@ test.each([
   { subnet: "10.0.0.0/24", complaints: 2 },
   { subnet: "172.30.0.0/27", complaints: 0 },
   { subnet: "172.30.0.0/28", complaints: 1 },
-])("subnet $subnet: $complaints complaints", async ({ subnet, complaints }) => {
+])("subnet $subnet: $complaints findings", async ({ subnet, complaints }) => {
   // A member has 12 services, so /28 with 14 addresses and Docker's own is too small for it, and fits the union's 5.
   const { plan } = await planOf(
     wefeStack(
@@ -598,7 +598,7 @@ test.each([
   expect(new Set(runRules([bridgeSubnet], plan).map(({ path }) => path)).size).toBe(complaints);
 });
 
-test("without the package nothing of the federation is planned, and the chain is", () => {
+test("without the package, only the chain is planned", () => {
   const { plan, findings } = planStack(settingsOf(wefeStack()), { stack: "prod" });
   expect(findings).toEqual([]);
   expect(plan.networks.wefe).toBeUndefined();

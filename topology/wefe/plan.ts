@@ -118,7 +118,7 @@ function wefePart(context: WefeContext, { fisco }: Networks): NetworkPart {
   };
 }
 
-/** Whether a service fails to start unless this stack's chain has consensus and the contracts. */
+/** Checks whether a service needs chain consensus and the deployed contracts to start. */
 function looksUpContracts({ catalogue, part }: SideService): boolean {
   return part === "main" && catalogue.needs.some(({ service }) => service === "chain");
 }
@@ -164,7 +164,7 @@ function sidePlan(side: PlacedSide, found: readonly SideService[]): WefeSidePlan
   };
 }
 
-/** The port at which the package publishes the union's service: 8086 by the manual. */
+/** Returns the published port of the union service, by default 8086. */
 function publishedPort(services: readonly SideService[]): number {
   const ports =
     services
@@ -173,7 +173,7 @@ function publishedPort(services: readonly SideService[]): number {
   return ports.includes(unionPort) ? unionPort : (ports[0] ?? unionPort);
 }
 
-/** One Docker network per server, with the subnet from the stack file or else from the package (manual 7.12). */
+/** Plans a Docker network per server. The stack file's subnet overrides the package's (WeFe manual, 7.12). */
 function subnetOf({ stack, wefe, vendorPackage }: WefeContext, servers: readonly string[]) {
   const [own] = vendorPackage.networks.filter(
     ({ owner, subnet }) => owner === "package" && subnet !== undefined,
@@ -185,10 +185,10 @@ function subnetOf({ stack, wefe, vendorPackage }: WefeContext, servers: readonly
       changes: [],
       findings: [
         settingFinding("wefe-network", "wefe.subnet", {
-          message: "nothing says which subnet the Docker network has",
+          message: "the Docker network has no subnet",
           found: "no network with a subnet in the package's compose files",
           allowed: "an IPv4 network in CIDR notation",
-          remedy: "write wefe.subnet, e.g. 172.30.0.0/16",
+          remedy: "set wefe.subnet, e.g. 172.30.0.0/16",
         }),
       ],
     };
@@ -213,8 +213,8 @@ function subnetOf({ stack, wefe, vendorPackage }: WefeContext, servers: readonly
 }
 
 /**
- * Members dial the union, the manager's pages there, and each other's gateways. The manual mentions no other
- * connections.
+ * Returns the connections between servers. Members dial the union, its manager website and each other's gateways.
+ * WeFe's documentation lists no others.
  */
 function dialsOf(sides: readonly PlacedSide[], { union }: Whereabouts): (readonly [string, string])[] {
   const members = sides.filter(({ side }) => side === "member");
@@ -233,20 +233,20 @@ function missingServices(sides: readonly PlacedSide[], folders: readonly string[
           "wefe-service-missing",
           side.name === unionName ? "wefe.union" : `wefe.members.${side.name}`,
           {
-            message: `the package describes no service ${name}`,
-            found: `no compose file in a folder ${name} that could be read`,
+            message: `the package defines no service ${name}`,
+            found: `no readable compose file in the directory ${name}`,
             allowed: `${name}/docker-compose.yml`,
             remedy:
               part === "always"
-                ? "get the whole package, or look how this release calls it"
-                : `unpack the vendor's package of ${part} into it, or take ${part} out of \`optional\``,
+                ? "get the complete package, or check whether this release renamed the service"
+                : `extract the vendor's ${part} package into it, or remove ${part} from \`optional\``,
           },
         ),
       ),
   );
 }
 
-/** Findings for data at one server path that two services mount: here each service has its own volume. */
+/** Reports data paths that two services mount, because each service gets a separate volume. */
 function sharedData(planned: readonly Planned[]): Finding[] {
   const first = new Map<string, Planned>();
   return planned.flatMap((one) =>
@@ -261,18 +261,18 @@ function sharedData(planned: readonly Planned[]): Finding[] {
       const { vendor } = one.one;
       return [
         wefeFinding("wefe-data-shared", vendor.place, `services.${vendor.name}.volumes`, {
-          message: `${other.one.vendor.name} and ${vendor.name} keep data at one path`,
+          message: `${other.one.vendor.name} and ${vendor.name} store data at the same path`,
           found: mount.source,
-          allowed: "a path for each",
+          allowed: "a separate path for each",
           remedy:
-            "accept it where they exchange nothing there, as with logs; else ask for it to be made one volume",
+            "accept this warning if they exchange no files there (e.g. logs); otherwise file a feature request for shared volumes",
         }),
       ];
     }),
   );
 }
 
-/** Findings for images that are in no archive for the architectures of their servers. */
+/** Reports images that are in no archive for their servers' architectures. */
 function imagesOf({ settings, vendorPackage }: WefeContext, planned: readonly Planned[]): readonly Finding[] {
   if (vendorPackage.archives === undefined) return [];
   const needed = new Map<string, { need: NeededVendorImage; architectures: Set<PlannedServer["arch"]> }>();

@@ -1,7 +1,4 @@
-/**
- * Names of ports that are known to be dialled by others, by service and number. The roles' `callers` say who dials
- * them.
- */
+/** Names of the ports with known callers, by service and number. The roles' `callers` list the callers. */
 const known: Readonly<Record<string, Readonly<Record<number, string>>>> = {
   "wefe-union-service": { 8086: "union" },
   "wefe-manager-service": { 8085: "manager" },
@@ -12,7 +9,7 @@ const known: Readonly<Record<string, Readonly<Record<number, string>>>> = {
   "wefe-flsql-service": { 51053: "query" },
 };
 
-/** The name in a plan of a port that a service publishes. */
+/** Returns the plan's name for a published port. */
 export function portName(service: string, published: number, written: string | undefined): string {
   return known[service]?.[published] ?? written ?? `tcp-${published}`;
 }

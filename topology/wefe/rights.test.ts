@@ -25,11 +25,11 @@ const capabilities = (...add: string[]) => ({ capabilities: { add, drop: [] } })
 
 test.each<{ asks: string; options: ContainerOptions; found?: string }>([
   { asks: "nothing", options: {} },
-  { asks: "fewer rights", options: { securityOptions: ["no-new-privileges:true"], readOnly: true } },
-  { asks: "what Docker gives anyway", options: capabilities("NET_BIND_SERVICE", "cap_chown") },
-  { asks: "a priority for its threads", options: capabilities("SYS_NICE") },
-  { asks: "everything", options: { privileged: true }, found: "privileged true" },
-  { asks: "the system", options: capabilities("CHOWN", "CAP_SYS_ADMIN"), found: "cap_add CAP_SYS_ADMIN" },
+  { asks: "fewer privileges", options: { securityOptions: ["no-new-privileges:true"], readOnly: true } },
+  { asks: "Docker's default capabilities", options: capabilities("NET_BIND_SERVICE", "cap_chown") },
+  { asks: "thread priority", options: capabilities("SYS_NICE") },
+  { asks: "privileged mode", options: { privileged: true }, found: "privileged true" },
+  { asks: "SYS_ADMIN", options: capabilities("CHOWN", "CAP_SYS_ADMIN"), found: "cap_add CAP_SYS_ADMIN" },
   { asks: "every capability", options: capabilities("ALL"), found: "cap_add ALL" },
   {
     asks: "a disk",
@@ -42,14 +42,14 @@ test.each<{ asks: string; options: ContainerOptions; found?: string }>([
     found: "security_opt seccomp=unconfined",
   },
   { asks: "the group of Docker's socket", options: { groups: ["docker"] }, found: "group_add docker" },
-])("a service that asks for $asks: $found", ({ options, found }) => {
+])("a service that requests $asks: $found", ({ options, found }) => {
   const findings = rightsFindings(service(options), without);
   expect(findings.map(({ path, found }) => `${path.split(".").at(-1)} ${found}`)).toEqual(
     found ? [found] : [],
   );
 });
 
-test("a service that is named for the key may have it, another key or service may not", () => {
+test("a grant applies only to the listed key and service", () => {
   const onHost = service({ privileged: true }, "host");
   const keys = (rights: typeof without.rights) =>
     rightsFindings(onHost, { ...without, rights }).map(({ path }) => path.split(".").at(-1));

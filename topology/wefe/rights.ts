@@ -6,8 +6,8 @@ import type { VendorService } from "./package/types.js";
 type RightsKey = (typeof rightsKeys)[number];
 
 /**
- * Capabilities that endanger no server: those that Docker gives to every container, and two for a database (priority of
- * its threads, memory that is not swapped out).
+ * Capabilities that do not endanger the server: Docker's defaults, and two for databases (thread priority and memory
+ * locking).
  */
 const harmless = new Set([
   ...["AUDIT_WRITE", "CHOWN", "DAC_OVERRIDE", "FOWNER", "FSETID", "KILL", "MKNOD", "NET_BIND_SERVICE"],
@@ -15,7 +15,7 @@ const harmless = new Set([
   ...["SYS_NICE", "IPC_LOCK"],
 ]);
 
-/** What a service's compose file asks for that gives power over the server, by key. */
+/** Returns the host privileges that a service's compose file requests, by key. */
 function askedRights({ options, attachment }: VendorService): [RightsKey, string][] {
   const { privileged, capabilities, devices = [], securityOptions = [], groups = [] } = options;
   const asked: [RightsKey, readonly string[]][] = [
@@ -32,22 +32,22 @@ function askedRights({ options, attachment }: VendorService): [RightsKey, string
   return asked.filter(([, values]) => values.length > 0).map(([key, values]) => [key, values.join(", ")]);
 }
 
-/** A finding for each right over its server that a service asks for and the stack file does not grant. */
+/** Reports each host privilege that a service requests and the stack file does not grant. */
 export function rightsFindings(vendor: VendorService, { rights }: WefeSettings["package"]): Finding[] {
   return askedRights(vendor)
     .filter(([key]) => !rights[key]?.includes(vendor.name))
     .map(([key, found]) =>
       wefeFinding("wefe-rights", vendor.place, `services.${vendor.name}.${key}`, {
-        message: `${vendor.name} could take its server`,
+        message: `${vendor.name} could take control of its server`,
         found,
-        allowed: "nothing that gives power over the server, or a service that the stack file names",
+        allowed: "no host privileges, unless the stack file grants them to the service",
         remedy: `if you trust its image as much as the server: wefe.package.rights: { ${key}: [${vendor.name}] }`,
       }),
     );
 }
 
 /**
- * A finding for each service that can write to a directory above the source of a bind mount, its own or another's. It
+ * Reports each service that can write to a directory above the source of a bind mount, its own or another's. It
  * could replace that source with a symbolic link to any path of the server, which Docker follows at the next start.
  * @param services all services of one server
  */
@@ -70,7 +70,7 @@ export function nestedBindFindings(
     return wefeFinding("wefe-rights", place, `services.${name}.volumes`, {
       message: `${name} could redirect a bind mount to any path of its server`,
       found: nested.join("; "),
-      allowed: "no bind mount source below a writable bind mount, or a service that the stack file names",
+      allowed: "no bind mount source below a writable bind mount, unless the stack file grants it",
       remedy: `mount the outer directory with :ro, or if you trust its image as much as the server: wefe.package.rights: { volumes: [${name}] }`,
     });
   });

@@ -1,11 +1,11 @@
 import type { RoleTraits } from "../model/role-traits.js";
 
 /**
- * The roles of a federation. Their services dial their own host names, which stand for servers. Compose files say where
- * they keep data; the planner makes a volume for each such path.
+ * The roles of a federation. Services dial WeFe's own host names, which resolve to servers. The planner creates a
+ * volume for each data path in the compose files.
  */
 export const wefeRoles: Readonly<Record<string, RoleTraits>> = {
-  // Only its own server dials it (manual 3.3, 5, 7.13).
+  // Only its own server dials it (WeFe deployment manual, 3.3, 5, 7.13).
   "wefe-data": { title: "WeFe data", packaged: true, published: "on its server" },
   "wefe-service": {
     title: "WeFe services",
@@ -21,7 +21,7 @@ export const wefeRoles: Readonly<Record<string, RoleTraits>> = {
     published: "anywhere",
   },
   "wefe-website": {
-    title: "WeFe pages",
+    title: "WeFe websites",
     packaged: true,
     callers: { portal: ["clients"], "manager-pages": ["wefe-website"] },
     published: "anywhere",

@@ -8,11 +8,11 @@ import type { Overlaid } from "./package/overlay/types.js";
 import type { VendorMount, VendorService } from "./package/types.js";
 import type { PlacedConfig } from "./types.js";
 
-/** The SDK's certificate and key for a service: placed below a mount, or uploaded into the container. */
+/** A service's SDK certificate and key: stored below a bind mount, or uploaded into the container. */
 export interface SdkFiles {
   readonly placed: readonly PlacedConfig[];
   readonly uploaded: readonly PlannedFile[];
-  /** Data mounts that would hold only these files. They are left out. */
+  /** Data mounts that would hold only these files and are omitted. */
   readonly instead: readonly VendorMount[];
   readonly findings: readonly Finding[];
 }
@@ -32,7 +32,7 @@ const groupKey = /group-?_?id$/i;
 /** FISCO BCOS's default channel port, which an SDK dials if no other is set. */
 const usualChannelPort = 20_200;
 
-/** Puts the certificate into the folders that the service's properties name. */
+/** Plans the SDK files in the directories that the service's properties specify. */
 export function sdkFiles(
   vendor: VendorService,
   { file, text }: ChainProperties,
@@ -59,7 +59,7 @@ export function sdkFiles(
   );
 }
 
-/** A path in the container. A relative one starts at the service's working directory. */
+/** Resolves a container path. A relative one starts at the service's working directory. */
 function absoluteFolder(folder: string, { options }: VendorService): string | undefined {
   const path = folder.replace(/^file:(\/\/)?/, "").replace(/(.)\/$/, "$1");
   if (path.startsWith("/")) return posix.normalize(path);
@@ -86,17 +86,17 @@ function filesIn(folder: string, mounts: readonly VendorMount[], { sdk }: UnionC
   const nothing = { placed: [], uploaded: [], instead: [], findings: [] };
   if (mount?.kind === "package")
     return { ...nothing, placed: below(posix.join(mount.source, posix.relative(mount.path, folder))) };
-  // An empty folder of the package would become a volume, which would hide the files uploaded into the container.
+  // An empty package directory would become a volume, which would hide the files uploaded into the container.
   const hides = mount?.kind === "data" && mount.path === folder;
   return { ...nothing, uploaded: below(folder), instead: hides ? [mount] : [] };
 }
 
 function noFolder({ name, place }: VendorService, file: string, found: string | undefined): Finding {
   return wefeFinding("wefe-sdk-folder", { file, line: 1 }, "certPath", {
-    message: `${name} does not say in which folder it looks for the chain's certificates`,
+    message: `${name} does not specify a directory for the chain's certificates`,
     ...(found === undefined ? {} : { found }),
     allowed: "a key that ends in certPath or cert-path, with an absolute path",
-    remedy: `look how this release calls it (${place.file}); write it into ${file}, or use a chain that is there already (wefe.union.existing.fisco)`,
+    remedy: `find this release's key (${place.file}) and set it in ${file}, or use an existing chain (wefe.union.existing.fisco)`,
   });
 }
 
@@ -114,10 +114,10 @@ export function chainProperties({ file, text }: ChainProperties, { node, groupId
   const overlaid = overlayProperties(file, text, wanted);
   if (ports.length > 0 || node.channelPort === usualChannelPort) return overlaid;
   const finding = wefeFinding("wefe-chain-port", { file, line: 1 }, "channelPort", {
-    message: `nothing in the file says at which port the chain is dialled, and ${node.name} is not at the usual one`,
+    message: `the file has no key for the channel port, and ${node.name} does not use the default port`,
     found: String(node.channelPort),
     allowed: String(usualChannelPort),
-    remedy: `give ${node.name} channelPort: ${usualChannelPort}, or write the key of this release into ${file}`,
+    remedy: `set channelPort: ${usualChannelPort} for ${node.name}, or add this release's key to ${file}`,
   });
   return { ...overlaid, findings: [...overlaid.findings, finding] };
 }

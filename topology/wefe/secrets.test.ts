@@ -18,13 +18,13 @@ const service = (more: Partial<PlannedService>): PlannedService => ({
 const check = (...test: string[]) =>
   ({ ...bridgedService.healthcheck, test }) as PlannedService["healthcheck"];
 
-test("a service without a credential is as it was", () => {
+test("a service without credentials is unchanged", () => {
   const { shown, secrets } = hideInService(service({}), new Set());
   expect(shown).toEqual(service({}));
   expect(secrets.size).toBe(0);
 });
 
-test("a credential leaves the environment, the command, the entry point and the health check", () => {
+test("credentials are removed from the environment, command, entrypoint and health check", () => {
   const { shown, secrets } = hideInService(
     service({
       env: { TZ: "Asia/Shanghai", MYSQL_ROOT_PASSWORD: "wefe2020", COPY: "wefe2020" },

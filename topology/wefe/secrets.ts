@@ -5,7 +5,7 @@ import { isCredential, maskText, maskWords } from "./credential.js";
 import { readProperties } from "./package/overlay/properties.js";
 import type { VendorPackage, WefeChange, WefePlacement } from "./types.js";
 
-/** Whether material is a secret of a package, judged by its name. */
+/** Checks by name whether material is a package secret. */
 export function isPackageSecret(name: string): boolean {
   return name.startsWith(beginning);
 }
@@ -18,7 +18,7 @@ export interface Hidden<T> {
   readonly secrets: PackageSecrets;
 }
 
-/** Credentials that are whole values in the package's environments and properties. Other places may repeat them. */
+/** Returns the credentials that are whole values in the package's environments and properties. */
 export function knownCredentials({
   services,
   files,
@@ -33,8 +33,8 @@ export function knownCredentials({
     ...properties.flatMap(({ path }) => [...readProperties(files.text(path) ?? "")]),
   ];
   const names = new Set(services.flatMap(({ name, folder }) => [name, folder]));
-  // Left out: a URL with a password, which others do not repeat; short values and service names, which occur in many
-  // words.
+  // Skip URLs with a password, which are not repeated elsewhere, and short values and service names, which occur
+  // inside many words.
   const repeated = pairs.filter(
     ([key, value]) =>
       value.length >= 4 && !names.has(value) && maskText(value) === value && isCredential(key, value),
@@ -42,7 +42,7 @@ export function knownCredentials({
   return new Set(repeated.map(([, value]) => value));
 }
 
-/** A service without the credentials in its environment, its command and its health check. */
+/** Extracts the credentials from a service's environment, command and health check. */
 export function hideInService(service: PlannedService, known: ReadonlySet<string>): Hidden<PlannedService> {
   const secrets = new Map<string, string>();
   const name = (part: string) => `${beginning}${service.name}/${part}`;
@@ -80,7 +80,7 @@ export function hideInService(service: PlannedService, known: ReadonlySet<string
   return { shown, secrets };
 }
 
-/** A placement in which files with credentials are replaced by names. Its digest remains that of the complete files. */
+/** Replaces files that contain credentials with material names. The digest still covers the complete files. */
 export function hideInPlacement(placement: WefePlacement): Hidden<WefePlacement> {
   const secrets = new Map<string, string>();
   const texts = placement.texts.map((text) => {
@@ -92,7 +92,7 @@ export function hideInPlacement(placement: WefePlacement): Hidden<WefePlacement>
   return { shown: { ...placement, texts }, secrets };
 }
 
-/** A change with its credentials masked, for people to read. */
+/** Masks the credentials in a change, for display. */
 export function hideInChange(change: WefeChange): WefeChange {
   const shown = (value: string) => (isCredential(change.key, value) ? maskedWhole(value) : value);
   return { ...change, from: shown(change.from), to: shown(change.to) };
@@ -103,9 +103,7 @@ function maskedWhole(value: string): string {
   return masked === value ? "***" : masked;
 }
 
-/**
- * Judges by the form of the text, comments included. For properties also by each key's value after escapes are read.
- */
+/** Checks the text for credential patterns, including comments. For properties, also checks each unescaped value. */
 function holdsCredential(path: string, text: string): boolean {
   if (maskText(text) !== text) return true;
   if (!path.endsWith(".properties")) return false;

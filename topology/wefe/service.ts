@@ -23,7 +23,7 @@ import type { SideService } from "./side-service.js";
 import { type PlacedSide, serviceName } from "./sides.js";
 import type { WefeChange } from "./types.js";
 
-/** Folder of the package on a server, as in the vendor's manual (2.1). */
+/** The package's directory on a server (WeFe deployment manual, 2.1). */
 export const packageRoot = "/opt/wefe";
 
 /** A planned service, with the changes to the vendor's settings and the findings about them. */
@@ -40,15 +40,15 @@ const roles: Readonly<Record<WefeStage, { readonly role: string; readonly phase:
   websites: { role: "wefe-website", phase: "wefe-website" },
 };
 
-/** Least time for a service with data to write it to disk when it stops. Docker's 10 s suit services without data. */
+/** Minimum grace period for a data service to flush to disk. Docker's 10 s suit stateless services. */
 const dataStopSeconds = 60;
 
-/** Physical name of the Docker network of a stack's federation, the same on all its servers. */
+/** Returns the name of a federation's Docker network, which is the same on all its servers. */
 export function bridgeName(stack: string): string {
   return `${stack}-wefe`;
 }
 
-/** One service of the package on one server. {@link withFiles} adds its placed files. */
+/** Plans one service of the package on one server. {@link withFiles} adds its files. */
 export function planService(context: WefeContext, one: SideService, where: Whereabouts): ServicePlan {
   const { side, catalogue, vendor, name } = one;
   const image = imageOf(context, one);
@@ -107,7 +107,7 @@ function change(
   };
 }
 
-/** The vendor's image, or the replacement that the manual gives for an old ARM processor (7.9, 7.10). */
+/** Returns the vendor's image, or its replacement for ARM before v8.2 (WeFe deployment manual, 7.9, 7.10). */
 function imageOf({ settings }: WefeContext, one: SideService) {
   const { vendor, catalogue, side, part } = one;
   const old =
@@ -134,11 +134,11 @@ function hostsOf(one: SideService, where: Whereabouts) {
     } else if (answer.kind === "unknown")
       findings.push(
         wefeFinding("wefe-host-name", vendor.place, key, {
-          message: `nobody knows which server ${name} stands for`,
+          message: `the host name ${name} is unknown`,
           found: `${name}:${written}`,
           allowed:
             "mysql.service, redis.service, clickhouse.service, mongodb.service, fisco.service, host.service",
-          remedy: "look in this release's manual what it is; this program has to learn it",
+          remedy: "look up the name in this release's documentation; it must be added to consortium's WeFe catalogue",
         }),
       );
   }
@@ -150,7 +150,7 @@ function portsOf(one: SideService, where: Whereabouts) {
   const own = where.addressOf(side.server);
   const changes: WefeChange[] = [];
   const findings: Finding[] = [];
-  // On its server's own network a service chooses its ports itself: Docker publishes none.
+  // On the host network Docker publishes no ports: the service binds them itself.
   const published = vendor.attachment.kind === "bridge" ? vendor.ports : [];
   const ports = published.map((port): PlannedPort => {
     const name = portName(catalogue.name, port.published, port.name);
@@ -161,10 +161,10 @@ function portsOf(one: SideService, where: Whereabouts) {
       if (catalogue.stage !== "data")
         findings.push(
           wefeFinding("wefe-port-address", vendor.place, `services.${vendor.name}.ports`, {
-            message: `${vendor.name} is published on one address of one machine`,
+            message: `${vendor.name} is published on a machine-specific address`,
             found: from,
             allowed: "all addresses, or a loopback one",
-            remedy: `take the address out of the compose file: ${port.published}:${port.target}`,
+            remedy: `remove the address from the compose file: ${port.published}:${port.target}`,
           }),
         );
     }
@@ -179,9 +179,7 @@ function portsOf(one: SideService, where: Whereabouts) {
   return { ports, changes, findings };
 }
 
-/**
- * Services with data listen on their server's own address only. Others listen where the vendor's file publishes them.
- */
+/** Returns a port's binding: the server's address for data services, otherwise as in the vendor's file. */
 function bound(
   { catalogue }: SideService,
   { address }: VendorPort,
@@ -194,7 +192,7 @@ function bound(
   return { exposure: "private", address: own };
 }
 
-/** Every source of a service's data becomes a volume. A compose file may mount one source at several paths. */
+/** Plans a volume for each data source of a service. A compose file may mount one source at several paths. */
 function volumesOf(context: WefeContext, { vendor, name }: SideService): PlannedVolume[] {
   const mounts = new Map<string, VolumeMount[]>();
   for (const mount of vendor.mounts)
@@ -208,7 +206,7 @@ function volumesOf(context: WefeContext, { vendor, name }: SideService): Planned
   );
 }
 
-/** A volume with these mounts. Empty when no mount is left. */
+/** Returns a volume with these mounts, or an empty list if there are none. */
 export function mountedAt(
   { name, frozen }: Pick<PlannedVolume, "name" | "frozen">,
   [first, ...alsoAt]: readonly VolumeMount[],
@@ -216,7 +214,7 @@ export function mountedAt(
   return first === undefined ? [] : [{ name, ...first, frozen, ...(alsoAt.length === 0 ? {} : { alsoAt }) }];
 }
 
-/** The tier's share of the side's row, or the limit in the vendor's file if this is lower. */
+/** Returns the service's share of the side's sizing, or the vendor's limit if that is lower. */
 function limitsOf({ vendor, side, catalogue }: SideService): Limits {
   const share = wefeLimits(side.tier, side.side, catalogue.name);
   const { memoryMiB = share.memoryMiB, cpus, openFiles: written } = vendor.limits;
@@ -243,10 +241,10 @@ function networkOf(context: WefeContext, { vendor }: SideService) {
   return {
     findings: [
       wefeFinding("wefe-network", vendor.place, `services.${vendor.name}.network_mode`, {
-        message: `${vendor.name} stands in no network`,
+        message: `${vendor.name} has no network`,
         found: "none",
         allowed: "the package's network, or host",
-        remedy: "leave network_mode out",
+        remedy: "remove network_mode",
       }),
     ],
   };
@@ -261,12 +259,12 @@ function platformOf({ settings }: WefeContext, { vendor, side }: SideService): F
       found: vendor.platform,
       allowed: arch,
       remedy:
-        "take `platform` out where there is an image for the server's architecture, or choose another server",
+        "remove `platform` if there is an image for the server's architecture, or choose another server",
     }),
   ];
 }
 
-/** The services of a side that are described in the package's folders. */
+/** Matches a side's catalogue services to those in the package's directories. */
 export function sideServices(
   side: PlacedSide,
   catalogue: readonly WefeService[],

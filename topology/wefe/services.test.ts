@@ -5,7 +5,7 @@ import { servicesOf, wefeHostNames, wefeServices, wefeStages } from "./services.
 const names = (side: "union" | "member", parts?: Parameters<typeof servicesOf>[1]) =>
   servicesOf(side, parts).map(({ name }) => name);
 
-describe("who belongs to what, in the order of starts", () => {
+describe("each side lists its services in start order", () => {
   test("the union, as `upstart --center` lists it", () => {
     expect(names("union")).toEqual([
       "mongo",
@@ -33,7 +33,7 @@ describe("who belongs to what, in the order of starts", () => {
     ]);
   });
 
-  test("optional parts bring theirs", () => {
+  test("optional parts add their services", () => {
     const without = names("member");
     const added = names("member", ["serving", "fusion", "flsql", "visualfl"]).filter(
       (name) => !without.includes(name),
@@ -56,7 +56,7 @@ describe("who belongs to what, in the order of starts", () => {
   });
 });
 
-test("what a service needs starts in an earlier stage of its own side", () => {
+test("a service's dependencies start in an earlier stage of the same side", () => {
   for (const { name, side, stage, needs } of wefeServices)
     for (const { service } of needs.filter((need) => need.service !== "chain")) {
       const needed = servicesOf(side).find((one) => one.name === service);
@@ -65,7 +65,7 @@ test("what a service needs starts in an earlier stage of its own side", () => {
     }
 });
 
-test("a name is one service's, and no two known ports of one side clash", () => {
+test("service names are unique, as are the known ports of each side", () => {
   expect(repeated(wefeServices, ({ name }) => name)).toEqual([]);
   for (const side of ["union", "member"] as const) {
     const ports = wefeServices.filter((one) => one.side === side).flatMap((one) => one.ports);
@@ -73,7 +73,7 @@ test("a name is one service's, and no two known ports of one side clash", () => 
   }
 });
 
-test("every name that compose files dial is answered by a service, the chain or the server itself", () => {
+test("every host name in compose files resolves to a service, the chain or the server itself", () => {
   expect(wefeHostNames.map(({ name }) => name)).toEqual([
     "mysql.service",
     "redis.service",

@@ -1,39 +1,39 @@
 /**
- * The services of WeFe 3.8, as far as its manual, its pictures and the open source of 2.5 describe them. What only the
- * closed package knows (images, most ports, checks, environment) is read from its compose files and not repeated here.
+ * The catalogue of WeFe 3.8 services, based on WeFe's manuals, their screenshots and the 2.5 source code. Details that
+ * only the closed-source package has (images, most ports, checks, environment) are read from its compose files.
  */
 
-/** The source of a fact. `assumed`: it fits the other facts but was never seen, so nothing may depend on it alone. */
+/** The source of a fact. `assumed`: plausible but unverified, so nothing may depend on it alone. */
 export type WefeSource =
-  /** A section of the deployment manual, or of another manual, which is then named. */
+  /** A section of the WeFe deployment manual, or of another, named WeFe manual. */
   | { readonly kind: "manual"; readonly section: string }
-  /** A picture of the manual, by its name. */
+  /** A screenshot in a WeFe manual, by name. */
   | { readonly kind: "picture"; readonly name: string }
   /** github.com/tianmiantech/WeFe at 2.5.0, by path; 3.8 is closed and may differ. */
   | { readonly kind: "source"; readonly path: string }
   | { readonly kind: "assumed"; readonly why: string };
 
 export const optionalParts = ["serving", "fusion", "flsql", "visualfl"] as const;
-/** A part of a member that a stack may ask for. */
+/** An optional part of a member. */
 export type OptionalPart = (typeof optionalParts)[number];
 
 /** Services start in this order. Services of one stage start together. */
 export const wefeStages = ["data", "services", "followers", "websites"] as const;
 export type WefeStage = (typeof wefeStages)[number];
 
-/** How to see from outside that a service works. Default port: the first one that its compose file publishes. */
+/** An external health check. Default port: the first one that the compose file publishes. */
 export type WefeHealth =
   | {
       readonly kind: "http";
       readonly path: string;
-      /** The answer must have status 200 and match this expression. */
+      /** The response must have status 200 and match this expression. */
       readonly matches?: string;
       readonly port?: number;
       readonly source: WefeSource;
     }
   | { readonly kind: "tcp"; readonly port?: number; readonly source: WefeSource };
 
-/** Something that must work before a service starts: otherwise the service ends. */
+/** A dependency without which a service exits at startup. */
 export interface WefeNeed {
   /** A service in the catalogue, or `chain`: FISCO BCOS with consensus, and with the contracts in its name service. */
   readonly service: string;
@@ -42,7 +42,7 @@ export interface WefeNeed {
 }
 
 export interface WefeService {
-  /** Name of its folder in the package and of its container. The vendor's `rundis-cli` uses the same name. */
+  /** Name of its package directory and its container. The vendor's `rundis-cli` uses the same name. */
   readonly name: string;
   readonly side: "union" | "member";
   /** `always`, or the optional part that includes it. */
@@ -53,9 +53,7 @@ export interface WefeService {
   readonly health: WefeHealth;
   /** The known ports on the server. The package's compose file has all of them. */
   readonly ports: readonly { readonly port: number; readonly source: WefeSource }[];
-  /**
-   * Data that the vendor's tool creates once. Running the tool again creates it anew, and the existing data is lost.
-   */
+  /** Data that the vendor's tool initialises once. Running the tool again destroys the existing data. */
   readonly initialised?: { readonly by: string; readonly known: string; readonly source: WefeSource };
 }
 
@@ -66,16 +64,16 @@ const assumed = (why: string): WefeSource => ({ kind: "assumed", why });
 
 const both = ["amd64", "arm64"] as const;
 const x86 = ["amd64"] as const;
-const listens: WefeHealth = { kind: "tcp", source: assumed("no other check from outside is known") };
+const listens: WefeHealth = { kind: "tcp", source: assumed("no other external check is known") };
 
 /** Union and manager look up 10 of the 15 contracts each. */
 const contracts: WefeNeed = {
   service: "chain",
-  why: "looks up its 10 contracts at start and ends when one is missing, or when a transaction gets no receipt",
+  why: "looks up its 10 contracts at startup and exits if one is missing or a transaction gets no receipt",
   source: source("union-service BlockChainConfig.java, RegisterNodeInfoListener.java; manual 7.4"),
 };
 
-/** Facts about a service besides its place. Facts that are left out are as for most services. */
+/** Optional facts about a service. Omitted ones use the defaults. */
 type Known = Partial<Pick<WefeService, "architectures" | "needs" | "health" | "ports" | "initialised">>;
 
 function entry(place: Pick<WefeService, "name" | "side" | "part" | "stage">, known: Known = {}): WefeService {
@@ -89,23 +87,21 @@ const member = (stage: WefeStage, name: string, known?: Known) =>
 const optional = (part: OptionalPart, stage: WefeStage, name: string, known?: Known) =>
   entry({ name, side: "member", part, stage }, known);
 
-/**
- * Data that `rundis-cli install` creates. Running it again replaces the data, and what was there is lost (manual 6.1).
- */
+/** Describes data that `rundis-cli install` creates. Rerunning it destroys the data (WeFe deployment manual, 6.1). */
 const installed = (name: string, section: string, known: string) => ({
   initialised: { by: `rundis-cli install ${name}`, known, source: manual(section) },
 });
 
-/** Accounts are in MySQL (manual 7.5). No source says that these services read redis and nacos. */
+/** Accounts are in MySQL (WeFe deployment manual, 7.5). The use of redis and nacos is assumed. */
 const accounts = (["mysql", "redis", "nacos"] as const).map(
   (service): WefeNeed => ({
     service,
     why: "accounts, sessions and settings",
-    source: assumed("manual 4 and 7.5 name them without saying who reads what"),
+    source: assumed("the WeFe deployment manual, 4 and 7.5, lists them without naming their clients"),
   }),
 );
 
-/** Every service of the package, grouped as `upstart --center` and `--member` list them (manual 6.1). */
+/** All services, grouped as `upstart --center` and `--member` list them (WeFe deployment manual, 6.1). */
 export const wefeServices: readonly WefeService[] = [
   union(
     "data",
@@ -113,7 +109,7 @@ export const wefeServices: readonly WefeService[] = [
     installed(
       "mongo",
       "3.2",
-      "indices; the open source asks for a replica set, as its transactions need one",
+      "indices; the open-source version requires a replica set for its transactions",
     ),
   ),
   union("services", "wefe-union-service", {
@@ -124,7 +120,7 @@ export const wefeServices: readonly WefeService[] = [
     health: {
       kind: "http",
       path: "/union-service/service/alive",
-      // A healthy service answers {"code":0,"data":null,"message":null,"spend":1}.
+      // A healthy service returns {"code":0,"data":null,"message":null,"spend":1}.
       matches: '"code"\\s*:\\s*0\\b',
       port: 8086,
       source: manual("3.3"),
@@ -140,7 +136,7 @@ export const wefeServices: readonly WefeService[] = [
       },
       {
         service: "chain",
-        why: "follows its blocks, and stops for good at the first that it cannot follow",
+        why: "synchronises its blocks, and stops permanently at the first that it cannot process",
         source: source("blockchain-data-sync InitListener.java, DataSyncTask.java"),
       },
     ],
@@ -167,7 +163,7 @@ export const wefeServices: readonly WefeService[] = [
   member(
     "data",
     "nacos",
-    installed("nacos", "4", "nothing: what it holds, and where, is in the package only"),
+    installed("nacos", "4", "nothing: its content and location are defined only in the package"),
   ),
   member("services", "welab-iam", { needs: accounts }),
   member("services", "welab-gateway", {
@@ -184,7 +180,7 @@ export const wefeServices: readonly WefeService[] = [
     needs: [
       {
         service: "mysql",
-        why: "ends when it cannot load its settings",
+        why: "exits if it cannot load its settings",
         source: source("gateway InitListener.java"),
       },
     ],
@@ -198,7 +194,7 @@ export const wefeServices: readonly WefeService[] = [
     needs: [
       {
         service: "wefe-board-service",
-        why: "waits until the board has made the member's id",
+        why: "waits until the board has generated the member ID",
         source: source("flow/assembly/scripts/service.sh, fill_config_shell_service.py"),
       },
     ],
@@ -233,7 +229,7 @@ export const wefeServices: readonly WefeService[] = [
   }),
 ];
 
-/** Services of a union or a member, in the order of their stages. */
+/** Returns the services of a union or a member, in stage order. */
 export function servicesOf(side: WefeService["side"], parts: readonly OptionalPart[] = []): WefeService[] {
   return wefeStages.flatMap((stage) =>
     wefeServices.filter(
@@ -243,16 +239,16 @@ export function servicesOf(side: WefeService["side"], parts: readonly OptionalPa
   );
 }
 
-/** A name in `extra_hosts` of compose files, and what it stands for (manual 3.3). */
+/** A name in `extra_hosts` and its target (WeFe deployment manual, 3.3). */
 export interface WefeHostName {
   readonly name: string;
-  /** Service that the name stands for. `own`: the server itself, whatever it publishes. */
+  /** The target service. `own`: the server itself. */
   readonly answers: "mysql" | "redis" | "clickhouse" | "mongo" | "chain" | "own";
   /** Known ports that are dialled by this name, besides those in the package. */
   readonly dialled: readonly { readonly by: string; readonly port: number; readonly source: WefeSource }[];
 }
 
-/** The names by which services find each other. They lead to ports published on servers, not into a Docker network. */
+/** The names by which services find each other. They resolve to servers' published ports, not to containers. */
 export const wefeHostNames: readonly WefeHostName[] = [
   { name: "mysql.service", answers: "mysql", dialled: [] },
   { name: "redis.service", answers: "redis", dialled: [] },
@@ -280,7 +276,7 @@ export interface OldArmImage {
   readonly source: WefeSource;
 }
 
-/** The manual's replacements for images that old ARM processors or systems cannot run. */
+/** The vendor's replacements for images that old ARM CPUs or systems cannot run. */
 export const oldArmImages: readonly OldArmImage[] = [
   { service: "mongo", image: "wefe/mongo:4.2.20", when: "ARM before v8.2", source: manual("7.9") },
   {
@@ -297,7 +293,7 @@ export const oldArmImages: readonly OldArmImage[] = [
   },
 ];
 
-/** A login that every installation has until somebody changes it. */
+/** A default login of every WeFe installation. */
 export interface DefaultCredential {
   readonly of: string;
   readonly username: string;
@@ -306,7 +302,7 @@ export interface DefaultCredential {
   readonly source: WefeSource;
 }
 
-/** Published in manuals, so not secret: everybody who reaches the service knows them. */
+/** Published in WeFe's manuals, and therefore not secret. */
 export const defaultCredentials: readonly DefaultCredential[] = [
   {
     of: "iam-portal-web",
@@ -319,7 +315,7 @@ export const defaultCredentials: readonly DefaultCredential[] = [
     of: "mysql",
     username: "wefe",
     password: "wefepass",
-    change: "in MySQL and in every service that logs in with it; where those keep it is in the package only",
+    change: "in MySQL and in the package configuration of every service that uses it",
     source: manual("of federated SQL, 6"),
   },
 ];

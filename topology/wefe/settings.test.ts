@@ -45,10 +45,10 @@ test.each([
   expect(overlaid?.changes.map(({ key }) => key)).toEqual(keys);
 });
 
-describe("the portal's forwarding stays as it is", () => {
+describe("the portal's proxy configuration is unchanged", () => {
   test.each([
     { union: "10.0.0.7", why: "the union is on the same server" },
-    { union: undefined, why: "the union is somebody else's" },
+    { union: undefined, why: "the union is external" },
   ])("$why", ({ union }) => {
     const { union: _, ...rest } = at;
     const addresses = union === undefined ? rest : { ...rest, union };
@@ -56,7 +56,7 @@ describe("the portal's forwarding stays as it is", () => {
   });
 });
 
-test("a service without such files has none, and a file that is not there is told", () => {
+test("a service without settings files has no overlay, and a missing file is reported", () => {
   expect(overlayService("mysql", files, at)).toEqual([]);
   expect(overlayService("wefe-gateway", files, at)).toMatchObject([
     {
@@ -65,7 +65,7 @@ test("a service without such files has none, and a file that is not there is tol
   ]);
 });
 
-test("the services whose files are set are of the catalogue", () => {
+test("every settings file belongs to a catalogue service", () => {
   const names = wefeServices.map(({ name }) => name);
   for (const { service, file } of wefeSettingsFiles) {
     expect(names).toContain(service);

@@ -13,7 +13,7 @@ export interface WefeAddresses {
   readonly chain?: string;
   /** `http://HOST:8086/union-service/`. */
   readonly unionUrl: string;
-  /** Server of the union. Absent when somebody else runs the union and only its URL is known. */
+  /** Server of the union. Absent for an external union, of which only the URL is known. */
   readonly union?: string;
 }
 
@@ -37,7 +37,7 @@ export interface WefeSettingsFile {
   /** Path in the package. */
   readonly file: string;
   readonly settings: readonly WefeSetting[];
-  /** Section of the manual. */
+  /** Section of WeFe's documentation. */
   readonly source: string;
 }
 
@@ -52,7 +52,7 @@ const unionUrl: WefeSetting = {
   value: ({ unionUrl }) => unionUrl,
 };
 
-/** Sends requests of the manager's pages to the union's server, if that is a different one (manual 7.13). */
+/** Proxies manager requests to the union's server, if it is a different one (WeFe deployment manual, 7.13). */
 function toUnion(location: string, port: Upstream["port"]): WefeSetting {
   return {
     kind: "nginx",
@@ -63,42 +63,42 @@ function toUnion(location: string, port: Upstream["port"]): WefeSetting {
 
 const propertiesOf = (service: string) => `${service}/config/application.properties`;
 
-/** Every file of the package with content derived from an address, as far as the manual names them. */
+/** The package files with address-dependent content, according to WeFe's documentation. */
 export const wefeSettingsFiles: readonly WefeSettingsFile[] = [
   ...["wefe-union-service", "wefe-blockchain-data-sync", "wefe-manager-service"].map((service) => ({
     service,
     file: propertiesOf(service),
     settings: [chainAddress],
-    source: "manual 3.3, 7.2",
+    source: "WeFe deployment manual, 3.3, 7.2",
   })),
   ...["wefe-board-service", "wefe-gateway"].map((service) => ({
     service,
     file: propertiesOf(service),
     settings: [unionUrl],
-    source: "manual 4",
+    source: "WeFe deployment manual, 4",
   })),
   {
     service: "iam-portal-web",
     file: "iam-portal-web/webapp.conf",
     settings: [toUnion("manager-website", "kept"), toUnion("manager-service", 8085)],
-    source: "manual 7.13",
+    source: "WeFe deployment manual, 7.13",
   },
   {
     service: "wefe-visualfl-service",
     file: "wefe-visualfl-service/config/standalone.yaml",
     settings: [{ kind: "yaml", path: ["machines", "[]", "ip"], value: ({ own }) => own }],
-    source: "the manual of visual learning",
+    source: "WeFe visual learning manual",
   },
 ];
 
-/** A file of the package as placed on one server, with the package's original. */
+/** A package file as uploaded to one server, with the original text. */
 export interface OverlaidFile extends Overlaid {
   readonly file: string;
   /** The text in the package, for the diff. */
   readonly original: string;
 }
 
-/** The files of a service with the values derived from addresses filled in. */
+/** Returns a service's settings files with the address-dependent values filled in. */
 export function overlayService(
   service: string,
   files: Pick<PackageFiles, "text">,
@@ -110,8 +110,8 @@ export function overlayService(
       const original = files.text(file);
       if (original !== undefined) return { file, original, ...overlay(file, original, settings, addresses) };
       const finding = fileFinding("overlay-place", file, {
-        message: `the package has no such file, which ${service} is configured by`,
-        remedy: `look where this release keeps it (${source})`,
+        message: `the package lacks this configuration file of ${service}`,
+        remedy: `check where this release stores it (${source})`,
       });
       return { file, original: "", text: "", changes: [], findings: [finding] };
     });

@@ -9,6 +9,6 @@ export interface SideService {
   readonly vendor: VendorService;
   /** Its name in the plan. */
   readonly name: string;
-  /** `main`: the service that the catalogue means. `beside`: another one in the same folder. */
+  /** `main`: the catalogue's service. `beside`: an additional service in the same directory. */
   readonly part: "main" | "beside";
 }

@@ -4,10 +4,10 @@ import { type CommonTier, commonTier, type Tier } from "../../config/words.js";
 import { sortedEntries } from "../names.js";
 import { type OptionalPart, servicesOf, type WefeHostName, type WefeService } from "./services.js";
 
-/** Middleware that may already exist, by the catalogue's name for what answers at a host name. */
+/** Middleware that may already exist, by catalogue name. */
 export type Middleware = Exclude<WefeHostName["answers"], "own">;
 
-/** A side of a federation that runs on a server of the stack, according to its settings. */
+/** A side of a federation (the union or a member) that runs on a server of the stack. */
 export interface PlacedSide {
   readonly side: WefeSide;
   /** `union`, or the member's name. */
@@ -21,10 +21,10 @@ export interface PlacedSide {
   readonly rootOrganization?: string;
 }
 
-/** The union's name, where members have their own. */
+/** The name of the union's side. */
 export const unionName = "union";
 
-/** The sides placed in this stack: the union first, unless it already exists, then the members by name. */
+/** Returns the sides that this stack deploys: the union first, unless it already exists, then the members by name. */
 export function placedSidesOf(stack: { readonly tier: Tier; readonly wefe: WefeSettings }): PlacedSide[] {
   const { union, members } = stack.wefe;
   return [
@@ -54,7 +54,7 @@ export function placedSidesOf(stack: { readonly tier: Tier; readonly wefe: WefeS
   ];
 }
 
-/** Middleware of a union that already exists, whether the union is placed here or not. */
+/** Returns the union's existing middleware, whether or not this stack deploys the union. */
 export function unionMiddleware({ union }: Pick<WefeSettings, "union">): PlacedSide["existing"] {
   return present({ mongo: union.existing.mongodb, chain: union.existing.fisco });
 }
@@ -65,12 +65,12 @@ function present(
   return Object.fromEntries(Object.entries(addresses).filter(([, address]) => address !== undefined));
 }
 
-/** The services that a side runs: those in the catalogue, without middleware that already exists. */
+/** Returns the services that a side runs: those in the catalogue, except existing middleware. */
 export function madeServices({ side, parts, existing }: PlacedSide): WefeService[] {
   return servicesOf(side, parts).filter(({ name }) => !Object.hasOwn(existing, name));
 }
 
-/** Name of a side's service in the plan; unique in the stack. */
+/** Returns the plan's name for a side's service, which is unique in the stack. */
 export function serviceName({ name }: Pick<PlacedSide, "name">, service: string): string {
   return `${name}-${service}`;
 }

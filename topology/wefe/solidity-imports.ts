@@ -1,7 +1,7 @@
 /**
- * Paths that a Solidity source imports, in order, each once: `import "a";`, `import "a" as x;`, `import * as x from
- * "a";` and `import {x} from "a";` (Solidity 0.4-0.6, Importing other Source Files). Comments and string literals are
- * skipped.
+ * Returns the distinct paths that a Solidity source imports, in order: `import "a";`, `import "a" as x;`,
+ * `import * as x from "a";` and `import {x} from "a";` (Solidity 0.4-0.6, Importing other Source Files). Comments and
+ * string literals are skipped.
  */
 export function importsOf(source: string): string[] {
   const found = [...source.matchAll(statements)].flatMap(({ groups }) => groups?.path ?? []);

@@ -10,9 +10,7 @@ import type { PlacedConfig, WefeChange, WefePlan, WefeSidePlan } from "./types.j
 
 const mebibyte = 1024 ** 2;
 
-/**
- * The text about a WeFe federation: its sides, the vendor's values that differ here, placed files, and steps by hand.
- */
+/** Describes a WeFe federation: its sides, overridden values, uploaded files and manual steps. */
 export function wefeText(wefe: WefePlan, services: readonly PlannedService[]): NetworkText {
   const onChain = services.filter(({ after }) => after?.includes(contractsStep)).map(({ name }) => name);
   const { path, sha256: pinned } = wefe.package;
@@ -22,15 +20,15 @@ export function wefeText(wefe: WefePlan, services: readonly PlannedService[]): N
       ["Sides", sides(wefe)],
       [
         "Vendor's package",
-        `${code(path)}, sha256 ${code(pinned)}. Values that are others here:\n\n${changes(wefe)}`,
+        `${code(path)}, sha256 ${code(pinned)}. Overridden values:\n\n${changes(wefe)}`,
       ],
-      ["Placed files", placements(wefe)],
-      ["By hand", byHand(wefe)],
+      ["Uploaded files", placements(wefe)],
+      ["Manual steps", byHand(wefe)],
     ],
     afterPhases: [
       ...(onChain.length > 0
         ? [
-            `The contracts are deployed through the console when the chain agrees (\`${contractsStep}\`); ${onChain.join(", ")} start after them.\n`,
+            `The contracts are deployed through the console once the chain has consensus (\`${contractsStep}\`); ${onChain.join(", ")} start after them.\n`,
           ]
         : []),
       ...wefe.rootOrganizations.map(
@@ -56,8 +54,8 @@ function sides(wefe: WefePlan): string {
   );
   const union =
     wefe.union.kind === "placed"
-      ? `Members ask the union at ${wefe.union.url}`
-      : `The union is there already: ${wefe.union.url}`;
+      ? `Members connect to the union at ${wefe.union.url}`
+      : `The union already exists: ${wefe.union.url}`;
   const both = placed.some(
     ({ side, server }) =>
       side === "union" && placed.some((other) => other.side === "member" && other.server === server),
@@ -67,19 +65,19 @@ function sides(wefe: WefePlan): string {
     `\n${union}\n`,
     ...(wefe.union.kind === "placed"
       ? [
-          "\nNodes of the chain on the union's server, the console and the registry share its row: the nodes divide what it leaves.\n",
+          "\nThe union's sizing includes the console, the registry and the chain nodes on its server. The nodes share the remaining memory.\n",
         ]
       : []),
-    ...(both ? ["\nBoth sides on one server need the larger row, and 32 GiB (manual 7.1).\n"] : []),
+    ...(both ? ["\nBoth sides on one server need the larger sizing, and 32 GiB (WeFe deployment manual, 7.1).\n"] : []),
   ].join("");
 }
 
 function rowText({ row }: WefeSidePlan): string {
   const { cpus, memoryMiB, diskMiB } = row;
-  return `${cpus} processors, ${formatSize(memoryMiB * mebibyte)}, disk ${formatSize(diskMiB * mebibyte)}`;
+  return `${cpus} CPUs, ${formatSize(memoryMiB * mebibyte)}, disk ${formatSize(diskMiB * mebibyte)}`;
 }
 
-/** The changes, with one row for all services that share a change: a member has the same address ten times. */
+/** Renders the changes, grouping identical ones: a member has the same address in ten services. */
 function changes(wefe: WefePlan): string {
   const groups = new Map<string, WefeChange[]>();
   for (const change of wefe.changes) {
@@ -87,7 +85,7 @@ function changes(wefe: WefePlan): string {
     groups.set(key, [...(groups.get(key) ?? []), change]);
   }
   return markdownTable(
-    ["server", "files", "key", "vendor's", "here"],
+    ["server", "files", "key", "original", "deployed"],
     [...groups.values()].map((group) => {
       const [first] = group;
       if (!first) return [];
@@ -97,7 +95,7 @@ function changes(wefe: WefePlan): string {
   );
 }
 
-/** A compose file's key without the service: the file already shows which one. */
+/** Strips the service from a compose key, because the file already identifies it. */
 function keyOf({ key }: WefeChange): string {
   return key.replace(/^services\.[^.]+\./, "");
 }
@@ -106,7 +104,7 @@ function placements({ placements: all }: WefePlan): string {
   return all
     .map(({ server, root, sources, texts, digest }) => {
       const table =
-        texts.length === 0 ? "" : `\n${markdownTable(["ours", "mode", "content"], texts.map(textRow))}`;
+        texts.length === 0 ? "" : `\n${markdownTable(["generated file", "mode", "content"], texts.map(textRow))}`;
       return `Server ${server}, under ${code(root)}, digest ${code(digest)}: ${sources.map(code).join(", ")}\n${table}`;
     })
     .join("\n");
@@ -121,11 +119,11 @@ function textRow({ path, mode, source }: PlacedConfig): string[] {
 }
 
 function byHand({ byHand: steps }: WefePlan): string {
-  if (steps.length === 0) return "Nothing.\n";
+  if (steps.length === 0) return "None.\n";
   return [
-    "In this order, when the services run; the product keeps these in its databases:\n\n",
+    "Perform these steps in order once the services are running. WeFe stores the settings in its databases:\n\n",
     markdownTable(
-      ["for", "where", "what", "value", "from"],
+      ["side", "location", "action", "value", "source"],
       steps.map(({ of, where, what, value = "", source }) => [
         of,
         where,

@@ -1,6 +1,4 @@
-/**
- * A WeFe federation as plain data: what is known after the vendor's package was read and before any machine is reached.
- */
+/** A WeFe federation as plain data, known after the package is read and before any server is contacted. */
 
 import type { WefeHardware, WefeSide } from "../../config/wefe/tiers.js";
 import type { CommonTier } from "../../config/words.js";
@@ -8,7 +6,7 @@ import type { VendorArchive } from "../images/vendor-archive.js";
 import type { FileSource } from "../model/service.js";
 import type { PackageFiles, VendorNetwork, VendorService } from "./package/types.js";
 
-/** The vendor's package and its image archives, read from this machine: the planner's input besides the settings. */
+/** The vendor's package and its image archives, read locally as input for the planner. */
 export interface VendorPackage {
   /** Path as in the stack file. */
   readonly path: string;
@@ -21,7 +19,7 @@ export interface VendorPackage {
   readonly archives?: readonly VendorArchive[];
 }
 
-/** One of our files that is added to the package's files or replaces one. */
+/** A generated file that is added to the package's files or replaces one. */
 export interface PlacedConfig {
   /** Path relative to the placement's root. */
   readonly path: string;
@@ -29,14 +27,14 @@ export interface PlacedConfig {
   readonly source: FileSource;
 }
 
-/** What is placed on one server, for all sides on it. */
+/** The files uploaded to one server, for all sides on it. */
 export interface WefePlacement {
   readonly server: string;
-  /** Absolute folder on the server. */
+  /** Absolute directory on the server. */
   readonly root: string;
-  /** Files and folders of the package, each with everything below it. No source is below another. */
+  /** Files and directories of the package, copied recursively. No source is below another. */
   readonly sources: readonly string[];
-  /** Texts replace what the sources have at the same path. */
+  /** Generated files, which override the sources at the same path. */
   readonly texts: readonly PlacedConfig[];
   /** Digest of everything except the material's content, which must not be in a plan. */
   readonly digest: string;
@@ -49,20 +47,20 @@ export interface WefeSidePlan {
   readonly name: string;
   readonly server: string;
   readonly tier: CommonTier;
-  /** Its row in the manual's table. */
+  /** WeFe's hardware requirements for this side and tier. */
   readonly row: WefeHardware;
   /** Names of its services in the plan, in the order in which they start. */
   readonly services: readonly string[];
-  /** Those of its services that an optional part adds. They need more than the row has. */
+  /** The services that optional parts add. They need resources beyond `row`. */
   readonly optional: readonly string[];
 }
 
-/** The union: placed here, or an existing one of which only the URL is known. */
+/** The union: deployed by this stack, or an existing one of which only the URL is known. */
 export type WefeUnionPlan =
   | (WefeSidePlan & { readonly kind: "placed"; readonly url: string })
   | { readonly kind: "there"; readonly url: string };
 
-/** A value in one of the vendor's files that is different here. */
+/** An overridden value in one of the vendor's files. */
 export interface WefeChange {
   readonly server: string;
   /** Name of the service in the plan. */
@@ -74,7 +72,7 @@ export interface WefeChange {
   readonly to: string;
 }
 
-/** A member's IAM root organisation. A step names it in the member's own MySQL (manual 7.5). */
+/** A member's IAM root organisation. A step names it in the member's MySQL (WeFe deployment manual, 7.5). */
 export interface WefeRootOrganization {
   readonly member: string;
   readonly name: string;
@@ -84,7 +82,7 @@ export interface WefeRootOrganization {
   readonly after: readonly string[];
 }
 
-/** A step that only people can do, on the product's own pages. */
+/** A manual step in WeFe's web UI. */
 export interface WefeHandStep {
   /** Side for which it is done. */
   readonly of: string;
@@ -93,12 +91,12 @@ export interface WefeHandStep {
   readonly what: string;
   /** Value to enter, if known. */
   readonly value?: string;
-  /** Source of the step, e.g. a section of the manual. */
+  /** Source of the step, e.g. a section of the WeFe deployment manual. */
   readonly source: string;
 }
 
 export interface WefePlan {
-  /** The package, with its checksum, which is the one that the stack pins. */
+  /** The package, with its pinned checksum. */
   readonly package: { readonly path: string; readonly sha256: string };
   readonly union: WefeUnionPlan;
   /** In the order of their names. */

@@ -10,13 +10,13 @@ import { packageRoot } from "./service.js";
 import { madeServices, placedSidesOf } from "./sides.js";
 import type { VendorPackage } from "./types.js";
 
-/** The parsed vendor's package, or findings that say why it cannot be used. A usable package may have findings too. */
+/** The parsed package, or findings that explain why it is unusable. A usable package may have findings too. */
 export interface PackageLoad {
   readonly vendorPackage?: VendorPackage;
   readonly findings: readonly Finding[];
 }
 
-/** The settings that say which package a stack runs, and which of its services. */
+/** The settings that select a stack's package and services. */
 export interface StackWithWefe {
   readonly tier: Tier;
   readonly wefe: WefeSettings;
@@ -32,8 +32,7 @@ export interface PackageParts extends Pick<VendorPackage, "kind"> {
 }
 
 /**
- * Parses a package that was read, if it is the one that the stack pins. Of its compose files, only those of services
- * that some side runs are parsed.
+ * Parses a package that matches its pinned checksum. Only the compose files of services that a side runs are parsed.
  */
 export function vendorPackageOf(
   stack: StackWithWefe,

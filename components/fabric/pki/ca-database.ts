@@ -1,7 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import { type CaDatabase, caDatabaseName } from "../../../topology/fabric/pki/issued.js";
 
-/** Stores the {@link CaDatabase} in the state, from where the next run reads it. @param certificates PEM */
+/** Stores the {@link CaDatabase} in the state for the next run. @param certificates PEM */
 export function caDatabase(
   certificates: pulumi.Input<string>[],
   revoked: CaDatabase["revoked"],

@@ -11,19 +11,19 @@ export interface MessagingPkiArgs {
   /** Domain of the ordering organisation, which owns these clusters. */
   readonly domain: string;
   readonly certificates: readonly PlannedCertificate[];
-  /** Keeps every key when the rest is destroyed. */
+  /** Protects all keys from deletion. */
   readonly protect: boolean;
   /** Validity of the leaf certificates. */
   readonly lifetime: Lifetime;
 }
 
-/** The authorities of ZooKeeper and Kafka, one each, and what they issued. */
+/** One CA each for ZooKeeper and Kafka, and the certificates they issue. */
 export class MessagingPki extends pulumi.ComponentResource {
   /** Certificates and keys by the names the plan's files use. Keys are secret. */
   readonly material: ReadonlyMap<string, pulumi.Output<string>>;
-  /** End of validity by certificate name. */
+  /** Expiry date by certificate name. */
   readonly expiry: ReadonlyMap<string, pulumi.Output<string>>;
-  /** The TLS clients that gates and day-2 commands use to ask the members. Secret. */
+  /** The TLS clients that gates and day-2 commands use to query the members. Secret. */
   readonly clients: Readonly<Record<MessagingCluster, pulumi.Output<TlsClient>>>;
 
   constructor(name: string, args: MessagingPkiArgs, opts?: pulumi.ComponentResourceOptions) {
@@ -63,7 +63,7 @@ export class MessagingPki extends pulumi.ComponentResource {
               .apply(([ca, certificate, key]) => ({ ca, certificate, key })),
           );
       }
-      if (!client) throw new Error(`nobody may ask ${cluster} for its health`);
+      if (!client) throw new Error(`no client certificate for the health checks of ${cluster}`);
       return client;
     };
     this.clients = { zookeeper: clientOf("zookeeper"), kafka: clientOf("kafka") };

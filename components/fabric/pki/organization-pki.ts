@@ -15,7 +15,7 @@ export interface NodeIdentity {
   /** Fully qualified name, e.g. `peer0.org1.example.com`. */
   readonly name: string;
   readonly role: "peer" | "orderer";
-  /** Addresses at which others dial it; part of its TLS certificate. */
+  /** Addresses that clients connect to. Included in its TLS certificate. */
   readonly addresses: readonly string[];
 }
 
@@ -29,7 +29,7 @@ export interface OrganizationPkiArgs {
   readonly users: readonly string[];
   /** Whether it runs orderers that are administered through their admin port. */
   readonly ordererAdmin: boolean;
-  /** Keeps every key when the rest is destroyed. */
+  /** Protects all keys from deletion. */
   readonly protect: boolean;
   /** Validity of the leaf certificates. */
   readonly lifetime: Lifetime;
@@ -39,17 +39,17 @@ export interface OrganizationPkiArgs {
   readonly revoked: readonly Revocation[];
 }
 
-/** The two authorities (identities and TLS) of an organisation whose keys this stack holds, and what they issued. */
+/** The identity CA, TLS CA and issued certificates of an organisation whose keys this stack holds. */
 export interface OrganizationPki extends PublicBundle {
   /** Certificates and keys by the names the plan's files use. Keys are secret. */
   readonly material: ReadonlyMap<string, pulumi.Output<string>>;
-  /** Identities of people by name: `Admin`, `User1`. */
+  /** User identities by name: `Admin`, `User1`. */
   readonly people: ReadonlyMap<string, KeyPair>;
   /** The certificates of its nodes, admin and users, PEM. */
   readonly identities: readonly pulumi.Output<string>[];
-  /** End of validity by certificate name. */
+  /** Expiry date by certificate name. */
   readonly expiry: ReadonlyMap<string, pulumi.Output<string>>;
-  /** The client for the admin port of its orderers, if these have one. Secret. */
+  /** The TLS client for its orderers' admin port, if they have one. Secret. */
   readonly ordererAdmin?: pulumi.Output<TlsClient>;
 }
 
@@ -144,8 +144,8 @@ export function organizationPki(args: OrganizationPkiArgs, parent: pulumi.Resour
 }
 
 /**
- * The client for the admin port of an organisation's orderers. It has an authority of its own: whoever reaches the port
- * with another of the organisation's certificates, such as that of a peer, is refused.
+ * Creates the TLS client for the admin port of an organisation's orderers. It has a dedicated CA, so that the port
+ * rejects the organisation's other certificates, such as a peer's.
  */
 function ordererAdminOf(
   {

@@ -41,7 +41,7 @@ const network = await Consortium.create("chain", {
   },
 });
 
-// A name in the DNS for each node that applications dial, once the whole chain works.
+// Create a DNS record for each node endpoint once the whole chain is ready.
 const nsupdate = (...lines: string[]) => ["nsupdate -k dns.key <<END", ...lines, "send", "END"].join("\n");
 for (const [node, endpoint] of Object.entries(network.outputs.endpoints)) {
   const name = `${node}.chain.example.com.`;

@@ -13,7 +13,7 @@ import { untilGood, untilStatus } from "./status.js";
 interface Provocation {
   readonly title: string;
   readonly alarms: readonly string[];
-  /** Makes the fault. @returns what mends it */
+  /** Injects the fault. @returns a function that repairs it */
   make(bed: Bed): Promise<() => Promise<unknown>>;
 }
 
@@ -21,7 +21,7 @@ const orderer = "orderer2.example.com";
 const peer = "peer0.org1.example.com";
 const withCouchdb = "foo27.org5.example.com";
 
-/** Runs a script in a member's volume while it is stopped, and does not wait for its start. */
+/** Stops a member, runs a script in its volume, and starts it without waiting. */
 async function whileStopped(bed: Bed, member: string, script: (volume: string) => string): Promise<void> {
   const [node, volume] = [await nodeOf(member), await volumeOf(member)];
   await bed.stack.consortium("stop", member, "--force", "--yes");
@@ -29,7 +29,7 @@ async function whileStopped(bed: Bed, member: string, script: (volume: string) =
   await inNamespace(`scale statefulset/${(await bed.service(member)).server} --replicas=1`);
 }
 
-/** Takes memory until 83 % of this machine's are in use. If that is too much, the kernel ends this process first. */
+/** Allocates memory until 83 % of this machine's memory is in use. The OOM killer targets this process first. */
 function memoryHog(): ChildProcess {
   const blocks = Math.ceil((freemem() - 0.17 * totalmem()) / 2 ** 26);
   const program = `globalThis.held = Array.from({ length: ${blocks} }, () => Buffer.alloc(2 ** 26, 1)); process.stdin.resume()`;
@@ -46,15 +46,15 @@ const provocations: readonly Provocation[] = [
     },
   },
   {
-    title: "a firewall cuts a peer from the orderers while a block is made",
+    title: "a firewall separates a peer from the orderers while a block is created",
     alarms: ["orderer-unreachable", "ledger-behind"],
     async make(bed) {
-      // The only one of its organisation: another would pass the blocks on by gossip.
+      // Use an organisation's only peer: a second one would forward the blocks by gossip.
       const node = await nodeOf(peer);
       const address = await inNamespace(`get ${podNamed(peer)} --output=jsonpath={.status.podIP}`);
       const rule = `FORWARD -s ${address} -p tcp --dport 7050 -j REJECT --reject-with tcp-reset`;
       await onMachine(node, `iptables -I ${rule}`);
-      // The first block may still arrive: it is the peer's answer that ends the connection.
+      // The first block may still arrive: the connection is reset only when the peer responds.
       for (const maxMessageCount of [11, 10]) {
         await bed.configure((config) =>
           Object.assign(config["consortium:fabric"].ordering, { batch: { maxMessageCount } }),
@@ -73,7 +73,7 @@ const provocations: readonly Provocation[] = [
     },
   },
   {
-    title: "a file of a peer's LevelDB is damaged",
+    title: "a peer's LevelDB file is corrupted",
     alarms: ["state-database", "start-failed"],
     async make(bed) {
       await whileStopped(
@@ -107,7 +107,7 @@ const provocations: readonly Provocation[] = [
     }),
   ),
   {
-    title: "a pod names an image that its node does not have",
+    title: "a pod references an image that is missing on its node",
     alarms: ["image-pull"],
     async make(bed) {
       await inNamespace(`set image ${podNamed(orderer)} orderer=registry.invalid/fabric-orderer:9`);
@@ -148,7 +148,7 @@ const provocations: readonly Provocation[] = [
     },
   },
   {
-    title: "another program takes the nodes' memory",
+    title: "another process exhausts the nodes' memory",
     alarms: ["node-memory"],
     async make() {
       const hog = memoryHog();
@@ -156,12 +156,12 @@ const provocations: readonly Provocation[] = [
     },
   },
   {
-    title: "a node loses its power, and gets it back at once",
+    title: "a node loses power briefly",
     alarms: ["node-restarted"],
     async make(bed) {
       await cutPower(await nodeOf(orderer));
       await healCluster();
-      // It ends by itself after 10 minutes, or with the pods that saw it.
+      // The alarm clears after 10 minutes, or when the affected pods are replaced.
       return () => untilGood(bed).then(() => bed.stack.consortium("restart", "*", "--yes"));
     },
   },
@@ -174,7 +174,7 @@ const provocations: readonly Provocation[] = [
     },
   },
   {
-    title: "the control plane loses its power",
+    title: "the control plane loses power",
     alarms: ["unreachable"],
     async make() {
       await cutPower(controlPlane);
@@ -183,16 +183,16 @@ const provocations: readonly Provocation[] = [
   },
 ];
 
-/** Table 2-9 of the BCS guide, and the faults of its chapter 3.1.1. */
+/** Covers table 2-9 and the faults in chapter 3.1.1 of the Huawei BCS user guide. */
 export const alarmsRaised: Trial = {
   name: "kubernetes-alarms",
-  title: "one fault after the other, without load",
+  title: "faults are injected in sequence, without load",
   holds:
-    "./consortium status raises each alarm, with cause and action, and drops it when the fault is mended",
+    "./consortium status raises each alarm with cause and action, and clears it once the fault is repaired",
   bed: "kubernetes",
   starts: "network",
   async run({ bed, findings }) {
-    // Earlier trials leave alarms that last 10 minutes.
+    // Earlier scenarios leave alarms that last 10 minutes.
     await bed.nothing();
     await bed.network();
     const rows: string[][] = [];
@@ -200,7 +200,7 @@ export const alarmsRaised: Trial = {
       const without = () =>
         untilStatus(
           bed,
-          `a good network without ${alarms}`,
+          `a healthy network without ${alarms}`,
           (report) => report.good && !alarms.some((name) => name in report.alarms),
         );
       findings.say(title);
@@ -217,7 +217,7 @@ export const alarmsRaised: Trial = {
         rows.push(row);
       }
     }
-    findings.detail({ title: "Raised, and cleared", header: ["fault", "alarm", "finding"], rows });
+    findings.detail({ title: "Alarms raised and cleared", header: ["fault", "alarm", "finding"], rows });
     findings.note(`${new Set(rows.map(([, name]) => name)).size} different alarms`);
   },
 };

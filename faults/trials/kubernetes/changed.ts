@@ -20,7 +20,7 @@ import type { Trial } from "../../trial.js";
 import { podDeleted } from "./lost.js";
 import { untilGood } from "./status.js";
 
-/** Name and uid of the pods of a quorum, the oldest first. */
+/** Returns the name and UID of each pod in a quorum, oldest first. */
 async function podsOf(quorum: string): Promise<string[]> {
   const listed = await inNamespace(
     `get pods --selector=consortium.quorum=${quorum} --sort-by=.metadata.creationTimestamp --no-headers --output=custom-columns=:.metadata.name,:.metadata.uid`,
@@ -28,7 +28,7 @@ async function podsOf(quorum: string): Promise<string[]> {
   return listed.trim().split("\n");
 }
 
-/** The pods of a quorum that some work has replaced, in that order. */
+/** Returns the pods of a quorum that `work` replaced, in replacement order. */
 async function replacedBy(quorum: string, work: () => Promise<unknown>): Promise<string[]> {
   const before = await podsOf(quorum);
   await work();
@@ -38,7 +38,7 @@ async function replacedBy(quorum: string, work: () => Promise<unknown>): Promise
 }
 
 const orderersRolled: Episode = {
-  title: "all orderers get new pods, the leader last",
+  title: "all orderer pods are replaced, the leader last",
   interrupts: true,
   async run({ bed, findings }) {
     const leader = podNamed(await leadingOrderer(bed));
@@ -46,13 +46,13 @@ const orderersRolled: Episode = {
     const order = await replacedBy("orderers", () => bed.up());
     findings.expect(
       order.length === 3 && order.at(-1) === leader,
-      `${leader} led; replaced were ${order.join(", ")}`,
+      `leader: ${leader}; replacement order: ${order.join(", ")}`,
     );
   },
 };
 
 const peersRolled: Episode = {
-  title: "both peers of an organisation get new pods",
+  title: "both peer pods of an organisation are replaced",
   interrupts: true,
   async run({ bed, findings }) {
     const placed = { server: "cluster", logLevel: "gossip=warn:info" };
@@ -61,42 +61,42 @@ const peersRolled: Episode = {
     });
     findings.expect(
       (await replacedBy("peers-org5", () => bed.up())).length === 2,
-      "not both peers were replaced",
+      "expected both peers to be replaced",
     );
   },
 };
 
 const hibernated: Episode = {
-  title: "hibernate, and wake",
+  title: "the network hibernates and wakes",
   interrupts: true,
   async run({ bed, findings }) {
     await bed.stack.consortium("hibernate", "--yes");
     findings.expect((await inNamespace("get pods --output=name")) === "", "pods run in a hibernated network");
-    findings.expect((await bed.stack.ask("status")).code === 3, "status does not say that it is hibernated");
-    findings.expect((await bed.stack.ask("drift")).code === 0, "drift does not accept the sleep");
+    findings.expect((await bed.stack.ask("status")).code === 3, "status does not report the hibernation");
+    findings.expect((await bed.stack.ask("drift")).code === 0, "the hibernated network has drift");
     const { heights } = await bed.stack.consortium<WakeReport>("wake");
     findings.expect(
       heights.length >= 6 && heights.every(({ kept }) => kept),
-      "not every ledger has proved its height",
+      "wake did not verify every ledger's height",
     );
     findings.note(
-      `heights before and after the sleep: ${heights.map(({ before, now }) => `${before} → ${now}`).join(", ")}`,
+      `heights before and after hibernation: ${heights.map(({ before, now }) => `${before} → ${now}`).join(", ")}`,
     );
   },
 };
 
-/** What replaces every pod. */
+/** Operations that replace every pod. */
 export const podsRolled: Trial = inEpisodes(
   {
     name: "kubernetes-rolled",
-    title: "orderers and peers get new pods; the network is hibernated and woken",
-    holds: "the leader goes last, every height is kept, and nothing is lost",
+    title: "orderer and peer pods are replaced; the network hibernates and wakes",
+    holds: "the leader is replaced last, every height is retained, and nothing is lost",
     bed: "kubernetes",
   },
   [orderersRolled, peersRolled, hibernated],
 );
 
-/** Ends at once: it does not find its identity. */
+/** Exits immediately because its MSP directory is missing. */
 const brokenOrderer: LabImage = {
   ...fabricOrderer,
   version: "broken",
@@ -110,7 +110,7 @@ const brokenOrderer: LabImage = {
 };
 
 const rolledBack: Episode = {
-  title: "a new image of the orderers does not start, and is taken back",
+  title: "a new orderer image fails to start and is rolled back",
   interrupts: true,
   async run({ bed, findings }) {
     const archives = await fabricImagesWith("broken", [brokenOrderer, couchdbImage("3.2.2")], findings.say);
@@ -122,12 +122,12 @@ const rolledBack: Episode = {
       await bed.up();
     });
     findings.expect(touched.length === 1, `the broken image reached ${touched.join(", ")}`);
-    findings.expect((await bed.stack.ask("status")).code === 0, "the network is not good after the way back");
+    findings.expect((await bed.stack.ask("status")).code === 0, "the network is unhealthy after the rollback");
   },
 };
 
 const upgraded: Episode = {
-  title: "CouchDB goes from 3.2.2 to 3.3.1",
+  title: "CouchDB is upgraded from 3.2.2 to 3.3.1",
   interrupts: true,
   async run({ bed, findings }) {
     const archives = await fabricImagesWith("couchdb-3.3", [couchdbImage("3.3.1")], findings.say);
@@ -142,12 +142,12 @@ const upgraded: Episode = {
   },
 };
 
-/** Table 2-8 of the BCS guide: update and roll back. */
+/** Covers table 2-8 of the Huawei BCS user guide: update and rollback. */
 export const imagesChanged: Trial = inEpisodes(
   {
     name: "kubernetes-upgraded",
     title: "an image fails and is rolled back; another one is upgraded",
-    holds: "the failure stops at the first member and shows its log, and nothing is lost",
+    holds: "the rolling update stops at the first member and shows its log, and nothing is lost",
     bed: "kubernetes",
   },
   [rolledBack, upgraded],
@@ -157,7 +157,7 @@ export const imagesChanged: Trial = inEpisodes(
 export const clusterChanged: Trial = inEpisodes(
   {
     name: "kubernetes-changed",
-    title: "organisations, peers, channels, batch and chaincode change under load",
+    title: "organisations, peers, channels, batch size and chaincode change under load",
     holds: "nothing is lost, every orderer shows each change, and no call fails",
     bed: "kubernetes",
   },
@@ -167,7 +167,7 @@ export const clusterChanged: Trial = inEpisodes(
 );
 
 const brokersRolled: Episode = {
-  title: "all brokers get new pods",
+  title: "all broker pods are replaced",
   interrupts: true,
   async run({ bed, findings }) {
     await bed.change((config) => {
@@ -184,14 +184,14 @@ const onKafka = inEpisodes(
   {
     name: "kubernetes-kafka",
     title:
-      "pods of ZooKeeper, Kafka and the orderers are deleted or replaced; all is taken down with its data kept",
-    holds: "nothing is lost, the network comes back on its claims, and purge leaves nothing",
+      "ZooKeeper, Kafka and orderer pods are deleted or replaced; the stack is destroyed with its data retained",
+    holds: "nothing is lost, the network is restored from its claims, and purge leaves nothing",
     bed: "kubernetesKafka",
   },
   [...["zookeeper", "kafka", "orderer"].map(podDeleted), brokersRolled],
 );
 
-/** The teardown comes after the load: the load balancers get other addresses. */
+/** The teardown runs after the load, because the load balancers get new addresses. */
 export const kafkaInPods: Trial = {
   ...onKafka,
   async run(stage) {

@@ -8,7 +8,7 @@ import { leadingOrderer } from "../../orderers.js";
 import type { Trial } from "../../trial.js";
 import { untilGood, untilStatus } from "./status.js";
 
-/** The first pod of a role is deleted. */
+/** Deletes the first pod of a role. */
 export const podDeleted = (role: string): Episode => ({
   title: `a pod is deleted: ${role}`,
   interrupts: true,
@@ -22,7 +22,7 @@ export const podDeleted = (role: string): Episode => ({
 });
 
 const leaderDeleted: Episode = {
-  title: "a pod is deleted: the orderer that leads",
+  title: "a pod is deleted: the orderer leader",
   interrupts: true,
   async run({ bed }) {
     await inNamespace(`delete ${podNamed(await leadingOrderer(bed))}`);
@@ -35,7 +35,7 @@ export const podsDeleted: Trial = inEpisodes(
   {
     name: "kubernetes-pods-deleted",
     title: "a pod of each role is deleted",
-    holds: "it comes back by itself with its data, and nothing is lost",
+    holds: "each pod recovers automatically with its data, and nothing is lost",
     bed: "kubernetes",
   },
   [leaderDeleted, podDeleted("peer"), podDeleted("chaincode")],
@@ -43,7 +43,7 @@ export const podsDeleted: Trial = inEpisodes(
 
 /** The second node holds the last peer of Org5 and its chaincode. */
 export const drained: Episode = {
-  title: "a node is drained, and the drain of a second one is stopped",
+  title: "a node is drained, and the drain of a second one is blocked",
   interrupts: true,
   async run({ bed, findings }, load) {
     const [first, second] = [await nodeOf("bar.org5.example.com"), await nodeOf("foo27.org5.example.com")];
@@ -54,9 +54,9 @@ export const drained: Episode = {
     for (const member of ["orderer", "foo27-org5-example-com-0", "foo27-org5-example-com-\\d{4}"])
       findings.expect(
         new RegExp(`pods/"${member}.*disruption budget`).test(stderr),
-        `no budget has held ${member}: ${stderr}`,
+        `no disruption budget protected ${member}: ${stderr}`,
       );
-    // The load would fall back to the other organisation's peer. `status` calls the chaincode at this one.
+    // The load would fail over to the other organisation's peer, so `status` calls the chaincode on this one.
     const { services } = JSON.parse((await bed.stack.ask("status", "*foo27*")).stdout) as StatusReport;
     findings.expect(
       services.some(({ role, says }) => role === "chaincode" && says === "answers"),
@@ -68,7 +68,7 @@ export const drained: Episode = {
 };
 
 const powerOff: Episode = {
-  title: "the leader's node loses its power until the cluster misses it, and comes back",
+  title: "the leader's node loses power until the cluster marks it as unreachable, then recovers",
   interrupts: true,
   async run({ bed }, load) {
     const node = await nodeOf(await leadingOrderer(bed));
@@ -80,13 +80,13 @@ const powerOff: Episode = {
   },
 };
 
-/** Maintenance of a node, and its failure. */
+/** Node maintenance and node failure. */
 export const nodeLost: Trial = inEpisodes(
   {
     name: "kubernetes-node-lost",
-    title: "a node is drained; a node loses its power",
+    title: "a node is drained; a node loses power",
     holds:
-      "applications go on without it, the budgets stop a second drain, all comes back by itself, and nothing is lost",
+      "applications continue, disruption budgets block a second drain, all pods recover automatically, and nothing is lost",
     bed: "kubernetes",
   },
   [drained, powerOff],
@@ -122,7 +122,7 @@ const claimDeleted: Episode = {
   },
 };
 
-/** Both ways in which data goes. */
+/** Both kinds of data loss. */
 export const volumesLost: Trial = inEpisodes(
   {
     name: "kubernetes-volumes-lost",

@@ -26,7 +26,7 @@ const chaincodeStopped: Episode = {
 
 const claimTerminating: Episode = {
   title:
-    "a running peer's claim is deleted: no command ends its pod, and the alarm's commands keep the volume",
+    "a running peer's claim is deleted: no command terminates its pod, and the alarm's remedy retains the volume",
   interrupts: true,
   async run(stage) {
     const { bed, findings } = stage;
@@ -59,16 +59,16 @@ const claimTerminating: Episode = {
     if (code !== 0) throw new Error(`${says}\n${stderr}`);
     await bed.up("--refresh");
     await untilGood(bed);
-    findings.expect((await volumeOf(peer)) === volume, "the peer has another volume");
+    findings.expect((await volumeOf(peer)) === volume, "the peer has a different volume");
   },
 };
 
-/** Pods that must not be ended. */
+/** Pods that must not be terminated. */
 export const podsProtected: Trial = inEpisodes(
   {
     name: "kubernetes-pods-protected",
     title: "a chaincode is stopped; a claim is deleted while its pod runs",
-    holds: "no command stops the last peer with a chaincode or completes the deletion; the volume is saved",
+    holds: "no command stops the last peer with a chaincode or completes the deletion; the volume is retained",
     bed: "kubernetes",
   },
   [chaincodeStopped, claimTerminating],

@@ -2,7 +2,7 @@ import { Deadline, until } from "../../../steps/fabric/wait.js";
 import type { StatusReport } from "../../../topology/status/report.js";
 import type { Bed } from "../../bed.js";
 
-/** Asks `./consortium status` until its report is as wanted. @throws Error with the last findings after 6 minutes */
+/** Polls `./consortium status` until a condition holds. @throws Error with the last findings after 6 minutes */
 export function untilStatus(
   bed: Bed,
   what: string,
@@ -14,8 +14,8 @@ export function untilStatus(
   });
 }
 
-/** Waits until everything serves. */
+/** Waits until all services are healthy. */
 export async function untilGood(bed: Bed): Promise<void> {
   await bed.whole();
-  await untilStatus(bed, "the network to be good", ({ good }) => good);
+  await untilStatus(bed, "the network to be healthy", ({ good }) => good);
 }

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Gives configuration and data to the couchdb user, with the modes of the official image, and goes on as that user.
+# Sets the official image's owner and modes on configuration and data, then switches to the couchdb user.
 set -e
 [ "$(id -u)" = 0 ] || exec "$@"
 

@@ -8,10 +8,10 @@ import { type Entry, fileEntry, folderEntries } from "../layer.js";
 
 const folder = source("lab", "images", "couchdb");
 
-/** conda-forge's builds by version. Two, so that a change of the image is a real upgrade. */
+/** conda-forge builds by version. Two versions allow testing a real upgrade. */
 const builds = { "3.2.2": "h0e767db_3", "3.3.1": "hff322b5_2" } as const;
 
-/** Contract: README.md in this folder. */
+/** See README.md in this directory. */
 export function couchdbImage(version: keyof typeof builds): LabImage {
   return {
     name: "couchdb",
@@ -42,7 +42,7 @@ export function couchdbImage(version: keyof typeof builds): LabImage {
   };
 }
 
-/** CouchDB under /opt/couchdb, and its libraries under /opt: its programs look for them one folder up. */
+/** Places CouchDB in /opt/couchdb and its libraries in /opt, where its binaries search for them. */
 async function packageEntries(
   version: keyof typeof builds,
   onLine: (line: string) => void,

@@ -9,7 +9,7 @@ const folder = source("lab", "images", "fabric-kafka");
 const appuser = 1000;
 const volumes = ["/etc/kafka/secrets", "/var/lib/kafka/data", "/mnt/shared/config"];
 
-/** Contract: README.md in this folder. */
+/** See README.md in this directory. */
 export const fabricKafka: LabImage = {
   name: "fabric-kafka",
   version: "3.9.1",

@@ -11,7 +11,7 @@ import {
 } from "../fabric.js";
 import type { LabImage } from "../image.js";
 
-/** The orderer of a release. Contract: README.md in this folder. */
+/** Defines the orderer image of a release. See README.md in this directory. */
 export function ordererImage(release: FabricRelease): LabImage {
   return {
     name: "fabric-orderer",
@@ -37,5 +37,5 @@ export function ordererImage(release: FabricRelease): LabImage {
   };
 }
 
-/** The orderer of the version that the set-up builds. */
+/** The orderer image that setup builds. */
 export const fabricOrderer: LabImage = ordererImage(pinnedRelease);

@@ -47,7 +47,7 @@ test.each([
   );
 });
 
-test("a name that the map does not have fails the build and says which", async () => {
+test("a key missing from the map fails the build and is named in the error", async () => {
   const { source, metadata, output } = await chaincode('{"address":"{{.peername}}:9999"}');
   const built = await attempt([program("build"), source, metadata, output]);
   expect(built.code).toBe(1);

@@ -12,7 +12,7 @@ import {
 import type { LabImage } from "../image.js";
 import { folderEntries } from "../layer.js";
 
-/** The peer of a release. Contract: README.md in this folder. */
+/** Defines the peer image of a release. See README.md in this directory. */
 export function peerImage(release: FabricRelease): LabImage {
   return {
     name: "fabric-peer",
@@ -39,5 +39,5 @@ export function peerImage(release: FabricRelease): LabImage {
   };
 }
 
-/** The peer of the version that the set-up builds. */
+/** The peer image that setup builds. */
 export const fabricPeer: LabImage = peerImage(pinnedRelease);

@@ -10,7 +10,7 @@ import {
 } from "../fabric.js";
 import type { LabImage } from "../image.js";
 
-/** Contract: README.md in this folder. Tests only. */
+/** For tests only. See README.md in this directory. */
 export const fabricTools: LabImage = {
   name: "fabric-tools",
   version: minorOf(pinnedRelease),

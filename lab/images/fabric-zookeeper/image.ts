@@ -10,7 +10,7 @@ const home = "/apache-zookeeper-3.8.4-bin";
 /** As in the official image. */
 const zookeeperUser = 1000;
 
-/** Contract: README.md in this folder. */
+/** See README.md in this directory. */
 export const fabricZookeeper: LabImage = {
   name: "fabric-zookeeper",
   version: "3.8.4",

@@ -7,7 +7,7 @@ import { standInLabels } from "../stand-in.js";
 
 const version = "2.9.1-stand-in";
 
-/** Contract: README.md in this folder. */
+/** See README.md in this directory. */
 export const fiscoBcos: LabImage = {
   name: "fisco-bcos",
   version,

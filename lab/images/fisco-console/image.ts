@@ -9,7 +9,7 @@ import { standInLabels } from "../stand-in.js";
 const folder = source("lab", "images", "fisco-console");
 const version = "2.9.2-stand-in";
 
-/** Contract: README.md in this folder. */
+/** See README.md in this directory. */
 export const fiscoConsole: LabImage = {
   name: "fisco-console",
   version,
@@ -24,7 +24,7 @@ export const fiscoConsole: LabImage = {
     return {
       config: {
         env: [searchPath],
-        // Upstream has no image of the console; the vendor's stays up, and commands are run in it.
+        // Upstream has no console image. Like the vendor's image, this one idles so that commands can run in it.
         command: ["sh", "-c", "trap 'exit 0' TERM; while :; do sleep 3600 & wait $!; done"],
         workingDir: "/console",
         labels: standInLabels("fisco-console", "FISCO-BCOS/console 2.9.2", version),

@@ -1,6 +1,6 @@
 #!/bin/sh
-# Runs mariadbd. An EMPTY data folder is set up once: passwords and database from the environment, then every file of
-# /docker-entrypoint-initdb.d in order. Data that is there is never set up again.
+# Runs mariadbd. Initialises an empty data directory with the passwords and database from the environment, then runs
+# the files in /docker-entrypoint-initdb.d in order. Existing data is never reinitialised.
 set -eu
 
 data=/var/lib/mysql
@@ -10,7 +10,7 @@ socket=/run/mysqld/setting-up.sock
 say() { echo "entrypoint: $*"; }
 fail() { say "ERROR: $*" >&2; exit 1; }
 
-# $1 of the environment, of $1_FILE, or the same with MARIADB_ in place of MYSQL_.
+# Prints the variable $1 or the file named by $1_FILE. Accepts the prefix MARIADB_ in place of MYSQL_.
 value() {
   for name in "$1" "$(echo "$1" | sed 's/^MYSQL_/MARIADB_/')"; do
     eval "plain=\${$name:-} file=\${${name}_FILE:-}"
@@ -20,7 +20,7 @@ value() {
   done
 }
 
-# As an SQL string.
+# Quotes $1 as an SQL string.
 quoted() { printf "'%s'" "$(printf '%s' "$1" | sed "s/\\\\/\\\\\\\\/g; s/'/\\\\'/g")"; }
 
 client() { mariadb --no-defaults --default-character-set=utf8mb4 --protocol=socket --socket="$socket" --user=root "$@"; }
@@ -40,7 +40,7 @@ if [ ! -d "$data/mysql" ]; then
   [ -z "$left" ] || fail "$data has no database and is not empty: $left"
   root=$(value MYSQL_ROOT_PASSWORD)
   [ -n "$root" ] || [ -n "$(value MYSQL_ALLOW_EMPTY_PASSWORD)" ] \
-    || fail "the data folder is empty and MYSQL_ROOT_PASSWORD is not set"
+    || fail "the data directory is empty and MYSQL_ROOT_PASSWORD is not set"
   say "setting up"
   mkdir "$fresh"
   chown mysql:mysql "$fresh"
@@ -50,9 +50,9 @@ if [ ! -d "$data/mysql" ]; then
   server=$!
   n=0
   until echo 'SELECT 1' | client > /dev/null 2>&1; do
-    kill -0 "$server" 2>/dev/null || fail "mariadbd ended while setting up"
+    kill -0 "$server" 2>/dev/null || fail "mariadbd exited during initialisation"
     n=$((n + 1))
-    [ "$n" -lt 240 ] || fail "mariadbd does not answer after 120 s"
+    [ "$n" -lt 240 ] || fail "mariadbd did not respond within 120 s"
     sleep 0.5
   done
   database=$(value MYSQL_DATABASE)
@@ -74,7 +74,7 @@ if [ ! -d "$data/mysql" ]; then
       *) say "ignoring $file" ;;
     esac
   done
-  # The installer leaves logins without a password under the host's names and addresses.
+  # The installer leaves passwordless accounts for the host's names and addresses.
   {
     echo "DELETE FROM mysql.global_priv WHERE User = '' OR (User = 'root' AND Host <> 'localhost');"
     echo "FLUSH PRIVILEGES;"
@@ -84,7 +84,7 @@ if [ ! -d "$data/mysql" ]; then
   } | client
   kill -TERM "$server"
   wait "$server" || fail "mariadbd did not stop cleanly"
-  # The folder `mysql` comes last: with it the data is there.
+  # Move the `mysql` directory last: its presence marks the data as initialised.
   for path in "$fresh"/* "$fresh"/.[!.]*; do
     [ "$path" = "$fresh/mysql" ] || [ ! -e "$path" ] || mv "$path" "$data/"
   done

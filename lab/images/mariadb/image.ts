@@ -8,7 +8,7 @@ const folder = source("lab", "images", "mariadb");
 /** As in the official image. */
 const mysqlUser = 999;
 
-/** Contract: README.md in this folder. */
+/** See README.md in this directory. */
 export const mariadb: LabImage = {
   name: "mariadb",
   version: "10.11",
@@ -54,14 +54,14 @@ export const mariadb: LabImage = {
   },
 };
 
-/** Names that programs and health checks of MySQL's time use. */
+/** Legacy MySQL command names that scripts and health checks use. */
 const programs: Readonly<Record<string, string>> = {
   mysql: "/usr/bin/mariadb",
   mysqladmin: "/usr/bin/mariadb-admin",
   mysqld: "/usr/sbin/mariadbd",
 };
 
-/** Of the client packages only the two programs, of the configuration none. */
+/** Keeps only the required binaries from /usr/bin, and drops Debian's configuration. */
 function isUsed({ path }: Entry): boolean {
   if (path.startsWith("/etc/mysql")) return false;
   if (!path.startsWith("/usr/bin/")) return true;

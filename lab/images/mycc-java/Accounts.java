@@ -9,7 +9,7 @@ import org.hyperledger.fabric.shim.NettyChaincodeServer;
 import org.hyperledger.fabric.metrics.Metrics;
 import org.hyperledger.fabric.traces.Traces;
 
-/** The functions init and query of mycc, on the same data. */
+/** Implements mycc's init and query functions on the same data. */
 public final class Accounts extends ChaincodeBase {
   /** Takes pairs of account and amount: init A 10 B 20. */
   @Override

@@ -9,7 +9,7 @@ import { folderEntries } from "../layer.js";
 const folder = source("lab", "images", "mycc-java");
 const pom = `${folder}/pom.xml`;
 
-/** Contract: README.md in this folder. */
+/** See README.md in this directory. */
 export const myccJava: LabImage = {
   name: "mycc-java",
   version: "1.0",

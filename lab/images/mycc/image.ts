@@ -5,7 +5,7 @@ import type { LabImage } from "../image.js";
 import { originLabels } from "../image.js";
 import { fileEntry } from "../layer.js";
 
-/** Contract: README.md in this folder. */
+/** See README.md in this directory. */
 export const mycc: LabImage = {
   name: "mycc",
   version: "1.0",

@@ -22,7 +22,7 @@ func (a accounts) Init(stub shim.ChaincodeStubInterface) pb.Response {
 	return answer(nil, open(stub, args))
 }
 
-// Invoke knows init, invoke, query and delete.
+// Invoke dispatches init, invoke, query and delete.
 func (a accounts) Invoke(stub shim.ChaincodeStubInterface) pb.Response {
 	function, args := stub.GetFunctionAndParameters()
 	switch function {
@@ -112,7 +112,7 @@ func answer(payload []byte, err error) pb.Response {
 	return shim.Success(payload)
 }
 
-// tlsProps reads the key pair from the files the environment names; without them the server speaks plain TCP.
+// tlsProps reads the key pair from the files named in the environment. Without them, TLS is disabled.
 func tlsProps() (shim.TLSProperties, error) {
 	keyFile, certFile := os.Getenv("CHAINCODE_TLS_KEY_FILE"), os.Getenv("CHAINCODE_TLS_CERT_FILE")
 	if keyFile == "" || certFile == "" {

@@ -6,7 +6,7 @@ import { fileEntry } from "../layer.js";
 
 const folder = source("lab", "images", "nginx");
 
-/** Contract: README.md in this folder. */
+/** See README.md in this directory. */
 export const nginx: LabImage = {
   name: "nginx",
   version: "1.22",
@@ -14,7 +14,7 @@ export const nginx: LabImage = {
   async content(onLine) {
     const { entries, versions } = await debianParts(["nginx"], onLine);
     requireLine(versions, "nginx", "1.22");
-    // Configuration and pages are the official image's, not Debian's; mime.types and the like stay.
+    // Replace Debian's configuration and pages with those of the official image. Keep mime.types and similar files.
     const replaced =
       /^\/(etc\/nginx\/(nginx\.conf|sites-|conf\.d|modules-)|usr\/share\/nginx\/html|var\/www|etc\/iproute2|usr\/bin|bin|sbin)/;
     return {

@@ -2,7 +2,7 @@ import { source } from "../../../ops/checkout.js";
 import { baseEntries } from "../base.js";
 import { type LabImage, originLabels, searchPath } from "../image.js";
 
-/** Contract: README.md in this folder. */
+/** See README.md in this directory. */
 export const pause: LabImage = {
   name: "pause",
   version: "1.0",

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Runs redis-server as the redis user on /data; options alone are options of redis-server.
+# Runs redis-server as the redis user in /data. Leading options are passed to redis-server.
 set -e
 
 case "${1:-}" in
@@ -11,7 +11,7 @@ if [ "$1" = redis-server ] && [ "$(id -u)" = 0 ]; then
   exec su redis -s /bin/sh -c 'exec "$0" "$@"' -- "$0" "$@"
 fi
 
-# The official build has no protected mode; Debian's has.
+# Protected mode is off in the official build, but on in Debian's.
 if [ "$1" = redis-server ]; then
   case " $* " in
     *" --protected-mode "*) ;;

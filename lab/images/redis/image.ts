@@ -6,7 +6,7 @@ import { fileEntry } from "../layer.js";
 
 const folder = source("lab", "images", "redis");
 
-/** Contract: README.md in this folder. */
+/** See README.md in this directory. */
 export const redis: LabImage = {
   name: "redis",
   version: "7.0",
@@ -29,7 +29,7 @@ export const redis: LabImage = {
         entries,
         [
           await fileEntry("/usr/local/bin/docker-entrypoint.sh", `${folder}/docker-entrypoint.sh`),
-          // As Debian's package redis-server makes it: the checker and the server are one program.
+          // As in Debian's redis-server package, the checker and the server are the same binary.
           { kind: "link", path: "/usr/local/bin/redis-server", target: "/usr/bin/redis-check-rdb" },
           { kind: "directory", path: "/data", owner: 999 },
         ],

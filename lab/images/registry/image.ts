@@ -5,7 +5,7 @@ import { fileEntry } from "../layer.js";
 
 const folder = source("lab", "images", "registry");
 
-/** Contract: README.md in this folder. */
+/** See README.md in this directory. */
 export const registry: LabImage = {
   name: "registry",
   version: "3.0.0",

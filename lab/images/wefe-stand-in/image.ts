@@ -7,7 +7,7 @@ import { standInLabels } from "../stand-in.js";
 
 const version = "3.8";
 
-/** Contract: README.md in this folder. */
+/** See README.md in this directory. */
 export const wefeStandIn: LabImage = {
   name: "wefe-stand-in",
   version,

@@ -1,12 +1,12 @@
 #!/bin/bash
-# First process of a machine of the cluster: mounts its disk and runs its programs.
-# usage: boot.sh DISK, with ROLE (control or node), PROGRAMS, PACKAGES (folders), and for nodes ADDRESS, PODS, ZONE, CGROUP
+# Init process of a cluster machine: mounts its disk and starts its services.
+# usage: boot.sh DISK, with ROLE (control or node), PROGRAMS, PACKAGES (paths); nodes: ADDRESS, PODS, ZONE, CGROUP
 set -eu
 disk=$1
 name=${disk##*/}
 echo "$name" > /proc/sys/kernel/hostname
 
-# /run is empty after a start, as on every machine.
+# /run is empty after boot, as on a real machine.
 mount -t tmpfs tmpfs /run
 show() { mkdir "$2" && mount --bind "$1" "$2"; }
 show "$PROGRAMS" /run/programs
@@ -19,7 +19,7 @@ mount --bind "$disk" /var
 mount --make-rshared /
 export PATH="/run/programs:/run/packages/usr/bin:$PATH"
 
-# Keeps a program up as systemd would.
+# Restarts a service when it exits.
 keep() {
   local log=/var/log/$1.log
   shift
@@ -29,7 +29,7 @@ keep() {
   done
 }
 
-# The control plane routes Services too: the load balancers' addresses are its own. kube-proxy wants a node's name.
+# The control plane holds the load balancer addresses, so it also routes Services. kube-proxy requires a node name.
 [ "$ROLE" = node ] && as=$name || as=n1
 echo 1 > /proc/sys/net/ipv4/ip_forward
 keep kube-proxy kube-proxy --kubeconfig=/run/cluster/kubeconfig --proxy-mode=iptables --hostname-override="$as" \

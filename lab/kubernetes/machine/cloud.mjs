@@ -1,11 +1,11 @@
-/** A stand-in for a cloud: a folder on a node for each claim, and an address of this machine for each load balancer. */
+/** Cloud provider stub: provisions a node directory for each claim and a local address for each load balancer. */
 import { execFileSync } from "node:child_process";
 import { mkdirSync, readFileSync, rmSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 
 const provisioner = "consortium.lab/volumes";
 const [token] = readFileSync("/run/cluster/tokens.csv", "utf8").split(",");
-/** The last 55 of the cluster's /24. */
+/** The last 55 addresses of the cluster's /24. */
 const addresses = Array.from({ length: 55 }, (_, i) => process.env.ADDRESS.replace(/\d+$/, 200 + i));
 
 async function api(method, path, body) {
@@ -15,14 +15,14 @@ async function api(method, path, body) {
     headers: { authorization: `Bearer ${token}`, "content-type": type },
     body: JSON.stringify(body),
   });
-  // Gone already, or there already.
+  // Already deleted, or already exists.
   if (response.ok || [404, 409].includes(response.status)) return response.json();
   throw new Error(`${method} ${path}: ${await response.text()}`);
 }
 
 const folderOf = (node, volume) => `/run/cluster/${node}/lib/volumes/${volume}`;
 
-/** `local` volumes: unlike a host path they are given to the pod's fsGroup, so a pod that is not root can write. */
+/** Provisions a `local` volume. Unlike hostPath, it honours fsGroup, so non-root pods can write to it. */
 async function provision({ metadata: { name, namespace, uid, annotations = {} }, spec }) {
   const node = annotations["volume.kubernetes.io/selected-node"];
   if (spec.volumeName || !node || annotations["volume.kubernetes.io/storage-provisioner"] !== provisioner)

@@ -1,4 +1,4 @@
-# Kubernetes' control plane, and the stand-in for a cloud.
+# Starts the Kubernetes control plane and the cloud provider stub.
 cluster=/run/cluster
 keep etcd etcd --logger=zap --data-dir=/var/lib/etcd --unsafe-no-fsync &
 keep kube-apiserver kube-apiserver \

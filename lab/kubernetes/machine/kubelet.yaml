@@ -8,9 +8,9 @@ failSwapOn: false
 clusterDomain: cluster.local
 clusterDNS: [169.254.20.10]
 resolvConf: ""
-# Its port is reached from this machine and from pods only, and holds nothing but tests.
+# The port is reachable only from this machine and from pods, and the cluster runs only tests.
 authentication: { anonymous: { enabled: true }, webhook: { enabled: false } }
 authorization: { mode: AlwaysAllow }
-# The disk is this machine's: a full one is no reason to end pods, nor to remove images that cannot be pulled again.
+# The disk is shared with this machine. Disk pressure must not evict pods or delete images, which cannot be pulled.
 evictionHard: { memory.available: 100Mi, nodefs.available: 0%, nodefs.inodesFree: 0%, imagefs.available: 0%, imagefs.inodesFree: 0% }
 imageGCHighThresholdPercent: 100

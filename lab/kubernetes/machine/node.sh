@@ -1,6 +1,6 @@
-# A node: containers, kubelet, and the cluster's names.
+# Starts a node: containerd, kubelet and CoreDNS.
 
-# The groups that kubelet's own is made in; version 1 has one tree for each controller.
+# Create kubelet's parent cgroups. cgroup v1 has one hierarchy per controller.
 groups=/sys/fs/cgroup
 if [ -f $groups/cgroup.controllers ]; then
   sed -e 's/ / +/g' -e 's/^/+/' < $groups/cgroup.controllers > $groups/cgroup.subtree_control
@@ -10,7 +10,7 @@ else
   for file in cpuset.cpus cpuset.mems; do cat "$groups/cpuset/$file" > "$groups/cpuset/$CGROUP/$file"; done
 fi
 
-# kubelet sets these for the whole machine, unless it finds them so.
+# Mask these sysctls: kubelet would change them for the whole machine unless they already have these values.
 for setting in vm/overcommit_memory=1 vm/panic_on_oom=0 kernel/panic=10 kernel/panic_on_oops=1 \
   kernel/keys/root_maxkeys=1000000 kernel/keys/root_maxbytes=25000000; do
   shown=/run/${setting##*/}
@@ -18,9 +18,9 @@ for setting in vm/overcommit_memory=1 vm/panic_on_oom=0 kernel/panic=10 kernel/p
   mount --bind "$shown" "/proc/sys/${setting%=*}"
 done
 
-# Every node answers its own pods, as with Kubernetes' NodeLocal DNSCache: names work while the control plane is away.
+# Each node serves DNS to its pods, like NodeLocal DNSCache, so names resolve while the control plane is down.
 ip address add 169.254.20.10/32 dev lo
-# An address without a pod would go to the switch and back.
+# Prevents a routing loop through the switch for unassigned pod addresses.
 ip route add unreachable "$PODS"
 mkdir /run/cni
 sed "s|PODS|$PODS|" /run/machine/cni.json > /run/cni/pods.conflist

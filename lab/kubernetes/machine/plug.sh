@@ -1,7 +1,7 @@
 #!/bin/bash
-# Plugs a machine of the cluster into the switch and starts it: network, processes and mounts of its own on this one. To kill
-# what this script becomes is to cut the power: nothing stays but the machine's disk.
-# usage: unshare --net bash plug.sh DISK, with SWITCH, ADDRESS, GATEWAY, for nodes PODS, and what boot.sh reads
+# Connects a cluster machine to the switch and boots it in its own network, PID and mount namespaces. Killing this
+# process simulates a power cut: only the machine's disk remains.
+# usage: unshare --net bash plug.sh DISK, with SWITCH, ADDRESS, GATEWAY, for nodes PODS, and boot.sh's variables
 set -eu
 name=${1##*/}
 switch() { nsenter --net="/proc/$SWITCH/ns/net" "$@"; }

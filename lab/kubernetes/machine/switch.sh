@@ -1,6 +1,6 @@
 #!/bin/bash
-# The cluster's network: a bridge, and the router between the nodes' pods. In a network namespace of its own, which it keeps:
-# a bridge beside Docker's would be under Docker's firewall.
+# The cluster network: a bridge and a router for pod traffic between nodes. It has its own network namespace, because
+# Docker's firewall rules would apply to a bridge in the host namespace.
 # usage: unshare --net bash switch.sh FOLDER NETWORK LINK, e.g. … 10.231.4 kube-lab
 set -eu
 ip link set lo up
@@ -9,7 +9,7 @@ ip address add "$2.1/24" dev lan
 ip link set lan up
 echo 1 > /proc/sys/net/ipv4/ip_forward
 
-# This machine is plugged in too. Its network is that of who started us.
+# Also connect this machine, whose network namespace is that of the parent process.
 here() { nsenter --net="/proc/$PPID/ns/net" "$@"; }
 here ip link delete "$3" 2> /dev/null || true
 here ip link add "$3" type veth peer name this-machine netns $$
@@ -17,5 +17,5 @@ here ip address add "$2.2/24" dev "$3"
 here ip link set "$3" up
 ip link set this-machine master lan up
 
-# The lab finds its processes by their folder.
+# The lab identifies its processes by this directory path.
 exec -a "$1" sleep infinity

@@ -5,10 +5,10 @@ import { type ChannelClient, ReceiptTimeout } from "../fisco/channel-client.js";
 import { type CnsEntry, cnsAddress, encodeCnsCall } from "../fisco/cns.js";
 import { fromInt256, nameTaken } from "../fisco/ledger.js";
 
-/** Where a command runs. */
+/** The context of a console command. */
 export interface Place {
   readonly client: ChannelClient;
-  /** Folder of the console. */
+  /** Console directory. */
   readonly folder: string;
   /** Seconds to wait for a receipt. */
   readonly receiptSeconds: number;
@@ -16,7 +16,7 @@ export interface Place {
 
 const ids = z.array(z.string());
 
-/** Runs one line. Returns what the console prints, also for a command that fails; undefined: `quit`. */
+/** Runs one command line and returns its output or error text. Returns undefined for `quit`. */
 export async function command(place: Place, line: string): Promise<string | undefined> {
   const [name = "", ...args] = line.trim().split(/\s+/);
   try {
@@ -53,7 +53,7 @@ async function deploy({ client, folder, receiptSeconds }: Place, args: readonly 
   const [given, version, ...parameters] = args;
   if (given === undefined || version === undefined)
     return "Expected at least 2 arguments: contractName contractVersion\n";
-  if (parameters.length > 0) return "The stand-in deploys contracts without constructor parameters\n";
+  if (parameters.length > 0) return "The stub does not support constructor parameters\n";
   if (version.length > 40) return `ContractVersion should be a string of 1 to 40 letters: ${version}\n`;
   const name = given.replace(/\.sol$/, "");
   const file = join(folder, "contracts", "solidity", `${name}.sol`);
@@ -94,7 +94,7 @@ async function query({ client }: Place, [given, version]: readonly string[]): Pr
 
 const rule = "-".repeat(93);
 
-/** The table that upstream's console prints: two columns of 45, texts in the middle. */
+/** Renders the upstream console's table: two centred columns of 45 characters. */
 export function table(entries: readonly Pick<CnsEntry, "version" | "address">[]): string {
   const row = (...cells: readonly string[]) => `|${cells.map(middle).join("|")}|\n`;
   return `${rule}\n${row("version", "address")}${entries.map((entry) => row(entry.version, entry.address)).join("")}${rule}\n`;

@@ -22,7 +22,7 @@ accountFileFormat = "pem"
 maxBlockingQueueSize = "102400"
 `;
 
-test("config.toml of upstream's shape is read", () => {
+test("config.toml in upstream's format is parsed", () => {
   expect(consoleSettings(toml("10.0.0.1:20200"))).toEqual({
     peers: ["10.0.0.1:20200"],
     authority: "conf/ca.crt",
@@ -32,11 +32,11 @@ test("config.toml of upstream's shape is read", () => {
 });
 
 test.each([
-  ["an unknown key", "keyStoreDir", "keyDir", "account.keyDir is not known"],
-  ["no peers", "peers", "# peers", "network.peers names no node"],
+  ["an unknown key", "keyStoreDir", "keyDir", "account.keyDir is unknown"],
+  ["no peers", "peers", "# peers", "network.peers is empty"],
   ["a peer without port", "10.0.0.1:20200", "10.0.0.1", "network.peers: 10.0.0.1 is not host:port"],
-  ["a text without quotes", '"conf"', "conf", "conf/config.toml:2: conf is not a text in double quotes"],
-])("config.toml with %s is refused", (_, from, to, message) => {
+  ["an unquoted string", '"conf"', "conf", "conf/config.toml:2: conf is not a double-quoted string"],
+])("config.toml with %s is rejected", (_, from, to, message) => {
   expect(() => consoleSettings(toml("10.0.0.1:20200").replace(from, to))).toThrow(message);
 });
 
@@ -93,7 +93,7 @@ function runConsole(args: [string, ...string[]], stdin?: string) {
   });
 }
 
-test("two node processes agree; the console deploys a contract by standard input and finds it", async () => {
+test("the console deploys a contract to a two-node chain from standard input and queries it", async () => {
   let answer = "";
   for (let tries = 0; tries < 40 && !answer.includes("contract address"); tries++) {
     ({ stdout: answer } = await runConsole(["interactive", "1"], "deployByCNS HelloWorld 1.0\n"));
@@ -114,7 +114,7 @@ test("two node processes agree; the console deploys a contract by standard input
   expect((await runConsole(["once", "queryCNS", "Other"])).stdout).toBe("Empty set.\n");
 }, 90_000);
 
-test("a node whose genesis was changed does not start again, one that is stopped ends with status 0", async () => {
+test("a node exits with 0 on SIGTERM and fails to restart after a genesis change", async () => {
   const [, node] = chain.nodes;
   const child = children[1];
   if (!node || !child) throw new Error("no such node");

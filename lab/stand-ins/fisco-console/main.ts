@@ -9,9 +9,8 @@ import { consoleSettings } from "./settings.js";
 const receiptSeconds = Number(process.env.STAND_IN_RECEIPT_SECONDS ?? "60");
 
 /**
- * The stand-in's console: `interactive GROUP` reads commands line by line until the end of the input, `once COMMAND …`
- * runs one. The process ends with 0 whatever was said, also without a node: what upstream's ends with is not known, so
- * nobody may rely on it.
+ * Console stub. `interactive GROUP` reads commands until EOF; `once COMMAND …` runs one. It always exits with 0, even
+ * without a node: upstream's exit status is unknown, so callers must not rely on it.
  */
 async function main([mode, ...args]: readonly string[]): Promise<void> {
   const folder = process.cwd();
@@ -23,7 +22,7 @@ async function main([mode, ...args]: readonly string[]): Promise<void> {
   } else {
     console.log("=".repeat(92));
     console.log("Welcome to FISCO BCOS console(2.9.2-stand-in)!");
-    console.log("This is a stand-in of the lab, not FISCO BCOS. Type 'quit' or 'q' to quit.");
+    console.log("This is a lab stub, not FISCO BCOS. Type 'quit' or 'q' to quit.");
     console.log("=".repeat(92));
     process.stdout.write(`[group:${group}]> `);
     for await (const line of createInterface({ input: process.stdin, crlfDelay: Number.POSITIVE_INFINITY })) {

@@ -1,10 +1,10 @@
 import { endpoint } from "../fisco/settings.js";
 
-/** Values of a small TOML: section and key → text or list of texts. */
+/** Parsed TOML: `section.key` → string or list of strings. */
 export type Toml = ReadonlyMap<string, string | readonly string[]>;
 
 /**
- * Reads the part of TOML that the console's config.toml uses: sections, quoted texts, lists of quoted texts.
+ * Parses the TOML subset that the console's config.toml uses: sections, quoted strings and lists of them.
  * @returns values under `section.key`
  * @throws Error naming file and line
  */
@@ -22,9 +22,9 @@ export function parseToml(name: string, text: string): Toml {
     }
     const [, key, value = ""] = /^([A-Za-z]+)\s*=\s*(.+)$/.exec(line) ?? [];
     if (key === undefined || section === undefined)
-      throw new Error(`${at}: neither section, key nor comment: ${line}`);
+      throw new Error(`${at}: expected a section, key or comment: ${line}`);
     const path = `${section}.${key}`;
-    if (values.has(path)) throw new Error(`${at}: ${path} is given twice`);
+    if (values.has(path)) throw new Error(`${at}: duplicate key ${path}`);
     const list = /^\[(.*)\]$/.exec(value)?.[1];
     values.set(
       path,
@@ -36,11 +36,11 @@ export function parseToml(name: string, text: string): Toml {
 
 function quoted(at: string, value: string): string {
   const text = /^"([^"\\]*)"$/.exec(value)?.[1];
-  if (text === undefined) throw new Error(`${at}: ${value} is not a text in double quotes`);
+  if (text === undefined) throw new Error(`${at}: ${value} is not a double-quoted string`);
   return text;
 }
 
-/** Keys of config.toml as console 2.9 knows them (java-sdk's config-example.toml). */
+/** The config.toml keys of console 2.9 (java-sdk's config-example.toml). */
 const known = [
   "cryptoMaterial.certPath",
   "cryptoMaterial.caCert",
@@ -54,7 +54,7 @@ const known = [
   "threadPool.maxBlockingQueueSize",
 ];
 
-/** What the console acts on. Paths are relative to the console's folder. */
+/** The settings that the console uses. Paths are relative to the console directory. */
 export interface ConsoleSettings {
   readonly peers: readonly string[];
   readonly authority: string;
@@ -62,10 +62,10 @@ export interface ConsoleSettings {
   readonly key: string;
 }
 
-/** Reads conf/config.toml. @throws Error with every finding, one a line */
+/** Parses conf/config.toml. @throws Error with one finding per line */
 export function consoleSettings(text: string): ConsoleSettings {
   const toml = parseToml("conf/config.toml", text);
-  const found = [...toml.keys()].filter((key) => !known.includes(key)).map((key) => `${key} is not known`);
+  const found = [...toml.keys()].filter((key) => !known.includes(key)).map((key) => `${key} is unknown`);
   const one = (key: string, otherwise: string) => {
     const value = toml.get(key) ?? otherwise;
     if (typeof value === "string") return value;
@@ -75,13 +75,13 @@ export function consoleSettings(text: string): ConsoleSettings {
   const folder = one("cryptoMaterial.certPath", "conf");
   const listed = toml.get("network.peers");
   const peers = typeof listed === "string" || listed === undefined ? [] : listed;
-  if (peers.length === 0) found.push("network.peers names no node");
+  if (peers.length === 0) found.push("network.peers is empty");
   for (const peer of peers) {
     const wrong = endpoint(peer);
     if (wrong !== undefined) found.push(`network.peers: ${peer} ${wrong}`);
   }
   if (one("account.accountFileFormat", "pem") !== "pem")
-    found.push("account.accountFileFormat: the stand-in knows pem");
+    found.push("account.accountFileFormat: the stub supports only pem");
   if (found.length > 0) throw new Error(found.map((line) => `conf/config.toml: ${line}`).join("\n"));
   return {
     peers,

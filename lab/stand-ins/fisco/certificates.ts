@@ -1,17 +1,17 @@
 import { createPrivateKey, createPublicKey, type KeyObject, X509Certificate } from "node:crypto";
 
-/** A key with its certificate chain, as TLS takes them. */
+/** A TLS key and its certificate chain. */
 export interface Credentials {
   readonly key: string;
   readonly certificate: string;
-  /** Certificates that a counterpart's must chain to. */
+  /** CA certificates that the peer's certificate must chain to. */
   readonly authority: string;
 }
 
-/** Certificates of a PEM file, in order. @throws Error naming the file */
+/** Parses the certificates of a PEM file, in order. @throws Error naming the file */
 export function certificatesOf(name: string, pem: string): X509Certificate[] {
   const blocks = pem.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? [];
-  if (blocks.length === 0) throw new Error(`${name}: no certificate in it`);
+  if (blocks.length === 0) throw new Error(`${name}: contains no certificate`);
   return blocks.map((block) => {
     try {
       return new X509Certificate(block);
@@ -22,8 +22,8 @@ export function certificatesOf(name: string, pem: string): X509Certificate[] {
 }
 
 /**
- * Node id of a public key on secp256k1: the point without its leading byte, 128 hex digits.
- * @throws Error for another kind of key
+ * Returns the node id of a secp256k1 public key: the point without its leading byte, as 128 hex digits.
+ * @throws Error for any other key type
  */
 export function nodeIdOf(name: string, key: KeyObject): string {
   if (key.asymmetricKeyType !== "ec" || key.asymmetricKeyDetails?.namedCurve !== "secp256k1")
@@ -41,14 +41,14 @@ function privateKeyOf(name: string, pem: string): KeyObject {
   }
 }
 
-/** Kind of a private key in PEM; what is neither is taken for `ec` and refused by the checks. */
+/** Returns the type of a PEM private key. Other types count as `ec` and fail validation later. */
 export function keyKind(pem: string): "rsa" | "ec" {
   return privateKeyOf("key", pem).asymmetricKeyType === "rsa" ? "rsa" : "ec";
 }
 
 /**
- * Checks a node's key: on secp256k1, and 64 hex digits when printed: a key that begins with a zero byte prints shorter
- * and upstream refuses it ("Incompleted privateKey").
+ * Checks that a node key is on secp256k1 and prints as 64 hex digits. A key with a leading zero byte prints shorter,
+ * and upstream rejects it ("Incompleted privateKey").
  */
 export function requireNodeKey(name: string, pem: string): void {
   const key = privateKeyOf(name, pem);
@@ -56,11 +56,11 @@ export function requireNodeKey(name: string, pem: string): void {
   const digits = Buffer.from(key.export({ format: "jwk" }).d ?? "", "base64url");
   if (digits.length !== 32 || digits[0] === 0)
     throw new Error(
-      `${name}: Incompleted privateKey: it is not 64 hex digits when printed; make another key`,
+      `${name}: Incompleted privateKey: it does not print as 64 hex digits; generate another key`,
     );
 }
 
-/** Files of one set of credentials, with the names that messages use. */
+/** The files of one set of credentials, with their names for error messages. */
 export interface CredentialFiles {
   readonly names: { readonly key: string; readonly certificate: string; readonly authority: string };
   readonly key: string;
@@ -69,19 +69,19 @@ export interface CredentialFiles {
 }
 
 /**
- * Checks a set of credentials at a time: the key fits the first certificate, which is no CA; each certificate of the
- * file is signed by the next and those are CAs; the last one is, or is signed by, the authority, a CA signed by itself.
- * None is expired or not valid yet. An RSA leaf has no basic constraints.
- * @param kind of the leaf's key
+ * Validates credentials at the time `now`. The key must match the first certificate, which must not be a CA. Each
+ * certificate must be signed by the next, which must be a CA, and the chain must end at the self-signed root CA.
+ * All must be within their validity period. An RSA leaf must have no basic constraints.
+ * @param kind the leaf's key type
  * @returns the leaf
- * @throws Error with the first thing that is wrong
+ * @throws Error for the first violation
  */
 export function requireCredentials(files: CredentialFiles, kind: "rsa" | "ec", now: Date): X509Certificate {
   const { names } = files;
   const [leaf, ...above] = certificatesOf(names.certificate, files.certificate);
   const [root, ...more] = certificatesOf(names.authority, files.authority);
-  if (!leaf || !root) throw new Error(`${names.certificate}: no certificate in it`);
-  if (more.length > 0) throw new Error(`${names.authority}: ${more.length + 1} certificates, one is wanted`);
+  if (!leaf || !root) throw new Error(`${names.certificate}: contains no certificate`);
+  if (more.length > 0) throw new Error(`${names.authority}: ${more.length + 1} certificates, expected one`);
   const key = privateKeyOf(names.key, files.key);
   if (!leaf.checkPrivateKey(key)) throw new Error(`${names.key} does not belong to ${names.certificate}`);
   requireKind(names.certificate, leaf.publicKey, kind);
@@ -92,7 +92,7 @@ export function requireCredentials(files: CredentialFiles, kind: "rsa" | "ec", n
     throw new Error(
       `${names.authority}: not a CA. Get ca basic failed (basicConstraints CA:TRUE is missing)`,
     );
-  if (!root.verify(root.publicKey)) throw new Error(`${names.authority}: not signed by itself`);
+  if (!root.verify(root.publicKey)) throw new Error(`${names.authority}: not self-signed`);
   for (const certificate of [leaf, ...above, root]) requireCurrent(names.certificate, certificate, now);
   let below = leaf;
   for (const certificate of above) {
@@ -107,14 +107,14 @@ export function requireCredentials(files: CredentialFiles, kind: "rsa" | "ec", n
   return leaf;
 }
 
-/** What the channel ends a handshake with whose RSA certificate says CA:FALSE (FISCO-BCOS libchannelserver/ChannelServer.cpp). */
+/** The channel's handshake error for an RSA certificate with CA:FALSE (libchannelserver/ChannelServer.cpp). */
 export const wantsEcKey =
   "expecting an ec key: an RSA certificate of the channel must not have basicConstraints";
 
 /** Object identifier 2.5.29.19 in DER. */
 const basicConstraints = Buffer.from("0603551d13", "hex");
 
-/** Whether a certificate says of itself that it is a CA, or that it is none. */
+/** Checks whether a certificate has the basicConstraints extension. */
 export function hasBasicConstraints(certificate: X509Certificate): boolean {
   return certificate.raw.includes(basicConstraints);
 }
@@ -132,17 +132,17 @@ function requireSigned(file: string, certificate: X509Certificate, issuer: X509C
 
 function requireCurrent(file: string, certificate: X509Certificate, now: Date): void {
   if (now < new Date(certificate.validFrom))
-    throw new Error(`${file}: ${nameOf(certificate)} is valid from ${certificate.validFrom} on`);
+    throw new Error(`${file}: ${nameOf(certificate)} is not valid before ${certificate.validFrom}`);
   if (now > new Date(certificate.validTo))
     throw new Error(`${file}: ${nameOf(certificate)} expired at ${certificate.validTo}`);
 }
 
-/** A certificate's subject on one line. */
+/** Formats a certificate's subject on one line. */
 export function nameOf(certificate: X509Certificate): string {
   return certificate.subject.split("\n").join(", ");
 }
 
-/** Common name of a subject or issuer, empty where there is none. */
+/** Returns the common name of a subject or issuer, or an empty string. */
 export function commonName(name: string): string {
   return /^CN=(.*)$/m.exec(name)?.[1] ?? "";
 }

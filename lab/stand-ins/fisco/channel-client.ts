@@ -19,13 +19,13 @@ const receiptResult = z.object({
   transactionHash: z.string(),
   blockNumber: z.string(),
 });
-/** What became of a transaction, as the node tells it. */
+/** A transaction receipt as the node reports it. */
 export type ReceiptResult = z.infer<typeof receiptResult>;
 const cnsResult = z.array(
   z.object({ name: z.string(), version: z.string(), address: z.string(), abi: z.string() }),
 );
 
-/** What an SDK answers when no block takes a transaction in time. */
+/** The SDK's error for a transaction that is not included in a block in time. */
 export class ReceiptTimeout extends Error {
   readonly code = 50001;
   constructor() {
@@ -58,9 +58,9 @@ export class ChannelClient {
   }
 
   /**
-   * Connects and shakes hands.
+   * Connects and performs the handshake.
    * @param peer `host:port` of a node's channel
-   * @throws Error saying what did not work
+   * @throws Error if either fails
    */
   static async open(
     peer: string,
@@ -76,7 +76,7 @@ export class ChannelClient {
         port: Number(port),
         checkServerIdentity: () => undefined,
       });
-      const timer = setTimeout(() => opened.destroy(new Error(`no answer in ${seconds} s`)), seconds * 1000);
+      const timer = setTimeout(() => opened.destroy(new Error(`no response in ${seconds} s`)), seconds * 1000);
       const failed = (error: Error) => {
         clearTimeout(timer);
         reject(new Error(`init channel network error: connect to ${peer} failed: ${error.message}`));
@@ -110,7 +110,7 @@ export class ChannelClient {
     return result;
   }
 
-  /** Sends a transaction and waits for its receipt. @throws ReceiptTimeout when no block takes it in time */
+  /** Sends a transaction and waits for its receipt. @throws ReceiptTimeout after `seconds` */
   async send(content: Omit<Transaction, "from" | "nonce">, seconds: number): Promise<ReceiptResult> {
     const signed = { ...content, from: this.#account, nonce: randomBytes(16).toString("hex") };
     const raw = `0x${Buffer.from(JSON.stringify(signed)).toString("hex")}`;
@@ -124,7 +124,7 @@ export class ChannelClient {
     throw new ReceiptTimeout();
   }
 
-  /** Entries of the name service, oldest first: the last one is the newest version. */
+  /** Queries the name service. Entries are ordered from oldest to newest. */
   async names(name: string, version?: string): Promise<readonly CnsEntry[]> {
     const data = encodeCnsCall(
       version === undefined ? { method: "byName", name } : { method: "byNameAndVersion", name, version },
@@ -145,13 +145,13 @@ export class ChannelClient {
         clearTimeout(timer);
         reject(
           new Error(
-            `the node closed the channel${this.#failure ? `: ${this.#failure.message}` : " (is the SDK's certificate of its agency?)"}`,
+            `the node closed the channel${this.#failure ? `: ${this.#failure.message}` : " (check that its agency issued the SDK certificate)"}`,
           ),
         );
       };
       const timer = setTimeout(() => {
         this.#socket.off("close", lost);
-        reject(new Error(`the node does not answer in ${seconds} s`));
+        reject(new Error(`the node did not respond in ${seconds} s`));
       }, seconds * 1000);
       this.#socket.once("close", lost);
       this.#waiting.set(sequence, (answer) => {

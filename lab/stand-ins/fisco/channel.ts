@@ -5,18 +5,18 @@ import type { Log } from "./log.js";
 import { playedVersion } from "./node-config.js";
 import { listening, peerTls } from "./p2p.js";
 
-/** What the SDK channel needs. */
+/** Options of the SDK channel server. */
 export interface ChannelPort {
   readonly listen: { readonly ip: string; readonly port: number };
   readonly credentials: Credentials;
-  /** Issuer that an SDK's certificate must have; undefined: any that chains to the authority. */
+  /** Required issuer of SDK certificates. If undefined, any certificate that chains to the CA is accepted. */
   readonly issuer: string | undefined;
   readonly log: Log;
-  /** Answers one JSON-RPC request. */
+  /** Handles one JSON-RPC request. */
   answer(request: string): string;
 }
 
-/** The SDK's port: TLS with a client certificate, then frames with JSON-RPC in them. */
+/** Opens the SDK port: JSON-RPC in frames over mutual TLS. */
 export async function openChannel(around: ChannelPort): Promise<Server> {
   const { credentials, log } = around;
   const server = createServer(
@@ -45,7 +45,7 @@ function serve({ issuer, log, answer }: ChannelPort, socket: TLSSocket): void {
   if (issuer !== undefined && certificate.issuer !== issuer) {
     log.write(
       "error",
-      `[CHANNEL][ChannelServer] the SDK's certificate is of another agency,endpoint=${endpoint},` +
+      `[CHANNEL][ChannelServer] the SDK certificate was issued by another agency,endpoint=${endpoint},` +
         `issuer=${commonName(certificate.issuer)},wanted=${commonName(issuer)}. check_cert_issuer=true`,
     );
     return void socket.destroy();

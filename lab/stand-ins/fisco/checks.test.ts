@@ -15,7 +15,7 @@ import { nodeConfig } from "./node-config.js";
 const good = configIni({ ports: { p2p: 30300, channel: 20200, rpc: 8545 } }, [30301]);
 const [a, b, c] = ["a", "b", "c"].map((letter) => letter.repeat(128));
 
-test("a file of upstream's shape is read", () => {
+test("config.ini in upstream's format is parsed", () => {
   expect(nodeConfig(good)).toMatchObject({
     p2p: { ip: "127.0.0.1", port: 30300 },
     channel: { ip: "127.0.0.1", port: 20200 },
@@ -32,49 +32,49 @@ test.each([
     "port 1024",
     "listen_port=30300",
     "listen_port=1024",
-    "[p2p] listen_port=1024 is not a whole number of 1025 to 65535",
+    "[p2p] listen_port=1024 is not an integer from 1025 to 65535",
   ],
-  ["a key nobody knows", "    id=1", "    id=1\n    name=x", "[chain] name is not known"],
-  ["a key of another section", "    id=1", "    id=1\n    level=info", "[chain] level is not known"],
+  ["an unknown key", "    id=1", "    id=1\n    name=x", "[chain] name is unknown"],
+  ["a key in the wrong section", "    id=1", "    id=1\n    level=info", "[chain] level is unknown"],
   ["a missing key", "    supported_version=2.9.0", "", "[compatibility] supported_version is missing"],
-  ["a section nobody knows", "[log]", "[logs]", "section [logs] is not known"],
+  ["an unknown section", "[log]", "[logs]", "section [logs] is unknown"],
   ["a newer version", "=2.9.0", "=2.10.0", "supported_version=2.10.0 is newer than this program, 2.9.1"],
-  ["a 3.x version", "=2.9.0", "=3.2.0", "supported_version=3.2.0 is not a version of the 2.x line"],
+  ["a 3.x version", "=2.9.0", "=3.2.0", "supported_version=3.2.0 is not a 2.x version"],
   [
     "a peer without a port",
     "node.0=127.0.0.1:30301",
     "node.0=127.0.0.1",
     "[p2p] node.0=127.0.0.1 is not host:port",
   ],
-  ["guomi", "    sm_crypto=false", "    sm_crypto=true", "[chain] sm_crypto=true is none of false"],
-  ["a port twice", "channel_listen_port=20200", "channel_listen_port=8545", "a port is given twice"],
-  ["a level nobody knows", "level=info", "level=notice", "[log] level=notice is none of"],
-])("config.ini with %s is refused", (_, from, to, message) => {
+  ["guomi", "    sm_crypto=false", "    sm_crypto=true", "[chain] sm_crypto=true must be one of: false"],
+  ["a duplicate port", "channel_listen_port=20200", "channel_listen_port=8545", "duplicate port"],
+  ["an unknown level", "level=info", "level=notice", "[log] level=notice must be one of"],
+])("config.ini with %s is rejected", (_, from, to, message) => {
   expect(() => nodeConfig(good.replace(from, to))).toThrow(message);
 });
 
-test("the least port that a node takes is 1025", () => {
+test("the lowest valid port is 1025", () => {
   expect(nodeConfig(good.replace("listen_port=30300", "listen_port=1025")).p2p.port).toBe(1025);
 });
 
-test("all findings of a file are told at once", () => {
+test("all findings in a file are reported together", () => {
   expect(() =>
     nodeConfig(good.replace("listen_port=30300", "listen_port=1").replace("    id=1", "")),
   ).toThrow(/listen_port=1 is not[\s\S]*\[chain\] id is missing/);
 });
 
 test.each([
-  ["[a]\nx=1\nx=2", "f:3: x is given twice"],
-  ["[a]\n[a]", "f:2: section [a] is given twice"],
-  ["x=1", "f:1: x stands before any section"],
-  ["[a]\nnonsense", "f:2: neither section, key nor comment: nonsense"],
-])("INI %j is refused", (text, message) => {
+  ["[a]\nx=1\nx=2", "f:3: duplicate key x"],
+  ["[a]\n[a]", "f:2: duplicate section [a]"],
+  ["x=1", "f:1: x is outside any section"],
+  ["[a]\nnonsense", "f:2: expected a section, key or comment: nonsense"],
+])("INI %j is rejected", (text, message) => {
   expect(() => parseIni("f", text)).toThrow(message);
 });
 
 const sealers = [a, b].map(String);
 
-test("the order of nodes and the timestamp are not in a genesis' mark; everything frozen is", () => {
+test("the genesis marker covers all immutable settings, but not node order or the timestamp", () => {
   const of = (text: string) => genesisOf("group.1.genesis", text);
   const first = of(genesisFile(sealers));
   expect(of(genesisFile([...sealers].reverse())).mark).toBe(first.mark);
@@ -97,18 +97,18 @@ test("the order of nodes and the timestamp are not in a genesis' mark; everythin
 
 test.each([
   [
-    "another name",
+    "a mismatched file name",
     "group.2.genesis",
     (text: string) => text,
-    "group.2.genesis: [group] id=1 is another group's",
+    "group.2.genesis: [group] id=1 does not match the file name",
   ],
   [
-    "a node twice",
+    "a duplicate node",
     "group.1.genesis",
     (text: string) => text.replace(`node.1=${b}`, `node.1=${a}`),
-    "names node aaaaaaaa... twice",
+    "lists node aaaaaaaa... twice",
   ],
-  ["no node", "group.1.genesis", (text: string) => text.replaceAll(/node\.\d=.*\n/g, ""), "names no node.0"],
+  ["no node", "group.1.genesis", (text: string) => text.replaceAll(/node\.\d=.*\n/g, ""), "has no node.0"],
   [
     "a short id",
     "group.1.genesis",
@@ -119,18 +119,18 @@ test.each([
     "raft",
     "group.1.genesis",
     (text: string) => text.replace("=pbft", "=raft"),
-    "consensus_type=raft is none of pbft",
+    "consensus_type=raft must be one of: pbft",
   ],
-])("a genesis with %s is refused", (_, name, change, message) => {
+])("a genesis file with %s is rejected", (_, name, change, message) => {
   expect(() => genesisOf(name, change(genesisFile(sealers)))).toThrow(message);
 });
 
-test("settings on which nodes must agree are told with their defaults", () => {
+test("must-match settings are reported with their defaults", () => {
   expect(groupConfig("group.1.ini", "[sync]\nsend_txs_by_tree=false\n")).toBe(
     "consensus.enable_prepare_with_txsHash=true sync.sync_block_by_tree=true sync.send_txs_by_tree=false",
   );
   expect(() => groupConfig("group.1.ini", "[sdk_allowlist]\npublic_key.0=aa\n")).toThrow(
-    "public_key.0 is not known",
+    "public_key.0 is unknown",
   );
 });
 
@@ -144,7 +144,7 @@ const plain = issue({ commonName: "agency", unit: "agency", kind: "ec", ca: fals
 const stranger = issue({ commonName: "chain", unit: "chain", kind: "ec", ca: true });
 const rsa = issue({ commonName: "node0", unit: "node", kind: "rsa", ca: false, issuer: agency });
 
-test("a chain of node, agency and authority is taken, with and without the authority in the file", () => {
+test("a chain of node, agency and root CA is accepted, with or without the root in the file", () => {
   const now = new Date();
   const found = requireCredentials(files, "ec", now);
   expect(nodeIdOf("x", found.publicKey)).toBe(nodeIdOf("x", createPublicKey(leaf.key)));
@@ -153,18 +153,18 @@ test("a chain of node, agency and authority is taken, with and without the autho
 });
 
 test.each([
-  ["another's key", { key: agency.keyPem }, 0, "node.key does not belong to node.crt"],
+  ["a mismatched key", { key: agency.keyPem }, 0, "node.key does not belong to node.crt"],
   [
     "no agency",
     { certificate: leaf.pem },
     0,
     "node.crt: CN=node0, OU=node is not signed by CN=chain, OU=chain",
   ],
-  ["another chain's authority", { authority: stranger.pem }, 0, "is not signed by CN=chain"],
-  ["a leaf as authority", { authority: leaf.pem }, 0, "ca.crt: not a CA"],
-  ["an authority not signed by itself", { authority: agency.pem }, 0, "ca.crt: not signed by itself"],
+  ["another chain's CA", { authority: stranger.pem }, 0, "is not signed by CN=chain"],
+  ["a leaf as root CA", { authority: leaf.pem }, 0, "ca.crt: not a CA"],
+  ["a root CA that is not self-signed", { authority: agency.pem }, 0, "ca.crt: not self-signed"],
   [
-    "an agency that is no CA",
+    "an agency that is not a CA",
     {
       key: leaf.keyPem,
       certificate:
@@ -186,10 +186,10 @@ test.each([
     0,
     "node.crt: not a key on secp256k1",
   ],
-  ["time gone by", {}, 400 * day, "expired at"],
-  ["time not come", {}, -3 * day, "is valid from"],
-  ["nothing in it", { certificate: "" }, 0, "node.crt: no certificate in it"],
-])("credentials with %s are refused", (_, change, shift, message) => {
+  ["an expired certificate", {}, 400 * day, "expired at"],
+  ["a future start date", {}, -3 * day, "is not valid before"],
+  ["an empty file", { certificate: "" }, 0, "node.crt: contains no certificate"],
+])("credentials with %s are rejected", (_, change, shift, message) => {
   expect(() => requireCredentials({ ...files, ...change }, "ec", new Date(Date.now() + shift))).toThrow(
     message,
   );
@@ -206,21 +206,21 @@ describe("the RSA channel", () => {
     authority: root.pem,
   });
 
-  test("takes a certificate that says nothing about being a CA", () => {
+  test("accepts a certificate without basic constraints", () => {
     requireCredentials(sdk(of(false)), "rsa", new Date());
   });
 
-  test("refuses one that says CA:FALSE, at which a node asks for an EC key", () => {
+  test("rejects a certificate with CA:FALSE, for which a node expects an EC key", () => {
     expect(() => requireCredentials(sdk(of(true)), "rsa", new Date())).toThrow("expecting an ec key");
   });
 });
 
 test.each([
-  ["another's node.nodeid", "conf/node.nodeid", `${"0".repeat(128)}\n`, "not the id of conf/node.key"],
-  ["a genesis without this node", "conf/group.1.genesis", genesisFile([String(a)]), "is none of its node.N"],
+  ["a mismatched node.nodeid", "conf/node.nodeid", `${"0".repeat(128)}\n`, "not the id of conf/node.key"],
+  ["a genesis without this node", "conf/group.1.genesis", genesisFile([String(a)]), "is not listed in node.N"],
   ["no channel key", "conf/channel_cert/node.key", undefined, "conf/channel_cert/node.key: missing"],
   ["no group.1.ini", "conf/group.1.ini", undefined, "conf/group.1.ini: missing"],
-])("a node's folder with %s is refused", async (_, file, text, message) => {
+])("a node directory with %s is rejected", async (_, file, text, message) => {
   const chain = await writeChain(mkdtempSync(join(tmpdir(), "stand-in-files-")), [[]]);
   const folder = chain.nodes[0]?.folder ?? "";
   expect(readNode(folder, "config.ini", new Date()).nodeId).toBe(chain.nodes[0]?.id);

@@ -11,7 +11,7 @@ const selectors = {
   insert: "a216464b",
 } as const;
 
-/** One line of the name service. */
+/** An entry in the name service. */
 export interface CnsEntry {
   readonly name: string;
   readonly version: string;
@@ -19,13 +19,13 @@ export interface CnsEntry {
   readonly abi: string;
 }
 
-/** What a call of the name service asks for. */
+/** A call to the name service. */
 export type CnsCall =
   | { readonly method: "byName"; readonly name: string }
   | { readonly method: "byNameAndVersion"; readonly name: string; readonly version: string }
   | ({ readonly method: "insert" } & CnsEntry);
 
-/** Input of a call, as hex with 0x. */
+/** Encodes a call as 0x-prefixed hex. */
 export function encodeCnsCall(call: CnsCall): string {
   const words =
     call.method === "byName"
@@ -36,7 +36,7 @@ export function encodeCnsCall(call: CnsCall): string {
   return `0x${selectors[call.method]}${encodeStrings(words)}`;
 }
 
-/** Reads the input of a call; undefined for a method the name service does not have. */
+/** Decodes a call. Returns undefined for an unknown method. */
 export function decodeCnsCall(input: string): CnsCall | undefined {
   const [selector, body] = [input.slice(2, 10), input.slice(10)];
   const words = (count: number) => decodeStrings(body, count);
@@ -55,7 +55,7 @@ export function decodeCnsCall(input: string): CnsCall | undefined {
   return undefined;
 }
 
-/** Strings in Solidity's ABI: offsets, then length and bytes of each, in words of 32 bytes. Hex without 0x. */
+/** Encodes strings in the Solidity ABI as unprefixed hex: offsets, then each length and bytes, in 32-byte words. */
 export function encodeStrings(texts: readonly string[]): string {
   const tails = texts.map((text) => {
     const bytes = Buffer.from(text, "utf8");
@@ -70,14 +70,14 @@ export function encodeStrings(texts: readonly string[]): string {
   return heads.join("") + tails.join("");
 }
 
-/** Reads `count` strings of Solidity's ABI from hex without 0x. @throws RangeError where it is cut off */
+/** Decodes `count` Solidity ABI strings from unprefixed hex. @throws RangeError if the data is truncated */
 export function decodeStrings(hex: string, count: number): string[] {
   const bytes = Buffer.from(hex, "hex");
   const number = (at: number) => Number(BigInt(`0x${bytes.subarray(at, at + 32).toString("hex") || "0"}`));
   return Array.from({ length: count }, (_, index) => {
     const start = number(index * 32);
     const length = number(start);
-    if (start + 32 + length > bytes.length) throw new RangeError("ABI data ends too early");
+    if (start + 32 + length > bytes.length) throw new RangeError("ABI data is truncated");
     return bytes.subarray(start + 32, start + 32 + length).toString("utf8");
   });
 }

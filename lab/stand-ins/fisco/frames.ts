@@ -1,7 +1,7 @@
-/** Kinds of channel messages that are played (FISCO BCOS 2.x channel protocol). */
+/** Supported message types of the FISCO BCOS 2.x channel protocol. */
 export const kinds = { rpc: 0x12, heartbeat: 0x13, handshake: 0x14 } as const;
 
-/** One message on the SDK channel: length, kind, a sequence of 32 letters that the answer repeats, a result, content. */
+/** An SDK channel message: length, type, a 32-character sequence that the response echoes, result and content. */
 export interface Frame {
   readonly kind: number;
   readonly sequence: string;
@@ -11,7 +11,7 @@ export interface Frame {
 
 /** Bytes before the content. */
 const headBytes = 4 + 2 + 32 + 4;
-/** Longer messages are refused. */
+/** Maximum message size. */
 const mostBytes = 10 * 1024 ** 2;
 
 export function encodeFrame({ kind, sequence, result, content }: Frame): Buffer {
@@ -24,7 +24,7 @@ export function encodeFrame({ kind, sequence, result, content }: Frame): Buffer 
   return Buffer.concat([head, body]);
 }
 
-/** Cuts a stream into frames: feed it pieces, it gives what is complete. @throws RangeError for an impossible length */
+/** Returns a function that buffers chunks and returns complete frames. @throws RangeError for an invalid length */
 export function frameReader(): (piece: Buffer) => Frame[] {
   let rest = Buffer.alloc(0);
   return (piece) => {
@@ -33,7 +33,7 @@ export function frameReader(): (piece: Buffer) => Frame[] {
     while (rest.length >= 4) {
       const length = rest.readUInt32BE(0);
       if (length < headBytes || length > mostBytes)
-        throw new RangeError(`a channel message of ${length} bytes`);
+        throw new RangeError(`invalid channel message length: ${length} bytes`);
       if (rest.length < length) break;
       frames.push({
         kind: rest.readUInt16BE(4),

@@ -13,7 +13,7 @@ import {
   whole,
 } from "./settings.js";
 
-/** Keys of group.N.genesis. Consensus and state types beyond these are known upstream and not played. */
+/** Keys of group.N.genesis. The stub does not support upstream's other consensus and state types. */
 const settings: Settings = {
   consensus: {
     consensus_type: required(oneOf("pbft")),
@@ -29,30 +29,30 @@ const settings: Settings = {
   evm: { enable_free_storage: optional(flag) },
 };
 
-/** A group's first block as its file describes it. */
+/** A group's genesis block, as defined by its file. */
 export interface Genesis {
   readonly groupId: number;
-  /** Node ids that may seal, sorted: the index of a node is its place here. */
+  /** Sorted sealer ids. A node's index is its position in this list. */
   readonly sealers: readonly string[];
   readonly maxTransactions: number;
   readonly timeoutSeconds: number;
-  /** What a node notes at its first start and compares at every later one. The timestamp is not in it. */
+  /** Marker that a node stores at its first start and compares at each later start. Excludes the timestamp. */
   readonly mark: string;
-  /** Hash of block 0; the timestamp is in it. */
+  /** Hash of block 0. Includes the timestamp. */
   readonly hash: string;
 }
 
-/** Reads group.N.genesis. @throws Error with every finding, one a line */
+/** Parses group.N.genesis. @throws Error with one finding per line */
 export function genesisOf(name: string, file: string): Genesis {
   const ini = parseIni(name, file);
   requireSettings(name, ini, settings);
   const sealers = numbered(ini, "consensus", "node");
-  if (sealers.length === 0) throw new Error(`${name}: [consensus] names no node.0`);
+  if (sealers.length === 0) throw new Error(`${name}: [consensus] has no node.0`);
   const twice = sealers.find((id, index) => sealers.indexOf(id) !== index);
-  if (twice !== undefined) throw new Error(`${name}: [consensus] names node ${short(twice)} twice`);
+  if (twice !== undefined) throw new Error(`${name}: [consensus] lists node ${short(twice)} twice`);
   const groupId = Number(setting(ini, "group", "id"));
   if (name !== `group.${groupId}.genesis`)
-    throw new Error(`${name}: [group] id=${groupId} is another group's`);
+    throw new Error(`${name}: [group] id=${groupId} does not match the file name`);
   const mark = markOf(ini, [...sealers].sort());
   return {
     groupId,
@@ -64,7 +64,7 @@ export function genesisOf(name: string, file: string): Genesis {
   };
 }
 
-/** Group, nodes, consensus, state, EVM flags, limits: all that must never change (libledger). */
+/** Joins the immutable settings: group, nodes, consensus, state, EVM flags and limits (libledger). */
 function markOf(ini: Ini, sealers: readonly string[]): string {
   return [
     setting(ini, "group", "id"),
@@ -78,7 +78,7 @@ function markOf(ini: Ini, sealers: readonly string[]): string {
   ].join("-");
 }
 
-/** What is wrong with a genesis against the mark of an earlier start; undefined where there was none. */
+/** Returns an error message if the genesis differs from the marker stored at an earlier start. */
 export function contradiction(genesis: Genesis, noted: string | undefined): string | undefined {
   if (noted === undefined || noted === genesis.mark) return undefined;
   return (
@@ -87,7 +87,7 @@ export function contradiction(genesis: Genesis, noted: string | undefined): stri
   );
 }
 
-/** A node id as log lines show it. */
+/** Abbreviates a node id for log lines. */
 export function short(id: string): string {
   return `${id.slice(0, 8)}...`;
 }

@@ -32,11 +32,11 @@ const settings: Settings = {
     gossip_peers_number: optional(whole(1)),
   },
   flow_control: { limit_req: optional(whole(1)), outgoing_bandwidth_limit: optional(whole(1)) },
-  // Upstream takes public_key.N here; the stand-in does not play it, and says so rather than let everyone in.
+  // Upstream accepts public_key.N here. The stub cannot enforce an allowlist, so it rejects the key.
   sdk_allowlist: {},
 };
 
-/** Settings of group.N.ini that all nodes of a group must have alike. */
+/** Settings of group.N.ini that must match on all nodes of a group. */
 const alike = [
   ["consensus", "enable_prepare_with_txsHash", "true"],
   ["sync", "sync_block_by_tree", "true"],
@@ -45,8 +45,8 @@ const alike = [
 
 /**
  * Checks group.N.ini.
- * @returns the settings on which nodes must agree, as one text to compare
- * @throws Error with every finding, one a line
+ * @returns the must-match settings as one comparable string
+ * @throws Error with one finding per line
  */
 export function groupConfig(name: string, file: string): string {
   const ini = parseIni(name, file);

@@ -3,12 +3,12 @@ import { short } from "./genesis.js";
 import { type Block, block, hashOf, type Ledger, seal, type Transaction, transaction } from "./ledger.js";
 import { needed, proposer } from "./quorum.js";
 
-/** What nodes of a group say to each other. */
+/** Messages between the nodes of a group. */
 export const message = z.discriminatedUnion("type", [
   z.strictObject({
     type: z.literal("status"),
     genesis: z.string(),
-    /** Settings that all nodes must have alike. */
+    /** Settings that must match on all nodes. */
     alike: z.string(),
     number: z.int(),
     hash: z.string(),
@@ -22,10 +22,10 @@ export const message = z.discriminatedUnion("type", [
 ]);
 export type Message = z.infer<typeof message>;
 
-/** What a group needs of the node around it. */
+/** The node services that a group depends on. */
 export interface Surroundings {
   readonly nodeId: string;
-  /** Settings that all nodes must have alike, see group-config.ts. */
+  /** Settings that must match on all nodes; see group-config.ts. */
   readonly alike: string;
   send(to: string, message: Message): void;
   log(level: "info" | "warning" | "error", text: string): void;
@@ -33,21 +33,21 @@ export interface Surroundings {
   now(): number;
 }
 
-/** A connected node as its last status told. */
+/** The last reported status of a connected node. */
 interface Peer {
   readonly number: number;
   readonly hash: string;
   readonly view: number;
 }
 
-/** Blocks sent at once to a node that is behind. */
+/** Maximum number of blocks per batch to a lagging node. */
 const blocksAtOnce = 50;
 
 /**
- * One group: pool, agreement and synchronisation in a simple model. With enough sealers connected the first of them
- * raises the view each second, or, where transactions wait, proposes a block, which counts when enough have signed it.
- * With too few nothing moves. What is promised to the outside is upstream's: an idle healthy chain has a flat height and
- * a climbing view; one without a quorum has both flat.
+ * A simplified model of a group's transaction pool, consensus and synchronisation. With a quorum, the first sealer
+ * increments the view every second, or proposes a block if transactions are pending; the block commits once a quorum
+ * has signed it. The observable behaviour matches upstream: an idle healthy chain has a constant height and an
+ * increasing view, and without a quorum both are constant.
  */
 export class Group {
   readonly #ledger: Ledger;
@@ -55,7 +55,7 @@ export class Group {
   readonly #connected = new Set<string>();
   readonly #peers = new Map<string, Peer>();
   readonly #pool = new Map<string, Transaction>();
-  /** The block this node signed and has not seen committed: proposed again before any other. */
+  /** The block that this node signed and that is not yet committed. It is re-proposed before any other. */
   #signed: Block | undefined;
   #proposal: { readonly block: Block; readonly signers: Set<string>; readonly since: number } | undefined;
   #view = 1;
@@ -78,7 +78,7 @@ export class Group {
     return this.#peers;
   }
 
-  /** Sealers that this node sees, itself among them. */
+  /** Connected sealers, including this node. */
   get liveSealers(): readonly string[] {
     const seen = this.#seen();
     return this.#ledger.genesis.sealers.filter((id) => seen.has(id));
@@ -96,7 +96,7 @@ export class Group {
     this.#peers.delete(id);
   }
 
-  /** Takes a transaction from a client and tells the others. Returns its hash. */
+  /** Accepts a client transaction and broadcasts it. Returns its hash. */
   submit(content: Transaction): string {
     if (this.#admit(content)) this.#broadcast({ type: "transaction", transaction: content });
     return hashOf(content);
@@ -114,7 +114,7 @@ export class Group {
         this.#around.send(from, { type: "commit", block: old });
   }
 
-  /** Call it each second: raises the view of an idle chain. */
+  /** Increments the view of an idle chain. Call once per second. */
   tick(): void {
     this.#broadcast(this.#status());
     const { sealers } = this.#ledger.genesis;
@@ -132,7 +132,7 @@ export class Group {
     }
   }
 
-  /** Call it often: proposes a block where this node's turn is and transactions wait. Returns whether it did. */
+  /** Proposes a block if this node is the proposer and transactions are pending. Returns whether it did. */
   seal(): boolean {
     const { timeoutSeconds, maxTransactions, sealers } = this.#ledger.genesis;
     if (proposer(sealers, this.#seen()) !== this.#around.nodeId) return false;
@@ -173,14 +173,14 @@ export class Group {
     if (wrong !== undefined) {
       this.#around.log(
         "error",
-        `[g:${this.#groupId}][SYNC] node is not of this group,nodeID=${short(from)},${wrong}`,
+        `[g:${this.#groupId}][SYNC] node does not belong to this group,nodeID=${short(from)},${wrong}`,
       );
       this.#peers.delete(from);
       return;
     }
     const known = this.#peers.has(from);
     this.#peers.set(from, { number: said.number, hash: said.hash, view: said.view });
-    // The other one ignored what came before it knew our genesis.
+    // The peer ignored all messages that arrived before it received this node's genesis hash.
     if (!known) this.#around.send(from, this.#status());
     if (said.view > this.#view) this.#raiseView(said.view);
     if (said.number > this.#ledger.tip.number)

@@ -2,9 +2,9 @@
 export type Ini = ReadonlyMap<string, ReadonlyMap<string, string>>;
 
 /**
- * Reads an INI file as FISCO BCOS does (boost property_tree): `;` and `#` begin a comment line, keys belong to the
- * section above them, nothing is given twice.
- * @param name of the file, for messages
+ * Parses an INI file as FISCO BCOS does (boost property_tree): `;` and `#` start a comment line, and duplicate
+ * sections or keys are errors.
+ * @param name the file name, for error messages
  * @throws Error naming file and line
  */
 export function parseIni(name: string, text: string): Ini {
@@ -16,16 +16,16 @@ export function parseIni(name: string, text: string): Ini {
     if (line === "" || line.startsWith(";") || line.startsWith("#")) continue;
     const section = /^\[([A-Za-z0-9_]+)\]$/.exec(line)?.[1];
     if (section !== undefined) {
-      if (sections.has(section)) throw new Error(`${at}: section [${section}] is given twice`);
+      if (sections.has(section)) throw new Error(`${at}: duplicate section [${section}]`);
       current = new Map();
       sections.set(section, current);
       continue;
     }
     const [, key, value] = /^([A-Za-z0-9_.]+)\s*=\s*(.*)$/.exec(line) ?? [];
     if (key === undefined || value === undefined)
-      throw new Error(`${at}: neither section, key nor comment: ${line}`);
-    if (!current) throw new Error(`${at}: ${key} stands before any section`);
-    if (current.has(key)) throw new Error(`${at}: ${key} is given twice`);
+      throw new Error(`${at}: expected a section, key or comment: ${line}`);
+    if (!current) throw new Error(`${at}: ${key} is outside any section`);
+    if (current.has(key)) throw new Error(`${at}: duplicate key ${key}`);
     current.set(key, value);
   }
   return sections;

@@ -6,8 +6,8 @@ import { type CnsEntry, cnsAddress, decodeCnsCall } from "./cns.js";
 import { contradiction, type Genesis } from "./genesis.js";
 
 /**
- * A transaction of the stand-in. Upstream's is RLP with a signature; this one is JSON, and who sent it is not proved.
- * `to` is absent when a contract is deployed, whose name then stands in `contract`.
+ * A stub transaction: unsigned JSON instead of upstream's signed RLP. A deployment has no `to` and names the contract
+ * in `contract`.
  */
 export const transaction = z.strictObject({
   from: z.string(),
@@ -29,13 +29,13 @@ export const block = z.strictObject({
 });
 export type Block = z.infer<typeof block>;
 
-/** What became of a transaction. */
+/** The result of a transaction. */
 export interface Receipt {
   readonly blockNumber: number;
   readonly transactionHash: string;
-  /** Of a deployed contract, else zero. */
+  /** Address of the deployed contract, otherwise zero. */
   readonly contractAddress: string;
-  /** `0x0` where it went well. */
+  /** `0x0` on success. */
   readonly status: string;
   readonly output: string;
 }
@@ -43,15 +43,15 @@ export interface Receipt {
 const zeroAddress = `0x${"0".repeat(40)}`;
 /** Status of a call to an address without a contract (`CallAddressError`). */
 export const noSuchContract = "0x1a";
-/** Result of an insert of a name with a version that is there (upstream's CODE_ADDRESS_AND_VERSION_EXIST). */
+/** Result of inserting an existing name and version (upstream's CODE_ADDRESS_AND_VERSION_EXIST). */
 export const nameTaken = -51200;
 
-/** Hash of a transaction: of its content. */
+/** Hashes a transaction's content. */
 export function hashOf(content: Transaction): string {
   return `0x${sha256(JSON.stringify([content.from, content.nonce, content.to, content.contract, content.data]))}`;
 }
 
-/** Seals transactions over a block. */
+/** Seals transactions into a block on top of `parent`. */
 export function seal(
   parent: { readonly number: number; readonly hash: string },
   sealer: string,
@@ -68,13 +68,13 @@ export function seal(
   return { ...content, hash: blockHash(content) };
 }
 
-/** Hash of a block: of all that is in it. */
+/** Hashes a block's content. */
 export function blockHash(content: Omit<Block, "hash">): string {
   const hashes = content.transactions.map(hashOf);
   return `0x${sha256(JSON.stringify([content.number, content.parent, content.sealer, content.timestamp, hashes]))}`;
 }
 
-/** The blocks of one group in a folder, with the state that follows from them. */
+/** A group's blocks, stored in a directory, and the state derived from them. */
 export class Ledger {
   readonly #file: string;
   readonly #blocks: Block[] = [];
@@ -84,8 +84,8 @@ export class Ledger {
   readonly genesis: Genesis;
 
   /**
-   * Opens the folder or makes it. A last line that a kill cut off is dropped.
-   * @throws Error where the genesis is another than at the first start, or the blocks do not follow each other
+   * Opens or creates the directory. Drops a last line that a crash truncated.
+   * @throws Error if the genesis changed since the first start, or the blocks are not consecutive
    */
   constructor(folder: string, genesis: Genesis) {
     this.genesis = genesis;
@@ -108,37 +108,37 @@ export class Ledger {
     return this.#blocks.at(-1) ?? { number: 0, hash: this.genesis.hash };
   }
 
-  /** Whether a block follows the newest one. */
+  /** Checks whether a block extends the newest one. */
   follows(next: Block): boolean {
     return (
       next.number === this.tip.number + 1 && next.parent === this.tip.hash && next.hash === blockHash(next)
     );
   }
 
-  /** Appends a block for good. @throws Error where it does not follow */
+  /** Appends a block durably. @throws Error if it does not extend the newest block */
   append(next: Block): void {
     this.#take(next);
     appendFileSync(this.#file, `${JSON.stringify(next)}\n`, { flush: true });
   }
 
-  /** Blocks from a number on, at most `most`. */
+  /** Returns up to `most` blocks, starting at `number`. */
   from(number: number, most: number): readonly Block[] {
     return this.#blocks.slice(number - 1, number - 1 + most);
   }
 
-  /** What became of a transaction; undefined before it is in a block. */
+  /** Returns a transaction's receipt, or undefined if it is not yet in a block. */
   receipt(hash: string): Receipt | undefined {
     return this.#receipts.get(hash);
   }
 
-  /** Entries of the name service in the order of their insertion. */
+  /** Returns name service entries in insertion order. */
   names(name: string, version?: string): readonly CnsEntry[] {
     return this.#names.filter(
       (entry) => entry.name === name && (version === undefined || entry.version === version),
     );
   }
 
-  /** Whether a contract was deployed at the address. */
+  /** Checks whether a contract is deployed at the address. */
   has(address: string): boolean {
     return this.#contracts.has(address.toLowerCase());
   }
@@ -178,7 +178,7 @@ export class Ledger {
   }
 }
 
-/** A number as Solidity's int256, hex with 0x. */
+/** Encodes a Solidity int256 as 0x-prefixed hex. */
 export function int256(value: number): string {
   return `0x${BigInt.asUintN(256, BigInt(value)).toString(16).padStart(64, "0")}`;
 }

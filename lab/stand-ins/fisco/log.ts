@@ -1,26 +1,26 @@
 import { appendFileSync, mkdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 
-/** Least important first. */
+/** Log levels, from least to most severe. */
 export const levels = ["trace", "debug", "info", "warning", "error", "fatal"] as const;
 export type Level = (typeof levels)[number];
 
-/** Two digits and more. */
+/** Pads a number with zeros. */
 const two = (value: number, digits = 2) => String(value).padStart(digits, "0");
 
-/** Name of a log file begun at a time: `log_YYYYMMDDHH.MM.log`. */
+/** Returns the log file name for a start time: `log_YYYYMMDDHH.MM.log`. */
 export function logFileName(at: Date): string {
   return `log_${at.getFullYear()}${two(at.getMonth() + 1)}${two(at.getDate())}${two(at.getHours())}.${two(at.getMinutes())}.log`;
 }
 
-/** One line as 2.x writes it: `level|time|[MODULE]text`. */
+/** Formats a line like FISCO BCOS 2.x: `level|time|[MODULE]text`. */
 export function logLine(level: Level, at: Date, text: string): string {
   const day = `${at.getFullYear()}-${two(at.getMonth() + 1)}-${two(at.getDate())}`;
   const time = `${two(at.getHours())}:${two(at.getMinutes())}:${two(at.getSeconds())}.${two(at.getMilliseconds(), 3)}000`;
   return `${level}|${day} ${time}|${text}\n`;
 }
 
-/** Writes into a folder: a new file each hour and when one is full. Nothing is deleted, as upstream. */
+/** A log that rotates hourly and by size. Like upstream, it never deletes files. */
 export class Log {
   readonly #folder: string;
   readonly #least: number;

@@ -3,13 +3,13 @@ import { readNode, startNode } from "./node.js";
 import { playedVersion } from "./node-config.js";
 
 /**
- * The stand-in's `fisco-bcos`: `-c config.ini` runs the node whose folder holds that file, `-v` prints the version.
- * `STAND_IN_DIALLING=together` makes nodes dial at whole 10 s of the clock, so that two that list each other meet.
+ * `fisco-bcos` stub. `-c config.ini` runs the node in that file's directory; `-v` prints the version.
+ * `STAND_IN_DIALLING=together` aligns dialling to multiples of 10 s, so that nodes that list each other collide.
  */
 async function main(args: readonly string[]): Promise<void> {
   if (args[0] === "-v" || args[0] === "--version") {
     console.log(
-      `FISCO-BCOS Version : ${playedVersion}-stand-in\nBuild Type         : stand-in of the lab, not FISCO BCOS`,
+      `FISCO-BCOS Version : ${playedVersion}-stand-in\nBuild Type         : lab stub, not FISCO BCOS`,
     );
     return;
   }
@@ -22,7 +22,7 @@ async function main(args: readonly string[]): Promise<void> {
     readNode(folder, resolve(file), new Date()),
     process.env.STAND_IN_DIALLING === "together" ? "together" : "at once",
   );
-  console.log(`stand-in of FISCO BCOS ${playedVersion} runs, node ${node.chain.nodeId}`);
+  console.log(`FISCO BCOS ${playedVersion} stub is running, node ${node.chain.nodeId}`);
   for (const signal of ["SIGTERM", "SIGINT"] as const)
     process.once(signal, () => {
       node.stop();
@@ -31,6 +31,6 @@ async function main(args: readonly string[]): Promise<void> {
 }
 
 main(process.argv.slice(2)).catch((error: unknown) => {
-  console.error(`fisco-bcos (stand-in): ${error instanceof Error ? error.message : error}`);
+  console.error(`fisco-bcos (stub): ${error instanceof Error ? error.message : error}`);
   process.exit(1);
 });

@@ -19,11 +19,11 @@ test.each([
   { sealers: 3, f: 0, need: 3 },
   { sealers: 4, f: 1, need: 3 },
   { sealers: 7, f: 2, need: 5 },
-])("$sealers sealers bear the loss of $f and need $need", ({ sealers, f, need }) => {
+])("$sealers sealers tolerate $f failures and need a quorum of $need", ({ sealers, f, need }) => {
   expect([tolerated(sealers), needed(sealers)]).toEqual([f, need]);
 });
 
-test("the first sealer that is seen proposes, none where too few are", () => {
+test("the first connected sealer proposes, and none does without a quorum", () => {
   const sealers = ["a", "b", "c", "d"];
   expect(proposer(sealers, new Set(["b", "c", "d"]))).toBe("b");
   expect(proposer(sealers, new Set(["c", "d", "observer"]))).toBeUndefined();
@@ -37,11 +37,11 @@ test.each([
   ["x", ["y", "z"], {}, "full"],
   ["bad", [], {}, "turned away"],
   ["x", [], { whitelist: ["y"] }, "turned away"],
-] as const)("a connection to %s beside %j: with %j %s", (id, sessions, more, expected) => {
+] as const)("a connection to %s with sessions %j and limits %j results in: %s", (id, sessions, more, expected) => {
   expect(verdict("own", id, new Set(sessions), { ...limits, ...more })).toBe(expected);
 });
 
-test("strings in Solidity's ABI as solc writes them", () => {
+test("strings are ABI-encoded as solc encodes them", () => {
   expect(encodeStrings(["ab"])).toBe(
     `${"20".padStart(64, "0")}${"2".padStart(64, "0")}${"6162".padEnd(64, "0")}`,
   );
@@ -53,14 +53,14 @@ test("strings in Solidity's ABI as solc writes them", () => {
   expect(() => decodeStrings("20", 1)).toThrow(RangeError);
 });
 
-test("calls of the name service keep their selectors and arguments", () => {
+test("name service calls round-trip with their selectors and arguments", () => {
   expect(encodeCnsCall({ method: "byName", name: "X" }).slice(0, 10)).toBe("0x819a3d62");
   const insert = { method: "insert", name: "X", version: "1.0", address: "0x01", abi: "[]" } as const;
   expect(decodeCnsCall(encodeCnsCall(insert))).toEqual(insert);
   expect(decodeCnsCall("0xdeadbeef")).toBeUndefined();
 });
 
-test("frames survive any cut of the stream", () => {
+test("frames are reassembled from chunks of any size", () => {
   const frames = ["{}", "", "Ä".repeat(100)].map((content) => ({
     kind: 0x12,
     sequence: "s".repeat(32),
@@ -79,12 +79,12 @@ test("frames survive any cut of the stream", () => {
   expect(() => frameReader()(Buffer.from([0, 0, 0, 1]))).toThrow(RangeError);
 });
 
-test("Solidity's negative numbers", () => {
+test("negative numbers are encoded as Solidity int256", () => {
   expect(int256(-1)).toBe(`0x${"f".repeat(64)}`);
   expect(fromInt256(int256(-51200))).toBe(-51200);
 });
 
-test("log files and lines as the manual's 7.4 shows them", () => {
+test("log file names and lines match section 7.4 of WeFe's deployment manual", () => {
   const at = new Date(2024, 3, 28, 9, 40, 6, 121);
   expect(logFileName(at)).toBe("log_2024042809.40.log");
   expect(logLine("info", at, "[P2P][Service] heartBeat,connected count=0")).toBe(
@@ -95,7 +95,7 @@ test("log files and lines as the manual's 7.4 shows them", () => {
 const ids = ["a", "b", "c", "d"].map((letter) => letter.repeat(128));
 const content = (nonce: string): Transaction => ({ from: "0x1", nonce, contract: "C", data: "0x" });
 
-/** Nodes of one group with a network that can be cut. */
+/** Creates the nodes of one group on a network that can be partitioned. */
 function groupOf(count: number) {
   const cut = new Set<string>();
   const mail: { from: string; to: string; said: Message }[] = [];
@@ -154,7 +154,7 @@ function groupOf(count: number) {
   };
 }
 
-test("an idle chain climbs by one view a second on all nodes and keeps its height", () => {
+test("an idle chain increments its view once per second on all nodes and keeps its height", () => {
   const chain = groupOf(4);
   for (let second = 0; second < 5; second++) chain.tick();
   expect(
@@ -162,7 +162,7 @@ test("an idle chain climbs by one view a second on all nodes and keeps its heigh
   ).toEqual(Array(4).fill([6, 0]));
 });
 
-test("with one of four away blocks go on, with two nothing moves, and who returns takes over what it missed", () => {
+test("four nodes commit blocks with one down, stall with two down, and catch up after recovery", () => {
   const chain = groupOf(4);
   chain.away(0);
   chain.at(2).group.submit(content("1"));
@@ -182,7 +182,7 @@ test("with one of four away blocks go on, with two nothing moves, and who return
   expect(tips[0]?.number).toBe(2);
 });
 
-test("a ledger is read again, a torn last line is dropped, another genesis is refused", () => {
+test("a reopened ledger drops a truncated last line and rejects a different genesis", () => {
   const folder = mkdtempSync(join(tmpdir(), "stand-in-ledger-"));
   const first = genesisOf("group.1.genesis", genesis(ids.slice(0, 1)));
   const ledger = new Ledger(folder, first);

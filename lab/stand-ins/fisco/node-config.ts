@@ -18,10 +18,10 @@ import {
   whole,
 } from "./settings.js";
 
-/** What the stand-in plays. */
+/** The FISCO BCOS version that the stub simulates. */
 export const playedVersion = "2.9.1";
 
-/** Keys of config.ini as 2.9 knows them (FISCO-BCOS tools/build_chain.sh; `*_thread_count` since 2.9.1). */
+/** The config.ini keys of 2.9 (FISCO-BCOS tools/build_chain.sh; `*_thread_count` since 2.9.1). */
 const settings: Settings = {
   rpc: {
     channel_listen_ip: required(address),
@@ -76,7 +76,7 @@ const settings: Settings = {
   flow_control: { limit_req: optional(whole(1)), outgoing_bandwidth_limit: optional(whole(1)) },
 };
 
-/** config.ini, as far as the stand-in acts on it. Paths are as written, relative to the node's folder. */
+/** The config.ini settings that the stub uses. Paths are relative to the node directory. */
 export interface NodeConfig {
   readonly channel: { readonly ip: string; readonly port: number };
   readonly rpc: { readonly ip: string; readonly port: number };
@@ -84,9 +84,9 @@ export interface NodeConfig {
   /** `host:port` of the nodes this one dials. */
   readonly peers: readonly string[];
   readonly maxNodes: number;
-  /** Node ids that are turned away. */
+  /** Node ids that are rejected. */
   readonly blacklist: readonly string[];
-  /** Node ids that alone may connect; empty: all. */
+  /** The only node ids that may connect. If empty, all may. */
   readonly whitelist: readonly string[];
   readonly dataPath: string;
   readonly groupPath: string;
@@ -105,7 +105,7 @@ export interface NodeConfig {
   readonly log: { readonly path: string; readonly level: Level; readonly maxBytes: number };
 }
 
-/** Reads config.ini. @throws Error with every finding, one a line */
+/** Parses config.ini. @throws Error with one finding per line */
 export function nodeConfig(file: string): NodeConfig {
   const ini = parseIni("config.ini", file);
   requireSettings("config.ini", ini, settings);
@@ -142,13 +142,13 @@ export function nodeConfig(file: string): NodeConfig {
   } as const satisfies NodeConfig;
   const ports = [config.channel.port, config.rpc.port, config.p2p.port];
   if (new Set(ports).size !== ports.length)
-    throw new Error(`config.ini: a port is given twice: ${ports.join(", ")}`);
+    throw new Error(`config.ini: duplicate port in ${ports.join(", ")}`);
   return config;
 }
 
 function notNewer(value: string): string | undefined {
   const parts = (version: string) => version.split(".").map(Number);
-  if (!/^2\.\d{1,2}\.\d{1,2}$/.test(value)) return "is not a version of the 2.x line";
+  if (!/^2\.\d{1,2}\.\d{1,2}$/.test(value)) return "is not a 2.x version";
   const [, minor = 0, patch = 0] = parts(value);
   const [, ownMinor = 0, ownPatch = 0] = parts(playedVersion);
   const newer = minor > ownMinor || (minor === ownMinor && patch > ownPatch);

@@ -28,19 +28,19 @@ function credentials(sdk: string) {
 async function until(what: string, holds: () => boolean, seconds = 15): Promise<void> {
   const deadline = Date.now() + seconds * 1000;
   while (!holds()) {
-    if (Date.now() > deadline) throw new Error(`not in ${seconds} s: ${what}`);
+    if (Date.now() > deadline) throw new Error(`timed out after ${seconds} s: ${what}`);
     await new Promise((resolve) => setTimeout(resolve, 50));
   }
 }
 
 test.each(["rsa", "ec"] as const)(
-  "two nodes of which the second dials the first agree, and an SDK's transaction is on both (%s channel)",
+  "two connected nodes reach consensus and both commit an SDK transaction (%s channel)",
   async (kind) => {
     const chain = await writeChain(folder(), [[], [0]], kind);
     const [one, two] = [await start(chain.nodes[0] ?? never()), await start(chain.nodes[1] ?? never())];
     await until("connected", () => one.chain.sessions().length === 1 && two.chain.sessions().length === 1);
     const view = one.chain.group.view;
-    await until("the view climbs", () => one.chain.group.view > view + 1);
+    await until("the view increases", () => one.chain.group.view > view + 1);
     const peer = `127.0.0.1:${chain.nodes[0]?.ports.channel}`;
     const client = await ChannelClient.open(peer, credentials(chain.sdk), 1);
     const deployed = await client.send({ contract: "HelloWorld", data: "0x00" }, 10);
@@ -56,7 +56,7 @@ test.each(["rsa", "ec"] as const)(
     expect(await client.names("HelloWorld")).toEqual([
       { name: "HelloWorld", version: "1.0", address: deployed.contractAddress, abi: "[]" },
     ]);
-    await until("both have it", () => two.chain.ledger.tip.number === 2);
+    await until("both nodes have the block", () => two.chain.ledger.tip.number === 2);
     expect(two.chain.ledger.tip).toEqual(one.chain.ledger.tip);
     client.close();
     const [file = ""] = readdirSync(join(chain.nodes[0]?.folder ?? "", "log"));
@@ -70,7 +70,7 @@ test.each(["rsa", "ec"] as const)(
   },
 );
 
-test("one of two is no quorum: the view stands still and a transaction gets no receipt", async () => {
+test("one of two nodes has no quorum: the view stalls and a transaction gets no receipt", async () => {
   const chain = await writeChain(folder(), [[], [0]]);
   const node = await start(chain.nodes[0] ?? never());
   const client = await ChannelClient.open(
@@ -84,7 +84,7 @@ test("one of two is no quorum: the view stands still and a transaction gets no r
   client.close();
 });
 
-test("an SDK of another agency is turned away", async () => {
+test("an SDK certificate from another agency is rejected", async () => {
   const chain = await writeChain(folder(), [[]], "ec");
   await start(chain.nodes[0] ?? never());
   await expect(
@@ -92,7 +92,7 @@ test("an SDK of another agency is turned away", async () => {
   ).rejects.toThrow(/the node closed the channel|disconnected before secure TLS/);
 });
 
-test("on the RSA channel an SDK whose certificate says CA:FALSE is turned away, as a node does it", async () => {
+test("the RSA channel rejects an SDK certificate with CA:FALSE, like a real node", async () => {
   const chain = await writeChain(folder(), [[]]);
   const node = chain.nodes[0] ?? never();
   await start(node);
@@ -104,7 +104,7 @@ test("on the RSA channel an SDK whose certificate says CA:FALSE is turned away, 
   expect(text.join("")).toContain("expecting an ec key");
 });
 
-test("a node that was away takes over what the others did, and its data outlives it", async () => {
+test("a node that was down catches up, and its data survives a restart", async () => {
   const chain = await writeChain(folder(), [[], [0], [0, 1], [0, 1, 2]]);
   const three = await Promise.all(chain.nodes.slice(0, 3).map(start));
   await until("three are connected", () => three.every((node) => node.chain.sessions().length === 2));
@@ -116,16 +116,16 @@ test("a node that was away takes over what the others did, and its data outlives
   await client.send({ contract: "One", data: "0x00" }, 10);
   client.close();
   const late = await start(chain.nodes[3] ?? never());
-  await until("the late one has the block", () => late.chain.ledger.tip.number === 1);
+  await until("the late node has the block", () => late.chain.ledger.tip.number === 1);
   for (const node of running.splice(0)) node.stop();
   const again = await start(chain.nodes[3] ?? never());
   expect(again.chain.ledger.tip.number).toBe(1);
 });
 
-test("two nodes that dial each other at the same moment lose both sessions, as in the manual's 7.4", async () => {
+test("two nodes that dial each other simultaneously lose both sessions (WeFe deployment manual, 7.4)", async () => {
   const chain = await writeChain(folder(), [[1], [0]]);
-  // Both must listen before the clock's next whole 10 s: one that comes after it finds a session that stands.
-  await until("the clock is early in its 10 s", () => Date.now() % 10_000 < 4000);
+  // Both must listen before the next multiple of 10 s. A later node would find an established session.
+  await until("the start of a 10 s interval", () => Date.now() % 10_000 < 4000);
   const nodes = await Promise.all(
     chain.nodes.map(async (node) => {
       const files = readNode(node.folder, "config.ini", new Date());

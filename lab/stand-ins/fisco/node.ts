@@ -11,24 +11,24 @@ import { type NodeConfig, nodeConfig, playedVersion } from "./node-config.js";
 import { listening, Peers } from "./p2p.js";
 import { answer, type Chain, rpcServer } from "./rpc.js";
 
-/** Everything a node reads at its start, checked. */
+/** The validated files that a node reads at startup. */
 export interface NodeFiles {
   readonly config: NodeConfig;
   readonly genesis: Genesis;
-  /** Settings on which nodes must agree. */
+  /** Settings that must match on all nodes. */
   readonly alike: string;
   readonly nodeId: string;
   readonly peer: Credentials;
   readonly channel: Credentials;
-  /** Issuer of the node's channel certificate: what an SDK's must have when issuers are checked. */
+  /** Issuer of the node's channel certificate. With `check_cert_issuer`, SDK certificates need the same issuer. */
   readonly channelIssuer: string;
 }
 
 /**
- * Reads and checks a node's folder.
- * @param folder of the node: `config.ini`, `conf/`, `data/`
- * @param configFile as given after `-c`
- * @throws Error with what is wrong, naming the file
+ * Reads and validates a node directory.
+ * @param folder the node directory, with `config.ini`, `conf/` and `data/`
+ * @param configFile the argument of `-c`
+ * @throws Error that names the file and the problem
  */
 export function readNode(folder: string, configFile: string, now: Date): NodeFiles {
   const config = nodeConfig(read(folder, configFile));
@@ -58,7 +58,7 @@ export function readNode(folder: string, configFile: string, now: Date): NodeFil
     config.channelKeys === "ec" ? leaf : requireCredentials({ names: channelNames, ...channel }, "rsa", now);
   const { genesis, alike } = readGroup(folder, config);
   if (!genesis.sealers.includes(nodeId))
-    throw new Error(`group.${genesis.groupId}.genesis: this node's id ${nodeId} is none of its node.N`);
+    throw new Error(`group.${genesis.groupId}.genesis: this node's id ${nodeId} is not listed in node.N`);
   return { config, genesis, alike, nodeId, peer, channel, channelIssuer: channelLeaf.issuer };
 }
 
@@ -68,9 +68,9 @@ function readGroup(
 ): { readonly genesis: Genesis; readonly alike: string } {
   const files = readdirSync(join(folder, config.groupPath)).filter((name) => name.endsWith(".genesis"));
   const [name, ...more] = files;
-  if (name === undefined) throw new Error(`${config.groupPath}: no group.N.genesis in it`);
+  if (name === undefined) throw new Error(`${config.groupPath}: contains no group.N.genesis`);
   if (more.length > 0)
-    throw new Error(`${config.groupPath}: ${files.join(", ")}: the stand-in plays one group`);
+    throw new Error(`${config.groupPath}: ${files.join(", ")}: the stub supports only one group`);
   const settings = name.replace(/\.genesis$/, ".ini");
   return {
     genesis: genesisOf(name, read(folder, join(config.groupPath, name))),
@@ -103,14 +103,14 @@ function optionalFile(folder: string, path: string): string | undefined {
   }
 }
 
-/** A node that runs. */
+/** A running node. */
 export interface RunningNode {
   readonly chain: Chain;
   /** Closes all ports; the data is on disk already. */
   stop(): void;
 }
 
-/** Opens the ledger and the three ports. @throws Error where the data is another chain's or a port is taken */
+/** Opens the ledger and the three ports. @throws Error if the data belongs to another chain or a port is in use */
 export async function startNode(
   folder: string,
   files: NodeFiles,

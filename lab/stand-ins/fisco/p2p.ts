@@ -9,7 +9,7 @@ import { verdict } from "./sessions.js";
 /** Seconds between two rounds of dialling (upstream's CHECK_INTERVAL). */
 const checkSeconds = 10;
 
-/** How a node or an SDK speaks TLS: certificates on secp256k1 do not exist in TLS 1.3. */
+/** Returns the TLS options of a node or SDK. TLS 1.3 does not support secp256k1 certificates. */
 export function peerTls({ key, certificate, authority }: Credentials) {
   return {
     minVersion: "TLSv1.2",
@@ -29,24 +29,24 @@ export interface Session {
   readonly node: string;
 }
 
-/** What the peer-to-peer port needs to know and tells. */
+/** Options and callbacks of the P2P port. */
 export interface PeerPort {
   readonly config: NodeConfig;
   readonly credentials: Credentials;
   readonly nodeId: string;
   readonly log: Log;
-  /** `at once`: dial when started and each 10 s then; `together`: at whole 10 s of the clock, all nodes at a time. */
+  /** `at once`: dial at startup and then every 10 s. `together`: all nodes dial at multiples of 10 s. */
   readonly dialling: "at once" | "together";
   onConnected(id: string): void;
   onGone(id: string): void;
   onMessage(from: string, said: Message): void;
 }
 
-/** Sessions with other nodes: mutual TLS in both directions, one session a node. */
+/** Mutual TLS sessions with other nodes, one per node. */
 export class Peers {
   readonly #around: PeerPort;
   readonly #sessions = new Map<string, Session & { readonly socket: TLSSocket }>();
-  /** Own node's addresses, found by dialling them. */
+  /** This node's own addresses, discovered by dialling them. */
   readonly #selves = new Set<string>();
   readonly #dialled = new Map<string, string>();
   #server: Server | undefined;
@@ -61,7 +61,7 @@ export class Peers {
     return [...this.#sessions.values()];
   }
 
-  /** Listens and begins to dial. Rejects where the port is taken. */
+  /** Listens and starts dialling. Rejects if the port is in use. */
   async start(): Promise<void> {
     const { config, credentials, log } = this.#around;
     const server = createServer(
@@ -125,10 +125,10 @@ export class Peers {
       ...peerTls(credentials),
       host,
       port: Number(port),
-      // Certificates of nodes name nobody; the chain is checked, as upstream does.
+      // Node certificates contain no host names. Like upstream, verify only the chain.
       checkServerIdentity: () => undefined,
     });
-    const timer = setTimeout(() => socket.destroy(new Error("no answer in 5 s")), 5000);
+    const timer = setTimeout(() => socket.destroy(new Error("no response in 5 s")), 5000);
     socket.once("secureConnect", () => {
       clearTimeout(timer);
       socket.removeAllListeners("error");
@@ -203,7 +203,7 @@ export class Peers {
       for (const line of lines) {
         const said = message.safeParse(parsed(line));
         if (said.success) this.#around.onMessage(id, said.data);
-        else return void socket.destroy(new Error("not a message of the stand-in"));
+        else return void socket.destroy(new Error("invalid stub message"));
       }
     });
     socket.on("close", () => {
@@ -227,7 +227,7 @@ function parsed(line: string): unknown {
   }
 }
 
-/** Waits until a server listens. @throws Error naming the setting whose port is taken */
+/** Waits until a server listens. @throws Error that names the setting if the port is in use */
 export async function listening(
   server: {
     listen(port: number, host: string): unknown;

@@ -7,7 +7,7 @@ import { playedVersion } from "./node-config.js";
 import type { Session } from "./p2p.js";
 import { tolerated } from "./quorum.js";
 
-/** What the methods look at. */
+/** The node state that RPC methods read. */
 export interface Chain {
   readonly nodeId: string;
   readonly chainId: number;
@@ -17,7 +17,7 @@ export interface Chain {
   readonly sessions: () => readonly Session[];
 }
 
-/** An error as the node answers it. */
+/** A JSON-RPC error response. */
 class RpcError extends Error {
   readonly code: number;
   constructor(code: number, message: string) {
@@ -51,7 +51,7 @@ const ofNode: Readonly<Record<string, Method>> = {
   getGroupList: (chain) => [chain.ledger.genesis.groupId],
 };
 
-/** Methods on a group; its number is the first parameter and is checked before. */
+/** Group methods. The first parameter is the group id, which the caller validates. */
 const ofGroup: Readonly<Record<string, Method>> = {
   getBlockNumber: ({ ledger }) => hex(ledger.tip.number),
   getPbftView: ({ group }) => hex(group.view),
@@ -85,7 +85,7 @@ const ofGroup: Readonly<Record<string, Method>> = {
   sendRawTransaction: ({ group }, [raw]) => {
     const read = transaction.safeParse(parsed(Buffer.from(String(raw).slice(2), "hex").toString("utf8")));
     if (!read.success)
-      throw new RpcError(-40009, "Invalid transaction: the stand-in takes its own SDK's only");
+      throw new RpcError(-40009, "Invalid transaction: the stub accepts only the stub SDK's transactions");
     return group.submit(read.data);
   },
   getTransactionReceipt: ({ ledger }, [hash]) => {
@@ -161,7 +161,7 @@ function getConsensusStatus({ nodeId, ledger, group }: Chain) {
   ];
 }
 
-/** Answers one JSON-RPC request of a client, whatever it sent. */
+/** Handles one JSON-RPC request, including malformed ones. */
 export function answer(chain: Chain, text: string): string {
   const read = request.safeParse(parsed(text));
   const id = read.success ? read.data.id : null;
@@ -185,7 +185,7 @@ export function answer(chain: Chain, text: string): string {
   }
 }
 
-/** The JSON-RPC port: plain HTTP, POST on any path. */
+/** Creates the JSON-RPC server: plain HTTP, POST on any path. */
 export function rpcServer(chain: Chain, log: (line: string) => void): Server {
   return createServer((incoming, outgoing) => {
     const pieces: Buffer[] = [];

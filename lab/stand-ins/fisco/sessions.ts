@@ -1,10 +1,10 @@
-/** What a node does with a connection whose handshake is done. */
+/** A node's decision on a connection after the handshake. */
 export type Verdict = "keep" | "self" | "duplicate" | "turned away" | "full";
 
 /**
- * Decides over a new connection to the node `id`, whoever dialled. As upstream, a node keeps the connection it has and
- * drops the new one (DuplicatePeer). Two nodes that dial each other at the same moment therefore each keep the other's
- * call and drop their own, which is the call the other one kept: both are lost, again and again (the manual's 7.4).
+ * Decides whether to keep a new connection to the node `id`, in either direction. Like upstream, a node keeps an
+ * existing session and drops the new one (DuplicatePeer). Two nodes that dial simultaneously therefore each drop the
+ * connection that the other kept, and repeatedly lose both (WeFe deployment manual, 7.4).
  */
 export function verdict(
   own: string,

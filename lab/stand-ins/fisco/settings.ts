@@ -1,41 +1,39 @@
 import type { Ini } from "./ini.js";
 
-/** What a value of an INI file may be; returns what is wrong with it, or undefined. */
+/** A validator for an INI value. Returns the problem, or undefined if the value is valid. */
 export type Check = (value: string) => string | undefined;
 
-/** One key: how its value is checked and whether the file must have it. */
+/** A key's validator, and whether the key is required. */
 export interface Setting {
   readonly check: Check;
   readonly presence: "required" | "optional";
 }
 
-/** Known keys of each section. A key ending in `.N` stands for `….0`, `….1`, … */
+/** Known keys of each section. A key ending in `.N` matches `….0`, `….1`, … */
 export type Settings = Readonly<Record<string, Readonly<Record<string, Setting>>>>;
 
-/** The key must be there. */
 export const required = (check: Check): Setting => ({ check, presence: "required" });
-/** The key may be left out. */
 export const optional = (check: Check): Setting => ({ check, presence: "optional" });
 
 /** `true` or `false`. */
 export const flag: Check = (value) => (/^(true|false)$/.test(value) ? undefined : "is not true or false");
-/** Anything but nothing. */
+/** Any non-empty value. */
 export const text: Check = (value) => (value === "" ? "is empty" : undefined);
-/** Anything, also nothing. */
+/** Any value, including an empty one. */
 export const anything: Check = () => undefined;
-/** One of some words. */
+/** One of the listed values. */
 export const oneOf =
   (...words: readonly string[]): Check =>
   (value) =>
-    words.includes(value) ? undefined : `is none of ${words.join(", ")}`;
-/** A whole number of a range. */
+    words.includes(value) ? undefined : `must be one of: ${words.join(", ")}`;
+/** An integer in a range. */
 export const whole =
   (least: number, most = Number.MAX_SAFE_INTEGER): Check =>
   (value) =>
     /^\d{1,16}$/.test(value) && Number(value) >= least && Number(value) <= most
       ? undefined
-      : `is not a whole number of ${least} to ${most}`;
-/** A port as the node takes it, which finds 1024 too small (FISCO-BCOS libinitializer/Common.h: isValidPort). */
+      : `is not an integer from ${least} to ${most}`;
+/** A port. FISCO BCOS rejects 1024 and below (libinitializer/Common.h: isValidPort). */
 export const port: Check = whole(1025, 65535);
 /** An IPv4 address. */
 export const address: Check = (value) =>
@@ -51,18 +49,18 @@ export const endpoint: Check = (value) => {
 export const nodeId: Check = (value) =>
   /^[0-9a-f]{128}$/.test(value) ? undefined : "is not a node id of 128 hex digits";
 
-/** Every finding about a file: unknown sections and keys, missing ones, values that cannot be. */
+/** Lists a file's unknown sections, unknown or missing keys, and invalid values. */
 export function findings(name: string, ini: Ini, settings: Settings): string[] {
   const found: string[] = [];
   for (const [section, keys] of ini) {
     const known = settings[section];
     if (!known) {
-      found.push(`${name}: section [${section}] is not known`);
+      found.push(`${name}: section [${section}] is unknown`);
       continue;
     }
     for (const [key, value] of keys) {
       const setting = known[key] ?? known[key.replace(/\.\d+$/, ".N")];
-      const wrong = setting ? setting.check(value) : "is not known";
+      const wrong = setting ? setting.check(value) : "is unknown";
       if (wrong !== undefined)
         found.push(`${name}: [${section}] ${key}${setting ? `=${value}` : ""} ${wrong}`);
     }
@@ -74,18 +72,18 @@ export function findings(name: string, ini: Ini, settings: Settings): string[] {
   return found;
 }
 
-/** Checks a file. @throws Error with every finding, one a line */
+/** Validates a file. @throws Error with one finding per line */
 export function requireSettings(name: string, ini: Ini, settings: Settings): void {
   const found = findings(name, ini, settings);
   if (found.length > 0) throw new Error(found.join("\n"));
 }
 
-/** A value or its default. Call after {@link requireSettings}. */
+/** Returns a value or its default. Call after {@link requireSettings}. */
 export function setting(ini: Ini, section: string, key: string, otherwise = ""): string {
   return ini.get(section)?.get(key) ?? otherwise;
 }
 
-/** Values of `prefix.0`, `prefix.1`, … by their number. */
+/** Returns the values of `prefix.0`, `prefix.1`, … in numeric order. */
 export function numbered(ini: Ini, section: string, prefix: string): string[] {
   return [...(ini.get(section) ?? [])]
     .filter(([key]) => key.startsWith(`${prefix}.`))

@@ -1,6 +1,6 @@
 /**
- * Certificates for tests of the stand-ins. A writer of its own on purpose: what checks the stack's certificates must not
- * be tested with certificates from the code it checks.
+ * Certificates for stub tests. The encoder is deliberately independent: the stubs validate the product's certificates,
+ * so they must not be tested with the product's own code.
  */
 import {
   createPrivateKey,
@@ -24,9 +24,9 @@ export interface Wanted {
   readonly unit: string;
   readonly kind: "rsa" | "ec";
   readonly ca: boolean;
-  /** Whether it says of itself that it is a CA or none. Default: all but RSA leaves, as upstream's. */
+  /** Whether to include the basicConstraints extension. Default: true except for RSA leaves, as upstream. */
   readonly basicConstraints?: boolean;
-  /** Absent: signed by itself. */
+  /** If undefined, the certificate is self-signed. */
   readonly issuer?: Issued;
   readonly key?: KeyObject;
   readonly notBefore?: Date;
@@ -35,7 +35,7 @@ export interface Wanted {
 
 const day = 86_400_000;
 
-/** Makes a certificate, valid from yesterday for a year unless said otherwise. */
+/** Issues a certificate, by default valid from yesterday for a year. */
 export function issue(wanted: Wanted): Issued {
   const key = wanted.key ?? newKey(wanted.kind);
   const subject = sequence(attribute("550403", wanted.commonName), attribute("55040b", wanted.unit));
@@ -73,14 +73,14 @@ export function issue(wanted: Wanted): Issued {
 
 let rsaKey: KeyObject | undefined;
 
-/** A key: the same one for all RSA certificates (it takes a second to make), a new one on secp256k1 without zero byte. */
+/** Returns a shared RSA key (generation takes a second), or a new secp256k1 key without a leading zero byte. */
 export function newKey(kind: "rsa" | "ec"): KeyObject {
   if (kind === "rsa") {
     rsaKey ??= generateKeyPairSync("rsa", { modulusLength: 2048 }).privateKey;
     return rsaKey;
   }
   for (;;) {
-    // In text, and read again: Node 20 can stop for ever in the export of a key that it has just made.
+    // Round-trip through PEM: Node 20 can deadlock when it exports a key that it has just generated.
     const made = generateKeyPairSync("ec", {
       namedCurve: "secp256k1",
       privateKeyEncoding: { type: "pkcs8", format: "pem" },

@@ -1,4 +1,4 @@
-/** Folders of small chains for tests, laid out as upstream's build_chain.sh lays them out. */
+/** Directories of small test chains, in the layout of upstream's build_chain.sh. */
 import { createPublicKey } from "node:crypto";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
@@ -16,18 +16,18 @@ export interface TestNode {
 /** A chain of one agency `agencyA` on loopback. */
 export interface TestChain {
   readonly nodes: readonly TestNode[];
-  /** Folder with ca.crt, sdk.crt and sdk.key of agencyA. */
+  /** Directory with ca.crt, sdk.crt and sdk.key of agencyA. */
   readonly sdk: string;
-  /** The same of another agency of the chain. */
+  /** Like `sdk`, for another agency of the chain. */
   readonly foreignSdk: string;
-  /** As `sdk`, with a certificate that says CA:FALSE. */
+  /** Like `sdk`, with a CA:FALSE certificate. */
   readonly leafSdk: string;
 }
 
 const base = 1_700_000_000_000;
 
 /**
- * Writes a chain's folders.
+ * Writes a chain's directories.
  * @param links for each node, the indexes of the nodes it dials
  */
 export async function writeChain(
@@ -113,7 +113,7 @@ function write(folder: string, name: string, text: string): void {
   writeFileSync(path, text);
 }
 
-/** A config.ini that the stand-in takes. */
+/** Renders a valid config.ini. */
 export function configIni(
   node: Pick<TestNode, "ports">,
   peers: readonly number[],
@@ -160,7 +160,7 @@ ${peers.map((port, index) => `    node.${index}=127.0.0.1:${port}\n`).join("")}
 `;
 }
 
-/** A group.1.genesis of these nodes. */
+/** Renders a group.1.genesis for these nodes. */
 export function genesis(ids: readonly string[]): string {
   return `[consensus]
 consensus_type=pbft
@@ -180,7 +180,7 @@ enable_free_storage=false
 `;
 }
 
-/** Ports of loopback that are free now. */
+/** Finds currently free loopback ports. */
 export async function freePorts(count: number): Promise<number[]> {
   const servers = await Promise.all(
     Array.from(

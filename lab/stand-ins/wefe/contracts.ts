@@ -1,4 +1,4 @@
-/** Contracts that the union service needs in the chain's name service at its start (WeFe's ContractName.java). */
+/** Contracts that the union service requires in the name service at startup (WeFe's ContractName.java). */
 export const unionContracts = [
   "MemberContract",
   "DataSetContract",
@@ -26,7 +26,7 @@ export const managerContracts = [
   "TrustCertsContract",
 ] as const;
 
-/** All of WeFe's contracts, 15, sorted. */
+/** All 15 WeFe contracts, sorted. */
 export const allContracts: readonly string[] = [
   ...new Set<string>([...unionContracts, ...managerContracts]),
 ].sort();

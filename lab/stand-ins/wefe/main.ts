@@ -1,7 +1,7 @@
 import { runService } from "./run.js";
 import { runStore, stores } from "./stores.js";
 
-/** The stand-in's program: the service it plays is its one argument. */
+/** WeFe stub. The only argument selects the service to simulate. */
 async function main([name, ...more]: readonly string[]): Promise<void> {
   if (name === undefined || more.length > 0) throw new Error("usage: wefe-stand-in SERVICE");
   const store = Object.hasOwn(stores, name) ? stores[name] : undefined;
@@ -22,7 +22,7 @@ async function main([name, ...more]: readonly string[]): Promise<void> {
 
 main(process.argv.slice(2)).catch((error: unknown) => {
   console.error(
-    `-${new Date().toISOString()} -ERROR [] [main] stand-in: ${error instanceof Error ? error.message : error}`,
+    `-${new Date().toISOString()} -ERROR [] [main] stub: ${error instanceof Error ? error.message : error}`,
   );
   process.exit(1);
 });

@@ -1,9 +1,9 @@
 import { connect, createServer, type Server } from "node:net";
 
-/** Values of the few documents that are played. */
+/** The supported BSON value types. */
 type Value = string | number | boolean;
 
-/** A flat document in BSON: texts, numbers (as doubles), truth values. */
+/** Encodes a flat document as BSON: strings, numbers (as doubles) and booleans. */
 export function bson(document: Readonly<Record<string, Value>>): Buffer {
   const fields = Object.entries(document).map(([key, value]) => {
     const name = Buffer.from(`${key}\0`, "utf8");
@@ -25,7 +25,7 @@ export function bson(document: Readonly<Record<string, Value>>): Buffer {
   return Buffer.concat([length, body]);
 }
 
-/** Operation code of `OP_MSG`, what servers from 3.6 on speak. */
+/** Opcode of `OP_MSG`, supported since MongoDB 3.6. */
 const opMessage = 2013;
 
 function message(id: number, answersTo: number, document: Readonly<Record<string, Value>>): Buffer {
@@ -38,7 +38,7 @@ function message(id: number, answersTo: number, document: Readonly<Record<string
   return Buffer.concat([head, body]);
 }
 
-/** A server that answers every message as a primary of 5.0 answers `hello`, and stores nothing. */
+/** Creates a server that responds to every message with a 5.0 primary's `hello` response and stores nothing. */
 export function mongoServer(): Server {
   return createServer((socket) => {
     let rest = Buffer.alloc(0);
@@ -56,7 +56,7 @@ export function mongoServer(): Server {
             setName: "rs0",
             minWireVersion: 0,
             maxWireVersion: 13,
-            msg: "stand-in of the lab",
+            msg: "lab stub",
             ok: 1,
           }),
         );
@@ -66,7 +66,7 @@ export function mongoServer(): Server {
   });
 }
 
-/** Says hello to a MongoDB server. @throws Error where nothing like one answers */
+/** Sends `hello` to a MongoDB server. @throws Error unless it gets a MongoDB response */
 export function sayHello(host: string, port: number, seconds = 5): Promise<void> {
   return new Promise((resolve, reject) => {
     const socket = connect({ host, port });
@@ -74,12 +74,12 @@ export function sayHello(host: string, port: number, seconds = 5): Promise<void>
       socket.destroy();
       reject(new Error(`mongo ${host}:${port}: ${why}`));
     };
-    socket.setTimeout(seconds * 1000, () => failed(`no answer in ${seconds} s`));
+    socket.setTimeout(seconds * 1000, () => failed(`no response in ${seconds} s`));
     socket.on("error", (error) => failed(error.message));
     socket.on("connect", () => socket.write(message(7, 0, { hello: 1, $db: "admin" })));
     socket.once("data", (bytes: Buffer) => {
       if (bytes.length < 16 || bytes.readInt32LE(12) !== opMessage || bytes.readInt32LE(8) !== 7)
-        return failed("not an answer of MongoDB");
+        return failed("not a MongoDB response");
       socket.destroy();
       resolve();
     });

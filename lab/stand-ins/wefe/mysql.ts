@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { connect, type Socket } from "node:net";
 
-/** Where a database is and who asks. */
+/** Address and credentials of a database. */
 export interface MysqlLogin {
   readonly host: string;
   readonly port: number;
@@ -10,7 +10,7 @@ export interface MysqlLogin {
   readonly database: string;
 }
 
-/** Rows of an answer; values as text. */
+/** Result rows, with values as strings. */
 export type Rows = readonly (readonly (string | null)[])[];
 
 /** Capabilities: long password, protocol 4.1, connect with database, secure connection, plugin authentication. */
@@ -19,7 +19,7 @@ const capabilities = 0x1 | 0x200 | 0x8 | 0x8000 | 0x80000;
 const charset = 45;
 
 /**
- * Answer to a server's challenge for `mysql_native_password`: SHA1(password) XOR SHA1(challenge + SHA1(SHA1(password))).
+ * Computes the `mysql_native_password` response: SHA1(password) XOR SHA1(challenge + SHA1(SHA1(password))).
  */
 export function nativePassword(password: string, challenge: Buffer): Buffer {
   if (password === "") return Buffer.alloc(0);
@@ -29,7 +29,7 @@ export function nativePassword(password: string, challenge: Buffer): Buffer {
   return Buffer.from(once.map((byte, index) => byte ^ (mask[index] ?? 0)));
 }
 
-/** A number in MySQL's length encoding: its value and how many bytes it takes; `null` for an absent value. */
+/** Reads a length-encoded integer and its size in bytes. The value is `null` for SQL NULL. */
 function lengthEncoded(bytes: Buffer, at: number): { readonly value: number | null; readonly size: number } {
   const first = bytes[at] ?? 0;
   if (first === 0xfb) return { value: null, size: 1 };
@@ -39,13 +39,13 @@ function lengthEncoded(bytes: Buffer, at: number): { readonly value: number | nu
   return { value: first, size: 1 };
 }
 
-/** A login to MySQL or MariaDB that sends statements; no prepared ones, no TLS. */
+/** A minimal MySQL and MariaDB client, without prepared statements or TLS. */
 export class Mysql {
   readonly #socket: Socket;
   #buffer = Buffer.alloc(0);
   #failure: Error | undefined;
   #wake: (() => void) | undefined;
-  /** Version as the server greets. */
+  /** Server version from the handshake. */
   readonly version: string;
 
   private constructor(socket: Socket, version: string) {
@@ -70,9 +70,9 @@ export class Mysql {
     client.#send(greeting.sequence + 1, loginPacket(login, challenge));
     const answer = await client.#packet();
     if (answer.body[0] === 0xfe) {
-      // The server wants another method than the one it began with, with a challenge of its own.
+      // The server requests a different authentication method, with a new challenge.
       const name = answer.body.toString("latin1", 1, answer.body.indexOf(0, 1));
-      if (name !== "mysql_native_password") throw new Error(`login method ${name} is not played`);
+      if (name !== "mysql_native_password") throw new Error(`unsupported authentication method ${name}`);
       const start = answer.body.indexOf(0, 1) + 1;
       client.#send(
         answer.sequence + 1,
@@ -107,7 +107,7 @@ export class Mysql {
 
   #listen(seconds: number): void {
     this.#socket.setTimeout(seconds * 1000, () =>
-      this.#socket.destroy(new Error(`no answer in ${seconds} s`)),
+      this.#socket.destroy(new Error(`no response in ${seconds} s`)),
     );
     this.#socket.on("data", (piece: Buffer) => {
       this.#buffer = Buffer.concat([this.#buffer, piece]);
@@ -184,7 +184,7 @@ function serverError(body: Buffer): Error {
   return new Error(`${body.readUInt16LE(1)}: ${body.toString("utf8", 9)}`);
 }
 
-/** A text as SQL literal. */
+/** Quotes a string as an SQL literal. */
 export function literal(text: string): string {
   return `'${text.replaceAll("\\", "\\\\").replaceAll("'", "\\'")}'`;
 }

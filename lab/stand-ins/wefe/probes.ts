@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { keyKind, requireCredentials } from "../fisco/certificates.js";
 import { ChannelClient } from "../fisco/channel-client.js";
 
-/** Sends PING and wants PONG. @throws Error */
+/** Sends PING and expects PONG. @throws Error */
 export function pingRedis(host: string, port: number, password: string, seconds = 5): Promise<void> {
   return new Promise((resolve, reject) => {
     const socket = connect({ host, port });
@@ -14,7 +14,7 @@ export function pingRedis(host: string, port: number, password: string, seconds 
       socket.destroy();
       reject(new Error(`redis ${host}:${port}: ${why}`));
     };
-    socket.setTimeout(seconds * 1000, () => failed(`no answer in ${seconds} s`));
+    socket.setTimeout(seconds * 1000, () => failed(`no response in ${seconds} s`));
     socket.on("error", (error) => failed(error.message));
     socket.on("connect", () => socket.write(`${password === "" ? "" : `AUTH ${password}\r\n`}PING\r\n`));
     socket.setEncoding("utf8");
@@ -28,7 +28,7 @@ export function pingRedis(host: string, port: number, password: string, seconds 
   });
 }
 
-/** Wants a page whose text contains something. @throws Error */
+/** Checks that a URL responds with status 200 and the expected text. @throws Error */
 export function requirePage(url: string, contains: string, seconds = 5): Promise<void> {
   return new Promise((resolve, reject) => {
     const request = get(url, { timeout: seconds * 1000 }, (response) => {
@@ -42,14 +42,14 @@ export function requirePage(url: string, contains: string, seconds = 5): Promise
         else reject(new Error(`${url}: status ${response.statusCode}, ${text.slice(0, 100)}`));
       });
     });
-    request.on("timeout", () => request.destroy(new Error(`no answer in ${seconds} s`)));
+    request.on("timeout", () => request.destroy(new Error(`no response in ${seconds} s`)));
     request.on("error", (error) => reject(new Error(`${url}: ${error.message}`)));
   });
 }
 
 /**
- * Connects to a FISCO BCOS node as WeFe's services do and wants contracts in the name service.
- * @param folder with ca.crt, sdk.crt and sdk.key
+ * Connects to a FISCO BCOS node like WeFe's services, and checks that the contracts are in the name service.
+ * @param folder the directory with ca.crt, sdk.crt and sdk.key
  * @throws Error naming what is missing
  */
 export async function openChain(
@@ -73,5 +73,5 @@ export async function openChain(
   for (const name of contracts) if ((await client.names(name)).length === 0) absent.push(name);
   if (absent.length === 0) return client;
   client.close();
-  throw new Error(`no contract of that name in CNS: ${absent.join(", ")}`);
+  throw new Error(`contracts not found in CNS: ${absent.join(", ")}`);
 }

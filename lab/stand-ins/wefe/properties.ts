@@ -2,8 +2,8 @@
 export type Properties = ReadonlyMap<string, string>;
 
 /**
- * Reads a Java properties file: `key=value` or `key: value`, `#` and `!` begin comments, a backslash at the end goes on
- * in the next line. Of a key given twice the last one counts, as in Java.
+ * Parses a Java properties file: `key=value` or `key: value`, `#` and `!` comments, and backslash line continuations.
+ * As in Java, the last duplicate key wins.
  */
 export function parseProperties(text: string): Properties {
   const values = new Map<string, string>();
@@ -17,12 +17,12 @@ export function parseProperties(text: string): Properties {
   return values;
 }
 
-/** What is wrong with the values: keys that are missing or empty, and Spring's placeholders, which are not played. */
+/** Lists missing keys, empty values and Spring placeholders, which the stub does not resolve. */
 export function missing(properties: Properties, keys: readonly string[]): string[] {
   return keys.flatMap((key) => {
     const value = properties.get(key);
     if (value === undefined) return [`${key} is missing`];
     if (value === "") return [`${key} is empty`];
-    return value.includes("${") ? [`${key}=${value}: a placeholder that nobody filled`] : [];
+    return value.includes("${") ? [`${key}=${value}: unresolved placeholder`] : [];
   });
 }

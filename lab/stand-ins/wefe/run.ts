@@ -9,47 +9,47 @@ import { openChain, pingRedis, requirePage } from "./probes.js";
 import { missing, type Properties, parseProperties } from "./properties.js";
 import { type Listener, type Need, type Service, services } from "./services.js";
 
-/** Where a service of the stand-in finds its files, and how patient it is. */
+/** Paths and timeouts of a stub service. */
 export interface Place {
   readonly config: string;
-  /** Folder for the log file; `<name>.log` in it. */
+  /** Directory of the log file `<name>.log`. */
   readonly logs: string;
-  /** Seconds for all dependencies together, then it ends; Docker's restart policy tries again. */
+  /** Total timeout for all dependencies. The process then exits, and Docker's restart policy retries. */
   readonly waitSeconds: number;
-  /** Seconds for a transaction's receipt. */
+  /** Timeout for a transaction receipt. */
   readonly receiptSeconds: number;
 }
 
-/** The row in which board keeps the member's id. */
+/** The row in which board stores the member id. */
 const memberId = "`group` = 'member_info' AND `name` = 'member_id'";
 
-/** Plays one service: checks its file, waits for what it needs, then listens. @throws Error with what is wrong */
+/** Runs one stub service: validates its properties, waits for its dependencies, then listens. @throws Error */
 export async function runService(name: string, place: Place): Promise<() => void> {
   const service = services[name];
-  if (!service) throw new Error(`${name}: no service of WeFe. Known: ${Object.keys(services).join(", ")}`);
+  if (!service) throw new Error(`${name}: unknown WeFe service. Known: ${Object.keys(services).join(", ")}`);
   const log = logTo(name, place.logs);
   const file = `${place.config}/application.properties`;
   const properties = parseProperties(read(file));
   const wrong = missing(properties, service.keys);
   if (wrong.length > 0) throw new Error(wrong.map((line) => `${file}: ${line}`).join("\n"));
-  log("INFO", `stand-in of ${name} starts`);
+  log("INFO", `starting ${name} (stub)`);
   const deadline = Date.now() + place.waitSeconds * 1000;
   for (const need of service.needs) await meet(need, properties, deadline, log);
   await afterwards(service, properties, place, log);
   const servers = await Promise.all(service.listens.map((listener) => listen(listener, properties)));
-  log("INFO", `Started ${name} (stand-in): ${service.listens.map(({ port }) => port).join(", ")}`);
+  log("INFO", `Started ${name} (stub): ${service.listens.map(({ port }) => port).join(", ")}`);
   return () => {
     for (const server of servers) {
       if ("closeAllConnections" in server) server.closeAllConnections();
       server.close();
     }
-    log("INFO", `${name} stops`);
+    log("INFO", `stopping ${name}`);
   };
 }
 
 type Say = (level: "INFO" | "ERROR", text: string) => void;
 
-/** Writes lines as WeFe's services do, on standard output and into the log file. */
+/** Returns a logger that writes WeFe's format to standard output and the log file. */
 function logTo(name: string, folder: string): Say {
   mkdirSync(folder, { recursive: true });
   return (level, text) => {
@@ -68,13 +68,13 @@ function read(path: string): string {
   }
 }
 
-/** Tries again each second until it works or the time is up. */
+/** Polls a dependency until it is ready or the deadline passes. */
 async function meet(need: Need, properties: Properties, deadline: number, log: Say): Promise<void> {
   const until = need.kind === "member id" ? Number.POSITIVE_INFINITY : deadline;
   for (let tries = 0; ; tries++) {
     try {
       await check(need, properties);
-      log("INFO", `${need.kind}: there`);
+      log("INFO", `${need.kind}: ready`);
       return;
     } catch (error) {
       const why = error instanceof Error ? error.message : String(error);
@@ -145,7 +145,7 @@ function chainGroup(properties: Properties): number {
   return Number(properties.get("block.chain.group_id"));
 }
 
-/** Host and port of a `mongodb://` address. @throws Error for anything else */
+/** Parses the host and port of a `mongodb://` URI. @throws Error for any other format */
 export function mongoAddress(key: string, uri: string): { readonly host: string; readonly port: number } {
   const [, host, port = "27017"] =
     /^mongodb:\/\/(?:[^@/]+@)?([A-Za-z0-9.-]+)(?::(\d+))?(?:[/?].*)?$/.exec(uri) ?? [];
@@ -203,7 +203,7 @@ async function afterwards(service: Service, properties: Properties, place: Place
   }
 }
 
-/** What `alive` answers, with the fields of WeFe's own (manual 3.3). */
+/** The `alive` response, with the same fields as WeFe's (WeFe deployment manual, 3.3). */
 const alive = JSON.stringify({ code: 0, data: null, message: null, spend: 1 });
 
 async function listen(
@@ -229,7 +229,7 @@ async function listen(
   return server;
 }
 
-/** Reads `gateway.routes`: `/iam/=host:port,/board-service/=host:port`. @throws Error for anything else */
+/** Parses `gateway.routes`: `/iam/=host:port,/board-service/=host:port`. @throws Error for any other format */
 export function routes(
   text: string,
 ): readonly { readonly prefix: string; readonly host: string; readonly port: number }[] {

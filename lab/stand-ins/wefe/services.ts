@@ -1,6 +1,6 @@
 import { managerContracts, unionContracts } from "./contracts.js";
 
-/** What a service needs at its start, each with the keys that say where it is. */
+/** A startup dependency of a service. */
 export type Need =
   | { readonly kind: "mysql"; readonly tables: readonly string[] }
   | { readonly kind: "mongo"; readonly keys: readonly string[] }
@@ -9,16 +9,16 @@ export type Need =
   | { readonly kind: "clickhouse" }
   | { readonly kind: "union" }
   | { readonly kind: "chain"; readonly contracts: readonly string[] }
-  /** Waits for it without end, as WeFe's flow does. */
+  /** Has no timeout, as in WeFe's flow service. */
   | { readonly kind: "member id" };
 
-/** One closed service as it is played. */
+/** The stub definition of a closed-source service. */
 export interface Service {
   readonly keys: readonly string[];
   readonly needs: readonly Need[];
-  /** Runs once the needs are met. */
+  /** Action to run once all dependencies are ready. */
   readonly afterwards: "register node" | "create member id" | "nothing";
-  /** What it listens on: HTTP with a path that answers alive, a plain TCP port, or a proxy. */
+  /** Listeners: HTTP with a liveness path, plain TCP, or a proxy. */
   readonly listens: readonly Listener[];
 }
 
@@ -37,8 +37,8 @@ const managerMongo = "spring.datasource.mongodb.manager.uri";
 const http = (alive: string): Listener => ({ kind: "http", port: 8080, alive });
 
 /**
- * The closed services of the vendor's package. Keys are those of the manual and of WeFe 2.x's sources; a real package has
- * more. Ports are those of the containers.
+ * The closed-source services of the vendor's package, with container ports. The keys come from WeFe's deployment manual
+ * and the WeFe 2.x sources; a real package has more.
  */
 export const services: Readonly<Record<string, Service>> = {
   "wefe-union-service": {

@@ -3,9 +3,9 @@ import { createServer } from "node:http";
 import { createServer as createTcpServer, type Server } from "node:net";
 import { mongoServer } from "./mongo.js";
 
-/** A server that is played because it cannot be had: enough of it to be probed, nothing stored. */
+/** A stub for an unavailable data store. It responds to probes and stores nothing. */
 export interface Store {
-  /** Folder of its data, in which each start leaves a line. */
+  /** Data directory. Each start appends a line to a file in it. */
   readonly data: string;
   readonly ports: readonly { readonly port: number; readonly server: () => Server }[];
 }
@@ -20,7 +20,7 @@ function page(path: string, text: string): () => Server {
 
 const silent = () => createTcpServer((socket) => socket.on("error", () => undefined).resume());
 
-/** By the name that the image takes as its command. */
+/** Stores by the name that the image accepts as its command. */
 export const stores: Readonly<Record<string, Store>> = {
   mongo: { data: "/data/db", ports: [{ port: 27017, server: mongoServer }] },
   clickhouse: {
@@ -39,7 +39,7 @@ export const stores: Readonly<Record<string, Store>> = {
   },
 };
 
-/** Opens the ports of a store. @throws Error where one is taken */
+/** Opens the ports of a store. @throws Error if a port is in use */
 export async function runStore(name: string, { data, ports }: Store): Promise<() => void> {
   mkdirSync(data, { recursive: true });
   appendFileSync(`${data}/stand-in`, `${new Date().toISOString()} started\n`);
@@ -53,7 +53,7 @@ export async function runStore(name: string, { data, ports }: Store): Promise<()
       return opened;
     }),
   );
-  console.log(`stand-in of ${name} listens on ${ports.map(({ port }) => port).join(", ")}`);
+  console.log(`${name} stub is listening on ${ports.map(({ port }) => port).join(", ")}`);
   return () => {
     for (const server of servers) server.close();
   };

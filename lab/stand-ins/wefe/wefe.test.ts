@@ -15,7 +15,7 @@ afterEach(() => {
   for (const server of open.splice(0)) server.close();
 });
 
-/** A port of loopback on which the server listens. */
+/** Starts the server on a free loopback port and returns the port. */
 async function listen(server: Server): Promise<number> {
   open.push(server);
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
@@ -23,7 +23,7 @@ async function listen(server: Server): Promise<number> {
   return typeof address === "object" && address ? address.port : 0;
 }
 
-test("properties as Java reads them", () => {
+test("properties are parsed as in Java", () => {
   const text = "# a\n! b\na=1\nb : 2\nc 3\n  d = x=y \ne=one \\\n   two\na=4\nf=\n";
   expect([...parseProperties(text)]).toEqual([
     ["a", "4"],
@@ -35,15 +35,15 @@ test("properties as Java reads them", () => {
   ]);
 });
 
-test("missing, empty and unfilled values are told", () => {
+test("missing, empty and unresolved values are reported", () => {
   expect(missing(parseProperties("a=1\nb=\nc=${IP}"), ["a", "b", "c", "d"])).toEqual([
     "b is empty",
-    "c=${IP}: a placeholder that nobody filled",
+    "c=${IP}: unresolved placeholder",
     "d is missing",
   ]);
 });
 
-test("MySQL's answer to a challenge is SHA1(p) XOR SHA1(challenge, SHA1(SHA1(p)))", () => {
+test("the MySQL challenge response is SHA1(p) XOR SHA1(challenge, SHA1(SHA1(p)))", () => {
   const challenge = Buffer.from("0102030405060708090a0b0c0d0e0f1011121314", "hex");
   expect(nativePassword("secret", challenge).toString("hex")).toBe(
     "b32bb3a583e1340c0a1108d58b1be49781ad8c2f",
@@ -51,17 +51,17 @@ test("MySQL's answer to a challenge is SHA1(p) XOR SHA1(challenge, SHA1(SHA1(p))
   expect(nativePassword("", challenge).length).toBe(0);
 });
 
-test("BSON as its specification's first example", () => {
+test("BSON encoding matches the specification's first example", () => {
   expect(bson({ hello: "world" }).toString("latin1")).toBe("\x16\0\0\0\x02hello\0\x06\0\0\0world\0\0");
 });
 
-test("the stand-in of MongoDB answers hello; what is no MongoDB is told from it", async () => {
+test("the hello probe accepts the MongoDB stub and rejects other servers", async () => {
   await sayHello("127.0.0.1", await listen(mongoServer()));
   const other = await listen(createServer((socket) => socket.end("SSH-2.0-OpenSSH_9.2\r\n")));
-  await expect(sayHello("127.0.0.1", other)).rejects.toThrow("not an answer of MongoDB");
+  await expect(sayHello("127.0.0.1", other)).rejects.toThrow("not a MongoDB response");
 });
 
-test("Redis must answer PONG, and its error is told", async () => {
+test("the Redis probe requires PONG and reports errors", async () => {
   const good = await listen(
     createServer((socket) => socket.on("data", () => socket.write("+OK\r\n+PONG\r\n"))),
   );
@@ -72,7 +72,7 @@ test("Redis must answer PONG, and its error is told", async () => {
   await expect(pingRedis("127.0.0.1", bad, "")).rejects.toThrow("NOAUTH");
 });
 
-test("a page must be 200 and hold the text", async () => {
+test("the HTTP probe requires status 200 and the expected text", async () => {
   const port = await listen(createHttp((_, outgoing) => outgoing.end("Ok.\n")));
   await requirePage(`http://127.0.0.1:${port}/ping`, "Ok.");
   await expect(requirePage(`http://127.0.0.1:${port}/ping`, "Not")).rejects.toThrow("status 200, Ok.");
@@ -81,11 +81,11 @@ test("a page must be 200 and hold the text", async () => {
 test.each([
   ["mongodb://u:p@mongodb.service:27018/db?authSource=admin", { host: "mongodb.service", port: 27018 }],
   ["mongodb://mongodb.service/db", { host: "mongodb.service", port: 27017 }],
-])("%s is %j", (uri, expected) => {
+])("%s is parsed as %j", (uri, expected) => {
   expect(mongoAddress("key", uri)).toEqual(expected);
 });
 
-test("addresses and routes of another shape are refused with their key", () => {
+test("malformed addresses and routes are rejected with their key", () => {
   expect(() => mongoAddress("a.uri", "mongo:27017")).toThrow("a.uri=mongo:27017: not mongodb://host:port/…");
   expect(routes("/iam/=host.service:8089, /board-service/=h:1")).toEqual([
     { prefix: "/iam/", host: "host.service", port: 8089 },
@@ -101,14 +101,14 @@ function place(properties: string) {
   return { config: join(folder, "config"), logs: join(folder, "logs"), waitSeconds: 0, receiptSeconds: 1 };
 }
 
-test("a service whose file lacks keys ends at once and names all of them", async () => {
+test("a service with missing keys fails immediately and lists all of them", async () => {
   await expect(runService("welab-gateway", place("a=1\n"))).rejects.toThrow(
     /nacos\.server-addr is missing\n.*gateway\.routes is missing/,
   );
-  await expect(runService("wefe-unknown", place(""))).rejects.toThrow("no service of WeFe");
+  await expect(runService("wefe-unknown", place(""))).rejects.toThrow("unknown WeFe service");
 });
 
-test("a service whose dependency is not there ends and names it", async () => {
+test("a service with an unreachable dependency fails and names it", async () => {
   const closed = await listen(createServer());
   for (const server of open.splice(0)) server.close();
   const properties = `nacos.server-addr=127.0.0.1:${closed}\ngateway.routes=/iam/=127.0.0.1:1\n`;

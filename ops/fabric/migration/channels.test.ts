@@ -10,7 +10,7 @@ import type { Migration } from "./migration.js";
 
 afterEach(() => vi.restoreAllMocks());
 
-test("copies are not restored over a channel that takes transactions, whatever the records say", async () => {
+test("backups are not restored over a channel that accepts transactions, regardless of the records", async () => {
   const plan = fabricPlanOf(manualStack(), "prod");
   const migration = { site: { plan }, target: plan, administrators: {} } as unknown as Migration;
   const open = genesisBlock(raftChannel, origin);
@@ -22,6 +22,6 @@ test("copies are not restored over a channel that takes transactions, whatever t
   expect(await restoreObstacles(migration)).toEqual([]);
   block.mockResolvedValueOnce(closed).mockResolvedValueOnce(open);
   expect(await restoreObstacles(migration)).toEqual([
-    expect.stringContaining("mychannel takes transactions at orderer1.example.com"),
+    expect.stringContaining("mychannel accepts transactions at orderer1.example.com"),
   ]);
 });

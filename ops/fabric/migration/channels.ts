@@ -21,13 +21,13 @@ import { unfitForBft } from "../../../topology/fabric/migration/fit.js";
 import { type ChannelSeen, notSettled } from "../../../topology/fabric/migration/settled.js";
 import { type Migration, orderersOf } from "./migration.js";
 
-/** Seconds until a change of a channel is in a block, and until every orderer has that block. */
+/** Timeout for a channel update to be committed, and for every orderer to receive the block. */
 const deadlineSeconds = 300;
 
-/** What a phase does to a channel's configuration; undefined when it is done. */
+/** A phase's change to a channel configuration; undefined if it is already applied. */
 export type Edit = (present: common.ConfigGroup) => ChannelChange | undefined;
 
-/** Changes these channels, one after the other, each until it is as wanted at every orderer. */
+/** Updates the channels one at a time, and waits for each until every orderer reports the desired state. */
 export async function changeChannels(
   migration: Migration,
   channels: readonly string[],
@@ -43,7 +43,7 @@ export async function changeChannels(
       migration.say(`${channel}: ${change.what}`);
       await asked.change(config, change);
     }
-    await until(new Deadline(deadlineSeconds), `every orderer to have that of ${channel}`, async () => {
+    await until(new Deadline(deadlineSeconds), `every orderer to apply the update of ${channel}`, async () => {
       try {
         const seen = await Promise.all(orderers.map((orderer) => channelAt(migration, orderer, channel)));
         const instead = notSettled(seen, wanted);
@@ -69,7 +69,7 @@ function channelOrderers(migration: Migration, channel: string, seconds: number)
   );
 }
 
-/** A channel as one orderer has it. @throws Error when it does not give the blocks */
+/** Reads a channel's state from one orderer. @throws Error when the orderer does not return the blocks */
 async function channelAt(
   { administrators, site }: Migration,
   orderer: ChannelOrderer,
@@ -79,7 +79,7 @@ async function channelAt(
   const block = async (which: number | "newest") => {
     const found = await client.block(channel, which);
     if (found instanceof Uint8Array) return found;
-    throw new Error(`${orderer.name} does not give block ${which} of ${channel}: ${found.status}`);
+    throw new Error(`${orderer.name} did not return block ${which} of ${channel}: ${found.status}`);
   };
   const newest = await block("newest");
   const config = lastConfigIn(newest);
@@ -88,7 +88,7 @@ async function channelAt(
   return { orderer: orderer.name, ...consensusSeen(root), newest: { number, hash }, config };
 }
 
-/** What stands in the way of a channel's migration: configuration that Fabric would refuse, or signatures that are missing. */
+/** Returns the obstacles to migrating a channel: configuration that Fabric would reject, or missing signatures. */
 export async function channelObstacles(
   migration: Migration,
   channel: string,
@@ -117,8 +117,8 @@ export async function channelObstacles(
 }
 
 /**
- * Why the copies must not be restored, whatever the servers' records say: a channel that takes transactions may have blocks
- * that they lack. Orderers that do not answer are no obstacle, since a failed migration leaves them stopped.
+ * Returns the obstacles to restoring the backups, regardless of the migration records: a channel that accepts
+ * transactions may have newer blocks. Unreachable orderers are ignored, because a failed migration leaves them stopped.
  */
 export async function restoreObstacles(migration: Migration): Promise<string[]> {
   const asked = migration.target.networks.fabric.channels.flatMap(({ name }) =>
@@ -126,7 +126,7 @@ export async function restoreObstacles(migration: Migration): Promise<string[]> 
       const seen = await channelAt(migration, orderer, name).catch(() => undefined);
       return seen?.state === "normal"
         ? [
-            `${name} takes transactions at ${orderer.name} (${seen.type}, block ${seen.newest.number}): restoring the copies would drop blocks`,
+            `${name} accepts transactions at ${orderer.name} (${seen.type}, block ${seen.newest.number}): restoring the backups would lose blocks`,
           ]
         : [];
     }),

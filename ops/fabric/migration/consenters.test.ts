@@ -9,7 +9,7 @@ import type { Site } from "../../site.js";
 import { consensusChange } from "./consenters.js";
 
 const { fabric, ...stack } = manualStack();
-if (!fabric) throw new Error("the manual has a Fabric network");
+if (!fabric) throw new Error("the reference stack has no Fabric network");
 const { organization: owner } = fabric.ordering;
 const orderers = { orderer0: "o1", orderer1: "o2", orderer2: "o3", orderer3: "p1" };
 const planOn = (type: "etcdraft" | "BFT") =>
@@ -20,11 +20,11 @@ const planOn = (type: "etcdraft" | "BFT") =>
 const [plan, target] = [planOn("etcdraft"), planOn("BFT")];
 const { tlsCaCertificate } = organization("OrdererMSP");
 
-/** The channel of that plan, on Raft and in maintenance. */
+/** Returns that plan's channel, on Raft and in maintenance mode. */
 function closedChannel() {
   const { endpoints, batch } = target.networks.fabric.ordering;
   const { consensus } = raftChannel.ordering;
-  if (consensus.type !== "etcdraft") throw new Error("the channel is on Raft");
+  if (consensus.type !== "etcdraft") throw new Error("the channel is not on Raft");
   const at = Object.values(endpoints);
   const channel: Genesis = {
     ...raftChannel,
@@ -42,7 +42,7 @@ function closedChannel() {
   return closed;
 }
 
-/** @param shownBy the name in the certificate that an orderer's server shows */
+/** @param shownBy the name in the certificate that an orderer's server returns */
 function changeWith(shownBy: (orderer: string) => string) {
   const run = async (name: string) => ({
     code: 0,
@@ -61,13 +61,13 @@ function changeWith(shownBy: (orderer: string) => string) {
   });
 }
 
-test("a server cannot have another identity signed into the channel as its orderer's", async () => {
+test("a server cannot register another identity as its orderer's", async () => {
   await expect(changeWith(() => "orderer0.example.com")).rejects.toThrow(
-    "orderer1.example.com shows the identity of orderer0.example.com",
+    "orderer1.example.com presents the identity of orderer0.example.com",
   );
 });
 
-test("a channel that an interrupted call has taken to BFT is left alone", async () => {
+test("a channel that an interrupted run already migrated to BFT is not changed", async () => {
   const change = await changeWith((name) => name);
   const changed = change(closedChannel())?.to;
   expect(changed && consensusSeen(changed)).toEqual({ type: "BFT", state: "maintenance" });

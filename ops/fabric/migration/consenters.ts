@@ -6,8 +6,8 @@ import { consensusSeen, raftCertificates, typeChange } from "../../../topology/f
 import { type Migration, ordererQuorumOf, orderersOf } from "./migration.js";
 
 /**
- * The change by which a channel gets the new consensus. Nobody checks the certificates before the orderers restart: so they are
- * those that the orderers have now.
+ * Builds the channel update that switches the consensus type. Consenter certificates are not validated until the
+ * orderers restart, so they are read from the running orderers.
  */
 export async function consensusChange(
   migration: Migration,
@@ -15,7 +15,7 @@ export async function consensusChange(
   const { consensus, endpoints, organizations, batch } = migration.target.networks.fabric.ordering;
   const address = (name: string) => {
     const at = endpoints[name];
-    if (!at) throw new Error(`the plan has no address of ${name}`);
+    if (!at) throw new Error(`the plan has no address for ${name}`);
     return at;
   };
   const members = organizations.flatMap(({ mspId, orderers }) => orderers.map((name) => ({ name, mspId })));
@@ -27,10 +27,10 @@ export async function consensusChange(
   );
   const known = (certificates: ReadonlyMap<string, string>, key: string) => {
     const found = certificates.get(key);
-    if (found === undefined) throw new Error(`there is no certificate of ${key}`);
+    if (found === undefined) throw new Error(`no certificate for ${key}`);
     return found;
   };
-  if (consensus.type === "kafka") throw new Error("no network goes to Kafka");
+  if (consensus.type === "kafka") throw new Error("migration to Kafka is not supported");
   if (consensus.type === "etcdraft") {
     const presented = await fromEach(migration, presentedCertificate);
     const consenters = members.map(
@@ -41,7 +41,7 @@ export async function consensusChange(
   }
   const identities = await fromEach(migration, identityOf);
   return (present) => {
-    // An interrupted call may have changed it: then it tells of no consenters on Raft.
+    // After an interrupted run the channel may already be migrated and have no Raft consenters.
     if (consensusSeen(present).type === consensus.type) return undefined;
     const certificates = raftCertificates(present);
     const consenters = members.map(({ name, mspId }, index) => {
@@ -53,7 +53,7 @@ export async function consensusChange(
   };
 }
 
-/** What every orderer answers, by its name. */
+/** Queries every orderer and returns the results by name. */
 async function fromEach(
   migration: Migration,
   ask: (migration: Migration, orderer: ChannelOrderer) => Promise<string>,
@@ -65,7 +65,7 @@ async function fromEach(
   );
 }
 
-/** The TLS certificate that an orderer presents, PEM. */
+/** Fetches the TLS certificate that an orderer presents, as PEM. */
 async function presentedCertificate({ site }: Migration, orderer: ChannelOrderer): Promise<string> {
   const service = await site.reach.to(orderer);
   const socket = await service.dial(orderer.host, orderer.port);
@@ -76,18 +76,18 @@ async function presentedCertificate({ site }: Migration, orderer: ChannelOrderer
   return certificate;
 }
 
-/** The certificate with which an orderer signs blocks, PEM. */
+/** Reads the certificate with which an orderer signs blocks, as PEM. */
 async function identityOf(migration: Migration, orderer: ChannelOrderer): Promise<string> {
   const planned = ordererQuorumOf(migration).members.find(({ name }) => name === orderer.name);
   const file = planned?.files.find(({ path }) => path.includes("/signcerts/"));
   if (!file) throw new Error(`${orderer.name} has no identity`);
   const service = await migration.site.reach.to(orderer);
   const { code, stdout, stderr } = await service.run(["cat", file.path]);
-  if (code !== 0) throw new Error(`${orderer.name} does not show its identity: ${stderr.trim()}`);
-  // That its organisation's CA issued it is checked before the update is signed.
+  if (code !== 0) throw new Error(`cannot read the identity of ${orderer.name}: ${stderr.trim()}`);
+  // The issuer is verified against the organisation's CA before the update is signed.
   if (commonName(stdout) !== orderer.name)
     throw new Error(
-      `${orderer.name} shows the identity of ${commonName(stdout)} as its own; see ./consortium drift`,
+      `${orderer.name} presents the identity of ${commonName(stdout)} as its own; see ./consortium drift`,
     );
   return stdout;
 }

@@ -8,7 +8,7 @@ import { copyScript, lackOfRoom, restoreScript, roomScript } from "./copies.js";
 let root: string;
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), "copies-"));
-  // Stands for Docker: a volume is a directory.
+  // Docker stub: a volume is a directory.
   writeFileSync(
     join(root, "docker"),
     `#!/bin/sh
@@ -44,7 +44,7 @@ function run(script: string) {
 const copied = { way: "to raft" as const, stack: "prod", network: "3f9a", volumes: ["prod-o1-ledger"] };
 const copy = "prod-o1-ledger-before-raft";
 
-test("what is put back is what was copied, without what came later", () => {
+test("a restore returns the volume to the backup and discards later data", () => {
   expect(run(copyScript(copied))).toEqual({ status: 0, stdout: "", stderr: "" });
   write("prod-o1-ledger", "chains/ch/blockfile_000000", "blocks and more");
   write("prod-o1-ledger", "etcdraft/wal/ch/0.wal", "Raft's log");
@@ -54,20 +54,20 @@ test("what is put back is what was copied, without what came later", () => {
   expect(existsSync(pathOf("prod-o1-ledger", "etcdraft"))).toBe(false);
 });
 
-test("a copy that was begun before is made anew", () => {
+test("a partial backup is recreated", () => {
   write(copy, "chains/ch/half", "left by an interruption");
   expect(run(copyScript(copied)).status).toBe(0);
   expect(existsSync(pathOf(copy, "chains/ch/half"))).toBe(false);
   expect(readFileSync(pathOf(copy, "index/a b"), "utf8")).toBe("index");
 });
 
-test("a volume that is not there is no reason to copy anything else", () => {
+test("the backup fails for a missing volume and copies nothing", () => {
   const { status } = run(copyScript({ ...copied, volumes: ["prod-o2-ledger"] }));
   expect(status).not.toBe(0);
   expect(existsSync(join(root, "volumes/prod-o2-ledger-before-raft"))).toBe(false);
 });
 
-test("nothing is put back while one copy is missing", () => {
+test("nothing is restored while a backup is missing", () => {
   run(copyScript(copied));
   write("prod-o1-ledger", "new", "later");
   write("prod-k1-data", "log", "messages");
@@ -76,10 +76,10 @@ test("nothing is put back while one copy is missing", () => {
   expect(existsSync(pathOf("prod-o1-ledger", "new"))).toBe(true);
 });
 
-test("room is asked for before anything stops", () => {
+test("the disk space check reports required and free space", () => {
   const { status, stdout } = run(roomScript(copied));
   expect(status).toBe(0);
   expect(stdout).toMatch(/^\d+ \d+\n$/);
   expect(lackOfRoom("o1", "2048 4096\n")).toBeUndefined();
-  expect(lackOfRoom("o1", "4096 2048\n")).toBe("o1: the copies need 4 MiB, and 2 MiB are free");
+  expect(lackOfRoom("o1", "4096 2048\n")).toBe("o1: the backups need 4 MiB, but only 2 MiB are free");
 });

@@ -1,25 +1,25 @@
 import { quote } from "../../../hosts/ssh/quote.js";
 import type { WayThere } from "../../../topology/fabric/migration/phases.js";
 
-/** Volumes of one server that are copied beside themselves, and whose they are. */
+/** The volumes to back up on one server, and their owner. */
 export interface Copied {
   readonly stack: string;
-  /** Id of the network: `./consortium purge` removes the copies with its other volumes. */
+  /** Network ID, so that `./consortium purge` removes the backups with the other volumes. */
   readonly network: string;
-  /** Copies of different migrations lie beside each other. */
+  /** Part of the backup name, so that backups of different migrations can coexist. */
   readonly way: WayThere;
   /** Physical names. */
   readonly volumes: readonly string[];
 }
 
-/** Name of a volume's copy. */
+/** Returns the name of a volume's backup. */
 export function copyOf(volume: string, way: WayThere): string {
   return `${volume}-before-${way.slice("to ".length)}`;
 }
 
 /**
- * Shell functions: where a volume's data is, one hash for all files of a folder, and an exact copy of one volume in another.
- * A path is assigned before it is used: only so the script ends when there is no such volume.
+ * Shell functions: `at` prints a volume's mount point, `hash` hashes a directory, `copy` copies and verifies a volume.
+ * Paths are assigned before use, because only an assignment makes the script exit when the volume is missing.
  */
 const tools = `set -eu
 at() { docker volume inspect --format '{{.Mountpoint}}' "$1"; }
@@ -30,16 +30,16 @@ copy() {
   find "$to" -mindepth 1 -delete
   cp -a "$from/." "$to/"
   sync
-  [ "$(hash "$from")" = "$(hash "$to")" ] || { echo "volume $2 differs from $1, of which it is a copy" >&2; exit 1; }
+  [ "$(hash "$from")" = "$(hash "$to")" ] || { echo "volume $2 differs from its source $1" >&2; exit 1; }
 }
 `;
 
-/** Shell that waits for an earlier script: one whose caller was killed copies on. */
+/** Returns shell code that waits for an earlier script, which keeps copying even if its caller was killed. */
 function alone([first = ""]: readonly string[]): string {
   return `data=$(at ${quote(first)})\nexec 9<"$data"\nflock 9\n`;
 }
 
-/** Script that copies the volumes of stopped services and compares each copy. An older copy is replaced. */
+/** Returns a script that backs up and verifies the volumes of stopped services. Replaces older backups. */
 export function copyScript({ stack, network, way, volumes }: Copied): string {
   const labels = [`consortium.stack=${stack}`, `consortium.network=${network}`, "consortium.role=copy"]
     .map((label) => `--label ${quote(label)}`)
@@ -56,7 +56,7 @@ export function copyScript({ stack, network, way, volumes }: Copied): string {
   );
 }
 
-/** Script that puts the copies back and compares. All copies must be there before the first volume is touched. */
+/** Returns a script that restores and verifies the backups. It changes no volume unless all backups exist. */
 export function restoreScript({ way, volumes }: Pick<Copied, "way" | "volumes">): string {
   return (
     tools +
@@ -66,12 +66,12 @@ export function restoreScript({ way, volumes }: Pick<Copied, "way" | "volumes">)
   );
 }
 
-/** Script that removes the copies that are there. */
+/** Returns a script that removes any existing backups. */
 export function removeScript({ way, volumes }: Pick<Copied, "way" | "volumes">): string {
   return `docker volume rm --force ${volumes.map((volume) => quote(copyOf(volume, way))).join(" ")} >/dev/null\n`;
 }
 
-/** Script that prints how many KiB the copies need, and how many are free where Docker keeps volumes. */
+/** Returns a script that prints the KiB needed for the backups and the KiB free for Docker volumes. */
 export function roomScript({ volumes }: Pick<Copied, "volumes">): string {
   const names = volumes.map(quote);
   return (
@@ -82,9 +82,9 @@ export function roomScript({ volumes }: Pick<Copied, "volumes">): string {
   );
 }
 
-/** Why there is no room for the copies; undefined when there is. @param printed by {@link roomScript} */
+/** Returns an error message if the backups do not fit on the disk. @param printed output of {@link roomScript} */
 export function lackOfRoom(server: string, printed: string): string | undefined {
   const [need = 0, free = 0] = printed.trim().split(" ").map(Number);
   const mib = (kib: number) => `${Math.ceil(kib / 1024)} MiB`;
-  return free > need ? undefined : `${server}: the copies need ${mib(need)}, and ${mib(free)} are free`;
+  return free > need ? undefined : `${server}: the backups need ${mib(need)}, but only ${mib(free)} are free`;
 }

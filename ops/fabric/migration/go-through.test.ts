@@ -8,13 +8,13 @@ import {
 } from "../../../topology/fabric/migration/phases.js";
 import { goThrough } from "./go-through.js";
 
-/** What outlives a call: the record on the servers, and the phases that were done, in order. */
+/** State that persists across runs: the record on the servers and the completed phases, in order. */
 interface World {
   kept: Progress | undefined;
   readonly finished: Phase[];
 }
 
-/** One call of the command, killed after so many steps. @returns whether it came to its end */
+/** Runs the command once and kills it after `steps` steps. @returns whether it completed */
 async function call(world: World, way: Way, steps: number): Promise<boolean> {
   const left = phasesLeft(way, world.kept);
   if ("refused" in left) throw new Error(left.refused);
@@ -45,7 +45,7 @@ async function call(world: World, way: Way, steps: number): Promise<boolean> {
 const kills = fc.array(fc.nat({ max: 12 }), { maxLength: 10 });
 const without = (finished: readonly Phase[]) => finished.filter((phase, i) => phase !== finished[i - 1]);
 
-test("killed anywhere, as often as you like, it does every phase in order", async () => {
+test("a migration runs every phase in order, however often it is killed", async () => {
   await fc.assert(
     fc.asyncProperty(kills, async (killed) => {
       const world: World = { kept: undefined, finished: [] };
@@ -57,7 +57,7 @@ test("killed anywhere, as often as you like, it does every phase in order", asyn
   );
 });
 
-test("the copies are put back whenever a channel may be on Raft, and never once one is open", async () => {
+test("backups are restored whenever a channel may be on Raft, and never after one is reopened", async () => {
   await fc.assert(
     fc.asyncProperty(fc.nat({ max: 16 }), kills, async (steps, killed) => {
       const world: World = { kept: undefined, finished: [] };

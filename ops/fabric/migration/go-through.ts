@@ -1,15 +1,15 @@
 import type { Phase, Progress, Way } from "../../../topology/fabric/migration/phases.js";
 
-/** How phases are done and remembered. */
+/** Callbacks that run and record phases. */
 export interface Steps {
-  /** Remembers the phase that begins, or that all are done. */
+  /** Records the phase that is about to start, or that all are complete. */
   record(phase: Progress["phase"]): Promise<void>;
-  /** Forgets the migration. */
+  /** Deletes the migration record. */
   forget(): Promise<void>;
   run(phase: Phase): Promise<void>;
 }
 
-/** Does phase after phase, each recorded before it begins. After a way back nothing is left of the migration. */
+/** Runs the phases in order and records each before it starts. A completed rollback deletes the record. */
 export async function goThrough(
   phases: readonly Phase[],
   way: Way,

@@ -9,27 +9,27 @@ import type { Say } from "../../power.js";
 import { type Site, watched } from "../../site.js";
 import { dialledOrderers } from "../dialled-orderers.js";
 
-/** A network on its way to another consensus. */
+/** The context of a consensus migration. */
 export interface Migration {
   readonly way: WayThere;
-  /** As the stack file has it: as before the migration. */
+  /** The context with the plan before the migration. */
   readonly site: Site;
-  /** The plan of the same network after it. */
+  /** The plan after the migration. */
   readonly target: PlanWithFabric;
-  /** Its id. */
+  /** Network ID. */
   readonly network: string;
-  /** Only a network on Kafka has one. */
+  /** Set only with Kafka ordering. */
   readonly systemChannel: string | undefined;
-  /** Who reads, signs and sends. */
+  /** The identities that read, sign and submit channel updates. */
   readonly administrators: Pick<ConfigureChannelSecrets, "sender" | "admins">;
-  /** Certificates of the authorities that vouch for the orderers, PEM. */
+  /** Certificates of the orderers' TLS CAs, PEM. */
   readonly tlsCaCertificate: string;
   /** Hashes of block 0 by channel, for the stack's own channels. */
   readonly genesisHashes?: ReadonlyMap<string, string | undefined>;
   readonly say: Say;
 }
 
-/** The type of the consensus before and after, as a channel names it. */
+/** Returns the consensus types before and after the migration, as named in the channel configuration. */
 export function consensusTypes({ site, target }: Pick<Migration, "site" | "target">) {
   const before = site.plan.networks.fabric;
   if (!before) throw new Error("the plan has no Fabric network");
@@ -39,19 +39,19 @@ export function consensusTypes({ site, target }: Pick<Migration, "site" | "targe
   };
 }
 
-/** The orderers' quorum after the migration. */
+/** Returns the orderer quorum after the migration. */
 export function ordererQuorumOf({ target }: Pick<Migration, "target">): PlannedQuorum {
   const quorum = target.quorums.find(({ name }) => name === ordererQuorum);
   if (!quorum) throw new Error("the plan has no orderers");
   return quorum;
 }
 
-/** The orderers in the plan's order. */
+/** Returns the orderers in plan order. */
 export function orderersOf(migration: Migration): ChannelOrderer[] {
   return dialledOrderers(ordererQuorumOf(migration), migration.site.plan, migration.tlsCaCertificate);
 }
 
-/** Block heights by orderer. @throws Error when one does not answer */
+/** Queries the block heights of each orderer. @throws Error when one does not respond */
 export async function ordererHeights({
   site,
   target,
@@ -60,14 +60,14 @@ export async function ordererHeights({
   const { members } = await observe(watched(quorum, { ...site, plan: target }), site.reach);
   return new Map(
     quorum.members.map(({ name }) => {
-      const { heights = {}, problem = "it does not run" } = members[name] ?? {};
-      if (Object.keys(heights).length === 0) throw new Error(`${name} tells no heights: ${problem}`);
+      const { heights = {}, problem = "it is not running" } = members[name] ?? {};
+      if (Object.keys(heights).length === 0) throw new Error(`${name} reports no heights: ${problem}`);
       return [name, heights];
     }),
   );
 }
 
-/** Every channel that an orderer has, also those that the stack does not know; the system channel first. */
+/** Lists the channels on the orderers, including those not in the stack file. The system channel comes first. */
 export async function channelsOf(migration: Migration): Promise<string[]> {
   const heights = await ordererHeights(migration);
   const all = new Set([...heights.values()].flatMap((one) => Object.keys(one)));

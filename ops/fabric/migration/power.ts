@@ -6,20 +6,20 @@ import { wavesOf } from "../../../topology/waves.js";
 import { killed, startWaves, stopWaves } from "../../power.js";
 import { type Migration, ordererQuorumOf } from "./migration.js";
 
-const again = "run ./consortium migrate again; it goes on here, or back with --back";
+const again = "run ./consortium migrate again to resume, or with --back to roll back";
 
-/** The orderers, and ZooKeeper and the brokers as long as the network is on Kafka. */
+/** Returns the orderers and, with Kafka ordering, the ZooKeeper servers and brokers. */
 export function orderingServices({ site }: Pick<Migration, "site">): PlannedService[] {
   return site.plan.services.filter(({ role }) => ["zookeeper", "kafka", "orderer"].includes(role));
 }
 
-/** Starts what does not run of ZooKeeper, brokers and orderers, in this order: the ordering service as it was before. */
+/** Starts the original ordering service: any stopped ZooKeeper servers, brokers and orderers, in that order. */
 export async function startAsBefore(migration: Migration): Promise<void> {
   const { site, say } = migration;
   await startWaves(wavesOf(site.plan, orderingServices(migration)), site, say, () => {}, { again });
 }
 
-/** Starts the orderers alone. Done when every channel has a leader that is in touch with all. */
+/** Starts only the orderers, and waits until every channel has a leader that is connected to all of them. */
 export async function startAfter(migration: Migration): Promise<void> {
   const { site, target, say } = migration;
   const waves = wavesOf(target, ordererQuorumOf(migration).members);
@@ -28,7 +28,7 @@ export async function startAfter(migration: Migration): Promise<void> {
 
 /**
  * Stops the orderers, then the brokers, then ZooKeeper: an orderer must not have a block that Kafka has lost.
- * @returns services that did not end in time and were killed
+ * @returns the services that were killed after their stop timeout
  */
 export async function stopOrdering(migration: Migration): Promise<string[]> {
   const { site, say } = migration;
@@ -43,9 +43,9 @@ export async function stopOrdering(migration: Migration): Promise<string[]> {
 }
 
 /**
- * Runs a script on every server with volumes of the ordering service, all at the same time.
- * @param script from the names of that server's volumes
- * @returns what each printed, by server
+ * Runs a script in parallel on every server that has volumes of the ordering service.
+ * @param script builds the script from the names of that server's volumes
+ * @returns the output by server
  */
 export async function withVolumes(
   migration: Migration,

@@ -8,7 +8,7 @@ export async function readProgress(site: Site): Promise<{
   readonly records: Readonly<Record<string, MigrationRecord | undefined>>;
 }> {
   const { stack } = site.plan;
-  const found = await onAll(site, "reading the record of a migration", kept.read(stack));
+  const found = await onAll(site, "reading the migration record", kept.read(stack));
   const parsed = found.map(kept.parse);
   const { network } = claimed(stack, parsed);
   const records = site.plan.servers.map(({ name }, index) => {
@@ -25,5 +25,5 @@ export async function writeProgress(site: Site, record: MigrationRecord): Promis
 
 /** Removes the record from every server. */
 export async function forgetProgress(site: Site): Promise<void> {
-  await onAll(site, "removing the record of the migration", kept.forget(site.plan.stack));
+  await onAll(site, "removing the migration record", kept.forget(site.plan.stack));
 }

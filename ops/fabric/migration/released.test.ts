@@ -18,7 +18,7 @@ const key = resource(
 const ledger = resource("consortium:fabric:Orderers$docker:index/volume:Volume", "orderer0-ledger");
 const genesis = resource("consortium:fabric:Founding$command:local:Command", "fabric-genesis");
 
-test("ZooKeeper, Kafka and their keys may go; ledgers and the founding stay protected", () => {
+test("ZooKeeper, Kafka and their keys are unprotected; ledgers and genesis settings stay protected", () => {
   const state: StateExport = { deployment: { resources: [zookeeper, broker, key, ledger, genesis] } };
   const after = released(state)?.deployment?.resources ?? [];
   expect(after.map(({ protect }) => protect)).toEqual([false, false, false, true, true]);

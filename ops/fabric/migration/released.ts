@@ -1,11 +1,11 @@
 import type { StateExport } from "../../state.js";
 
-/** Components that only a network on Kafka has, as they stand in URNs. */
+/** Matches the URNs of components that exist only with Kafka ordering. */
 const onlyKafka = /consortium:(fabric:(ZooKeeper|Kafka)|pki:MessagingPki)\$/;
 
 /**
- * The state with the protection lifted from what belongs to ZooKeeper and Kafka, so that `pulumi up` may remove it. Undefined
- * when nothing of it is protected. Their volumes stay on the servers all the same.
+ * Unprotects the ZooKeeper and Kafka resources, so that `pulumi up` can delete them. Returns undefined if none is
+ * protected. Their volumes are retained on the servers.
  */
 export function released({ deployment, ...state }: StateExport): StateExport | undefined {
   const resources = deployment?.resources ?? [];

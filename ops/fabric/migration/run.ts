@@ -15,10 +15,10 @@ import { copyScript, lackOfRoom, removeScript, restoreScript, roomScript } from 
 import { channelsOf, consensusTypes, type Migration, ordererHeights } from "./migration.js";
 import { startAfter, startAsBefore, stopOrdering, withVolumes } from "./power.js";
 
-/** Seconds that peers have to get the blocks of the migration. */
+/** Timeout for peers to receive the blocks of the migration. */
 const deliverSeconds = 300;
 
-/** What each phase does. Every one may be begun again after an interruption. */
+/** The implementation of each phase. Every phase can be repeated after an interruption. */
 export const work: Readonly<Record<Phase, (migration: Migration) => Promise<void>>> = {
   async maintenance(migration) {
     const edit = (present: Parameters<typeof stateChange>[0]) => stateChange(present, "maintenance");
@@ -29,13 +29,13 @@ export const work: Readonly<Record<Phase, (migration: Migration) => Promise<void
   },
 
   async copy(migration) {
-    // A broker that was killed puts its log in order when it starts.
+    // A broker that was killed recovers its log on startup.
     await startAsBefore(migration);
     const ended = await stopOrdering(migration);
     if (ended.length > 0)
-      throw new Error(`${ended.join(", ")}: killed while stopping, so data may not be on disk. Run it again`);
+      throw new Error(`${ended.join(", ")}: killed while stopping, so data may not be on disk. Run the command again`);
     const { site, network, way } = migration;
-    await withVolumes(migration, "copying the volumes", (volumes) =>
+    await withVolumes(migration, "backing up the volumes", (volumes) =>
       copyScript({ stack: site.plan.stack, network, way, volumes }),
     );
   },
@@ -88,7 +88,7 @@ export const work: Readonly<Record<Phase, (migration: Migration) => Promise<void
 
   async restore(migration) {
     await stopOrdering(migration);
-    await withVolumes(migration, "putting the copies back", (volumes) =>
+    await withVolumes(migration, "restoring the backups", (volumes) =>
       restoreScript({ way: migration.way, volumes }),
     );
   },
@@ -103,9 +103,9 @@ export const work: Readonly<Record<Phase, (migration: Migration) => Promise<void
   },
 };
 
-/** Removes the copies, which nothing reads once the migration has ended. */
+/** Removes the backups, which are not needed after the migration. */
 export async function removeCopies(migration: Migration): Promise<void> {
-  await withVolumes(migration, "removing the copies", (volumes) =>
+  await withVolumes(migration, "removing the backups", (volumes) =>
     removeScript({ way: migration.way, volumes }),
   );
 }
@@ -117,7 +117,7 @@ function openAfter(migration: Migration, channels: readonly string[]): Promise<v
   });
 }
 
-/** What stands in the way of a migration that has not begun. */
+/** Returns the obstacles to starting a migration. */
 export async function obstacles(migration: Migration): Promise<string[]> {
   const { site, target } = migration;
   const states = await containersNow(site.plan.services, site);
@@ -125,8 +125,8 @@ export async function obstacles(migration: Migration): Promise<string[]> {
     const state = states.get(name);
     return !state || !runs(state);
   });
-  if (down.length > 0) return [`these do not run: ${down.map(({ name }) => name).join(", ")}`];
-  // No `pulumi up` can renew a certificate until the migration has ended.
+  if (down.length > 0) return [`not running: ${down.map(({ name }) => name).join(", ")}`];
+  // `pulumi up` cannot renew certificates during a migration.
   const renewBeforeMs = target.networks.fabric.certificates.renewBeforeHours * 3_600_000;
   for (const orderer of site.plan.services.filter(({ role }) => role === "orderer")) {
     const member = gateMember(orderer, serverOf(site.plan, orderer));
@@ -138,9 +138,9 @@ export async function obstacles(migration: Migration): Promise<string[]> {
   const moved = Object.entries(target.networks.fabric.ordering.endpoints)
     .filter(([name, { port }]) => before[name]?.port !== port)
     .map(
-      ([name, { port }]) => `${name} would listen on port ${port}: write its present port in the stack file`,
+      ([name, { port }]) => `${name} would listen on port ${port}: set its current port in the stack file`,
     );
-  const room = await withVolumes(migration, "looking for room", (volumes) => roomScript({ volumes }));
+  const room = await withVolumes(migration, "checking free disk space", (volumes) => roomScript({ volumes }));
   const full = room.flatMap(([server, printed]) => lackOfRoom(server, printed) ?? []);
   const channels = await channelsOf(migration);
   const change = await consensusChange(migration);

@@ -11,10 +11,10 @@ import {
 import { readChannelConfig } from "../../../topology/fabric/blocks/read.js";
 import type { Heights } from "../../../topology/quorum/rules.js";
 
-/** Exists in the survivor's volume from the first copy until the quorum is back. */
+/** Exists in the survivor's volume from the first copy until the quorum is restored. */
 export const recoveryMarker = ".recovering";
 
-/** A recovery that the operator asks for. */
+/** A requested recovery. */
 export interface Recovery extends LedgerVolumes {
   /** Name of the surviving orderer. */
   readonly from: string;
@@ -22,7 +22,7 @@ export interface Recovery extends LedgerVolumes {
   readonly channels: readonly string[];
 }
 
-/** Whether a recovery is safe, and what it would do. */
+/** The safety assessment and planned effect of a recovery. */
 export interface Assessment {
   /** The survivor's heights by channel. */
   readonly heights: Heights;
@@ -59,7 +59,7 @@ export async function assess(recovery: Recovery, open: OpenVolume): Promise<Asse
       .filter(({ problem }) => problem)
       .map(
         ({ name, problem }) =>
-          `${name} may be ahead and cannot be read: ${problem}. If it is lost for good, pass --ignore-peer ${name}`,
+          `${name} may be ahead and cannot be read: ${problem}. If it is permanently lost, pass --ignore-peer ${name}`,
       ),
     ...(await blocksAtRisk(survivor, { peers, others }, recovery.channels)),
   ];
@@ -76,7 +76,7 @@ export async function assess(recovery: Recovery, open: OpenVolume): Promise<Asse
   }
   for (const voter of voters)
     if (!Object.values(endpoints).includes(voter))
-      refused.push(`the consenter at ${voter} is not in the stack file and cannot be fenced; put it back`);
+      refused.push(`the consenter at ${voter} is not in the stack file and cannot be fenced; add it back`);
   return {
     heights: Object.fromEntries([...survivor.ledgers].map(([channel, { height }]) => [channel, height])),
     rebuilt: others.map(({ name }) => name).filter((name) => voters.has(endpoints[name] ?? "")),
@@ -86,7 +86,7 @@ export async function assess(recovery: Recovery, open: OpenVolume): Promise<Asse
   };
 }
 
-/** Blocks that exist elsewhere and not at the survivor. */
+/** Finds blocks that other nodes have and the survivor lacks. */
 async function blocksAtRisk(
   survivor: StoredNode,
   { peers, others }: Readonly<Record<"peers" | "others", readonly StoredNode[]>>,

@@ -5,7 +5,7 @@ import { stagingDirectory } from "../../../steps/fabric/stored-nodes.js";
 const chunkMiB = 32;
 const slow = { timeoutSeconds: limits.transferSeconds };
 
-/** Dot entries are this command's own, and are neither copied nor replaced. */
+/** Lists the files to copy. Top-level dot entries belong to this command and are neither copied nor replaced. */
 const files = "find . -type f ! -path './.*' ! -path './lost+found/*'";
 const checksum = `${files} -exec sha256sum {} + | sort | sha256sum`;
 
@@ -32,7 +32,7 @@ export async function cloneVolume(
     await target(`mkdir -p ${stagingDirectory}; rm -rf ${stagingDirectory}/*`, slow);
     const freeKiB = Number(String(await target("df -Pk . | awk 'NR == 2 { print $4 }'")));
     if (freeKiB < neededKiB)
-      throw new Error(`${name}: the copy needs ${neededKiB} KiB, and ${freeKiB} KiB are free`);
+      throw new Error(`${name}: the copy needs ${neededKiB} KiB, but only ${freeKiB} KiB are free`);
     for (const { path, bytes } of entries)
       for (let skip = 0; skip === 0 || skip * 1024 ** 2 < bytes; skip += chunkMiB) {
         const stdin = await source(`dd if=${path} bs=1048576 skip=${skip} count=${chunkMiB} | gzip -1`, slow);
@@ -54,7 +54,7 @@ mv ${stagingDirectory}/* .; sync -f .; rmdir ${stagingDirectory}`,
   }
 }
 
-/** The listing comes from one server and is used as root on others, so only plain relative paths pass. */
+/** Accepts only plain relative paths, because the listing comes from one server and is used as root on others. */
 function parseEntry(line: string) {
   const [, bytes, owner, path] = /^(\d+) (\d+:\d+) (\.(?:\/\w[\w.-]*)+)$/.exec(line) ?? [];
   if (!owner || !path) throw new Error(`unexpected file in the orderer's volume: ${JSON.stringify(line)}`);

@@ -33,7 +33,7 @@ test.each<[string, Stored[], Stored[], string]>([
 });
 
 test.each([2, 3, 4, 5, 6])(
-  "a copy that is cut off after %i commands blocks a start, and resumes",
+  "a copy interrupted after %i commands blocks startup and can be resumed",
   async (commands) => {
     const { spec, open, shellOf } = storedNetwork([current, old, old], [current]);
     const clone = (target: VolumeShell) => cloneVolume(shellOf("o0"), new Map([["o1", target]]), () => {});
@@ -49,7 +49,7 @@ test.each([2, 3, 4, 5, 6])(
 );
 
 test.each(["./../etc/passwd", "./a;reboot", "/etc/passwd"])(
-  "a survivor cannot make us write %s",
+  "the path %s in the survivor's listing is rejected",
   async (path) => {
     await expect(
       cloneVolume(

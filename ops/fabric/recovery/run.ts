@@ -36,7 +36,7 @@ export interface RecoveryRun {
 const up = ["up", "--yes", "--skip-preview", "--refresh"];
 const say = (line: string) => process.stderr.write(`${line}\n`);
 
-/** Decides what to do. A working quorum is never stopped: then only an interrupted recovery is finished. */
+/** Plans the recovery. A working quorum is never stopped; in that case only an interrupted recovery is completed. */
 export async function planRecovery({ recovery, quorum, site, place }: RecoveryRun): Promise<Assessment> {
   const network = networkOf(await currentState(place, site.plan));
   if (network === undefined) throw new UsageError(`stack ${place.stack} has no network yet; run pulumi up`);
@@ -55,11 +55,11 @@ export async function planRecovery({ recovery, quorum, site, place }: RecoveryRu
     .map((channel) => answers.flatMap(({ consents }) => consents?.[channel] ?? []))
     .every((views) => views.some(({ leads, size }) => leads && views.length >= raftQuorum(size)));
   if (!works || found.stale || Object.keys(found.heights).length === 0) return found;
-  const refusal = "the orderers have a quorum. For one that lost its data: ./consortium replace ORDERER";
+  const refusal = "the orderers have a quorum. To rebuild a single orderer, run ./consortium replace ORDERER";
   return { ...found, rebuilt: [], refused: found.interrupted ? [] : [refusal] };
 }
 
-/** Carries out an assessed recovery. Every part may be repeated. @throws Error */
+/** Runs an assessed recovery. Every step is safe to repeat. @throws Error */
 export async function recover(run: RecoveryRun, { rebuilt }: Assessment): Promise<void> {
   const { recovery, quorum, site, place } = run;
   const waves = wavesOf(site.plan, quorum.members);
@@ -80,7 +80,7 @@ export async function recover(run: RecoveryRun, { rebuilt }: Assessment): Promis
   });
 }
 
-/** `pulumi up` prepares new servers and creates missing volumes. It then fails, because it starts no orderer empty. */
+/** Runs `pulumi up` to prepare new servers and create missing volumes. It is expected to fail at an empty orderer. */
 async function createVolumes({ recovery, site, place }: RecoveryRun): Promise<void> {
   const allExist = async () =>
     (await Promise.all(recovery.orderers.map((one) => volumeExists(one, site.links)))).every(Boolean);
@@ -94,14 +94,14 @@ async function createVolumes({ recovery, site, place }: RecoveryRun): Promise<vo
 }
 
 async function copySurvivor({ recovery, site }: RecoveryRun): Promise<void> {
-  // Only now that all orderers are stopped is the comparison final.
+  // The comparison is final only now that all orderers are stopped.
   const { refused, rebuilt } = await withVolumes(site.links, "read", (open) => assess(recovery, open));
   if (refused.length > 0) throw new Error(refused.join("\n"));
   await withVolumes(site.links, "write", async (open) => {
     const shellOf = async (name: string): Promise<VolumeShell> => {
       const volume = recovery.orderers.find((one) => one.name === name);
       const shell = volume && (await open(volume));
-      if (!shell) throw new Error(`the volume of ${name} is gone`);
+      if (!shell) throw new Error(`the volume of ${name} is missing`);
       return (...args) => {
         requireLease();
         return shell(...args);

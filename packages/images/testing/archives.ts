@@ -7,7 +7,7 @@ export interface SampleImage {
   readonly architecture?: string;
   readonly os?: string;
   readonly layers: readonly Buffer[];
-  /** Text that changes the configuration and so the id. */
+  /** Text that changes the configuration, and therefore the ID. */
   readonly note?: string;
 }
 
@@ -17,13 +17,13 @@ interface Entry {
   readonly linkname?: string;
 }
 
-/** `sha256:…` of the content. */
+/** Returns `sha256:…` of the content. */
 export const sha256 = (content: string | Buffer): string =>
   `sha256:${createHash("sha256").update(content).digest("hex")}`;
 
 const hex = (content: string | Buffer) => sha256(content).slice(7);
 
-/** The image's configuration as text. */
+/** Returns the image's configuration as JSON. */
 export function sampleConfig({
   architecture = "amd64",
   os = "linux",
@@ -109,7 +109,7 @@ export async function writeTar(path: string, entries: readonly Entry[]): Promise
   await writeFile(path, Buffer.concat(chunks));
 }
 
-/** One image of an archive that holds many. */
+/** One image of a multi-image archive. */
 export interface NamedSample extends SampleImage {
   readonly tags: readonly string[];
 }

@@ -120,7 +120,7 @@ export class LoopbackOrderers {
     };
   }
 
-  /** A channel of Org1 and Org2 on the first `count` orderers. */
+  /** Returns a channel of Org1 and Org2 on the first `count` orderers. */
   genesis(channel: string, count: number): Genesis {
     const consenters = this.orderers.slice(0, count).map(({ name, port }) => ({
       ...{ host, port },
@@ -147,7 +147,7 @@ export class LoopbackOrderers {
     };
   }
 
-  /** Runs OpenSSL commands in a folder with Org1's `ca.pem` and `ca.key`, and an identity's `own.pem` and `own.key`. */
+  /** Runs OpenSSL in a directory with Org1's `ca.pem` and `ca.key`, and an identity's `own.pem` and `own.key`. */
   openssl({ certificate, privateKey }: SigningIdentity, ...commands: readonly string[]): string {
     const cwd = mkdtempSync(join(this.#folder, "openssl-"));
     const files = {
@@ -174,7 +174,7 @@ export class LoopbackOrderers {
     return String(commands.map(run).at(-1));
   }
 
-  /** A CRL that revokes an identity of Org1. */
+  /** Returns a CRL that revokes an identity of Org1. */
   crl(name: string): string {
     return this.openssl(this.identity("Org1", name), "ca -revoke own.pem", "ca -gencrl -crlexts aki");
   }

@@ -28,7 +28,7 @@ function identity(unit: string) {
 const signers = { orderer: identity("orderer"), peer: identity("peer") };
 const templates = { etcdraft: raftChannel, BFT: bftChannel, kafka: genesis };
 
-/** Block 0 of `mychannel`. */
+/** Returns a chain with only block 0 of `mychannel`. */
 export function newChain(type: keyof typeof templates): common.Block[] {
   const { ordering, ...rest } = templates[type];
   const organizations = ordering.organizations.map((one) => ({ ...one, caCertificate: ca.pem }));
@@ -36,7 +36,7 @@ export function newChain(type: keyof typeof templates): common.Block[] {
   return [common.Block.deserializeBinary(genesisBlock(content, origin))];
 }
 
-/** A chain with further blocks of one random transaction each. */
+/** Appends blocks with one random transaction each. */
 export function extended(
   chain: readonly common.Block[],
   count: number,
@@ -71,7 +71,7 @@ const field = (bytes: Uint8Array = Buffer.alloc(0)) => Buffer.concat([varint(byt
 const fields = (all: Uint8Array[] = []) =>
   Buffer.concat([varint(all.length), ...all.map((one) => field(one))]);
 
-/** Blocks in the format of Fabric's block files. */
+/** Encodes blocks in the format of Fabric's block files. */
 export function blockFile(blocks: readonly common.Block[]): Buffer {
   const records = blocks.map((block) => [
     varint(block.getHeader()?.getNumber() ?? 0),
@@ -83,10 +83,10 @@ export function blockFile(blocks: readonly common.Block[]): Buffer {
   return Buffer.concat(records.map((parts) => field(Buffer.concat(parts))));
 }
 
-/** A node's blocks. `lost`: it has no volume. */
+/** A node's blocks. `lost`: the node has no volume. */
 export type Stored = readonly common.Block[] | "lost" | "unreachable";
 
-/** Volumes as local directories: orderers `o0`…, peers `p0`…, and brokers `k0`…. */
+/** Creates volumes as local directories: orderers `o0`…, peers `p0`…, and brokers `k0`…. */
 export function storedNetwork(
   orderers: readonly Stored[],
   peers: readonly Stored[],

@@ -19,7 +19,7 @@ import { OrdererClient } from "../orderer-client.js";
 import { Deadline, until } from "../wait.js";
 import { direct, type LoopbackOrderers } from "./loopback-orderers.js";
 
-/** A channel on real orderers, with the results that Pulumi's state would keep of its steps. */
+/** A channel on real orderers, with the step results that Pulumi would store in its state. */
 export class TestChannel {
   readonly name = `c${randomBytes(4).toString("hex")}`;
   readonly genesis: Genesis;
@@ -56,20 +56,20 @@ export class TestChannel {
     return this;
   }
 
-  /** The edit of `ordering.batch`. */
+  /** Returns an edit of `ordering.batch`. */
   batch(changes: Partial<Genesis["ordering"]["batch"]>): Partial<Genesis> {
     const { ordering } = this.genesis;
     return { ordering: { ...ordering, batch: { ...ordering.batch, ...changes } } };
   }
 
-  /** A client of the first orderer. */
+  /** Returns a client for the first orderer. */
   client(identity = this.#network.secrets.sender): OrdererClient {
     const [first] = this.#network.orderers;
     if (!first) throw new Error("the orderers are not started");
     return new OrdererClient(first, identity, direct);
   }
 
-  /** The first orderer's configuration, once it is in block `atLeast` or a later one. */
+  /** Waits until the first orderer's configuration is in block `atLeast` or later, and returns it. */
   config(atLeast = 0) {
     return until(new Deadline(30), `configuration block ${atLeast}`, async () => {
       const block = await this.client().configBlock(this.name);
@@ -78,7 +78,7 @@ export class TestChannel {
     });
   }
 
-  /** MSP ids of those who signed the last update. */
+  /** Returns the MSP IDs of the last update's signers. */
   async lastSigners(): Promise<string[]> {
     const payload = (await this.config()).lastUpdate?.getPayload_asU8() ?? new Uint8Array();
     return common.ConfigUpdateEnvelope.deserializeBinary(
@@ -95,7 +95,7 @@ export class TestChannel {
     throw new Error(answer.status);
   }
 
-  /** Updates the channel without any of the product's checks. @throws Error when the orderer refuses */
+  /** Updates the channel without any of the product's checks. @throws Error when the orderer rejects it */
   async byHand(edit: Edit, signers = this.#network.secrets.admins): Promise<void> {
     const { root, number } = await this.config();
     const refused = await this.client().update(this.name, this.signed(root, edit, signers));

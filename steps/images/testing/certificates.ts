@@ -6,14 +6,14 @@ const algorithm = { name: "ECDSA", namedCurve: "P-256", hash: "SHA-256" };
 const notBefore = new Date("2026-01-01T00:00:00Z");
 const notAfter = new Date("2126-01-01T00:00:00Z");
 
-/** A server's certificate with its key, and the authority that signed it; all PEM. */
+/** A server's certificate and key, and the CA that signed it; all PEM. */
 export interface ServerIdentity {
   readonly caCertificate: string;
   readonly certificate: string;
   readonly key: string;
 }
 
-/** Creates an authority for one test, and a server certificate from it for one address. */
+/** Creates a test CA and a server certificate for one address. */
 export async function serverIdentity(address: string): Promise<ServerIdentity> {
   x509.cryptoProvider.set(webcrypto);
   const newKeys = () =>

@@ -4,7 +4,7 @@ import { LinkAgent } from "../link-agent.js";
 import { RegistryClient } from "../registry-client.js";
 import type { TestRegistry } from "./registry-double.js";
 
-/** A stream that is not a socket, like a channel of SSH: Node's TLS handles it in another way. */
+/** Opens a stream that is not a socket, like an SSH channel. Node's TLS handles such streams differently. */
 function channelTo(port: number): Promise<Duplex> {
   const socket = connect({ port, host: "127.0.0.1", allowHalfOpen: true });
   const channel = new Duplex({
@@ -19,7 +19,7 @@ function channelTo(port: number): Promise<Duplex> {
   socket.on("data", (piece) => {
     if (!channel.push(piece)) socket.pause();
   });
-  // Like sshd: first the end of the readable side, whatever is still to be written, and the close a moment later.
+  // Like sshd: end the readable side first, even with writes pending, and close shortly afterwards.
   const ended = () => {
     if (!channel.readableEnded) channel.push(null);
     setTimeout(() => channel.destroy(), 20);
@@ -32,7 +32,7 @@ function channelTo(port: number): Promise<Duplex> {
   });
 }
 
-/** A client of a registry on loopback, without SSH in between. */
+/** Returns a client for a registry on loopback, without SSH. */
 export function clientOf(
   { port, caCertificate, username, password }: Omit<TestRegistry, "close">,
   address = "127.0.0.1",

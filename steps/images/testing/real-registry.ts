@@ -16,8 +16,8 @@ export const registryBinary = fileURLToPath(new URL("../../../.cache/tools/bin/r
 export const hasRegistryBinary = existsSync(registryBinary);
 
 /**
- * Runs the registry on loopback with the configuration and files of the planned service, moved to a directory of the
- * test. The registry may still be starting when this returns.
+ * Runs the registry on loopback with the planned service's configuration and files, relocated to a temporary
+ * directory. The registry may still be starting when this returns.
  */
 export async function realRegistry(
   service: PlannedService,

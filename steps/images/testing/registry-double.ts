@@ -22,16 +22,16 @@ export interface RegistryDouble extends TestRegistry {
   readonly blobs: Set<string>;
   /** Text by `repository/digest`. */
   readonly manifests: Map<string, string>;
-  /** How many of the next blob uploads lose their connection half-way. */
+  /** Number of upcoming blob uploads that lose their connection midway. */
   breakUploads: number;
-  /** Whether it mounts blobs of other repositories. If not, it asks for an upload, as the API allows. */
+  /** Whether it mounts blobs from other repositories. If not, it requires an upload, as the API allows. */
   mounts: boolean;
 }
 
 const username = "consortium";
 const password = "canary-password";
 
-/** The parts of the Registry HTTP API v2 that a push uses, in memory, with TLS and a login. */
+/** Starts an in-memory registry with TLS and a login that implements the push part of the Registry HTTP API v2. */
 export async function registryDouble(): Promise<RegistryDouble> {
   const { caCertificate, certificate, key } = await serverIdentity("127.0.0.1");
   const double: Omit<RegistryDouble, "port" | "close"> = {

@@ -3,42 +3,42 @@ import { fail, type PreflightRow, pass, warn } from "../../preflight/report.js";
 import type { ClusterFacts } from "./facts.js";
 import type { ClusterCheckSpec } from "./spec.js";
 
-/** Minor versions. Sidecars came with 1.29, the end of a program's input over WebSockets with 1.30. */
+/** Kubernetes minor versions. Sidecars need 1.29; closing stdin over WebSockets needs 1.30. */
 const minors = { oldest: 30, run: 34 };
 
-/** Whether our objects and gates work on this version. */
+/** Checks that the Kubernetes version is supported. */
 export function checkVersion({ version }: Pick<ClusterFacts, "version">): PreflightRow {
   const minor = Number(/^v1\.(\d+)/.exec(version)?.[1]);
   const wanted = `1.${minors.run}`;
   if (minor < minors.oldest)
     return fail("kubernetes", version, `1.${minors.oldest} or later`, "upgrade the cluster");
   if (minor === minors.run) return pass("kubernetes", version, wanted);
-  return warn("kubernetes", version, wanted, "we have not run this version: try a trial stack on it first");
+  return warn("kubernetes", version, wanted, "this version is untested: deploy a trial stack on it first");
 }
 
-/** Whether the namespace is there for this network. */
+/** Checks that the namespace is available to this network. */
 export function checkNamespace(spec: ClusterCheckSpec, facts: ClusterFacts): PreflightRow {
   const { namespace, records } = facts;
   const name = spec.target.namespace;
-  const wanted = "one for this network";
+  const wanted = "available to this network";
   const refuse = (found: string, remedy: string) => fail("namespace", found, wanted, remedy);
   const isOurs = ({ metadata }: ClusterFacts["named"][number]) =>
     spec.network !== undefined && metadata?.labels?.[label.network] === spec.network;
   if (records && records.network !== spec.network)
     return refuse(
-      `${name} holds network ${records.network} of a stack ${records.stack}`,
-      "name another in cluster.namespace, or use that network's state",
+      `${name} holds network ${records.network} of stack ${records.stack}`,
+      "set a different cluster.namespace, or use that network's state",
     );
   if (namespace === undefined)
     return spec.createNamespace
       ? pass("namespace", `${name} will be created`, wanted)
       : refuse(`no namespace ${name}`, "create it, or set cluster.createNamespace: true");
   if (namespace !== "hidden" && namespace.metadata?.deletionTimestamp)
-    return refuse(`${name} is being deleted`, "wait until it is gone");
+    return refuse(`${name} is being deleted`, "wait until the deletion has finished");
   if (spec.createNamespace && (namespace === "hidden" || !isOurs(namespace)))
     return refuse(
-      `${name} is not ours to create and delete`,
-      "remove cluster.createNamespace, or name another in cluster.namespace",
+      `${name} is not managed by this stack`,
+      "remove cluster.createNamespace, or set a different cluster.namespace",
     );
   const ours = [...spec.names, ...Object.keys(spec.claims)];
   const taken = [
@@ -52,57 +52,57 @@ export function checkNamespace(spec: ClusterCheckSpec, facts: ClusterFacts): Pre
     ? `; if it is restored data of this network, label it ${label.network}=${spec.network}`
     : "";
   return refuse(
-    `not ours: ${taken.join(", ")}`,
-    `remove that, or name another in cluster.namespace${restored}`,
+    `not managed by this stack: ${taken.join(", ")}`,
+    `delete these objects, or set a different cluster.namespace${restored}`,
   );
 }
 
-/** Whether the operator may do all that the program and the verbs do, and the cluster admits our pods. */
+/** Checks that the operator has all required RBAC permissions, and that the cluster admits the pods. */
 export function checkRights({ denied, refusals: [refusal] }: ClusterFacts): PreflightRow[] {
-  const wanted = "those of the role edit";
+  const wanted = "those of the edit role";
   if (denied.length > 0) {
-    const found = `may not ${denied.slice(0, 3).join(", ")}${denied.length > 3 ? ` and ${denied.length - 3} more` : ""}`;
+    const found = `cannot ${denied.slice(0, 3).join(", ")}${denied.length > 3 ? ` and ${denied.length - 3} more` : ""}`;
     return [
       fail(
         "rights",
         found,
         wanted,
-        "ask the cluster's administrator for them; see docs/networks/kubernetes.md",
+        "request them from the cluster administrator; see docs/networks/kubernetes.md",
       ),
     ];
   }
   return [
-    pass("rights", "all that are needed", wanted),
+    pass("rights", "all required permissions", wanted),
     refusal === undefined
-      ? pass("admission", "no pod is refused", "pods are admitted")
+      ? pass("admission", "no pod is rejected", "pods are admitted")
       : fail(
           "admission",
           refusal,
           "pods are admitted",
-          "set cluster.user, the tier or the images as the policy wants, or have it changed",
+          "adjust cluster.user, the tier or the images to the policy, or have the policy changed",
         ),
   ];
 }
 
-/** Whether the gateway can take our routes. No row for a stack without routes. */
+/** Checks that the gateway accepts the stack's routes. Returns no row for a stack without routes. */
 export function checkGateway(
   { outside, target }: ClusterCheckSpec,
   { gateway, hasRoutes }: ClusterFacts,
 ): PreflightRow[] {
   if (outside?.type !== "TLSRoute") return [];
   const name = `${outside.gateway.namespace}/${outside.gateway.name}`;
-  const wanted = "a listener that passes TLS through";
+  const wanted = "a TLS passthrough listener";
   if (!hasRoutes)
     return [
       fail(
         "gateway",
         "the cluster has no TLSRoute v1",
         wanted,
-        "install Gateway API 1.5, or take another cluster.outside.type",
+        "install Gateway API 1.5, or choose another cluster.outside.type",
       ),
     ];
   if (gateway === "hidden")
-    return [warn("gateway", `may not look at ${name}`, wanted, "./consortium status tries it afterwards")];
+    return [warn("gateway", `no permission to read ${name}`, wanted, "./consortium status checks it later")];
   if (!gateway) return [fail("gateway", `no gateway ${name}`, wanted, "correct cluster.outside.gateway")];
   const fits = gateway.spec.listeners.some(
     ({ tls, allowedRoutes }) =>
@@ -116,7 +116,7 @@ export function checkGateway(
           "gateway",
           `${name} has none for ${target.namespace}`,
           wanted,
-          "give it one: protocol TLS, mode Passthrough, with allowedRoutes for our namespace",
+          "add a listener: protocol TLS, mode Passthrough, with allowedRoutes for the stack's namespace",
         ),
   ];
 }

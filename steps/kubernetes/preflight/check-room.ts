@@ -5,11 +5,11 @@ import { about, fail, type PreflightRow, pass, warn } from "../../preflight/repo
 import type { ClusterFacts } from "./facts.js";
 import type { ClusterCheckSpec } from "./spec.js";
 
-/** Whether there are enough nodes. One that is down or cordoned counts: that must not keep the operator from a change. */
+/** Checks that there are enough nodes. Nodes that are down or cordoned count, so that they do not block a change. */
 export function checkNodes(spec: ClusterCheckSpec, { nodes }: ClusterFacts): PreflightRow {
   const least = spec.spread === "required" ? spec.mostMembers : 1;
   const wanted = `${least} or more`;
-  if (nodes === "hidden") return warn("nodes", "may not look", wanted, "make sure of it yourself");
+  if (nodes === "hidden") return warn("nodes", "no permission to list", wanted, "verify this manually");
   const usable = nodes.filter((node) =>
     (node.spec?.taints ?? []).every(
       ({ key, value = "", effect }) =>
@@ -17,7 +17,7 @@ export function checkNodes(spec: ClusterCheckSpec, { nodes }: ClusterFacts): Pre
     ),
   );
   const found = String(usable.length);
-  // A pool may grow from nothing when pods wait.
+  // A node pool may scale up from zero when pods are pending.
   if (usable.length === 0)
     return (spec.spread === "required" ? fail : warn)(
       "nodes",
@@ -38,25 +38,25 @@ export function checkNodes(spec: ClusterCheckSpec, { nodes }: ClusterFacts): Pre
     if (has < needed)
       return warn(
         "nodes",
-        `${what} ${amount(what, has)} in all`,
+        `${what} ${amount(what, has)} in total`,
         amount(what, needed),
-        "unless the cluster grows by itself, add nodes or take a smaller tier",
+        "unless the cluster autoscales, add nodes or choose a smaller tier",
       );
   }
   return pass("nodes", found, wanted);
 }
 
-/** Whether each quota has room for the network, beside what others use of it. */
+/** Checks that each quota has enough capacity for the network, in addition to other workloads. */
 export function checkQuotas(
   { needs, names, claims: planned }: ClusterCheckSpec,
   { quotas, pods, claims }: ClusterFacts,
 ): PreflightRow[] {
-  // Not pods that leave, such as an old chaincode: they run until the end of the update.
+  // Excludes pods that will be removed, such as an old chaincode: they run until the end of the update.
   const ours = usageOf(
     pods.flatMap(({ metadata, spec }) => (names.includes(metadata?.labels?.[label.pod] ?? "") && spec) || []),
     claims.flatMap(({ metadata, spec }) => (Object.hasOwn(planned, metadata?.name ?? "") && spec) || []),
   );
-  // A quota with scopes may not be about our pods.
+  // A quota with scopes may not apply to the stack's pods.
   const general = quotas.filter(({ spec }) => !spec?.scopes && !spec?.scopeSelector);
   return general.map(({ metadata, spec, status }) => {
     const short = Object.entries(spec?.hard ?? {}).flatMap(([what, hard]) => {
@@ -70,13 +70,13 @@ export function checkQuotas(
     return about(
       metadata?.name ?? "",
       short.length === 0
-        ? pass("quota", "has room", "room")
-        : fail("quota", all("found"), all("wanted"), "have it raised, or make the network smaller"),
+        ? pass("quota", "sufficient", "enough capacity")
+        : fail("quota", all("found"), all("wanted"), "raise the quota, or reduce the size of the network"),
     );
   });
 }
 
-/** Sums of fractions of processors are not exact. */
+/** Tolerance for rounding errors in sums of fractional CPUs. */
 const rounding = 1e-6;
 
 function amount(what: string, figure: number): string {

@@ -10,15 +10,15 @@ import type { ClusterCheckSpec } from "./spec.js";
 
 const mebibytesOf = (quantity = "0") => readQuantity(quantity) / 1024 ** 2;
 
-/** Whether the claims that are not bound yet can get volumes. */
+/** Checks that the unbound claims can get volumes. */
 export function checkClass(
   spec: ClusterCheckSpec,
   { classes, volumes, drivers, claims }: ClusterFacts,
 ): PreflightRow {
-  const wanted = "one that gives volumes";
+  const wanted = "a class that provides volumes";
   const bound = claims.filter((claim) => claim.spec?.volumeName).map(({ metadata }) => metadata?.name);
   const open = Object.entries(spec.claims).flatMap(([name, size]) => (bound.includes(name) ? [] : size));
-  if (open.length === 0) return pass("storage class", "every claim has its volume", wanted);
+  if (open.length === 0) return pass("storage class", "every claim is bound", wanted);
   // The class of a claim cannot change.
   const stuck = claims
     .filter(
@@ -30,13 +30,13 @@ export function checkClass(
     const removal = commandLine([...kubectlOf(spec.target), "delete", "pvc", ...stuck]);
     return fail(
       "storage class",
-      `${stuck.length} claims still wait for another class`,
+      `${stuck.length} claims are pending with another class`,
       wanted,
-      `they hold nothing: ${removal}, then pulumi up --refresh`,
+      `they hold no data: ${removal}, then pulumi up --refresh`,
     );
   }
   if (classes === "hidden")
-    return warn("storage class", "may not look", wanted, "make sure of cluster.storageClass yourself");
+    return warn("storage class", "no permission to list", wanted, "verify cluster.storageClass manually");
   const chosen = classes.find(({ metadata }) =>
     spec.storageClass === undefined
       ? metadata?.annotations?.["storageclass.kubernetes.io/is-default-class"] === "true"
@@ -57,12 +57,12 @@ export function checkClass(
     if (lacking.length > 0)
       return fail(
         "storage class",
-        `${name} makes no volumes, and too few are free`,
+        `${name} has no provisioner, and too few volumes are available`,
         wanted,
         `create volumes of ${lacking.map(sizeQuantity).join(", ")}, or set another cluster.storageClass`,
       );
   }
-  // The name of a CSI driver has no slash. Nearly all register themselves, but they need not.
+  // A CSI driver's name has no slash. Most drivers register a CSIDriver object, but that is optional.
   if (
     !provisioner.includes("/") &&
     drivers !== "hidden" &&
@@ -77,7 +77,7 @@ export function checkClass(
   return pass("storage class", name, wanted);
 }
 
-/** Sizes for which no free volume is left, when the largest choose first. */
+/** Returns the sizes left without an available volume when the largest are assigned first. */
 function withoutVolume(sizes: readonly number[], volumes: readonly V1PersistentVolume[]): number[] {
   const free = volumes
     .filter(({ status }) => status?.phase === "Available")
@@ -91,7 +91,7 @@ function withoutVolume(sizes: readonly number[], volumes: readonly V1PersistentV
   return lacking;
 }
 
-/** One row for each role whose claims cannot get their new size. */
+/** Returns one row for each role whose claims cannot be resized. */
 export function checkSizes(spec: ClusterCheckSpec, { classes, claims }: ClusterFacts): PreflightRow[] {
   const rows = claims.flatMap(({ metadata, spec: claim }) => {
     const wanted = spec.claims[metadata?.name ?? ""];
@@ -102,7 +102,7 @@ export function checkSizes(spec: ClusterCheckSpec, { classes, claims }: ClusterF
     if (wanted === undefined || wanted === has || (wanted > has && grows)) return [];
     const role = metadata?.labels?.[label.role] ?? "";
     const why =
-      wanted < has ? "a volume cannot shrink" : `class ${claim?.storageClassName} lets no volume grow`;
+      wanted < has ? "a volume cannot shrink" : `class ${claim?.storageClassName} does not allow expansion`;
     const row = fail(
       "volume size",
       `${sizeQuantity(has)}, and ${why}`,
@@ -114,7 +114,7 @@ export function checkSizes(spec: ClusterCheckSpec, { classes, claims }: ClusterF
   return [...new Map(rows).values()];
 }
 
-/** One row for each claim that is being deleted, also of a member that this run would remove. */
+/** Returns one row for each claim that is being deleted, including those of members that this run would remove. */
 export function checkTerminating({ target }: ClusterCheckSpec, { claims }: ClusterFacts): PreflightRow[] {
   const pods = new Set(claims.flatMap(({ metadata }) => metadata?.labels?.[label.pod] ?? []));
   return terminatingAmong(claims, target, [...pods]).map(({ name, remedy }) =>

@@ -17,7 +17,7 @@ interface Gateway {
   };
 }
 
-/** What a cluster told. `hidden`: the operator may not look, as is usual with rights in one namespace only. */
+/** The observed state of a cluster. `hidden`: the operator lacks permission, as is usual with namespaced RBAC. */
 export interface ClusterFacts {
   readonly version: string;
   readonly namespace: k8s.V1Namespace | undefined | "hidden";
@@ -27,19 +27,19 @@ export interface ClusterFacts {
   readonly drivers: readonly k8s.V1CSIDriver[] | "hidden";
   readonly gateway: Gateway | undefined | "hidden";
   readonly hasRoutes: boolean;
-  /** Resources for which a right is missing. */
+  /** Operations that the operator is not permitted to perform. */
   readonly denied: readonly string[];
   readonly records: Records | undefined;
   readonly quotas: readonly k8s.V1ResourceQuota[];
   readonly pods: readonly k8s.V1Pod[];
   readonly claims: readonly k8s.V1PersistentVolumeClaim[];
-  /** The namespace's objects of the kinds that are named after our pods. */
+  /** The namespace's objects of the kinds that are named after the stack's pods. */
   readonly named: readonly k8s.KubernetesObject[];
-  /** Why sample pods would not be admitted. */
+  /** The reasons why sample pods would not be admitted. */
   readonly refusals: readonly string[];
 }
 
-/** Asks a cluster. Changes nothing. @throws ClusterError when it cannot be asked */
+/** Queries a cluster. Read-only. @throws ClusterError when a query fails */
 export async function clusterFacts(spec: ClusterCheckSpec): Promise<ClusterFacts> {
   const { target, outside } = spec;
   const api = await apiOf(target);
@@ -104,6 +104,6 @@ async function refusalsOf(api: Api, { target, samples }: ClusterCheckSpec): Prom
         (error: unknown) => [messageOf(error)],
       ),
   );
-  // A sample comes on top of the pods that run. The quota has a check of its own.
+  // A sample pod counts in addition to the running pods, so ignore quota errors. Quotas are checked separately.
   return (await Promise.all(asked)).flat().filter((said) => !said.includes("exceeded quota"));
 }

@@ -10,7 +10,7 @@ export interface Right {
 const read = ["get", "list", "watch"];
 const write = [...read, "create", "update", "patch", "delete"];
 
-/** What the operator must be allowed in the namespace. Kubernetes' role `edit` has all of it but the routes. */
+/** Returns the RBAC rules that the operator needs in the namespace. The `edit` role covers all but the routes. */
 export function rightsFor({ outside }: Pick<ClusterCheckSpec, "outside">): Right[] {
   const routes: Right = { apiGroups: ["gateway.networking.k8s.io"], resources: ["tlsroutes"], verbs: write };
   return [

@@ -14,7 +14,7 @@ import { checkClass, checkSizes, checkTerminating } from "./check-storage.js";
 import { type ClusterFacts, clusterFacts } from "./facts.js";
 import type { ClusterCheckSpec } from "./spec.js";
 
-/** Every check of a cluster. */
+/** Evaluates all cluster checks. */
 export function judgeCluster(spec: ClusterCheckSpec, facts: ClusterFacts): PreflightRow[] {
   return [
     checkVersion(facts),
@@ -30,8 +30,8 @@ export function judgeCluster(spec: ClusterCheckSpec, facts: ClusterFacts): Prefl
 }
 
 /**
- * Asks a cluster and judges its answers. One that cannot be asked is a failed row.
- * @param before the context of the last run. Under another name the same network must be found
+ * Queries a cluster and evaluates the result. An unreachable cluster yields a failed row.
+ * @param before the context of the last run. If the context changed, the same network must exist in the new one
  */
 export async function checkCluster(
   spec: ClusterCheckSpec,
@@ -46,9 +46,9 @@ export async function checkCluster(
       rows: [
         fail(
           "context",
-          "the network is not there",
+          "the network is not in this cluster",
           "the cluster that holds its data",
-          `put back cluster.context: ${before}`,
+          `restore cluster.context: ${before}`,
         ),
       ],
     };
@@ -57,13 +57,13 @@ export async function checkCluster(
     return {
       server,
       rows: [
-        fail("context", error.message, "its API server answers", `try: kubectl --context ${server} version`),
+        fail("context", error.message, "its API server responds", `try: kubectl --context ${server} version`),
       ],
     };
   }
 }
 
-/** Checks a cluster before anything on it is changed. All findings come in one table. */
+/** Checks a cluster before anything on it is changed. Reports all findings in one table. */
 export const clusterPreflight: Step<ClusterCheckSpec> = {
   async run(spec) {
     const { context } = JSON.parse(process.env.PULUMI_COMMAND_STDOUT || "{}") as {

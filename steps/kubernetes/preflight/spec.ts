@@ -6,26 +6,26 @@ import type { PlannedCluster } from "../../../topology/model/cluster.js";
 import type { ClusterPlan } from "../../../topology/model/plan.js";
 import { objectName } from "../../../topology/placement/kubernetes.js";
 
-/** Everything that preflight asks of a cluster. */
+/** The input of the cluster preflight. */
 export interface ClusterCheckSpec
   extends Pick<
     PlannedCluster,
     "target" | "createNamespace" | "storageClass" | "nodes" | "spread" | "outside"
   > {
-  /** Random id of the network; undefined until the first `up` has created it. */
+  /** Random ID of the network; undefined until the first `up` has created it. */
   readonly network: string | undefined;
   /** Members of the largest quorum. */
   readonly mostMembers: number;
   readonly needs: Usage;
-  /** Names of the pods, which their Services, Secrets and workloads have too. */
+  /** Names of the pods, shared by their Services, Secrets and workloads. */
   readonly names: readonly string[];
   /** Sizes in MiB, by claim. */
   readonly claims: Readonly<Record<string, number>>;
-  /** One pod for each set of roles, by those roles. The cluster is asked whether it would admit them. */
+  /** One sample pod for each set of roles, used for a dry-run admission check. */
   readonly samples: Readonly<Record<string, V1PodSpec>>;
 }
 
-/** What to ask for a plan. */
+/** Builds the cluster preflight spec of a plan. */
 export function clusterCheckSpec(
   plan: ClusterPlan,
   images: PodImages,

@@ -20,7 +20,7 @@ const entries = new Map<string, PackageEntry>(
   ].map((entry) => [entry.path, entry]),
 );
 
-test("a folder is placed with all below it, and nothing beside it", () => {
+test("a directory is uploaded recursively, without its siblings", () => {
   expect(
     filesOf({ sources: ["board"], texts: [] }, { entries }, {}).map(({ path, mode }) => `${mode} ${path}`),
   ).toEqual([
@@ -31,7 +31,7 @@ test("a folder is placed with all below it, and nothing beside it", () => {
   ]);
 });
 
-test("a link is placed as what it points to", () => {
+test("a symbolic link is uploaded as its target", () => {
   const [link] = filesOf({ sources: ["board/latest.jar"], texts: [] }, { entries }, {});
   expect(link).toMatchObject({
     sha256: "sum of board/app.jar",
@@ -39,7 +39,7 @@ test("a link is placed as what it points to", () => {
   });
 });
 
-test("a text of ours stands in the place of the package's", () => {
+test("a generated file replaces the package's file", () => {
   const texts = [
     { path: "board/config/application.properties", mode: "0644", from: { text: "a=2\n" } },
   ] as const;
@@ -55,23 +55,23 @@ test("a text of ours stands in the place of the package's", () => {
   ]);
 });
 
-test("a secret comes from the step's secrets and is refused without them", () => {
+test("a secret file comes from the step's secrets and fails without them", () => {
   const texts = [{ path: "board/db.properties", mode: "0600", from: { secret: "db" } }] as const;
   expect(filesOf({ sources: [], texts }, { entries }, { texts: { db: "p" } })).toMatchObject([
     { mode: "0600", size: 1 },
   ]);
   expect(() => filesOf({ sources: [], texts }, { entries }, {})).toThrow(
-    "board/db.properties: its content was not handed over",
+    "board/db.properties: its content is missing from the step's secrets",
   );
 });
 
-test("a source without a file is refused", () => {
+test("a source without a file is rejected", () => {
   expect(() => filesOf({ sources: ["flow"], texts: [] }, { entries }, {})).toThrow(
     "the package has no file at flow",
   );
 });
 
-test("what a linked folder holds is placed below the link, wherever the link stands", () => {
+test("the contents of a linked directory are uploaded under the link's path, at any depth", () => {
   const linked = new Map(
     [
       ...entries.values(),

@@ -4,7 +4,7 @@ import type { PackageFiles } from "../../../topology/wefe/package/types.js";
 import type { WantedFile } from "./scripts.js";
 import type { PlaceFilesSecrets, PlaceFilesSpec } from "./specs.js";
 
-/** A file to place, and the source of its content. */
+/** A file to upload, and the source of its content. */
 export type PlacedFile = WantedFile & {
   readonly size: number;
   readonly content:
@@ -13,8 +13,8 @@ export type PlacedFile = WantedFile & {
 };
 
 /**
- * The files under the root after a placement, by path: the named parts of the package, with our texts in place of the
- * package's own. A link of the package is placed as its target, a file or a folder with everything below it.
+ * Returns the files to upload, sorted by path: the named parts of the package, overlaid with the generated files. A
+ * symbolic link in the package is resolved to its target: a file, or a directory with all its contents.
  * @throws Error for a source without a file, or a secret that was not passed
  */
 export function filesOf(
@@ -37,7 +37,7 @@ export function filesOf(
   }
   for (const { path, mode, from } of texts) {
     const text = "text" in from ? from.text : secrets.texts?.[from.secret];
-    if (text === undefined) throw new Error(`${path}: its content was not handed over`);
+    if (text === undefined) throw new Error(`${path}: its content is missing from the step's secrets`);
     const content = { kind: "text", text } as const;
     placed.set(path, { path, mode, sha256: sha256(text), size: Buffer.byteLength(text), content });
   }

@@ -15,10 +15,10 @@ import { filesOf, type PlacedFile } from "./files.js";
 import { compareCommand, parseCompared, removeCommand, stampText, unpackCommand } from "./scripts.js";
 import type { PlaceFilesSecrets, PlaceFilesSpec, RemoveFilesSpec } from "./specs.js";
 
-/** Places a vendor's files and our texts on one server. See {@link PlaceFilesSpec}. */
+/** Uploads a vendor's files and the generated files to one server. See {@link PlaceFilesSpec}. */
 export const placeFiles: Step<PlaceFilesSpec, PlaceFilesSecrets> = {
   async run(spec, secrets) {
-    // The step runs in the project's folder, like the Pulumi program.
+    // The step runs in the project directory, like the Pulumi program.
     const reading = await DigestCache.during(digestCacheFile, (known) =>
       readPackage(spec.package.path, known),
     );
@@ -26,7 +26,7 @@ export const placeFiles: Step<PlaceFilesSpec, PlaceFilesSecrets> = {
       throw new Error(reading.findings.map(({ message, remedy }) => `${message}. ${remedy}`).join("\n"));
     if (reading.files.digest !== spec.package.sha256)
       throw new Error(
-        `${spec.package.path} has changed since the preview: sha256 ${reading.files.digest}, planned is ${spec.package.sha256}`,
+        `${spec.package.path} has changed since the preview: sha256 ${reading.files.digest}, expected ${spec.package.sha256}`,
       );
     const link = await dial(spec.server.ssh);
     try {
@@ -38,10 +38,10 @@ export const placeFiles: Step<PlaceFilesSpec, PlaceFilesSecrets> = {
 };
 
 /**
- * The step, over an open link.
- * @param base prefix of the stamp's path: "" on a server, a temporary directory in tests.
- * @returns what was done, and the run's id for the stamp: a later removal deletes only what this run placed
- * @throws Error that names the server and what it answered
+ * Runs the step over an open connection.
+ * @param base prefix of the marker's path: "" on a server, a temporary directory in tests.
+ * @returns statistics, and the run ID stored in the marker: a later removal deletes only the files of this run
+ * @throws Error with the server's name and output
  */
 export async function place(
   link: Link,
@@ -53,7 +53,7 @@ export async function place(
   const files = filesOf(spec, source, secrets);
   const listing = files.map(({ mode, sha256, path }) => `${mode} ${sha256} ${path}\n`).join("");
   const comparing = compareCommand(spec, base);
-  const compared = await ran(link, spec, comparing, listing, "comparing the placed files");
+  const compared = await ran(link, spec, comparing, listing, "comparing the uploaded files");
   const { differing, foreign } = parseCompared(compared);
   if (foreign.length > 0) throw new Error(foreignText(spec, foreign));
   const run = randomBytes(8).toString("hex");
@@ -62,36 +62,36 @@ export async function place(
   const started = Date.now();
   const archive = pack();
   const writing = write(archive, sent, source, stampText(spec, { digest: sha256(listing), run, files }));
-  // A broken connection ends the command first, and its error says more than the error of the archive.
+  // A broken connection fails the command first, and its error is more informative than the archive's.
   writing.catch(() => archive.destroy());
-  await ran(link, spec, unpackCommand(spec, base), Readable.from(archive), "placing files");
+  await ran(link, spec, unpackCommand(spec, base), Readable.from(archive), "uploading files");
   await writing;
   if (sent.length > 0)
     progress(`${spec.server.name}: ${sent.length} files under ${spec.root}, ${amount(bytes, started)}`);
   return { run, placed: sent.length, kept: files.length - sent.length, bytes };
 }
 
-/** The run's id, which a run prints and its removal reads. */
+/** The run ID, which an upload prints and its removal reads. */
 interface PlacedRun {
   readonly run: string;
 }
 
 function foreignText({ stack, root, server }: PlaceFilesSpec, foreign: readonly string[]): string {
   return [
-    `${server.name}: ${root} has files that stack ${stack} did not place and that differ from what it would place; nothing was changed:`,
+    `${server.name}: ${root} has files that stack ${stack} did not upload and that differ from the planned files; nothing was changed:`,
     ...foreign.map((path) => `  ${root}/${path}`),
-    `Another installation or another stack put them there. Stop what runs on them and keep them elsewhere, e.g. on ${server.name}: sudo mv ${root} ${root}.before`,
+    `Another installation or stack created them. Stop the services that use them and move them elsewhere, e.g. on ${server.name}: sudo mv ${root} ${root}.before`,
     "Then run pulumi up again.",
   ].join("\n");
 }
 
-/** Removes the files that {@link placeFiles} of the same resource has placed; files of others stay. */
+/** Removes the files that {@link placeFiles} uploaded for the same resource. Other files are left unchanged. */
 export const removeFiles: Step<RemoveFilesSpec> = {
   async run(spec) {
     const link = await dial(spec.server.ssh);
     try {
       const command = removeCommand(spec, runOf(process.env.PULUMI_COMMAND_STDOUT));
-      const removed = await ran(link, spec, command, "", "removing the placed files");
+      const removed = await ran(link, spec, command, "", "removing the uploaded files");
       return removed.trim() === "kept" ? { kept: spec.root } : { removed: spec.root };
     } finally {
       await link.close();
@@ -99,7 +99,7 @@ export const removeFiles: Step<RemoveFilesSpec> = {
   },
 };
 
-/** The run's id from its output; undefined for a run of an older release that printed none. */
+/** Parses the run ID from the step's output; undefined for a run of an older release that printed none. */
 function runOf(printed: string | undefined): string | undefined {
   return printed ? (JSON.parse(printed) as Partial<PlacedRun>).run : undefined;
 }
@@ -118,7 +118,7 @@ async function write(
   archive.finalize();
 }
 
-/** Root unpacks the archive, and times do not matter: the same files make the same archive. */
+/** Fixed ownership and time, which make the archive reproducible. Root unpacks it. */
 const common = { uid: 0, gid: 0, uname: "", gname: "", mtime: new Date(0) };
 
 async function ran(

@@ -62,11 +62,11 @@ async function differing(files: readonly WantedFile[]): Promise<string[]> {
 const config = wanted("board/config/application.properties", "a=1\n");
 const key = wanted("board/sdk key/sdk.key", "secret", "0600");
 
-test("everything differs where nothing is", async () => {
+test("all files differ when the root does not exist", async () => {
   expect(await differing([config, key])).toEqual([config.path, key.path]);
 });
 
-test("placed files lie there with their modes, and differ no more", async () => {
+test("uploaded files have their modes and no longer differ", async () => {
   const done = await place({ [config.path]: "a=1\n", [key.path]: "secret" }, [config, key]);
   expect(done).toMatchObject({ code: 0, stderr: "" });
   expect(await differing([config, key])).toEqual([]);
@@ -84,7 +84,7 @@ test.each([
   expect(await differing([config, key])).toEqual([config.path]);
 });
 
-test("what is no longer wanted goes, what others put there stays", async () => {
+test("obsolete files are removed, and unmanaged files are retained", async () => {
   await place({ [config.path]: "a=1\n", [key.path]: "secret" }, [config, key]);
   await writeFile(join(placement().root, "board/config/of-others"), "");
   await place({}, [config]);
@@ -95,16 +95,16 @@ test("what is no longer wanted goes, what others put there stays", async () => {
   ]);
 });
 
-test("a file that arrives damaged changes nothing", async () => {
+test("a file corrupted in transfer changes nothing", async () => {
   await place({ [config.path]: "a=1\n" }, [config]);
   const done = await place({ [config.path]: "half of i" }, [wanted(config.path, "half of it\n")]);
   expect(done.code).toBe(1);
-  expect(done.stderr).toContain(`${config.path} arrived damaged`);
+  expect(done.stderr).toContain(`${config.path} was corrupted in transfer`);
   expect(await readFile(join(placement().root, config.path), "utf8")).toBe("a=1\n");
   expect(await readdir(placement().root)).toEqual(["board"]);
 });
 
-test("removing takes what was placed with its empty folders, and nothing else", async () => {
+test("removal deletes only the uploaded files and empty directories", async () => {
   await place({ [config.path]: "a=1\n", [key.path]: "secret" }, [config, key]);
   await mkdir(join(placement().root, "board/logs"));
   await writeFile(join(placement().root, "board/logs/today"), "x");
@@ -115,7 +115,7 @@ test("removing takes what was placed with its empty folders, and nothing else", 
   expect(await run()).toMatchObject({ code: 0 });
 });
 
-test("removing takes nothing of a later run: the replaced resource goes after its successor has come", async () => {
+test("removal retains a later run's files, as a replaced resource is deleted after its successor runs", async () => {
   const remove = (run?: string) => attempt(["sh", "-c", removeCommand(placement(), run, base)]);
   await place({ [config.path]: "a=1\n" }, [config], "r1");
   await place({}, [config], "r2");
@@ -126,7 +126,7 @@ test("removing takes nothing of a later run: the replaced resource goes after it
   expect(await differing([config])).toEqual([config.path]);
 });
 
-test("a file that differs is foreign until a run of ours has placed it", async () => {
+test("a differing file is foreign until the stack has uploaded it", async () => {
   const own = join(placement().root, config.path);
   await mkdir(join(own, ".."), { recursive: true });
   await writeFile(own, "by hand\n");
@@ -138,7 +138,7 @@ test("a file that differs is foreign until a run of ours has placed it", async (
   expect(await differing([config])).toEqual([config.path]);
 });
 
-test("an empty folder, as Docker makes it for a missing file, gives way; one with content stops the run", async () => {
+test("an empty directory that Docker created for a missing file is replaced; a non-empty one fails", async () => {
   const own = join(placement().root, config.path);
   await mkdir(own, { recursive: true });
   expect(await differing([config])).toEqual([config.path]);
@@ -151,7 +151,7 @@ test("an empty folder, as Docker makes it for a missing file, gives way; one wit
   expect(await readFile(own, "utf8")).toBe("a=1\n");
 });
 
-test("a run that ends while files move leaves nothing that the next takes for foreign, or that stays", async () => {
+test("a run interrupted while moving files leaves no foreign or orphaned files", async () => {
   await place({ [config.path]: "a=1\n" }, [config]);
   const [moved, stuck] = [wanted("a", "1\n"), wanted("b", "1\n")];
   await mkdir(join(placement().root, "b/c"), { recursive: true });
@@ -166,7 +166,7 @@ test("a run that ends while files move leaves nothing that the next takes for fo
   expect(await readdir(join(placement().root, "board/config"))).toEqual([]);
 });
 
-test("a link that a container put in a folder's place leads root nowhere", async () => {
+test("root does not follow a symbolic link with which a container replaced a directory", async () => {
   const outside = join(base, "etc");
   const files = [config, key];
   await place({ [config.path]: "a=1\n", [key.path]: "secret" }, files);
@@ -178,9 +178,9 @@ test("a link that a container put in a folder's place leads root nowhere", async
   const done = await place({ [config.path]: "a=1\n" }, files);
   expect(done).toMatchObject({
     code: 1,
-    stderr: expect.stringMatching(/board\/config is a link; the stack/),
+    stderr: expect.stringMatching(/board\/config is a symbolic link; the stack/),
   });
-  // A file that is no longer wanted, and all files at the end, are removed where they were placed.
+  // Neither the removal of an obsolete file nor the final removal may follow the link.
   expect(await place({}, [key])).toMatchObject({ code: 0, stderr: "" });
   await place({}, files);
   await attempt(["sh", "-c", removeCommand(placement(), "r1", base)]);
@@ -195,7 +195,7 @@ test("a file behind a symbolic link differs even when its content is right", asy
   expect(await differing([config])).toEqual([config.path]);
 });
 
-test("nothing is placed behind a link that appears after the first check", async () => {
+test("nothing is written through a link that appears after the first check", async () => {
   await place({ [config.path]: "a=1\n" }, [config]);
   const [inside, outside] = [join(placement().root, "board/config"), join(base, "outside")];
   await mkdir(outside);
@@ -207,5 +207,5 @@ test("nothing is placed behind a link that appears after the first check", async
     `exec <${base}/in.tar; ${race}; ${unpackCommand(placement(), base)}`,
   ]);
   expect(await readdir(outside)).toEqual([]);
-  expect(done).toMatchObject({ code: 1, stderr: expect.stringContaining("is behind a link") });
+  expect(done).toMatchObject({ code: 1, stderr: expect.stringContaining("is behind a symbolic link") });
 });

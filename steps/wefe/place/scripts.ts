@@ -2,7 +2,7 @@ import { quote } from "../../../hosts/ssh/quote.js";
 import { stampFolder } from "../../../topology/drift/stamp.js";
 import type { PlacedRoot } from "./specs.js";
 
-/** A file as it should be under the root. */
+/** The desired state of a file under the root. */
 export interface WantedFile {
   /** Relative to the root. */
   readonly path: string;
@@ -11,21 +11,21 @@ export interface WantedFile {
   readonly sha256: string;
 }
 
-/** Name of the stamp of a placement. */
+/** Returns the name of an upload's marker. */
 export function stampName({ name }: Pick<PlacedRoot, "name">): string {
   return `placed-${name}`;
 }
 
-/** The stamp that a run of the step writes. */
+/** The marker that a run of the step writes. */
 export interface PlacedStamp {
-  /** Digest of everything that is placed. */
+  /** Digest of all uploaded files. */
   readonly digest: string;
-  /** Which run of the step wrote it, for {@link removeCommand}. */
+  /** ID of the run that wrote it, for {@link removeCommand}. */
   readonly run: string;
   readonly files: readonly WantedFile[];
 }
 
-/** The stamp's text. Drift compares the files that it lists with those on the server. */
+/** Renders the marker. Drift detection compares the files that it lists with those on the server. */
 export function stampText({ root }: PlacedRoot, { digest, run, files }: PlacedStamp): string {
   return [
     `script ${digest}`,
@@ -35,17 +35,17 @@ export function stampText({ root }: PlacedRoot, { digest, run, files }: PlacedSt
   ].join("\n");
 }
 
-/** What {@link compareCommand} found. */
+/** The result of {@link compareCommand}. */
 export interface Compared {
   /** Paths whose file on the server is missing or differs. */
   readonly differing: ReadonlySet<string>;
-  /** The differing paths where the file was not placed by the stack. */
+  /** The differing paths whose file was not uploaded by the stack. */
   readonly foreign: readonly string[];
 }
 
 /**
- * Command that reads `MODE SHA256 PATH` lines and prints the paths that differ on the server, each with the owner of
- * the file: the stack or somebody else. Needs root, because stamps belong to root.
+ * Returns a command that reads `MODE SHA256 PATH` lines and prints the paths that differ on the server, each marked as
+ * managed (`differs`) or `foreign`. Needs root, which owns the markers.
  */
 export function compareCommand(placement: PlacedRoot, base = ""): string {
   const root = quote(placement.root);
@@ -56,11 +56,11 @@ export function compareCommand(placement: PlacedRoot, base = ""): string {
     "real=$(pwd -P)",
     "while read -r mode sum path; do",
     '  seen=$(stat -c %04a -- "$path" 2>/dev/null || true)',
-    // A file behind a symbolic link is not ours, whatever its content: Docker would mount the link's target.
+    // A file behind a symbolic link always differs, because Docker would mount the link's target.
     '  [ "$(readlink -f -- "$path")" = "$real/$path" ] || seen=',
     '  if [ "$seen" = "$mode" ] && [ "$(sha256sum -- "$path" 2>/dev/null | cut -c1-64)" = "$sum" ]; then continue; fi',
     "  word=differs",
-    // An empty folder holds no files of others; a folder that is not empty stops the move.
+    // An empty directory holds no foreign files; a non-empty one makes the move fail.
     '  if [ -L "$path" ] || { [ -e "$path" ] && [ ! -d "$path" ]; }; then',
     `    printf '%s\n' "$ours" | grep -qxF -- ${root}/"$path" || word=foreign`,
     "  fi",
@@ -69,7 +69,7 @@ export function compareCommand(placement: PlacedRoot, base = ""): string {
   ].join("\n");
 }
 
-/** Reads what {@link compareCommand} printed. */
+/** Parses the output of {@link compareCommand}. */
 export function parseCompared(printed: string): Compared {
   const lines = printed.split("\n").filter((line) => line !== "");
   const after = (line: string) => line.slice(line.indexOf(" ") + 1);
@@ -80,10 +80,10 @@ export function parseCompared(printed: string): Compared {
 }
 
 /**
- * Command that unpacks a tar from its standard input into a temporary folder under the root and checks it against the
- * stamp that comes with it. Only then does it move each file to its place, so a broken transfer changes nothing. Files
- * that only the earlier stamp lists are removed. During the move the stamp lists the old and the new files, so that
- * after a killed run the next run does not take its files for somebody else's.
+ * Returns a command that unpacks a tar from standard input into a temporary directory under the root and verifies it
+ * against the included marker. Only then does it move the files into place, so a broken transfer changes nothing. Files
+ * that only the previous marker lists are removed. During the move the marker lists both old and new files, so that the
+ * run after a killed one does not treat them as foreign.
  */
 export function unpackCommand(placement: PlacedRoot, base = ""): string {
   const stamp = stampFile(placement, base);
@@ -98,27 +98,27 @@ export function unpackCommand(placement: PlacedRoot, base = ""): string {
     'tar -x -p --no-same-owner -f - -C "$incoming"',
     'mkdir -p "$incoming/files"',
     'new="$incoming/.stamp"',
-    // Checks those of the listed files that were sent; the others were compared before.
+    // Verifies only the files that were sent; the rest were compared earlier.
     `sed -n 's/^file //p' "$new" | while read -r sum path; do`,
     `  relative=\${path#${root}/}`,
     '  if [ -f "$incoming/files/$relative" ] && [ "$(sha256sum "$incoming/files/$relative" | cut -c1-64)" != "$sum" ]; then',
-    '    echo "$relative arrived damaged" >&2; exit 1',
+    '    echo "$relative was corrupted in transfer" >&2; exit 1',
     "  fi",
     "done",
     `(cd "$incoming/files" && find . -type d) | while read -r d; do`,
-    `  [ ! -L ${root}/"$d" ] || { printf '%s is a link; the stack places nothing behind it\n' ${root}/"\${d#./}" >&2; exit 1; }`,
+    `  [ ! -L ${root}/"$d" ] || { printf '%s is a symbolic link; the stack does not write through it\n' ${root}/"\${d#./}" >&2; exit 1; }`,
     "done",
-    // Copied beside the stamp first, then renamed: the root may be on another disk.
+    // Copied beside the marker first, then renamed, because the root may be on another disk.
     `keep() { cp "$1" ${stamp}.$$; mv -f ${stamp}.$$ ${stamp}; }`,
     `if [ -f ${stamp} ]; then cat ${stamp} "$new"; else cat "$new"; fi | sed -n '/^file /p' >"$incoming/.both"`,
     'keep "$incoming/.both"',
     ...linkSafeFunctions(placement),
     // Parents come before their entries.
     "find \"$incoming/files\" -mindepth 1 -printf '%P\\n' | while read -r f; do",
-    '  enter_parent "$root/$f" || { echo "$root/$f is behind a link; the stack places nothing there" >&2; exit 1; }',
+    '  enter_parent "$root/$f" || { echo "$root/$f is behind a symbolic link; the stack does not write through it" >&2; exit 1; }',
     "  to=./${f##*/}",
     '  if [ -d "$incoming/files/$f" ]; then mkdir -p "$to"; continue; fi',
-    // Docker creates a folder when the source of a bind is missing.
+    // Docker creates a directory when the source of a bind mount is missing.
     '  [ ! -d "$to" ] || rmdir "$to" || { echo "cannot replace the directory $root/$f" >&2; exit 1; }',
     '  mv -fT "$incoming/files/$f" "$to"',
     "done",
@@ -130,10 +130,10 @@ export function unpackCommand(placement: PlacedRoot, base = ""): string {
 }
 
 /**
- * Command that removes the files that a placement's stamp lists, then the stamp, then the folders that are empty
- * afterwards. A stamp of another run stays with its files, and the command prints that. The reason: a replaced resource
- * is removed after its successor has placed the files that containers use.
- * @param run the run of the step whose files are removed; undefined for a run that printed no id.
+ * Returns a command that removes the files listed in an upload's marker, the empty directories and the marker. If the
+ * marker belongs to another run, it removes nothing and prints `kept`: a replaced resource is deleted after its
+ * successor has uploaded the files that containers use.
+ * @param run ID of the run whose files are removed; undefined for a run that printed no ID.
  */
 export function removeCommand(placement: PlacedRoot, run: string | undefined, base = ""): string {
   const stamp = stampFile(placement, base);
@@ -151,8 +151,8 @@ export function removeCommand(placement: PlacedRoot, run: string | undefined, ba
 }
 
 /**
- * Shell functions `enter_parent PATH` and `remove PATH`. A running container may replace a directory with a symbolic link
- * at any moment, so we enter the directory first, check where we are, and then use only relative names.
+ * Returns the shell functions `enter_parent PATH` and `remove PATH`. A running container may replace a directory with a
+ * symbolic link at any moment, so they enter the directory, verify its real path, and then use only relative names.
  */
 function linkSafeFunctions({ root }: PlacedRoot): string[] {
   return [

@@ -1,6 +1,6 @@
 import type { Host } from "../../../hosts/host.js";
 
-/** A file of ours that is added to the package's files or replaces one. */
+/** A generated file that is added to the package's files or replaces one. */
 export interface PlacedText {
   /** Relative to the root. */
   readonly path: string;
@@ -9,38 +9,38 @@ export interface PlacedText {
   readonly from: { readonly text: string } | { readonly secret: string };
 }
 
-/** The root of a placement on one server. */
+/** The root directory of an upload on one server. */
 export interface PlacedRoot {
   readonly stack: string;
-  /** Unique on its server: the name of its stamp, e.g. `wefe`. */
+  /** The name of its marker, unique on its server, e.g. `wefe`. */
   readonly name: string;
-  /** Absolute folder on the server, e.g. `/opt/wefe`. */
+  /** Absolute directory on the server, e.g. `/opt/wefe`. */
   readonly root: string;
 }
 
 /**
- * `place-files`: the files of a vendor's package that a server's services mount, with our own texts over them. Files
- * that are already there are not sent. Files that an earlier run placed and this one does not are removed. A file that
- * no run placed and that differs is refused before any file is sent.
+ * `place-files`: uploads the files of a vendor's package that a server's services mount, overlaid with generated files.
+ * Up-to-date files are skipped, and obsolete files of earlier runs are removed. An unmanaged file that differs fails
+ * the step before any file is sent.
  */
 export interface PlaceFilesSpec extends PlacedRoot {
   readonly step: "place-files";
   readonly server: Host;
   /** The package, relative to the project, and its checksum. */
   readonly package: { readonly path: string; readonly sha256: string };
-  /** Files and folders of the package, each with everything below it. */
+  /** Files and directories of the package, included recursively. */
   readonly sources: readonly string[];
   readonly texts: readonly PlacedText[];
-  /** Digest of everything that is placed: it makes the step run again when only the package's content changes. */
+  /** Digest of all uploaded files. It makes the step run again when only the package's content changes. */
   readonly digest: string;
 }
 
-/** Contents of the texts that are secret, by the names in the spec. */
+/** Contents of the secret files, by their names in the spec. */
 export interface PlaceFilesSecrets {
   readonly texts?: Readonly<Record<string, string>>;
 }
 
-/** `remove-files`: removes what `place-files` has placed. */
+/** `remove-files`: removes the files that `place-files` uploaded. */
 export interface RemoveFilesSpec extends PlacedRoot {
   readonly step: "remove-files";
   readonly server: Host;

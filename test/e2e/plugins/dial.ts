@@ -1,4 +1,4 @@
-/** What a gate does: reaches the server of `TARGET` through whatever connection there is. */
+/** Connects to the server in `TARGET` as a gate does: through the broker if there is one, otherwise directly. */
 import { dial } from "../../../hosts/ssh/index.js";
 
 const link = await dial(JSON.parse(process.env.TARGET ?? ""));

@@ -1,4 +1,4 @@
-/** The knobs of the test stack. */
+/** The settings of the test stack. */
 export interface Spec {
   readonly server: {
     readonly host: string;
@@ -15,11 +15,11 @@ export interface Spec {
   /** Seconds. */
   readonly waitTimeout: number;
   readonly second: boolean;
-  /** A secret whose text must show nowhere; empty for none. */
+  /** A secret that must not appear anywhere. Empty for none. */
   readonly marker: string;
   /** A directory on the server. */
   readonly scratch: string;
-  /** A program that reaches the server through `dial`. */
+  /** A program that connects to the server through `dial`. */
   readonly dialProgram: string;
   readonly unsupported: boolean;
 }

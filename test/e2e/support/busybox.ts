@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSyn
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
-/** Puts an image with nothing but busybox into this machine's engine. */
+/** Imports a busybox-only image into the local Docker engine. */
 export function importBusybox(image: string): void {
   const root = mkdtempSync(join(tmpdir(), "consortium-busybox-"));
   const busybox = execFileSync("sh", ["-c", "command -v busybox"], { encoding: "utf8" }).trim();

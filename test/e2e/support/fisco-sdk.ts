@@ -8,8 +8,8 @@ import { fetchJars } from "../../../tools/jars.js";
 const folder = source("tools", "fisco-sdk");
 
 /**
- * What Java is told by the kind of SDK certificate. RSA needs nothing. Since version 16 Java has no secp256k1: Bouncy
- * Castle then reads the certificates, and OpenSSL, which SDKs of 2.9 and later use only when told to, speaks TLS.
+ * JVM options by SDK certificate type. RSA needs none. Java 16 removed secp256k1, so Bouncy Castle reads those
+ * certificates and OpenSSL handles TLS. SDK 2.9 and later use OpenSSL only if it is enabled explicitly.
  */
 const javaOptions: Readonly<Record<"rsa" | "ec", readonly string[]>> = {
   rsa: [],
@@ -19,10 +19,10 @@ const javaOptions: Readonly<Record<"rsa" | "ec", readonly string[]>> = {
   ],
 };
 
-/** For a program that ends after seconds: less is compiled and collected. */
+/** Reduces JIT and GC overhead for a short-lived process. */
 const shortLived = ["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"];
 
-/** FISCO BCOS's Java SDK in one version, with our program that asks a chain by it. */
+/** One version of the FISCO BCOS Java SDK, with a test program that queries a chain. */
 export class FiscoSdk {
   readonly #classPath: string;
 
@@ -30,7 +30,7 @@ export class FiscoSdk {
     this.#classPath = classPath;
   }
 
-  /** Fetches the SDK and compiles the program, once per version and content of both. */
+  /** Downloads the SDK and compiles the program. Cached by version and source checksum. */
   static async of(version: string): Promise<FiscoSdk> {
     await requireJava();
     const made = cached("fisco-sdk", `${version}-${(await checksumOf([folder])).slice(0, 12)}`);
@@ -40,7 +40,7 @@ export class FiscoSdk {
     if (!(await stat(classes).catch(() => undefined))) {
       const partial = `${classes}.partial`;
       await rm(partial, { recursive: true, force: true });
-      // Lombok, which the SDK brings, would offer itself as a processor, and fails on newer compilers.
+      // The SDK depends on Lombok, whose annotation processor fails on newer compilers.
       const options = ["-proc:none", "-d", partial, "-cp", `${jars}/*`];
       await run(["javac", ...options, join(folder, "AskChain.java")], { timeoutSeconds: 120 });
       await run(["mv", partial, classes]);
@@ -49,7 +49,7 @@ export class FiscoSdk {
   }
 
   /**
-   * Asks group 1 from a console's folder, where `conf/config.toml` is and the certificates that it names.
+   * Queries group 1 from a console directory, which holds `conf/config.toml` and the certificates it references.
    * @param contract looked up in the name service
    */
   ask(place: string, sdkCertificate: "rsa" | "ec", contract: string): Promise<Finished> {
@@ -69,5 +69,5 @@ export class FiscoSdk {
 async function requireJava(): Promise<void> {
   for (const argv of [["mvn", "--version"] as const, ["javac", "-version"] as const])
     if ((await attempt(argv)).code !== 0)
-      throw new Error(`${argv[0]} does not run. Java and Maven come with: npm run setup -- --only images`);
+      throw new Error(`${argv[0]} does not run. Install Java and Maven with: npm run setup -- --only images`);
 }

@@ -8,19 +8,19 @@ import { acceptedLogins } from "../../../lab/status.js";
 export interface Seen {
   readonly host: string;
   readonly id: string;
-  /** When it was made, in milliseconds. */
+  /** Creation time in milliseconds. */
   readonly created: number;
   readonly status: string;
 }
 
 const lab = currentLab();
 
-/** Runs a shell script on a lab host, past SSH. */
+/** Runs a shell script on a lab host, bypassing SSH. */
 export function onHost(host: string, script: string): Promise<string> {
   return inside(containerOf(lab, host), script);
 }
 
-/** Runs a shell script on hosts, if none are named on every one of the 13; output by host. */
+/** Runs a shell script on hosts (default: all 13). @returns the output by host */
 export async function onHosts(
   script: string,
   hosts: readonly string[] = thirteen,
@@ -47,7 +47,7 @@ export async function setDaemonDefaults(host: string): Promise<() => Promise<voi
   return () => restartAfter("rm /etc/docker/daemon.json");
 }
 
-/** What a stack has left on hosts: containers, volumes, networks, images, files of ours. By host, empty where nothing is. */
+/** Returns the containers, volumes, networks, images and files left on each host. Empty for a clean host. */
 export function leftOn(hosts: readonly string[] = thirteen): Promise<Record<string, string>> {
   const folders = ["/opt/wefe", "/var/lib/consortium", "/etc/docker/certs.d"];
   return onHosts(
@@ -59,7 +59,7 @@ export function leftOn(hosts: readonly string[] = thirteen): Promise<Record<stri
   );
 }
 
-/** The stack's containers by name, stopped ones too. */
+/** Returns the stack's containers by name, including stopped ones. */
 export async function containers(
   stack: string,
   hosts: readonly string[] = thirteen,
@@ -82,14 +82,14 @@ export async function containers(
   );
 }
 
-/** Names of the containers that are not the same in both. */
+/** Returns the names of the containers that were added, removed or replaced. */
 export function changed(before: Record<string, Seen>, after: Record<string, Seen>): string[] {
   return [...new Set([...Object.keys(before), ...Object.keys(after)])]
     .filter((name) => before[name]?.id !== after[name]?.id)
     .sort();
 }
 
-/** SSH logins each host accepted since it was made. */
+/** Counts the SSH logins that each host has accepted since its creation. */
 export async function logins(hosts: readonly string[] = thirteen): Promise<Record<string, number>> {
   const counts = await Promise.all(
     hosts.map(async (host) => [host, await acceptedLogins(lab, host)] as const),
@@ -97,7 +97,7 @@ export async function logins(hosts: readonly string[] = thirteen): Promise<Recor
   return Object.fromEntries(counts);
 }
 
-/** Logins by host between two counts, hosts without any left out. */
+/** Returns the new logins by host between two counts, omitting hosts without any. */
 export function newLogins(
   before: Record<string, number>,
   after: Record<string, number>,
@@ -109,14 +109,14 @@ export function newLogins(
   );
 }
 
-/** A container that was away: from its end to the next start under its name, in milliseconds. */
+/** A container's downtime in milliseconds: from its exit to the next start under the same name. */
 export interface Absence {
   readonly name: string;
   readonly from: number;
   readonly to: number;
 }
 
-/** Absences of the stack's containers since a moment, in the order in which they began, by the events that Docker keeps. */
+/** Returns the downtimes of the stack's containers since a given time, in start order, from Docker events. */
 export async function absences(stack: string, since: Date, hosts: readonly string[]): Promise<Absence[]> {
   const format = "{{.TimeNano}} {{.Action}} {{.Actor.Attributes.name}}";
   const from = Math.floor(since.getTime() / 1000);
@@ -146,14 +146,14 @@ export async function absences(stack: string, since: Date, hosts: readonly strin
 
 /** A file on a host that holds private keys. */
 export interface KeyFile {
-  /** `container:path` for one that was put into a container, the path for one in a volume or a folder of ours. */
+  /** `container:path` for a file in a container. A plain path for a file in a volume or a managed directory. */
   readonly path: string;
-  /** How many keys stand in it. */
+  /** Number of keys in the file. */
   readonly keys: number;
   readonly sha256: string;
 }
 
-/** Every file with a private key in PEM that lies on a host beside the files of images. */
+/** Returns all files on a host that contain a PEM private key, excluding image content. */
 export async function keyFiles(host: string): Promise<KeyFile[]> {
   const begin = "'^-----BEGIN ([A-Z]+ )?PRIVATE KEY-----'";
   const output = await onHost(

@@ -19,12 +19,12 @@ import type { PlannedService } from "../../../topology/model/service.js";
 
 const loopback = "127.0.0.1";
 
-/** Files of an SDK by the name that the console has for them. */
+/** SDK files, by their file name in the console. */
 export type SdkFiles = Readonly<Record<"ca.crt" | "sdk.crt" | "sdk.key", string>>;
 
 /**
- * A chain of two nodes of `union` and two of `bank` whose every file is the planner's, on loopback, where the lab's
- * stand-in plays the nodes as plain processes.
+ * A chain on loopback with two `union` nodes and two `bank` nodes. The planner generates all files, and the lab's stub
+ * runs the nodes as plain processes.
  */
 export class LoopbackChain {
   readonly #folder = mkdtempSync(join(tmpdir(), "loopback-chain-"));
@@ -39,13 +39,13 @@ export class LoopbackChain {
     this.#material = materialOf(plan);
   }
 
-  /** Plans a chain, writes its nodes' files and starts one after the other: each dials those before it at once. */
+  /** Plans a chain, writes the node files and starts the nodes in sequence. Each dials the earlier ones at startup. */
   static async start(sdkCertificate: "rsa" | "ec"): Promise<LoopbackChain> {
     const chain = new LoopbackChain(await planned(sdkCertificate));
     try {
       await chain.#run();
     } catch (error) {
-      // Nobody else can: the caller gets no chain.
+      // The caller receives no chain and so cannot stop it.
       await chain.stop();
       throw error;
     }
@@ -84,18 +84,18 @@ export class LoopbackChain {
     return this.#sdk("union").peers;
   }
 
-  /** What an agency's SDK gets. */
+  /** Returns an agency's SDK files. */
   sdkFiles(agency: string): SdkFiles {
     return sdkFilesOf(this.#sdk(agency), this.#material);
   }
 
-  /** What the same agency's SDK gets on another chain that was planned alike: the same names, other keys. */
+  /** Returns the agency's SDK files for another chain with the same plan: the same names, different keys. */
   strangersFiles(agency: string): SdkFiles {
     this.#strangers ??= materialOf(this.#plan);
     return sdkFilesOf(this.#sdk(agency), this.#strangers);
   }
 
-  /** Writes union's console as planned, some of its files as given. Returns the folder that it runs in. */
+  /** Writes union's planned console files, with optional overrides. Returns the console's directory. */
   console(instead: Partial<SdkFiles> = {}): string {
     const folder = join(this.#folder, `console-${this.#consoles++}`);
     const service = this.#plan.services.find(({ role }) => role === "fisco-console");
@@ -105,7 +105,7 @@ export class LoopbackChain {
     return folder;
   }
 
-  /** Waits until all nodes are connected, then enters a contract into the name service, in block 1 of every node. */
+  /** Waits until all nodes are connected, then registers a contract in the name service, in block 1 of every node. */
   async register(entry: CnsEntry): Promise<void> {
     const others = this.nodeIds.length - 1;
     await this.#untilAll("getPeers", z.array(z.unknown()).length(others));
@@ -117,7 +117,7 @@ export class LoopbackChain {
     await this.#untilAll("getBlockNumber", z.literal("0x1"));
   }
 
-  /** What the nodes wrote to their logs about SDKs so far. */
+  /** Returns the nodes' log lines about SDK connections. */
   channelLog(): string[] {
     return this.#plan.fisco.nodes
       .map(({ name }) => join(this.#folder, name, "log"))
@@ -142,7 +142,7 @@ export class LoopbackChain {
     await Promise.all(this.#plan.fisco.nodes.map(({ name }) => this.#until(name, method, wanted)));
   }
 
-  /** Asks a node by JSON-RPC until it answers so. @throws Error after a minute */
+  /** Polls a node over JSON-RPC until the response matches. @throws Error after a minute */
   async #until(name: string, method: string, wanted: z.ZodType): Promise<void> {
     const node = this.#plan.fisco.nodes.find((one) => one.name === name);
     const body = JSON.stringify({ jsonrpc: "2.0", method, params: [1], id: 1 });
@@ -151,7 +151,7 @@ export class LoopbackChain {
       (await fetch(`http://${loopback}:${node?.rpcPort}`, { method: "POST", body })).json();
     const deadline = Date.now() + 60_000;
     while (!accepted.safeParse(await ask().catch(() => undefined)).success) {
-      if (Date.now() > deadline) throw new Error(`${name}: ${method} is not answered as wanted in a minute`);
+      if (Date.now() > deadline) throw new Error(`${name}: no matching response to ${method} within a minute`);
       await sleep(100);
     }
   }
@@ -165,7 +165,7 @@ export class LoopbackChain {
   #write(service: PlannedService, mounted: string, folder: string): void {
     for (const { path, mode, source } of service.files) {
       const text = source.kind === "text" ? source.text : this.#material.get(source.name);
-      if (text === undefined) throw new Error(`${service.name}: nothing to put into ${path}`);
+      if (text === undefined) throw new Error(`${service.name}: no content for ${path}`);
       write(join(folder, relative(mounted, path)), text, Number.parseInt(mode, 8));
     }
   }
@@ -196,7 +196,7 @@ async function planned(sdkCertificate: "rsa" | "ec"): Promise<ReturnType<typeof 
   );
 }
 
-/** Material of a plan with new keys, valid from now. */
+/** Generates a plan's key material with new keys, valid from now. */
 function materialOf({ fisco }: ReturnType<typeof planOf>): ReadonlyMap<string, string> {
   const { keys, timestampMs } = sourcesOf(fisco);
   const newKeys = (named: object, make: () => string) =>

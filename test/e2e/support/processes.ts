@@ -4,21 +4,21 @@ import { containerOf, currentLab } from "../../../lab/lab.js";
 import { parseStat } from "../../../tools/processes.js";
 import { hostAbove } from "../../canary/process-tree.js";
 
-/** The machine that the lab runs on: the operator's. */
+/** The operator's machine, which runs the lab. */
 export const operatorsMachine = "here";
 
-/** Between two looks, in ms. */
+/** Polling interval. */
 const pauseMs = 300;
 
 /**
- * Looks at every process of this machine, the lab hosts' included, several times a second, and keeps each command line
- * that it sees: an argument is seen by every user of a server.
+ * Samples all local processes, including those of lab hosts, several times a second and records their command lines.
+ * Every user on a server can read process arguments.
  */
 export class ProcessWatch {
-  /** Host by the process id of its first process. */
+  /** Host by the PID of its init process. */
   readonly #hosts: ReadonlyMap<number, string>;
   readonly #seen = new Map<string, Set<string>>();
-  /** Processes with their command lines that were looked at already. */
+  /** PID and command line pairs that are already recorded. */
   readonly #known = new Set<string>();
   readonly #timer: NodeJS.Timeout;
   #looking = false;
@@ -28,7 +28,7 @@ export class ProcessWatch {
     this.#timer = setInterval(() => void this.#look(), pauseMs);
   }
 
-  /** Starts watching lab hosts, which have to stay up meanwhile, and this machine. */
+  /** Starts watching this machine and the lab hosts, which must stay up meanwhile. */
   static async start(hosts: readonly string[]): Promise<ProcessWatch> {
     const lab = currentLab();
     const pids = await docker([
@@ -45,14 +45,14 @@ export class ProcessWatch {
     );
   }
 
-  /** The command lines that were seen, their words apart by spaces, by host and for {@link operatorsMachine}. */
+  /** Stops and returns the observed command lines, space-separated, by host and for {@link operatorsMachine}. */
   stop(): ReadonlyMap<string, readonly string[]> {
     clearInterval(this.#timer);
     return new Map([...this.#seen].map(([machine, lines]) => [machine, [...lines]]));
   }
 
   async #look(): Promise<void> {
-    // On a busy machine a look may take longer than the pause.
+    // On a busy machine a scan may take longer than the interval.
     if (this.#looking) return;
     this.#looking = true;
     const pids = (await readdir("/proc")).filter((entry) => /^\d+$/.test(entry)).map(Number);
@@ -69,7 +69,7 @@ export class ProcessWatch {
   }
 }
 
-/** Parents by process id, of a process and of all above it; fewer when one of them has ended. */
+/** Reads the parent PIDs of a process and its ancestors. Stops at a process that has exited. */
 async function parentsOf(pid: number): Promise<ReadonlyMap<number, number>> {
   const parents = new Map<number, number>();
   for (let at = pid; at > 0 && !parents.has(at); ) {

@@ -6,7 +6,7 @@ import { cached } from "../../../ops/checkout.js";
 import type { LabStack } from "./stack.js";
 
 /**
- * Runs the program in the README of a new bundle, in an empty environment. The checkout's packages are above its folder.
+ * Runs the sample in a new bundle's README with an empty environment. It resolves packages from the checkout.
  * @returns the address that it dialled
  */
 export async function callWithBundle(stack: LabStack): Promise<string> {

@@ -17,26 +17,26 @@ import { containers, onHosts } from "./hosts.js";
 import { operatorsMachine as here } from "./processes.js";
 import type { LabStack } from "./stack.js";
 
-/** What was searched, and why it is no proof. */
+/** The result of a secret search. */
 export interface SearchReport {
-  /** `place | looked at | found`, for people. */
+  /** Human-readable table: `location | searched | found`. */
   readonly table: string;
-  /** Secrets that were found, and places in which nothing was looked at; empty when all is well. */
+  /** Leaked secrets, and locations where nothing was searched. Empty on success. */
   readonly complaints: readonly string[];
 }
 
-/** What the tests know of the run that is to be searched. */
+/** The deployment to search. */
 export interface Run {
   readonly stack: LabStack;
-  /** The password that was planted as the registry's login. */
+  /** The planted registry password. */
   readonly registryLogin: string;
-  /** Command lines that were seen while `up` ran, by machine. */
+  /** Command lines observed during `up`, by machine. */
   readonly processes: ReadonlyMap<string, readonly string[]>;
 }
 
 /**
- * Looks for every secret input of a stack in everything that a run leaves or shows: state, output of the CLI and of
- * `./consortium`, audit file, plans, temporary files, process lists, and on every server logs, definitions and files.
+ * Searches for every secret input of a stack in the state, the output of `pulumi` and `./consortium`, the audit file,
+ * plans, temporary files, process lists, and each server's logs, container configuration and files.
  */
 export async function searchForSecrets({ stack, registryLogin, processes }: Run): Promise<SearchReport> {
   const canaries = [
@@ -52,7 +52,7 @@ export async function searchForSecrets({ stack, registryLogin, processes }: Run)
     const expected = { services: await servicesByHost(stack) };
     const missing = secretInputs
       .filter(({ id, lab }) => typeof lab === "string" && canaries.every(({ input }) => input !== id))
-      .map(({ id }) => `${id}: no such secret was looked for`);
+      .map(({ id }) => `${id}: this secret was not searched for`);
     return {
       table: `${canaries.length} secrets\n${tableText(looked, expected)}`,
       complaints: [...missing, ...complaints(looked, expected)],
@@ -62,7 +62,7 @@ export async function searchForSecrets({ stack, registryLogin, processes }: Run)
   }
 }
 
-/** Runs a program with a secret among its arguments; the audit file is to name the program only. */
+/** Runs a program with a secret argument. The audit file must record only the program name. */
 async function runWithSecretArgument(stack: LabStack): Promise<Canary> {
   const value = newCanaryValue("exec-argument");
   const words = ["exec", ...stack.chosen, "kafka1", "--", "sh", "-c", `: ${value}`];
@@ -78,7 +78,7 @@ async function operatorsSecrets(): Promise<Canary[]> {
   ];
 }
 
-/** Every key and password that the stack made for itself, by the name of its resource. */
+/** Returns every key and password that the stack generated, named after its resource. */
 async function generatedSecrets(stack: LabStack): Promise<Canary[]> {
   const { stdout } = await stack.silently("stack", "export", "--show-secrets", "--stack", stack.name);
   const { deployment } = JSON.parse(stdout) as StateExport;
@@ -94,12 +94,12 @@ async function generatedSecrets(stack: LabStack): Promise<Canary[]> {
       typeof pem === "string" ? [secretLine(pem)] : [],
     );
     const values = typeof result === "string" ? [...keys, result] : keys;
-    if (values.length === 0) throw new Error(`${name}: the exported state does not tell its secret`);
+    if (values.length === 0) throw new Error(`${name}: the exported state does not contain its secret`);
     return [canaryOf(input, name, values)];
   });
 }
 
-/** What the verbs and the CLI show, the stack's plan and the process lists, as files; gives the steps that search them. */
+/** Writes command output, the plan and the process lists to files. Returns the steps that search them. */
 async function writeEvidence(
   stack: LabStack,
   processes: Run["processes"],
@@ -120,11 +120,11 @@ async function writeEvidence(
     ["pulumi stack output", () => stack.pulumi("stack", "output", "--json", "--stack", stack.name)],
     ["pulumi config", () => stack.pulumi("config", "--stack", stack.name)],
   ];
-  // Few at a time: a server's sshd takes ten logins at once.
+  // Limit concurrency: sshd accepts ten simultaneous logins.
   const steps = await inParallel(3, shown, async ([place, command], nth) => {
     const { stdout, stderr } = await command();
     const file = join(folder, `${nth}.txt`);
-    // An error alone is no output that was looked at.
+    // An error without stdout does not count as searched output.
     await writeFile(file, stdout === "" ? "" : `${stdout}${stderr}`);
     return searchStep(`printed: ${place}`, here, [file]);
   });
@@ -145,20 +145,20 @@ async function searchHere(
   shown: readonly string[],
 ): Promise<Looked[]> {
   const steps = [
-    // First, before the search itself has put anything into the temporary folder but its marker.
-    searchStep("temporary folder of all commands", here, [stack.temporary]),
+    // Runs first, while the marker is the only file that the search has added to the temporary directory.
+    searchStep("temporary directory of all commands", here, [stack.temporary]),
     searchStep("state, its history and its backups", here, [stateFolder]),
-    searchStep("Pulumi's own folder", here, [join(pulumiHome, "workspaces")]),
+    searchStep("Pulumi workspaces", here, [join(pulumiHome, "workspaces")]),
     searchStep("stack file", here, [stack.file]),
     searchStep("audit file", here, [stack.auditFile]),
-    searchStep("all that pulumi and ./consortium printed", here, [stack.log]),
+    searchStep("output of pulumi and ./consortium", here, [stack.log]),
     ...shown,
   ];
   const script = searchScript(canaries, steps);
   return parseSearch(canaries, await run(["sh", "-s"], { stdin: script, env: { TMPDIR: stack.temporary } }));
 }
 
-/** Searches all hosts side by side, each in one command. */
+/** Searches all hosts in parallel, with one command each. */
 async function searchHosts(canaries: readonly Canary[]): Promise<Looked[]> {
   const outputs = await Promise.all(
     thirteen.map((host) => onHosts(searchScript(canaries, hostSteps(host)), [host])),

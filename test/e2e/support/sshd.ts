@@ -8,22 +8,22 @@ import { ensureHostImage } from "../../../lab/host-image.js";
 import { source } from "../../../ops/checkout.js";
 import { sha256 } from "../../../topology/sha256.js";
 
-// What a killed run left behind is removed by name, and another checkout's tests may run at the same time.
+// Leftovers of a killed run are removed by name, and another checkout's tests may run concurrently.
 const name = `consortium-lab-sshd-${sha256(source()).slice(0, 8)}`;
 
-/** This machine as a server: an OpenSSH server in a container of the lab's host image, with this machine's engine. */
+/** The local machine as a server: OpenSSH in a container of the lab's host image, with the local Docker engine. */
 export interface MachineServer {
   readonly target: SshTarget;
-  /** Logins so far. */
+  /** Returns the number of logins so far. */
   logins(): Promise<number>;
-  /** Connections that are open, logged in or not. */
+  /** Returns the number of open connections, authenticated or not. */
   connections(): Promise<number>;
   close(): Promise<void>;
 }
 
 /**
- * Starts it with OpenSSH's default limits. The machine's own programs are not touched: it need not have an sshd.
- * @param folder for its keys; commands see it under the same path
+ * Starts the server with OpenSSH's default limits. The local machine is not modified and needs no sshd.
+ * @param folder directory for its keys, mounted at the same path
  */
 export async function startMachineServer(folder: string, authorized: string): Promise<MachineServer> {
   const { reference } = await ensureHostImage();
@@ -41,7 +41,7 @@ export async function startMachineServer(folder: string, authorized: string): Pr
     ...["--entrypoint=/bin/sh", reference],
     ...["-c", 'mkdir -p /run/sshd && exec /usr/sbin/sshd -D -e -f "$0"', join(own, "config")],
   ]);
-  await until(`port ${port} of ${name} answers`, async () => {
+  await until(`port ${port} of ${name} to open`, async () => {
     const probe = `exec 3<>/dev/tcp/127.0.0.1/${port}`;
     return (await tryDocker(["exec", name, "bash", "-c", probe])).code === 0;
   });
@@ -75,7 +75,7 @@ function hexadecimal(port: number): string {
 async function until(what: string, look: () => Promise<boolean>): Promise<void> {
   const deadline = Date.now() + 30_000;
   while (!(await look())) {
-    if (Date.now() > deadline) throw new Error(`not so after 30 s: ${what}`);
+    if (Date.now() > deadline) throw new Error(`timed out after 30 s waiting for ${what}`);
     await new Promise((resolve) => setTimeout(resolve, 100));
   }
 }

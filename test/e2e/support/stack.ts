@@ -13,13 +13,13 @@ import { stateFolder } from "../../../ops/tool-environment.js";
 import type { ManualStack } from "../../../topology/testing/stack.js";
 import { workspace } from "./workspace.js";
 
-/** A stack file's `config:` as far as the tests edit it. */
+/** The parts of a stack file's `config:` that tests edit. */
 export interface Configuration {
   "consortium:data"?: StackInput["data"];
   "consortium:accept"?: StackInput["accept"];
   "consortium:cluster"?: StackInput["cluster"];
   "consortium:inventory"?: string;
-  /** A secret stands there as the engine encrypted it. */
+  /** Secrets appear here in Pulumi's encrypted form. */
   "consortium:images"?: {
     archives?: string;
     registry?: { server: string };
@@ -29,15 +29,15 @@ export interface Configuration {
   "consortium:fisco": StackInput["fisco"] & {};
 }
 
-/** Login for a registry that no image comes from: its password is a secret that the tests plant. */
+/** Login for an unused registry. Its password is a secret that the tests plant. */
 const planted = { address: "registry.invalid", username: "reader" } as const;
 
 /** A stack of the real program on the lab, driven by the real CLI. */
 export class LabStack {
   readonly name: string;
-  /** All that any command printed, for the search for secrets. */
+  /** Log file with the output of all commands, for the secret search. */
   readonly log: string;
-  /** Temporary folder of everything that is run here, for the same search. It is short: sockets stand in it. */
+  /** Temporary directory of all commands, also searched for secrets. The path is short because it holds sockets. */
   readonly temporary: string;
   readonly #file: string;
   readonly #folder: string;
@@ -53,7 +53,7 @@ export class LabStack {
     this.log = join(folder, "commands.log");
   }
 
-  /** Makes the stack from a stack file of the tests. */
+  /** Creates the stack from a test stack file. */
   static async create(name: string, file: string): Promise<LabStack> {
     await mkdir(stateFolder, { recursive: true });
     const folder = await workspace(name, source(file));
@@ -64,42 +64,42 @@ export class LabStack {
     return stack;
   }
 
-  /** Its stack file, as it is now. */
+  /** Path of the current stack file. */
   get file(): string {
     return join(this.#folder, `Pulumi.${this.name}.yaml`);
   }
 
-  /** Options that make a verb use this stack. */
+  /** Command-line options that select this stack. */
   get chosen(): readonly string[] {
     return ["--file", this.file];
   }
 
-  /** Where its verbs write down what was run. */
+  /** Path of the stack's audit file. */
   get auditFile(): string {
     return eventFile({ file: this.file });
   }
 
-  /** Where the agent that holds the lab's key listens. */
+  /** Socket of the ssh agent that holds the lab's key. */
   get agentSocket(): string {
     return this.#env.SSH_AUTH_SOCK ?? "";
   }
 
-  /** Runs `pulumi ARGS` in the stack's folder; the result tells how it ended. */
+  /** Runs `pulumi ARGS` in the stack's directory. Does not throw on a non-zero exit status. */
   async pulumi(...args: string[]): Promise<Finished> {
     return await this.#run(["pulumi", "-C", this.#folder, ...args]);
   }
 
-  /** As `pulumi`, for output that holds secrets: it is not logged. */
+  /** Like `pulumi`, but does not log the output. Use it for output that contains secrets. */
   async silently(...args: string[]): Promise<Finished> {
     return await attempt(["pulumi", "-C", this.#folder, ...args], { cwd: source(), env: this.#env });
   }
 
-  /** Gives the stack a login for a registry, its password as a secret; it stays through {@link configure}. */
+  /** Sets a registry login with a secret password, which {@link configure} preserves. */
   async plantRegistryLogin(password: string): Promise<void> {
     const path = "consortium:images.credentials.password";
     const { code, stderr } = await attempt(
       ["pulumi", "-C", this.#folder, "config", "set", "--secret", "--path", path, "--stack", this.name],
-      // The CLI reads the value from its standard input, so that it is in no process list.
+      // Pass the value on stdin to keep it out of the process list.
       { cwd: source(), env: this.#env, stdin: password },
     );
     if (code !== 0) throw new Error(`pulumi config set: exit status ${code}\n${stderr}`);
@@ -110,14 +110,14 @@ export class LabStack {
   }
 
   /**
-   * Starts `pulumi ARGS` and does not wait for it: for runs that are cut off. It leads a process group of its own, as in
-   * a terminal, where Ctrl-C reaches the whole group. What it prints goes to nobody but the caller.
+   * Starts `pulumi ARGS` without waiting, so that the caller can interrupt it. It runs in its own process group, as in
+   * a terminal, where Ctrl-C reaches the whole group. Its output is not logged.
    */
   start(...args: string[]): ChildProcessByStdio<null, Readable, Readable> {
     return this.#start("pulumi", ["-C", this.#folder, ...args]);
   }
 
-  /** The same for `./consortium ARGS --file FILE`. */
+  /** Starts `./consortium ARGS --file FILE` in the same way. */
   startVerb(...args: string[]): ChildProcessByStdio<null, Readable, Readable> {
     return this.#start("./consortium", [...args, ...this.chosen]);
   }
@@ -131,7 +131,7 @@ export class LabStack {
     });
   }
 
-  /** `pulumi destroy`, and the stack is forgotten. @throws Error with the last lines when it fails. */
+  /** Runs `pulumi destroy` and removes the stack. @throws Error with the last output lines if it fails */
   async destroy(): Promise<void> {
     const { code, stdout, stderr } = await this.pulumi(
       ...["destroy", "--yes", "--skip-preview", "--remove", "--stack", this.name],
@@ -139,7 +139,7 @@ export class LabStack {
     if (code !== 0) throw new Error(`pulumi destroy: exit status ${code}\n${(stdout + stderr).slice(-3000)}`);
   }
 
-  /** `pulumi up` and its summary, e.g. `{ created: 232 }`. @throws Error with the last lines when it fails. */
+  /** Runs `pulumi up`. @returns its output and summary, e.g. `{ created: 232 }`. @throws Error if it fails */
   async up(...args: string[]): Promise<{ text: string; summary: Readonly<Record<string, number>> }> {
     const { code, stdout, stderr } = await this.pulumi(
       ...["up", "--yes", "--skip-preview", "--non-interactive", "--stack", this.name, ...args],
@@ -150,29 +150,29 @@ export class LabStack {
     return { text, summary: summaryOf(text) };
   }
 
-  /** Runs `./consortium ARGS --file FILE --json` and gives what it printed. @throws Error unless it ends with 0. */
+  /** Runs `./consortium ARGS --file FILE --json` and parses the output. @throws Error on a non-zero exit status */
   async consortium<T>(...args: string[]): Promise<T> {
     const { code, stdout, stderr } = await this.ask(...args);
     if (code !== 0) throw new Error(`consortium ${args.join(" ")}: exit status ${code}\n${stdout}${stderr}`);
     return JSON.parse(stdout) as T;
   }
 
-  /** Runs `./consortium ARGS --file FILE --json`; its exit status is an answer. */
+  /** Runs `./consortium ARGS --file FILE --json`. Does not throw on a non-zero exit status. */
   ask(...args: string[]): Promise<Finished> {
     return this.verb(...args, ...this.chosen, "--json");
   }
 
-  /** Runs `./consortium ARGS` as it is given; its exit status is an answer. */
+  /** Runs `./consortium ARGS` without added options. Does not throw on a non-zero exit status. */
   verb(...args: string[]): Promise<Finished> {
     return this.#run(["./consortium", ...args]);
   }
 
-  /** As `verb`, for arguments that hold secrets: neither they nor the output are logged. */
+  /** Runs `./consortium ARGS` without logging the arguments or output. Use it for secret arguments. */
   verbSilently(...args: string[]): Promise<Finished> {
     return attempt(["./consortium", ...args], { cwd: source(), env: this.#env });
   }
 
-  /** Changes the stack's configuration for the runs that follow; starts from the committed file each time. */
+  /** Edits the configuration for subsequent commands. Each call starts from the committed file. */
   async configure(edit: (configuration: Configuration) => void = () => {}): Promise<void> {
     await workspace(this.name, this.#file);
     const document = parse(await readFile(this.file, "utf8")) as { config: Configuration };
@@ -192,7 +192,7 @@ export class LabStack {
   }
 }
 
-/** The counts under `Resources:`; `+-` is a replacement. */
+/** Parses the counts under `Resources:`. `+-` is a replacement. */
 export function summaryOf(text: string): Record<string, number> {
   const block = text.slice(text.lastIndexOf("Resources:"));
   return Object.fromEntries(

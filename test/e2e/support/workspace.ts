@@ -4,10 +4,10 @@ import { parse, stringify } from "yaml";
 import { cached, root, source } from "../../../ops/checkout.js";
 
 /**
- * A folder under `.cache/` from which a stack of the tests runs: they change its file, and the committed one must stay
- * as it is. The program and its relative paths are the checkout's.
+ * Creates a directory under `.cache/` for a test stack, so that tests can edit its stack file without changing the
+ * committed one. The program and its relative paths resolve to the checkout.
  * @param stackFile `Pulumi.<stack>.yaml` or another file with a stack's configuration
- * @returns the folder, for `pulumi -C`
+ * @returns the directory, for `pulumi -C`
  */
 export async function workspace(stack: string, stackFile: string): Promise<string> {
   const folder = cached("stacks", stack);
@@ -22,7 +22,7 @@ export async function workspace(stack: string, stackFile: string): Promise<strin
   return folder;
 }
 
-/** The line that an earlier run put there; without it the stack's secrets cannot be read any more. */
+/** Reads the `encryptionsalt` line from an earlier run. Without it the stack's secrets cannot be decrypted. */
 async function saltOf(file: string): Promise<string | undefined> {
   const text = await readFile(file, "utf8").catch(() => "");
   return text.split("\n").find((line) => line.startsWith("encryptionsalt:"));

@@ -8,7 +8,7 @@ const peer0: Anchor = { host: "peer0.org1.example.com", port: 7051 };
 const peer1: Anchor = { host: "peer1.org1.example.com", port: 7051 };
 const bar: Anchor = { host: "bar.org5.example.com", port: 7051 };
 
-test("a channel's organisations are read with their anchors", () => {
+test("readChannelConfig returns organisations with their anchor peers", () => {
   const block = channelBlock(channelConfig({ Org1MSP: [peer0], Org5MSP: [] }));
   expect(readChannelConfig(block)).toMatchObject({
     channel: "mychannel",
@@ -29,24 +29,24 @@ test.each([
   { has: [], wanted: [peer0], change: true },
   { has: [peer0], wanted: [peer1], change: true },
   { has: [peer0], wanted: [], change: true },
-])("$has.length anchors, $wanted.length wanted: update needed is $change", ({ has, wanted, change }) => {
+])("$has.length anchor peers, $wanted.length desired: update needed is $change", ({ has, wanted, change }) => {
   const block = channelBlock(channelConfig({ Org1MSP: has, Org5MSP: [] }));
   expect(anchorUpdate(block, "Org1MSP", wanted) !== undefined).toBe(change);
 });
 
-test("an organisation outside the channel is named", () => {
+test("an update for an organisation outside the channel fails with its name", () => {
   const block = channelBlock(channelConfig({ Org1MSP: [] }));
   expect(() => anchorUpdate(block, "Org5MSP", [bar])).toThrow(
     "Org5MSP is not an organisation of channel mychannel",
   );
 });
 
-describe.skipIf(!haveFabricTools && !wantFabricTools)("read by Fabric's own tools", () => {
-  test("the tools that the set-up builds are there", () => expect(haveFabricTools).toBe(true));
+describe.skipIf(!haveFabricTools && !wantFabricTools)("compared with Fabric's tools", () => {
+  test("the tools are installed", () => expect(haveFabricTools).toBe(true));
 
   test.each([
-    { rule: "first anchors enter the group", before: { Org1MSP: [], Org5MSP: [] } },
-    { rule: "later ones replace the value", before: { Org1MSP: [peer1], Org5MSP: [bar] } },
+    { rule: "adding the first anchor peers", before: { Org1MSP: [], Org5MSP: [] } },
+    { rule: "replacing anchor peers", before: { Org1MSP: [peer1], Org5MSP: [bar] } },
   ])("configtxlator computes the same update: $rule", ({ before }) => {
     const original = channelConfig(before);
     const updated = channelConfig({ ...before, Org1MSP: [peer0] });

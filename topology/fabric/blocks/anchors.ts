@@ -8,7 +8,7 @@ import { configUpdate } from "./update.js";
 const key = "AnchorPeers";
 
 /**
- * The update that gives an organisation these anchor peers, or undefined when it has them already (in whatever order).
+ * Returns the update that sets an organisation's anchor peers, or undefined if it already has them (in any order).
  * @throws Error when the organisation is not in the channel.
  */
 export function anchorUpdate(

@@ -14,7 +14,7 @@ export interface OwnIdentities<Admin extends Identity> {
   readonly nodes?: readonly Identity[];
 }
 
-/** An update with the fewest admins who must sign it, or why it must not be signed. */
+/** An update with a minimal set of admins to sign it, or the reason for refusing it. */
 export type Authorization<Admin> =
   | { readonly update: common.ConfigUpdate; readonly signers: readonly Admin[] }
   | { readonly refused: string };
@@ -78,7 +78,7 @@ function invalidatedIdentity(
   return undefined;
 }
 
-/** The policies that a channel needs, each with the role of those who sign for it. */
+/** The policies that a channel needs, each with the role of its signers. */
 const vitalPolicies = {
   "/Channel/Admins": "admin",
   "/Channel/Orderer/Admins": "admin",
@@ -107,7 +107,7 @@ function unsatisfiablePolicy(
   return undefined;
 }
 
-/** An organisation of another owner is assumed to have one identity in each role. */
+/** Assumes that an external organisation has one identity in each role. */
 function existingSigners(root: common.ConfigGroup, own: readonly Identity[]): Signer[] {
   const foreign = [...mspsOf(root).keys()].filter((mspId) => !own.some((one) => one.mspId === mspId));
   return [...validateAll(root, own), ...foreign.flatMap((id) => roles.map((role) => signerInRole(id, role)))];

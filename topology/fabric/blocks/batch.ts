@@ -2,7 +2,7 @@ import { orderer } from "@hyperledger/fabric-protos";
 import { goDuration } from "../../go-duration.js";
 import type { Message } from "./group.js";
 
-/** When a block is cut. */
+/** Block cutting parameters. */
 export interface Batch {
   readonly timeoutMs: number;
   readonly maxMessageCount: number;
@@ -10,7 +10,7 @@ export interface Batch {
   readonly preferredMaxBytes: number;
 }
 
-/** The values of a channel's orderer group that say when a block is cut. */
+/** Returns the batch values of a channel's orderer group. */
 export function batchValues(batch: Batch): Record<string, Message> {
   const size = new orderer.BatchSize();
   size.setMaxMessageCount(batch.maxMessageCount);

@@ -7,16 +7,16 @@ import type { GroupContent } from "./group.js";
 import { pemBytes } from "./msp.js";
 import { signaturePolicy } from "./policies.js";
 
-/** An orderer that takes part in BFT, as a channel's configuration names it. */
+/** A BFT consenter in a channel configuration. */
 export interface BftConsenter extends Consenter {
-  /** Its number in the channel, from 1. Nobody else ever gets it. */
+  /** Unique consenter id in the channel, starting at 1. */
   readonly id: number;
   readonly mspId: string;
   /** Its enrollment certificate, PEM. Blocks are valid when enough of these have signed them. */
   readonly identity: string;
 }
 
-/** Timing of BFT in milliseconds, and sizes in messages. */
+/** BFT options. Times are in milliseconds, sizes in messages. */
 export interface BftOptions {
   readonly requestForwardTimeout: number;
   readonly requestComplainTimeout: number;
@@ -30,7 +30,7 @@ export interface BftOptions {
   readonly incomingMessageBufferSize: number;
 }
 
-/** The orderers of a channel on BFT. */
+/** The consensus configuration of a BFT channel. */
 export interface BftContent {
   readonly type: "BFT";
   readonly consenters: readonly BftConsenter[];
@@ -38,8 +38,8 @@ export interface BftContent {
 }
 
 /**
- * What a channel's orderer group says about BFT. The consenters and the policy for blocks belong together: orderers
- * refuse an update that changes only one of them, and peers take no block by the wrong policy.
+ * Returns the BFT part of a channel's orderer group. The consenters and the block validation policy must match:
+ * orderers reject an update that changes only one of them, and peers reject blocks under the wrong policy.
  */
 export function bftPart({ consenters, options }: BftContent, batch: Batch): GroupContent {
   const type = new orderer.ConsensusType();
@@ -68,7 +68,7 @@ function mappingOf(consenters: readonly BftConsenter[]): common.Orderers {
   return made;
 }
 
-/** The policy for blocks: so many of exactly these identities must have signed (Fabric's common/policies/bft.go). */
+/** Returns the block validation policy: a quorum of these identities must sign (Fabric, common/policies/bft.go). */
 export function signedByQuorum(consenters: readonly common.Consenter[]): common.Policy {
   const gate = new common.SignaturePolicy.NOutOf();
   gate.setN(bftQuorum(consenters.length));
@@ -92,8 +92,8 @@ export function signedByQuorum(consenters: readonly common.Consenter[]): common.
 }
 
 /**
- * Orderers on BFT cut blocks by these options instead of the channel's batch timeout, so both say the same. The leader
- * changes only when it fails: Fabric refuses a leader that rotates.
+ * Builds the SmartBFT options. BFT orderers cut blocks by these options instead of the channel's batch timeout, so both
+ * get the same values. Leader rotation stays off because Fabric rejects it.
  */
 function metadata(options: BftOptions, batch: Batch): orderer.smartbft.Options {
   const made = new orderer.smartbft.Options();

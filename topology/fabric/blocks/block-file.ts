@@ -44,8 +44,8 @@ class Cursor {
 }
 
 /**
- * Consecutive blocks from an offset on, and where they end. A record is: length, number, data hash, previous hash,
- * transactions, metadata (Fabric, common/ledger/blkstorage/block_serialization.go).
+ * Reads consecutive blocks from an offset and returns them with their end offset. A record is: length, number, data
+ * hash, previous hash, transactions, metadata (Fabric, common/ledger/blkstorage/block_serialization.go).
  */
 function readRecords(file: Buffer, start: number): { blocks: StoredBlock[]; end: number } {
   const blocks: StoredBlock[] = [];
@@ -76,7 +76,7 @@ function readRecords(file: Buffer, start: number): { blocks: StoredBlock[]; end:
   }
 }
 
-/** The blocks of a whole block file. A partly written last one is left out, as Fabric does. @throws Error when it is corrupt */
+/** Parses a block file. Like Fabric, skips a partly written last block. @throws Error if the file is corrupt */
 export function blocksInFile(file: Buffer): StoredBlock[] {
   const { blocks, end } = readRecords(file, 0);
   const rest = new Cursor(file, end);
@@ -86,7 +86,7 @@ export function blocksInFile(file: Buffer): StoredBlock[] {
   return blocks;
 }
 
-/** The complete blocks in the last bytes of a block file. Empty unless the last of them ends with the file. */
+/** Returns the complete blocks in the tail of a block file. Empty unless the last block ends with the file. */
 export function blocksInTail(tail: Buffer): StoredBlock[] {
   for (let start = 0; start < tail.length; start += 1) {
     const { blocks, end } = readRecords(tail, start);
@@ -96,7 +96,7 @@ export function blocksInTail(tail: Buffer): StoredBlock[] {
   return [];
 }
 
-/** Number of the first block, from the first 20 bytes of a block file. */
+/** Returns the number of the first block, given the first 20 bytes of a block file. */
 export function firstNumberIn(head: Buffer): number {
   const cursor = new Cursor(head, 0);
   cursor.varint();

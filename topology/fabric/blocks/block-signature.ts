@@ -3,7 +3,7 @@ import { common, msp } from "@hyperledger/fabric-protos";
 import { configOf, headerBytes } from "./block.js";
 
 /**
- * Whether an orderer of a configuration signed a block's header, which a peer cannot forge. Expiry is ignored.
+ * Checks that an orderer of a configuration signed a block's header, which a peer cannot forge. Ignores expiry.
  * Source: Fabric, protoutil/blockutils.go.
  */
 export function isSignedByOrderer(bytes: Uint8Array, configBlock: Uint8Array): boolean {
@@ -38,7 +38,7 @@ export function isSignedByOrderer(bytes: Uint8Array, configBlock: Uint8Array): b
   }
 }
 
-/** On BFT a signature names its signer by consenter id. */
+/** Resolves the signer. On BFT, a signature identifies its signer by consenter id. */
 function signerOf(signature: common.MetadataSignature, ordering: common.ConfigGroup | undefined) {
   const named = signature.getSignatureHeader_asU8();
   if (named.length > 0) {

@@ -22,7 +22,7 @@ export function readBlock(bytes: Uint8Array): BlockIdentity {
   };
 }
 
-/** Whether a block's data is what its header commits to. */
+/** Checks that a block's data matches the hash in its header. */
 export function hasValidDataHash(bytes: Uint8Array): boolean {
   const block = parse(bytes);
   const hash = Buffer.from(block.getHeader()?.getDataHash_asU8() ?? []).toString("hex");
@@ -36,11 +36,11 @@ export interface ConfigBlock {
   readonly config: common.Config;
   /** The channel group of `config`. */
   readonly root: common.ConfigGroup;
-  /** The signed update that led to it. */
+  /** The signed update that produced it. */
   readonly lastUpdate: common.Envelope | undefined;
 }
 
-/** The configuration in a configuration block, with its channel. @throws Error for any other block */
+/** Returns the configuration and channel of a configuration block. @throws Error for any other block */
 export function configOf(bytes: Uint8Array): ConfigBlock {
   const block = parse(bytes);
   const payload = firstPayload(block);
@@ -55,7 +55,7 @@ export function configOf(bytes: Uint8Array): ConfigBlock {
   return { channel: header.getChannelId(), number, config, root, lastUpdate: envelope.getLastUpdate() };
 }
 
-/** Number of the newest configuration block, as this block of the same channel tells it. @throws Error */
+/** Returns the number of the last configuration block from a block's metadata. @throws Error */
 export function lastConfigIn(bytes: Uint8Array): number {
   const entries = parse(bytes).getMetadata()?.getMetadataList_asU8() ?? [];
   const signed = entries[common.BlockMetadataIndex.SIGNATURES];
@@ -87,7 +87,7 @@ function channelHeader(payload: common.Payload): common.ChannelHeader {
   );
 }
 
-/** The header's DER form, which is hashed and signed: SEQUENCE { number INTEGER, previous OCTET STRING, data OCTET STRING }. */
+/** Encodes a header for hashing and signing: SEQUENCE { number INTEGER, previous OCTET STRING, data OCTET STRING }. */
 export function headerBytes(header: common.BlockHeader): Buffer {
   const content = Buffer.concat([
     der(0x02, integer(header.getNumber())),
@@ -97,13 +97,13 @@ export function headerBytes(header: common.BlockHeader): Buffer {
   return der(0x30, content);
 }
 
-/** Tag, length, content. One length byte is enough: nothing in a header is longer than 127 bytes. */
+/** Encodes tag, length and content. One length byte suffices: no header field exceeds 127 bytes. */
 function der(tag: number, content: Uint8Array): Buffer {
   if (content.length > 127) throw new Error("the block's header is too long");
   return Buffer.concat([Buffer.from([tag, content.length]), content]);
 }
 
-/** A non-negative integer, big-endian. A leading zero is added when the first bit would otherwise mean a sign. */
+/** Encodes a non-negative integer, big-endian, with a leading zero if the sign bit would be set. */
 function integer(value: number): Buffer {
   const hex = value.toString(16);
   const bytes = Buffer.from(hex.length % 2 === 0 ? hex : `0${hex}`, "hex");

@@ -30,15 +30,15 @@ export interface Ordering {
   readonly batch: Batch;
 }
 
-/** What the organisations of a channel agreed on, where it differs from Fabric's examples. */
+/** A channel's policy and ACL overrides, relative to Fabric's sample configuration. */
 export interface Agreement {
-  /** Texts of policies by name: `ANY Endorsement`, or a signature policy. */
+  /** Policy expressions by name: `ANY Endorsement`, or a signature policy. */
   readonly policies: Readonly<Record<string, string>>;
-  /** The policy that guards a resource of the peers, by the resource. Absent: nothing is said of any. */
+  /** Policy names by peer resource. If absent, no ACLs are set. */
   readonly acls?: Readonly<Record<string, string>>;
 }
 
-/** The one consortium of the system channel. */
+/** The only consortium of the system channel. */
 export const consortiumName = "SampleConsortium";
 
 /** Capabilities by version (Fabric's version matrix). Every node must run at least that version. */
@@ -51,7 +51,7 @@ export const capabilitiesOf: Record<
   "3.1": { channel: "V3_0", orderer: "V2_0", application: "V2_5" },
 };
 
-/** The root group of the system channel. */
+/** Builds the root group of the system channel. */
 export function systemChannelGroup(
   version: FabricVersion,
   ordering: Ordering,
@@ -67,7 +67,7 @@ export function systemChannelGroup(
   });
 }
 
-/** The root group of an application channel that is made without a system channel. */
+/** Builds the root group of an application channel that is created without a system channel. */
 export function applicationChannelGroup(
   version: FabricVersion,
   ordering: Ordering,
@@ -100,7 +100,7 @@ function channelGroup(
   });
 }
 
-/** The policies of an application channel. Its organisations are added when the channel is created. */
+/** Builds a channel's application group. Its organisations are added when the channel is created. */
 export function applicationGroup(
   version: FabricVersion,
   organizations: Readonly<Record<string, common.ConfigGroup>>,
@@ -142,8 +142,8 @@ function ordererGroup(version: FabricVersion, ordering: Ordering): common.Config
 }
 
 /**
- * Who signs blocks. Fabric's examples allow every member of the ordering organisation, which has no clients on Kafka.
- * Otherwise an organisation may have orderers and clients.
+ * Roles that may sign blocks. Fabric's samples allow every member of the ordering organisation, which has no clients on
+ * Kafka. With other consensus types, an organisation may have both orderers and clients.
  */
 const blocksSignedBy = {
   kafka: ["member"],
@@ -173,7 +173,7 @@ function consortiumGroup(organizations: readonly PublicOrganization[]): common.C
   });
 }
 
-/** Groups of organisations with peers, by MSP id. */
+/** Builds the groups of peer organisations, by MSP id. */
 function peerOrganizationGroups(
   organizations: readonly PublicOrganization[],
 ): Record<string, common.ConfigGroup> {

@@ -6,7 +6,7 @@ import type { Consenter } from "./consenter.js";
 import type { GroupContent } from "./group.js";
 import { implicitMeta } from "./policies.js";
 
-/** Timing of Raft. Sizes in bytes, times in milliseconds. */
+/** Raft options. Sizes are in bytes, times in milliseconds. */
 export interface RaftOptions {
   readonly tickInterval: number;
   readonly electionTick: number;
@@ -15,7 +15,7 @@ export interface RaftOptions {
   readonly snapshotIntervalSize: number;
 }
 
-/** How the orderers of a channel agree. */
+/** The consensus configuration of a channel. */
 export type ConsensusContent =
   | {
       readonly type: "kafka";
@@ -29,7 +29,7 @@ export type ConsensusContent =
     }
   | BftContent;
 
-/** What a channel's orderer group says about its consensus, and by which signatures blocks are valid. */
+/** Returns the consensus values and the block validation policy of a channel's orderer group. */
 export function consensusPart(content: ConsensusContent, batch: Batch): GroupContent {
   if (content.type === "BFT") return bftPart(content, batch);
   const type = new orderer.ConsensusType();
@@ -44,7 +44,7 @@ export function consensusPart(content: ConsensusContent, batch: Batch): GroupCon
   return { values: { KafkaBrokers: brokers, ConsensusType: type }, policies };
 }
 
-/** The consenters and timing of a channel on Raft, as its configuration holds them. */
+/** Builds the Raft metadata of a channel: consenters and options. */
 export function raftMetadata({
   consenters,
   options,

@@ -1,7 +1,7 @@
-/** An orderer that takes part in consensus, as a channel's configuration names it. */
+/** A consenter in a channel configuration. */
 export interface Consenter {
   readonly host: string;
   readonly port: number;
-  /** Its TLS certificate, PEM. On Raft the other consenters know it by the key in this certificate. */
+  /** Its TLS certificate, PEM. On Raft, the other consenters identify it by this certificate's key. */
   readonly certificate: string;
 }

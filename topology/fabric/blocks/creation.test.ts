@@ -6,14 +6,14 @@ import { genesis, origin } from "./testing/network.js";
 
 const creation = { version: "2.5", channel: "mychannel", mspIds: ["Org1MSP", "Org5MSP"] } as const;
 
-test("the same channel gives the same bytes, whatever the order of the organisations", () => {
+test("the bytes do not depend on the order of the organisations", () => {
   const turned = { ...creation, mspIds: ["Org5MSP", "Org1MSP"] };
   expect(Buffer.from(channelCreation(turned).serializeBinary())).toEqual(
     Buffer.from(channelCreation(creation).serializeBinary()),
   );
 });
 
-/** Everything but the moment of making. */
+/** Strips the timestamp. */
 function lasting(envelope: unknown) {
   const { payload, signature } = envelope as {
     payload: {
@@ -26,10 +26,10 @@ function lasting(envelope: unknown) {
   return { data: payload.data, header, signature, by: payload.header.signature_header };
 }
 
-describe.skipIf(!haveFabricTools && !wantFabricTools)("read by Fabric's own tools", () => {
-  test("the tools that the set-up builds are there", () => expect(haveFabricTools).toBe(true));
+describe.skipIf(!haveFabricTools && !wantFabricTools)("compared with Fabric's tools", () => {
+  test("the tools are installed", () => expect(haveFabricTools).toBe(true));
 
-  test.each(["2.4", "2.5"] as const)("for Fabric %s configtxgen asks for the same channel", (version) => {
+  test.each(["2.4", "2.5"] as const)("configtxgen generates the same request for Fabric %s", (version) => {
     const network = { ...genesis, version };
     const theirs = configtxgen(configtxOf(network), mspFolders(network), (output) => [
       ...["-profile", "Channel", "-channelID", "mychannel", "-outputCreateChannelTx", output],

@@ -11,7 +11,7 @@ export interface ChannelCreation {
 }
 
 /**
- * The update that asks the orderers for a channel of these organisations with the policies of `applicationGroup`.
+ * Builds the update that creates a channel with these organisations and the policies of `applicationGroup`.
  * Everything else comes from the system channel.
  */
 export function channelCreation(creation: ChannelCreation): common.ConfigUpdate {
@@ -22,7 +22,7 @@ export function channelCreation(creation: ChannelCreation): common.ConfigUpdate 
   return update;
 }
 
-/** What must already be true: the application group is at version 0, its members are as in the consortium. */
+/** Builds the read set: the application group at version 0, with its members as in the consortium. */
 function readSet({ mspIds }: ChannelCreation): common.ConfigGroup {
   const application = new common.ConfigGroup();
   for (const mspId of mspIds) application.getGroupsMap().set(mspId, new common.ConfigGroup());
@@ -32,7 +32,7 @@ function readSet({ mspIds }: ChannelCreation): common.ConfigGroup {
   return channel;
 }
 
-/** What the update sets: the application group at version 1, which marks it as new. */
+/** Builds the write set: the application group at version 1, which marks it as new. */
 function writeSet({ version, mspIds }: ChannelCreation): common.ConfigGroup {
   const members = Object.fromEntries(mspIds.map((mspId) => [mspId, new common.ConfigGroup()]));
   const application = applicationGroup(version, members);

@@ -3,16 +3,16 @@ import wellKnown from "google-protobuf/google/protobuf/timestamp_pb.js";
 import { sha256 } from "../../sha256.js";
 import type { Message } from "./group.js";
 
-/** Makes messages unique whose content is otherwise equal. An argument, so that the result is deterministic. */
+/** Distinguishes messages with equal content. Passed as an argument to keep the result deterministic. */
 export interface Origin {
   /** Time of creation; only whole seconds are kept. */
   readonly timestamp: Date;
 }
 
-/** Header types of the messages that we make, with the versions that Fabric's own tools give them. */
+/** Header types of the generated messages, with the versions that Fabric's tools use. */
 const versions = { CONFIG: 1, CONFIG_UPDATE: 0, DELIVER_SEEK_INFO: 0 } as const;
 
-/** An unsigned envelope around a configuration message for a channel. */
+/** Wraps a channel configuration message in an unsigned envelope. */
 export function configEnvelope(
   type: keyof typeof versions,
   channel: string,
@@ -26,7 +26,7 @@ export function configEnvelope(
   return envelope;
 }
 
-/** A message for a channel with its headers. @param signature who sends it; without a creator it cannot be signed */
+/** Adds headers to a channel message. @param signature the sender; a message without a creator cannot be signed */
 export function payloadOf(
   type: keyof typeof versions,
   channel: string,

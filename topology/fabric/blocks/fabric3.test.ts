@@ -7,20 +7,20 @@ import { elementsOf } from "./testing/elements.js";
 import { configtxgen } from "./testing/fabric-tools.js";
 import { bftChannel, origin, raftChannel } from "./testing/network.js";
 
-/** What configtxgen 3.1 made of the same networks. Written by the last test below, with `-u`. */
+/** Output of configtxgen 3.1 for the same networks. The last test below writes it when run with `-u`. */
 const golden = new URL("testing/fabric3.golden.json", import.meta.url);
 const networks = { raft: { ...raftChannel, version: "3.1" }, BFT: bftChannel } as const;
 
-test.each(["raft", "BFT"] as const)("the first block of a channel on %s is configtxgen 3.1's", (name) => {
+test.each(["raft", "BFT"] as const)("the genesis block of a %s channel matches configtxgen 3.1", (name) => {
   const theirs = JSON.parse(readFileSync(golden, "utf8")) as Record<string, unknown>;
   expect(elementsOf(genesisBlock(networks[name], origin))).toEqual(theirs[name]);
 });
 
-/** Folder of an unpacked release archive of Fabric 3.1. No package registry has its programs. */
+/** Directory of an unpacked Fabric 3.1 release archive. No package registry has its binaries. */
 const release = process.env.CONSORTIUM_FABRIC_RELEASE ?? "";
 
-describe.skipIf(release === "")("with the programs of Fabric 3.1", () => {
-  test("configtxgen still makes these blocks", async () => {
+describe.skipIf(release === "")("with the Fabric 3.1 binaries", () => {
+  test("configtxgen still generates these blocks", async () => {
     const made = Object.entries(networks).map(([name, network]) => {
       const args = (output: string) => [
         ...["-profile", "Genesis", "-channelID", network.channel, "-outputBlock", output],

@@ -6,24 +6,24 @@ import { configtxOf, mspFolders } from "./testing/configtx.js";
 import { configtxgen, decode, haveFabricTools, wantFabricTools } from "./testing/fabric-tools.js";
 import { genesis, origin, raftChannel } from "./testing/network.js";
 
-/** `sha256` of the block's bytes and what `configtxlator proto_decode` reads in them. */
+/** The block's `sha256` and its `configtxlator proto_decode` output. */
 const golden = JSON.parse(readFileSync(new URL("testing/genesis.golden.json", import.meta.url), "utf8")) as {
   sha256: string;
   block: unknown;
 };
 const block = genesisBlock(genesis, origin);
 
-test("the same network, time and nonce give the reviewed bytes", () => {
+test("the same network, time and nonce produce the golden bytes", () => {
   expect(createHash("sha256").update(block).digest("hex")).toBe(golden.sha256);
   expect(Buffer.from(genesisBlock(genesis, origin)).equals(block)).toBe(true);
 });
 
-test("another nonce is another network", () => {
+test("a different nonce produces a different block hash", () => {
   const other = genesisBlock(genesis, { ...origin, nonce: Buffer.alloc(24, 7) });
   expect(readBlock(other).hash).not.toBe(readBlock(block).hash);
 });
 
-test("what is written is read again", () => {
+test("the configuration round-trips through the genesis block", () => {
   expect(readChannelConfig(block)).toEqual({
     channel: "system-channel",
     block: 0,
@@ -40,7 +40,7 @@ test("what is written is read again", () => {
   });
 });
 
-test("a channel on Raft names its consenters", () => {
+test("a Raft channel lists its consenters", () => {
   const { organizations, ordering } = readChannelConfig(genesisBlock(raftChannel, origin));
   expect(organizations.map(({ mspId }) => mspId)).toEqual(["Org1MSP", "Org5MSP"]);
   expect(ordering).toMatchObject({
@@ -57,7 +57,7 @@ test("a certificate that is not one PEM block is refused", () => {
   );
 });
 
-/** The parts of a decoded block that do not depend on time and chance. */
+/** Returns the deterministic parts of a decoded block. */
 function lasting(decoded: unknown) {
   const { data, metadata, header } = decoded as {
     header: { number: string; previous_hash: unknown };
@@ -82,18 +82,18 @@ function lasting(decoded: unknown) {
   };
 }
 
-describe.skipIf(!haveFabricTools && !wantFabricTools)("read by Fabric's own tools", () => {
-  test("the tools that the set-up builds are there", () => expect(haveFabricTools).toBe(true));
+describe.skipIf(!haveFabricTools && !wantFabricTools)("compared with Fabric's tools", () => {
+  test("the tools are installed", () => expect(haveFabricTools).toBe(true));
 
-  test("configtxlator reads the reviewed block", () =>
+  test("configtxlator decodes the golden block", () =>
     expect(decode("common.Block", block)).toEqual(golden.block));
 
   test.each([
-    { network: { ...genesis, version: "2.4" }, title: "a system channel of 2.4" },
-    { network: genesis, title: "a system channel of 2.5" },
-    { network: { ...raftChannel, version: "2.4" }, title: "a channel on Raft of 2.4" },
-    { network: raftChannel, title: "a channel on Raft of 2.5" },
-  ] as const)("configtxgen makes the same block for $title", ({ network }) => {
+    { network: { ...genesis, version: "2.4" }, title: "a 2.4 system channel" },
+    { network: genesis, title: "a 2.5 system channel" },
+    { network: { ...raftChannel, version: "2.4" }, title: "a 2.4 Raft channel" },
+    { network: raftChannel, title: "a 2.5 Raft channel" },
+  ] as const)("configtxgen generates the same block for $title", ({ network }) => {
     const theirs = configtxgen(configtxOf(network), mspFolders(network), (output) => [
       ...["-profile", "Genesis", "-channelID", network.channel, "-outputBlock", output],
     ]);

@@ -10,7 +10,7 @@ import {
 import { configEnvelope, type Origin } from "./envelope.js";
 import type { PublicOrganization } from "./msp.js";
 
-/** What a channel is founded with. Everything here is public. */
+/** The genesis settings of a channel. All of them are public. */
 export interface Genesis {
   readonly version: FabricVersion;
   /** Name of the channel. On Kafka it is the system channel, in which orderers record all others. */
@@ -18,7 +18,7 @@ export interface Genesis {
   readonly ordering: Ordering;
   /** The channel's organisations. In a system channel: those that may create channels. */
   readonly organizations: readonly PublicOrganization[];
-  /** What they agreed on. Default: as in Fabric's examples. */
+  /** Policy and ACL overrides. Default: Fabric's sample configuration. */
   readonly agreement?: Agreement;
 }
 
@@ -32,8 +32,8 @@ export interface GenesisOrigin extends Origin {
 const metadataEntries = 5;
 
 /**
- * The first block of a channel, as protobuf `common.Block`. The same arguments give the same bytes. It is made once and
- * then kept, because a channel can never change it.
+ * Builds a channel's genesis block as a protobuf `common.Block`. The result is deterministic. It is generated once and
+ * then stored, because it is immutable.
  */
 export function genesisBlock(genesis: Genesis, origin: GenesisOrigin): Uint8Array {
   const config = new common.Config();
@@ -55,8 +55,8 @@ export function genesisBlock(genesis: Genesis, origin: GenesisOrigin): Uint8Arra
 }
 
 /**
- * The configuration of a channel's first block, all at version 0.
- * @param kind of the channel. Default: on Kafka the system channel, whose first block orderers start from
+ * Builds the configuration of a channel's genesis block, with all elements at version 0.
+ * @param kind the channel type. Default on Kafka: the system channel, from whose genesis block orderers bootstrap
  */
 export function channelRoot(
   { version, ordering, organizations, agreement }: Genesis,
@@ -67,7 +67,7 @@ export function channelRoot(
     : applicationChannelGroup(version, ordering, organizations, agreement);
 }
 
-/** Marks the block as the last configuration block, in both places where Fabric looks for this. */
+/** Marks the block as the last configuration block, in both metadata entries that Fabric reads. */
 function genesisMetadata(): common.BlockMetadata {
   const lastConfig = new common.LastConfig();
   const orderers = new common.OrdererBlockMetadata();

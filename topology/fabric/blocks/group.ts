@@ -1,6 +1,6 @@
 import { common } from "@hyperledger/fabric-protos";
 
-/** Anything that can write its protobuf form. Maps are written in the order of their keys: same input, same bytes. */
+/** A serialisable protobuf message. Maps are written in key order, so the output is deterministic. */
 export interface Message {
   serializeBinary(): Uint8Array;
 }
@@ -10,26 +10,26 @@ export interface GroupContent {
   readonly values?: Readonly<Record<string, Message | GroupValue>>;
   readonly policies?: Readonly<Record<string, common.Policy | GroupPolicy>>;
   readonly groups?: Readonly<Record<string, common.ConfigGroup>>;
-  /** Who may change the group itself. Default: `Admins`. */
+  /** Modification policy of the group itself. Default: `Admins`. */
   readonly modPolicy?: string;
 }
 
-/** A value, with who may change it if not the group's admins. */
+/** A value with a modification policy other than `Admins`. */
 export interface GroupValue {
   readonly message: Message;
   readonly modPolicy: string;
 }
 
-/** A policy, with who may change it if not the group's admins. */
+/** A policy with a modification policy other than `Admins`. */
 export interface GroupPolicy {
   readonly policy: common.Policy;
   readonly modPolicy: string;
 }
 
-/** The policy that governs changes of a group by default. */
+/** The default modification policy. */
 export const admins = "Admins";
 
-/** A `ConfigGroup` in which everything has version 0. */
+/** Builds a `ConfigGroup` with all elements at version 0. */
 export function group(content: GroupContent): common.ConfigGroup {
   const made = new common.ConfigGroup();
   made.setModPolicy(content.modPolicy ?? admins);
@@ -48,7 +48,7 @@ export function group(content: GroupContent): common.ConfigGroup {
   return made;
 }
 
-/** A `ConfigValue` of version 0. */
+/** Builds a `ConfigValue` at version 0. */
 export function configValue(message: Message, modPolicy: string): common.ConfigValue {
   const value = new common.ConfigValue();
   value.setValue(message.serializeBinary());

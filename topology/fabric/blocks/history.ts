@@ -7,10 +7,10 @@ import { isSatisfied } from "./satisfied.js";
 import { signersOf } from "./signers.js";
 
 /**
- * Verifies a configuration block against the trusted one before it, as a peer does (common/configtx/update.go): it must
- * be the result of the update that it carries, signed as the earlier configuration demands. An orderer can sign any block,
- * but cannot forge this.
- * @throws Error that names the block and the fault
+ * Verifies a configuration block against its trusted predecessor, as a peer does (common/configtx/update.go). It must
+ * result from the update that it carries, signed as the earlier configuration requires. An orderer can sign any block,
+ * but cannot forge these signatures.
+ * @throws Error that names the block and the problem
  */
 export function verifySuccessor(trusted: Uint8Array, block: Uint8Array): void {
   const [before, after] = [configOf(trusted), configOf(block)];
@@ -51,7 +51,7 @@ interface Versioned {
   getVersion(): number;
 }
 
-/** The element in force after an update. One that is written at the version at which it was read is only a reference. */
+/** Returns the element in force after an update. One written at the version it was read at is only a reference. */
 function applyElement<T extends Versioned>(present: T | undefined, read: T | undefined, write: T): T {
   if (!read || read.getVersion() === present?.getVersion()) {
     if (present && read?.getVersion() === write.getVersion()) return present;

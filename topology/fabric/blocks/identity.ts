@@ -12,31 +12,31 @@ export interface Identity {
   readonly certificate: string;
 }
 
-/** The principals that an identity satisfies; none if it is invalid, and then `problem` says why. */
+/** The principals that an identity satisfies. An invalid identity has none, and `problem` gives the reason. */
 export interface Validation extends Signer {
   readonly problem?: string;
 }
 
-/** Placeholder for a certificate that a preview does not know yet. */
+/** Placeholder for a certificate that is unknown during a preview. */
 export const unknownCertificate = "-----BEGIN CERTIFICATE-----\n-----END CERTIFICATE-----\n";
 
 /** The fingerprint of a certificate that cannot be parsed. */
 export const unknownKey = "[unknown]";
 
-/** The first 128 bits of the SHA-256 of a certificate's public key, in hex. A renewal keeps it. */
+/** Returns the first 128 bits of the SHA-256 of a certificate's public key, in hex. Renewal does not change it. */
 export const keyFingerprint: (certificate: Uint8Array | string) => string = memoized((certificate) => {
   const key = parse(certificate)?.publicKey.export({ type: "spki", format: "der" });
   return key ? sha256(key).slice(0, 32) : unknownKey;
 });
 
-/** The common name of a certificate's subject. */
+/** Returns the common name of a certificate's subject. */
 export function commonName(certificate: Uint8Array | string): string {
   return parse(certificate)?.subject.match(/^CN=(.*)$/m)?.[1] ?? unknownKey;
 }
 
 /**
- * Validates an identity as Fabric's MSP does (msp/mspimplvalidate.go). Like Fabric, it checks the chain at the start of the
- * certificate's validity, so expiry makes no difference.
+ * Validates an identity as Fabric's MSP does (msp/mspimplvalidate.go). Like Fabric, it checks the chain at the start
+ * of the certificate's validity period, so expiry is ignored.
  * @param config the MSP of the identity's organisation; undefined if the channel has none
  */
 export function validateIdentity(identity: Identity, config: msp.FabricMSPConfig | undefined): Validation {
@@ -71,7 +71,7 @@ export function validateIdentity(identity: Identity, config: msp.FabricMSPConfig
   return { principals: all.map((role) => `${identity.mspId}.${role}`) };
 }
 
-/** An MSP's NodeOUs by role; none when they are disabled. */
+/** Returns an MSP's NodeOUs by role, or none if they are disabled. */
 export function nodeUnits(config: msp.FabricMSPConfig): [string, msp.FabricOUIdentifier | undefined][] {
   const units = config.getFabricNodeOus();
   if (!units?.getEnable()) return [];
@@ -83,13 +83,13 @@ export function nodeUnits(config: msp.FabricMSPConfig): [string, msp.FabricOUIde
   ];
 }
 
-/** Serial numbers, in hex, that an MSP's CRLs revoke. A CRL counts only if one of the MSP's CAs signed it. */
+/** Returns the serial numbers (hex) that an MSP's CRLs revoke. Only CRLs signed by one of the MSP's CAs count. */
 export function revokedSerials(config: msp.FabricMSPConfig): string[] {
   const crls = config.getRevocationListList_asU8().map(parseCrl).filter(hasAuthorityKey);
   return certificateAuthorities(config).flatMap((ca) => serialsRevokedBy(ca, crls));
 }
 
-/** Those of an MSP's CRLs by which this CA revokes something, as PEM. */
+/** Returns an MSP's non-empty CRLs that this CA signed, as PEM. */
 export function crlsSignedBy(config: msp.FabricMSPConfig, caCertificate: string): string[] {
   const ca = parse(caCertificate);
   return config.getRevocationListList_asU8().flatMap((bytes) => {
@@ -101,7 +101,7 @@ export function crlsSignedBy(config: msp.FabricMSPConfig, caCertificate: string)
   });
 }
 
-/** Whether a certificate's key made this signature. */
+/** Verifies a signature against a certificate's key. */
 export function verifySignature(content: Uint8Array, signature: Uint8Array, certificate: string): boolean {
   const signer = parse(certificate);
   return signer !== undefined && signedBy(signer, "sha256", content, signature);

@@ -22,7 +22,7 @@ const at = (...hosts: readonly number[]): Genesis => ({
   },
 });
 
-/** The channel after each change on the way from one set of consenters to another. */
+/** Returns the channel after each change from one consenter set to another. */
 function way(from: readonly number[], to: readonly number[]) {
   return changesTo(channelRoot(at(...to)), channelRoot(at(...from)));
 }
@@ -35,7 +35,7 @@ function changesTo(wanted: common.ConfigGroup, from: common.ConfigGroup) {
     present = change.to;
     seen.push({ what: change.what, root: present });
   }
-  throw new Error(`no end: ${seen.map(({ what }) => what).join("; ")}`);
+  throw new Error(`the changes do not converge: ${seen.map(({ what }) => what).join("; ")}`);
 }
 
 const consentersIn = (root: common.ConfigGroup) => {
@@ -45,7 +45,7 @@ const consentersIn = (root: common.ConfigGroup) => {
     .map((one) => `${one.getId()} ${one.getHost()}`);
 };
 
-/** How many of how many identities must have signed a block. */
+/** Returns the block validation threshold as `N of M`. */
 function blocksSignedBy(root: common.ConfigGroup): string {
   const policy = root.getGroupsMap().get("Orderer")?.getPoliciesMap().get("BlockValidation")?.getPolicy();
   const envelope = common.SignaturePolicyEnvelope.deserializeBinary(
@@ -54,7 +54,7 @@ function blocksSignedBy(root: common.ConfigGroup): string {
   return `${envelope.getRule()?.getNOutOf()?.getN()} of ${envelope.getIdentitiesList().length}`;
 }
 
-test("consenters on BFT change one at a time, each with the policy for blocks", () => {
+test("BFT consenters change one at a time, together with the block validation policy", () => {
   const changes = way([1, 2, 3, 4], [2, 3, 4, 5]);
   expect(changes.map(({ what }) => what)).toEqual([
     "the orderer at 10.0.0.5:7050 becomes a consenter",
@@ -63,12 +63,12 @@ test("consenters on BFT change one at a time, each with the policy for blocks", 
   expect(changes.map(({ root }) => blocksSignedBy(root))).toEqual(["4 of 5", "3 of 4"]);
 });
 
-test("a consenter on BFT keeps its number, and a new one gets a number of its own", () => {
+test("a BFT consenter keeps its id, and a new one gets an unused id", () => {
   const consenters = way([1, 2, 3, 4], [2, 3, 4, 5]).map(({ root }) => consentersIn(root));
   expect(consenters.at(-1)).toEqual(["2 10.0.0.2", "3 10.0.0.3", "4 10.0.0.4", "5 10.0.0.5"]);
 });
 
-test("from any consenters to any others, a channel on BFT never has fewer than the smaller of both", () => {
+test("a BFT consenter set never shrinks below the smaller of its initial and final size", () => {
   const hosts = fc.uniqueArray(fc.integer({ min: 1, max: 9 }), { minLength: 4, maxLength: 7 });
   fc.assert(
     fc.property(hosts, hosts, (from, to) => {
@@ -83,12 +83,12 @@ test("from any consenters to any others, a channel on BFT never has fewer than t
   );
 });
 
-test("a channel's configuration names its consenters on BFT too, by which a lost orderer is known", () => {
+test("a BFT channel configuration lists its consenters, so a lost orderer can be detected", () => {
   const { ordering: read } = readChannelConfig(genesisBlock(at(1, 2, 3, 4), origin));
   expect(read.consenters).toEqual(["10.0.0.1:7050", "10.0.0.2:7050", "10.0.0.3:7050", "10.0.0.4:7050"]);
 });
 
-test("on BFT another rule for blocks is another timing too", () => {
+test("a BFT batch change also updates the consensus options", () => {
   const faster = { ...ordering, batch: { ...ordering.batch, timeoutMs: 500 } };
   const first = nextChange(
     channelRoot(bftChannel),
@@ -101,10 +101,10 @@ test("on BFT another rule for blocks is another timing too", () => {
     channelRoot({ ...bftChannel, ordering: faster }),
     () => true,
   );
-  expect(second?.what).toBe("the timing of the consensus changes");
+  expect(second?.what).toBe("the consensus options change");
 });
 
-test("an orderer with new keys loses its vote and gets one with another number, on BFT too", () => {
+test("a BFT orderer with new keys is removed and added again with a new id", () => {
   const rekeyed = ({ consenters }: typeof consensus) =>
     consenters.map((one, index) =>
       index === 1 ? { ...one, certificate: organization("Org5MSP").tlsCaCertificate } : one,
@@ -116,7 +116,7 @@ test("an orderer with new keys loses its vote and gets one with another number, 
   const [first, second, ...rest] = changesTo(wanted, channelRoot(bftChannel));
   const [{ host, port } = any] = consensus.consenters.slice(1);
   expect([first?.what, second?.what, rest]).toEqual([
-    `the orderer at ${host}:${port} has new keys and is no consenter until it has the blocks`,
+    `the orderer at ${host}:${port} has new keys and is not a consenter until it catches up`,
     `the orderer at ${host}:${port} becomes a consenter`,
     [],
   ]);

@@ -4,21 +4,21 @@ import { configOf } from "./block.js";
 import { type Identity, keyFingerprint } from "./identity.js";
 import { mergeFields, type Scope } from "./merge.js";
 
-/** Reads and changes what a channel's configuration says of its consenters, the orderers that have a vote. */
+/** Reads and changes the consenter set of a channel configuration. */
 export interface Membership {
-  /** Their addresses, `host:port`. */
+  /** Returns the consenters' addresses, `host:port`. */
   of(root: common.ConfigGroup): string[];
-  /** Fingerprints of their keys, by address. Orderers know each other by key, so a renewal changes nothing. */
+  /** Returns key fingerprints by address. Orderers identify each other by key, so a renewal changes nothing. */
   keys(root: common.ConfigGroup): (readonly [address: string, keys: string])[];
-  /** Lets the channel have the consenters at these addresses: present ones as they are, new ones as in `wanted`. */
+  /** Sets the consenters to these addresses. Existing ones are unchanged; new ones are taken from `wanted`. */
   set(root: common.ConfigGroup, wanted: common.ConfigGroup, addresses: readonly string[]): void;
-  /** Timing and sizes, by field. */
+  /** Returns the consensus options by field. */
   options(root: common.ConfigGroup): object;
-  /** The metadata of the channel's consensus, with the options that are in scope as in `wanted`. */
+  /** Returns the consensus metadata, with the options in scope taken from `wanted`. */
   timed(root: common.ConfigGroup, wanted: common.ConfigGroup, inScope: Scope): Uint8Array;
 }
 
-/** By the type of the consensus, as Fabric names it. Orderers on Kafka do not know each other. */
+/** Implementations by Fabric consensus type. Kafka has no consenter set. */
 const memberships: Readonly<Record<string, Membership>> = {
   etcdraft: {
     of: (root) => raftIn(root).getConsentersList().map(addressOf),
@@ -57,14 +57,14 @@ const memberships: Readonly<Record<string, Membership>> = {
       const added = mappingIn(wanted)
         .getConsenterMappingList()
         .filter((one) => !known.includes(addressOf(one)));
-      // A number belongs to one orderer, and the plan counts from 1 each time.
+      // Ids must be unique, and the plan always numbers from 1.
       const last = Math.max(0, ...present.map((one) => one.getId()));
       for (const [index, one] of added.entries()) one.setId(last + 1 + index);
       const consenters = chosen(addresses, [...present, ...added]);
       mapping.setConsenterMappingList(consenters);
       const group = root.getGroupsMap().get("Orderer");
       group?.getValuesMap().get("Orderers")?.setValue(mapping.serializeBinary());
-      // Orderers refuse one without the other.
+      // Orderers reject a mapping change without the matching policy change.
       group?.getPoliciesMap().get("BlockValidation")?.setPolicy(signedByQuorum(consenters));
     },
     timed: (root, wanted, inScope) =>
@@ -72,12 +72,12 @@ const memberships: Readonly<Record<string, Membership>> = {
   },
 };
 
-/** How the consenters of a channel are read and changed. Undefined on Kafka. */
+/** Returns the accessor for a channel's consenter set, or undefined on Kafka. */
 export function membershipIn(root: common.ConfigGroup): Membership | undefined {
   return memberships[consensusTypeIn(root).getType()];
 }
 
-/** Addresses of a configuration block's consenters that have the same keys in `wanted`, or are not there. */
+/** Returns the addresses of a configuration block's consenters, except those with different keys in `wanted`. */
 export function consentersOf(configBlock: Uint8Array, wanted: common.ConfigGroup): string[] {
   const root = configOf(configBlock).config.getChannelGroup();
   const membership = root && membershipIn(root);
@@ -86,12 +86,12 @@ export function consentersOf(configBlock: Uint8Array, wanted: common.ConfigGroup
   return membership.of(root).filter((address) => !others.includes(address));
 }
 
-/** What a channel says of its consensus: the type, its state, and metadata that only this type can read. */
+/** Returns a channel's `ConsensusType` value: the type, its state and type-specific metadata. */
 export function consensusTypeIn(root: common.ConfigGroup): orderer.ConsensusType {
   return orderer.ConsensusType.deserializeBinary(valueIn(root, "ConsensusType"));
 }
 
-/** Changes what a channel says of its consensus. */
+/** Sets a channel's `ConsensusType` value. */
 export function setConsensusType(root: common.ConfigGroup, type: orderer.ConsensusType): void {
   root.getGroupsMap().get("Orderer")?.getValuesMap().get("ConsensusType")?.setValue(type.serializeBinary());
 }
@@ -103,7 +103,7 @@ export function setConsensusMetadata(root: common.ConfigGroup, metadata: Uint8Ar
   setConsensusType(root, type);
 }
 
-/** A consenter in either form. */
+/** A Raft or BFT consenter. */
 interface Addressed {
   getHost(): string;
   getPort(): number;
@@ -120,25 +120,25 @@ function tlsKeys(consenter: Addressed): string {
   return `TLS key ${[...new Set(keys)].join(" and ")}`;
 }
 
-/** Addresses at which `wanted` has a consenter with another key: another consenter for those that know the old one. */
+/** Returns the addresses whose consenter has a different key in `wanted`. Other orderers treat it as a new node. */
 export function rekeyed(root: common.ConfigGroup, wanted: common.ConfigGroup): string[] {
   const membership = membershipIn(root);
   const now = new Map(membership === membershipIn(wanted) ? membership?.keys(wanted) : []);
   return (membership?.keys(root) ?? []).flatMap(([at, keys]) => ((now.get(at) ?? keys) === keys ? [] : [at]));
 }
 
-/** The identities that sign blocks on BFT. Other consensus types list none. */
+/** Returns the identities that sign blocks on BFT. Other consensus types list none. */
 export function consenterIdentities(root: common.ConfigGroup): Identity[] {
   return mappingIn(root)
     .getConsenterMappingList()
     .map((one) => ({ mspId: one.getMspId(), certificate: Buffer.from(one.getIdentity_asU8()).toString() }));
 }
 
-/** The first known consenter at each address. @throws Error when there is none */
+/** Returns the first known consenter at each address. @throws Error if an address has none */
 function chosen<C extends Addressed>(addresses: readonly string[], known: readonly C[]): C[] {
   return addresses.map((address) => {
     const found = known.find((one) => addressOf(one) === address);
-    if (!found) throw new Error(`no consenter is at ${address}`);
+    if (!found) throw new Error(`no consenter at ${address}`);
     return found;
   });
 }

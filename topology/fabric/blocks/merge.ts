@@ -1,7 +1,7 @@
 /** Whether an update may change the setting of this name. See `settingsOf`. */
 export type Scope = (setting: string) => boolean;
 
-/** Adds the wanted items that are in scope, and removes the unwanted ones that are. All others stay, in their order. */
+/** Adds the desired items and removes the undesired ones, if they are in scope. Other items keep their order. */
 export function mergeList<T>(
   present: readonly T[],
   wanted: readonly T[],

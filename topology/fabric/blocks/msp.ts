@@ -2,7 +2,7 @@ import { type common, msp } from "@hyperledger/fabric-protos";
 import { commonName, keyFingerprint, nodeUnits, revokedSerials } from "./identity.js";
 import { mergeList, type Scope } from "./merge.js";
 
-/** An organisation's public half: what a channel's configuration says about it. */
+/** The public material of an organisation, as stored in a channel configuration. */
 export interface PublicOrganization {
   /** Membership service id; also the name of its group in the configuration. */
   readonly mspId: string;
@@ -18,8 +18,8 @@ export interface PublicOrganization {
 const fabricProvider = 0;
 
 /**
- * An organisation's MSP with NodeOUs. The organisational unit in a certificate decides whether an identity is a client,
- * peer, admin or orderer, under any of the organisation's CAs. No admin certificates are listed.
+ * Builds an organisation's MSP with NodeOUs. A certificate's OU determines whether an identity is a client, peer, admin
+ * or orderer, under any of the organisation's CAs. No admin certificates are listed.
  * @throws Error when a certificate is not one PEM block.
  */
 export function mspConfig(organization: PublicOrganization): msp.MSPConfig {
@@ -47,8 +47,8 @@ export function mspConfig(organization: PublicOrganization): msp.MSPConfig {
 }
 
 /**
- * Brings the root CAs that are in scope and all CRLs of `wanted` into a channel's serialised MSP. Everything else stays:
- * other roots, intermediates, admins, NodeOUs and every CRL, so a revocation is permanent.
+ * Merges the root CAs in scope and all CRLs of `wanted` into a channel's serialised MSP. Other roots, intermediates,
+ * admins, NodeOUs and all existing CRLs are preserved, so a revocation is permanent.
  * @returns `present` itself when nothing changes
  */
 export function mergeMsp(present: Uint8Array, wanted: Uint8Array, inScope: Scope): Uint8Array {
@@ -68,7 +68,7 @@ export function mergeMsp(present: Uint8Array, wanted: Uint8Array, inScope: Scope
   return before.equals(merged.serializeBinary()) ? present : wrap(merged).serializeBinary();
 }
 
-/** The settings of a serialised MSP. They are named by MSP id: Fabric requires all its copies in a channel to be equal. */
+/** Returns a serialised MSP's settings, named by MSP id: Fabric requires all its copies in a channel to be equal. */
 export function mspSettings(serialized: Uint8Array): (readonly [string, string])[] {
   const config = readMsp(serialized);
   const name = `MSP/${config.getName()}`;
@@ -92,14 +92,14 @@ export function mspSettings(serialized: Uint8Array): (readonly [string, string])
   ];
 }
 
-/** The serialised MSPs of a group and the groups below it, by MSP id. */
+/** Returns the serialised MSPs of a group and its descendants, by MSP id. */
 export function mspValues(group: common.ConfigGroup): Map<string, Uint8Array> {
   const own = group.getValuesMap().get("MSP")?.getValue_asU8();
   const below = [...group.getGroupsMap().values()].flatMap((child) => [...mspValues(child)]);
   return new Map(own ? [[mspIdOf(own), own], ...below] : below);
 }
 
-/** A copy of a configuration with the CRLs of those organisations whose CA it trusts. Undefined when it lacks none. */
+/** Copies a configuration and adds the CRLs of organisations whose CA it trusts. Undefined if none is missing. */
 export function withCrls(
   root: common.ConfigGroup,
   organizations: readonly PublicOrganization[],
@@ -123,7 +123,7 @@ export function withCrls(
   return changed ? to : undefined;
 }
 
-/** The MSPs of a configuration, by MSP id. */
+/** Returns the MSPs of a configuration, by MSP id. */
 export function mspsOf(root: common.ConfigGroup): Map<string, msp.FabricMSPConfig> {
   return new Map([...mspValues(root)].map(([mspId, value]) => [mspId, readMsp(value)]));
 }
@@ -149,12 +149,12 @@ function wrap(config: msp.FabricMSPConfig): msp.MSPConfig {
   return wrapped;
 }
 
-/** MSP id of a serialised MSP, as a channel's configuration holds it. */
+/** Returns the MSP id of a serialised MSP. */
 export function mspIdOf(serialized: Uint8Array): string {
   return readMsp(serialized).getName();
 }
 
-/** Of an Idemix MSP only the name is read. */
+/** Decodes an MSP. For an Idemix MSP, only the name is read. */
 function readMsp(serialized: Uint8Array): msp.FabricMSPConfig {
   const wrapped = msp.MSPConfig.deserializeBinary(serialized);
   if (wrapped.getType() === fabricProvider)
@@ -170,7 +170,7 @@ function unit(name: string): msp.FabricOUIdentifier {
   return identifier;
 }
 
-/** A certificate as Fabric stores it. @throws Error when it is not one PEM block; `what` names it there. */
+/** Encodes a certificate as Fabric stores it. @throws Error naming `what` unless it is exactly one PEM block */
 export function pemBytes(pem: string, what: string): Uint8Array {
   const blocks = pem.match(/-----BEGIN CERTIFICATE-----[\s\S]+?-----END CERTIFICATE-----/g) ?? [];
   if (blocks.length !== 1) throw new Error(`${what}: expected one PEM certificate, found ${blocks.length}`);

@@ -7,7 +7,7 @@ import { genesis, organization, raftChannel } from "./testing/network.js";
 
 const nothing: Omit<Managed, "revisions"> = { organizations: [], consenters: [] };
 
-/** Applies change after change, as the step does, and tells what each did. */
+/** Applies the changes in sequence, as the step does, and returns their descriptions. */
 function changes(from: Genesis, to: Genesis, managed = nothing): string[] {
   const wanted = channelRoot(to);
   const scope = updateScope({ ...managed, revisions: nextRevisions({}, settingsOf(wanted)) }, undefined);
@@ -32,12 +32,12 @@ const withConsenters = (...hosts: readonly string[]): Genesis => ({
   },
 });
 
-test("a channel that is as wanted needs no change, of whatever kind it is", () => {
+test("an up-to-date system or application channel needs no change", () => {
   expect(changes(raftChannel, raftChannel)).toEqual([]);
   expect(changes(genesis, genesis)).toEqual([]);
 });
 
-test("an organisation joins, and leaves only if the stack had brought it in", () => {
+test("an organisation joins, and leaves only if the stack added it", () => {
   const alone = { ...raftChannel, organizations: [organization("Org1MSP")] };
   expect(changes(alone, raftChannel)).toEqual(["Org5MSP joins"]);
   expect(changes(raftChannel, alone)).toEqual([]);
@@ -46,7 +46,7 @@ test("an organisation joins, and leaves only if the stack had brought it in", ()
   ]);
 });
 
-test("consenters come one at a time, before others go one at a time", () => {
+test("consenters are added one at a time, then removed one at a time", () => {
   const from = withConsenters("10.0.0.1", "10.0.0.2", "10.0.0.3");
   const to = withConsenters("10.0.0.3", "10.0.0.4", "10.0.0.5");
   expect(changes(from, to, { ...nothing, consenters: ["10.0.0.1:7050", "10.0.0.2:7050"] })).toEqual([
@@ -57,7 +57,7 @@ test("consenters come one at a time, before others go one at a time", () => {
   ]);
 });
 
-test("peers learn the orderers of a new organisation when these are consenters", () => {
+test("a new organisation's orderer endpoints are published after its orderers become consenters", () => {
   const alone = {
     ...raftChannel,
     ordering: {
@@ -73,23 +73,23 @@ test("peers learn the orderers of a new organisation when these are consenters",
   ]);
 });
 
-test("blocks are cut by the new rule, and Raft keeps its consenters when its timing changes", () => {
+test("batch settings and Raft options change without affecting the consenters", () => {
   const batch = { ...ordering.batch, timeoutMs: 1000, maxMessageCount: 50 };
   const options = { ...consensus.options, tickInterval: 250 };
   const to = { ...raftChannel, ordering: { ...ordering, batch, consensus: { ...consensus, options } } };
   expect(changes(raftChannel, to)).toEqual([
     "BatchSize of Orderer, BatchTimeout of Orderer change",
-    "the timing of the consensus changes",
+    "the consensus options change",
   ]);
 });
 
-test("capabilities rise with the version and never fall", () => {
+test("capabilities are raised with the version and never lowered", () => {
   const older = { ...raftChannel, version: "2.4" } as const;
   expect(changes(older, raftChannel)).toEqual(["capabilities rise to V2_5 of Application"]);
   expect(changes(raftChannel, older)).toEqual([]);
 });
 
-test("an orderer with new keys is a new consenter: the old one goes before it comes, so Raft gives it another number", () => {
+test("an orderer with new keys is removed and added again, so Raft assigns it a new id", () => {
   const renewed = (mspId: string): Genesis => ({
     ...raftChannel,
     ordering: {
@@ -104,12 +104,12 @@ test("an orderer with new keys is a new consenter: the old one goes before it co
     },
   });
   expect(changes(renewed("OrdererMSP"), renewed("Org1MSP"))).toEqual([
-    "the orderer at 10.0.0.2:7050 has new keys and is no consenter until it has the blocks",
+    "the orderer at 10.0.0.2:7050 has new keys and is not a consenter until it catches up",
     "the orderer at 10.0.0.2:7050 becomes a consenter",
   ]);
 });
 
-test("policies and access rules follow, a policy before the rule that names it, and return to the default", () => {
+test("policies change before the ACLs that reference them, and both revert to the defaults", () => {
   const agreement = {
     policies: { Endorsement: "ANY Endorsement", Auditors: "OR('Org1MSP.client')" },
     acls: { "event/Block": "Auditors" },
@@ -125,7 +125,7 @@ test("policies and access rules follow, a policy before the rule that names it, 
   ]);
 });
 
-test("a consenter leaves before a CRL of the same run arrives", () => {
+test("a consenter is removed before a CRL of the same run is applied", () => {
   const organizations = [organization("Org1MSP"), { ...organization("Org5MSP"), crls: ["a CRL"] }];
   const to = { ...withConsenters("10.0.0.1"), organizations };
   expect(

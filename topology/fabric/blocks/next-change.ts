@@ -13,17 +13,17 @@ import { mspValues } from "./msp.js";
 import { policyText } from "./policies.js";
 import { consenterSetting, mergeValue, optionSetting, policySetting } from "./settings.js";
 
-/** One step from the present configuration to the wanted one. */
+/** One change from the current configuration towards the desired one. */
 export interface ChannelChange {
-  /** What it does, in a few words. */
+  /** A short description. */
   readonly what: string;
   /** The configuration after it. */
   readonly to: common.ConfigGroup;
-  /** `host:port` of the orderer that it makes a consenter: this orderer must have the channel's blocks before. */
+  /** `host:port` of the consenter that it adds. That orderer must first catch up with the channel. */
   readonly consenter?: string;
 }
 
-/** Changes a copy of the configuration. Returns what it did, or undefined when nothing was left to do. */
+/** Modifies a copy of the configuration. Returns a description, or undefined if nothing changed. */
 type Phase = (
   to: common.ConfigGroup,
   wanted: common.ConfigGroup,
@@ -31,9 +31,9 @@ type Phase = (
 ) => Omit<ChannelChange, "to"> | undefined;
 
 /**
- * The next change that a channel needs. Its order keeps the channel working at each step: organisations come before
- * their orderers, consenters come and go one at a time, and an organisation goes last. Settings that are not in scope
- * stay as they are, and so does every `mod_policy`.
+ * Returns the next change that a channel needs. The order keeps the channel available: organisations are added before
+ * their orderers, consenters are added and removed one at a time, and organisations are removed last. Settings out of
+ * scope and every `mod_policy` are preserved.
  */
 export function nextChange(
   present: common.ConfigGroup,
@@ -48,7 +48,7 @@ export function nextChange(
   return undefined;
 }
 
-/** All changes that a channel needs, in order, each with the configuration before it. */
+/** Returns all changes that a channel needs, in order, each with the preceding configuration. */
 export function planChanges(
   from: common.ConfigGroup,
   wanted: common.ConfigGroup,
@@ -74,7 +74,8 @@ const organizationsIn: Phase = (to, wanted, inScope) => {
       // An organisation with peers and orderers has one MSP, with the CRLs that the channel already holds.
       const known = mspValues(to).get(name);
       if (known) joins.getValuesMap().get("MSP")?.setValue(known);
-      // Peers send transactions to every address, and a new orderer refuses them until it is a consenter. Fabric 3 insists on one.
+      // Peers send transactions to every endpoint, and a new orderer rejects them until it is a consenter.
+      // Fabric 3 requires at least one endpoint.
       if (compareVersions(versionOf(capabilityOf(to)), "3") < 0) joins.getValuesMap().del("Endpoints");
       here.getGroupsMap().set(name, joins);
     }
@@ -84,15 +85,15 @@ const organizationsIn: Phase = (to, wanted, inScope) => {
 };
 
 /**
- * An orderer with new keys is a new consenter, which may have none of the blocks that the old one had confirmed. The old
- * one goes first: it does not come back, and beside it the new one would raise the number that must agree.
+ * Removes an orderer with new keys. It is a new consenter and may lack the blocks that the old one acknowledged. The
+ * old consenter is removed first: it never returns, and keeping both would increase the quorum size.
  */
 const formerConsenterOut: Phase = (to, wanted, inScope) => {
   const membership = sameConsensus(to, wanted);
   const former = rekeyed(to, wanted).find((address) => inScope(consenterSetting(address)));
   if (!membership || former === undefined) return undefined;
   takeOut(membership, to, wanted, former);
-  return { what: `the orderer at ${former} has new keys and is no consenter until it has the blocks` };
+  return { what: `the orderer at ${former} has new keys and is not a consenter until it catches up` };
 };
 
 const consenterIn: Phase = (to, wanted, inScope) => {
@@ -130,10 +131,10 @@ const consensusOptions: Phase = (to, wanted, inScope) => {
   const metadata = sameConsensus(to, wanted)?.timed(to, wanted, (field) => inScope(optionSetting(field)));
   if (!metadata || sameBytes(metadata, consensusTypeIn(to).getMetadata_asU8())) return undefined;
   setConsensusMetadata(to, metadata);
-  return { what: "the timing of the consensus changes" };
+  return { what: "the consensus options change" };
 };
 
-/** How consenters change. Undefined on Kafka, and while a channel is on its way to another consensus. */
+/** Returns the consenter set accessor. Undefined on Kafka and during a consensus migration. */
 function sameConsensus(to: common.ConfigGroup, wanted: common.ConfigGroup): Membership | undefined {
   const [here, there] = [membershipIn(to), membershipIn(wanted)];
   return here === there ? here : undefined;
@@ -161,7 +162,7 @@ const valuesNamed =
     return said(changed, "change");
   };
 
-/** When `acls` leaves the stack file, the entries that the stack had set return to Fabric's defaults. */
+/** Resets the entries that the stack set to Fabric's defaults when `acls` is removed from the stack file. */
 const formerAcls: Phase = (to, wanted, inScope) => {
   const [acls, written] = [to, wanted].map((root) =>
     groupAt(root, ["Application"])?.getValuesMap().get("ACLs"),
@@ -194,7 +195,7 @@ const policies: Phase = (to, wanted, inScope) => {
     [...there.getPoliciesMap().entries()].flatMap(([name, entry]) => {
       const present = here.getPoliciesMap().get(name);
       const [is, shall] = [present?.getPolicy(), entry.getPolicy()];
-      // On BFT it changes with the consenters, elsewhere never.
+      // On BFT this policy changes with the consenters; otherwise it never changes.
       if (name === "BlockValidation") return [];
       if (!inScope(policySetting(path, name)) || policyText(is) === policyText(shall)) return [];
       const next = entry.cloneMessage();
@@ -223,9 +224,9 @@ const phases: readonly Phase[] = [
   organizationsIn,
   formerConsenterOut,
   consenterIn,
-  // Before the values: peers refuse a call whose access rule names a policy that is not there yet.
+  // Before the values: peers reject a call whose ACL references a missing policy.
   policies,
-  // Among them the orderers' addresses: clients learn the new ones, and leave an orderer before it goes.
+  // Includes the orderer endpoints, so clients discover new orderers and stop using one before it is removed.
   valuesNamed((name) => !apart.includes(name)),
   formerAcls,
   consenterOut,
@@ -269,14 +270,14 @@ function sameBytes(one: Uint8Array, other: Uint8Array): boolean {
   return Buffer.from(one).equals(other);
 }
 
-/** The highest capability of a group, e.g. `V2_5`. */
+/** Returns the highest capability of a group, e.g. `V2_5`. */
 function capabilityOf(group: common.ConfigGroup): string {
   const value = group.getValuesMap().get("Capabilities")?.getValue_asU8() ?? new Uint8Array();
   const names = [...common.Capabilities.deserializeBinary(value).getCapabilitiesMap().keys()];
   return names.sort((one, other) => compareVersions(versionOf(one), versionOf(other))).at(-1) ?? "V0";
 }
 
-/** `V2_5` as a version. */
+/** Converts a capability such as `V2_5` to a version. */
 function versionOf(capability: string): string {
   return capability.slice(1).replaceAll("_", ".");
 }

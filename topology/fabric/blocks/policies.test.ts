@@ -13,7 +13,7 @@ test.each([
     text: "OR('A.peer', AND('B.peer', 'C.peer'))",
     tree: { outOf: 1, of: ["A.peer", { outOf: 2, of: ["B.peer", "C.peer"] }] },
   },
-])("$text is read, stored and read back", ({ text, tree }) => {
+])("$text round-trips through parsing and encoding", ({ text, tree }) => {
   expect(parseSignaturePolicy(text)).toEqual(tree);
   expect(readSignatureEnvelope(signatureEnvelope(parseSignaturePolicy(text)))).toEqual(tree);
 });
@@ -24,18 +24,18 @@ test.each([
     text: "OR('Org1MSP.boss')",
     wrong: `"Org1MSP.boss" is not MSPID.role (member, admin, client, peer, orderer)`,
   },
-  { text: "OR('Org1MSP.peer'", wrong: "it ends too early" },
+  { text: "OR('Org1MSP.peer'", wrong: "unexpected end of input" },
   { text: "OR()", wrong: "expected a quoted principal or a gate" },
   { text: "XOR('A.peer')", wrong: "unknown gate xor; use AND, OR or OutOf" },
   { text: "OutOf('A.peer')", wrong: "OutOf takes a number first" },
-  { text: "OutOf(3, 'A.peer', 'B.peer')", wrong: "3 of 2 can never sign" },
+  { text: "OutOf(3, 'A.peer', 'B.peer')", wrong: "3 of 2 can never be satisfied" },
   { text: "OR('A.peer') x", wrong: "unexpected text after the end" },
   { text: "OR('A.peer' 'B.peer')", wrong: "expected , or )" },
 ])("$text is refused: $wrong", ({ text, wrong }) => {
   expect(() => parseSignaturePolicy(text)).toThrow(wrong);
 });
 
-test("principals are numbered as Fabric's parser does it: those of inner gates first", () => {
+test("principals of inner gates are numbered first, as in Fabric's parser", () => {
   const envelope = signatureEnvelope(parseSignaturePolicy("OR('A.peer', AND('B.peer', 'C.peer'))"));
   const [first, second] = envelope.getRule()?.getNOutOf()?.getRulesList() ?? [];
   expect(first?.getSignedBy()).toBe(2);

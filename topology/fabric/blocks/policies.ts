@@ -12,7 +12,7 @@ import {
 } from "./policy-text.js";
 import { policyInWords } from "./satisfied.js";
 
-/** A policy that counts the sub-policies of the groups below, e.g. `MAJORITY Admins`. */
+/** Builds an ImplicitMeta policy over the sub-policies of the child groups, e.g. `MAJORITY Admins`. */
 export function implicitMeta(rule: Rule, subPolicy: string): common.Policy {
   const meta = new common.ImplicitMetaPolicy();
   meta.setRule(common.ImplicitMetaPolicy.Rule[rule]);
@@ -23,23 +23,23 @@ export function implicitMeta(rule: Rule, subPolicy: string): common.Policy {
   return policy;
 }
 
-/** A signature policy, from its text in Fabric's own language. @throws Error */
+/** Builds a signature policy from an expression in Fabric's policy language. @throws Error */
 export function signedBy(text: string): common.Policy {
   return signaturePolicy(signatureEnvelope(parseSignaturePolicy(text)));
 }
 
-/** A policy from its text: `MAJORITY Admins`, or a signature policy. @throws Error */
+/** Builds a policy from an expression: `MAJORITY Admins`, or a signature policy. @throws Error */
 export function policyOf(text: string): common.Policy {
   const counted = readCounted(text);
   return counted ? implicitMeta(counted.rule, counted.subPolicy) : signedBy(text);
 }
 
-/** Nobody has to sign. Used above the consortiums, which the orderers' admins govern. */
+/** Builds a policy that requires no signature. Used for the `Consortiums` group, which the orderer admins govern. */
 export function acceptAll(): common.Policy {
   return signaturePolicy(signatureEnvelope({ outOf: 0, of: [] }));
 }
 
-/** A policy that asks for these signatures. */
+/** Wraps a signature policy envelope in a policy. */
 export function signaturePolicy(envelope: common.SignaturePolicyEnvelope): common.Policy {
   const policy = new common.Policy();
   policy.setType(common.Policy.PolicyType.SIGNATURE);
@@ -55,7 +55,7 @@ const roleNumbers: Record<PrincipalRole, 0 | 1 | 2 | 3 | 4> = {
   orderer: msp.MSPRole.MSPRoleType.ORDERER,
 };
 
-/** The tree as Fabric stores it. Principals are numbered in the order of Fabric's parser: inner gates first. */
+/** Encodes a tree as Fabric stores it. Principals are numbered as in Fabric's parser: inner gates first. */
 export function signatureEnvelope(tree: SignatureTree): common.SignaturePolicyEnvelope {
   const envelope = new common.SignaturePolicyEnvelope();
   const rule = (node: SignatureTree): common.SignaturePolicy => {
@@ -89,7 +89,7 @@ function principal(text: string): msp.MSPPrincipal {
   return made;
 }
 
-/** `MSP.role`, or `MSP.key:FINGERPRINT` for a single identity. No signer matches a principal of another kind. */
+/** Returns `MSP.role`, or `MSP.key:FINGERPRINT` for a single identity. No signer matches other kinds of principal. */
 function principalName(principal: msp.MSPPrincipal): string {
   const bytes = principal.getPrincipal_asU8();
   switch (principal.getPrincipalClassification()) {
@@ -106,7 +106,7 @@ function principalName(principal: msp.MSPPrincipal): string {
   }
 }
 
-/** A stored policy: ImplicitMeta, or the tree of a signature policy. Undefined for any other type. */
+/** Decodes a stored ImplicitMeta or signature policy. Returns undefined for any other type. */
 export function readStoredPolicy(
   policy: common.Policy | undefined,
 ): { readonly rule: Rule; readonly subPolicy: string } | { readonly tree: SignatureTree } | undefined {
@@ -119,7 +119,7 @@ export function readStoredPolicy(
   return { rule: (["ANY", "ALL", "MAJORITY"] as const)[meta.getRule()], subPolicy: meta.getSubPolicy() };
 }
 
-/** A stored policy as text, e.g. `MAJORITY Admins` or `1 of (Org1MSP.admin)`. */
+/** Formats a stored policy, e.g. `MAJORITY Admins` or `1 of (Org1MSP.admin)`. */
 export function policyText(policy: common.Policy | undefined): string {
   const stored = readStoredPolicy(policy);
   if (!stored) return "invalid";
@@ -130,7 +130,7 @@ export function policyText(policy: common.Policy | undefined): string {
   return policyInWords(identities ? { ...tree, of: [...tree.of].sort() } : tree);
 }
 
-/** The tree of a stored policy, however its principals are numbered. */
+/** Decodes the tree of a stored policy, regardless of how its principals are numbered. */
 export function readSignatureEnvelope(envelope: common.SignaturePolicyEnvelope): SignatureTree {
   const names = envelope.getIdentitiesList().map(principalName);
   const read = (rule: common.SignaturePolicy): SignatureTree => {
@@ -143,7 +143,7 @@ export function readSignatureEnvelope(envelope: common.SignaturePolicyEnvelope):
   return read(rule);
 }
 
-/** A peer organisation's policies by NodeOU role, the same in every group for such an organisation. */
+/** Returns a peer organisation's policies, which are based on NodeOU roles and the same in every group. */
 export function peerOrganizationPolicies(mspId: string): Record<string, common.Policy> {
   return {
     Readers: signedBy(`OR('${mspId}.admin', '${mspId}.peer', '${mspId}.client')`),
@@ -154,7 +154,7 @@ export function peerOrganizationPolicies(mspId: string): Record<string, common.P
 }
 
 /**
- * An ordering organisation's policies.
+ * Returns an ordering organisation's policies.
  * @param blocksSignedBy roles of the organisation whose signature makes a block valid
  */
 export function ordererOrganizationPolicies(
@@ -168,7 +168,7 @@ export function ordererOrganizationPolicies(
   };
 }
 
-/** Readers, writers and admins of a group, decided by the policies of the groups below it. */
+/** Returns a group's Readers, Writers and Admins policies, which delegate to its child groups. */
 export function collectivePolicies(): Record<string, common.Policy> {
   return {
     Readers: implicitMeta("ANY", "Readers"),
@@ -177,10 +177,10 @@ export function collectivePolicies(): Record<string, common.Policy> {
   };
 }
 
-/** A policy that only the orderers' admins may change. */
+/** Restricts changes of a policy to the orderer admins. */
 export function ofOrdererAdmins(policy: common.Policy): GroupPolicy {
   return { policy, modPolicy: ordererAdmins };
 }
 
-/** Path of the orderers' admins' policy. */
+/** Path of the orderer admins policy. */
 export const ordererAdmins = "/Channel/Orderer/Admins";

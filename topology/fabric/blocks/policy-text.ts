@@ -20,9 +20,9 @@ const principal = new RegExp(`^[A-Za-z0-9.-]+\\.(?:${roles.join("|")})$`);
 const token = /\s*(?:([A-Za-z]+)\s*(?=\()|([(),])|'([^']*)'|"([^"]*)"|(\d+))/y;
 
 /**
- * Reads a policy in Fabric's language, e.g. `OR('Org1MSP.peer', AND('Org2MSP.admin', 'Org3MSP.member'))` or `OutOf(2,
- * 'A.peer', 'B.peer', 'C.peer')`.
- * @throws Error that says what is wrong and where.
+ * Parses an expression in Fabric's policy language, e.g. `OR('Org1MSP.peer', AND('Org2MSP.admin', 'Org3MSP.member'))`
+ * or `OutOf(2, 'A.peer', 'B.peer', 'C.peer')`.
+ * @throws Error with the problem and its position
  */
 export function parseSignaturePolicy(text: string): SignatureGate {
   let at = 0;
@@ -32,7 +32,7 @@ export function parseSignaturePolicy(text: string): SignatureGate {
   const next = () => {
     token.lastIndex = at;
     const found = token.exec(text);
-    if (!found) return fail(text.slice(at).trim() === "" ? "it ends too early" : "unexpected text");
+    if (!found) return fail(text.slice(at).trim() === "" ? "unexpected end of input" : "unexpected text");
     at = token.lastIndex;
     const [, gate, mark, single, double, number] = found;
     return { gate: gate?.toLowerCase(), mark, quoted: single ?? double, number };
@@ -64,7 +64,7 @@ export function parseSignaturePolicy(text: string): SignatureGate {
     if (trees.length === 0) fail("a gate needs at least one principal");
     const outOf = name === "and" ? trees.length : name === "or" ? 1 : count;
     if (outOf === undefined) return fail("OutOf takes a number first");
-    if (outOf > trees.length) fail(`${outOf} of ${trees.length} can never sign`);
+    if (outOf > trees.length) fail(`${outOf} of ${trees.length} can never be satisfied`);
     return { outOf, of: trees };
   };
 
@@ -75,10 +75,10 @@ export function parseSignaturePolicy(text: string): SignatureGate {
   return tree;
 }
 
-/** Which of the organisations in the groups below must agree. */
+/** The rule of an ImplicitMeta policy: how many sub-policies must be satisfied. */
 export type Rule = "ANY" | "ALL" | "MAJORITY";
 
-/** Reads a policy that counts the organisations' own, such as `MAJORITY Admins`. Undefined for any other text. */
+/** Parses an ImplicitMeta policy such as `MAJORITY Admins`. Returns undefined for any other text. */
 export function readCounted(text: string): { readonly rule: Rule; readonly subPolicy: string } | undefined {
   const [, rule, subPolicy] = /^(ANY|ALL|MAJORITY) +([A-Za-z]+)$/.exec(text.trim()) ?? [];
   return rule && subPolicy ? { rule: rule as Rule, subPolicy } : undefined;

@@ -3,7 +3,7 @@ import { configOf } from "./block.js";
 import { consensusTypeIn, membershipIn } from "./membership.js";
 import { mspIdOf } from "./msp.js";
 
-/** `host:port` in two parts. */
+/** The address of an anchor peer. */
 export interface Anchor {
   readonly host: string;
   readonly port: number;
@@ -17,20 +17,20 @@ export interface ChannelOrganization {
   readonly anchors: readonly Anchor[];
 }
 
-/** The parts of a channel's configuration on which we base decisions. */
+/** The parts of a channel configuration that this project evaluates. */
 export interface ChannelConfig {
   readonly channel: string;
   /** Number of the configuration block. */
   readonly block: number;
-  /** Number of the channel's configuration, counted from 0. */
+  /** Configuration sequence number, starting at 0. */
   readonly sequence: number;
-  /** Organisations of the application part, by group name. Empty in the system channel. */
+  /** Application organisations, sorted by group name. Empty in the system channel. */
   readonly organizations: readonly ChannelOrganization[];
   readonly ordering: {
     /** `kafka`, `etcdraft` or `BFT`. */
     readonly type: string;
     readonly kafkaBrokers: readonly string[];
-    /** `host:port` of the orderers that have a vote. None on Kafka. */
+    /** `host:port` of the consenters. Empty on Kafka. */
     readonly consenters: readonly string[];
     /** `host:port` of the orderers of all ordering organisations. */
     readonly endpoints: readonly string[];
@@ -88,14 +88,14 @@ export function readChannelConfig(configBlock: Uint8Array): ChannelConfig {
   };
 }
 
-/** An organisation's anchor peers, from its group. */
+/** Returns the anchor peers in an organisation's group. */
 export function anchorsOf(group: common.ConfigGroup): Anchor[] {
   return peer.AnchorPeers.deserializeBinary(bytesOf(group, "AnchorPeers"))
     .getAnchorPeersList()
     .map((anchor) => ({ host: anchor.getHost(), port: anchor.getPort() }));
 }
 
-/** A value's bytes. Empty when there is no such value: protobuf reads this as the message's defaults. */
+/** Returns a value's bytes. A missing value is empty, which protobuf decodes as the message's defaults. */
 function bytesOf(group: common.ConfigGroup | undefined, key: string): Uint8Array {
   return group?.getValuesMap().get(key)?.getValue_asU8() ?? new Uint8Array();
 }

@@ -5,20 +5,20 @@ export interface Signer {
   readonly principals: readonly string[];
 }
 
-/** An identity of an organisation in one role. */
+/** Returns a signer with one role in an organisation. */
 export function signerInRole(mspId: string, role: string): Signer & { readonly mspId: string } {
   return { mspId, principals: [`${mspId}.member`, `${mspId}.${role}`] };
 }
 
-/** An ImplicitMeta policy over these sub-policies. Without any, Fabric requires no signature. */
+/** Builds an ImplicitMeta gate over these sub-policies. If there are none, Fabric requires no signature. */
 export function implicitGate(rule: Rule, of: readonly SignatureTree[]): SignatureTree {
   const outOf = { ANY: 1, ALL: of.length, MAJORITY: Math.floor(of.length / 2) + 1 }[rule];
   return { outOf: Math.min(outOf, of.length), of, implicit: true };
 }
 
 /**
- * Whether these signatures, in this order, satisfy a policy. As in Fabric (common/cauthdsl), each principal of a signature
- * policy consumes the first unused signature that matches, so `AND('A.peer', 'A.peer')` needs two peers.
+ * Checks whether these signatures, in this order, satisfy a policy. As in Fabric (common/cauthdsl), each principal
+ * consumes the first unused signature that matches, so `AND('A.peer', 'A.peer')` needs two peers.
  */
 export function isSatisfied(tree: SignatureTree, signers: readonly Signer[]): boolean {
   return unusedAfter(tree, signers) !== undefined;
@@ -42,8 +42,8 @@ function unusedAfter(tree: SignatureTree, signers: readonly Signer[]): readonly 
 const exhaustiveLimit = 12;
 
 /**
- * Candidates that satisfy all these policies, and of which none can be left out. Earlier ones are preferred.
- * @returns undefined when no choice of candidates does
+ * Returns a minimal subset of the candidates that satisfies all policies. Earlier candidates are preferred.
+ * @returns undefined if there is no such subset
  */
 export function minimalSigners<S extends Signer>(
   policies: readonly SignatureTree[],
@@ -64,7 +64,7 @@ function subsets<T>(all: readonly T[]): T[][] {
   return all.reduce<T[][]>((found, one) => found.concat(found.map((some) => [...some, one])), [[]]);
 }
 
-/** A policy in words, e.g. `2 of (Org1MSP.admin, Org5MSP.admin, Org7MSP.admin)`. */
+/** Formats a policy, e.g. `2 of (Org1MSP.admin, Org5MSP.admin, Org7MSP.admin)`. */
 export function policyInWords(tree: SignatureTree): string {
   if (typeof tree === "string") return tree;
   return `${tree.outOf} of (${tree.of.map(policyInWords).join(", ")})`;

@@ -7,8 +7,8 @@ import { mergeMsp, mspSettings } from "./msp.js";
 import { policyText } from "./policies.js";
 
 /**
- * A channel's configuration as readable values by name, e.g. `Orderer/BatchTimeout/timeout`: `2s`. Previews, the scope of
- * an update and `drift` all compare these, so they cannot disagree.
+ * A channel configuration as readable values by name, e.g. `Orderer/BatchTimeout/timeout`: `2s`. Previews, update
+ * scopes and `drift` all compare these values, so they are consistent.
  */
 export type Settings = Readonly<Record<string, string>>;
 
@@ -23,11 +23,11 @@ export const optionSetting = (field: string) => `Orderer/Options/${field}`;
 /** Name of the setting for a policy of the group at a path. */
 export const policySetting = (path: readonly string[], name: string) => [...path, "Policies", name].join("/");
 
-/** The settings of a configuration. A `mod_policy` is listed only where it is not `Admins`. */
+/** Returns the settings of a configuration. A `mod_policy` is listed only if it is not `Admins`. */
 export function settingsOf(root: common.ConfigGroup): Settings {
   const membership = membershipIn(root);
   const consensus = consensusTypeIn(root);
-  // Fabric tells consenters apart by certificate, so two can share an address.
+  // Fabric distinguishes consenters by certificate, so two can share an address.
   const consenters = membership?.keys(root) ?? [];
   const keysAt = (address: string) =>
     consenters.flatMap(([at, keys]) => (at === address ? [keys] : [])).join("; ");
@@ -45,14 +45,14 @@ export function settingsOf(root: common.ConfigGroup): Settings {
   ]);
 }
 
-/** Names of the settings that differ, sorted. */
+/** Returns the sorted names of the settings that differ. */
 export function changedSettings(one: Settings, other: Settings): string[] {
   return Object.keys({ ...one, ...other })
     .filter((name) => one[name] !== other[name])
     .sort();
 }
 
-/** Leaves out the settings of organisations that are themselves in the list: they join and leave with all of them. */
+/** Omits the settings of organisations that are themselves in the list, since joining or leaving implies them. */
 export function withoutImplied(names: readonly string[], settings: Settings): string[] {
   const prefixes = names
     .filter((name) => settings[name] === "member")
@@ -65,7 +65,7 @@ export function withoutImplied(names: readonly string[], settings: Settings): st
   return names.filter((name) => !prefixes.some((prefix) => name.startsWith(prefix)));
 }
 
-/** A serialised value in which the settings in scope are as wanted. Returns `present` itself when none changes. */
+/** Merges the desired settings in scope into a serialised value. Returns `present` itself if none changes. */
 export function mergeValue(
   path: readonly string[],
   present: Uint8Array | undefined,
@@ -96,7 +96,7 @@ function groupSettings(group: common.ConfigGroup, path: readonly string[]): Entr
   ];
 }
 
-/** How a serialised configuration value divides into settings. */
+/** The mapping between a serialised configuration value and its settings. */
 interface ValueType {
   settings(bytes: Uint8Array, name: string): Entries;
   merge(present: Uint8Array, wanted: Uint8Array, name: string, inScope: Scope): Uint8Array;
@@ -127,7 +127,7 @@ const addressesIn = (bytes: Uint8Array) =>
 const addresses: ValueType = {
   settings: (bytes, name) => addressesIn(bytes).map((address) => [`${name}/${address}`, "listed"]),
   merge(present, wanted, name, inScope) {
-    // A rebuilt orderer left the endpoints with its vote, and returns with it.
+    // A rebuilt orderer's endpoint is removed and restored together with its consenter entry.
     const may = (address: string) => inScope(`${name}/${address}`) || inScope(consenterSetting(address));
     const merged = new common.OrdererAddresses();
     merged.setAddressesList(mergeList(addressesIn(present), addressesIn(wanted), String, may));

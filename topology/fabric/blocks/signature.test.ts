@@ -22,7 +22,7 @@ const identityOn = (namedCurve: string, type: "pkcs8" | "sec1" = "pkcs8"): Signi
 /** Half the order of P-256 (SEC 2, 2.4.2). */
 const halfOrder = 0x7fffffff800000007fffffffffffffffde737d56d38bcf4279dce5617e3192a8n;
 
-/** As Fabric verifies it: by the certificate in the header, over header and update, with a low S. */
+/** Verifies as Fabric does: with the header's certificate, over header and update, requiring a low S. */
 function valid(signature: common.ConfigSignature, signedBytes: Uint8Array): boolean {
   const header = signature.getSignatureHeader_asU8();
   const creator = msp.SerializedIdentity.deserializeBinary(
@@ -35,7 +35,7 @@ function valid(signature: common.ConfigSignature, signedBytes: Uint8Array): bool
   return s <= halfOrder && verify("sha256", Buffer.concat([header, signedBytes]), publicKey, der);
 }
 
-test("whatever the key, the signature is valid and its S is low", () => {
+test("signatures are valid and have a low S for any key", () => {
   for (let key = 0; key < 20; key += 1) {
     const identity = identityOn("P-256", key % 2 === 0 ? "pkcs8" : "sec1");
     expect(valid(configSignature(update, identity, origin.nonce), update.serializeBinary())).toBe(true);
@@ -58,8 +58,8 @@ test.each([
   expect(() => configSignature(update, identity, origin.nonce)).toThrow(says);
 });
 
-describe.skipIf(!haveFabricTools && !wantFabricTools)("beside Fabric's own tools", () => {
-  test("peer adds its signature to ours, and signs the same bytes for the same identity", () => {
+describe.skipIf(!haveFabricTools && !wantFabricTools)("compared with Fabric's tools", () => {
+  test("the peer CLI appends its signature and signs the same bytes for the same identity", () => {
     const ours = configSignature(update, identityOn("P-256"), origin.nonce);
     const { admin, signed } = signedByPeer("Org1MSP", signedUpdate(update, [ours], origin));
     const payload = common.Payload.deserializeBinary(

@@ -5,19 +5,19 @@ import { configEnvelope, type Origin, payloadOf } from "./envelope.js";
 import type { Message } from "./group.js";
 import { pemBytes } from "./msp.js";
 
-/** Somebody who can sign for an organisation, e.g. its administrator. */
+/** An identity that can sign for an organisation, e.g. its administrator. */
 export interface SigningIdentity {
   readonly mspId: string;
-  /** Certificate by the organisation's identity CA, PEM. */
+  /** Certificate issued by the organisation's identity CA, PEM. */
   readonly certificate: string;
   /** Its private key on the curve P-256, PEM (SEC 1 or PKCS#8). */
   readonly privateKey: string;
 }
 
 /**
- * An identity's signature on an update. The same arguments give the same bytes.
+ * Signs an update with an identity. The same arguments give the same bytes.
  * @param nonce 24 random bytes.
- * @throws Error when the certificate and the key do not belong together, or the key is not on P-256.
+ * @throws Error if the key does not match the certificate or is not on P-256
  */
 export function configSignature(
   update: common.ConfigUpdate,
@@ -32,7 +32,7 @@ export function configSignature(
   return made;
 }
 
-/** A message to an orderer, signed by its sender. @param origin time, and 24 random bytes */
+/** Builds a signed envelope for an orderer. @param origin time and 24 random bytes */
 export function signedEnvelope(
   type: "CONFIG_UPDATE" | "DELIVER_SEEK_INFO",
   channel: string,
@@ -48,7 +48,7 @@ export function signedEnvelope(
   return envelope.serializeBinary();
 }
 
-/** Who makes a message. @param nonce 24 random bytes */
+/** Builds the signature header that identifies a message's creator. @param nonce 24 random bytes */
 export function headerOf(identity: SigningIdentity, nonce: Uint8Array): common.SignatureHeader {
   const header = new common.SignatureHeader();
   header.setCreator(creatorOf(identity));
@@ -56,7 +56,7 @@ export function headerOf(identity: SigningIdentity, nonce: Uint8Array): common.S
   return header;
 }
 
-/** An identity as messages name it. */
+/** Serialises an identity as a message creator. */
 export function creatorOf({ mspId, certificate }: SigningIdentity): Uint8Array {
   const creator = new msp.SerializedIdentity();
   creator.setMspid(mspId);
@@ -65,17 +65,17 @@ export function creatorOf({ mspId, certificate }: SigningIdentity): Uint8Array {
 }
 
 /**
- * An identity's signature on a content. Of the two that are valid, Fabric accepts only the one with the lower S.
- * @throws Error when the certificate and the key do not belong together, or the key is not on P-256
+ * Signs content with an identity. Of the two valid signatures, Fabric accepts only the one with the lower S.
+ * @throws Error if the key does not match the certificate or is not on P-256
  */
 export function signed(content: Uint8Array, identity: SigningIdentity): Uint8Array {
-  // Node signs: the library would first compute its tables, anew in every step.
+  // Sign with Node: the library would recompute its tables in every step.
   return p256.Signature.fromBytes(sign("sha256", content, keyOf(identity)), "der")
     .normalizeS()
     .toBytes("der");
 }
 
-/** An update with signatures on it: what an orderer is sent. */
+/** Combines an update and its signatures for submission to an orderer. */
 export function updateEnvelope(
   update: common.ConfigUpdate,
   signatures: readonly common.ConfigSignature[],
@@ -87,8 +87,8 @@ export function updateEnvelope(
 }
 
 /**
- * The envelope for `peer channel update -f`. That command adds the signature of the organisation that submits it, so
- * only the others' are needed here.
+ * Builds the envelope for `peer channel update -f`. That command adds the submitting organisation's signature, so only
+ * the other organisations' signatures are needed here.
  */
 export function signedUpdate(
   update: common.ConfigUpdate,
@@ -96,7 +96,7 @@ export function signedUpdate(
   origin: Origin,
 ): Uint8Array {
   const content = updateEnvelope(update, signatures);
-  // Only the time: a nonce would belong to a creator, whom the command adds.
+  // No nonce: it belongs to the creator, which the command adds.
   const { timestamp } = origin;
   return configEnvelope("CONFIG_UPDATE", update.getChannelId(), { timestamp }, content).serializeBinary();
 }

@@ -8,7 +8,7 @@ import { channelConfig } from "./testing/channel-block.js";
 import { genesis } from "./testing/network.js";
 import { configUpdate } from "./update.js";
 
-/** A channel of two organisations, with its orderers. */
+/** Returns a channel with two organisations and its orderers. */
 function channel(): common.ConfigGroup {
   const root = systemChannelGroup(genesis.version, genesis.ordering, []);
   root.getGroupsMap().del("Consortiums");
@@ -29,22 +29,22 @@ type Edit = (root: common.ConfigGroup) => unknown;
 
 test.each<{ change: string; before?: Edit; edit: Edit; signers: ReturnType<typeof signersOf> }>([
   {
-    change: "an organisation's anchor peers",
+    change: "anchor peers need their organisation's admin",
     edit: (root) => at(root, "Application", "Org1MSP").getValuesMap().set("AnchorPeers", value("Admins")),
     signers: { "/Channel/Application/Org1MSP/Admins": "Org1MSP.admin" },
   },
   {
-    change: "an organisation comes in",
+    change: "adding an organisation needs a majority of admins",
     edit: (root) => at(root, "Application").getGroupsMap().set("Org6MSP", group({})),
     signers: { "/Channel/Application/Admins": { outOf: 2, of: organizations, implicit: true } },
   },
   {
-    change: "an organisation goes out",
+    change: "removing an organisation needs a majority of admins",
     edit: (root) => at(root, "Application").getGroupsMap().del("Org5MSP"),
     signers: { "/Channel/Application/Admins": { outOf: 2, of: organizations, implicit: true } },
   },
   {
-    change: "the batch, and an orderers' policy",
+    change: "the batch size and an orderer policy need the orderer admins",
     edit(root) {
       at(root, "Orderer").getValuesMap().set("BatchSize", value("Admins"));
       at(root, "Orderer", "OrdererMSP").getPoliciesMap().del("Writers");
@@ -55,7 +55,7 @@ test.each<{ change: string; before?: Edit; edit: Edit; signers: ReturnType<typeo
     },
   },
   {
-    change: "the channel's capabilities",
+    change: "channel capabilities need application and orderer admins",
     edit: (root) => root.getValuesMap().set("Capabilities", value("Admins")),
     signers: {
       "/Channel/Admins": {
@@ -66,19 +66,19 @@ test.each<{ change: string; before?: Edit; edit: Edit; signers: ReturnType<typeo
     },
   },
   {
-    change: "who may change a value is decided by who may now",
+    change: "the current mod_policy governs a change of mod_policy",
     before: (root) => root.getValuesMap().set("Capabilities", value("/Channel/Orderer/Admins")),
     edit: (root) => root.getValuesMap().set("Capabilities", value("Readers")),
     signers: { "/Channel/Orderer/Admins": "OrdererMSP.admin" },
   },
   {
-    change: "any organisation may",
+    change: "ANY needs one organisation",
     before: (root) => setAdmins(at(root, "Application"), "ANY"),
     edit: (root) => at(root, "Application").getValuesMap().set("ACLs", value("Admins")),
     signers: { "/Channel/Application/Admins": { outOf: 1, of: organizations, implicit: true } },
   },
   {
-    change: "all parts of the channel must, of which one has no organisation",
+    change: "ALL needs no signature from a group without organisations",
     before(root) {
       setAdmins(root, "ALL");
       at(root, "Application").getGroupsMap().clear();
@@ -93,7 +93,7 @@ test.each<{ change: string; before?: Edit; edit: Edit; signers: ReturnType<typeo
     },
   },
   {
-    change: "a policy that does not exist lets nobody",
+    change: "a missing policy cannot be satisfied",
     before: (root) => root.getValuesMap().set("Capabilities", value("/Channel/Nowhere/Admins")),
     edit: (root) => root.getValuesMap().set("Capabilities", value("Admins")),
     signers: { "/Channel/Nowhere/Admins": { outOf: 1, of: [] } },

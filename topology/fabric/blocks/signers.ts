@@ -5,9 +5,8 @@ import type { SignatureTree } from "./policy-text.js";
 import { implicitGate } from "./satisfied.js";
 
 /**
- * Who must sign an update of this configuration: the policies that guard what it changes, by path, e.g.
- * `/Channel/Application/Admins`. All of them must be satisfied. A policy that counts those of the groups below is
- * resolved down to the roles of organisations. One that does not exist is a gate that nobody passes.
+ * Returns the policies that an update of this configuration must satisfy, by path, e.g. `/Channel/Application/Admins`.
+ * ImplicitMeta policies are resolved to organisation roles. A missing policy resolves to an unsatisfiable gate.
  */
 export function signersOf(
   update: common.ConfigUpdate,
@@ -17,15 +16,15 @@ export function signersOf(
   return Object.fromEntries([...new Set(paths)].sort().map((path) => [path, policyAt(config, path)]));
 }
 
-/** The policy at a path such as `/Channel/Application/Admins`, resolved down to principals. */
+/** Returns the policy at a path such as `/Channel/Application/Admins`, resolved to principals. */
 export function policyAt(config: common.ConfigGroup, path: string): SignatureTree {
   const [, top, ...below] = path.split("/");
   return top === "Channel" ? signersAt(config, below) : nobody;
 }
 
 /**
- * Paths of the policies that guard what differs in this group and below. A present element is guarded by its present
- * policy. A new one has no guard of its own: it changes the group that it enters.
+ * Returns the paths of the modification policies for the changes in this group and its descendants. An existing element
+ * is governed by its current policy. A new element counts as a change to its parent group.
  */
 function guardsOf(write: common.ConfigGroup, present: common.ConfigGroup, path: string): string[] {
   const changed = <T extends Guarded>(members: (group: common.ConfigGroup) => Members<string, T>) =>
@@ -55,7 +54,7 @@ interface Guarded {
 
 const nobody: SignatureTree = { outOf: 1, of: [] };
 
-/** Who satisfies a policy, by the names of the groups on the way to it and its own. */
+/** Resolves a policy to principals, given its group path and name. */
 function signersAt(group: common.ConfigGroup, [name = "", ...below]: readonly string[]): SignatureTree {
   if (below.length > 0) {
     const next = group.getGroupsMap().get(name);
@@ -69,7 +68,7 @@ function signersAt(group: common.ConfigGroup, [name = "", ...below]: readonly st
   return plain(implicitGate(policy.rule, of));
 }
 
-/** A gate with a single part is that part. */
+/** Simplifies a gate with a single part to that part. */
 function plain(tree: SignatureTree): SignatureTree {
   if (typeof tree === "string" || tree.outOf !== 1 || tree.of.length !== 1) return tree;
   return tree.of[0] ?? tree;

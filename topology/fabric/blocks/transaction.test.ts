@@ -13,7 +13,7 @@ const identity = {
 const origin = { timestamp: new Date(1_700_000_000_000), nonce: Buffer.alloc(24, 7) };
 const call = { channel: "mychannel", chaincode: "mycc", function: "invoke", args: ["A", "B", "1"] };
 
-/** An endorser's answer with this result. */
+/** Returns an endorser's response with this result. */
 function endorsement(result: string): peer.ProposalResponse {
   const response = new peer.ProposalResponse();
   response.setPayload(Buffer.from(result));
@@ -21,7 +21,7 @@ function endorsement(result: string): peer.ProposalResponse {
   return response;
 }
 
-test("a proposal names its transaction by the hash of nonce and creator, and is signed", () => {
+test("a proposal is signed, and its transaction id is the hash of nonce and creator", () => {
   const { transactionId, signed } = proposalOf(call, identity, origin);
   const sent = peer.SignedProposal.deserializeBinary(signed);
   const header = common.Header.deserializeBinary(
@@ -37,7 +37,7 @@ test("a proposal names its transaction by the hash of nonce and creator, and is 
   expect(verify("sha256", sent.getProposalBytes_asU8(), key.publicKey, sent.getSignature_asU8())).toBe(true);
 });
 
-test("a transaction holds the endorsers' one result and all endorsements", () => {
+test("a transaction contains the common result and all endorsements", () => {
   const proposal = proposalOf(call, identity, origin);
   const envelope = transactionOf(proposal, [endorsement("same"), endorsement("same")], identity);
   const payload = common.Payload.deserializeBinary(
@@ -49,7 +49,7 @@ test("a transaction holds the endorsers' one result and all endorsements", () =>
   expect(content.getAction()?.getEndorsementsList()).toHaveLength(2);
 });
 
-test("results that differ make no transaction", () => {
+test("mismatched results produce no transaction", () => {
   const proposal = proposalOf(call, identity, origin);
   expect(transactionOf(proposal, [endorsement("one"), endorsement("other")], identity)).toBeUndefined();
 });

@@ -4,27 +4,27 @@ import wellKnown from "google-protobuf/google/protobuf/timestamp_pb.js";
 import type { Origin } from "./envelope.js";
 import { headerOf, type SigningIdentity, signed } from "./signature.js";
 
-/** A call of a chaincode, or of one that is part of every peer, such as `qscc`. */
+/** An invocation of a user chaincode or a system chaincode such as `qscc`. */
 export interface ChaincodeCall {
-  /** Empty for a call that is about the peer itself. */
+  /** Empty for a call that concerns the peer itself. */
   readonly channel: string;
   readonly chaincode: string;
   readonly function: string;
   readonly args: readonly (string | Uint8Array)[];
-  /** The one call that the chaincode must get before any other. */
+  /** Marks the initialisation call, which must precede all others. */
   readonly isInit?: true;
 }
 
-/** A call that somebody proposes to peers. */
+/** A transaction proposal. */
 export interface Proposal {
-  /** By which its transaction is found in a block. */
+  /** The id that identifies the transaction in a block. */
   readonly transactionId: string;
   readonly proposal: peer.Proposal;
-  /** What an endorser is sent. */
+  /** The signed proposal sent to endorsers. */
   readonly signed: Uint8Array;
 }
 
-/** Proposes a call. @param origin time, and 24 random bytes */
+/** Builds a signed proposal for a call. @param origin time and 24 random bytes */
 export function proposalOf(
   call: ChaincodeCall,
   identity: SigningIdentity,
@@ -74,9 +74,9 @@ function payloadOf(call: ChaincodeCall, id: peer.ChaincodeID): peer.ChaincodePro
 }
 
 /**
- * Why an admin must not sign what a peer endorsed for a chaincode lifecycle call: it writes beyond that call. An approval
- * writes only to the organisation's implicit collection, a commit only the definition. Undefined for other chaincodes,
- * whose writes cannot be foreseen.
+ * Returns why an admin must not sign a peer's endorsement of a lifecycle call: it has unexpected writes. An approval
+ * writes only to the organisation's implicit collection, and a commit only the definition. Returns undefined for other
+ * chaincodes, whose writes are unpredictable.
  */
 export function foreignEndorsement(
   call: ChaincodeCall,
@@ -108,8 +108,8 @@ export function foreignEndorsement(
 }
 
 /**
- * The transaction that orderers are sent, made of a proposal and its endorsements. Undefined when the endorsers' results
- * differ: no peer would find it valid. One of them may have had a block more than another.
+ * Builds the transaction for the orderers from a proposal and its endorsements. Returns undefined if the results
+ * differ, because peers would invalidate it. This can happen when one endorser is a block ahead.
  */
 export function transactionOf(
   { proposal }: Proposal,

@@ -19,7 +19,7 @@ const groupsIn = (group: common.ConfigGroup): common.ConfigGroup[] => [
 const pick = (groups: readonly common.ConfigGroup[], at: number) =>
   groups[at % groups.length] ?? new common.ConfigGroup();
 
-/** Changes of one group. `seed` makes the content differ. */
+/** Edits of one group. `seed` varies the content. */
 const edits: Record<string, (group: common.ConfigGroup, name: string, seed: number) => void> = {
   "mod policy": (group, name) => group.setModPolicy(name),
   value(group, name, seed) {
@@ -55,7 +55,7 @@ const edited = fc.array(edit, { maxLength: 4 }).map((chosen) => {
   return made;
 });
 
-/** Gives every element a version of its own. */
+/** Assigns a separate version to every element. */
 function age(group: common.ConfigGroup, versions: () => number): common.ConfigGroup {
   for (const one of groupsIn(group))
     for (const element of [one, ...one.getValuesMap().values(), ...one.getPoliciesMap().values()])
@@ -65,7 +65,7 @@ function age(group: common.ConfigGroup, versions: () => number): common.ConfigGr
 
 const versions = fc.infiniteStream(fc.integer({ min: 0, max: 9 }));
 
-test("versions alone are no difference", () => {
+test("differences in versions alone produce no update", () => {
   fc.assert(
     fc.property(edited, versions, (group, stream) => {
       const older = age(group.cloneMessage(), () => stream.next().value);
@@ -75,8 +75,8 @@ test("versions alone are no difference", () => {
   );
 });
 
-describe.skipIf(!haveFabricTools && !wantFabricTools)("beside Fabric's own tools", () => {
-  test("whatever changes, configtxlator computes the same update", () => {
+describe.skipIf(!haveFabricTools && !wantFabricTools)("compared with Fabric's tools", () => {
+  test("configtxlator computes the same update for any change", () => {
     fc.assert(
       fc.property(edited, edited, versions, (before, after, stream) => {
         const from = age(before, () => stream.next().value);

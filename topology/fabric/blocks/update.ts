@@ -2,10 +2,10 @@ import { common } from "@hyperledger/fabric-protos";
 import type { Map as Members } from "google-protobuf";
 
 /**
- * The update that turns one configuration of a channel into another, or undefined when nothing differs. Versions in `to`
- * do not matter: the new ones follow from those in `from`.
+ * Computes the update from one channel configuration to another, or undefined if they are equal. Versions in `to` are
+ * ignored: the new versions derive from those in `from`.
  *
- * The read set says which versions the update relies on. The write set repeats them, with what is new or changed at its
+ * The read set lists the versions the update relies on. The write set repeats them, with new or changed elements at the
  * next version. Nothing is removed by name: a group at its next version has exactly the members that it lists.
  */
 export function configUpdate(
@@ -24,7 +24,7 @@ export function configUpdate(
 
 /** One element of the configuration in both sets. */
 interface Comparison<T> {
-  /** Undefined when the update does not rely on what was there. */
+  /** Undefined if the update does not depend on the existing element. */
   readonly read: T | undefined;
   readonly write: T;
   readonly changed: boolean;
@@ -35,7 +35,7 @@ function compareGroups(
   to: common.ConfigGroup,
 ): Comparison<common.ConfigGroup> {
   const present = from ?? new common.ConfigGroup();
-  // What changes a group itself, and not only something in it. All its members are then listed.
+  // Whether the group itself changes, not just one of its members. If so, all members are listed.
   const renewed =
     !from ||
     from.getModPolicy() !== to.getModPolicy() ||

@@ -15,7 +15,7 @@ const endpointsOf = (root: common.ConfigGroup) =>
     ).getAddressesList(),
   );
 
-test("an orderer that leaves has no vote and gets no transactions, and the plan brings both back", () => {
+test("a removed orderer loses its consenter entry and endpoint, and the plan restores both", () => {
   const [gone = "", ...others] = consentersOf(wanted);
   const change = withoutOrderer(wanted, gone);
   if (!change) throw new Error("nothing changes");

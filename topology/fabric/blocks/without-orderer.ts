@@ -3,8 +3,8 @@ import { membershipIn } from "./membership.js";
 import type { ChannelChange } from "./next-change.js";
 
 /**
- * The change that takes an orderer out of a channel: its vote, and its address among those to which peers send transactions.
- * Undefined when it is out. The last address of an organisation stays, because Fabric refuses one without any.
+ * Returns the change that removes an orderer from a channel's consenters and endpoints, or undefined if it is in
+ * neither. An organisation's last endpoint is retained, because Fabric requires at least one.
  * @param address `host:port`
  */
 export function withoutOrderer(present: common.ConfigGroup, address: string): ChannelChange | undefined {
@@ -21,10 +21,10 @@ export function withoutOrderer(present: common.ConfigGroup, address: string): Ch
   const organizations = [...(to.getGroupsMap().get("Orderer")?.getGroupsMap().entries() ?? [])];
   const unlisted = organizations.filter(([, group]) => unlist(group, address));
   if (!votes && unlisted.length === 0) return undefined;
-  return { what: `the orderer at ${address} leaves until it has the blocks`, to };
+  return { what: `the orderer at ${address} leaves until it catches up`, to };
 }
 
-/** Takes an address from those of an organisation's orderers. Returns whether it did. */
+/** Removes an address from an organisation's orderer endpoints. Returns whether it was removed. */
 function unlist(organization: common.ConfigGroup, address: string): boolean {
   const value = organization.getValuesMap().get("Endpoints");
   if (!value) return false;

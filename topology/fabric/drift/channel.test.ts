@@ -33,15 +33,15 @@ const configured = (organizations: NonNullable<SeenChannel["config"]>["organizat
 });
 
 test.each<{ title: string; seen: Record<string, SeenChannel>; drift: unknown[] }>([
-  { title: "a channel as it was made shows nothing", seen: org1({}), drift: [] },
-  { title: "organisations that could not be asked show nothing", seen: {}, drift: [] },
+  { title: "an unchanged channel has no drift", seen: org1({}), drift: [] },
+  { title: "organisations that could not be queried report no drift", seen: {}, drift: [] },
   {
-    title: "a channel that the orderers do not know",
+    title: "a channel that is missing on the orderers is reported",
     seen: { Org1: { peers: {} } },
-    drift: [["p1", "channel", "mychannel", "on the orderers", "not known to them"]],
+    drift: [["p1", "channel", "mychannel", "on the orderers", "missing"]],
   },
   {
-    title: "another anchor peer",
+    title: "a different anchor peer is reported",
     seen: configured([
       { mspId: "Org1MSP", anchors: ["10.0.0.99:7051"] },
       { mspId: "Org5MSP", anchors: [] },
@@ -49,12 +49,12 @@ test.each<{ title: string; seen: Record<string, SeenChannel>; drift: unknown[] }
     drift: [["p1", "anchors", "mychannel Org1", "10.0.0.21:7051", "10.0.0.99:7051"]],
   },
   {
-    title: "a peer that left the channel; its chaincodes are not asked for",
+    title: "a peer that left the channel is reported without its chaincodes",
     seen: org1({ joined: false, packages: [], definitions: {} }),
     drift: [["p1", "channel", "peer0.org1.example.com mychannel", "joined", "not joined"]],
   },
   {
-    title: "a package that is not installed",
+    title: "a package that is not installed is reported",
     seen: org1({ packages: [] }),
     drift: [
       [
@@ -67,19 +67,19 @@ test.each<{ title: string; seen: Record<string, SeenChannel>; drift: unknown[] }
     ],
   },
   {
-    title: "a chaincode that is not committed",
+    title: "a chaincode that is not committed is reported",
     seen: org1({ definitions: {} }),
     drift: [
       ["p1", "chaincode", "peer0.org1.example.com mychannel/mycc", "committed sequence 1", "not committed"],
     ],
   },
   {
-    title: "a definition that someone else committed",
+    title: "a definition committed outside the stack is reported",
     seen: org1({ definitions: { mycc: { sequence: 2, content: "{}" } } }),
     drift: [["p1", "chaincode", "peer0.org1.example.com mychannel/mycc", "sequence 1", "sequence 2"]],
   },
   {
-    title: "a definition with another content at the same sequence",
+    title: "a definition with different content at the same sequence is reported",
     seen: org1({ definitions: { mycc: { sequence: 1, content: '{"version":"2"}' } } }),
     drift: [["p1", "chaincode", "peer0.org1.example.com mychannel/mycc", "{}", '{"version":"2"}']],
   },
@@ -92,16 +92,16 @@ test.each<{ title: string; seen: Record<string, SeenChannel>; drift: unknown[] }
   ).toEqual(drift);
 });
 
-test("on Raft a channel that no orderer has comes from a backup, never from its first block", () => {
+test("a Raft channel that no orderer has is restored from a backup, never from its genesis block", () => {
   const { madeBy: _, ...onRaft } = channel;
   const remedies = [channel, onRaft].map((one) => channelDrift(one, { Org1: { peers: {} } })[0]?.remedy);
   expect(remedies).toEqual([
     "pulumi up --replace '**::mychannel-channel' --replace '**::mychannel-genesis-hash' --replace '**::mychannel-config'",
-    "no orderer has its blocks any more: put a backup of all their volumes back",
+    "no orderer has its blocks: restore all orderer volumes from a backup",
   ]);
 });
 
-test("a peer joins again by its organisation's step", () => {
+test("a peer rejoins through its organisation's join step", () => {
   expect(channelDrift(channel, org1({ joined: false }))[0]?.remedy).toBe(
     "pulumi up --replace '**::mychannel-join-Org1'",
   );

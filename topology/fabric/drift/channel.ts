@@ -6,9 +6,9 @@ export type AnchorText = string;
 /** The last applied state of one channel. */
 export interface DesiredChannel {
   readonly name: string;
-  /** Name of the resource that makes it on the orderers again. Absent where they keep it among themselves. */
+  /** Name of the resource that recreates it on the orderers. Absent if the orderers replicate it themselves. */
   readonly madeBy?: string;
-  /** The server that asks; findings name it. */
+  /** The server that runs the queries, as named in findings. */
   readonly server: string;
   /** Anchors by organisation. */
   readonly anchors: Readonly<Record<string, DesiredAnchors>>;
@@ -31,13 +31,13 @@ export interface DesiredChaincode {
   readonly name: string;
   readonly packageId: string;
   readonly sequence: number;
-  /** Version, policy, collections and whether `init` is needed, in one normal form. */
+  /** Version, policy, collections and `initRequired`, in normal form. */
   readonly content: string;
 }
 
-/** What one organisation's server reports about a channel, asked with the organisation's own admin. */
+/** The observed state of a channel, queried from one organisation's server as its admin. */
 export interface SeenChannel {
-  /** The configuration that the orderers hold. Absent when they do not know the channel. */
+  /** The configuration on the orderers. Absent if they do not have the channel. */
   readonly config?: {
     readonly organizations: readonly { readonly mspId: string; readonly anchors: readonly AnchorText[] }[];
   };
@@ -53,8 +53,8 @@ export interface SeenPeer {
 }
 
 /**
- * The differences between a channel as it was applied and as its organisations see it. Every organisation reports its
- * own peers. The configuration is the orderers' and is taken from the first organisation that has it.
+ * Compares a channel's applied state with the state that its organisations observe. Each organisation reports its own
+ * peers. The orderers' configuration is taken from the first organisation that reports it.
  */
 export function channelDrift(channel: DesiredChannel, seen: Readonly<Record<string, SeenChannel>>): Drift[] {
   const [first] = Object.values(seen);
@@ -71,10 +71,10 @@ export function channelDrift(channel: DesiredChannel, seen: Readonly<Record<stri
   if (!config)
     return [
       {
-        ...drift("channel", channel.name, "on the orderers", "not known to them", ""),
+        ...drift("channel", channel.name, "on the orderers", "missing", ""),
         remedy:
           channel.madeBy === undefined
-            ? "no orderer has its blocks any more: put a backup of all their volumes back"
+            ? "no orderer has its blocks: restore all orderer volumes from a backup"
             : `pulumi up --replace '**::${channel.madeBy}' --replace '**::${channel.name}-genesis-hash' --replace '**::${channel.name}-config'`,
       },
     ];
@@ -145,13 +145,13 @@ function peerDrift(
       {
         ...drift("chaincode", subject, `sequence ${sequence}`, `sequence ${committed.sequence}`, ""),
         ...(committed.sequence === sequence ? { expected: content, found: committed.content } : {}),
-        remedy: `committed by someone else: write it into the stack file with its sequence, or raise sequence to ${committed.sequence + 1} to put ours back`,
+        remedy: `committed outside this stack: add it to the stack file with its sequence, or raise sequence to ${committed.sequence + 1} to restore the stack's definition`,
       },
     ];
   });
 }
 
-/** A package's label and the first digits of its hash. */
+/** Returns a package's label and the first digits of its hash. */
 function shortId(packageId: string): string {
   const [label = "", hash = ""] = packageId.split(":");
   return `${label}:${hash.slice(0, 12)}`;

@@ -79,7 +79,7 @@ test.each([raftChannel, bftChannel])(
   },
 );
 
-test("a foreign consenter cannot hide behind the address of one of ours", () => {
+test("a foreign consenter is reported even at the address of one of the stack's consenters", () => {
   const { consensus } = ordering;
   if (consensus.type !== "etcdraft") throw new Error("the channel is on Raft");
   const consenters = [

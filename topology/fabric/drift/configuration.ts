@@ -5,7 +5,7 @@ import { type Managed, nextRevisions, updateScope } from "../managed.js";
 
 /**
  * Compares a channel's configuration with the stack's: every setting that the stack manages, and additions that grant
- * trust, such as CAs, admins, organisations and orderers. CRLs, policies and values that others added are no drift.
+ * trust, such as CAs, admins, organisations and orderers. Externally added CRLs, policies and values are not drift.
  */
 export function configDrift(
   channel: string,

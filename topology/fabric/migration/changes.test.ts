@@ -9,7 +9,7 @@ if (consensus.type !== "etcdraft") throw new Error("the channel is on Raft");
 const endpoints = { OrdererMSP: ["10.0.1.31:7050", "10.0.1.32:7050", "10.0.1.41:7050"] };
 const members = { consensus, batch: raftChannel.ordering.batch, endpoints };
 
-/** A channel on Kafka: the system channel, or one of organisations. */
+/** Returns a system or application channel on Kafka. */
 const onKafka = (kind: "system" | "application") => channelRoot(genesis, kind);
 
 function made(change: ChannelChange | undefined): common.ConfigGroup {
@@ -17,7 +17,7 @@ function made(change: ChannelChange | undefined): common.ConfigGroup {
   return change.to;
 }
 
-/** Paths of the values that an update writes. */
+/** Returns the paths of the values that an update writes. */
 function written(from: common.ConfigGroup, to: common.ConfigGroup): string[] {
   const within = (group: common.ConfigGroup | undefined, path: string): string[] => [
     ...[...(group?.getValuesMap().keys() ?? [])].map((name) => `${path}${name}`),
@@ -28,7 +28,7 @@ function written(from: common.ConfigGroup, to: common.ConfigGroup): string[] {
   return within(configUpdate("mychannel", from, to)?.getWriteSet(), "").sort();
 }
 
-test.each(["system", "application"] as const)("the %s channel goes over step by step", (kind) => {
+test.each(["system", "application"] as const)("the %s channel migrates step by step", (kind) => {
   const kafka = onKafka(kind);
   const closed = made(stateChange(kafka, "maintenance"));
   const raft = made(typeChange(closed, members));
@@ -40,13 +40,13 @@ test.each(["system", "application"] as const)("the %s channel goes over step by 
     { type: "etcdraft", state: "maintenance" },
     { type: "etcdraft", state: "normal" },
   ]);
-  // Fabric refuses a change of the state with anything beside it.
+  // Fabric rejects a state change that is combined with any other change.
   expect(written(kafka, closed)).toEqual(["Orderer/ConsensusType"]);
   expect(written(closed, raft)).toEqual(["Orderer/ConsensusType", "Orderer/OrdererMSP/Endpoints"]);
   expect(written(raft, open)).toEqual(["Orderer/ConsensusType"]);
 });
 
-test("the ordering organisation's administrator signs all of it alone", () => {
+test("only the ordering organisation's administrator has to sign", () => {
   const kafka = onKafka("application");
   const closed = made(stateChange(kafka, "maintenance"));
   for (const [from, to] of [
@@ -59,7 +59,7 @@ test("the ordering organisation's administrator signs all of it alone", () => {
   }
 });
 
-test("what is done is not done again", () => {
+test("the changes are idempotent", () => {
   const closed = made(stateChange(onKafka("system"), "maintenance"));
   const raft = made(typeChange(closed, members));
   expect(stateChange(closed, "maintenance")).toBeUndefined();
@@ -67,7 +67,7 @@ test("what is done is not done again", () => {
   expect(stateChange(onKafka("system"), "normal")).toBeUndefined();
 });
 
-test("the same consenters are written as in a channel that is made on Raft", () => {
+test("a migrated channel has the same consenters as one created on Raft", () => {
   const closed = made(stateChange(onKafka("application"), "maintenance"));
   const open = made(stateChange(made(typeChange(closed, members)), "normal"));
   const bytes = (root: common.ConfigGroup) =>
@@ -75,11 +75,11 @@ test("the same consenters are written as in a channel that is made on Raft", () 
   expect(bytes(open)).toBe(bytes(channelRoot(raftChannel)));
 });
 
-test("a channel that takes transactions does not go over", () => {
+test("a channel outside maintenance mode cannot migrate", () => {
   expect(() => typeChange(onKafka("application"), members)).toThrow("it is not in maintenance");
 });
 
-test("on BFT the consenters, the policy for blocks and the type change together, as in a channel that is made on it", () => {
+test("on BFT the consenters, block validation policy and type change together and match a new channel", () => {
   const { ordering } = bftChannel;
   if (ordering.consensus.type !== "BFT") throw new Error("the channel is on BFT");
   const endpoints = Object.fromEntries(ordering.organizations.map((one) => [one.mspId, one.endpoints]));
@@ -103,7 +103,7 @@ test("on BFT the consenters, the policy for blocks and the type change together,
   expect(nextChange(open, founded, () => true)).toBeUndefined();
 });
 
-test("the certificates of consenters on Raft are read as they were written", () => {
+test("Raft consenter certificates are read back unchanged", () => {
   const [first] = consensus.consenters;
   expect(raftCertificates(channelRoot(raftChannel)).get("10.0.1.31:7050")).toBe(first?.certificate);
 });

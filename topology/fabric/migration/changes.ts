@@ -9,14 +9,14 @@ import {
   setConsensusType,
 } from "../blocks/index.js";
 
-/** How a channel's orderers agree, and whether it takes transactions. */
+/** A channel's consensus type and state. */
 export interface ConsensusSeen {
   /** `kafka`, `etcdraft` … */
   readonly type: string;
   readonly state: "normal" | "maintenance";
 }
 
-/** How the orderers of a channel shall agree. */
+/** The target consensus of a channel. */
 export interface NextConsensus {
   readonly consensus: Exclude<ConsensusContent, { readonly type: "kafka" }>;
   readonly batch: Batch;
@@ -26,7 +26,7 @@ export interface NextConsensus {
 
 const { STATE_NORMAL, STATE_MAINTENANCE } = orderer.ConsensusType.State;
 
-/** Reads it from a channel's configuration. */
+/** Reads the consensus type and state from a channel configuration. */
 export function consensusSeen(root: common.ConfigGroup): ConsensusSeen {
   const consensus = consensusTypeIn(root);
   return {
@@ -36,8 +36,8 @@ export function consensusSeen(root: common.ConfigGroup): ConsensusSeen {
 }
 
 /**
- * The change by which a channel stops or begins to take transactions; undefined when it is so already. Fabric refuses one
- * that changes anything else.
+ * Returns the change that enters or leaves maintenance mode, or undefined if the channel is already in that state.
+ * Fabric rejects such an update if it changes anything else.
  */
 export function stateChange(
   present: common.ConfigGroup,
@@ -46,14 +46,14 @@ export function stateChange(
   if (consensusSeen(present).state === state) return undefined;
   const consensus = consensusTypeIn(present);
   consensus.setState(state === "maintenance" ? STATE_MAINTENANCE : STATE_NORMAL);
-  const what = state === "maintenance" ? "it goes into maintenance" : "it takes transactions again";
+  const what = state === "maintenance" ? "it enters maintenance mode" : "it leaves maintenance mode";
   return { what, to: withConsensus(present, consensus) };
 }
 
 /**
- * The change by which a channel in maintenance goes over to another consensus; undefined when it has. On BFT the policy for
- * blocks goes with it: peers could not check them otherwise. The orderers' addresses do too: a peer that leaves Kafka must know
- * the new ones before its container loses the host entries for the old ones.
+ * Returns the change that switches the consensus type of a channel in maintenance, or undefined if it is done. On BFT
+ * it includes the block validation policy, which peers need to verify blocks. It also updates the orderer endpoints: a
+ * peer must learn the new ones before its container loses the host entries of the Kafka-era ones.
  * @throws Error when the channel is not in maintenance
  */
 export function typeChange(
@@ -62,31 +62,31 @@ export function typeChange(
 ): ChannelChange | undefined {
   const { type, state } = consensusSeen(present);
   if (type === consensus.type) return undefined;
-  if (state !== "maintenance") throw new Error("the channel takes transactions: it is not in maintenance");
+  if (state !== "maintenance") throw new Error("the channel accepts transactions: it is not in maintenance");
   const to = present.cloneMessage();
   const ordering = to.getGroupsMap().get("Orderer");
   if (!ordering) throw new Error("the channel has no orderers");
   const wanted = group(consensusPart(consensus, batch));
   for (const [name, value] of wanted.getValuesMap().entries()) ordering.getValuesMap().set(name, value);
-  // On Raft blocks are checked as on Kafka.
+  // Raft validates blocks as Kafka does.
   if (consensus.type === "BFT")
     for (const [name, policy] of wanted.getPoliciesMap().entries())
       ordering.getPoliciesMap().set(name, policy);
   for (const [mspId, addresses] of Object.entries(endpoints)) {
     const value = ordering.getGroupsMap().get(mspId)?.getValuesMap().get("Endpoints");
-    if (!value) throw new Error(`the channel has no addresses of ${mspId}'s orderers`);
+    if (!value) throw new Error(`the channel has no orderer endpoints for ${mspId}`);
     const list = new common.OrdererAddresses();
     list.setAddressesList([...addresses]);
     value.setValue(list.serializeBinary());
   }
   const closed = consensusTypeIn(to);
   closed.setState(STATE_MAINTENANCE);
-  return { what: `its orderers agree by ${consensus.type}`, to: withConsensus(to, closed) };
+  return { what: `its consensus type changes to ${consensus.type}`, to: withConsensus(to, closed) };
 }
 
 /**
- * TLS certificates of a channel's consenters on Raft, PEM by `host:port`. On BFT Fabric wants the same consenters with the very
- * same certificates, also where an orderer has a renewed one.
+ * Returns the TLS certificates of a channel's Raft consenters, PEM by `host:port`. Migration to BFT requires the same
+ * consenters with identical certificates, even if an orderer has renewed its own.
  */
 export function raftCertificates(present: common.ConfigGroup): ReadonlyMap<string, string> {
   const metadata = consensusTypeIn(present).getMetadata_asU8();

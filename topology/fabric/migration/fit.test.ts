@@ -8,24 +8,24 @@ const on = (version: "2.5" | "3.1") => readChannelConfig(genesisBlock({ ...raftC
 
 test.each([
   {
-    title: "capabilities of Fabric 3 and the stack's own orderers are enough",
+    title: "a channel with Fabric 3 capabilities and the stack's own orderers can migrate",
     version: "3.1",
     orderers,
     says: [],
   },
   {
-    title: "older capabilities rise first",
+    title: "older capabilities must be raised first",
     version: "2.5",
     orderers,
-    says: ['its capabilities are older than V3_0: write version: "3.1" and run pulumi up first'],
+    says: ['its capabilities are older than V3_0: set version: "3.1" and run pulumi up first'],
   },
   {
-    title: "consenters stay the same",
+    title: "the consenters must match the stack's orderers",
     version: "3.1",
     orderers: [...orderers.slice(1), "10.0.1.42:7050"],
     says: [
       "it has consenters that are not in this stack: 10.0.1.31:7050",
-      "these are no consenters of it: 10.0.1.42:7050; run pulumi up first",
+      "these orderers are not its consenters: 10.0.1.42:7050; run pulumi up first",
     ],
   },
 ] as const)("$title", ({ version, orderers: known, says }) => {

@@ -1,7 +1,7 @@
 import { compareVersions } from "../../engine-range.js";
 import type { ChannelConfig } from "../blocks/index.js";
 
-/** Why Fabric would refuse BFT to a channel on Raft. @param orderers `host:port` of the stack's orderers */
+/** Returns why a Raft channel cannot migrate to BFT. @param orderers `host:port` of the stack's orderers */
 export function unfitForBft(
   { capabilities, ordering }: Pick<ChannelConfig, "capabilities" | "ordering">,
   orderers: readonly string[],
@@ -12,12 +12,12 @@ export function unfitForBft(
   return [
     ...(version.some((one) => compareVersions(one, "3.0") >= 0)
       ? []
-      : ['its capabilities are older than V3_0: write version: "3.1" and run pulumi up first']),
+      : ['its capabilities are older than V3_0: set version: "3.1" and run pulumi up first']),
     ...(strangers.length > 0
       ? [`it has consenters that are not in this stack: ${strangers.join(", ")}`]
       : []),
     ...(missing.length > 0
-      ? [`these are no consenters of it: ${missing.join(", ")}; run pulumi up first`]
+      ? [`these orderers are not its consenters: ${missing.join(", ")}; run pulumi up first`]
       : []),
   ];
 }

@@ -4,7 +4,7 @@ import { agreedRecord, type Phase, type Progress, phasesLeft, recordOf } from ".
 const at = (way: Progress["way"], phase: Progress["phase"]): Progress => ({ way, phase });
 
 describe("to Raft", () => {
-  test("a new migration goes through every phase, and one that was interrupted begins its phase again", () => {
+  test("a new migration runs every phase, and an interrupted one repeats its current phase", () => {
     const all = ["maintenance", "copy", "start", "type", "switch", "try", "open", "deliver"];
     expect(phasesLeft("to raft", undefined)).toEqual({ phases: all });
     for (const [index, phase] of all.entries())
@@ -12,28 +12,28 @@ describe("to Raft", () => {
     expect(phasesLeft("to raft", at("to raft", "done"))).toEqual({ phases: [] });
   });
 
-  test("not while the network is on its way back", () => {
+  test("a migration is refused during a rollback", () => {
     expect(phasesLeft("to raft", at("back", "start"))).toEqual({
-      refused: "the network is on its way back; finish that first, with --back",
+      refused: "a rollback is in progress; finish that first, with --back",
     });
   });
 });
 
-test("to BFT there is no system channel to try, and peers start again at the end", () => {
+test("a migration to BFT has no system channel to test, and restarts the peers at the end", () => {
   const all = ["maintenance", "copy", "start", "type", "switch", "open", "deliver", "peers"];
   expect(phasesLeft("to bft", undefined)).toEqual({ phases: all });
   expect(phasesLeft("to bft", at("to raft", "open"))).toEqual({
-    refused: "the network is on its way to raft; finish that first",
+    refused: "a migration to raft is in progress; finish that first",
   });
 });
 
-test("a migration that is done is over when the network goes on to another consensus", () => {
+test("a completed migration is ignored when a migration to another consensus starts", () => {
   expect(recordOf("to bft", at("to raft", "done"))).toBeUndefined();
   for (const kept of [at("to raft", "open"), at("back", "start"), at("to bft", "done")])
     expect(recordOf("to bft", kept)).toBe(kept);
 });
 
-describe("back", () => {
+describe("rollback", () => {
   test.each([
     ["maintenance", ["start", "reopen"]],
     ["copy", ["start", "reopen"]],
@@ -46,19 +46,19 @@ describe("back", () => {
   });
 
   test.each(["open", "deliver", "done"] as const)(
-    "never from %s: peers may be ahead of the copies",
+    "is refused from %s: peers may be ahead of the backups",
     (phase) => {
       expect(phasesLeft("back", at("to raft", phase))).toEqual({
-        refused: "the channels are open again: peers may have blocks that the copies do not have",
+        refused: "the channels are open again: peers may have blocks that the backups do not have",
       });
     },
   );
 
-  test("one that was interrupted begins its phase again", () => {
+  test("an interrupted rollback repeats its current phase", () => {
     expect(phasesLeft("back", at("back", "restore"))).toEqual({ phases: ["restore", "start", "reopen"] });
     expect(phasesLeft("back", at("back", "reopen"))).toEqual({ phases: ["reopen"] });
     expect(phasesLeft("back", undefined)).toEqual({
-      refused: "there is nothing to take back: no migration was begun",
+      refused: "there is nothing to roll back: no migration was started",
     });
   });
 });
@@ -106,7 +106,7 @@ describe("the records of several servers", () => {
       expect(agreed(way, records)).toEqual({ refused: expect.stringContaining("records disagree") });
   });
 
-  test("a finished migration does not contradict the next one", () => {
+  test("a completed migration does not conflict with the next one", () => {
     const records = { s1: at("to bft", "maintenance"), s2: at("to raft", "done") };
     expect(agreedRecord("to bft", "to bft", records)).toEqual({ record: undefined });
   });

@@ -1,4 +1,4 @@
-/** The ways to another consensus. Each phase can be begun again. */
+/** The phases of each migration. Every phase can be repeated. */
 const ways = {
   /** From Kafka. */
   "to raft": ["maintenance", "copy", "start", "type", "switch", "try", "open", "deliver"],
@@ -6,29 +6,29 @@ const ways = {
   "to bft": ["maintenance", "copy", "start", "type", "switch", "open", "deliver", "peers"],
 } as const;
 
-/** The way back to the consensus from which a migration came. */
+/** The phases of a rollback to the previous consensus. */
 const back = ["restore", "start", "reopen"] as const;
 
-/** Where a migration goes that is not taken back. */
+/** The direction of a forward migration. */
 export type WayThere = keyof typeof ways;
 
-/** A part of the migration. docs/guides/migrate-raft.md says what each does. */
+/** A migration phase. docs/guides/migrate-raft.md describes each one. */
 export type Phase = (typeof ways)[WayThere][number] | (typeof back)[number];
 
-/** Where a migration goes. */
+/** The direction of a migration or rollback. */
 export type Way = WayThere | "back";
 
-/** How far a migration has come. */
+/** The progress of a migration. */
 export interface Progress {
   readonly way: Way;
-  /** The phase that was begun last. `done`: the network has its new consensus. A way back leaves no record. */
+  /** The last phase started, or `done` after the migration. A completed rollback leaves no record. */
   readonly phase: Phase | "done";
 }
 
-/** What is left to do, or why that way is closed. */
+/** The remaining phases, or the reason for refusing that direction. */
 export type Left = { readonly phases: readonly Phase[] } | { readonly refused: string };
 
-/** The record of a migration that goes this way. One that went another way and is done is over. */
+/** Returns the record, unless it belongs to a completed migration in another direction. */
 export function recordOf<Record extends Progress>(
   way: WayThere,
   found: Record | undefined,
@@ -36,19 +36,19 @@ export function recordOf<Record extends Progress>(
   return found?.phase === "done" && found.way !== way ? undefined : found;
 }
 
-/** What a call has to do, from what the calls before it have left. */
+/** Returns the phases to run, given the progress of earlier runs. */
 export function phasesLeft(way: Way, found: Progress | undefined): Left {
   if (way !== "back") {
     if (!found) return { phases: ways[way] };
     if (found.way === "back")
-      return { refused: "the network is on its way back; finish that first, with --back" };
-    if (found.way !== way) return { refused: `the network is on its way ${found.way}; finish that first` };
+      return { refused: "a rollback is in progress; finish that first, with --back" };
+    if (found.way !== way) return { refused: `a migration ${found.way} is in progress; finish that first` };
     return { phases: from(ways[way], found.phase) };
   }
-  if (!found) return { refused: "there is nothing to take back: no migration was begun" };
+  if (!found) return { refused: "there is nothing to roll back: no migration was started" };
   if (found.way === "back") return { phases: from(back, found.phase) };
   switch (found.phase) {
-    // The copies may be incomplete, and nothing has changed that they would bring back.
+    // The backups may be incomplete, and nothing needs restoring yet.
     case "maintenance":
     case "copy":
     case "start":
@@ -59,16 +59,17 @@ export function phasesLeft(way: Way, found: Progress | undefined): Left {
       return { phases: back };
     default:
       return {
-        refused: "the channels are open again: peers may have blocks that the copies do not have",
+        refused: "the channels are open again: peers may have blocks that the backups do not have",
       };
   }
 }
 
 /**
- * The record to act on, from those of all servers. A phase is recorded everywhere before it begins, so an interruption leaves
- * at most two consecutive states. Anything else is refused: one server's record must never restore old volumes or skip a phase.
- * @param there the migration that is meant
- * @param way where the caller wants to go
+ * Selects the record to act on from those of all servers. A phase is recorded everywhere before it starts, so an
+ * interruption leaves at most two consecutive states. Anything else is refused: a single server's record must never
+ * cause old volumes to be restored or a phase to be skipped.
+ * @param there the migration concerned
+ * @param way the requested direction
  * @param records by server; undefined for one that has none
  */
 export function agreedRecord<Kept extends Progress>(
@@ -91,12 +92,12 @@ export function agreedRecord<Kept extends Progress>(
         ]
       : []) {
       if (!successors(there, earlier).includes(stateOf(later))) continue;
-      // A way back may have skipped this phase, because the copies were incomplete.
+      // A rollback may have skipped this phase, because the backups were incomplete.
       if (earlier?.phase === "restore") {
         const votes = present.filter(({ phase }) => phase === "restore").length;
         return { record: votes > all.length / 2 ? earlier : later };
       }
-      // Repeating any other phase is safe. Whether there still is a way back is decided by the later one.
+      // Repeating any other phase is safe. The later record determines whether a rollback is still possible.
       const turnsBack = earlier?.way !== "back" && (way === "back" || later?.way === "back");
       return { record: turnsBack ? later : earlier };
     }
@@ -105,7 +106,7 @@ export function agreedRecord<Kept extends Progress>(
   return {
     refused:
       `the servers' migration records disagree or are invalid (${said.join("; ")}). ` +
-      "Find out why, then copy /var/lib/consortium/STACK/migration.json from a server whose record is right",
+      "Investigate, then copy /var/lib/consortium/STACK/migration.json from a server with the correct record",
   };
 }
 
@@ -117,7 +118,7 @@ function isValid({ way, phase }: Progress): boolean {
   return phases.includes(phase);
 }
 
-/** The states that can be recorded right after this one. */
+/** Returns the states that can be recorded directly after this one. */
 function successors(there: WayThere, record: Progress | undefined): string[] {
   if (!record) return [stateOf({ way: there, phase: ways[there][0] })];
   const { way, phase } = record;

@@ -12,7 +12,7 @@ const seen = (orderer: string, change: Partial<ChannelSeen> = {}): ChannelSeen =
 const wanted = { type: "etcdraft", state: "maintenance" } as const;
 
 test.each<[string, readonly ChannelSeen[], string | undefined]>([
-  ["the same last block everywhere", [seen("o1"), seen("o2")], undefined],
+  ["all orderers have the same last block", [seen("o1"), seen("o2")], undefined],
   [
     "one orderer is still on Kafka",
     [seen("o1"), seen("o2", { type: "kafka" })],
@@ -29,16 +29,16 @@ test.each<[string, readonly ChannelSeen[], string | undefined]>([
     "o1 ends with block 9, o2 with another one",
   ],
   [
-    "a block came after the configuration",
+    "a block follows the configuration block",
     [seen("o1", { config: 8 }), seen("o2", { config: 8 })],
     "it ends with block 9, after its configuration in block 8",
   ],
-  ["nobody has the channel", [], "no orderer has it"],
+  ["no orderer has the channel", [], "no orderer has it"],
 ])("in maintenance: %s", (_, channels, reason) => {
   expect(notSettled(channels, wanted)).toBe(reason);
 });
 
-test("an open channel goes on meanwhile, so its orderers may have different blocks", () => {
+test("orderers of an open channel may be at different heights", () => {
   const open = { type: "etcdraft", state: "normal" } as const;
   const ahead = seen("o2", { ...open, newest: { number: 12, hash: "cc" } });
   expect(notSettled([seen("o1", open), ahead], open)).toBeUndefined();

@@ -1,6 +1,6 @@
 import type { ConsensusSeen } from "./changes.js";
 
-/** A channel as one orderer has it. */
+/** The observed state of a channel on one orderer. */
 export interface ChannelSeen extends ConsensusSeen {
   readonly orderer: string;
   /** Number and hash of its newest block. */
@@ -10,10 +10,10 @@ export interface ChannelSeen extends ConsensusSeen {
 }
 
 /**
- * Why a channel has not come as far as wanted at every orderer; undefined when it has.
+ * Returns why a channel is not in the desired state on every orderer, or undefined if it is.
  *
- * A channel in maintenance must end with the same configuration block everywhere. On Raft an orderer starts on an old
- * channel only from such a block: after any other it reads Kafka's offsets as its own state.
+ * A channel in maintenance must end with the same configuration block everywhere. A Raft orderer can start a migrated
+ * channel only from such a block: after any other, it misreads Kafka's offsets as Raft state.
  */
 export function notSettled(seen: readonly ChannelSeen[], wanted: ConsensusSeen): string | undefined {
   const other = seen.find(({ type, state }) => type !== wanted.type || state !== wanted.state);

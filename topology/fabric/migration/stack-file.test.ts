@@ -3,7 +3,7 @@ import { ordering } from "../../../config/fabric/ordering.js";
 import { manualStack } from "../../testing/stack.js";
 import { linesToChange, orderingAfter } from "./stack-file.js";
 
-test("what is left of an ordering service on Kafka is one on Raft, with the same orderers", () => {
+test("a migrated Kafka ordering section is a valid Raft section with the same orderers", () => {
   const onKafka = { ...manualStack().fabric?.ordering, tls: true, systemChannel: "sys" };
   const onRaft = ordering.parse(orderingAfter("to raft", onKafka));
   expect(onRaft.type).toBe("etcdraft");
@@ -23,25 +23,25 @@ const file = `config:
     organizations: {}
 `;
 
-test("the user is told which lines to change", () => {
+test("the instructions name the lines to change", () => {
   expect(linesToChange("to raft", file)).toEqual([
-    "line 4: write type: etcdraft",
-    "lines 5 to 7: take out zookeeper",
-    "line 9: take out kafka",
+    "line 4: set type: etcdraft",
+    "lines 5 to 7: remove zookeeper",
+    "line 9: remove kafka",
   ]);
 });
 
-test("a file with the settings as JSON has no lines to name", () => {
+test("the instructions have no line numbers if the settings are JSON", () => {
   expect(linesToChange("to raft", `config: {"consortium:fabric": '{"ordering":{}}'}`)).toEqual([
-    "in fabric.ordering: write type: etcdraft",
-    "take out what is there of zookeeper, kafka, replicas, minInSync, kafkaProperties, tls, systemChannel",
+    "in fabric.ordering: set type: etcdraft",
+    "remove any of zookeeper, kafka, replicas, minInSync, kafkaProperties, tls, systemChannel",
   ]);
 });
 
-test("on BFT the options of Raft go", () => {
+test("migration to BFT removes the Raft options", () => {
   const onRaft = { type: "etcdraft", orderers: { orderer0: "o1" }, options: { electionTick: 20 } };
   expect(orderingAfter("to bft", onRaft)).toEqual({ type: "BFT", orderers: { orderer0: "o1" } });
   const text =
     "config:\n  consortium:fabric:\n    ordering:\n      type: etcdraft\n      options: {electionTick: 20}\n";
-  expect(linesToChange("to bft", text)).toEqual(["line 4: write type: BFT", "line 5: take out options"]);
+  expect(linesToChange("to bft", text)).toEqual(["line 4: set type: BFT", "line 5: remove options"]);
 });

@@ -1,27 +1,27 @@
 import { isMap, isScalar, LineCounter, parseDocument } from "yaml";
 import type { WayThere } from "./phases.js";
 
-/** What another consensus is called in a stack file, and which settings it does not have. */
+/** Each target consensus: its type in a stack file, and the settings that it does not support. */
 const targets = {
   "to raft": {
     type: "etcdraft",
     without: ["zookeeper", "kafka", "replicas", "minInSync", "kafkaProperties", "tls", "systemChannel"],
   },
-  // Both have options, and they have nothing in common.
+  // Raft and BFT options have no keys in common.
   "to bft": { type: "BFT", without: ["options"] },
 } as const satisfies Record<WayThere, { readonly type: string; readonly without: readonly string[] }>;
 
 /** A stack's `fabric.ordering` as it is written. */
 type Written = Readonly<Record<string, unknown>>;
 
-/** The same ordering service after a migration, as the user would write it. */
+/** Returns the ordering settings as they should be written after a migration. */
 export function orderingAfter(way: WayThere, ordering: Written): Written {
   const { type, without } = targets[way];
   const kept = Object.entries(ordering).filter(([key]) => !isIn(without, key));
   return { ...Object.fromEntries(kept), type };
 }
 
-/** What to change in a stack file after a migration, line by line. @param text the file */
+/** Returns line-by-line instructions for editing a stack file after a migration. @param text the stack file */
 export function linesToChange(way: WayThere, text: string): string[] {
   const target = targets[way];
   const lines = new LineCounter();
@@ -43,11 +43,11 @@ export function linesToChange(way: WayThere, text: string): string[] {
   });
   const type = found.find(({ name }) => name === "type");
   return [
-    `${type?.where ?? "in fabric.ordering"}: write type: ${target.type}`,
-    ...(found.length === 0 ? [`take out what is there of ${target.without.join(", ")}`] : []),
+    `${type?.where ?? "in fabric.ordering"}: set type: ${target.type}`,
+    ...(found.length === 0 ? [`remove any of ${target.without.join(", ")}`] : []),
     ...found
       .filter(({ name }) => isIn(target.without, name))
-      .map(({ name, where }) => `${where}: take out ${name}`),
+      .map(({ name, where }) => `${where}: remove ${name}`),
   ];
 }
 

@@ -1,17 +1,17 @@
 import type { WayThere } from "./phases.js";
 
-/** Another consensus, and the one that a network leaves for it. */
+/** The source and target consensus of a migration. */
 export interface Target {
-  /** The command that goes there, without its program. */
+  /** The subcommand that runs it. */
   readonly verb: string;
-  /** The consensus before, as a stack file names it. */
+  /** The source consensus type, as written in a stack file. */
   readonly type: "kafka" | "etcdraft";
-  /** Both as people call them. */
+  /** Display names of the source and the target. */
   readonly from: string;
   readonly to: string;
 }
 
-/** Where `./consortium migrate` leads. */
+/** The targets of `./consortium migrate`. */
 export const targets: Readonly<Record<WayThere, Target>> = {
   "to raft": { verb: "migrate raft", type: "kafka", from: "Kafka", to: "Raft" },
   "to bft": { verb: "migrate bft", type: "etcdraft", from: "Raft", to: "BFT" },

@@ -6,10 +6,10 @@ import { kafkaToRaft, raftToBft } from "./transition.js";
 
 const stack = manualStack();
 const { fabric } = stack;
-if (!fabric) throw new Error("the manual has a Fabric network");
+if (!fabric) throw new Error("the stack has no Fabric network");
 const { organization, orderers } = fabric.ordering;
 
-/** The founding values of the same stack after the user has changed it for Raft. */
+/** Returns the genesis settings of the same stack after it was edited for Raft. */
 const onRaft = (changed: typeof orderers = orderers) =>
   foundingOf(
     fabricPlanOf(
@@ -20,7 +20,7 @@ const onRaft = (changed: typeof orderers = orderers) =>
 const founded = foundingOf(fabricPlanOf(stack, "prod"));
 const at = "2027-03-01T09:00:00.000Z";
 
-/** What is refused of a stack file when the network was founded so, and went to Raft if it could. */
+/** Returns the findings for a stack file, given the genesis settings and a migration to Raft where one applies. */
 function refused(firstDay: typeof founded, now: typeof founded) {
   const transition = kafkaToRaft(firstDay, now, at);
   return fabricFounding
@@ -28,35 +28,35 @@ function refused(firstDay: typeof founded, now: typeof founded) {
     .map(({ path, message }) => `${path}: ${message}`);
 }
 
-test("after the migration a stack file for Raft agrees with a founding on Kafka", () => {
+test("after the migration a Raft stack file is compatible with Kafka genesis settings", () => {
   expect(refused(founded, onRaft())).toEqual([]);
 });
 
-test("what contradicts the founding is refused all the same", () => {
+test("other conflicts with the genesis settings are still refused", () => {
   const moved = onRaft({ ...orderers, orderer0: "p1" });
   expect(refused(founded, moved)).toEqual([
-    "fabric.ordering.orderers.orderer0.example.com: orderer orderer0.example.com is fixed once the network runs",
+    "fabric.ordering.orderers.orderer0.example.com: orderer orderer0.example.com is immutable in a running network",
   ]);
 });
 
-test("a network that was founded on Raft, or stays on Kafka, takes no transition", () => {
+test("a network that was created on Raft, or stays on Kafka, has no transition", () => {
   const raft = onRaft();
   expect(kafkaToRaft(raft, raft, at)).toBeUndefined();
   expect(kafkaToRaft(founded, founded, at)).toBeUndefined();
 });
 
-test("there is no way back to Kafka by the stack file", () => {
+test("editing the stack file cannot revert a network to Kafka", () => {
   const transition = kafkaToRaft(founded, onRaft(), at);
-  if (!transition) throw new Error("it goes to Raft");
+  if (!transition) throw new Error("expected a transition to Raft");
   const [finding] = fabricFounding.compare({ firstDay: founded, transitions: [transition] }, founded);
   expect(finding?.path).toBe("fabric.ordering.type");
 });
 
-test("a network on Raft goes to BFT, also one that was founded on Kafka", () => {
+test("a Raft network can migrate to BFT, even if it was created on Kafka", () => {
   const raft = onRaft();
   const bft = { ...raft, consensus: "BFT" as const };
   const [first, second] = [kafkaToRaft(founded, bft, at), raftToBft(raft, bft, at)];
-  if (!first || !second) throw new Error("it goes to BFT");
+  if (!first || !second) throw new Error("expected a transition to BFT");
   expect(fabricFounding.compare({ firstDay: founded, transitions: [first, second] }, bft)).toEqual([]);
   expect(fabricFounding.compare({ firstDay: raft, transitions: [second] }, bft)).toEqual([]);
   expect(kafkaToRaft(raft, bft, at)).toBeUndefined();

@@ -1,14 +1,14 @@
 import type { Transition } from "../../founding.js";
 import type { FabricFounding } from "../founding-record.js";
 
-/** The founding values that decide whether a network goes over to another consensus. */
+/** The genesis settings that determine whether a network changes its consensus. */
 type Wanted = Pick<FabricFounding, "consensus">;
 
 /**
- * How a network's founding values change when it leaves Kafka for Raft; undefined when it does not: it was founded on another
- * consensus, or stays on Kafka. A network that went on to BFT was on Raft before.
- * @param now the values that hold before
- * @param at when it was done, ISO 8601
+ * Returns the change of genesis settings for a migration from Kafka to Raft. Returns undefined if the network is not on
+ * Kafka or stays on it. A BFT target implies this transition too, since the migration passes through Raft.
+ * @param now the settings before the migration
+ * @param at time of the migration, ISO 8601
  */
 export function kafkaToRaft(
   now: FabricFounding,
@@ -26,7 +26,7 @@ export function kafkaToRaft(
   };
 }
 
-/** How they change when it goes from Raft to BFT; undefined when it does not. */
+/** Returns the change of genesis settings for a migration from Raft to BFT, or undefined if there is none. */
 export function raftToBft(
   now: FabricFounding,
   { consensus }: Wanted,

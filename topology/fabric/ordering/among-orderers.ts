@@ -2,9 +2,9 @@ import { material } from "../material.js";
 import type { Consensus } from "./consensus.js";
 
 /**
- * Orderers that agree among themselves, without a system channel: they join channels through their admin port. That port
- * accepts only certificates of an authority made for it.
- * @param env variables of the consensus itself, from the folder of an orderer's ledger
+ * Plans a consensus that the orderers run themselves, without a system channel. They join channels through their admin
+ * port, which accepts only certificates from a dedicated CA.
+ * @param env returns the consensus-specific variables, given an orderer's ledger directory
  */
 export function amongOrderers({
   quorumKind,

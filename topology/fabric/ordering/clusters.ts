@@ -10,7 +10,7 @@ interface Numbered {
 /** Role of a cluster's members. Also the key of the ordering settings that lists them. */
 export type ClusterRole = "zookeeper" | "kafka";
 
-/** The clusters that an ordering service needs besides its orderers, in the order in which they start. */
+/** Returns the clusters that an ordering service needs besides its orderers, in start order. */
 export function clustersOf(
   ordering: OrderingSettings,
 ): readonly (readonly [role: ClusterRole, members: Readonly<Record<string, Numbered>>])[] {

@@ -3,23 +3,23 @@ import { heightsOf, tooLow } from "../../quorum/heights.js";
 import type { Health, Quorum, QuorumRules, Unmet } from "../../quorum/rules.js";
 import type { LedgerAnswer } from "../quorums/ledgers.js";
 
-/** A channel as one of its consenters sees it. */
+/** A channel's state as reported by one consenter. */
 export interface ChannelView {
-  /** It leads the channel. */
+  /** Whether it is the channel's leader. */
   readonly leads: boolean;
 }
 
-/** What one look at an orderer reports that agrees with the other orderers. */
+/** The result of one probe of a Raft or BFT orderer. */
 export interface ConsenterAnswer<View extends ChannelView> extends LedgerAnswer {
   /** The channels of which it is a consenter. */
   readonly consents?: Readonly<Record<string, View>>;
 }
 
 /**
- * Rules of orderers that agree among themselves. One is back when it has the others' heights and takes part in every
- * channel again. An orderer without a vote only has to serve.
- * @param apart why the consenters of a channel that are up do not work together, from their views by name and the number
- *   of members that are down
+ * Builds the quorum rules for Raft and BFT orderers. An orderer is in sync when it has caught up and participates in
+ * every channel again. An orderer that is not a consenter only has to serve.
+ * @param apart returns why a channel's running consenters are not in agreement, given their views by name and the
+ *   number of members that are down
  */
 export function consenterRules<View extends ChannelView>(
   own: Pick<
@@ -55,7 +55,7 @@ export function consenterRules<View extends ChannelView>(
     notBack(quorum, { name }, health, target) {
       const heights = heightsOf(health, name);
       const { consents = {} } = health.members[name] ?? {};
-      // One without a vote may get no blocks until its organisation is back in the channel.
+      // A non-consenter may receive no blocks until its organisation rejoins the channel.
       const joined = Object.entries(target).filter(([channel]) => channel in heights && channel in consents);
       return [...tooLow(health, name, heights, Object.fromEntries(joined)), ...outOfTouch(quorum, health)];
     },
@@ -63,7 +63,7 @@ export function consenterRules<View extends ChannelView>(
   };
 }
 
-/** Every channel with the views of its consenters that are up, by name. */
+/** Returns every channel with the views of its running consenters, by name. */
 export function channelViews<View extends ChannelView>(
   quorum: Quorum,
   health: Health<ConsenterAnswer<View>>,
@@ -82,8 +82,8 @@ export function channelViews<View extends ChannelView>(
 }
 
 /**
- * The rules for consenters that are up and missing from all or some of their channels.
- * @param channelsOf every channel with the names of the consenters that take part
+ * Builds the rules for running consenters that do not participate in some or all of their channels.
+ * @param channelsOf returns every channel with the names of its participating consenters
  */
 export function participationRules<Answer extends LedgerAnswer>(
   channelsOf: (
@@ -109,7 +109,7 @@ export function participationRules<Answer extends LedgerAnswer>(
   };
 }
 
-/** The orderer that leads the most channels; of several the first. */
+/** Returns the orderer that leads the most channels, or the first one in a tie. */
 function leaderOfMost<View extends ChannelView>(
   { members }: Quorum,
   health: Health<ConsenterAnswer<View>>,

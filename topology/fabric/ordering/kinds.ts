@@ -4,7 +4,7 @@ import type { Consensus } from "./consensus.js";
 import { planKafkaConsensus } from "./kafka/consensus.js";
 import { planRaftConsensus } from "./raft/consensus.js";
 
-/** Plans how the orderers of a network agree. */
+/** Plans a network's consensus. */
 export function consensusOf(context: FabricContext): Consensus {
   const { fabric } = context;
   const { ordering } = fabric;

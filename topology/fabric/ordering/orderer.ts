@@ -23,7 +23,7 @@ const directory = "/etc/hyperledger/orderer";
 const genesisPath = `${directory}/genesis.block`;
 const data = "/var/hyperledger/production/orderer";
 
-/** The orderers, by organisation, then name. */
+/** Plans the orderers, sorted by organisation, then name. */
 export function planOrderers(context: FabricContext, consensus: Consensus): OrdererMember[] {
   return everyOrganization(context.fabric).flatMap((organization) =>
     organization.nodes
@@ -70,7 +70,7 @@ function planOrderer(
       ...bootstrapFrom(consensus, context.fabric.version),
       ORDERER_FILELEDGER_LOCATION: data,
       ...part.env,
-      // An orderer listens on it whatever its consensus, and its default is the peer's operations port.
+      // An orderer always listens on this port, whose default collides with the peer's operations port.
       ORDERER_ADMIN_LISTENADDRESS: `${placement.ownAddress()}:${admin}`,
       ORDERER_OPERATIONS_LISTENADDRESS: `${placement.probedAddress}:${operations}`,
       ORDERER_METRICS_PROVIDER: "prometheus",
@@ -106,14 +106,14 @@ function planOrderer(
   };
 }
 
-/** Where an orderer finds its system channel. Before 3.0 it must be told that there is none. */
+/** Returns an orderer's bootstrap variables. Before 3.0, having no system channel must be set explicitly. */
 function bootstrapFrom({ systemChannel }: Consensus, version: string): Record<string, string> {
   if (systemChannel)
     return { ORDERER_GENERAL_BOOTSTRAPMETHOD: "file", ORDERER_GENERAL_BOOTSTRAPFILE: genesisPath };
   return isFabric3(version) ? {} : { ORDERER_GENERAL_BOOTSTRAPMETHOD: "none" };
 }
 
-/** Where others dial the orderers: by address if these dial each other, else by name. */
+/** Returns the orderer endpoints: addresses if the orderers dial each other, otherwise names. */
 export function ordererEndpoints(
   { placement }: Pick<FabricContext, "placement">,
   { orderersDialEachOther }: Consensus,

@@ -8,6 +8,6 @@ test.each([
   { orderers: 5, raft: 3, bft: 4 },
   { orderers: 7, raft: 4, bft: 5 },
   { orderers: 10, raft: 6, bft: 7 },
-])("of $orderers orderers $raft must work together on Raft, $bft on BFT", ({ orderers, raft, bft }) => {
+])("the quorum of $orderers orderers is $raft on Raft and $bft on BFT", ({ orderers, raft, bft }) => {
   expect([raftQuorum(orderers), bftQuorum(orderers)]).toEqual([raft, bft]);
 });

@@ -1,11 +1,11 @@
-/** How many orderers must work together: on Raft more than half of them. */
+/** Returns the Raft quorum size: a majority of the orderers. */
 export function raftQuorum(orderers: number): number {
   return Math.floor(orderers / 2) + 1;
 }
 
 /**
- * How many orderers must sign a block on BFT (Fabric's common/policies/bft.go). Any two such groups share an honest
- * orderer while fewer than a third of all lie.
+ * Returns the number of orderers that must sign a BFT block (Fabric, common/policies/bft.go). Any two quorums share an
+ * honest orderer while fewer than a third are faulty.
  */
 export function bftQuorum(orderers: number): number {
   const faulty = Math.floor((orderers - 1) / 3);

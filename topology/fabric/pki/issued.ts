@@ -8,7 +8,7 @@ import { sha256 } from "../../sha256.js";
 export const caDatabaseName = "fabric-ca-database";
 
 /**
- * What the identity CAs have ever issued and revoked. It only grows. Expired certificates stay, because Fabric still accepts
+ * An append-only record of all that the identity CAs have issued and revoked. Expired certificates stay: Fabric accepts
  * their signatures on endorsements and configuration updates (msp/mspimplvalidate.go validates at `notBefore`).
  */
 export interface CaDatabase {
@@ -22,7 +22,7 @@ export interface IdentityKey {
   readonly identity: string;
   /** Logical name of its resource. */
   readonly resource: string;
-  /** Starts at 1, and rises with each revocation. */
+  /** Starts at 1 and increases with each revocation. */
   readonly generation: number;
   /** `sha256:` and the hash of the public key. */
   readonly fingerprint: string;
@@ -79,17 +79,17 @@ export function issuedIn(state: readonly StoredResource[]): Issued {
   };
 }
 
-/** Whether a resource is a key, request or certificate of one of the stack's CAs. */
+/** Checks whether a resource is a key, request or certificate of one of the stack's CAs. */
 export function isPkiResource({ urn }: StoredResource): boolean {
   return urn.includes("consortium:pki:Authority$tls:");
 }
 
-/** The newest key of an identity. */
+/** Returns the newest key of an identity. */
 export function latestKey({ keys }: Pick<Issued, "keys">, identity: string): IdentityKey | undefined {
   return keys.filter((key) => key.identity === identity).sort((a, b) => b.generation - a.generation)[0];
 }
 
-/** @throws Error when `pem` is no certificate */
+/** @throws Error if `pem` is not a certificate */
 export function summarize(pem: string): CertificateSummary {
   const certificate = new X509Certificate(pem);
   const commonName = (name: string) => /^CN=(.*)$/m.exec(name)?.[1] ?? name;
@@ -103,7 +103,7 @@ export function summarize(pem: string): CertificateSummary {
   };
 }
 
-/** The organisation's domain in `User1@org1.example.com` or `peer0.org1.example.com`. */
+/** Returns the organisation's domain in `User1@org1.example.com` or `peer0.org1.example.com`. */
 export function domainOf(identity: string): string {
   return identity.replace(/^[^@.]*[@.]/, "");
 }

@@ -8,19 +8,19 @@ import type { FabricPlan, PlannedOrganization } from "../types.js";
 import type { PlanWithFabric } from "../with-fabric.js";
 import { type CertificateSummary, domainOf, type Issued, latestKey, summarize } from "./issued.js";
 
-/** The organisation whose CA issues an identity's certificates. */
+/** Returns the organisation whose CA issues an identity's certificates. */
 export function organizationOf(fabric: FabricPlan, identity: string): PlannedOrganization | undefined {
   return [...fabric.organizations, ...fabric.ordering.organizations].find(
     ({ domain }) => domain === domainOf(identity),
   );
 }
 
-/** Names of an organisation's admin, users and nodes. */
+/** Returns the names of an organisation's admin, users and nodes. */
 export function identitiesOf({ domain, users, peers, orderers }: PlannedOrganization): string[] {
   return [...["Admin", ...users].map((user) => `${user}@${domain}`), ...peers, ...orderers];
 }
 
-/** One entry per key, with all known serial numbers of that key. Of several entries the first gives the date. */
+/** Merges revocations into one entry per key, with all its known serial numbers and the first entry's date. */
 export function mergeRevocations(
   entries: readonly Revocation[],
   certificates: readonly CertificateSummary[],
@@ -74,7 +74,7 @@ export function reconcileRevocations(
   };
 }
 
-/** Whether a channel's configuration names this key as that of a BFT consenter, which cannot sign with another. */
+/** Checks whether a channel configuration lists this key for a BFT consenter, which cannot sign with another. */
 export function isConsenterKey(fabric: FabricPlan, issued: Issued, { identity, key }: Revocation): boolean {
   return (
     fabric.ordering.consensus.type === "BFT" &&
@@ -83,7 +83,7 @@ export function isConsenterKey(fabric: FabricPlan, issued: Issued, { identity, k
   );
 }
 
-/** How the key of a BFT consenter is revoked. */
+/** Instructions for revoking the key of a BFT consenter. */
 export const consenterRemedy =
   "replace the orderer by one with another name (docs/networks/fabric-bft.md), run pulumi up, then revoke it";
 
@@ -93,7 +93,7 @@ interface Subject {
   readonly written: FabricPlan;
   readonly issued: Issued;
   readonly certificates: readonly CertificateSummary[];
-  /** Those of the state and of the stack file. */
+  /** The revocations from both the state and the stack file. */
   readonly revoked: readonly Revocation[];
 }
 
@@ -114,7 +114,7 @@ const userNotRevoked: Rule<Subject> = {
         message: `${user} was removed or renamed, but is not revoked and could still submit transactions`,
         found: `[${organization.users.join(", ")}]`,
         allowed: "a list with every user that is not revoked",
-        remedy: `put the user back, or revoke it permanently: ./consortium certs revoke ${user} --stack ${stack}`,
+        remedy: `restore the user, or revoke it permanently: ./consortium certs revoke ${user} --stack ${stack}`,
       });
     });
   },
@@ -124,7 +124,7 @@ const revocationMismatch: Rule<Subject> = {
   id: "revocation-mismatch",
   severity: "error",
   holds: "the identity, key and serial numbers of an entry of `revoked` belong together",
-  source: "own: a revocation is permanent, so it must not follow from a typo",
+  source: "own: a revocation is permanent, so a typo must not cause one",
   check: ({ written, certificates }, at) =>
     written.revoked.flatMap(({ identity, key, serials }, index) => {
       const other = certificates

@@ -26,7 +26,7 @@ test.each([
   expect(mayRestart(quorumOf(2), { rules: peerRules, members: { 1: own, 2: other } }, ["1"]).ok).toBe(ok);
 });
 
-test("a peer that has joined no channel is no spare, and may itself be stopped", () => {
+test("a peer without channels does not count as a spare, and may itself be stopped", () => {
   const members = { 1: peer(["cc_1:a"]), 2: peer(["-cc_1:a"]), 3: { ...peer(["cc_1:a"]), heights: {} } };
   const allowed = (name: string) => mayRestart(quorumOf(3), { rules: peerRules, members }, [name]).ok;
   expect([allowed("1"), allowed("3")]).toEqual([false, true]);

@@ -15,9 +15,7 @@ import {
   type Walk,
 } from "../../quorum/rules.js";
 
-/**
- * What one look at an orderer or a peer reports: whether its client port accepts connections, and heights by channel.
- */
+/** The result of one probe of an orderer or peer: whether it accepts connections, and its heights by channel. */
 export interface LedgerAnswer extends Answer {
   readonly serves: boolean;
   readonly heights: Heights;
@@ -25,19 +23,19 @@ export interface LedgerAnswer extends Answer {
 
 /** An orderer. */
 export interface OrdererAnswer extends LedgerAnswer {
-  /** On Kafka: channels to whose topic it has not posted since it started. It refuses messages for these. */
+  /** On Kafka: channels to whose topic it has not posted since it started. It rejects messages for these. */
   readonly starting?: readonly string[];
 }
 
 /** A peer. */
 export interface PeerAnswer extends LedgerAnswer {
-  /** How many other peers of each channel its gossip knows. */
+  /** The number of other peers discovered through gossip, by channel. */
   readonly peersKnown?: Readonly<Record<string, number>>;
-  /** Its chaincode containers as they exist, not as planned: new ones are created after the peers have changed. */
+  /** Its existing chaincode containers, not the planned ones: new ones are created after the peers are updated. */
   readonly chaincodes?: readonly { readonly packageId: string; readonly ready: boolean }[];
 }
 
-/** Rules of nodes that serve independently: one is enough, and each can replace the others. */
+/** Builds the rules for interchangeable nodes that serve independently, so one is enough. */
 function anyServes(node: "orderer" | "peer"): Pick<QuorumRules<LedgerAnswer>, "lossWithout" | "notWhole"> {
   return {
     lossWithout(away, walk) {
@@ -49,13 +47,13 @@ function anyServes(node: "orderer" | "peer"): Pick<QuorumRules<LedgerAnswer>, "l
   };
 }
 
-/** An orderer on Kafka is back when it takes messages for every channel and has reached the height of each. */
+/** A Kafka-based orderer is in sync when it accepts messages for every channel and has caught up on each. */
 export const ordererRules: QuorumRules<OrdererAnswer> = {
   kind: "orderer",
   members: "orderers",
   refillsExternally: true,
-  backWhen: "it has posted to every channel and has the others' heights",
-  refill: "it reads every channel again from Kafka, which keeps all messages.",
+  backWhen: "it has posted to every channel and has caught up",
+  refill: "it replays every channel from Kafka, which retains all messages.",
   ledger: "channel ",
   serves({ name }, { members }) {
     const { serves, starting = [] } = members[name] ?? { serves: false };
@@ -63,23 +61,23 @@ export const ordererRules: QuorumRules<OrdererAnswer> = {
   },
   trouble({ name }, { members }) {
     const { serves = false, starting = [] } = members[name] ?? {};
-    return serves ? `runs and has not posted to Kafka yet for ${starting.join(", ")}` : undefined;
+    return serves ? `is running but has not posted to Kafka yet for ${starting.join(", ")}` : undefined;
   },
   ...anyServes("orderer"),
   notBack: (_quorum, { name }, health, target) => tooLow(health, name, heightsOf(health, name), target),
 };
 
 /**
- * A peer is back when it has the heights of its channels, and its gossip knows as many of their peers as the other
- * members do. A new peer without a channel only has to serve.
+ * A peer is in sync when it has caught up on its channels and has discovered as many peers through gossip as the other
+ * members. A new peer without a channel only has to serve.
  */
 export const peerRules: QuorumRules<PeerAnswer> = {
   kind: "peer",
   members: "peers",
   refillsExternally: true,
-  backWhen: "it has the others' heights and its gossip knows as many peers",
+  backWhen: "it has caught up and gossip has discovered the other peers",
   refill:
-    "the same pulumi up joins it to its channels again, where it reads the ledger from the orderers, and installs its chaincodes. Private data comes back only from other peers.",
+    "the same pulumi up rejoins it to its channels, where it fetches the ledger from the orderers, and installs its chaincodes. Private data can be recovered only from other peers.",
   ledger: "channel ",
   serves: ({ name }, { members }) => members[name]?.serves ?? false,
   ...anyServes("peer"),
@@ -113,8 +111,8 @@ export const peerRules: QuorumRules<PeerAnswer> = {
 };
 
 /**
- * Channels in which a peer's gossip knows fewer peers than another member's does. Peers that do not report this are
- * left out.
+ * Returns the channels in which a peer has discovered fewer peers through gossip than another member. Peers that do not
+ * report this are ignored.
  */
 function alone({ members }: Quorum, name: string, health: Health<PeerAnswer>): Unmet[] {
   const own = health.members[name];
@@ -131,17 +129,17 @@ function alone({ members }: Quorum, name: string, health: Health<PeerAnswer>): U
     const known = own?.peersKnown?.[channel] ?? 0;
     return known >= wanted
       ? []
-      : [{ member: name, condition: `channel ${channel}: gossip knows ${known} of ${wanted} other peers` }];
+      : [{ member: name, condition: `channel ${channel}: gossip sees ${known} of ${wanted} other peers` }];
   });
 }
 
-/** Blocks by which a peer may lag and still stand in for another. Under load, heights are never read at the same moment. */
+/** Blocks by which a peer may lag and still count as a spare. Under load, heights are never read simultaneously. */
 const toleratedLag = 50;
 
 /** A package id is `name_version:hash`. */
 const chaincodeName = (packageId: string) => packageId.replace(/_[^_]*$/, "");
 
-/** Chaincodes that these peers serve and none of the remaining peers does. */
+/** Checks for chaincodes that only these peers serve. */
 function chaincodeLoss(away: readonly string[], walk: Walk<PeerAnswer>): Loss {
   const { quorum, health } = walk;
   const warnings: string[] = [];
@@ -161,7 +159,7 @@ function chaincodeLoss(away: readonly string[], walk: Walk<PeerAnswer>): Loss {
         Object.entries(heightsOf(health, other)).every(
           ([channel, height]) => height + toleratedLag >= (heightsOf(health, peer)[channel] ?? 0),
         );
-      // A peer that is down now and comes back earlier in the rollout is checked again then.
+      // A peer that is down now but recovers earlier in the rollout is checked again at that point.
       if (
         left(walk, away)
           .filter(current)
@@ -208,7 +206,7 @@ function missingBlocks(quorum: Quorum, removed: string, health: Health<PeerAnswe
   });
 }
 
-/** Chaincodes of which the remaining peers have containers, and none that is ready. */
+/** Returns the chaincodes that have containers on the remaining peers, but no ready one. */
 function missingChaincodes({ members }: Quorum, removed: string, health: Health<PeerAnswer>): Unmet[] {
   const containers = members
     .filter((member) => isUp(member, health))

@@ -5,8 +5,8 @@ import type { FabricPlan } from "../types.js";
 const toleratedLag = 2;
 
 /**
- * What a peer could not fetch again after losing its volume: blocks come from an orderer, private data only from another peer
- * of the collection.
+ * Returns the data that a peer could not recover after losing its volume. Blocks come from an orderer, private data
+ * only from another peer of the collection.
  * @param running heights of the nodes that are up
  */
 export function unreplicatedData(

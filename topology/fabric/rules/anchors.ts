@@ -14,11 +14,11 @@ export const anchorUnknown: Rule<FabricSettings> = {
         return [
           at(["organizations", name, "anchors", index], {
             message: Object.hasOwn(peers, anchor)
-              ? "an anchor named twice"
+              ? "duplicate anchor"
               : "not a peer of this organisation",
             found: anchor,
             allowed: Object.keys(peers).join(", ") || "a peer; the organisation has none",
-            remedy: "name one of its peers, once",
+            remedy: "list one of its peers, once",
           }),
         ];
       }),
@@ -26,14 +26,11 @@ export const anchorUnknown: Rule<FabricSettings> = {
   },
 };
 
-/**
- * Organisations that share a channel find each other's peers through anchors. Without one they see only their own
- * peers.
- */
+/** Organisations in a channel discover each other's peers through anchor peers. Without one, they see only theirs. */
 export const anchorMissing: Rule<FabricSettings> = {
   id: "anchor-missing",
   severity: "warning",
-  holds: "an organisation that shares a channel has an anchor, or the others do not find its peers",
+  holds: "an organisation that shares a channel has an anchor peer, so others can discover its peers",
   source: "Fabric docs, gossip.rst",
   check({ organizations, channels }, at) {
     const sharing = new Set(
@@ -45,10 +42,10 @@ export const anchorMissing: Rule<FabricSettings> = {
       .filter(([name, { anchors, foreign }]) => !foreign && sharing.has(name) && anchors.length === 0)
       .map(([name, { peers }]) =>
         at(["organizations", name, "anchors"], {
-          message: "other organisations cannot find its peers",
+          message: "other organisations cannot discover its peers",
           found: "no anchors",
           allowed: Object.keys(peers).join(", "),
-          remedy: "name one of its peers as anchor, or accept anchor-missing",
+          remedy: "list one of its peers as an anchor, or accept anchor-missing",
         }),
       );
     const outside = Object.entries(channels)
@@ -59,10 +56,10 @@ export const anchorMissing: Rule<FabricSettings> = {
           if (anchors.length === 0 || peers.some((peer) => anchors.includes(peer))) return [];
           return [
             at(["channels", name, "peers", organization], {
-              message: "other organisations cannot find its peers in this channel",
+              message: "other organisations cannot discover its peers in this channel",
               found: `no anchor among ${peers.join(", ")}`,
               allowed: anchors.join(", "),
-              remedy: `add ${anchors[0]}, or name one of these peers as anchor too`,
+              remedy: `add ${anchors[0]}, or also list one of these peers as an anchor`,
             }),
           ];
         }),

@@ -11,8 +11,8 @@ const largestBlock = 49 * MiB;
 const largestPreferred = 1 * MiB;
 
 /**
- * Block sizes form a chain that ends at gRPC's limit: preferred <= absolute, absolute + 1 MiB = replica.fetch.max.bytes
- * = message.max.bytes, which stays under Kafka's 100 MiB request (Fabric docs, kafka.rst). Times are checked too.
+ * Block sizes are bounded by gRPC's limit: preferred <= absolute, and absolute + 1 MiB = replica.fetch.max.bytes =
+ * message.max.bytes, which stays under Kafka's 100 MiB request size (Fabric docs, kafka.rst). Also checks the timeout.
  */
 export const batchSizes: Rule<OrderingSettings> = {
   id: "message-size",
@@ -25,7 +25,7 @@ export const batchSizes: Rule<OrderingSettings> = {
     if (absoluteMaxBytes === 0 || absoluteMaxBytes > largestBlock)
       findings.push(
         at(["batch", "absoluteMaxBytes"], {
-          message: "a block of that size does not pass through gRPC and Kafka",
+          message: "the block size is outside the gRPC and Kafka limits",
           found: formatSize(absoluteMaxBytes),
           allowed: "more than 0, at most 49MiB; Kafka is set to 1MiB more for headers",
           remedy: "leave it at 10MiB, or at most 49MiB where single transactions are that large",
@@ -34,7 +34,7 @@ export const batchSizes: Rule<OrderingSettings> = {
     if (preferredMaxBytes === 0 || preferredMaxBytes > absoluteMaxBytes)
       findings.push(
         at(["batch", "preferredMaxBytes"], {
-          message: "not between nothing and the largest block",
+          message: "must be positive and at most the maximum block size",
           found: formatSize(preferredMaxBytes),
           allowed: `more than 0, at most absoluteMaxBytes (${formatSize(absoluteMaxBytes)})`,
           remedy: "leave it at 512KiB",
@@ -43,7 +43,7 @@ export const batchSizes: Rule<OrderingSettings> = {
     if (timeout === 0)
       findings.push(
         at(["batch", "timeout"], {
-          message: "Fabric refuses a batch timeout of nothing",
+          message: "Fabric rejects a batch timeout of 0",
           found: "0",
           allowed: "more than 0",
           remedy: "leave it at 2s",

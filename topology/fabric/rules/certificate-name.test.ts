@@ -14,12 +14,12 @@ test.each([
   { env: { CORE_PEER_GOSSIP_EXTERNALENDPOINT: "peer0:7051" }, found: [] },
   { env: { CORE_PEER_GOSSIP_EXTERNALENDPOINT: "peer0.org1:7051" }, found: ["peer0.org1:7051"] },
   { env: { CORE_PEER_ADDRESS: "peer0.org1.example.com:7052" }, found: ["peer0.org1.example.com:7052"] },
-])("a peer told %j is found under its certificate's names", ({ env, found }) => {
+])("peer endpoints %j are checked against the certificates' SANs", ({ env, found }) => {
   const plan = planWith("peer0.org1.example.com", (service) => ({ env: { ...service.env, ...env } }));
   expect(runRules([certificateName], plan).map((finding) => finding.found)).toEqual(found);
 });
 
-test("orderers' endpoints and organisations' anchors are names of their certificates", () => {
+test("orderer endpoints and anchor peers must match the certificates' SANs", () => {
   const plan = planNetwork(settingsWith(), { stack: "test" });
   if (!hasFabric(plan)) throw new Error("the stack has no Fabric network");
   const anchors = [{ host: "peer9.org1.example.com", port: 7051 }];

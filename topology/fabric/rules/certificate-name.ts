@@ -10,8 +10,8 @@ import { hasFabric, type PlanWithFabric } from "../with-fabric.js";
 export const certificateName: Rule<Plan> = {
   id: "certificate-name",
   severity: "error",
-  holds: "orderers and peers are dialled at names and addresses that their TLS certificates vouch for",
-  source: "Fabric release notes 2.0 (Go 1.15): a server is known by its subject alternative names only",
+  holds: "orderers and peers are dialled at names and addresses that are in their TLS certificates",
+  source: "Fabric release notes 2.0 (Go 1.15): a server is identified only by its subject alternative names",
   check(plan, at) {
     if (!hasFabric(plan)) return [];
     const known = plan.services
@@ -25,16 +25,16 @@ export const certificateName: Rule<Plan> = {
       .filter(({ endpoint }) => !known.includes(endpoint))
       .map(({ endpoint, by }) =>
         at(["fabric"], {
-          message: `${by} would dial what no certificate vouches for`,
+          message: `${by} would dial an endpoint that is in no certificate`,
           found: endpoint,
           allowed: "a node's name or its server's address, with its port",
-          remedy: "report it: the plan made this by itself",
+          remedy: "report this as a bug: the planner generated this endpoint",
         }),
       );
   },
 };
 
-/** Every `name:port` that is given to somebody, and who gets it. */
+/** Returns every advertised `name:port` with its recipients. */
 function endpointsOf({ services, networks: { fabric } }: PlanWithFabric) {
   const told = (by: string, text: string | undefined) =>
     (text ?? "")

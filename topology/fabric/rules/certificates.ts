@@ -26,7 +26,7 @@ export const certificateLifetime: Rule<FabricStack> = {
           "duration",
           "certificates would expire before the nodes start",
           "1h or more; in the trial tier 1m or more",
-          "write a longer duration, e.g. 8760h",
+          "set a longer duration, e.g. 8760h",
         ),
       ];
     if (renewBefore >= duration)

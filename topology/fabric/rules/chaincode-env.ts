@@ -6,12 +6,12 @@ import { serverEnvironment } from "../chaincode-env.js";
 /** Variables that the plan sets for every chaincode. */
 const own = Object.keys(serverEnvironment({ port: 0, packageId: "", mspId: "" }));
 
-/** Names under which programs look for a secret. */
+/** Variable names that indicate a secret. */
 const secretName = /password|passwd|secret|token|credential|private_?key/i;
 
 /**
- * A chaincode's environment leaves the variables alone by which its peer finds it, and holds no secret. Every member of
- * the channel runs the same program, so it could keep none.
+ * A chaincode's environment must not override the variables that its peer relies on, or contain secrets. Every channel
+ * member runs the same chaincode, so no value would stay secret.
  */
 export const chaincodeEnv: Rule<FabricSettings> = {
   id: "chaincode-env",
@@ -26,7 +26,7 @@ export const chaincodeEnv: Rule<FabricSettings> = {
           if (own.includes(name))
             return [
               at(path, {
-                message: "a variable that is set for every chaincode",
+                message: "a reserved variable that is set for every chaincode",
                 found: name,
                 allowed: "any other name",
                 remedy: "remove it; the plan shows its value",
@@ -38,7 +38,7 @@ export const chaincodeEnv: Rule<FabricSettings> = {
               message: "a variable that holds a secret",
               found: "(not shown)",
               allowed:
-                "values that everybody may read: they stand in the plan and in the container's environment",
+                "non-sensitive values: they appear in the plan and in the container's environment",
               remedy: "remove it, and change the secret if this file was committed",
             }),
           ];

@@ -9,16 +9,16 @@ const prices = {
 };
 
 test.each([
-  { title: "for the state of a CouchDB", index: {}, changes: couchdb, paths: [] },
-  { title: "without any CouchDB", index: {}, changes: {}, paths: [`${mycc}.indexes`] },
+  { title: "on a CouchDB state database is valid", index: {}, changes: couchdb, paths: [] },
+  { title: "without any CouchDB is refused", index: {}, changes: {}, paths: [`${mycc}.indexes`] },
   {
-    title: "for a collection of the chaincode",
+    title: "on a collection of the chaincode is valid",
     index: { collection: "prices" },
     changes: { ...couchdb, ...prices },
     paths: [],
   },
   {
-    title: "for a misspelt collection",
+    title: "on a misspelt collection is refused",
     index: { collection: "price" },
     changes: { ...couchdb, ...prices },
     paths: [`${mycc}.indexes.byOwner.collection`],

@@ -1,17 +1,17 @@
 import type { FabricSettings } from "../../../config/fabric/schema.js";
 import type { Rule } from "../../rules/rule.js";
 
-/** A chaincode's indexes find what they are for. Peers pass over an index without a word otherwise. */
+/** A chaincode's indexes refer to an existing CouchDB and collection. Otherwise peers silently ignore them. */
 export const chaincodeIndex: Rule<FabricSettings> = {
   id: "chaincode-index",
   severity: "error",
-  holds: "a chaincode's indexes are for peers with CouchDB, and for collections that it has",
+  holds: "a chaincode's indexes require peers with CouchDB and refer only to its own collections",
   source: "Fabric docs, couchdb_tutorial.rst",
   check({ organizations, channels }, at) {
     return Object.entries(channels).flatMap(([channel, { organizations: members, chaincodes }]) => {
       const indexed = members.some((name) => {
         const member = Object.hasOwn(organizations, name) ? organizations[name] : undefined;
-        // What an unknown or a foreign organisation has is not known.
+        // The state database of an unknown or foreign organisation cannot be determined.
         return !member || member.foreign || member.stateDatabase === "couchdb";
       });
       return Object.entries(chaincodes).flatMap(([chaincode, { indexes, collections }]) => {
@@ -21,7 +21,7 @@ export const chaincodeIndex: Rule<FabricSettings> = {
         if (!indexed)
           return [
             at(path, {
-              message: "no peer of this channel has a CouchDB to make the indexes in",
+              message: "no peer of this channel has a CouchDB in which to create the indexes",
               found: Object.keys(indexes).join(", "),
               allowed: "indexes where an organisation of the channel has stateDatabase: couchdb",
               remedy: "remove them, or give an organisation of the channel stateDatabase: couchdb",
@@ -35,7 +35,7 @@ export const chaincodeIndex: Rule<FabricSettings> = {
                   message: "not a collection of this chaincode",
                   found: collection,
                   allowed: names.join(", ") || "none: it has no collections",
-                  remedy: "name one of its collections, or leave it out for the channel's own data",
+                  remedy: "specify one of its collections, or omit it to index the channel state",
                 }),
               ],
         );

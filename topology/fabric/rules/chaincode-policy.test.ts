@@ -35,7 +35,7 @@ test.each([
   expect(pathsOf(chaincodePolicy, fabric)).toEqual(paths);
 });
 
-test("a policy names an organisation by the MSP id it was given", () => {
+test("a policy refers to an organisation by its configured MSP id", () => {
   const fabric = fabricWith({
     "fabric.organizations.Org1.mspId": "FirstMSP",
     [`fabric.${mycc}.policy`]: "OR('FirstMSP.peer','Org5MSP.peer')",

@@ -5,22 +5,19 @@ import { complaints, signersIn } from "./signature-policy.js";
 /** Roles that a peer's certificate can have: with NodeOUs a peer is never a client or an administrator. */
 const endorsing = ["peer", "member"];
 
-/** Policies of a channel that a chaincode may name by their path, beside the channel's own. */
+/** Default channel policies that a chaincode may reference by path, in addition to the configured ones. */
 const ofChannel = ["Endorsement", "LifecycleEndorsement"];
 
 /** Roles that a private data collection may name: an organisation's clients may read it too. */
 const reading = ["peer", "member", "client", "admin"];
 
-/**
- * An endorsement policy names organisations of its channel, in a role that their peers have. Otherwise nobody can meet
- * it.
- */
+/** An endorsement policy names organisations of its channel, in roles that their peers have, or is unsatisfiable. */
 export const chaincodePolicy: Rule<FabricSettings> = {
   id: "chaincode-policy",
   severity: "error",
   holds:
-    "an endorsement or collection policy can be met: it names organisations of its channel, in roles that their certificates have",
-  source: "Fabric source, msp/mspimpl.go: a role counts through node units only",
+    "an endorsement or collection policy is satisfiable: it names organisations of its channel, in roles that their certificates have",
+  source: "Fabric source, msp/mspimpl.go: roles are determined only by NodeOUs",
   check(fabric, at) {
     return Object.entries(fabric.channels).flatMap(([channelName, channel]) => {
       const signers = signersIn(fabric, channel);

@@ -18,7 +18,7 @@ test.each([
   { peers: { Org5: ["foo27", "foo27"] }, paths: ["channels.mychannel.peers.Org5[1]"] },
   { peers: { Org5: ["peer0"] }, paths: ["channels.mychannel.peers.Org5[0]"] },
   { peers: { OrdererOrg: ["peer0"] }, paths: ["channels.mychannel.peers.OrdererOrg"] },
-])("in mychannel join only $peers: $paths", ({ peers, paths }) => {
+])("mychannel restricted to the peers $peers: $paths", ({ peers, paths }) => {
   expect(pathsOf(channelPeers, fabricWith({ "fabric.channels.mychannel.peers": peers }))).toEqual(paths);
 });
 

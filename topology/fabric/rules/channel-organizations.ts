@@ -17,7 +17,7 @@ export const channelOrganizations: Rule<FabricSettings> = {
         if (!unknown && channel.organizations.indexOf(organization) === index) return [];
         return [
           at(["channels", name, "organizations", index], {
-            message: unknown ? "unknown organisation" : "an organisation named twice",
+            message: unknown ? "unknown organisation" : "duplicate organisation",
             found: organization,
             allowed: known.join(", "),
             remedy: (unknown && suggestion(organization, missing)) || "correct the name, or remove it",
@@ -53,7 +53,7 @@ export const channelPeers: Rule<FabricSettings> = {
           if (!unknown && peers.indexOf(peer) === index) return [];
           return [
             at([...path, index], {
-              message: unknown ? "not a peer of this organisation" : "a peer named twice",
+              message: unknown ? "not a peer of this organisation" : "duplicate peer",
               found: peer,
               allowed: known.join(", "),
               remedy: (unknown && suggestion(peer, known)) || "correct the name, or remove it",
@@ -65,20 +65,20 @@ export const channelPeers: Rule<FabricSettings> = {
   },
 };
 
-/** A channel must not have the name of the ordering service's own channel. */
+/** A channel must not have the name of the system channel. */
 export const channelName: Rule<FabricSettings> = {
   id: "channel-name",
   severity: "error",
-  holds: "no channel bears the name of the ordering service's own",
+  holds: "no channel has the name of the system channel",
   source: "Fabric docs, kafka.rst: Kafka ordering has a system channel",
   check({ channels, ordering }, at) {
     if (ordering.type !== "kafka" || !Object.hasOwn(channels, ordering.systemChannel)) return [];
     return [
       at(["channels", ordering.systemChannel], {
-        message: "the name of the ordering service's own channel",
+        message: "the name of the system channel",
         found: ordering.systemChannel,
         allowed: "another name",
-        remedy: "rename the channel, or set ordering.systemChannel before the network is made",
+        remedy: "rename the channel, or set ordering.systemChannel before the network is created",
       }),
     ];
   },

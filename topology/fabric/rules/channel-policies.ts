@@ -10,7 +10,7 @@ const ofOrganizations = ["Readers", "Writers", "Admins", "Endorsement"];
 /** Policies that every channel has. */
 const ofChannels = [...ofOrganizations, "LifecycleEndorsement"];
 
-/** What peers guard by a channel's policies (Fabric source, core/aclmgmt/defaultaclprovider.go). */
+/** Peer resources that channel ACLs control (Fabric source, core/aclmgmt/defaultaclprovider.go). */
 const resources = [
   ...["CheckCommitReadiness", "CommitChaincodeDefinition", "QueryChaincodeDefinition"].map(
     (name) => `_lifecycle/${name}`,
@@ -29,11 +29,11 @@ const resources = [
   "gateway/ChaincodeEvents",
 ];
 
-/** A channel's policies count policies that its organisations have, or name roles that can sign. */
+/** A channel's policies aggregate existing organisation policies, or name roles that can sign. */
 export const channelPolicies: Rule<FabricSettings> = {
   id: "channel-policy",
   severity: "error",
-  holds: "a channel's policy counts its organisations' own policies, or names roles that can sign",
+  holds: "a channel's policy aggregates existing organisation policies, or names roles that can sign",
   source: "Fabric docs, policies.rst",
   check(fabric, at) {
     return Object.entries(fabric.channels).flatMap(([name, channel]) =>
@@ -47,7 +47,7 @@ export const channelPolicies: Rule<FabricSettings> = {
         if (ofOrganizations.includes(counted.subPolicy)) return [];
         return [
           at(path, {
-            message: "counts a policy that the organisations do not have",
+            message: "references a sub-policy that the organisations do not have",
             found: counted.subPolicy,
             allowed: ofOrganizations.join(", "),
             remedy: suggestion(counted.subPolicy, ofOrganizations) || `write it like ${counted.rule} Admins`,
@@ -58,12 +58,12 @@ export const channelPolicies: Rule<FabricSettings> = {
   },
 };
 
-/** Access rules name what peers guard, and policies that are there. Peers would ignore the one and refuse by the other. */
+/** ACLs reference known resources and existing policies. */
 export const channelAccess: Rule<FabricSettings> = {
   id: "channel-access",
   severity: "error",
-  holds: "`acls` name resources that peers guard by a channel, and policies of the channel",
-  source: "Fabric source, core/aclmgmt: an unknown resource is ignored, an unknown policy refuses everybody",
+  holds: "`acls` reference known peer resources and existing channel policies",
+  source: "Fabric source, core/aclmgmt: an unknown resource is ignored, an unknown policy denies all access",
   check({ channels }, at) {
     return Object.entries(channels).flatMap(([name, { acls = {}, policies }]) => {
       const known = [...new Set([...ofChannels, ...Object.keys(policies)])];
@@ -76,7 +76,7 @@ export const channelAccess: Rule<FabricSettings> = {
         return [
           at(path, {
             message: unknown
-              ? "a resource that peers do not guard"
+              ? "not a resource that channel ACLs control"
               : "a policy that the channel does not have",
             found,
             allowed: allowed.join(", "),

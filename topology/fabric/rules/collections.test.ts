@@ -17,7 +17,7 @@ test.each([
   { collections: [one({ requiredPeerCount: 2 })], paths: [`${base}[0].requiredPeerCount`] },
   { collections: [one({}), one({ name: "b" })], paths: [] },
   { collections: [one({}), one({})], paths: [`${base}[1].name`] },
-])("collections fit: %j", ({ collections, paths }) => {
+])("collection names and peer counts are validated: %j", ({ collections, paths }) => {
   const fabric = fabricWith({ "fabric.channels.mychannel.chaincodes.mycc.collections": collections });
   expect(pathsOf(collectionShape, fabric)).toEqual(paths);
 });

@@ -1,11 +1,11 @@
 import type { FabricSettings } from "../../../config/fabric/schema.js";
 import type { Rule } from "../../rules/rule.js";
 
-/** The numbers and names of private data collections are consistent, as the peer checks them at the commit. */
+/** Private data collections have unique names and consistent peer counts, as the peer requires at commit. */
 export const collectionShape: Rule<FabricSettings> = {
   id: "collection",
   severity: "error",
-  holds: "a chaincode's collections have names of their own, and requiredPeerCount <= maxPeerCount",
+  holds: "a chaincode's collections have unique names, and requiredPeerCount <= maxPeerCount",
   source: "Fabric docs, private-data-arch.rst; Fabric source, core/chaincode/lifecycle",
   check({ channels }, at) {
     return Object.entries(channels).flatMap(([channel, { chaincodes }]) =>
@@ -18,10 +18,10 @@ export const collectionShape: Rule<FabricSettings> = {
           if (first !== index)
             findings.push(
               at([...path, "name"], {
-                message: "the name of another collection of this chaincode",
+                message: "duplicate collection name",
                 found: name,
-                allowed: "a name of its own",
-                remedy: "rename one of the two; a collection that holds data keeps its name",
+                allowed: "a name that is unique in the chaincode",
+                remedy: "rename one of the two; a collection that holds data must keep its name",
               }),
             );
           if (requiredPeerCount > maxPeerCount)
@@ -29,7 +29,7 @@ export const collectionShape: Rule<FabricSettings> = {
               at([...path, "requiredPeerCount"], {
                 message: "no number of peers can meet both counts",
                 found: `requiredPeerCount ${requiredPeerCount}, maxPeerCount ${maxPeerCount}`,
-                allowed: "requiredPeerCount <= maxPeerCount, which is 1 where it is not written",
+                allowed: "requiredPeerCount <= maxPeerCount, which defaults to 1",
                 remedy: "lower requiredPeerCount, or raise maxPeerCount",
               }),
             );

@@ -4,7 +4,7 @@ import type { Rule } from "../../rules/rule.js";
 type Version = FabricSettings["version"];
 type Consensus = FabricSettings["ordering"]["type"];
 
-/** Which consensus each Fabric version can run (its release notes and docs; Kafka is deprecated since 2.0). */
+/** Supported consensus types by Fabric version (release notes and docs; Kafka is deprecated since 2.0). */
 const runs: Readonly<Record<Version, readonly Consensus[]>> = {
   "1.4": ["kafka", "etcdraft"],
   "2.2": ["kafka", "etcdraft"],
@@ -30,8 +30,8 @@ export const consensusVersion: Rule<FabricSettings> = {
         allowed: `${ordering.type} with ${versions.map(([name]) => name).join(", ")}; ${version} with ${runs[version].join(", ")}`,
         remedy:
           ordering.type === "kafka"
-            ? 'take version "2.5"; a Kafka network moves to Raft before it moves to 3.x'
-            : "take a version that has it",
+            ? 'use version "2.5"; a Kafka network must migrate to Raft before upgrading to 3.x'
+            : "use a version that supports it",
       }),
     ];
   },

@@ -27,13 +27,13 @@ test.each([
 
 test.each([
   { type: "etcdraft", count: 3, allowed: [] },
-  { type: "etcdraft", count: 4, allowed: ["3, or 5 to let one more fail"] },
+  { type: "etcdraft", count: 4, allowed: ["3, or 5 to tolerate one more failure"] },
   { type: "etcdraft", count: 5, allowed: [] },
   { type: "BFT", count: 4, allowed: [] },
-  { type: "BFT", count: 5, allowed: ["4, or 7 to let one more fail"] },
-  { type: "BFT", count: 6, allowed: ["4, or 7 to let one more fail"] },
+  { type: "BFT", count: 5, allowed: ["4, or 7 to tolerate one more failure"] },
+  { type: "BFT", count: 6, allowed: ["4, or 7 to tolerate one more failure"] },
   { type: "BFT", count: 7, allowed: [] },
   { type: "kafka", count: 4, allowed: [] },
-])("$count orderers in $type: better $allowed", ({ type, count, allowed }) => {
+])("$count orderers in $type: recommends $allowed", ({ type, count, allowed }) => {
   expect(runRules([consenterSurplus], stackOf(type, count)).map((one) => one.allowed)).toEqual(allowed);
 });

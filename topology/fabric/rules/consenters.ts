@@ -4,7 +4,7 @@ import type { FabricStack } from "./stack.js";
 
 const path = ["fabric", "ordering", "orderers"];
 
-/** A BFT ordering service tolerates one faulty orderer from 4 orderers on (n >= 3f + 1). */
+/** A BFT ordering service needs 4 orderers to tolerate a faulty one (n >= 3f + 1). */
 export const bftQuorum: Rule<FabricStack> = {
   id: "bft-quorum",
   severity: "error",
@@ -16,10 +16,10 @@ export const bftQuorum: Rule<FabricStack> = {
     if (ordering.type !== "BFT" || count >= 4 || (tier === "trial" && count === 1)) return [];
     return [
       at(path, {
-        message: "too few orderers to bear a faulty one",
+        message: "too few orderers to tolerate a faulty one",
         found: String(count),
-        allowed: "4 or more; 7 bear two",
-        remedy: "name 4 orderers, each on a server of its own",
+        allowed: "4 or more; 7 tolerate two",
+        remedy: "define 4 orderers, each on a separate server",
       }),
     ];
   },
@@ -29,7 +29,7 @@ export const bftQuorum: Rule<FabricStack> = {
 export const consenterSurplus: Rule<FabricStack> = {
   id: "consenter-surplus",
   severity: "warning",
-  holds: "every consenter counts: an odd number in Raft, 3f + 1 in BFT",
+  holds: "every consenter adds fault tolerance: an odd number in Raft, 3f + 1 in BFT",
   source: "Fabric docs, raft_configuration.md and bft_configuration.md",
   check({ fabric }, at) {
     const { ordering } = fabric;
@@ -43,10 +43,10 @@ export const consenterSurplus: Rule<FabricStack> = {
     if (many === 0) return [];
     return [
       at(path, {
-        message: `as many may fail with ${many} fewer`,
+        message: `fault tolerance would be the same with ${many} fewer`,
         found: `${count} orderers in ${ordering.type}`,
-        allowed: `${count - many}, or ${ordering.type === "BFT" ? count - many + 3 : count + 1} to let one more fail`,
-        remedy: "name that many, or accept consenter-surplus",
+        allowed: `${count - many}, or ${ordering.type === "BFT" ? count - many + 3 : count + 1} to tolerate one more failure`,
+        remedy: "define that many, or accept consenter-surplus",
       }),
     ];
   },

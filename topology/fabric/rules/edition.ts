@@ -3,18 +3,18 @@ import type { Rule } from "../../rules/rule.js";
 import { everyOrderer } from "../organizations.js";
 import type { FabricStack } from "./stack.js";
 
-/** The most that each edition has. Peers are counted by organisation. */
+/** The limits of each edition. Peers are counted per organisation. */
 const most = {
   professional: { organisations: 2, peers: 2, orderers: 3, channels: 2 },
   enterprise: { organisations: 5, peers: 2, orderers: 4, channels: 4 },
 } as const satisfies Record<Edition, object>;
 
-/** An edition's rows are sized for its largest network. A larger one runs, but needs more than the edition's hardware. */
+/** An edition is sized for its largest network. A larger one runs, but needs more than the edition's hardware. */
 export const editionLimit: Rule<FabricStack> = {
   id: "edition-limit",
   severity: "warning",
-  holds: "in the tiers professional and enterprise a network is no larger than that edition of BCS",
-  source: "BCS user guide, table 1-1",
+  holds: "in the professional and enterprise tiers, a network is within the limits of that Huawei BCS edition",
+  source: "Huawei BCS user guide, table 1-1",
   check({ tier, fabric }, at) {
     if (tier !== "professional" && tier !== "enterprise") return [];
     const limit = (what: keyof (typeof most)[Edition], path: readonly string[], all: object) => {
@@ -25,7 +25,7 @@ export const editionLimit: Rule<FabricStack> = {
           message: `more ${what} than the edition is sized for`,
           found: String(count),
           allowed: `at most ${most[tier][what]} in tier ${tier}`,
-          remedy: "accept edition-limit, or take tier production",
+          remedy: "accept edition-limit, or use tier production",
         }),
       ];
     };

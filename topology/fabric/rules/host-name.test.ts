@@ -16,6 +16,6 @@ test.each([
     paths: ["organizations.Org1.peers.10"],
   },
   { change: { "fabric.organizations.Org1.peers.1": "p1" }, paths: [] },
-])("a name that is dialled is found: %j", ({ change, paths }) => {
+])("a dialled name must resolve to its service: %j", ({ change, paths }) => {
   expect(pathsOf(hostName, fabricWith(change))).toEqual(paths);
 });

@@ -9,7 +9,7 @@ import { everyOrganization, type WrittenOrganization } from "../organizations.js
 interface HostName {
   readonly name: string;
   readonly path: Path;
-  /** A name that would do. */
+  /** A suggested valid name. */
   readonly instead: string;
 }
 
@@ -17,7 +17,7 @@ interface HostName {
 export const hostName: Rule<FabricSettings> = {
   id: "host-name",
   severity: "error",
-  holds: "no name that is dialled is read as an IP address or always means the machine itself",
+  holds: "no dialled name parses as an IP address or is reserved for the local machine",
   source: "inet_aton and Java's InetAddress; RFC 6761; Docker's /etc/hosts",
   check(fabric, at) {
     const names: HostName[] = [
@@ -36,9 +36,9 @@ export const hostName: Rule<FabricSettings> = {
         ? []
         : [
             at(path, {
-              message: "a name under which nobody finds the service",
+              message: "a name that would not resolve to the service",
               found: `${name}: ${reason}`,
-              allowed: "a name that only our host entries know",
+              allowed: "a name that resolves only through the stack's host entries",
               remedy: `rename it, e.g. ${instead}`,
             }),
           ];
@@ -46,7 +46,7 @@ export const hostName: Rule<FabricSettings> = {
   },
 };
 
-/** The names of an organisation's nodes; the domain alone when it spoils all of them. */
+/** Returns the names of an organisation's nodes, or only the domain if it makes all of them invalid. */
 function namesBelow({ domain, path, nodes }: WrittenOrganization): HostName[] {
   if (misleading(nodeName("node", domain)) !== undefined)
     return [{ name: nodeName("node", domain), path: [...path, "domain"], instead: "org1.example.com" }];

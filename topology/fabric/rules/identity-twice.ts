@@ -13,7 +13,7 @@ interface Owned {
 export const mspIdTwice: Rule<FabricSettings> = {
   id: "msp-id-twice",
   severity: "error",
-  holds: "organisations have MSP ids of their own: with one id, either could sign as the other",
+  holds: "MSP ids are unique: organisations that share one could sign as each other",
   source: "Fabric docs, msp.rst",
   check(fabric, at) {
     const ids = everyOrganization(fabric).map(
@@ -24,7 +24,7 @@ export const mspIdTwice: Rule<FabricSettings> = {
         at(path, {
           message: "the MSP id of another organisation",
           found: `${value}, which is also ${first?.owner}'s`,
-          allowed: "an id of its own",
+          allowed: "a unique id",
           remedy: "give one of the two another mspId",
         }),
       ),
@@ -36,7 +36,7 @@ export const mspIdTwice: Rule<FabricSettings> = {
 export const domainTwice: Rule<FabricSettings> = {
   id: "domain-twice",
   severity: "error",
-  holds: "organisations have domains of their own, for their nodes and certificates bear them",
+  holds: "domains are unique, because node and certificate names include them",
   source: "own",
   check(fabric, at) {
     const domains = everyOrganization(fabric).map(
@@ -47,8 +47,8 @@ export const domainTwice: Rule<FabricSettings> = {
         at(path, {
           message: "the domain of another organisation",
           found: `${value}, which is also ${first?.owner}'s`,
-          allowed: "a domain of its own",
-          remedy: `give one of the two another domain, e.g. a label in front of ${value}`,
+          allowed: "a unique domain",
+          remedy: `give one of the two another domain, e.g. a subdomain of ${value}`,
         }),
       ),
     );

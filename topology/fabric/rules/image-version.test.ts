@@ -22,7 +22,7 @@ test.each([
   { image: "fabric-kafka", reference: "registry.example.com/cp-kafka:8.0.0", ok: false },
   { image: "couchdb", reference: "registry.example.com/couchdb:3.4.2", ok: true },
   { image: "couchdb", reference: "registry.example.com/couchdb:2.3.1", ok: false },
-])("$reference as $image for Fabric 2.5 fits: $ok", ({ image, reference, tls = true, ok }) => {
+])("$reference as $image is compatible with Fabric 2.5: $ok", ({ image, reference, tls = true, ok }) => {
   const stack = settingsWith({
     "fabric.ordering.tls": tls,
     "images.references": { [image]: `${reference}${digest}` },

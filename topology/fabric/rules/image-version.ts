@@ -3,11 +3,11 @@ import type { Rule } from "../../rules/rule.js";
 import { speaksTls } from "../ordering/kafka/messaging.js";
 import type { FabricStack } from "./stack.js";
 
-/** Which versions a reference's tag may name. Applies only where the repository's tags number the product itself. */
+/** The versions allowed in a reference's tag. Applies only to repositories whose tags are product versions. */
 interface Expectation {
   /** Name in the catalogue. */
   readonly image: string;
-  /** Last part of the name of the repository whose tags number the product itself. */
+  /** Last component of the repository name. */
   readonly repository: string;
   fits(version: readonly number[], fabric: FabricSettings["version"]): boolean;
   allowed(fabric: FabricSettings["version"]): string;
@@ -17,7 +17,7 @@ const ofFabric = (image: string): Expectation => ({
   image,
   repository: image,
   fits: ([major, minor], fabric) => `${major}.${minor}` === fabric,
-  allowed: (fabric) => `a tag of Fabric ${fabric}, as fabric.version says`,
+  allowed: (fabric) => `a tag of Fabric ${fabric}, matching fabric.version`,
 });
 
 /** Hyperledger's last Kafka and ZooKeeper images are tagged 0.4.x. */
@@ -51,7 +51,7 @@ const expectations: readonly Expectation[] = [
     image: "fabric-zookeeper",
     repository: "fabric-zookeeper",
     fits: isNotHyperledgerBaseImage,
-    allowed: () => "zookeeper:3.8; Hyperledger's image is ZooKeeper 3.4, which cannot read our configuration",
+    allowed: () => "zookeeper:3.8; Hyperledger's image is ZooKeeper 3.4, which cannot read the generated configuration",
   },
   {
     image: "couchdb",
@@ -61,11 +61,11 @@ const expectations: readonly Expectation[] = [
   },
 ];
 
-/** The tag of an image names the network's version: any other is not what the network was planned with. */
+/** An image's tag matches the versions that the network is planned for. */
 export const imageVersion: Rule<FabricStack> = {
   id: "image-version",
   severity: "error",
-  holds: "where an image's tag names a version, it is one that the network runs on",
+  holds: "a version in an image's tag is compatible with the network",
   source: "Fabric release notes (its tested CouchDB versions); Kafka 4.0 compatibility notes",
   check({ images, fabric, tier }, at) {
     const tls = fabric.ordering.type === "kafka" && speaksTls(tier, fabric.ordering);
@@ -80,10 +80,10 @@ export const imageVersion: Rule<FabricStack> = {
         if (name !== repository || version === undefined || fits(version, fabric.version)) return [];
         return [
           at(["images", "references", image], {
-            message: "an image of a version that does not fit",
+            message: "incompatible image version",
             found: `${name}:${tag}`,
             allowed: allowed(fabric.version),
-            remedy: "name the fitting image; what runs is its digest, so change both",
+            remedy: "use a compatible image; the digest determines what runs, so change both tag and digest",
           }),
         ];
       },

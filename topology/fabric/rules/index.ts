@@ -89,7 +89,7 @@ export const fabricRules: KindRules = {
     raftRuleGroup,
     bftRuleGroup,
     { title: "Versions, organisations, channels and chaincodes", rules: networkRules },
-    { title: "The plan of a Fabric network, and one that runs", rules: [...planRules, ...founding] },
+    { title: "Planned and running Fabric networks", rules: [...planRules, ...founding] },
   ],
   settings(settings: LoadedSettings): Finding[] {
     const { fabric } = settings;

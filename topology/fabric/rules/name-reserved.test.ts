@@ -11,6 +11,6 @@ test.each([
     change: { "fabric.ordering.kafka.operator": { server: "k1", id: 9 } },
     paths: ["ordering.kafka.operator"],
   },
-])("a node bears no authority's name: %j", ({ change, paths }) => {
+])("reserved names are refused: %j", ({ change, paths }) => {
   expect(pathsOf(nameReserved, fabricWith(change))).toEqual(paths);
 });

@@ -4,18 +4,18 @@ import { clustersOf } from "../ordering/clusters.js";
 import { operator } from "../ordering/kafka/messaging.js";
 import { everyOrganization } from "../organizations.js";
 
-/** First labels of the names of an organisation's authorities: ca.example.com, tlsca.example.com, adminca.example.com. */
+/** First labels of an organisation's CA names: ca.example.com, tlsca.example.com, adminca.example.com. */
 const authorities = ["ca", "tlsca", "adminca"];
 
 /**
- * A node does not have the name of its organisation's authority, nor a member of a cluster that of the client that asks
- * the clusters: two certificates would be one.
+ * A node must not have the name of its organisation's CA, nor a cluster member that of the health check client. Their
+ * certificates would have the same subject.
  */
 export const nameReserved: Rule<FabricSettings> = {
   id: "name-reserved",
   severity: "error",
-  holds: "no orderer and no peer is called ca or tlsca, no broker and no ZooKeeper server operator",
-  source: "Fabric's cryptogen: an organisation's authorities are ca.DOMAIN and tlsca.DOMAIN; own",
+  holds: "no orderer or peer is named ca or tlsca, and no broker or ZooKeeper server is named operator",
+  source: "Fabric's cryptogen: an organisation's CAs are ca.DOMAIN and tlsca.DOMAIN; own",
   check(fabric, at) {
     const nodes = everyOrganization(fabric).flatMap((organization) => organization.nodes);
     const members = clustersOf(fabric.ordering).flatMap(([role, cluster]) =>
@@ -33,8 +33,8 @@ export const nameReserved: Rule<FabricSettings> = {
           }),
         );
     return [
-      ...complaints(nodes, authorities, "the organisation's own authority"),
-      ...complaints(members, [operator], "the client that asks the clusters for their health"),
+      ...complaints(nodes, authorities, "the organisation's CA"),
+      ...complaints(members, [operator], "the clusters' health check client"),
     ];
   },
 };

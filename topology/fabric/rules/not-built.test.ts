@@ -15,6 +15,6 @@ test.each([
     change: { "fabric.organizations.Org5.foreign": { bundle: "org5.json" } },
     paths: ["organizations.Org5.foreign"],
   },
-])("what is not built is refused by name: %j", ({ change, paths }) => {
+])("an unsupported setting is refused with its path: %j", ({ change, paths }) => {
   expect(pathsOf(notBuilt, fabricWith(change))).toEqual(paths);
 });

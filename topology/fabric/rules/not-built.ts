@@ -3,34 +3,34 @@ import type { Rule } from "../../rules/rule.js";
 
 const builtVersions = ["2.4", "2.5", "3.1"];
 
-/** Refuses settings that are valid but that the program cannot build yet, so that nothing is built half-way. */
+/** Refuses settings that are valid but not supported yet, to avoid a partial deployment. */
 export const notBuilt: Rule<FabricSettings> = {
   id: "not-built",
   severity: "error",
-  holds: "the stack asks for nothing that is not built yet",
+  holds: "the stack uses only supported features",
   source: "own",
   check({ version, organizations }, at) {
     const findings = [];
     if (!builtVersions.includes(version))
       findings.push(
         at(["version"], {
-          message: `Fabric ${version} is not built yet`,
+          message: `Fabric ${version} is not supported`,
           found: version,
           allowed: "2.4 (from 2.4.1, which has chaincode as a service), 2.5 and 3.1",
           remedy:
             version === "3.0"
               ? 'use "3.1", which replaced it'
-              : 'use "2.5", or wait for a release that builds it',
+              : 'use "2.5", or wait for a release that supports it',
         }),
       );
     for (const [name, { foreign }] of Object.entries(organizations))
       if (foreign)
         findings.push(
           at(["organizations", name, "foreign"], {
-            message: "an organisation run by someone else is not built yet",
+            message: "externally operated organisations are not supported yet",
             found: foreign.bundle,
             allowed: "organisations of this stack",
-            remedy: "leave it out, or wait for a release that builds it",
+            remedy: "remove it, or wait for a release that supports it",
           }),
         );
     return findings;

@@ -6,7 +6,7 @@ import type { FabricStack } from "./stack.js";
 export const ordererCount: Rule<FabricStack> = {
   id: "orderer-count",
   severity: "error",
-  holds: "outside trial there are 3 orderers or more",
+  holds: "outside the trial tier, there are at least 3 orderers",
   source: "Fabric docs, deployment_guide_overview.rst",
   check({ tier, fabric }, at) {
     const count = everyOrderer(fabric).length;
@@ -17,7 +17,7 @@ export const ordererCount: Rule<FabricStack> = {
         message: "too few orderers",
         found: String(count),
         allowed: `${least} or more in tier ${tier}`,
-        remedy: tier === "trial" ? "name an orderer" : "name 3 orderers, each on a server of its own",
+        remedy: tier === "trial" ? "define an orderer" : "define 3 orderers, each on a separate server",
       }),
     ];
   },

@@ -10,12 +10,12 @@ const withoutEntries = (changes: Readonly<Record<string, unknown>>) =>
     planWith(peer, () => ({ hosts: {} }), changes),
   ).map(({ message }) => message);
 
-test("peers of a network on Kafka need host entries: its channels name the orderers", () => {
+test("peers of a Kafka network need host entries, because channels list orderers by name", () => {
   expect(withoutEntries({})).toEqual(
-    [0, 1, 2].map((number) => `${peer} does not find orderer${number}.example.com`),
+    [0, 1, 2].map((number) => `${peer} cannot resolve orderer${number}.example.com`),
   );
 });
 
-test("on Raft channels give addresses, so that a new orderer changes no peer", () => {
+test("Raft channels list orderers by address, so a new orderer changes no peer", () => {
   expect(withoutEntries({ "fabric.ordering.type": "etcdraft" })).toEqual([]);
 });

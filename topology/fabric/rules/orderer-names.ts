@@ -2,11 +2,11 @@ import type { Plan } from "../../model/plan.js";
 import type { Rule } from "../../rules/rule.js";
 import { hasFabric } from "../with-fabric.js";
 
-/** Where channels name the orderers by name and not by address, every peer has host entries for these names. */
+/** If channels list orderers by name instead of address, every peer has host entries for these names. */
 export const ordererNames: Rule<Plan> = {
   id: "orderer-names",
   severity: "error",
-  holds: "peers find the orderers under the names that channels give them",
+  holds: "peers can resolve the orderer names in channel configurations",
   source: "Fabric docs, orderer_deploy.md: peers dial the endpoints in a channel's configuration",
   check(plan, at) {
     if (!hasFabric(plan)) return [];
@@ -23,10 +23,10 @@ export const ordererNames: Rule<Plan> = {
           .filter(({ host, address }) => peer.hosts[host] !== address)
           .map(({ host, address }) =>
             at(["servers", peer.server], {
-              message: `${peer.name} does not find ${host}`,
+              message: `${peer.name} cannot resolve ${host}`,
               found: peer.hosts[host] ?? "no host entry",
               allowed: address ?? "its server's address",
-              remedy: "report it: the plan made this by itself",
+              remedy: "report this as a bug: the planner generated these host entries",
             }),
           ),
       );

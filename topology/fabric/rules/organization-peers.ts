@@ -1,11 +1,11 @@
 import type { FabricSettings } from "../../../config/fabric/schema.js";
 import type { Rule } from "../../rules/rule.js";
 
-/** An organisation runs at least one peer, unless it only runs orderers: without one it can neither endorse nor read. */
+/** An organisation needs a peer to endorse or read, unless it only runs orderers. */
 export const organizationPeers: Rule<FabricSettings> = {
   id: "organization-peers",
   severity: "error",
-  holds: "every organisation of ours runs a peer, unless it runs orderers and is in no channel",
+  holds: "every organisation of the stack runs a peer, unless it runs orderers and is in no channel",
   source: "own: without one it can neither endorse nor read",
   check({ organizations, channels }, at) {
     const members = Object.values(channels).flatMap((channel) => channel.organizations);
@@ -17,7 +17,7 @@ export const organizationPeers: Rule<FabricSettings> = {
           message: "an organisation without peers",
           found: "no peers",
           allowed: "one peer or more",
-          remedy: `name one, e.g. peers: { peer0: SERVER }, or ${Object.keys(orderers).length === 0 ? `remove ${name}` : `take ${name} out of the channels`}`,
+          remedy: `add one, e.g. peers: { peer0: SERVER }, or ${Object.keys(orderers).length === 0 ? `remove ${name}` : `remove ${name} from the channels`}`,
         }),
       );
   },

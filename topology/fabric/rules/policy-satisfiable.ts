@@ -29,7 +29,7 @@ const prerequisites = [
   collectionShape,
 ];
 
-/** Fabric accepts a policy that nobody can satisfy. For `Admins` that cannot be undone. */
+/** Fabric accepts an unsatisfiable policy. For `Admins` that cannot be undone. */
 export const policySatisfiable: Rule<FabricSettings> = {
   id: "policy-satisfiable",
   severity: "error",
@@ -68,11 +68,11 @@ function membersOf(fabric: FabricSettings, channel: ChannelSettings): Members {
   };
 }
 
-/** Who has to satisfy a policy: some of them together, each of them alone, or one of them alone. */
+/** The signers that must satisfy a policy: some of them together, each of them alone, or one of them alone. */
 interface Requirement {
   readonly how: "together" | "each" | "one";
   readonly signers: readonly Member[];
-  /** What fails otherwise. */
+  /** The consequence if they cannot. */
   readonly message: string;
 }
 
@@ -165,7 +165,7 @@ function problemsOf(channel: ChannelSettings, members: Members): Problem[] {
   const own = Object.entries(policies).flatMap(([name, text]) =>
     unmet(["policies", name], text, named(name), channelRequirement(name, members)),
   );
-  // The others may refer to these.
+  // The remaining policies may refer to these.
   if (own.length > 0) return own;
   const endorsed = (path: Path, text: string) => {
     const policy = /[('"]/.test(text) ? attempt(() => parseSignaturePolicy(text)) : named(text);
@@ -215,7 +215,7 @@ function unmet(
         how === "together"
           ? `a policy that these satisfy: ${counted.join(", ")}`
           : `a policy that ${how} of these satisfies alone: ${distinct.join(", ")}`,
-      remedy: `${byName ? "name a policy that is" : "write it"} like ${example}`,
+      remedy: `${byName ? "reference a policy" : "write it"} like ${example}`,
     },
   ];
 }

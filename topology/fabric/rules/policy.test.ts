@@ -30,21 +30,21 @@ test.each([
 });
 
 test.each([
-  { text: "", problem: "it ends too early" },
-  { text: "OR('A.peer'", problem: 'it ends where ")" should be' },
-  { text: "OR('A.peer') x", problem: 'not understood from " x"' },
-  { text: "OR('A.peer'))", problem: '")" after its end' },
-  { text: "OR(A.peer)", problem: 'not understood from "A.peer)"' },
+  { text: "", problem: "unexpected end of input" },
+  { text: "OR('A.peer'", problem: 'expected ")", found the end of input' },
+  { text: "OR('A.peer') x", problem: 'syntax error at " x"' },
+  { text: "OR('A.peer'))", problem: 'unexpected ")" after the end' },
+  { text: "OR(A.peer)", problem: 'syntax error at "A.peer)"' },
   { text: "'Apeer'", problem: "'Apeer' is not 'MSP.role'" },
   { text: "OutOf(3, 'A.peer', 'B.peer')", problem: "OutOf(3, …) of 2 can never be met" },
   { text: "OutOf(0, 'A.peer')", problem: "OutOf(0, …) of 1 can never be met" },
   { text: "OutOf('A.peer')", problem: "OutOf without a number" },
-  { text: "OR()", problem: '")" where a term should be' },
+  { text: "OR()", problem: 'expected a term, found ")"' },
 ])("$text is refused: $problem", ({ text, problem }) => {
   expect(readPolicy(text)).toEqual({ ok: false, problem });
 });
 
-test("a policy is read as deep as a person would write one", () => {
+test("the nesting depth of a policy is limited", () => {
   const nested = (levels: number) => `${"OR(".repeat(levels)}'A.peer'${")".repeat(levels)}`;
   expect(readPolicy(nested(31)).ok).toBe(true);
   expect(readPolicy(nested(5000))).toEqual({ ok: false, problem: "nested deeper than 32 levels" });

@@ -1,10 +1,10 @@
-/** Who must sign, e.g. `Org1MSP.peer`. */
+/** A required signer, e.g. `Org1MSP.peer`. */
 export interface Principal {
   readonly mspId: string;
   readonly role: string;
 }
 
-/** The principals in a policy's text, or the place where it becomes invalid. */
+/** The principals in a policy expression, or its syntax error. */
 export type PolicyReading =
   | { readonly ok: true; readonly principals: readonly Principal[] }
   | { readonly ok: false; readonly problem: string };
@@ -19,16 +19,16 @@ type Token =
 
 class Problem extends Error {}
 
-/** Deepest nesting of gates: no person reads a deeper one, and peers evaluate a policy by recursion. */
+/** Maximum nesting depth of gates. Deeper policies are unreadable, and peers evaluate them recursively. */
 const deepest = 32;
 
-/** Reads a signature policy in Fabric's language: AND, OR, OutOf over 'MSP.role' (docs, endorsement-policies.rst). */
+/** Parses a signature policy: AND, OR and OutOf over 'MSP.role' (Fabric docs, endorsement-policies.rst). */
 export function readPolicy(text: string): PolicyReading {
   try {
     const tokens = tokensOf(text);
     const principals = readTerm(tokens, 1);
     const rest = tokens.shift();
-    if (rest) throw new Problem(`"${rest.text}" after its end`);
+    if (rest) throw new Problem(`unexpected "${rest.text}" after the end`);
     return { ok: true, principals };
   } catch (error) {
     if (error instanceof Problem) return { ok: false, problem: error.message };
@@ -43,7 +43,7 @@ function tokensOf(text: string): Token[] {
   while (pattern.lastIndex < end) {
     const start = pattern.lastIndex;
     const match = pattern.exec(text);
-    if (!match) throw new Problem(`not understood from "${text.slice(start, start + 20)}"`);
+    if (!match) throw new Problem(`syntax error at "${text.slice(start, start + 20)}"`);
     const [, gate, number, principal, mark] = match;
     if (gate !== undefined) tokens.push({ kind: "gate", text: gate });
     else if (number !== undefined) tokens.push({ kind: "number", text: number });
@@ -58,7 +58,7 @@ function readTerm(tokens: Token[], depth: number): Principal[] {
   const token = tokens.shift();
   if (token?.kind === "principal") return [principalOf(token.text)];
   if (token?.kind !== "gate")
-    throw new Problem(token ? `"${token.text}" where a term should be` : "it ends too early");
+    throw new Problem(token ? `expected a term, found "${token.text}"` : "unexpected end of input");
   expect(tokens, "(");
   const outOf = token.text.toLowerCase() === "outof";
   const count = outOf ? countOf(tokens) : undefined;
@@ -89,7 +89,7 @@ function expect(tokens: Token[], mark: string): void {
   const token = tokens.shift();
   if (token?.kind !== "mark" || token.text !== mark)
     throw new Problem(
-      token ? `"${token.text}" where "${mark}" should be` : `it ends where "${mark}" should be`,
+      token ? `expected "${mark}", found "${token.text}"` : `expected "${mark}", found the end of input`,
     );
 }
 

@@ -21,6 +21,6 @@ test.each([
     paths: [`${peers}.peer1.port`],
   },
   { change: { [peers]: { peer0: "k1" } }, paths: [] },
-])("services that share a role and a server have ports written: %j", ({ change, paths }) => {
+])("services that share a role and a server need explicit ports: %j", ({ change, paths }) => {
   expect(pathsOf(portUnwritten, settingsWith(change) as FabricStack)).toEqual(paths);
 });

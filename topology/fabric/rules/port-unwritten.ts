@@ -11,15 +11,15 @@ const mainPort: Readonly<Record<ServiceOnServer["role"], number>> = {
 };
 
 /**
- * If several services of a role share a server, the user writes their ports. The planner allocates ports in the order
- * of the services' names, so a new service with an earlier name would move the others to other ports.
+ * Services of one role that share a server need explicit ports. The planner allocates ports in name order, so a new
+ * service with an earlier name would shift the ports of the existing ones.
  */
 export const portUnwritten: Rule<FabricStack> = {
   id: "port-unwritten",
   needsServers: true,
   severity: "error",
-  holds: "outside trial services of one role on one server have their ports written",
-  source: "own: the next free port depends on the names of all of them, and channels and clients know it",
+  holds: "outside the trial tier, services of one role on one server have explicit ports",
+  source: "own: allocated ports depend on all service names, and channels and clients store them",
   check({ tier, fabric }, at) {
     if (tier === "trial") return [];
     return repeated(placementsOf(fabric), ({ role, server }) => `${role} ${server}`).flatMap((group) => {
@@ -29,10 +29,10 @@ export const portUnwritten: Rule<FabricStack> = {
         .map(({ name, server, role, path }) => {
           const free = nextFree(mainPort[role], taken);
           return at([...path, "port"], {
-            message: `a further ${role} on ${server} could move ${name} to another port`,
+            message: `another ${role} on ${server} could move ${name} to a different port`,
             found: "nothing",
-            allowed: "a port that stays with it",
-            remedy: `write it, for instance { server: ${server}, port: ${free} }; its other ports keep their distance to it`,
+            allowed: "an explicit port",
+            remedy: `set it, e.g. { server: ${server}, port: ${free} }; its other ports keep their offsets from it`,
           });
         });
     });

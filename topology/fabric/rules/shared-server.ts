@@ -7,7 +7,7 @@ export const sharedServer: Rule<FabricStack> = {
   id: "shared-server",
   needsServers: true,
   severity: "warning",
-  holds: "outside trial the members of a quorum stand on servers of their own",
+  holds: "outside the trial tier, the members of a quorum run on separate servers",
   source: "own: two on one server fail together",
   check({ tier, fabric }, at) {
     if (tier === "trial") return [];
@@ -19,7 +19,7 @@ export const sharedServer: Rule<FabricStack> = {
         at([...path, "server"], {
           message: `${name} and ${earlier.name} fail together`,
           found: `both on ${server}`,
-          allowed: "a server of its own for each member",
+          allowed: "a separate server for each member",
           remedy: "move one of them, or accept shared-server",
         }),
       ];

@@ -4,16 +4,16 @@ import type { At } from "../../rules/rule.js";
 import { readPolicy } from "./policy.js";
 import { mspIdOf } from "./stack.js";
 
-/** Who can meet a policy. */
+/** The signers available to satisfy a policy. */
 export interface Signers {
   /** MSP ids of those channel members that are known. */
   readonly mspIds: readonly string[];
-  /** `members`: only ids of known members are judged. `all`: every other id is an error. */
+  /** `members`: only ids of known members are validated. `all`: every other id is an error. */
   readonly judged: "all" | "members";
   readonly roles: readonly string[];
 }
 
-/** The organisations of a channel, as signers. */
+/** Returns the organisations of a channel as signers. */
 export function signersIn(fabric: FabricSettings, channel: ChannelSettings): Omit<Signers, "roles"> {
   const members = channel.organizations.filter((name) => Object.hasOwn(fabric.organizations, name));
   return {
@@ -23,7 +23,7 @@ export function signersIn(fabric: FabricSettings, channel: ChannelSettings): Omi
   };
 }
 
-/** What keeps a signature policy from ever being met. */
+/** Returns findings for a signature policy that is invalid or unsatisfiable. */
 export function complaints(
   policy: string,
   { mspIds, judged, roles }: Signers,

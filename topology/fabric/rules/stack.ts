@@ -5,7 +5,7 @@ import { defaultMspId } from "../../names.js";
 /** A stack that has a Fabric network. */
 export type FabricStack = LoadedSettings & { readonly fabric: FabricSettings };
 
-/** Membership service id of an organisation of the network. */
+/** Returns the MSP id of an organisation. */
 export function mspIdOf(fabric: FabricSettings, organization: string): string {
   return fabric.organizations[organization]?.mspId ?? defaultMspId(organization);
 }

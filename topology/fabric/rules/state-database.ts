@@ -17,11 +17,11 @@ export const stateDatabaseMixed: Rule<FabricSettings> = {
       return [
         at(["channels", name, "organizations"], {
           message:
-            "a chaincode's rich query is answered by some of the channel's peers and refused by others",
+            "a chaincode's rich query succeeds on some of the channel's peers and fails on others",
           found: members.map(({ member, kind }) => `${member} ${kind}`).join(", "),
           allowed: "goleveldb for all, or couchdb for all",
           remedy:
-            "give them the same stateDatabase; where no chaincode uses rich queries, accept state-database-mixed",
+            "give them the same stateDatabase; if no chaincode uses rich queries, accept state-database-mixed",
         }),
       ];
     });

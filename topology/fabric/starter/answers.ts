@@ -6,7 +6,7 @@ import type { Tier } from "../../../config/words.js";
 export interface StarterOrganization {
   readonly name: string;
   readonly domain: string;
-  /** How many peers: peer0, peer1, … */
+  /** Number of peers: peer0, peer1, … */
   readonly peers: number;
 }
 
@@ -17,7 +17,7 @@ export interface StarterServer {
   readonly hostKey?: string;
 }
 
-/** The servers of a starter stack: written into the stack file, or in a file of their own. */
+/** The servers of a starter stack: listed in the stack file, or in an inventory file. */
 export type StarterServers =
   | { readonly kind: "listed"; readonly servers: readonly StarterServer[] }
   | {
@@ -28,10 +28,10 @@ export type StarterServers =
       readonly memoryMiB: Readonly<Record<string, number>>;
     };
 
-/** How the orderers of a starter stack agree: among themselves by Raft, or through Kafka. */
+/** The consensus types available for a starter stack. */
 export const starterTopologies = ["raft", "kafka"] as const;
 
-/** What a starter stack is made from. */
+/** The inputs of a starter stack. */
 export interface Answers {
   readonly topology: (typeof starterTopologies)[number];
   readonly tier: Tier;
@@ -44,7 +44,7 @@ export interface Answers {
   readonly user?: string;
 }
 
-/** An invalid answer. The message says what would be valid. */
+/** An invalid answer. The message describes the valid ones. */
 export class AnswerError extends Error {
   constructor(message: string) {
     super(message);
@@ -63,14 +63,14 @@ export function parseOrganizations(text: string, base: string): StarterOrganizat
   const found = words(text).map((word) => {
     const match = /^([^=:]+)(?:=([^:]+))?(?::(\d+))?$/.exec(word);
     if (!match?.[1])
-      throw new AnswerError(`${word}: write NAME, NAME=DOMAIN or NAME=DOMAIN:PEERS, e.g. Org1:2`);
+      throw new AnswerError(`${word}: use NAME, NAME=DOMAIN or NAME=DOMAIN:PEERS, e.g. Org1:2`);
     const organization = {
       name: checked(name, match[1], "letters, digits and hyphens, e.g. Org1"),
       domain: parseDomain(match[2] ?? `${match[1].toLowerCase()}.${base}`),
       peers: Number(match[3] ?? 1),
     };
     if (organization.peers < 1 || organization.peers > most.peers)
-      throw new AnswerError(`${word}: ${organization.peers} peers; write 1 to ${most.peers}`);
+      throw new AnswerError(`${word}: ${organization.peers} peers; specify 1 to ${most.peers}`);
     return organization;
   });
   const twice = found.find(
@@ -78,9 +78,9 @@ export function parseOrganizations(text: string, base: string): StarterOrganizat
       one.domain === base ||
       found.some((other, at) => at < index && (other.name === one.name || other.domain === one.domain)),
   );
-  if (twice) throw new AnswerError(`${twice.name}: name and domain (${twice.domain}) must be its own`);
+  if (twice) throw new AnswerError(`${twice.name}: name and domain (${twice.domain}) must be unique`);
   if (found.length === 0 || found.length > most.organizations)
-    throw new AnswerError(`${found.length} organisations; name 1 to ${most.organizations}, e.g. Org1,Org2`);
+    throw new AnswerError(`${found.length} organisations; specify 1 to ${most.organizations}, e.g. Org1,Org2`);
   return found;
 }
 
@@ -103,10 +103,10 @@ export function parseServers(text: string): StarterServer[] | undefined {
   return found.map((address) => ({ address }));
 }
 
-/** Addresses from the range for documentation (RFC 5737): they reach no real machine by mistake. */
+/** Returns addresses from the documentation range (RFC 5737), which cannot reach a real machine by mistake. */
 function placeholders(count: number): StarterServer[] {
   if (count < 1 || count > most.servers)
-    throw new AnswerError(`${count} servers; write 1 to ${most.servers}`);
+    throw new AnswerError(`${count} servers; specify 1 to ${most.servers}`);
   return Array.from({ length: count }, (_, index) => ({ address: `198.51.100.${index + 11}` }));
 }
 

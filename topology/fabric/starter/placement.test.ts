@@ -35,13 +35,13 @@ test.each([
   expect(new Set(used).size).toBe(one.servers);
 });
 
-test("on Raft, too, servers of one service are called after their roles", () => {
+test("dedicated servers are named after their roles on Raft", () => {
   expect(placeStarter(answers(8, { topology: "raft", tier: "production" })).servers).toEqual(
     "o1 o2 o3 o4 o5 p1 p2 p3".split(" "),
   );
 });
 
-test("with a server for each service, each stands alone and the servers are called after their roles", () => {
+test("with one server per service, servers are dedicated and named after their roles", () => {
   expect(placeStarter(answers(13))).toEqual({
     servers: ["zk1", "zk2", "zk3", "k1", "k2", "k3", "k4", "o1", "o2", "o3", "p1", "p2", "p3"],
     zookeeper: ["zk1", "zk2", "zk3"],
@@ -52,7 +52,7 @@ test("with a server for each service, each stands alone and the servers are call
 });
 
 test.each([4, 5, 7, 12])(
-  "on %d servers no two of one quorum share a server, and none stands idle",
+  "on %d servers no two members of a quorum share a server, and no server is idle",
   (count) => {
     const placed = placeStarter(answers(count));
     for (const members of [placed.zookeeper, placed.kafka, placed.orderers])
@@ -67,11 +67,11 @@ test.each([4, 5, 7, 12])(
   },
 );
 
-test("one server takes everything", () => {
+test("a single server runs all services", () => {
   expect(placeStarter(answers(1)).kafka).toEqual(["s1", "s1", "s1", "s1"]);
 });
 
-test("more servers than services are refused: one would stand idle", () => {
+test("more servers than services are refused", () => {
   expect(() => placeStarter(answers(14))).toThrow("14 servers for 13 services; give 13 or fewer");
 });
 

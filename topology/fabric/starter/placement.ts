@@ -6,9 +6,9 @@ type Role = OrderingRole | "peer";
 type Counts = Readonly<Record<OrderingRole, number>>;
 
 /**
- * The smallest ordering service that survives the loss of a server. On Kafka these are 3 ZooKeeper servers, 4 brokers
- * and 3 orderers (Fabric docs, kafka.rst), on Raft 3 orderers. In production 5 orderers on Raft let one fail while
- * another is replaced; they need 5 servers.
+ * Returns the smallest ordering service that survives the loss of a server: on Kafka 3 ZooKeeper servers, 4 brokers and
+ * 3 orderers (Fabric docs, kafka.rst), on Raft 3 orderers. In production with at least 5 servers, Raft gets 5 orderers,
+ * so one can fail while another is replaced.
  */
 function countsFor({ topology, tier }: Answers, servers: number): Counts {
   if (topology === "kafka") return { zookeeper: 3, kafka: 4, orderer: 3 };
@@ -18,7 +18,7 @@ function countsFor({ topology, tier }: Answers, servers: number): Counts {
 /** The server of each service, and the servers' names in order. */
 export interface StarterPlacement {
   readonly servers: readonly string[];
-  /** None on Raft, as of brokers. */
+  /** Empty on Raft, like `kafka`. */
   readonly zookeeper: readonly string[];
   readonly kafka: readonly string[];
   readonly orderers: readonly string[];
@@ -55,7 +55,7 @@ export function placeStarter(answers: Answers): StarterPlacement {
       const [best] = [...load].sort(
         (a, b) => sameRole(a.roles, role) - sameRole(b.roles, role) || b.free - a.free,
       );
-      if (!best) throw new AnswerError("the inventory names no server");
+      if (!best) throw new AnswerError("the inventory has no servers");
       best.roles.push(role);
       best.free -= limitsFor(tier, role).memoryMiB;
       return best.name;

@@ -5,7 +5,7 @@ import { planNetwork } from "../../plan.js";
 import type { Answers } from "./answers.js";
 import type { StarterPlacement } from "./placement.js";
 
-/** The least hardware that a server needs for its services. */
+/** The minimum hardware that a server needs for its services. */
 export interface Hardware {
   readonly cpus: number;
   readonly memoryGiB: number;
@@ -14,10 +14,10 @@ export interface Hardware {
   readonly services: readonly string[];
 }
 
-/** Folder in which the set-up puts the images that it builds, relative to the project. */
+/** Directory of the images that the setup script builds, relative to the project. */
 export const imageFolder = ".cache/images";
 
-/** The network of a starter stack, as the value of `consortium:fabric`. */
+/** Returns the `consortium:fabric` value of a starter stack. */
 export function starterFabric({ topology, domain, organizations }: Answers, placement: StarterPlacement) {
   const numbered = (prefix: string, servers: readonly string[]) =>
     Object.fromEntries(servers.map((server, index) => [`${prefix}${index + 1}`, { server, id: index + 1 }]));
@@ -66,7 +66,7 @@ export function starterFabric({ topology, domain, organizations }: Answers, plac
   };
 }
 
-/** What each server needs: the sum that the planner makes. */
+/** Returns each server's hardware requirements, as computed by the planner. */
 export function starterHardware(answers: Answers, placement: StarterPlacement): Record<string, Hardware> {
   const plan = planOf(answers, placement);
   const hardware = plan.servers.map(({ name, needs }) => [
@@ -81,7 +81,7 @@ export function starterHardware(answers: Answers, placement: StarterPlacement): 
   return Object.fromEntries(hardware) as Record<string, Hardware>;
 }
 
-/** Host keys and sizes do not change what a server needs; for missing ones the loader puts in stand-ins. */
+/** Plans with placeholder sizes and host keys, which do not affect a server's requirements. */
 function planOf(answers: Answers, placement: StarterPlacement): Plan {
   const servers = placement.servers.map((name, index) => [
     name,

@@ -27,7 +27,7 @@ test.each([
   {
     roles: "FLF-",
     line: "3 of 4 orderers; mychannel led by orderer1",
-    says: ["warn orderers: 3 of 4 are up, and 3 must sign each block: ordering stops when one more goes"],
+    says: ["warn orderers: 3 of 4 are up, and 3 must sign each block: one more failure stops ordering"],
   },
   {
     roles: "FF--",

@@ -5,18 +5,18 @@ import type { SeenQuorum } from "../../status/seen.js";
 import { type BftAnswer, bftRules } from "../ordering/bft/quorum-rules.js";
 import { bftQuorum } from "../ordering/quorum-size.js";
 
-/** The orderers of a network on BFT. */
+/** The status of a BFT ordering service. */
 export interface BftStatus {
   /** Orderers that are up, and how many are planned. */
   readonly orderers: number;
   readonly planned: number;
   /** Orderers that must sign each block. */
   readonly needed: number;
-  /** The leader of each channel. Empty while none is known: after a change it shows with the next block. */
+  /** The leader of each channel. Empty while unknown: a new leader is reported only with the next block. */
   readonly leaders: Readonly<Record<string, string>>;
 }
 
-/** The state of the stack's orderers on BFT. Undefined when they were not looked at. */
+/** Returns the status of the BFT orderers, or undefined if they were not probed. */
 export function bftOf(quorums: readonly SeenQuorum[]): BftStatus | undefined {
   const seen = quorums.find(({ health }) => health.rules.kind === bftRules.kind);
   if (!seen) return undefined;
@@ -37,17 +37,17 @@ export function bftOf(quorums: readonly SeenQuorum[]): BftStatus | undefined {
   };
 }
 
-/** Too few orderers to sign blocks, or just enough. */
+/** Reports when the number of running orderers is at or below the quorum. */
 export function orderersAtRisk({ orderers, planned, needed }: BftStatus): StatusFinding[] {
   const subject = "orderers";
   const says = `${orderers} of ${planned} are up, and ${needed} must sign each block`;
   if (orderers < needed) return [{ level: "bad", subject, says: `${says}: nothing is ordered` }];
-  // With 1 to 3 orderers there is never one to spare, which validate has said.
+  // 1 to 3 orderers never have a spare, which `validate` already reports.
   if (orderers > needed || orderers === planned) return [];
-  return [{ level: "warn", subject, says: `${says}: ordering stops when one more goes` }];
+  return [{ level: "warn", subject, says: `${says}: one more failure stops ordering` }];
 }
 
-/** The orderers in one line, for people. */
+/** Formats the BFT status as one line. */
 export function bftLine({ orderers, planned, leaders }: BftStatus): string {
   const each = Object.entries(leaders).map(([channel, leader]) => `${channel} led by ${leader}`);
   return `BFT: ${[`${orderers} of ${planned} orderers`, ...each].join("; ")}`;

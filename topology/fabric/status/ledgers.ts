@@ -9,7 +9,7 @@ import { ordererRules, peerRules } from "../quorums/ledgers.js";
 
 const withLedgers = [ordererRules, raftRules, bftRules, peerRules].map(({ kind }) => kind);
 
-/** Peers that have not joined a planned channel of their organisation, and ledgers below the height that others had. */
+/** Reports peers that have not joined a planned channel, and ledgers that lag behind other nodes. */
 export function ledgersBehind(plan: Plan, { quorums, heights: target }: SeenQuorums): StatusFinding[] {
   const ledgers = quorums.filter(({ health: { rules } }) => withLedgers.includes(rules.kind));
   return ledgers.flatMap(({ quorum, health }) =>
@@ -18,7 +18,7 @@ export function ledgersBehind(plan: Plan, { quorums, heights: target }: SeenQuor
       .flatMap(({ name }) => {
         const isPeer = health.rules.kind === peerRules.kind;
         const heights = heightsOf(health, name);
-        // Nobody is behind in a channel that he has not joined. Orderers on Kafka are in all of them.
+        // A node cannot lag in a channel that it has not joined. Orderers on Kafka are in all channels.
         const inAll = health.rules.kind === ordererRules.kind;
         const wanted = Object.entries(target).filter(([channel]) => inAll || channel in heights);
         return [

@@ -11,7 +11,7 @@ export interface ZooKeeperStatus {
   readonly followers: readonly string[];
 }
 
-/** The cluster of brokers, as all brokers that are up agree. */
+/** The status of the Kafka cluster, as agreed by all running brokers. */
 export interface KafkaStatus {
   readonly controller?: string;
   /** Brokers that are up, and how many are planned. */
@@ -19,13 +19,13 @@ export interface KafkaStatus {
   readonly planned: number;
   readonly partitions: number;
   readonly minInSync: number;
-  /** Partitions (`topic-partition`) with fewer copies in sync than they have. */
+  /** Partitions (`topic-partition`) with out-of-sync replicas. */
   readonly underReplicated: readonly string[];
-  /** Partitions (`topic-partition`) with fewer copies in sync than they need to take messages. */
+  /** Partitions (`topic-partition`) with too few in-sync replicas to accept messages. */
   readonly belowMinInSync: readonly string[];
 }
 
-/** The state of the stack's ensemble. Undefined when it was not looked at. */
+/** Returns the status of the ensemble, or undefined if it was not probed. */
 export function zookeeperOf(quorums: readonly SeenQuorum[]): ZooKeeperStatus | undefined {
   const seen = quorums.find(({ health }) => health.rules.kind === zookeeperRules.kind);
   if (!seen) return undefined;
@@ -37,7 +37,7 @@ export function zookeeperOf(quorums: readonly SeenQuorum[]): ZooKeeperStatus | u
   return { ...(leader === undefined ? {} : { leader }), followers };
 }
 
-/** The state of the stack's brokers. Undefined when they were not looked at. */
+/** Returns the status of the brokers, or undefined if they were not probed. */
 export function kafkaOf(quorums: readonly SeenQuorum[]): KafkaStatus | undefined {
   const seen = quorums.find(({ health }) => health.rules.kind === brokerRules.kind);
   if (!seen) return undefined;
@@ -57,7 +57,7 @@ export function kafkaOf(quorums: readonly SeenQuorum[]): KafkaStatus | undefined
   };
 }
 
-/** Partitions with too few copies in sync. */
+/** Reports partitions with too few in-sync replicas. */
 export function partitionsAtRisk({
   underReplicated,
   belowMinInSync,
@@ -68,7 +68,7 @@ export function partitionsAtRisk({
       ? []
       : [{ level: "bad", subject: "kafka", says: `${says}: ${partitions.join(", ")}` }];
   return [
-    ...finding(belowMinInSync, `fewer than ${minInSync} copies in sync, takes no messages`),
+    ...finding(belowMinInSync, `fewer than ${minInSync} replicas in sync, rejects messages`),
     ...finding(
       underReplicated.filter((one) => !belowMinInSync.includes(one)),
       "under-replicated",
@@ -76,12 +76,12 @@ export function partitionsAtRisk({
   ];
 }
 
-/** The ensemble in one line, for people. */
+/** Formats the ZooKeeper status as one line. */
 export function zookeeperLine({ leader, followers }: ZooKeeperStatus): string {
   return `ZooKeeper: leader ${leader ?? "none"}, followers ${followers.join(", ") || "none"}`;
 }
 
-/** The brokers in one line, for people. */
+/** Formats the Kafka status as one line. */
 export function kafkaLine(status: KafkaStatus): string {
   const { controller, brokers, planned, partitions, minInSync, underReplicated, belowMinInSync } = status;
   return (

@@ -4,7 +4,7 @@ import { fabricPlanOf, manualStack } from "../../testing/stack.js";
 import { onTheWay } from "./migration.js";
 
 const { fabric, ...stack } = manualStack();
-if (!fabric) throw new Error("the manual has a Fabric network");
+if (!fabric) throw new Error("the stack has no Fabric network");
 const { organization, orderers } = fabric.ordering;
 const plans = {
   kafka: fabricPlanOf({ ...stack, fabric }, "dev"),
@@ -14,7 +14,7 @@ const plans = {
   ),
 };
 
-/** What status says of servers with these records. */
+/** Returns the status messages for servers with these records. */
 const said = (file: keyof typeof plans, way: string, ...phases: readonly string[]) => {
   const look = { containers: [], disks: [], certificates: [] };
   const servers = phases.map((phase, nth) => [
@@ -24,19 +24,19 @@ const said = (file: keyof typeof plans, way: string, ...phases: readonly string[
   return onTheWay(plans[file], seen({ servers: Object.fromEntries(servers) })).map(({ says }) => says);
 };
 
-test("a network is told of until its migration is done and its stack file says so", () => {
+test("a migration is reported until it is done and the stack file is updated", () => {
   expect(said("kafka", "to raft")).toEqual([]);
   expect(said("kafka", "to raft", "done", "open")).toEqual([
-    "on its way from Kafka to Raft since 2026-01-02T03:04:05.000Z by anna@desk, in phase open; ./consortium migrate raft goes on",
+    "migrating from Kafka to Raft since 2026-01-02T03:04:05.000Z by anna@desk, in phase open; resume with ./consortium migrate raft",
   ]);
   expect(said("kafka", "to raft", "done", "done")).toEqual([
-    "it is on Raft, and the stack file says Kafka; ./consortium migrate raft says what to change",
+    "it runs on Raft, but the stack file specifies Kafka; ./consortium migrate raft prints the required changes",
   ]);
   expect(said("etcdraft", "to raft", "done", "done")).toEqual([]);
   expect(said("etcdraft", "back", "start")).toEqual([
-    "on its way from Raft to BFT since 2026-01-02T03:04:05.000Z by anna@desk, in phase start; ./consortium migrate bft goes on",
+    "migrating from Raft to BFT since 2026-01-02T03:04:05.000Z by anna@desk, in phase start; resume with ./consortium migrate bft",
   ]);
   expect(said("etcdraft", "to bft", "done")).toEqual([
-    "it is on BFT, and the stack file says Raft; ./consortium migrate bft says what to change",
+    "it runs on BFT, but the stack file specifies Raft; ./consortium migrate bft prints the required changes",
   ]);
 });

@@ -3,7 +3,7 @@ import type { StatusFinding } from "../../status/report.js";
 import type { Seen } from "../../status/seen.js";
 import { targets } from "../migration/targets.js";
 
-/** What is left to do for a network on its way to another consensus, or that has gone it before its stack file. */
+/** Reports a migration that is in progress, or complete but not yet reflected in the stack file. */
 export function onTheWay({ networks }: Plan, { servers }: Pick<Seen, "servers">): StatusFinding[] {
   const type = networks.fabric?.ordering.consensus.type;
   const found = Object.entries(targets).find(([, target]) => target.type === type);
@@ -14,10 +14,10 @@ export function onTheWay({ networks }: Plan, { servers }: Pick<Seen, "servers">)
   const subject = "ordering";
   if (begun) {
     const { phase, since, by } = begun;
-    const says = `on its way from ${from} to ${to} since ${since} by ${by}, in phase ${phase}; ./consortium ${verb} goes on`;
+    const says = `migrating from ${from} to ${to} since ${since} by ${by}, in phase ${phase}; resume with ./consortium ${verb}`;
     return [{ level: "bad", subject, says }];
   }
   if (!records.some((record) => record.way === way)) return [];
-  const says = `it is on ${to}, and the stack file says ${from}; ./consortium ${verb} says what to change`;
+  const says = `it runs on ${to}, but the stack file specifies ${from}; ./consortium ${verb} prints the required changes`;
   return [{ level: "bad", subject, says }];
 }

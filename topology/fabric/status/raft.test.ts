@@ -5,7 +5,7 @@ import { plan, seen } from "../../status/testing.js";
 import { type RaftAnswer, raftRules } from "../ordering/raft/quorum-rules.js";
 import { fabricStatus } from "./status.js";
 
-/** Three orderers, as many as are not down in touch with the one that leads. `L` leads, `F` follows, `-` is down. */
+/** Three orderers, of which all running ones are connected to the leader. `L` leads, `F` follows, `-` is down. */
 function orderers(roles: string, height = 9): SeenQuorum {
   const active = roles.replaceAll("-", "").length;
   const members = [...roles].map((role, index): [string, RaftAnswer] => [
@@ -41,11 +41,11 @@ function judged(quorum: SeenQuorum): { readonly line: readonly string[]; readonl
 }
 
 test.each([
-  { roles: "FLF", line: "3 of 3 orderers; mychannel led by orderer1, in touch with 3 of 3", says: [] },
+  { roles: "FLF", line: "3 of 3 orderers; mychannel led by orderer1, connected to 3 of 3", says: [] },
   {
     roles: "FL-",
-    line: "2 of 3 orderers; mychannel led by orderer1, in touch with 2 of 3",
-    says: ["warn channel mychannel: 2 of 3 orderers take part: it stops when one more goes"],
+    line: "2 of 3 orderers; mychannel led by orderer1, connected to 2 of 3",
+    says: ["warn channel mychannel: 2 of 3 orderers are active: one more failure stops it"],
   },
   {
     roles: "F--",
@@ -57,7 +57,7 @@ test.each([
   expect(judged(orderers(roles))).toEqual({ line: [`Raft: ${line}`], says });
 });
 
-test("an orderer that lacks blocks is named, one without the channel is not behind in it but has no vote", () => {
+test("a lagging orderer is reported as behind, and one without the channel as a non-consenter", () => {
   expect(judged(orderers("LFF", 7)).says).toEqual([
     "bad orderer1: channel mychannel: height 7 of 9",
     "bad orderer2: channel mychannel: height 7 of 9",
@@ -66,6 +66,6 @@ test("an orderer that lacks blocks is named, one without the channel is not behi
   const without = { ...quorum.health.members.orderer2, heights: {}, consents: {} } as RaftAnswer;
   const health = { ...quorum.health, members: { ...quorum.health.members, orderer2: without } };
   expect(judged({ ...quorum, health }).says).toEqual([
-    "warn orderer2: has no vote in channel mychannel; ./consortium replace orderer2 lets it in",
+    "warn orderer2: is not a consenter of channel mychannel; ./consortium replace orderer2 adds it",
   ]);
 });

@@ -6,17 +6,17 @@ import type { SeenQuorum } from "../../status/seen.js";
 import { raftQuorum } from "../ordering/quorum-size.js";
 import { type RaftAnswer, raftRules } from "../ordering/raft/quorum-rules.js";
 
-/** A channel as its leader sees it. */
+/** A channel's status as reported by its leader. */
 export interface RaftChannelStatus {
-  /** Absent when no orderer that is up leads it. */
+  /** Absent if no running orderer leads it. */
   readonly leader?: string;
-  /** Consenters that the leader is in touch with, itself included. 0 without a leader. */
+  /** Consenters connected to the leader, including the leader. 0 without a leader. */
   readonly active: number;
   /** Consenters in the channel's configuration. */
   readonly size: number;
 }
 
-/** The orderers of a network on Raft. */
+/** The status of a Raft ordering service. */
 export interface RaftStatus {
   /** Orderers that are up, and how many are planned. */
   readonly orderers: number;
@@ -24,7 +24,7 @@ export interface RaftStatus {
   readonly channels: Readonly<Record<string, RaftChannelStatus>>;
 }
 
-/** The state of the stack's orderers on Raft. Undefined when they were not looked at. */
+/** Returns the status of the Raft orderers, or undefined if they were not probed. */
 export function raftOf(quorums: readonly SeenQuorum[]): RaftStatus | undefined {
   const seen = orderersIn(quorums);
   if (!seen) return undefined;
@@ -47,30 +47,30 @@ function orderersIn(quorums: readonly SeenQuorum[]): SeenQuorum | undefined {
   return quorums.find(({ health }) => health.rules.kind === raftRules.kind);
 }
 
-/** Channels without a leader, and channels that stop when one more orderer goes. */
+/** Reports channels without a leader, and channels that one more orderer failure would stop. */
 export function channelsAtRisk(quorums: readonly SeenQuorum[]): StatusFinding[] {
   const seen = orderersIn(quorums);
-  // While all orderers are up, the quorum's own rules name a channel without a leader.
+  // While all orderers are up, the quorum rules already report a channel without a leader.
   const someDown = seen !== undefined && downMembers(seen.quorum, seen.health).length > 0;
   return Object.entries(raftOf(quorums)?.channels ?? {}).flatMap(
     ([channel, { leader, active, size }]): StatusFinding[] => {
       const subject = `channel ${channel}`;
       if (leader === undefined)
         return someDown ? [{ level: "bad", subject, says: "has no leader, so nothing is ordered" }] : [];
-      // One or two orderers never have one to spare, which validate has said.
+      // One or two orderers never have a spare, which `validate` already reports.
       if (size < 3 || active > raftQuorum(size)) return [];
       return [
         {
           level: "warn",
           subject,
-          says: `${active} of ${size} orderers take part: it stops when one more goes`,
+          says: `${active} of ${size} orderers are active: one more failure stops it`,
         },
       ];
     },
   );
 }
 
-/** Orderers that are up and have no vote in a channel, e.g. because the run that lets them in was interrupted. */
+/** Reports running orderers that are not consenters of a channel, e.g. after an interrupted update. */
 export function orderersWithoutVote(quorums: readonly SeenQuorum[]): StatusFinding[] {
   const seen = orderersIn(quorums);
   if (!seen) return [];
@@ -81,17 +81,17 @@ export function orderersWithoutVote(quorums: readonly SeenQuorum[]): StatusFindi
       (health.rules.voteless?.(member, health) ?? []).map((channel) => ({
         level: "warn" as const,
         subject: member.name,
-        says: `has no vote in channel ${channel}; ./consortium replace ${member.name} lets it in`,
+        says: `is not a consenter of channel ${channel}; ./consortium replace ${member.name} adds it`,
       })),
     );
 }
 
-/** The orderers in one line, for people. */
+/** Formats the Raft status as one line. */
 export function raftLine({ orderers, planned, channels }: RaftStatus): string {
   const each = Object.entries(channels).map(([channel, { leader, active, size }]) =>
     leader === undefined
       ? `${channel} has no leader`
-      : `${channel} led by ${leader}, in touch with ${active} of ${size}`,
+      : `${channel} led by ${leader}, connected to ${active} of ${size}`,
   );
   return `Raft: ${orderers} of ${planned} orderers; ${each.join("; ") || "no channel"}`;
 }

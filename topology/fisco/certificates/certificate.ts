@@ -7,7 +7,7 @@ import { profiles } from "./profiles.js";
 import type { Signer } from "./signer.js";
 import type { SubjectName } from "./subject.js";
 
-/** When certificates are valid. The start is a fixed moment in the state, so that certificates do not change daily. */
+/** A validity period. The start is stored in the state, so that certificates do not change daily. */
 export interface Term {
   readonly notBefore: Date;
   readonly validityDays: number;
@@ -25,9 +25,9 @@ export interface CertificateRequest {
 
 const dayMs = 86_400_000;
 
-/** A certificate in PEM (X.509 v3). The same request gives the same certificate, byte for byte. */
+/** Issues an X.509 v3 certificate in PEM. The same request produces the same certificate, byte for byte. */
 export function issueCertificate(request: CertificateRequest): string {
-  // The serial number is derived from all other content, so that no two certificates of an authority share one.
+  // The serial number is derived from all other content, so that it is unique per CA.
   const unnumbered = AsnConvert.serialize(content(request, Uint8Array.of(1)));
   const serial = Buffer.from(sha256(new Uint8Array(unnumbered)), "hex").subarray(0, 16);
   serial[0] = ((serial[0] ?? 0) & 0x7f) | 0x40;
@@ -83,7 +83,7 @@ function extension(id: string, weight: "critical" | "plain", value: object): x50
   });
 }
 
-/** The name, one attribute per part, in UTF-8 as OpenSSL writes it. */
+/** Builds the name with one attribute per RDN, in UTF-8 as OpenSSL does. */
 function nameOf({ commonName, organization, organizationalUnit }: SubjectName): x509.Name {
   const part = (type: string, value: string) =>
     new x509.RelativeDistinguishedName([

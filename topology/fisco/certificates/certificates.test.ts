@@ -21,15 +21,15 @@ function of(issued: ReadonlyMap<string, Issued>, id: string): Issued {
   return one;
 }
 
-/** What `openssl x509 -text` says of a certificate. */
+/** Returns the output of `openssl x509 -text` for a certificate. */
 const textOf = ({ certificate }: Issued) =>
   openssl(["x509", "-in", "one.crt", "-noout", "-text", "-nameopt", "RFC2253"], { "one.crt": certificate });
 
-/** What follows an extension's heading. */
+/** Returns the text after an extension's heading. */
 const extension = (text: string, heading: string) =>
   new RegExp(`X509v3 ${heading}:( critical)?\\s*\\n\\s*(.+)`).exec(text)?.slice(1, 3);
 
-test("identities are the chain's, its nodes' and their agencies': an SDK's key may be made anew", () => {
+test("only chain, node and signing agency keys are identities, so an SDK key may be regenerated", () => {
   const agencies = [
     { name: "bank", nodes: ["node2", "node3"] },
     { name: "guest", nodes: [] },
@@ -37,7 +37,7 @@ test("identities are the chain's, its nodes' and their agencies': an SDK's key m
   expect(identityIds({ agencies })).toEqual(["chain", "agency/bank", "node/node2", "node/node3"]);
 });
 
-describe("who signs what", () => {
+describe("each certificate has the expected issuer", () => {
   test.each([
     {
       sdkCertificate: "rsa" as const,
@@ -127,7 +127,7 @@ describe("openssl reads", () => {
     expect(extension(text, "Key Usage")).toEqual(usage);
   });
 
-  test("an SDK's certificate on secp256k1, which is like a node's", () => {
+  test("an SDK certificate on secp256k1, which has a node's profile", () => {
     const text = textOf(of(ec, "sdk/union"));
     expect(text).toContain("Subject: OU=sdk,O=fisco-bcos,CN=sdk\n");
     expect(text).toContain("Issuer: OU=agency,O=fisco-bcos,CN=union\n");
@@ -142,11 +142,11 @@ describe("openssl verifies", () => {
       "ca.crt": authority,
       "leaf.crt": leaf,
     });
-  // Validity is judged at a time within it, whatever the machine's clock says.
+  // Verify at a fixed time within the validity period, independent of the system clock.
   const now = ["-attime", String(testTime.getTime() / 1000 + 86_400)];
 
   test.each(["node/node0", "node/node1", "node/node2", "node/node3"])(
-    "%s by the file that it is given, up to the chain's certificate",
+    "%s from its bundle, up to the chain certificate",
     (id) => {
       for (const purpose of ["sslserver", "sslclient"])
         expect(verify(of(rsa, id).bundle, of(rsa, "chain").bundle, ...now, "-purpose", purpose)).toBe(
@@ -159,14 +159,14 @@ describe("openssl verifies", () => {
     expect(verify(of(ec, id).bundle, of(ec, "chain").bundle, ...now)).toBe("leaf.crt: OK\n");
   });
 
-  test.each(["channel-node/node0", "sdk/union"])("%s by its agency's channel authority", (id) => {
+  test.each(["channel-node/node0", "sdk/union"])("%s against its agency's channel CA", (id) => {
     for (const purpose of ["sslserver", "sslclient"])
       expect(verify(of(rsa, id).bundle, of(rsa, "channel/union").bundle, ...now, "-purpose", purpose)).toBe(
         "leaf.crt: OK\n",
       );
   });
 
-  test("a node's certificate by no other chain's", () => {
+  test("no node certificate against another chain's CA", () => {
     const { fisco } = planOf(settingsOf(fourNodes));
     const sources = keySources(fisco);
     const random = { ...sources.random, chain: "77".repeat(32) };
@@ -174,12 +174,12 @@ describe("openssl verifies", () => {
     expect(() => verify(of(rsa, "node/node0").bundle, of(other, "chain").bundle, ...now)).toThrow();
   });
 
-  test("no certificate after its validity", () => {
+  test("no expired certificate", () => {
     const late = String(Date.parse("2036-02-28T00:00:00Z") / 1000);
     expect(() => verify(of(rsa, "node/node0").bundle, of(rsa, "chain").bundle, "-attime", late)).toThrow();
   });
 
-  test("a key with its certificate, and the node id in it", () => {
+  test("that a key matches its certificate and the node ID", () => {
     const { certificate, key } = of(rsa, "node/node0");
     const fromKey = openssl(["pkey", "-in", "node.key", "-pubout"], { "node.key": key });
     expect(openssl(["x509", "-in", "node.crt", "-pubkey", "-noout"], { "node.crt": certificate })).toBe(
@@ -200,16 +200,16 @@ test("node.crt is the node's certificate, its agency's and the chain's, in this 
   expect(of(rsa, "chain").bundle).toBe(of(rsa, "chain").certificate);
 });
 
-test("on the RSA channel a certificate stands alone", () => {
+test("on the RSA channel the bundle contains only the certificate", () => {
   expect(of(rsa, "sdk/union").bundle).toBe(of(rsa, "sdk/union").certificate);
 });
 
-test("the same keys, begin and days give the same certificates, byte for byte", () => {
+test("the same keys and validity period produce the same certificates, byte for byte", () => {
   expect([...issuedFor("rsa")]).toEqual([...rsa]);
   expect([...issuedFor("ec")]).toEqual([...ec]);
 });
 
-test("no two certificates have one serial number", () => {
+test("serial numbers are unique", () => {
   const numbers = [...ec.values()].map(({ certificate }) =>
     openssl(["x509", "-in", "one.crt", "-noout", "-serial"], { "one.crt": certificate }),
   );
@@ -227,16 +227,16 @@ test("a renewed certificate has the same key", () => {
   expect(of(renewed, "node/node0").certificate).not.toBe(of(rsa, "node/node0").certificate);
 });
 
-test("validity beyond 2049 is written as RFC 5280 asks", () => {
+test("validity beyond 2049 is encoded as RFC 5280 requires", () => {
   const { fisco } = planOf(settingsOf(fourNodes));
   const long = issueAll(fisco.certificates, keySources(fisco), { ...term, validityDays: 36_500 });
   expect(textOf(of(long, "node/node0"))).toContain("Not After : Feb  5 00:00:00 2126 GMT");
 });
 
 test.each([
-  { what: "nothing to make a key of", random: {}, message: "key chain: nothing to make it of" },
-  { what: "too few random bytes", random: { chain: "11" }, message: "key chain: 64 hex digits" },
-])("$what is refused", ({ random, message }) => {
+  { what: "missing key material", random: {}, message: "key chain: missing key material" },
+  { what: "a short random value", random: { chain: "11" }, message: "key chain: expected 64 hex digits" },
+])("$what is rejected", ({ random, message }) => {
   const planned = planCertificates({ agencies: [], sdkCertificate: "ec" });
   expect(() => issueAll(planned, { random, rsa: {} }, term)).toThrow(message);
 });

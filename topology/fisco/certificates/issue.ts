@@ -4,7 +4,7 @@ import type { PlannedFiscoCertificate } from "../types.js";
 import { issueCertificate, type Term } from "./certificate.js";
 import { ecSigner, rsaSigner, type Signer } from "./signer.js";
 
-/** What the keys of a chain are derived from, by certificate id. All of it is secret. */
+/** Key material of a chain, by certificate ID. Secret. */
 export interface KeySources {
   /** For keys on secp256k1: 32 random bytes, 64 hex digits. */
   readonly random: Readonly<Record<string, string>>;
@@ -17,8 +17,8 @@ export interface Issued {
   /** The certificate alone, PEM. */
   readonly certificate: string;
   /**
-   * The certificate, followed by its authorities up to the chain's own: what build_chain.sh puts into `node.crt`. On
-   * the RSA channel no authority stands in between, so the bundle is the certificate alone.
+   * The certificate, followed by its CAs up to the chain CA, as in build_chain.sh's `node.crt`. The RSA channel has no
+   * intermediate CA, so its bundle contains only the certificate.
    */
   readonly bundle: string;
   /** PKCS#8, PEM. Secret. */
@@ -31,8 +31,8 @@ interface Holder {
 }
 
 /**
- * Issues a chain's certificates. Pure: the same sources and term give the same text.
- * @param planned authorities before what they sign
+ * Issues a chain's certificates. Pure: the same sources and term produce the same text.
+ * @param planned ordered so that each CA precedes the certificates that it signs
  * @throws Error when the source of a key is missing
  */
 export function issueAll(
@@ -46,7 +46,7 @@ export function issueAll(
     const signing = planned.find((one) => one.id === issuer);
     const holder = holders.get(id);
     const authority = holders.get(issuer);
-    if (!signing || !holder || !authority) throw new Error(`certificate ${id}: no authority ${issuer}`);
+    if (!signing || !holder || !authority) throw new Error(`certificate ${id}: unknown CA ${issuer}`);
     const certificate = issueCertificate({
       subject,
       use,
@@ -69,13 +69,13 @@ function holderOf({ id, key }: PlannedFiscoCertificate, { random, rsa }: KeySour
     };
   }
   const hex = sourceOf(random, id);
-  if (!/^[0-9a-f]{64}$/i.test(hex)) throw new Error(`key ${id}: 64 hex digits were expected`);
+  if (!/^[0-9a-f]{64}$/i.test(hex)) throw new Error(`key ${id}: expected 64 hex digits`);
   const own = chainKey(Buffer.from(hex, "hex"));
   return { signer: ecSigner(own), key: keyPem(own) };
 }
 
 function sourceOf(sources: Readonly<Record<string, string>>, id: string): string {
   const source = sources[id];
-  if (source === undefined) throw new Error(`key ${id}: nothing to make it of`);
+  if (source === undefined) throw new Error(`key ${id}: missing key material`);
   return source;
 }

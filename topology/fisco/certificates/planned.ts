@@ -1,12 +1,12 @@
 import type { FiscoPlan, PlannedFiscoCertificate } from "../types.js";
 import { subjects } from "./subject.js";
 
-/** Ids of a chain's certificates; each names its key too. */
+/** IDs of a chain's certificates. Each also identifies the certificate's key. */
 export const certificateId = {
   chain: "chain",
   agency: (agency: string) => `agency/${agency}`,
   node: (node: string) => `node/${node}`,
-  /** The RSA authority of an agency's channel for SDKs. */
+  /** The RSA CA of an agency's SDK channel. */
   channelAuthority: (agency: string) => `channel/${agency}`,
   /** A node's certificate on its RSA channel. */
   channelNode: (node: string) => `channel-node/${node}`,
@@ -14,8 +14,8 @@ export const certificateId = {
 } as const;
 
 /**
- * Every certificate of a chain; authorities come before what they sign. Each agency has its own RSA authority for the
- * channel, and trusts no other: so an SDK can reach its own agency's nodes only.
+ * Lists all certificates of a chain, each CA before the certificates that it signs. Each agency trusts only its own
+ * RSA channel CA, so an SDK can connect only to its own agency's nodes.
  */
 export function planCertificates({
   agencies,
@@ -37,9 +37,8 @@ export function planCertificates({
 }
 
 /**
- * Ids of certificates whose keys are identities of a running chain and can never be replaced: the chain's, its nodes',
- * and those of the agencies that sign nodes. Keys of the SDKs' channel can be replaced, and so can all keys of an
- * agency without a node.
+ * Returns the IDs of certificates whose keys can never be replaced on a running chain: those of the chain, its nodes
+ * and the agencies that sign nodes. SDK channel keys can be replaced, as can all keys of an agency without nodes.
  */
 export function identityIds({ agencies }: Pick<FiscoPlan, "agencies">): string[] {
   return [

@@ -3,12 +3,12 @@ import { secp256k1 } from "@noble/curves/secp256k1.js";
 import { sha256 } from "../../sha256.js";
 import { type ChainKey, keyPem } from "../keys.js";
 
-/** A key with what certificates need of it. Signing the same bytes gives the same signature. */
+/** A signing key for certificates. Signatures are deterministic. */
 export interface Signer {
   /** SubjectPublicKeyInfo, DER. */
   readonly publicKey: Uint8Array;
   readonly algorithm: "ecdsa-with-sha256" | "rsa-with-sha256";
-  /** DER of an ECDSA signature, or the bytes of an RSA one. */
+  /** Returns a DER-encoded ECDSA signature, or a raw RSA signature. */
   sign(content: Uint8Array): Uint8Array;
 }
 
@@ -17,7 +17,7 @@ const publicKeyOf = (pem: string): Uint8Array => {
   return key.export({ type: "spki", format: "der" });
 };
 
-/** Signs on secp256k1 with RFC 6979: OpenSSL's random nonce would give a different certificate each time. */
+/** Signs on secp256k1 with RFC 6979: OpenSSL's random nonce would produce a different certificate each time. */
 export function ecSigner(key: ChainKey): Signer {
   return {
     publicKey: publicKeyOf(keyPem(key)),
@@ -27,7 +27,7 @@ export function ecSigner(key: ChainKey): Signer {
   };
 }
 
-/** Signs with an RSA key in PEM, PKCS#1 v1.5, which is deterministic. @throws Error when it is no RSA key */
+/** Signs with a PEM RSA key and PKCS#1 v1.5, which is deterministic. @throws Error when the key is not RSA */
 export function rsaSigner(pem: string): Signer {
   const key = createPrivateKey(pem);
   if (key.asymmetricKeyType !== "rsa")

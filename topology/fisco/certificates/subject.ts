@@ -18,7 +18,7 @@ export const subjects = {
   node: (node: string): SubjectName => ({ commonName: node, organization, organizationalUnit: "node" }),
   /** An SDK's subject, when the channel uses keys on secp256k1. */
   sdk: (): SubjectName => ({ commonName: "sdk", organization, organizationalUnit: "sdk" }),
-  /** Subject of the RSA authority of an agency's channel for SDKs. */
+  /** Subject of the RSA CA of an agency's SDK channel. */
   channelAuthority: (agency: string): SubjectName => ({
     commonName: agency,
     organization,

@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { makeMaterial } from "../material.js";
 import { fourNodes, planOf, settingsOf, sourcesOf } from "../testing/chain.js";
 
-// The certificates must be valid now: Node's TLS asks the clock.
+// The certificates must be valid now: Node's TLS uses the system clock.
 const notBefore = new Date(Date.now() - 60_000);
 
 function materialFor(sdkCertificate: "rsa" | "ec"): ReadonlyMap<string, string> {
@@ -15,7 +15,7 @@ function materialFor(sdkCertificate: "rsa" | "ec"): ReadonlyMap<string, string> 
 const rsa = materialFor("rsa");
 const ec = materialFor("ec");
 
-/** TLS as a node speaks it: 1.2, mutual (FISCO-BCOS libinitializer/SecureInitializer.cpp). */
+/** Returns a node's TLS options: mutual TLS 1.2 (FISCO-BCOS libinitializer/SecureInitializer.cpp). */
 function end(made: ReadonlyMap<string, string>, id: string, authority: string): SecureContextOptions {
   return {
     minVersion: "TLSv1.2",
@@ -27,7 +27,7 @@ function end(made: ReadonlyMap<string, string>, id: string, authority: string): 
   };
 }
 
-/** What comes of a handshake: `ok` where both ends accept each other's certificate. */
+/** Performs a handshake. Returns `ok` if both ends accept each other's certificate. */
 async function handshake(server: SecureContextOptions, client: SecureContextOptions): Promise<string> {
   const listener = createServer({ ...server, requestCert: true, rejectUnauthorized: true });
   await new Promise<void>((ready) => listener.listen(0, "127.0.0.1", ready));
@@ -40,7 +40,7 @@ async function handshake(server: SecureContextOptions, client: SecureContextOpti
         settle("ok");
       });
       listener.once("tlsClientError", (error) => settle(error.message));
-      // No names are checked: neither nodes nor SDKs look for any.
+      // Neither nodes nor SDKs verify host names.
       const socket = connect({ ...client, port, host: "127.0.0.1", checkServerIdentity: () => undefined });
       socket.on("error", (error) => settle(error.message));
     });
@@ -76,7 +76,7 @@ describe("a handshake", () => {
       accepted: false,
     },
     {
-      between: "an SDK's certificate and the nodes among themselves",
+      between: "an SDK and a node's P2P port",
       server: end(rsa, "node/node0", "chain"),
       client: end(rsa, "sdk/union", "chain"),
       accepted: false,

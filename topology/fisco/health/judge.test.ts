@@ -12,13 +12,12 @@ const declaredOf = (count: number) => ({
 
 interface Story {
   /**
-   * One letter a node: `m` moves, `s` stands still, `x` its container is absent, `q` its RPC does not answer, `n` has just
-   * come up.
+   * One letter per node: `m` progressing, `s` stalled, `x` container absent, `q` RPC not responding, `n` just started.
    */
   readonly nodes: string;
-  /** Groups that are connected among themselves; without it all that run are. */
+  /** Network partitions. Default: all running nodes are connected. */
   readonly parts?: readonly string[];
-  /** What a node says otherwise. */
+  /** Overrides of a node's responses. */
   readonly but?: Readonly<Record<string, Partial<NodeAnswers>>>;
 }
 
@@ -66,55 +65,55 @@ function judge(story: Story): ChainHealth {
 
 describe("a chain", () => {
   test.each<Story & { what: string; state: ChainHealth["state"]; working: number }>([
-    { what: "idle, and its view climbs", nodes: "mmmm", state: "healthy", working: 4 },
-    { what: "one of four gone", nodes: "mmmx", state: "degraded", working: 3 },
-    { what: "one of four silent", nodes: "mmmq", state: "degraded", working: 3 },
-    { what: "one of four just up", nodes: "mmmn", state: "degraded", working: 3 },
-    { what: "two of four gone", nodes: "ssxx", state: "quorum lost", working: 0 },
-    { what: "two of four gone a moment ago", nodes: "mmxx", state: "quorum lost", working: 0 },
-    { what: "four, and nothing moves", nodes: "ssss", state: "quorum lost", working: 0 },
-    { what: "four in two halves", nodes: "ssss", parts: ["01", "23"], state: "quorum lost", working: 0 },
-    { what: "one of four cut off", nodes: "mmms", parts: ["012", "3"], state: "degraded", working: 3 },
-    { what: "two of seven gone", nodes: "mmmmmxx", state: "degraded", working: 5 },
-    { what: "three of seven gone", nodes: "ssssxxx", state: "quorum lost", working: 0 },
-    { what: "one of five gone", nodes: "mmmmx", state: "degraded", working: 4 },
-    { what: "two of five gone", nodes: "mmmxx", state: "quorum lost", working: 0 },
-    { what: "the manual's two", nodes: "mm", state: "healthy", working: 2 },
-    { what: "one of the manual's two gone", nodes: "mx", state: "quorum lost", working: 0 },
+    { what: "idle with an advancing view", nodes: "mmmm", state: "healthy", working: 4 },
+    { what: "one of four down", nodes: "mmmx", state: "degraded", working: 3 },
+    { what: "one of four unresponsive", nodes: "mmmq", state: "degraded", working: 3 },
+    { what: "one of four just started", nodes: "mmmn", state: "degraded", working: 3 },
+    { what: "two of four down", nodes: "ssxx", state: "quorum lost", working: 0 },
+    { what: "two of four just stopped", nodes: "mmxx", state: "quorum lost", working: 0 },
+    { what: "all four stalled", nodes: "ssss", state: "quorum lost", working: 0 },
+    { what: "four in two partitions", nodes: "ssss", parts: ["01", "23"], state: "quorum lost", working: 0 },
+    { what: "one of four isolated", nodes: "mmms", parts: ["012", "3"], state: "degraded", working: 3 },
+    { what: "two of seven down", nodes: "mmmmmxx", state: "degraded", working: 5 },
+    { what: "three of seven down", nodes: "ssssxxx", state: "quorum lost", working: 0 },
+    { what: "one of five down", nodes: "mmmmx", state: "degraded", working: 4 },
+    { what: "two of five down", nodes: "mmmxx", state: "quorum lost", working: 0 },
+    { what: "two nodes (WeFe's default)", nodes: "mm", state: "healthy", working: 2 },
+    { what: "one of two down", nodes: "mx", state: "quorum lost", working: 0 },
     {
-      what: "two that keep hanging up on each other",
+      what: "two nodes that keep disconnecting",
       nodes: "ss",
       parts: ["0", "1"],
       state: "quorum lost",
       working: 0,
     },
     { what: "a single node", nodes: "m", state: "healthy", working: 1 },
-    { what: "nothing there", nodes: "xxxx", state: "quorum lost", working: 0 },
+    { what: "all down", nodes: "xxxx", state: "quorum lost", working: 0 },
   ])("$what ($nodes): $state", ({ what: _what, state, working, ...story }) => {
     const health = judge(story);
     expect([health.state, health.working]).toEqual([state, working]);
   });
 
   test.each([
-    { nodes: "mmmm", says: "healthy: 4 of 4 sealers work, 3 are needed" },
-    { nodes: "mmmx", says: "degraded, and goes on: 3 of 4 sealers work, 3 are needed" },
-    { nodes: "mx", says: "quorum lost: 0 of 2 sealers work, 2 are needed; no transaction gets a receipt" },
-  ])("$nodes is summed up", ({ nodes, says }) => {
+    { nodes: "mmmm", says: "healthy: 4 of 4 sealers active, 3 required" },
+    { nodes: "mmmx", says: "degraded but available: 3 of 4 sealers active, 3 required" },
+    { nodes: "mx", says: "quorum lost: 0 of 2 sealers active, 2 required; transactions cannot commit" },
+    ])("$nodes is summarised", ({ nodes, says }) => {
     expect(judge({ nodes }).summary).toBe(says);
   });
 
-  test("of which nobody could tell a silent node's id is not told of sealers that it does not know", () => {
+  test("reports no undeclared sealers if an unresponsive node's ID is unknown", () => {
     const { before, now } = readings({ nodes: "mmmq" });
     const { nodes } = declaredOf(4);
     const declared = { version: "2.9.1", nodes: { ...nodes, node3: undefined } };
     const { state, working, nodes: judged } = judgeChain(declared, before, now);
     expect([state, working]).toEqual(["degraded", 3]);
     expect(Object.values(judged).flatMap(({ problems }) => problems)).toEqual([
-      "runs, and its RPC does not answer: connection refused",
+      "is running, but its RPC does not respond: connection refused",
     ]);
   });
 
-  test("a busy one moves by its height", () => {
+  test("is healthy if only its height advances", () => {
     const { before, now } = readings({ nodes: "ssss" });
     const higher = Object.fromEntries(
       Object.entries(now).map(([name, reading]): [string, NodeReading] => [
@@ -130,75 +129,75 @@ describe("a node", () => {
   const foreign = "f".repeat(128);
 
   test.each<Story & { what: string; works: boolean; problems: string[] }>([
-    { what: "fine", nodes: "mmmm", works: true, problems: [] },
-    { what: "gone", nodes: "xmmm", works: false, problems: ["its container is absent"] },
+    { what: "healthy", nodes: "mmmm", works: true, problems: [] },
+    { what: "down", nodes: "xmmm", works: false, problems: ["its container is absent"] },
     {
-      what: "silent",
+      what: "unresponsive",
       nodes: "qmmm",
       works: false,
-      problems: ["runs, and its RPC does not answer: connection refused"],
+      problems: ["is running, but its RPC does not respond: connection refused"],
     },
     {
-      what: "just up",
+      what: "just started",
       nodes: "nmmm",
       works: false,
-      problems: ["has just come up: whether it moves is not known yet"],
+      problems: ["has just started: progress is not known yet"],
     },
     {
-      what: "still while the others move",
+      what: "stalled while the other nodes progress",
       nodes: "smmm",
       works: false,
-      problems: ["stands still at height 37 and view 341"],
+      problems: ["is stalled at height 37 and view 341"],
     },
     {
-      what: "cut off",
+      what: "isolated",
       nodes: "smmm",
       parts: ["0", "123"],
       works: false,
-      problems: ["is connected to 0 of 3 sealers, 2 are needed", "stands still at height 37 and view 341"],
+      problems: ["is connected to 0 of 3 sealers, 2 required", "is stalled at height 37 and view 341"],
     },
     {
-      what: "without one of the connections",
+      what: "missing one connection",
       nodes: "mmmm",
       but: { node0: { peers: [idOf(1), idOf(2)] } },
       works: true,
       problems: ["is not connected to node3"],
     },
-    { what: "not connected to one that is gone", nodes: "mmmx", works: true, problems: [] },
+    { what: "not connected to a node that is down", nodes: "mmmx", works: true, problems: [] },
     {
       what: "behind",
       nodes: "mmmm",
       but: { node0: { height: 20 } },
       works: false,
-      problems: ["catches up: height 20 of 37"],
+      problems: ["is catching up: height 20 of 37"],
     },
     { what: "a few blocks behind", nodes: "mmmm", but: { node0: { height: 30 } }, works: true, problems: [] },
     {
-      what: "with another's key",
+      what: "with a different key",
       nodes: "mmmm",
       but: { node0: { nodeId: foreign } },
       works: false,
-      problems: ["answers as ffffffff…, not as 00000000…: another node has its port or its key"],
+      problems: ["reports ID ffffffff…, expected 00000000…: wrong key, or another node on its port"],
     },
     {
-      what: "with another block 0",
+      what: "with a different genesis block",
       nodes: "mmmm",
       but: { node0: { genesisHash: "b".repeat(64), height: 900 } },
       works: false,
-      problems: ["has block 0 bbbbbbbb…, the others aaaaaaaa…"],
+      problems: ["has genesis block bbbbbbbb…, but the other nodes have aaaaaaaa…"],
     },
     {
       what: "of an older version",
       nodes: "mmmm",
       but: { node0: { supportedVersion: "2.9.0" } },
       works: true,
-      problems: ["runs as 2.9.0, the stack says 2.9.1"],
+      problems: ["runs as 2.9.0, but the stack file specifies 2.9.1"],
     },
   ])("$what: works $works, $problems", ({ what: _what, works, problems, ...story }) => {
     expect(judge(story).nodes.node0).toEqual({ works, problems });
   });
 
-  test("that somebody removed from the sealers no longer counts, and fewer are needed", () => {
+  test("that was removed from the sealers does not count, and the quorum shrinks", () => {
     const left = [0, 1, 2, 3].map(idOf);
     const but = Object.fromEntries(
       ["0", "1", "2", "3", "4"].map((index) => [`node${index}`, { sealers: left }]),
@@ -209,7 +208,7 @@ describe("a node", () => {
     expect(health.nodes.node4?.problems).toEqual(["is not among the chain's sealers"]);
   });
 
-  test("that somebody added is told of, and counts while it is connected", () => {
+  test("that was added externally is reported, and counts while it is connected", () => {
     const sealers = [...[0, 1, 2, 3].map(idOf), foreign];
     const seeing = (peers: readonly number[]) => ({ sealers, peers: [...peers.map(idOf), foreign] });
     const but = {
@@ -220,7 +219,7 @@ describe("a node", () => {
     };
     const health = judge({ nodes: "mmmm", but });
     expect([health.state, health.working]).toEqual(["degraded", 5]);
-    expect(health.nodes.node0?.problems).toEqual(["knows sealers that the stack does not: ffffffff…"]);
+    expect(health.nodes.node0?.problems).toEqual(["lists sealers that are not in the stack: ffffffff…"]);
   });
 });
 
@@ -230,7 +229,7 @@ test.each([
   { mayFail: 2, seconds: 16 },
   { mayFail: 4, seconds: 41 },
 ])(
-  "where $mayFail may fail, readings $seconds s apart tell whether a chain moves",
+  "with f = $mayFail, readings $seconds s apart detect progress",
   ({ mayFail, seconds }) => {
     expect(secondsApart(mayFail)).toBe(seconds);
   },

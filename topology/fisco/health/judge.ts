@@ -3,10 +3,10 @@ import { faultTolerance } from "../fault-tolerance.js";
 import type { FaultTolerance } from "../types.js";
 import type { ChainReading, NodeAnswers, NodeReading } from "./readings.js";
 
-/** What the plan and the state say about a chain, before any node is asked. */
+/** A chain as declared by the plan and the state. */
 export interface DeclaredChain {
   readonly version: string;
-  /** Node ids by name. Undefined when the id is not known. All of them seal. */
+  /** Node IDs by name; undefined if unknown. All nodes are sealers. */
   readonly nodes: Readonly<Record<string, string | undefined>>;
 }
 
@@ -14,16 +14,16 @@ export interface DeclaredChain {
 export interface NodeHealth {
   /** Whether it counts towards the quorum. */
   readonly works: boolean;
-  /** What is wrong with it. Empty when nothing is. */
+  /** Empty for a healthy node. */
   readonly problems: readonly string[];
 }
 
 /** The health of a chain. */
 export interface ChainHealth {
   readonly state: "healthy" | "degraded" | "quorum lost";
-  /** Counted over the sealers that the chain itself lists, which transactions may have changed. */
+  /** Based on the chain's own sealer list, which transactions may have changed. */
   readonly tolerance: FaultTolerance;
-  /** How many sealers work. */
+  /** Number of active sealers. */
   readonly working: number;
   readonly nodes: Readonly<Record<string, NodeHealth>>;
   /** One sentence without a full stop. */
@@ -31,8 +31,8 @@ export interface ChainHealth {
 }
 
 /**
- * A node that is more blocks than this below the highest takes no part until it catches up. Own figure: a few seconds'
- * blocks.
+ * Maximum lag in blocks. A node further behind does not take part in consensus until it catches up. The value is an
+ * estimate: a few seconds of blocks.
  */
 export const blocksBehind = 10;
 
@@ -42,7 +42,7 @@ interface Answering {
 }
 
 /**
- * Judges a chain by two readings of all its nodes.
+ * Evaluates a chain's health from two readings of all its nodes.
  * @param before the first reading
  * @param now the second one, taken at least `secondsApart` later
  */
@@ -53,7 +53,7 @@ export function judgeChain(declared: DeclaredChain, before: ChainReading, now: C
     return reading?.kind === "answers" ? [{ name, answers: reading.answers }] : [];
   });
   const genesisHash = mostCommon(answering.map(({ answers }) => answers.genesisHash));
-  // A node with a different block 0 belongs to another chain, so its height does not count.
+  // A node with a different genesis block belongs to another chain, so its height does not count.
   const best = answering
     .map(({ answers }) => answers)
     .filter((answers) => answers.genesisHash === genesisHash)
@@ -86,15 +86,15 @@ export function judgeChain(declared: DeclaredChain, before: ChainReading, now: C
   return { state, tolerance, working, nodes, summary: summaryOf(state, working, tolerance) };
 }
 
-/** What a node is compared with. */
+/** The chain-wide state against which each node is evaluated. */
 interface Chain {
   readonly declared: DeclaredChain;
   readonly sealers: readonly string[];
   readonly tolerance: FaultTolerance;
   readonly bestHeight: number;
-  /** Hash of the block 0 that most nodes have. */
+  /** Hash of the genesis block that most nodes have. */
   readonly genesisHash: string | undefined;
-  /** Ids of the nodes that answer with the expected id. */
+  /** IDs of the nodes that respond with the expected ID. */
   readonly live: ReadonlySet<string>;
 }
 
@@ -104,10 +104,10 @@ function judgeNode(
   before: NodeReading | undefined,
   now: NodeReading | undefined,
 ): NodeHealth {
-  if (now === undefined) return { works: false, problems: ["was not looked at"] };
+  if (now === undefined) return { works: false, problems: ["was not probed"] };
   if (now.kind === "no container") return { works: false, problems: [`its container is ${now.state}`] };
   if (now.kind === "silent")
-    return { works: false, problems: [`runs, and its RPC does not answer: ${now.problem}`] };
+    return { works: false, problems: [`is running, but its RPC does not respond: ${now.problem}`] };
   const { answers } = now;
   const id = chain.declared.nodes[name] ?? answers.nodeId;
   const stopping: string[] = [];
@@ -115,41 +115,41 @@ function judgeNode(
 
   if (answers.nodeId !== id)
     stopping.push(
-      `answers as ${short(answers.nodeId)}, not as ${short(id)}: another node has its port or its key`,
+      `reports ID ${short(answers.nodeId)}, expected ${short(id)}: wrong key, or another node on its port`,
     );
   if (answers.genesisHash !== chain.genesisHash)
-    stopping.push(`has block 0 ${short(answers.genesisHash)}, the others ${short(chain.genesisHash ?? "")}`);
+    stopping.push(`has genesis block ${short(answers.genesisHash)}, but the other nodes have ${short(chain.genesisHash ?? "")}`);
   if (!chain.sealers.includes(id)) stopping.push("is not among the chain's sealers");
 
   const others = chain.sealers.filter((sealer) => sealer !== id);
   const connected = others.filter((sealer) => answers.peers.includes(sealer));
   if (connected.length < chain.tolerance.needed - 1)
     stopping.push(
-      `is connected to ${connected.length} of ${others.length} sealers, ${chain.tolerance.needed - 1} are needed`,
+      `is connected to ${connected.length} of ${others.length} sealers, ${chain.tolerance.needed - 1} required`,
     );
   const missed = others.filter((sealer) => chain.live.has(sealer) && !connected.includes(sealer));
   if (missed.length > 0 && connected.length >= chain.tolerance.needed - 1)
     disturbing.push(`is not connected to ${missed.map((sealer) => nameOf(chain, sealer)).join(", ")}`);
 
   const behind = chain.bestHeight - answers.height;
-  if (behind > blocksBehind) stopping.push(`catches up: height ${answers.height} of ${chain.bestHeight}`);
+  if (behind > blocksBehind) stopping.push(`is catching up: height ${answers.height} of ${chain.bestHeight}`);
   if (!moved(before, answers)) stopping.push(standstill(before, answers));
 
   const declared = Object.values(chain.declared.nodes);
-  // When a declared id is not known, any sealer may be that node.
+  // If a declared ID is unknown, any sealer may be that node.
   const undeclared = declared.includes(undefined)
     ? []
     : answers.sealers.filter((sealer) => !declared.includes(sealer));
   if (undeclared.length > 0)
-    disturbing.push(`knows sealers that the stack does not: ${undeclared.map(short).join(", ")}`);
+    disturbing.push(`lists sealers that are not in the stack: ${undeclared.map(short).join(", ")}`);
   if (answers.supportedVersion !== chain.declared.version)
-    disturbing.push(`runs as ${answers.supportedVersion}, the stack says ${chain.declared.version}`);
+    disturbing.push(`runs as ${answers.supportedVersion}, but the stack file specifies ${chain.declared.version}`);
   return { works: stopping.length === 0, problems: [...stopping, ...disturbing] };
 }
 
 /**
- * Whether a node moved. A chain without transactions makes no blocks: its height stays, and its view climbs. When both
- * height and view stand still, the quorum is lost. After a restart the view starts again.
+ * Checks whether a node made progress. An idle chain creates no blocks, so only its view advances. If neither height
+ * nor view changes, the quorum is lost. A restart resets the view.
  */
 function moved(before: NodeReading | undefined, now: NodeAnswers): boolean {
   if (before?.kind !== "answers" || before.answers.nodeId !== now.nodeId) return false;
@@ -158,11 +158,11 @@ function moved(before: NodeReading | undefined, now: NodeAnswers): boolean {
 
 function standstill(before: NodeReading | undefined, { height, view }: NodeAnswers): string {
   return before?.kind === "answers"
-    ? `stands still at height ${height} and view ${view}`
-    : "has just come up: whether it moves is not known yet";
+    ? `is stalled at height ${height} and view ${view}`
+    : "has just started: progress is not known yet";
 }
 
-/** Sealers that the stack does not know but a working node is connected to. They are assumed to work. */
+/** Counts the sealers outside the stack that are connected to an active node. They are assumed to be active. */
 function strangersAtWork(
   { declared, sealers }: Chain,
   answering: readonly Answering[],
@@ -174,7 +174,7 @@ function strangersAtWork(
       !known.includes(sealer) &&
       answering.some(({ name, answers }) => nodes[name]?.works && answers.peers.includes(sealer)),
   );
-  // Each of them may be a node whose id is not known.
+  // Each of them may be a declared node whose ID is unknown.
   return Math.max(0, connected.length - known.filter((id) => id === undefined).length);
 }
 
@@ -183,10 +183,10 @@ function summaryOf(
   working: number,
   { sealers, needed }: FaultTolerance,
 ): string {
-  const count = `${working} of ${sealers} sealers work, ${needed} are needed`;
+  const count = `${working} of ${sealers} sealers active, ${needed} required`;
   if (state === "healthy") return `healthy: ${count}`;
-  if (state === "degraded") return `degraded, and goes on: ${count}`;
-  return `quorum lost: ${count}; no transaction gets a receipt`;
+  if (state === "degraded") return `degraded but available: ${count}`;
+  return `quorum lost: ${count}; transactions cannot commit`;
 }
 
 function mostCommon(values: readonly string[]): string | undefined {

@@ -1,39 +1,39 @@
-/** What a node reports about itself at one moment. */
+/** The state that a node reports at one moment. */
 export interface NodeAnswers {
   readonly nodeId: string;
   readonly version: string;
   readonly supportedVersion: string;
   readonly height: number;
-  /** PBFT's view. In an idle chain that works, it climbs about once a second. */
+  /** The PBFT view. In a healthy idle chain it increases about once a second. */
   readonly view: number;
-  /** Ids of the nodes that seal, according to this node. */
+  /** IDs of the sealers, according to this node. */
   readonly sealers: readonly string[];
-  /** Ids of the nodes that it is connected to. */
+  /** IDs of the connected nodes. */
   readonly peers: readonly string[];
-  /** Hash of block 0. */
+  /** Hash of the genesis block. */
   readonly genesisHash: string;
 }
 
-/** What was read of a node at one moment. */
+/** The result of probing a node once. */
 export type NodeReading =
   | {
       readonly kind: "no container";
       /** Docker's state of the container: `exited`, `restarting` …, or `absent`. */
       readonly state: string;
     }
-  | { readonly kind: "silent" /** Why its JSON-RPC gives no answer. */; readonly problem: string }
+  | { readonly kind: "silent" /** Why its JSON-RPC does not respond. */; readonly problem: string }
   | { readonly kind: "answers"; readonly answers: NodeAnswers };
 
 /** Readings of all nodes at one moment, by name. */
 export type ChainReading = Readonly<Record<string, NodeReading>>;
 
-/** The wait before a view that failed is changed. Each further failure makes it 1.5 times as long (TimeManager.h). */
+/** View change timeout. Each further failure multiplies it by 1.5 (TimeManager.h). */
 const viewSeconds = 3;
 const growth = 1.5;
 
 /**
- * How many seconds must lie between two readings for a working chain to have moved. As many leaders in a row may be
- * down as may fail, and the chain waits for each of them.
+ * Returns the minimum interval between two readings in which a healthy chain makes progress. Up to `mayFail`
+ * consecutive leaders may be down, and the chain waits for each of them.
  */
 export function secondsApart(mayFail: number): number {
   const waits = Array.from({ length: mayFail + 1 }, (_, cycle) => viewSeconds * growth ** cycle);

@@ -6,7 +6,7 @@ const other = "cd".repeat(64);
 const hash = "4765a126a9de8d876b87f01119208be507ec28495bef09c1e30a8ab240cf00f2";
 const reply = (result: unknown) => JSON.stringify({ id: 1, jsonrpc: "2.0", result });
 
-/** As a node of 2.9.1 writes them (librpc/Rpc.cpp, libsync/SyncMaster.cpp; docs, api.md). */
+/** Responses of a 2.9.1 node (librpc/Rpc.cpp, libsync/SyncMaster.cpp; docs, api.md). */
 const responses: Readonly<Record<Method, string>> = {
   getClientVersion: reply({
     "Build Time": "20210922 10:13:53",
@@ -37,7 +37,7 @@ const responses: Readonly<Record<Method, string>> = {
   }),
 };
 
-test("requests as the node's own scripts send them", () => {
+test("requests match those of the node's own scripts", () => {
   expect(requestBody("getBlockNumber", 1)).toBe(
     '{"jsonrpc":"2.0","method":"getBlockNumber","params":[1],"id":1}',
   );
@@ -46,7 +46,7 @@ test("requests as the node's own scripts send them", () => {
   );
 });
 
-test("what a node says of itself", () => {
+test("responses are parsed into the node's state", () => {
   expect(answersOf(responses)).toEqual({
     nodeId: id,
     version: "2.9.1",
@@ -68,9 +68,9 @@ test("the first block is 0x0", () => {
   expect(resultOf("getBlockNumber", reply("0x0"))).toBe(0);
 });
 
-describe("anything else is no answer", () => {
+describe("an invalid response is rejected", () => {
   test.each<{ method: Method; response: string; says: string }>([
-    { method: "getBlockNumber", response: "", says: "getBlockNumber: not JSON: nothing" },
+    { method: "getBlockNumber", response: "", says: "getBlockNumber: not JSON: empty response" },
     { method: "getBlockNumber", response: "<html>", says: "getBlockNumber: not JSON: <html>" },
     { method: "getBlockNumber", response: "{}", says: "getBlockNumber: not a JSON-RPC response: {}" },
     { method: "getBlockNumber", response: '"0x1"', says: 'getBlockNumber: not a JSON-RPC response: "0x1"' },
@@ -116,7 +116,7 @@ describe("anything else is no answer", () => {
       response: reply({ nodeId: id, genesisHash: "1", isSyncing: false, blockNumber: 0 }),
       says: "getSyncStatus: result.genesisHash: not a hash",
     },
-    // 3.x writes a text that holds JSON.
+    // 3.x returns a string that contains JSON.
     { method: "getSyncStatus", response: reply("{}"), says: "getSyncStatus: result: Invalid input" },
   ])("$method: $response", ({ method, response, says }) => {
     expect(() => resultOf(method, response)).toThrow(says);

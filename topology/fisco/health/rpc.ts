@@ -1,7 +1,7 @@
 import { z } from "zod";
 import type { NodeAnswers } from "./readings.js";
 
-/** The methods that a node is asked. Each takes the group's id, except for the version. */
+/** The RPC methods used to probe a node. All except getClientVersion take the group ID. */
 export const methods = [
   "getClientVersion",
   "getBlockNumber",
@@ -12,16 +12,16 @@ export const methods = [
 ] as const;
 export type Method = (typeof methods)[number];
 
-/** Those, and the one that also takes a block number. */
+/** The probe methods, plus the one that also takes a block number. */
 export type AnyMethod = Method | "getBlockHashByNumber";
 
-/** The body of a request to a node's JSON-RPC port. */
+/** Returns the body of a JSON-RPC request. */
 export function requestBody(method: AnyMethod, groupId: number, ...more: string[]): string {
   const params = method === "getClientVersion" ? [] : [groupId, ...more];
   return JSON.stringify({ jsonrpc: "2.0", method, params, id: 1 });
 }
 
-/** A node's answer has an unexpected form. */
+/** A node's response has an unexpected format. */
 export class AnswerError extends Error {
   readonly method: AnyMethod;
 
@@ -63,7 +63,7 @@ const envelope = z.union([
   z.object({ error: z.object({ code: z.int(), message: z.string() }) }),
 ]);
 
-/** The result in a response. @throws AnswerError if it does not have the method's form */
+/** Parses the result of a response. @throws AnswerError if it does not match the method's schema */
 export function resultOf<M extends AnyMethod>(method: M, response: string): z.output<(typeof results)[M]> {
   const answer = envelope.safeParse(jsonOf(method, response));
   if (!answer.success) throw new AnswerError(method, `not a JSON-RPC response: ${response.slice(0, 80)}`);
@@ -80,7 +80,7 @@ export function resultOf<M extends AnyMethod>(method: M, response: string): z.ou
   return result.data as z.output<(typeof results)[M]>;
 }
 
-/** What a node reports about itself, from its responses. @throws AnswerError */
+/** Parses a node's state from its responses. @throws AnswerError */
 export function answersOf(responses: Readonly<Record<Method, string>>): NodeAnswers {
   const version = resultOf("getClientVersion", responses.getClientVersion);
   const sync = resultOf("getSyncStatus", responses.getSyncStatus);
@@ -100,6 +100,6 @@ function jsonOf(method: AnyMethod, text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
-    throw new AnswerError(method, `not JSON: ${text.slice(0, 80) || "nothing"}`);
+    throw new AnswerError(method, `not JSON: ${text.slice(0, 80) || "empty response"}`);
   }
 }

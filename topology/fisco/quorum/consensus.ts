@@ -5,39 +5,39 @@ import { blocksBehind } from "../health/judge.js";
 import type { NodeAnswers } from "../health/readings.js";
 import type { FaultTolerance } from "../types.js";
 
-/** What one look at a sealing FISCO BCOS node reports, by JSON-RPC. The fields are absent while it does not answer. */
+/** The result of probing a sealer by JSON-RPC. The optional fields are absent while it does not respond. */
 export interface SealerAnswer extends Answer {
   /** Height of its group's chain, under the key `group 1`. */
   readonly heights: Heights;
-  /** How many other sealers it is connected to. */
+  /** Number of other sealers that it is connected to. */
   readonly connected?: number;
-  /** Whether height or view moved between two readings. In an idle chain the height stays and the view climbs. */
+  /** Whether height or view advanced between two readings. In an idle chain only the view advances. */
   readonly moving?: boolean;
-  /** The first and the last complete reading. Absent while the node does not answer. */
+  /** The first and the last complete reading. */
   readonly readings?: { readonly first: NodeAnswers; readonly last: NodeAnswers };
 }
 
-/** A chain's sealers as seen at one time. */
+/** The observed state of a chain's sealers. */
 export type SealerHealth = Health<SealerAnswer>;
 
-/** Which members take part in a chain's consensus, by one look at them. */
+/** The members that take part in consensus, according to one probe. */
 export interface Consensus {
   /**
-   * Counted over the sealers that the member with the highest block lists, which transactions may have changed. If it
-   * lists none, over the plan's members.
+   * Based on the sealer list of the member with the highest block, which transactions may have changed. Falls back to
+   * the plan's members.
    */
   readonly tolerance: FaultTolerance;
-  /** Members that seal: all except those that answer and are not among the chain's sealers. */
+  /** All members except those that respond and are not in the chain's sealer list. */
   readonly sealing: ReadonlySet<string>;
-  /** Members that answer but do not take part in consensus, with the reason: nobody would miss them. */
+  /** Members that respond but do not take part in consensus, with the reason. Stopping them has no effect. */
   readonly idle: ReadonlyMap<string, string>;
-  /** Sealers that are not members but to which a member that takes part is connected. They are assumed to work. */
+  /** Number of external sealers that are connected to an active member. They are assumed to be active. */
   readonly strangers: number;
 }
 
 /**
- * Answering is not enough. A member takes part in consensus when it is a sealer, is connected to as many sealers as
- * must agree with it, and has their height.
+ * Determines which members take part in consensus. Responding is not enough: a member must be a sealer, be connected
+ * to enough sealers for a quorum, and have their height.
  */
 export function consensusOf({ members }: Quorum, health: SealerHealth): Consensus {
   const answering = members.filter((member) => isUp(member, health)).map(({ name }) => name);
@@ -63,13 +63,13 @@ export function consensusOf({ members }: Quorum, health: SealerHealth): Consensu
     const height = heightOf(name);
     if (!sealing.has(name)) idle.set(name, "is not among the chain's sealers");
     else if (connected < tolerance.needed - 1)
-      idle.set(name, `is connected to ${connected} other sealers, ${tolerance.needed - 1} are needed`);
+      idle.set(name, `is connected to ${connected} other sealers, ${tolerance.needed - 1} required`);
     else if (highest - height > blocksBehind) idle.set(name, `has height ${height} of ${highest}`);
   }
   const known = answering.map((name) => said(name)?.nodeId);
   const carried = answering.filter((name) => !idle.has(name)).flatMap((name) => said(name)?.peers ?? []);
   const unknown = sealers?.filter((id) => !known.includes(id) && carried.includes(id)) ?? [];
-  // Each of them may be a member whose RPC is silent and whose id is therefore not known.
+  // Each of them may be a member whose RPC does not respond and whose ID is therefore unknown.
   const strangers = Math.max(0, unknown.length - (members.length - answering.length));
   return { tolerance, sealing, idle, strangers };
 }

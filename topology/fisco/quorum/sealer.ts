@@ -14,17 +14,17 @@ import { secondsApart } from "../health/readings.js";
 import { consensusOf, type SealerAnswer, type SealerHealth } from "./consensus.js";
 
 /**
- * A chain goes on while enough sealers agree on a block. A sealer is back when it has the others' height, is connected
- * to all others that are up and, if enough are up, its consensus moves.
+ * A chain is available while enough sealers agree on a block. A sealer has recovered when it has caught up, is
+ * connected to all other running sealers and, if a quorum is running, consensus makes progress.
  */
 export const sealerRules: QuorumRules<SealerAnswer> = {
   kind: "sealer",
   members: "sealers",
-  backWhen: "it has the others' height, is connected to them and consensus moves",
-  refill: "it reads the whole chain from the other nodes.",
+  backWhen: "it has caught up, is connected to the other sealers and consensus progresses",
+  refill: "it synchronises the whole chain from the other nodes.",
   // Too few to seal a block without a node that has the chain.
   maxEmpty: (size) => faultTolerance(size).needed - 1,
-  // Empty: a ledger's name, `group 1`, already says what it is.
+  // Empty, because the ledger name `group 1` needs no prefix.
   ledger: "",
   serves: ({ name }, { members }) => members[name]?.connected !== undefined,
   idle: (quorum, health) => consensusOf(quorum, health).idle,
@@ -48,19 +48,19 @@ export const sealerRules: QuorumRules<SealerAnswer> = {
       ...disconnected(quorum, name, health),
       ...still(quorum, name, health),
     ]),
-  // A chain shows that it works only when height or view moves.
+  // Only a change of height or view proves that the chain works.
   patienceMs({ members }, health) {
     const shown = Object.values(health.members).every(
       ({ readings, moving }) => readings === undefined || moving,
     );
     return shown ? 0 : 1000 * secondsApart(faultTolerance(members.length).mayFail);
   },
-  // A chain that cannot spare a node stands still until all are back. And the nodes may find each other only after all
-  // have been changed, e.g. when their server gets another address.
+  // A chain without fault tolerance stalls until all nodes are back. Nodes may also reconnect only after all of them
+  // have been updated, e.g. when their server's address changes.
   provedTogether: (quorum, health) => consensusOf(quorum, health).tolerance.mayFail === 0,
 };
 
-/** A sealer that is connected to fewer sealers than there are others up. */
+/** Reports a sealer that is not connected to all other running sealers. */
 function disconnected(quorum: Quorum, name: string, health: SealerHealth): Unmet[] {
   const others = sealersUp(quorum, health).filter((other) => other !== name).length;
   const connected = health.members[name]?.connected ?? 0;
@@ -69,14 +69,14 @@ function disconnected(quorum: Quorum, name: string, health: SealerHealth): Unmet
     : [{ member: name, condition: `is connected to ${connected} of ${others} other sealers that are up` }];
 }
 
-/** A sealer whose height and view stand still although enough are up for consensus. */
+/** Reports a sealer whose height and view are stalled although a quorum is running. */
 function still(quorum: Quorum, name: string, health: SealerHealth): Unmet[] {
   const { needed } = consensusOf(quorum, health).tolerance;
   if (sealersUp(quorum, health).length < needed || health.members[name]?.moving) return [];
-  return [{ member: name, condition: "takes no part in consensus: height and view stand still" }];
+  return [{ member: name, condition: "does not take part in consensus: height and view are stalled" }];
 }
 
-/** Members that answer and seal. */
+/** Returns the sealers that respond. */
 function sealersUp(quorum: Quorum, health: SealerHealth): string[] {
   const { sealing } = consensusOf(quorum, health);
   return quorum.members

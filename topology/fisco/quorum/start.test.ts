@@ -69,7 +69,7 @@ test.each([
   expect(plan.refused).toEqual(refused && expect.stringContaining(refused));
 });
 
-test("nodes that lack the newest block are no quorum, during the synchronisation or after it", () => {
+test("nodes without the newest block never form a quorum, during or after synchronisation", () => {
   const state = fc.constantFrom("-", "1", "2", "3", "r1", "r2", "r3");
   const sizes = fc.constantFrom({ size: 4, needed: 3 }, { size: 6, needed: 5 }, { size: 7, needed: 5 });
   fc.assert(

@@ -1,7 +1,7 @@
 import type { HeightsByService } from "../../heights.js";
 import { faultTolerance } from "../fault-tolerance.js";
 
-/** What a node reported before a start. Without `height`, `problem` says why. */
+/** A node's state before a start. If `height` is absent, `problem` gives the reason. */
 export interface StoredHeight {
   readonly name: string;
   readonly container: string;
@@ -15,7 +15,7 @@ export interface StoredHeight {
   readonly problem?: string;
 }
 
-/** What has to happen before nodes start without a running quorum. */
+/** The prerequisites for starting nodes without a running quorum. */
 export interface StartPlan {
   /** Why they must not start, with the remedy. */
   readonly refused?: string;
@@ -24,8 +24,8 @@ export interface StartPlan {
 }
 
 /**
- * A node does not sign a block number that it has committed. So the chain cannot fork while the nodes that lack the newest block
- * are fewer than a quorum.
+ * Plans a start that cannot fork the chain. A node does not sign a block number that it has committed, so no fork is
+ * possible while the nodes without the newest block are fewer than a quorum.
  * @param recorded heights at hibernation
  */
 export function planStart(

@@ -3,25 +3,23 @@ import { type Rule, repeated } from "../../rules/rule.js";
 import { placementsOf } from "../placements.js";
 import type { FiscoStack } from "./subject.js";
 
-/**
- * An agency has at least two nodes: its applications can use only its own, and the loss of a single one cuts them off.
- */
+/** An agency needs at least two nodes, because its applications cannot use another agency's nodes. */
 export const agencyNodes: Rule<FiscoStack> = {
   id: "fisco-agency-nodes",
   severity: "warning",
-  holds: "outside trial every agency has 2 nodes or more",
+  holds: "outside the trial tier, every agency has at least 2 nodes",
   source:
-    "FISCO BCOS operation manual: at least 2 nodes per institution; nodes refuse SDKs of others (check_cert_issuer)",
+    "FISCO BCOS operation manual: at least 2 nodes per institution; nodes reject other agencies' SDKs (check_cert_issuer)",
   check({ tier, fisco }, at) {
     if (tier === "trial") return [];
     return Object.entries(fisco.agencies)
       .filter(([, { nodes }]) => Object.keys(nodes).length < 2)
       .map(([name, { nodes }]) =>
         at(["fisco", "agencies", name, "nodes"], {
-          message: "its applications lose the chain with one node",
+          message: "a single node failure disconnects the agency's applications",
           found: Object.keys(nodes).join(", ") || "no node",
           allowed: "2 nodes or more",
-          remedy: "name another node, or accept fisco-agency-nodes",
+          remedy: "add a node, or accept fisco-agency-nodes",
         }),
       );
   },
@@ -31,15 +29,15 @@ export const agencyNodes: Rule<FiscoStack> = {
 export const nodeTwice: Rule<FiscoStack> = {
   id: "fisco-node-twice",
   severity: "error",
-  holds: "nodes have names that differ in more than case, across all agencies",
-  source: "own: the name is the container's, its volume's and its certificate's",
+  holds: "node names are unique across all agencies, ignoring case",
+  source: "own: the container, volume and certificate are named after the node",
   check({ fisco }, at) {
     return repeated(placementsOf(fisco), ({ name }) => name.toLowerCase()).flatMap(([first, ...others]) =>
       others.map(({ name, path }) =>
         at(path, {
-          message: "a name that is taken",
+          message: "duplicate node name",
           found: name,
-          allowed: `names that differ in more than case; agency ${first?.agency} has ${first?.name}`,
+          allowed: `unique names, ignoring case; agency ${first?.agency} has ${first?.name}`,
           remedy: "rename one of the two",
         }),
       ),
@@ -51,8 +49,8 @@ export const nodeTwice: Rule<FiscoStack> = {
 export const consoleAgency: Rule<FiscoStack> = {
   id: "fisco-console-agency",
   severity: "error",
-  holds: "the console's agency is one of the chain's and has a node",
-  source: "FISCO-BCOS libchannelserver: a node refuses SDKs of another agency",
+  holds: "the console's agency exists and has a node",
+  source: "FISCO-BCOS libchannelserver: a node rejects SDKs of another agency",
   check({ fisco }, at) {
     if (!fisco.console) return [];
     const known = Object.entries(fisco.agencies)
@@ -62,10 +60,10 @@ export const consoleAgency: Rule<FiscoStack> = {
     if (known.includes(agency)) return [];
     return [
       at(["fisco", "console", "agency"], {
-        message: "no such agency with a node",
+        message: "the agency does not exist or has no node",
         found: agency,
         allowed: known.join(", ") || "an agency with a node",
-        remedy: suggestion(agency, known) ?? "name one of the agencies",
+        remedy: suggestion(agency, known) ?? "use one of these agencies",
       }),
     ];
   },
@@ -75,9 +73,9 @@ export const consoleAgency: Rule<FiscoStack> = {
 export const agencyName: Rule<FiscoStack> = {
   id: "fisco-agency-name",
   severity: "error",
-  holds: "with RSA certificates for SDKs no agency is named node- and then a node's name",
+  holds: "with RSA SDK certificates, no agency is named node-NAME, where NAME is a node",
   source:
-    "own: the keys of its SDKs' authority and of the node's SDK port would have the same name in the state",
+    "own: the agency's SDK CA key and the node's channel key would have the same name in the state",
   check({ fisco }, at) {
     if (fisco.sdkCertificate !== "rsa") return [];
     const taken = new Map(placementsOf(fisco).map(({ name }) => [`node-${name}`, name]));
@@ -87,9 +85,9 @@ export const agencyName: Rule<FiscoStack> = {
         ? []
         : [
             at(["fisco", "agencies", agency], {
-              message: "a name that collides with a node's",
+              message: "the name conflicts with a node name",
               found: agency,
-              allowed: `a name that is not node- and then a node's; there is a node ${node}`,
+              allowed: `any name except node-NAME, where NAME is a node; node ${node} exists`,
               remedy: "rename the agency or the node",
             }),
           ];

@@ -3,20 +3,20 @@ import type { FiscoStack } from "./subject.js";
 
 const built = ["2.9.0", "2.9.1"];
 
-/** Refuses versions that differ in file names, keys, TLS, RPC or quorum rule, instead of building them half-way. */
+/** Rejects other versions, which differ in file names, keys, TLS, RPC or quorum rules. */
 export const versionBuilt: Rule<FiscoStack> = {
   id: "fisco-not-built",
   severity: "error",
-  holds: "the chain is of a version that is built: 2.9.0 or 2.9.1",
-  source: "own: 3.x has other files, keys, TLS, RPC and a quorum of weights",
+  holds: "the chain has a supported version: 2.9.0 or 2.9.1",
+  source: "own: 3.x has different files, keys, TLS and RPC, and a weighted quorum",
   check({ fisco: { version } }, at) {
     if (built.includes(version)) return [];
     return [
       at(["fisco", "version"], {
-        message: `FISCO BCOS ${version} is not built yet`,
+        message: `FISCO BCOS ${version} is not supported yet`,
         found: version,
         allowed: built.join(" and "),
-        remedy: 'use "2.9.1", or wait for a release that builds it',
+        remedy: 'use "2.9.1", or wait for a release that supports this version',
       }),
     ];
   },

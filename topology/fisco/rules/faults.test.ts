@@ -45,22 +45,22 @@ test.each([
 test.each([
   { count: 2, better: [] },
   { count: 4, better: [] },
-  { count: 5, better: ["4, or 7 to let one more fail"] },
-  { count: 6, better: ["4, or 7 to let one more fail"] },
+  { count: 5, better: ["4, or 7 to tolerate one more failure"] },
+  { count: 6, better: ["4, or 7 to tolerate one more failure"] },
   { count: 7, better: [] },
-  { count: 12, better: ["10, or 13 to let one more fail"] },
+  { count: 12, better: ["10, or 13 to tolerate one more failure"] },
 ])("$count nodes: better $better", ({ count, better }) => {
   expect(runRules([sealerSurplus], spreadOut(count)).map(({ allowed }) => allowed)).toEqual(better);
 });
 
-describe("how many nodes a server or a zone may hold", () => {
+describe("the number of nodes per server or zone is limited", () => {
   const zones = { u1: "a", u2: "b", b1: "c", b2: "a" };
 
   test.each([
     { servers: ["u1", "u2", "b1", "b2"], accept: false, found: [] },
     { servers: ["u1", "u1", "b1", "b2"], accept: false, found: ["2 of 4 nodes: node0, node1"] },
     { servers: ["u1", "u1", "b1", "b2"], accept: true, found: [] },
-    // Fewer than 4 nodes are another rule's.
+    // Another rule covers fewer than 4 nodes.
     { servers: ["u1", "u1"], accept: false, found: [] },
     { servers: ["u1", "u1", "u2", "u2", "b1", "b1", "b2"], accept: false, found: [] },
     {
@@ -97,11 +97,11 @@ describe("how many nodes a server or a zone may hold", () => {
   });
 
   test.each([
-    { what: "4 on servers of their own", servers: ["u1", "u2", "b1", "b2"], zones: {}, warned: true },
-    { what: "4, of which a server has 2", servers: ["u1", "u1", "b1", "b2"], zones: {}, warned: false },
-    { what: "4, of which a zone has 2", servers: ["u1", "u2", "b1", "b2"], zones, warned: false },
-    { what: "2", servers: ["u1", "u2"], zones: {}, warned: false },
-  ])("accepted without need, $what: $warned", ({ servers, zones: given, warned }) => {
+    { what: "4 nodes on separate servers", servers: ["u1", "u2", "b1", "b2"], zones: {}, warned: true },
+    { what: "2 of 4 nodes on one server", servers: ["u1", "u1", "b1", "b2"], zones: {}, warned: false },
+    { what: "2 of 4 nodes in one zone", servers: ["u1", "u2", "b1", "b2"], zones, warned: false },
+    { what: "2 nodes", servers: ["u1", "u2"], zones: {}, warned: false },
+  ])("acceptNoFaultTolerance with $what: warned $warned", ({ servers, zones: given, warned }) => {
     const all = { u1: undefined, u2: undefined, b1: undefined, b2: undefined, ...given };
     const stack = stackWith(
       { agencies: onServers(...servers), acceptNoFaultTolerance: true },
@@ -132,14 +132,14 @@ function stackOf({ on, zones }: { on: readonly number[]; zones: readonly (string
   );
 }
 
-/** Whether at least n - f nodes are left when some are lost, by counting. */
+/** Checks by counting whether at least n - f nodes remain after a loss. */
 function survives(on: readonly number[], lost: (server: number) => boolean): boolean {
   const left = on.filter((server) => !lost(server)).length;
   const mayFail = [0, 0, 0, 0, 1, 1, 1, 2, 2, 2, 3, 3, 3, 4][on.length] ?? 0;
   return left >= on.length - mayFail;
 }
 
-test("a server is complained of when, and only when, its loss stops the chain", () => {
+test("a server is reported if and only if its loss stops the chain", () => {
   fc.assert(
     fc.property(placements, (placement) => {
       const complained = runRules([serverFaults], stackOf(placement)).length;
@@ -152,7 +152,7 @@ test("a server is complained of when, and only when, its loss stops the chain", 
   );
 });
 
-test("a zone is complained of when, and only when, its loss stops the chain", () => {
+test("a zone is reported if and only if its loss stops the chain", () => {
   fc.assert(
     fc.property(placements, (placement) => {
       const { on, zones } = placement;
@@ -165,7 +165,7 @@ test("a zone is complained of when, and only when, its loss stops the chain", ()
   );
 });
 
-test("either something is complained of, or accepting it would be too much", () => {
+test("acceptNoFaultTolerance is reported as unnecessary exactly when it suppresses nothing", () => {
   fc.assert(
     fc.property(placements, (placement) => {
       const stack = stackOf(placement);

@@ -5,17 +5,17 @@ import type { FiscoStack } from "./subject.js";
 export const imageVersion: Rule<FiscoStack> = {
   id: "fisco-image-version",
   severity: "error",
-  holds: "where the node image's tag names a version, it is the chain's",
+  holds: "a version in the node image's tag matches the chain's version",
   source: "FISCO-BCOS libinitializer/GlobalConfigureInitializer.cpp: InvalidSupportedVersion",
   check({ fisco, images }, at) {
     const [, tag] = /:v?(\d+\.\d+\.\d+)[^/:@]*@/.exec(images.references["fisco-bcos"] ?? "") ?? [];
     if (tag === undefined || tag === fisco.version) return [];
     return [
       at(["images", "references", "fisco-bcos"], {
-        message: "an image of a version that does not fit",
+        message: "the image version does not match the chain",
         found: tag,
-        allowed: `${fisco.version}, as fisco.version says`,
-        remedy: "name the fitting image; what runs is its digest, so change both",
+        allowed: `${fisco.version}, as in fisco.version`,
+        remedy: "use the matching image; change both tag and digest, because the digest selects the image",
       }),
     ];
   },

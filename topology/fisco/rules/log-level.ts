@@ -24,10 +24,10 @@ export const logLevel: Rule<FiscoStack> = {
       .filter(({ level }) => level !== undefined && noisy.includes(level))
       .map(({ level, path }) =>
         at(path, {
-          message: "it fills the disk and slows the node down",
+          message: "this level fills the disk and slows down the node",
           found: level ?? "",
-          allowed: "info or less",
-          remedy: "write info, or accept fisco-log-level while you look for something",
+          allowed: "info or less verbose",
+          remedy: "set it to info, or accept fisco-log-level while debugging",
         }),
       );
   },

@@ -11,7 +11,7 @@ interface WrittenPort {
   readonly path: Path;
 }
 
-/** Every port that the user wrote. */
+/** Lists the explicitly configured ports. */
 function written({ fisco }: Pick<FiscoStack, "fisco">): WrittenPort[] {
   return placementsOf(fisco).flatMap(({ name, settings, path }) =>
     (["p2pPort", "channelPort", "rpcPort"] as const).flatMap((key) => {
@@ -28,35 +28,35 @@ export const portRange: Rule<FiscoStack> = {
   id: "fisco-port-range",
   severity: "error",
   holds: "the ports of a chain's nodes are 1025 to 65535",
-  source: "FISCO-BCOS libinitializer/Common.h: isValidPort, which takes 1024 for too small",
+  source: "FISCO-BCOS libinitializer/Common.h: isValidPort, which also rejects 1024",
   check(stack, at) {
     return written(stack)
       .filter(({ port }) => port <= 1024)
       .map(({ port, path }) =>
         at(path, {
-          message: "a port at which a node does not start",
+          message: "a node does not start with this port",
           found: String(port),
           allowed: "1025 to 65535",
-          remedy: "write another one, or leave it out to get the next free one",
+          remedy: "use another port, or omit it to get the next free one",
         }),
       );
   },
 };
 
-/** Among the ports that the user wrote, each port of a server belongs to one use of one node. */
+/** Explicitly configured ports are unique per server. */
 export const portTwice: Rule<FiscoStack> = {
   id: "fisco-port-twice",
   severity: "error",
-  holds: "no port that is written for a chain's node is another one's on the same server",
+  holds: "the configured ports of a chain's nodes are unique per server",
   source: "own",
   check(stack, at) {
     return repeated(written(stack), ({ server, port }) => `${server} ${port}`).flatMap(([first, ...others]) =>
       others.map(({ port, server, path }) =>
         at(path, {
-          message: `a port of ${server} that is taken`,
+          message: `the port is already in use on ${server}`,
           found: String(port),
-          allowed: `a port of its own; ${first?.node} has it as ${first?.key}`,
-          remedy: "write another one, or leave it out to get the next free one",
+          allowed: `a unique port; ${first?.node} uses it as ${first?.key}`,
+          remedy: "use another port, or omit it to get the next free one",
         }),
       ),
     );

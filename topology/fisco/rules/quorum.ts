@@ -5,24 +5,24 @@ import type { FiscoStack } from "./subject.js";
 
 const path = ["fisco", "agencies"];
 
-/** PBFT tolerates one faulty node from 4 nodes on. A smaller chain must be accepted explicitly. */
+/** PBFT needs 4 nodes to tolerate one fault. A smaller chain must be accepted explicitly. */
 export const enoughSealers: Rule<FiscoStack> = {
   id: "fisco-quorum",
   severity: "error",
-  holds: "a chain has 4 nodes or more, or acceptNoFaultTolerance says that fewer are meant (then 1 or more)",
+  holds: "a chain has at least 4 nodes, or at least 1 with acceptNoFaultTolerance",
   source: "FISCO-BCOS libconsensus, ConsensusEngineBase.cpp: f = (n - 1) / 3, n - f must agree",
   check({ fisco }, at) {
     const { sealers, mayFail } = faultTolerance(placementsOf(fisco).length);
     if (mayFail > 0 || (fisco.acceptNoFaultTolerance && sealers > 0)) return [];
     return [
       at(path, {
-        message: sealers === 0 ? "a chain without a node" : "the chain stops when one node does",
+        message: sealers === 0 ? "the chain has no node" : "the chain stops if one node fails",
         found: `${sealers} ${sealers === 1 ? "node" : "nodes"}`,
-        allowed: "4 or more; 7 bear two that fail",
+        allowed: "4 or more; 7 tolerate two failures",
         remedy:
           sealers === 0
-            ? "name nodes in agencies.NAME.nodes"
-            : "name 4 nodes, each on a server of its own, or write acceptNoFaultTolerance: true",
+            ? "add nodes to agencies.NAME.nodes"
+            : "configure 4 nodes on separate servers, or set acceptNoFaultTolerance: true",
       }),
     ];
   },
@@ -32,7 +32,7 @@ export const enoughSealers: Rule<FiscoStack> = {
 export const sealerSurplus: Rule<FiscoStack> = {
   id: "fisco-surplus",
   severity: "warning",
-  holds: "from 4 nodes on their number is 3f + 1: 4, 7, 10, …",
+  holds: "a chain of 4 or more nodes has 3f + 1 nodes: 4, 7, 10, …",
   source: "FISCO BCOS operation manual: N = 3F + 1",
   check({ fisco }, at) {
     const { sealers, mayFail } = faultTolerance(placementsOf(fisco).length);
@@ -40,10 +40,10 @@ export const sealerSurplus: Rule<FiscoStack> = {
     if (mayFail === 0 || sealers === enough) return [];
     return [
       at(path, {
-        message: `as many may fail with ${sealers - enough} fewer`,
+        message: `the chain would tolerate as many failures with ${enough} nodes`,
         found: `${sealers} nodes, of which ${mayFail} may fail`,
-        allowed: `${enough}, or ${enough + 3} to let one more fail`,
-        remedy: "name that many, or accept fisco-surplus",
+        allowed: `${enough}, or ${enough + 3} to tolerate one more failure`,
+        remedy: "use one of these node counts, or accept fisco-surplus",
       }),
     ];
   },

@@ -9,11 +9,11 @@ import { logLevel } from "./log-level.js";
 import { portRange, portTwice } from "./ports.js";
 import { stackWith } from "./testing/stack.js";
 
-test("a chain that bears a fault, on servers of its own, is found nothing against", () => {
+test("a fault-tolerant chain on separate servers has no findings", () => {
   expect(runRules(fiscoStackRules, stackWith())).toEqual([]);
 });
 
-test("no two rules have the same id, and each says what holds and where that comes from", () => {
+test("every rule has a unique ID, a description and a source", () => {
   expect(repeated(fiscoStackRules, ({ id }) => id)).toEqual([]);
   for (const { id, holds, source } of fiscoStackRules) {
     expect(id).toMatch(/^fisco-[a-z-]+[a-z]$/);
@@ -25,8 +25,8 @@ test("no two rules have the same id, and each says what holds and where that com
 test.each([
   { version: "2.9.0", refused: [] },
   { version: "2.9.1", refused: [] },
-  { version: "3.16.4", refused: ["FISCO BCOS 3.16.4 is not built yet"] },
-  { version: "2.8.0", refused: ["FISCO BCOS 2.8.0 is not built yet"] },
+  { version: "3.16.4", refused: ["FISCO BCOS 3.16.4 is not supported yet"] },
+  { version: "2.8.0", refused: ["FISCO BCOS 2.8.0 is not supported yet"] },
 ])("version $version: $refused", ({ version, refused }) => {
   expect(runRules([versionBuilt], stackWith({ version })).map(({ message }) => message)).toEqual(refused);
 });
@@ -68,14 +68,14 @@ test.each([
 test.each([
   { agency: "union", remedy: undefined },
   { agency: "unoin", remedy: 'did you mean "union"?' },
-  { agency: "empty", remedy: "name one of the agencies" },
+  { agency: "empty", remedy: "use one of these agencies" },
 ])("a console of agency $agency: $remedy", ({ agency, remedy }) => {
   const agencies = { union: { nodes: { node0: "u1" } }, empty: { nodes: {} } };
   const stack = stackWith({ agencies, console: { server: "u1", agency } });
   expect(runRules([consoleAgency], stack).map((finding) => finding.remedy)).toEqual(remedy ? [remedy] : []);
 });
 
-describe("ports that are written", () => {
+describe("explicit ports", () => {
   const stackOf = (node0: object, node1: object, server = "u1") =>
     stackWith({
       agencies: { union: { nodes: { node0: { server: "u1", ...node0 }, node1: { server, ...node1 } } } },
@@ -149,7 +149,7 @@ test.each([
   expect(paths).toEqual(refused ? ["images.references.fisco-bcos"] : []);
 });
 
-test("nodes on servers that nobody knows are another rule's business", () => {
+test("nodes on unknown servers are left to another rule", () => {
   const stack = stackWith({}, { servers: serversOf({ u1: undefined }) });
   expect(runRules(fiscoStackRules, stack).map(({ rule }) => rule)).toEqual([]);
 });

@@ -7,12 +7,12 @@ import { byServer, byZone, type FiscoStack, type Spread } from "./subject.js";
 
 const path = ["fisco", "agencies"];
 
-/** Whether losing one place loses more sealers than may fail. */
+/** Checks whether any failure domain holds more sealers than may fail. */
 export function holdsTooMany(spread: Spread, mayFail: number): boolean {
   return [...spread.values()].some((sealers) => sealers.length > mayFail);
 }
 
-/** The complaint about each place that holds too many sealers. */
+/** Returns a finding for each failure domain that holds too many sealers. */
 function complaints(
   { fisco }: FiscoStack,
   spread: Spread,
@@ -29,8 +29,8 @@ function complaints(
       at(path, {
         message: `the chain stops when ${kind} ${place} is lost`,
         found: `${sealers.length} of ${total} nodes: ${sealers.join(", ")}`,
-        allowed: `at most ${mayFail} in one ${kind}, which takes ${Math.ceil(total / mayFail)} ${kind}s`,
-        remedy: `spread them over more ${kind}s, or write acceptNoFaultTolerance: true`,
+        allowed: `at most ${mayFail} per ${kind}, which requires ${Math.ceil(total / mayFail)} ${kind}s`,
+        remedy: `spread the nodes over more ${kind}s, or set acceptNoFaultTolerance: true`,
       }),
     );
 }
@@ -39,7 +39,7 @@ function complaints(
 export const serverFaults: Rule<FiscoStack> = {
   id: "fisco-server-faults",
   severity: "error",
-  holds: "no server holds more nodes of a chain than may fail, unless acceptNoFaultTolerance says so",
+  holds: "no server holds more nodes of a chain than may fail, unless acceptNoFaultTolerance is set",
   source: "FISCO BCOS operation manual: consensus nodes in one partition should not exceed F",
   check: (stack, at) => complaints(stack, byServer(stack), "server", at),
 };
@@ -49,18 +49,18 @@ export const zoneFaults: Rule<FiscoStack> = {
   id: "fisco-zone-faults",
   severity: "error",
   holds:
-    "where servers have zones, none holds more nodes of a chain than may fail, unless acceptNoFaultTolerance says so",
+    "no zone holds more nodes of a chain than may fail, unless acceptNoFaultTolerance is set",
   source:
     "FISCO BCOS operation manual: consensus nodes in one partition should not exceed F; 4 nodes need 4 zones",
   check: (stack, at) => complaints(stack, byZone(stack), "zone", at),
 };
 
-/** A chain on one server is only a trial, whatever the tier is. */
+/** A chain on one server is only suitable for the trial tier. */
 export const singleServer: Rule<FiscoStack> = {
   id: "fisco-single-server",
   severity: "warning",
-  holds: "outside trial the nodes of a chain stand on more than one server",
-  source: "own: one failing machine takes every copy of the ledger with it",
+  holds: "outside the trial tier, a chain's nodes run on more than one server",
+  source: "own: a single machine failure would destroy every replica of the ledger",
   check(stack, at) {
     const spread = byServer(stack);
     const [first] = spread.keys();
@@ -69,21 +69,21 @@ export const singleServer: Rule<FiscoStack> = {
     if (spread.size !== 1 || first === undefined) return [];
     return [
       at(path, {
-        message: "every copy of the ledger is on one server",
+        message: "every replica of the ledger is on one server",
         found: `all on ${first}`,
         allowed: "2 servers or more",
-        remedy: "put one of them on another server, or accept fisco-single-server",
+        remedy: "move a node to another server, or accept fisco-single-server",
       }),
     ];
   },
 };
 
-/** A chain may accept a missing fault tolerance only if it has none: otherwise the entry would hide a later mistake. */
+/** An unnecessary acceptNoFaultTolerance would hide a later mistake. */
 export const toleranceAccepted: Rule<FiscoStack> = {
   id: "fisco-accepts-nothing",
   severity: "warning",
-  holds: "acceptNoFaultTolerance is written only where one failing node, server or zone does stop the chain",
-  source: "own: it would hide the node that is later put beside another",
+  holds: "acceptNoFaultTolerance is set only if losing one node, server or zone stops the chain",
+  source: "own: it would hide the error when two nodes are later placed together",
   check(stack, at) {
     const { fisco } = stack;
     const { mayFail } = faultTolerance(placementsOf(fisco).length);
@@ -92,9 +92,9 @@ export const toleranceAccepted: Rule<FiscoStack> = {
     if (!fisco.acceptNoFaultTolerance || needed) return [];
     return [
       at(["fisco", "acceptNoFaultTolerance"], {
-        message: "nothing has to be accepted",
+        message: "this setting is not needed",
         found: "true",
-        allowed: "false: this chain bears the loss of any node, server or zone",
+        allowed: "false: this chain tolerates the loss of any node, server or zone",
         remedy: "remove it",
       }),
     ];

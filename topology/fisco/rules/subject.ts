@@ -5,15 +5,15 @@ import { placementsOf } from "../placements.js";
 /** A stack that has a FISCO BCOS chain. */
 export type FiscoStack = LoadedSettings & { readonly fisco: FiscoSettings };
 
-/** Places (servers or zones) that fail as a whole, with the sealers in each. */
+/** Sealers by failure domain (server or zone). */
 export type Spread = ReadonlyMap<string, readonly string[]>;
 
-/** Sealers by server. */
+/** Groups sealers by server. */
 export function byServer({ fisco }: Pick<FiscoStack, "fisco">): Spread {
   return grouped(placementsOf(fisco).map(({ name, settings }) => [settings.server, name]));
 }
 
-/** Sealers by zone. Those on a server without a zone are left out. */
+/** Groups sealers by zone, omitting those on a server without a zone. */
 export function byZone({ fisco, servers }: Pick<FiscoStack, "fisco" | "servers">): Spread {
   return grouped(
     placementsOf(fisco).flatMap(({ name, settings }): [string, string][] => {

@@ -11,7 +11,7 @@ const idOf = (name: string) => name.slice(-1).repeat(128);
 const nodeIds = Object.fromEntries(names.map((name) => [name, idOf(name)]));
 const fisco = { version: "2.9.1", tolerance: faultTolerance(4) } as FiscoPlan;
 
-/** Sealers by letter: `m` moves, `s` stands still, `q` runs and is silent, `x` its container is absent, `u` its server is away. */
+/** One letter per sealer: `m` progressing, `s` stalled, `q` unresponsive, `x` container absent, `u` server down. */
 function seen(letters: string) {
   const up = names.filter((_, nth) => "ms".includes(letters[nth] ?? ""));
   const answers = (name: string, view: number): NodeAnswers => ({
@@ -56,54 +56,54 @@ describe("a chain of four", () => {
     {
       letters: "mmmx",
       state: "degraded",
-      says: ["warn chain: degraded, and goes on: 3 of 4 sealers work, 3 are needed"],
+      says: ["warn chain: degraded but available: 3 of 4 sealers active, 3 required"],
     },
     {
       letters: "ssxx",
       state: "quorum lost",
       says: [
-        "bad chain: quorum lost: 0 of 4 sealers work, 3 are needed; no transaction gets a receipt",
-        "bad node0: is connected to 1 of 3 sealers, 2 are needed",
-        "bad node0: stands still at height 7 and view 40",
-        "bad node1: is connected to 1 of 3 sealers, 2 are needed",
-        "bad node1: stands still at height 7 and view 40",
+        "bad chain: quorum lost: 0 of 4 sealers active, 3 required; transactions cannot commit",
+        "bad node0: is connected to 1 of 3 sealers, 2 required",
+        "bad node0: is stalled at height 7 and view 40",
+        "bad node1: is connected to 1 of 3 sealers, 2 required",
+        "bad node1: is stalled at height 7 and view 40",
       ],
     },
     {
       letters: "mmmu",
       state: "degraded",
-      says: ["warn chain: degraded, and goes on: 3 of 4 sealers work, 3 are needed"],
+      says: ["warn chain: degraded but available: 3 of 4 sealers active, 3 required"],
     },
   ])("$letters is $state", ({ letters, state, says }) => {
     const chain = chainOf(fisco, { ...seen(letters), outputs: { nodeIds } });
     expect(chain?.state).toBe(state);
-    // Of services that are away something was said already.
+    // Services that are down have already been reported.
     const away = new Set(names.filter((_, nth) => "qxu".includes(letters[nth] ?? "")));
     const findings = chain ? chainFindings(chain, away) : [];
     expect(findings.map(({ level, subject, says: text }) => `${level} ${subject}: ${text}`)).toEqual(says);
   });
 
-  test("with a node of another identity says so, where the stack's outputs could be read", () => {
+  test("reports a node with a different ID if the stack's outputs are available", () => {
     const others = { ...nodeIds, node3: "f".repeat(128) };
     const known = chainOf(fisco, { ...seen("mmmm"), outputs: { nodeIds: others } });
-    expect(known?.nodes.node3?.problems[0]).toMatch(/^answers as 33333333…, not as ffffffff…/);
+    expect(known?.nodes.node3?.problems[0]).toMatch(/^reports ID 33333333…, expected ffffffff…/);
     expect(chainOf(fisco, seen("mmmm"))?.state).toBe("healthy");
   });
 });
 
-test("without the stack's outputs the id of a silent node is unknown, and no other is blamed for knowing it", () => {
+test("without the stack's outputs, an unresponsive node is not reported as an undeclared sealer", () => {
   const chain = chainOf(fisco, seen("mmmq"));
   expect([chain?.state, chain?.working]).toEqual(["degraded", 3]);
   expect(chain && chainFindings(chain, new Set(["node3"]))).toEqual([
     {
       level: "warn",
       subject: "chain",
-      says: "degraded, and goes on: 3 of 4 sealers work, 3 are needed",
+      says: "degraded but available: 3 of 4 sealers active, 3 required",
     },
   ]);
 });
 
-test("a stack without a chain, or one that was not looked at, has none to be judged", () => {
+test("there is no chain health if the stack has no chain or it was not probed", () => {
   expect(chainOf(undefined, seen("mmmm"))).toBeUndefined();
   expect(chainOf(fisco, { quorums: [] })).toBeUndefined();
 });

@@ -6,7 +6,7 @@ import type { SealerAnswer, SealerHealth } from "../quorum/consensus.js";
 import { sealerRules } from "../quorum/sealer.js";
 import type { FiscoPlan } from "../types.js";
 
-/** The health of the stack's chain, by the readings of its sealers. Undefined when they were not looked at. */
+/** Evaluates the chain's health from its sealers' readings. Returns undefined if they were not probed. */
 export function chainOf(
   fisco: FiscoPlan | undefined,
   { quorums, outputs }: Pick<Seen, "quorums" | "outputs">,
@@ -19,7 +19,7 @@ export function chainOf(
   const said = Object.fromEntries(
     Object.entries(members).map(([name, { readings }]) => [name, readings?.last.nodeId]),
   );
-  // Without the stack's outputs the nodes' expected ids are not known.
+  // Without the stack's outputs, the expected node IDs are unknown.
   return judgeChain(
     { version: fisco.version, nodes: (outputs?.nodeIds as typeof said | undefined) ?? said },
     reading("first"),
@@ -27,7 +27,7 @@ export function chainOf(
   );
 }
 
-/** Findings about the chain as a whole, and about those nodes that have no finding yet. */
+/** Returns findings for the whole chain, and for nodes that have no finding yet. */
 export function chainFindings(chain: ChainHealth, said: ReadonlySet<string>): StatusFinding[] {
   return [
     ...(chain.state === "healthy"
@@ -50,6 +50,6 @@ export function chainFindings(chain: ChainHealth, said: ReadonlySet<string>): St
 function readingOf({ container, problem, readings }: SealerAnswer, which: "first" | "last"): NodeReading {
   if (readings) return { kind: "answers", answers: readings[which] };
   if (container.status === "running" || container.status === "unknown")
-    return { kind: "silent", problem: problem ?? "no answer" };
+    return { kind: "silent", problem: problem ?? "no response" };
   return { kind: "no container", state: container.status };
 }

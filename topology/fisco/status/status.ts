@@ -3,7 +3,7 @@ import type { ChainHealth } from "../health/judge.js";
 import { sealerRules } from "../quorum/sealer.js";
 import { chainFindings, chainOf } from "./chain.js";
 
-/** The status of a chain. It is judged as a whole, because a node may be away without harm. */
+/** The status of a chain. It is evaluated as a whole, because the chain may tolerate a node that is down. */
 export const fiscoStatus: KindStatus = {
   judges: [sealerRules.kind],
   parts({ networks: { fisco } }, seen) {

@@ -14,7 +14,7 @@ const hostKey = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIExampleExampleExampleExamp
 
 export type FiscoInput = NonNullable<StackInput["fisco"]>;
 
-/** Servers by name at 10.0.0.1 and up, large enough for anything, with the zones given. */
+/** Returns oversized servers at 10.0.0.1 and up, with the given zones. */
 export function serversOf(zones: Readonly<Record<string, string | undefined>>): StackInput["servers"] {
   return Object.fromEntries(
     Object.entries(zones).map(([name, zone], index) => [
@@ -31,7 +31,7 @@ export function serversOf(zones: Readonly<Record<string, string | undefined>>): 
   );
 }
 
-/** The manual's chain: 2 nodes of one agency on one server, with WeFe's port numbers. */
+/** WeFe's default chain: 2 nodes of one agency on one server, with WeFe's port numbers. */
 export const wefeChain: FiscoInput = {
   version: "2.9.1",
   agencies: { union: { nodes: { node0: "u1", node1: { server: "u1", p2pPort: 30_301 } } } },
@@ -48,7 +48,7 @@ export const fourNodes: FiscoInput = {
   },
 };
 
-/** Settings of a chain on the servers it names. */
+/** Returns stack settings with a chain and the servers that it references. */
 export function settingsOf(fisco: FiscoInput, more: Partial<StackInput> = {}): StackSettings {
   const servers = Object.values(fisco.agencies).flatMap(({ nodes }) =>
     Object.values(nodes).map((node) =>
@@ -59,7 +59,7 @@ export function settingsOf(fisco: FiscoInput, more: Partial<StackInput> = {}): S
   return stackSchema.parse({ tier: "trial", servers: serversOf(zones), ...more, fisco });
 }
 
-/** The plan of settings with a chain. */
+/** Plans the chain of the given settings. */
 export function planOf(settings: StackSettings, contracts: FiscoContext["contracts"] = []) {
   const { fisco, servers = {} } = settings;
   if (!fisco) throw new Error("the stack has no chain");
@@ -78,7 +78,7 @@ export function planOf(settings: StackSettings, contracts: FiscoContext["contrac
   return planFisco(context);
 }
 
-// Making an RSA key is slow, so two different keys are made once and shared by all tests.
+// RSA key generation is slow, so all tests share two keys.
 let rsa: readonly string[] | undefined;
 
 function rsaKeys(): readonly string[] {
@@ -90,7 +90,7 @@ function rsaKeys(): readonly string[] {
   return rsa;
 }
 
-/** Sources of a plan's keys in tests: for each id a digest of it, or one of two RSA keys. */
+/** Returns test key material for a plan: a digest of each ID, or one of two RSA keys. */
 export function keySources({ certificates }: Pick<FiscoPlan, "certificates">): KeySources {
   const [authority = "", other = ""] = rsaKeys();
   return {
@@ -105,10 +105,10 @@ export function keySources({ certificates }: Pick<FiscoPlan, "certificates">): K
   };
 }
 
-/** Start of validity, and time of block 0, in tests. */
+/** Start of validity and genesis time in tests. */
 export const testTime = new Date("2026-03-01T00:00:00Z");
 
-/** All sources of a plan's material in tests. */
+/** Returns all test sources of a plan's material. */
 export function sourcesOf(plan: Pick<FiscoPlan, "certificates">): FiscoSources {
   return { keys: keySources(plan), notBefore: testTime, timestampMs: testTime.getTime() };
 }

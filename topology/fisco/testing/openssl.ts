@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
-/** Runs the openssl program on files in a temporary folder, and returns what it printed. */
+/** Runs openssl on files in a temporary directory and returns its output. */
 export function openssl(args: readonly string[], files: Readonly<Record<string, string>>): string {
   const folder = mkdtempSync(join(tmpdir(), "openssl-"));
   try {

@@ -3,10 +3,7 @@ import type { PlannedService } from "../../model/service.js";
 import { planNetwork } from "../../plan.js";
 import { settingsWith } from "./stack.js";
 
-/**
- * The plan of the good stack with one service changed in a way that no configuration can, only a mistake in the
- * planner.
- */
+/** Returns the plan of the valid stack with one service modified, to simulate a planner bug. */
 export function planWith(
   name: string,
   edit: (service: PlannedService) => Partial<PlannedService>,

@@ -5,7 +5,7 @@ import { type Rule, runRules } from "../rule.js";
 
 const hostKey = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIEXAMPLEexampleEXAMPLEexampleEXAMPLEexampleK";
 
-/** A server as tests write it, large enough for anything. */
+/** Returns a test server that is large enough for any services. */
 export const bigServer = (address: string, more: Readonly<Record<string, unknown>> = {}) => ({
   address,
   hostKey,
@@ -15,7 +15,7 @@ export const bigServer = (address: string, more: Readonly<Record<string, unknown
   ...more,
 });
 
-/** The keys of a valid stack: the manual's network on 13 big servers, with the defaults of a production stack. */
+/** Returns a valid stack: the reference network on 13 large servers, with production defaults. */
 export function goodStack(): Record<string, unknown> {
   const { data: _demo, servers = {}, ...manual } = manualStack();
   return {
@@ -30,7 +30,7 @@ export function goodStack(): Record<string, unknown> {
   };
 }
 
-/** The good stack with values set by path, e.g. `{ "servers.k1.cpus": 2 }`. `undefined` removes a value. */
+/** Returns the valid stack with values overridden by path, e.g. `{ "servers.k1.cpus": 2 }`. `undefined` removes one. */
 export function stackWith(changes: Readonly<Record<string, unknown>>): Record<string, unknown> {
   const stack = goodStack();
   for (const [path, value] of Object.entries(changes)) {
@@ -43,16 +43,14 @@ export function stackWith(changes: Readonly<Record<string, unknown>>): Record<st
     if (value === undefined) delete parent[last];
     else parent[last] = value;
   }
-  // Only Kafka ordering has clusters beside the orderers.
+  // Only Kafka ordering has ZooKeeper and Kafka clusters.
   const { ordering } = (stack.fabric ?? {}) as { readonly ordering?: Record<string, unknown> };
   if (ordering && ordering.type !== "kafka")
     for (const cluster of ["zookeeper", "kafka"]) delete ordering[cluster];
   return stack;
 }
 
-/**
- * Settings of the good stack with changes. @throws Error when the schema refuses them: rules run only after the schema.
- */
+/** Returns the settings of the valid stack with overrides. @throws Error if they violate the schema */
 export function settingsWith(changes: Readonly<Record<string, unknown>> = {}): LoadedSettings {
   const { settings, findings } = loadStack(stackWith(changes), { stack: "test", directory: "/" });
   if (!settings || findings.length > 0) throw new Error(JSON.stringify(findings));
@@ -66,7 +64,7 @@ export function fabricWith(changes: Readonly<Record<string, unknown>> = {}): Fab
   return fabric;
 }
 
-/** Paths at which a rule complains. */
+/** Returns the paths of a rule's findings. */
 export function pathsOf<Subject>(rule: Rule<Subject>, subject: Subject): string[] {
   return runRules([rule], subject).map(({ path }) => path);
 }

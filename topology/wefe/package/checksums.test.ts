@@ -20,7 +20,7 @@ test.each([
 });
 
 test.each(["wefe.tar", `${a} wefe.tar`, `${a.slice(1)}  wefe.tar`, `${a}  `, `${a}`])(
-  "%s is no line of checksums",
+  "%s is not a checksum line",
   (written) => {
     expect(parseChecksums(`${b}  good\n${written}\n`)).toMatchObject({
       lines: [{ line: 1 }],
@@ -29,7 +29,7 @@ test.each(["wefe.tar", `${a} wefe.tar`, `${a.slice(1)}  wefe.tar`, `${a}  `, `${
   },
 );
 
-test("what sha256sum writes is read, whatever the names", () => {
+test("sha256sum output is parsed for any file name", () => {
   const folder = mkdtempSync(join(tmpdir(), "checksums-"));
   const names = ["plain", "with space", "back\\slash", "new\nline", "名"];
   for (const name of names) writeFileSync(join(folder, name), "");

@@ -1,24 +1,24 @@
 import { isAbsolute, join, resolve } from "node:path";
 
-/** A line of a file of checksums. */
+/** A line of a checksum file. */
 export interface ChecksumLine {
-  /** From 1. */
+  /** 1-based. */
   readonly line: number;
   readonly sha256: string;
   /** As written. */
   readonly path: string;
 }
 
-/** A file of checksums as it was read. */
+/** A parsed checksum file. */
 export interface Checksums {
   readonly lines: readonly ChecksumLine[];
-  /** Numbers of lines that are none. */
+  /** Numbers of the invalid lines. */
   readonly unreadable: readonly number[];
 }
 
 /**
- * Reads what `sha256sum FILE…` writes: `HEX  PATH`, `HEX *PATH` for binary mode, and a backslash before a line whose path
- * it had to escape (GNU coreutils manual, "md5sum invocation"). Empty lines and `#` lines say nothing.
+ * Parses `sha256sum` output: `HEX  PATH`, or `HEX *PATH` in binary mode. A leading backslash marks an escaped path
+ * (GNU coreutils manual, "md5sum invocation"). Empty lines and `#` lines are ignored.
  */
 export function parseChecksums(text: string): Checksums {
   const lines: ChecksumLine[] = [];
@@ -39,8 +39,8 @@ export function parseChecksums(text: string): Checksums {
 }
 
 /**
- * Lines that are for a file, wherever the file of checksums lies.
- * @param folder of the file of checksums, which its paths are relative to
+ * Returns the lines that refer to a file.
+ * @param folder the checksum file's directory, to which its paths are relative
  */
 export function linesFor({ lines }: Checksums, folder: string, file: string): ChecksumLine[] {
   const wanted = resolve(file);

@@ -12,7 +12,7 @@ const found = (path: string, rest: Partial<FoundEntry> = {}): FoundEntry => ({
   ...rest,
 });
 
-describe("what would reach outside the folder it is unpacked in is refused by name", () => {
+describe("an entry that is unsafe to extract is rejected by name", () => {
   test.each([
     { entry: found("/etc/passwd"), message: "is an absolute path" },
     { entry: found("a/../../b"), message: "leaves the package by `..`" },
@@ -39,21 +39,21 @@ describe("what would reach outside the folder it is unpacked in is refused by na
     expect(entries.size).toBe(0);
   });
 
-  test("a path that stands twice", () => {
+  test("a duplicate path", () => {
     expect(judgeEntries([found("a"), found("./a")]).findings).toMatchObject([
-      { path: "wefe.package: ./a", message: "stands twice in the package" },
+      { path: "wefe.package: ./a", message: "occurs twice in the package" },
     ]);
   });
 
   test("a file below a link, which unpacking would follow", () => {
     const link = found("a", { kind: "link", target: "b" });
     expect(judgeEntries([found("b", { kind: "directory" }), link, found("a/x")]).findings).toMatchObject([
-      { path: "wefe.package: a/x", message: "lies below something that is no folder", found: "a is a link" },
+      { path: "wefe.package: a/x", message: "has a parent that is not a directory", found: "a is a link" },
     ]);
   });
 });
 
-describe("the folder around the whole package is taken off", () => {
+describe("a single leading directory is stripped", () => {
   test.each([
     { paths: ["wefe/docker-compose.yml", "wefe/mysql/docker-compose.yml"], root: "wefe" },
     { paths: ["./wefe/mysql/docker-compose.yml", "._wefe"], root: "wefe" },

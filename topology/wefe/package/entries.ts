@@ -4,32 +4,32 @@ import { sha256 } from "../../sha256.js";
 import { fileFinding } from "./findings.js";
 import type { PackageEntry, PackageFiles } from "./types.js";
 
-/** A file of a directory or tar before anybody has judged it. */
+/** An entry of a directory or tar, before validation. */
 export interface FoundEntry {
-  /** As the tar or the directory says it. */
+  /** The path as listed. */
   readonly path: string;
   readonly kind: "file" | "directory" | "link" | "device" | "fifo" | "other";
   /** Permission bits with set-id bits. */
   readonly mode: number;
-  /** Bytes; 0 where there is no content. */
+  /** In bytes; 0 if there is no content. */
   readonly size: number;
-  /** Of the content, where there is one. */
+  /** Checksum of the content, if any. */
   readonly sha256: string;
   /** Target of a symbolic link as written. */
   readonly target: string;
 }
 
-/** The entries of a package that may be placed on a server, or why some may not. */
+/** The entries of a package that may be uploaded to a server, and findings about the others. */
 export interface JudgedEntries {
-  /** The leading folder that every path had and no entry has any more; empty when there is none. */
+  /** The common leading directory that was stripped from all entries; empty if there is none. */
   readonly root: string;
   readonly entries: ReadonlyMap<string, PackageEntry>;
-  /** All of them by the paths that they were found at, also what stands beside the leading folder. */
+  /** All valid entries with their original paths, including those outside the leading directory. */
   readonly found: readonly PackageEntry[];
   readonly findings: readonly Finding[];
 }
 
-/** Names of the compose file of a folder; the first that is there counts (compose-go, cli, DefaultFileNames). */
+/** Compose file names in order of precedence (compose-go, cli, DefaultFileNames). */
 export const composeFileNames = [
   "compose.yaml",
   "compose.yml",
@@ -37,7 +37,7 @@ export const composeFileNames = [
   "docker-compose.yaml",
 ] as const;
 
-/** Judges what a directory or tar holds: nothing of it may reach outside the folder it is unpacked in. */
+/** Validates the entries of a directory or tar. None may escape the directory into which it is extracted. */
 export function judgeEntries(found: readonly FoundEntry[]): JudgedEntries {
   const findings: Finding[] = [];
   const kept = new Map<string, PackageEntry>();
@@ -53,9 +53,9 @@ export function judgeEntries(found: readonly FoundEntry[]): JudgedEntries {
     if (above === undefined) continue;
     findings.push(
       fileFinding("package-file", path, {
-        message: "lies below something that is no folder",
+        message: "has a parent that is not a directory",
         found: `${above} is a ${kept.get(above)?.kind}`,
-        remedy: "ask the vendor for a sound package: unpacking it would write elsewhere",
+        remedy: "ask the vendor for a valid package: extracting this one would write to another path",
       }),
     );
   }
@@ -73,8 +73,8 @@ export function judgeEntries(found: readonly FoundEntry[]): JudgedEntries {
 }
 
 const again = {
-  message: "stands twice in the package",
-  remedy: "ask the vendor for a sound package: which of the two counts depends on who unpacks it",
+  message: "occurs twice in the package",
+  remedy: "ask the vendor for a valid package: which entry wins depends on the extraction tool",
 };
 
 function entryOf({ kind, mode, size, sha256, target }: FoundEntry, path: string): PackageEntry {
@@ -84,7 +84,7 @@ function entryOf({ kind, mode, size, sha256, target }: FoundEntry, path: string)
 }
 
 function problemOf({ path, kind, mode, target }: FoundEntry, normal: string) {
-  const remedy = "take it out of the package, or ask the vendor for a sound one";
+  const remedy = "remove it from the package, or ask the vendor for a valid package";
   if (path.startsWith("/"))
     return { message: "is an absolute path", found: path, allowed: "a path inside the package", remedy };
   if (path.split("/").includes(".."))
@@ -94,13 +94,13 @@ function problemOf({ path, kind, mode, target }: FoundEntry, normal: string) {
       allowed: "a path inside the package",
       remedy,
     };
-  // biome-ignore lint/suspicious/noControlCharactersInRegex: these are what is looked for
+  // biome-ignore lint/suspicious/noControlCharactersInRegex: the pattern detects control characters
   if (/[\u0000-\u001f\u007f\ufffd]/.test(path))
     return { message: "has a name with control characters, or one that is not UTF-8", remedy };
   if (kind === "device" || kind === "fifo" || kind === "other")
     return {
       message: `is a ${kind === "other" ? "special file" : kind}`,
-      allowed: "files, folders and links",
+      allowed: "files, directories and links",
       remedy,
     };
   if (kind === "file" && (mode & 0o6000) !== 0)
@@ -115,7 +115,7 @@ function problemOf({ path, kind, mode, target }: FoundEntry, normal: string) {
   return undefined;
 }
 
-/** Path that a link at `path` points to; nothing when that is not in the package. */
+/** Resolves the target of the link at `path`. Returns undefined if it is outside the package. */
 function targetOf(path: string, target: string): string | undefined {
   if (target.startsWith("/") || target === "") return undefined;
   const resolved = posix.normalize(posix.join(posix.dirname(path), target)).replace(/\/$/, "");
@@ -123,8 +123,8 @@ function targetOf(path: string, target: string): string | undefined {
 }
 
 /**
- * The one folder around the whole package: the only one at the top, with services' folders in it. What macOS writes
- * beside files (`._name`) does not count.
+ * Returns the directory that wraps the whole package: the only top-level entry, if it contains service directories.
+ * macOS metadata files (`._name`) are ignored.
  */
 function leadingFolder(paths: readonly string[]): string {
   const tops = new Set(paths.map((path) => path.split("/")[0] ?? "").filter((top) => !top.startsWith("._")));
@@ -138,7 +138,7 @@ function leadingFolder(paths: readonly string[]): string {
 }
 
 /**
- * Checksum of a listing, the same on every machine. For a directory it is what this prints, run in it:
+ * Computes a machine-independent checksum of a listing. For a directory it equals the output of this command:
  * `{ find . -type f -exec sha256sum {} +; find . -type f -perm /111 -printf 'executable  %p\n'; find . -type l -printf
  * 'link to %l  %p\n'; } | LC_ALL=C sort | sha256sum`
  */
@@ -157,13 +157,13 @@ export function listingDigest(entries: Iterable<PackageEntry>): string {
   return sha256(Buffer.concat(sorted));
 }
 
-/** The entry at a path, links followed; nothing when there is none. */
+/** Returns the entry at a path, following links, or undefined. */
 export function entryAt(files: Pick<PackageFiles, "entries">, path: string): PackageEntry | undefined {
   const followed = follow(files, path);
   return followed === undefined ? undefined : files.entries.get(followed);
 }
 
-/** Where a path leads, links followed; nothing when they go round in circles. */
+/** Resolves the links in a path. Returns undefined for a link cycle. */
 function follow({ entries }: Pick<PackageFiles, "entries">, path: string): string | undefined {
   let at = posix.normalize(path).replace(/\/$/, "");
   for (let hops = 0; hops < 20; hops++) {
@@ -179,8 +179,8 @@ function follow({ entries }: Pick<PackageFiles, "entries">, path: string): strin
 }
 
 /**
- * What lies at a path of the package and below it, links followed: each with the path that who looks there sees. What a
- * linked folder holds stands below the link; a link that leads nowhere, or back into a folder around it, holds nothing.
+ * Lists the entries at and below a path, following links. The contents of a linked directory are listed below the
+ * link. Dangling links and links to an ancestor directory are skipped.
  */
 export function entriesBelow(files: Pick<PackageFiles, "entries">, path: string): PackageEntry[] {
   const look = (at: string, around: readonly string[]): PackageEntry[] => {
@@ -195,17 +195,17 @@ export function entriesBelow(files: Pick<PackageFiles, "entries">, path: string)
   return look(posix.normalize(path), []).sort((a, b) => (a.path < b.path ? -1 : 1));
 }
 
-/** Names in a folder of the package. */
+/** Lists the names in a package directory. */
 function namesIn({ entries }: Pick<PackageFiles, "entries">, folder: string): string[] {
   const prefix = folder === "." ? "" : `${folder}/`;
   const below = [...entries.keys()].filter((path) => path.startsWith(prefix));
   return [...new Set(below.map((path) => path.slice(prefix.length).split("/")[0] ?? ""))];
 }
 
-/** Files that hold a folder's place in an archive or a repository and are nobody's content. */
+/** Placeholder files that only keep an empty directory in an archive or a repository. */
 const placeholders = [".gitkeep", ".keep", ".gitignore"];
 
-/** Whether a path of the package has content: a file, or a folder with more in it than placeholders. */
+/** Checks whether a package path is a file, or a directory that contains more than placeholders. */
 export function hasContent(files: Pick<PackageFiles, "entries">, path: string): boolean {
   if (entryAt(files, path)?.kind === "file") return true;
   return entriesBelow(files, path).some(
@@ -213,7 +213,7 @@ export function hasContent(files: Pick<PackageFiles, "entries">, path: string): 
   );
 }
 
-/** Folders above a path, the nearest first. */
+/** Returns a path's ancestor directories, nearest first. */
 function parents(path: string): string[] {
   const parts = path.split("/").slice(0, -1);
   return parts.map((_, at) => parts.slice(0, parts.length - at).join("/"));

@@ -2,100 +2,100 @@ import type { Finding, RuleDescription } from "../../../config/findings.js";
 import { isCredential, maskText } from "../credential.js";
 import type { Place } from "./types.js";
 
-/** What is checked of a vendor's package wherever a stack is planned; of its image archives by `pulumi preview` and `up` only. */
+/** Rules for a vendor's package, checked whenever a stack is planned. Only `preview` and `up` check image archives. */
 export const packageRules = [
   {
     id: "package-missing",
     severity: "error",
-    holds: "the package is a directory or a tar that can be read",
+    holds: "the package is a readable directory or tar",
     source: "own",
   },
   {
     id: "package-digest",
     severity: "error",
-    holds: "the package is the one whose checksum the stack pins",
-    source: "own: what is placed on servers is what was reviewed",
+    holds: "the package matches the checksum that the stack pins",
+    source: "own: only the reviewed package is deployed",
   },
   {
     id: "package-pin",
     severity: "error",
     holds:
-      "the package and each archive of images has one checksum, in the stack file or in its file of checksums",
-    source: "own: what is placed on servers is what was reviewed",
+      "the package and each image archive have exactly one checksum, in the stack file or the checksum file",
+      source: "own: only the reviewed package is deployed",
   },
   {
     id: "package-file",
     severity: "error",
-    holds: "every file of the package is a file, folder or link that stays inside it",
+    holds: "every entry of the package is a file, directory or link that stays inside it",
     source: "own: it is written on servers as root",
   },
   {
     id: "compose-file-twice",
     severity: "warning",
-    holds: "a folder has one compose file",
+    holds: "a directory has only one compose file",
     source:
       "own: Compose takes the first of compose.yaml, compose.yml, docker-compose.yml, docker-compose.yaml",
   },
   {
     id: "compose-yaml",
     severity: "error",
-    holds: "a compose file is YAML, each key written once",
+    holds: "a compose file is valid YAML without duplicate keys",
     source: "YAML 1.2, Compose specification",
   },
   {
     id: "compose-key",
     severity: "error",
-    holds: "every key of a compose file is one that becomes something here",
+    holds: "every key of a compose file is supported",
     source:
-      "own: a key that is left out silently is another service; the table: docs/reference/wefe-compose-keys.md",
+      "own: silently dropping a key would change the service; see docs/reference/wefe-compose-keys.md",
   },
   {
     id: "compose-value",
     severity: "error",
-    holds: "a value of a compose file can be had here",
-    source: "Compose specification, and what Docker over SSH can do",
+    holds: "every value of a compose file is valid and supported",
+    source: "Compose specification, and the capabilities of Docker over SSH",
   },
   {
     id: "compose-variable",
     severity: "error",
     holds: "a variable of a compose file has a value, from `.env` or as a default",
-    source: "own: Compose would put nothing in its place",
+    source: "own: Compose would substitute an empty string",
   },
   {
     id: "compose-mount",
     severity: "error",
-    holds: "a service sees content of its package, data, and no other file of its server",
-    source: "own: the Docker socket and the system's folders are the server itself",
+    holds: "a service mounts only package content and data, not other host files",
+    source: "own: the Docker socket and system directories grant control of the server",
   },
   {
     id: "compose-data-nested",
     severity: "warning",
-    holds: "data of one service does not lie inside data of another",
-    source: "own: each path becomes a volume of its own, so one would not see the other's files",
+    holds: "one service's data is not inside another's",
+    source: "own: each path becomes a separate volume, so one service would not see the other's files",
   },
   {
     id: "compose-source-twice",
     severity: "warning",
-    holds: "a mounted path stands in the service's folder or at the package's root, not in both",
-    source: "own: which one the vendor's tool takes depends on the folder it runs Compose in",
+    holds: "a mounted path exists in the service's directory or at the package root, not in both",
+    source: "own: the vendor's tool would choose depending on the directory in which it runs Compose",
   },
   {
     id: "compose-service-twice",
     severity: "error",
-    holds: "one service of the package bears a name",
-    source: "own: they find each other by name",
+    holds: "service names are unique in the package",
+    source: "own: services find each other by name",
   },
   {
     id: "compose-dependency",
     severity: "error",
-    holds: "a service depends on services of its package, and on none that waits for it",
+    holds: "a service depends only on services of its package, without cycles",
     source: "Compose specification",
   },
   {
     id: "package-image-missing",
     severity: "error",
     holds: "every image of the package's services is in an archive for the architecture of their servers",
-    source: "own: read before anything is sent",
+    source: "own: checked before anything is uploaded",
   },
   {
     id: "package-image-architecture",
@@ -106,39 +106,39 @@ export const packageRules = [
   {
     id: "package-image-twice",
     severity: "error",
-    holds: "an image's name means one image in all archives of an architecture",
+    holds: "an image name refers to the same image in all archives of an architecture",
     source: "own: the later `docker load` would win",
   },
   {
     id: "overlay-missing",
     severity: "warning",
-    holds: "a key that the stack sets stands in the package's file already",
+    holds: "a key that the stack sets already exists in the package's file",
     source: "own: a key that a release renamed would be set without effect",
   },
   {
     id: "overlay-twice",
     severity: "warning",
-    holds: "a key that the stack sets stands in the package's file once",
+    holds: "a key that the stack sets occurs only once in the package's file",
     source: "java.util.Properties: the last one counts",
   },
   {
     id: "overlay-encoding",
     severity: "error",
     holds: "a file of the package in which the stack sets a value is UTF-8",
-    source: "own: what cannot be read cannot be written back",
+    source: "own: a file that cannot be decoded cannot be rewritten",
   },
   {
     id: "overlay-place",
     severity: "error",
-    holds: "the package's file has the place whose value the stack sets",
+    holds: "the package's file contains the setting that the stack overrides",
     source: "own",
   },
 ] as const satisfies readonly RuleDescription[];
 
-/** Id of one of them. */
+/** ID of a package rule. */
 export type PackageRule = (typeof packageRules)[number]["id"];
 
-/** What there is to say, besides where. */
+/** The content of a finding, without its path and rule. */
 export interface PackageComplaint {
   readonly message: string;
   readonly found?: string;
@@ -146,17 +146,17 @@ export interface PackageComplaint {
   readonly remedy: string;
 }
 
-/** A finding about the package as a whole. */
+/** Creates a finding for the whole package. */
 export function packageFinding(rule: PackageRule, complaint: PackageComplaint): Finding {
   return { path: "wefe.package", rule, severity: severityOf(rule), ...shown("", complaint) };
 }
 
-/** A finding about a file of the package. */
+/** Creates a finding for a package file. */
 export function fileFinding(rule: PackageRule, file: string, complaint: PackageComplaint): Finding {
   return { ...packageFinding(rule, complaint), path: `wefe.package: ${file}` };
 }
 
-/** A finding about a key at a line of the package: `wefe.package: FILE:LINE KEY`. */
+/** Creates a finding for a key in a package file: `wefe.package: FILE:LINE KEY`. */
 export function keyFinding(
   rule: PackageRule,
   place: Place,
@@ -166,7 +166,7 @@ export function keyFinding(
   return { ...packageFinding(rule, shown(key, complaint)), path: pathOfKey(place, key) };
 }
 
-/** What is said of a value without a password in it: findings go to logs. */
+/** Masks credentials in the found value, because findings are logged. */
 function shown(key: string, complaint: PackageComplaint): PackageComplaint {
   const { found } = complaint;
   if (found === undefined) return complaint;
@@ -176,7 +176,7 @@ function shown(key: string, complaint: PackageComplaint): PackageComplaint {
   };
 }
 
-/** How findings call a key of one of the package's files. */
+/** Formats the finding path of a key in a package file. */
 export function pathOfKey({ file, line }: Place, key: string): string {
   return `wefe.package: ${file}:${line} ${key}`.trim();
 }

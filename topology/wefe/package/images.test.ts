@@ -30,7 +30,7 @@ const need = (
 });
 const path = "wefe.package: mysql/docker-compose.yml:3 services.mysql.image";
 
-test("an image is found by the name that the compose file gives it, for each architecture in its archive", () => {
+test("an image is found by its compose name in the archive of each architecture", () => {
   const { images, findings } = findVendorImages(
     [need("hub.example.com/mysql:5.7.24", "amd64", "arm64")],
     [x86, arm],
@@ -56,7 +56,7 @@ test.each([
     finding: {
       rule: "package-image-missing",
       message: "no archive for amd64 holds the image mysql",
-      found: "of that name there is mysql:5.7.24",
+      found: "other tags: mysql:5.7.24",
     },
   },
   {
@@ -87,13 +87,13 @@ test.each([
       found: `vendor/x86_64/allImages.tar has ${idOf("a")}, extra.tar has ${idOf("e")}`,
     },
   },
-])("told: $why", ({ needed, archives, finding }) => {
+])("an unusable image is reported: $why", ({ needed, archives, finding }) => {
   const result = findVendorImages([needed], archives);
   expect(result.images).toEqual([]);
   expect(result.findings).toMatchObject([{ path, severity: "error", ...finding }]);
 });
 
-test("of an image for several architectures in one archive the fitting one is taken", () => {
+test("the matching image is selected from a multi-architecture archive", () => {
   const both = [image("f", "arm64", "redis:6"), image("g", "amd64", "redis:6")];
   const archives: VendorArchive[] = [
     { path: "both.tar", arch: "amd64", images: both },
@@ -107,7 +107,7 @@ test("of an image for several architectures in one archive the fitting one is ta
   ]);
 });
 
-test("the same image in two archives is one", () => {
+test("the same image in two archives counts once", () => {
   const again = { ...x86, path: "again.tar" };
   expect(findVendorImages([need("mysql:5.7.24", "amd64")], [x86, again])).toMatchObject({
     findings: [],
@@ -117,9 +117,9 @@ test("the same image in two archives is one", () => {
 
 test.each([
   { why: "of the architecture that it is listed for", archive: x86, findings: [] },
-  { why: "of several, which are judged one by one", archive: arm, findings: [] },
+  { why: "of several architectures, which are validated individually", archive: arm, findings: [] },
   {
-    why: "of another only",
+    why: "of another architecture only",
     archive: { ...x86, arch: "arm64" as const },
     findings: [
       {

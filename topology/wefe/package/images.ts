@@ -8,17 +8,17 @@ import type { Place } from "./types.js";
 /** Architectures as Go names them. */
 type Architecture = "amd64" | "arm64";
 
-/** An image that services of the package run, and on servers of which architectures. */
+/** An image that the package's services run, with the architectures of their servers. */
 export interface NeededVendorImage {
   /** As the compose file writes it. */
   readonly reference: string;
-  /** A service that runs it, and where that is described. */
+  /** A service that runs it. `place` is the service's location. */
   readonly service: string;
   readonly place: Place;
   readonly architectures: readonly Architecture[];
 }
 
-/** Where an image for one architecture is. */
+/** The location of an image for one architecture. */
 export interface FoundVendorImage {
   readonly reference: string;
   readonly arch: Architecture;
@@ -26,7 +26,7 @@ export interface FoundVendorImage {
   readonly image: VendorArchive["images"][number];
 }
 
-/** Whether an archive is one for another architecture as a whole: of one for several, what is needed is judged alone. */
+/** Reports an archive without any image for its architecture. Mixed archives are validated per image. */
 export function wrongArchive({ path, arch, images }: VendorArchive): Finding[] {
   const others = [...new Set(images.map(({ architecture }) => architecture))].sort(byName);
   if (images.length === 0 || others.includes(arch)) return [];
@@ -43,12 +43,12 @@ export function wrongArchive({ path, arch, images }: VendorArchive): Finding[] {
   ];
 }
 
-/** The first names of many. */
+/** Formats the first three tags. */
 function shown(tags: readonly string[]): string {
   return tags.length > 3 ? `${tags.slice(0, 3).join(", ")} …` : tags.join(", ");
 }
 
-/** Finds each needed image in the archives of its architecture, by the name that the compose file gives it. */
+/** Finds each needed image by its compose name in the archives of its architecture. */
 export function findVendorImages(
   needed: readonly NeededVendorImage[],
   archives: readonly VendorArchive[],
@@ -89,9 +89,9 @@ function findOne(
   const other = here.find(({ image }) => image.id !== first.image.id);
   if (other !== undefined)
     return complaint("package-image-twice", need, {
-      message: `two archives for ${arch} have another image ${reference} each`,
+      message: `two archives for ${arch} contain different images named ${reference}`,
       found: `${first.path} has ${first.image.id}, ${other.path} has ${other.image.id}`,
-      remedy: "take one of the archives out of wefe.package.images: nobody can tell which is meant",
+      remedy: "remove one of the archives from wefe.package.images",
     });
   if (first.image.architecture !== arch)
     return complaint("package-image-architecture", need, {
@@ -115,7 +115,7 @@ function missing(
     elsewhere !== undefined
       ? `only among the archives for ${elsewhere}`
       : near.length > 0
-        ? `of that name there is ${near.join(", ")}`
+        ? `other tags: ${near.join(", ")}`
         : undefined;
   return complaint("package-image-missing", need, {
     message: `no archive for ${arch} holds the image ${need.reference}`,

@@ -13,7 +13,7 @@ const { services } = readComposePackage(
 );
 
 test.each([
-  { name: "mysql", found: ["backup", "db"], why: "the folder's" },
+  { name: "mysql", found: ["backup", "db"], why: "by its directory" },
   { name: "redis", found: ["redis"], why: "by its key" },
   { name: "welab-iam", found: ["iam"], why: "by its container's name" },
   { name: "nacos", found: [], why: "the package has none" },

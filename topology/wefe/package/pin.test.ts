@@ -4,22 +4,22 @@ import { pinFindings } from "./pin.js";
 describe("the pinned checksum", () => {
   const pin = { path: "vendor/it's.tar", kind: "tar", expected: "aa", found: "bb" } as const;
 
-  test("what is there is what was reviewed", () => {
+  test("is accepted if it matches, ignoring case", () => {
     expect(pinFindings({ ...pin, found: "aa" })).toEqual([]);
     expect(pinFindings({ ...pin, expected: "AA", found: "aa" })).toEqual([]);
   });
 
-  test("another one is refused with both, and with how to get the value", () => {
+  test("is rejected on a mismatch, with both values and the command that prints it", () => {
     expect(pinFindings(pin)).toEqual([
       {
         path: "wefe.package",
         rule: "package-digest",
         severity: "error",
-        message: "vendor/it's.tar is not the one that the stack pins",
+        message: "vendor/it's.tar does not match the pinned checksum",
         found: "the file has sha256 bb",
         allowed: "aa",
         remedy:
-          "get the one that was reviewed, or, once this one is, pin its checksum; it is printed by: sha256sum 'vendor/it'\\''s.tar'",
+          "restore the reviewed version, or review this one and pin the output of: sha256sum 'vendor/it'\\''s.tar'",
       },
     ]);
   });

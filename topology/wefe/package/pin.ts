@@ -1,32 +1,32 @@
 import type { Finding } from "../../../config/findings.js";
 import { packageFinding } from "./findings.js";
 
-/** A package or archive of images as the stack names it. */
+/** A package or image archive with its expected and actual checksum. */
 export interface Pinned {
-  /** As the stack file writes it. */
+  /** As in the stack file. */
   readonly path: string;
   readonly kind: "tar" | "directory";
-  /** Checksum in hexadecimal that the stack pins; nothing where it pins none, which is told elsewhere. */
+  /** The pinned checksum in hexadecimal. Undefined if there is none, which is reported elsewhere. */
   readonly expected: string | undefined;
-  /** Checksum in hexadecimal of what is there. */
+  /** The actual checksum in hexadecimal. */
   readonly found: string;
 }
 
-/** Whether what is there is what the stack pins; if not, what to do. */
+/** Reports a mismatch with the pinned checksum. */
 export function pinFindings({ path, kind, expected, found }: Pinned): Finding[] {
   if (expected === undefined || found === expected.toLowerCase()) return [];
-  const what = kind === "tar" ? "file" : "folder's listing";
+  const what = kind === "tar" ? "file" : "directory listing";
   return [
     packageFinding("package-digest", {
-      message: `${path} is not the one that the stack pins`,
+      message: `${path} does not match the pinned checksum`,
       found: `the ${what} has sha256 ${found}`,
       allowed: expected,
-      remedy: `get the one that was reviewed, or, once this one is, pin its checksum; it is printed by: ${digestCommand(path, kind)}`,
+      remedy: `restore the reviewed version, or review this one and pin the output of: ${digestCommand(path, kind)}`,
     }),
   ];
 }
 
-/** The shell command that prints the checksum to pin. */
+/** Returns the shell command that prints the checksum to pin. */
 export function digestCommand(path: string, kind: Pinned["kind"]): string {
   const quoted = `'${path.replaceAll("'", `'\\''`)}'`;
   if (kind === "tar") return `sha256sum ${quoted}`;

@@ -19,7 +19,7 @@ const pins = (change: object, text = lines) =>
   pinsOf({ ...settings, ...change }, "/project", parseChecksums(text));
 
 test.each([
-  { why: "in the file of checksums", change: {}, text: lines },
+  { why: "in the checksum file", change: {}, text: lines },
   {
     why: "in the stack file",
     change: {
@@ -29,24 +29,24 @@ test.each([
     },
     text: "",
   },
-  { why: "in both, alike", change: { sha256: a }, text: lines },
-  { why: "one here, one there", change: { sha256: a }, text: `${b}  x86_64/all.tar\n` },
-  { why: "twice in the file, alike", change: {}, text: `${lines}${a}  ./wefe.tar\n` },
+  { why: "identically in both files", change: { sha256: a }, text: lines },
+  { why: "in different files", change: { sha256: a }, text: `${b}  x86_64/all.tar\n` },
+  { why: "by two identical lines", change: {}, text: `${lines}${a}  ./wefe.tar\n` },
 ])("a package and its archive are pinned $why", ({ change, text }) => {
   const { of, findings } = pins(change, text);
   expect(findings).toEqual([]);
   expect([...of]).toEqual(all);
 });
 
-describe("told with its place in the stack file", () => {
+describe("an invalid pin is reported with its path in the stack file", () => {
   test.each([
     {
       why: "no pin at all",
       change: { checksums: undefined },
       text: "",
       found: [
-        { path: "wefe.package.sha256", message: "nothing pins vendor/wefe.tar", found: "no checksum" },
-        { path: "wefe.package.images.amd64[0].sha256", message: "nothing pins vendor/x86_64/all.tar" },
+        { path: "wefe.package.sha256", message: "vendor/wefe.tar is not pinned", found: "no checksum" },
+        { path: "wefe.package.images.amd64[0].sha256", message: "vendor/x86_64/all.tar is not pinned" },
       ],
     },
     {
@@ -58,7 +58,7 @@ describe("told with its place in the stack file", () => {
           path: "wefe.package.images.amd64[0].sha256",
           found: "no checksum here, and no line for it in vendor/SHA256SUMS",
           remedy:
-            "add its line to vendor/SHA256SUMS, with its path relative to that file, or write wefe.package.images.amd64[0].sha256; ./consortium wefe-package PATH prints both for what was reviewed",
+            "add its line to vendor/SHA256SUMS, with its path relative to that file, or set wefe.package.images.amd64[0].sha256; ./consortium wefe-package PATH prints both for a reviewed file",
         },
       ],
     },
@@ -86,7 +86,7 @@ describe("told with its place in the stack file", () => {
       ],
     },
     {
-      why: "a line that is none",
+      why: "an invalid line",
       change: {},
       text: `${lines}wefe.tar\n`,
       found: [{ path: "wefe.package.checksums", found: "line 3" }],

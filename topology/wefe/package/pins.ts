@@ -4,12 +4,12 @@ import type { WefeSettings } from "../../../config/wefe/schema.js";
 import { type Checksums, linesFor } from "./checksums.js";
 import { packageFinding } from "./findings.js";
 
-/** A package as the stack file names it. */
+/** The package settings of the stack file. */
 export type PackageSettings = Omit<WefeSettings["package"], "rights">;
 
-/** What the stack pins. */
+/** The checksums that the stack pins. */
 export interface Pins {
-  /** SHA-256 in hexadecimal by the path that the stack file writes; none for what is pinned nowhere or by two. */
+  /** Hexadecimal SHA-256 by configured path. Files without a pin, or with conflicting pins, are omitted. */
   readonly of: ReadonlyMap<string, string>;
   readonly findings: readonly Finding[];
 }
@@ -17,18 +17,18 @@ export interface Pins {
 interface Pinnable {
   readonly path: string;
   readonly sha256?: string | undefined;
-  /** Where its checksum stands in the configuration. */
+  /** Configuration path of its checksum. */
   readonly at: string;
 }
 
-/** The pins by what the stack file and its file of checksums say; why some are missing. */
+/** Collects the pins from the stack file and its checksum file, and reports missing or conflicting ones. */
 export function pinsOf(settings: PackageSettings, directory: string, checksums: Checksums): Pins {
   const { checksums: file } = settings;
   const of = new Map<string, string>();
   const findings: Finding[] = [];
   if (checksums.unreadable.length > 0)
     findings.push(
-      unusableChecksums(`${file} has lines that are no checksums`, `line ${checksums.unreadable.join(", ")}`),
+      unusableChecksums(`${file} has invalid lines`, `line ${checksums.unreadable.join(", ")}`),
     );
   const folder = join(directory, dirname(file ?? ""));
   for (const one of pinnables(settings)) {
@@ -45,7 +45,7 @@ export function pinsOf(settings: PackageSettings, directory: string, checksums: 
   return { of, findings };
 }
 
-/** The package and its archives in the order of the stack file. */
+/** Lists the package and its archives in stack file order. */
 function pinnables({ path, sha256, images }: PackageSettings): Pinnable[] {
   const archives = (["amd64", "arm64"] as const).flatMap((arch) =>
     images[arch].map((one, at): Pinnable => ({ ...one, at: `wefe.package.images.${arch}[${at}].sha256` })),
@@ -53,7 +53,7 @@ function pinnables({ path, sha256, images }: PackageSettings): Pinnable[] {
   return [{ path, sha256, at: "wefe.package.sha256" }, ...archives];
 }
 
-/** Why the file of checksums cannot be used. */
+/** Creates the finding for an unusable checksum file. */
 export function unusableChecksums(message: string, found: string): Finding {
   return {
     ...packageFinding("package-pin", {
@@ -61,7 +61,7 @@ export function unusableChecksums(message: string, found: string): Finding {
       found,
       allowed: "lines `HEX  PATH` as sha256sum writes them",
       remedy:
-        "write it with sha256sum FILE… > SHA256SUMS beside the files, or correct wefe.package.checksums (relative to the project)",
+        "create it with sha256sum FILE… > SHA256SUMS in the files' directory, or correct wefe.package.checksums (relative to the project)",
     }),
     path: "wefe.package.checksums",
   };
@@ -70,13 +70,13 @@ export function unusableChecksums(message: string, found: string): Finding {
 function unpinned({ path, at }: Pinnable, file: string | undefined): Finding {
   const inFile =
     file === undefined
-      ? "name a file of checksums in wefe.package.checksums"
+      ? "set wefe.package.checksums to a checksum file"
       : `add its line to ${file}, with its path relative to that file`;
   return {
     ...packageFinding("package-pin", {
-      message: `nothing pins ${path}`,
+      message: `${path} is not pinned`,
       found: file === undefined ? "no checksum" : `no checksum here, and no line for it in ${file}`,
-      remedy: `${inFile}, or write ${at}; ./consortium wefe-package PATH prints both for what was reviewed`,
+      remedy: `${inFile}, or set ${at}; ./consortium wefe-package PATH prints both for a reviewed file`,
     }),
     path: at,
   };
@@ -87,7 +87,7 @@ function twoPins({ path, at }: Pinnable, pins: readonly { sha256: string; where:
     ...packageFinding("package-pin", {
       message: `${path} is pinned to two checksums`,
       found: pins.map(({ sha256, where }) => `${where} has ${sha256}`).join(", "),
-      remedy: "keep the one of what was reviewed, in one place",
+      remedy: "keep only the checksum of the reviewed file",
     }),
     path: at,
   };

@@ -1,6 +1,6 @@
 /**
- * A vendor's package as plain data: its files, and the services that its compose files describe. What is read here is
- * the vendor's word; the planner decides what becomes of it.
+ * A vendor's package as plain data: its files, and the services that its compose files define. These types hold the
+ * vendor's values, before the planner changes them.
  */
 import type { ContainerOptions, Healthcheck } from "../../model/service.js";
 
@@ -8,11 +8,11 @@ import type { ContainerOptions, Healthcheck } from "../../model/service.js";
 export interface Place {
   /** Path in the package. */
   readonly file: string;
-  /** From 1. */
+  /** 1-based. */
   readonly line: number;
 }
 
-/** What stands at a path of the package. Paths are relative to its root, without `./`. */
+/** An entry of the package. Paths are relative to its root, without `./`. */
 export type PackageEntry =
   | {
       readonly kind: "file";
@@ -32,19 +32,19 @@ export type PackageEntry =
       readonly target: string;
     };
 
-/** The files of a package, whatever it was read from. */
+/** The files of a package, from a tar or a directory. */
 export interface PackageFiles {
-  /** By path, in the order of paths. */
+  /** Keyed and sorted by path. */
   readonly entries: ReadonlyMap<string, PackageEntry>;
   /** Checksum in hexadecimal: of the tar, or of the directory's listing. */
   readonly digest: string;
-  /** Text of a file, links followed; nothing when there is no such file. */
+  /** Returns a file's text, following links, or undefined if it does not exist. */
   text(path: string): string | undefined;
 }
 
 /** A port that a service publishes on its server; always TCP. */
 export interface VendorPort {
-  /** Address of the server it is bound to; absent: all of them. */
+  /** Host address to bind to. Default: all addresses. */
   readonly address?: string;
   readonly published: number;
   /** Port in the container. */
@@ -53,9 +53,9 @@ export interface VendorPort {
   readonly name?: string;
 }
 
-/** What a service sees of its server. */
+/** A mount of a service. */
 export type VendorMount =
-  /** Content of the package: placed on the server, then bound. */
+  /** Package content: uploaded to the server, then bind-mounted. */
   | {
       readonly kind: "package";
       /** Path in the package. */
@@ -63,12 +63,12 @@ export type VendorMount =
       readonly path: string;
       readonly access: "read" | "write";
     }
-  /** One of a few files of the system, bound as it is. */
+  /** One of a few allowed system files, bind-mounted. */
   | { readonly kind: "system"; readonly source: string; readonly path: string; readonly access: "read" }
-  /** Data: a volume of ours. */
+  /** Data: a volume that the stack manages. */
   | {
       readonly kind: "data";
-      /** As the file says it: a path on the server or a volume's name; empty for a volume without one. */
+      /** As written: a host path or a volume name; empty for an anonymous volume. */
       readonly source: string;
       /** Name for the volume, the same for the same source in every service of the package. */
       readonly volume: string;
@@ -76,7 +76,7 @@ export type VendorMount =
       readonly access: "read" | "write";
     };
 
-/** When a dependency lets a service start. */
+/** A service's startup dependency. */
 export interface VendorDependency {
   readonly service: string;
   readonly condition: "started" | "healthy";
@@ -84,13 +84,13 @@ export interface VendorDependency {
   readonly missing: "refused" | "allowed";
 }
 
-/** Where a service stands in the network. */
+/** A service's network attachment. */
 export type VendorAttachment =
   | { readonly kind: "host" }
   | { readonly kind: "none" }
   | {
       readonly kind: "bridge";
-      /** Key in the compose files' `networks`, `default` where none is named, `bridge` for the engine's own. */
+      /** Key in `networks`; `default` if none is given, `bridge` for Docker's default bridge. */
       readonly network: string;
       readonly aliases: readonly string[];
     };
@@ -99,9 +99,9 @@ export type VendorAttachment =
 export interface VendorService {
   /** Its key under `services`. */
   readonly name: string;
-  /** Folder of its compose file in the package; empty for the top one. */
+  /** Directory of its compose file; empty for the package root. */
   readonly folder: string;
-  /** Where it is described. */
+  /** Location of its definition. */
   readonly place: Place;
   /** As written, e.g. `mysql:5.7.24`. */
   readonly image: string;
@@ -114,29 +114,29 @@ export interface VendorService {
   readonly hosts: Readonly<Record<string, string>>;
   readonly ports: readonly VendorPort[];
   readonly mounts: readonly VendorMount[];
-  /** What the file limits; the rest is the planner's. */
+  /** The limits that the file sets. The planner supplies the others. */
   readonly limits: {
     readonly memoryMiB?: number;
     readonly cpus?: number;
-    /** `nofile`, the hard one. */
+    /** The hard `nofile` limit. */
     readonly openFiles?: number;
   };
   readonly dependsOn: readonly VendorDependency[];
   readonly containerName?: string;
   readonly attachment: VendorAttachment;
-  /** Docker's 10 where the file says nothing. */
+  /** Default: 10, as in Docker. */
   readonly stopSeconds: number;
-  /** `disabled`: also the image's own check is not run. */
+  /** `disabled` also turns off the image's own check. */
   readonly healthcheck?: Healthcheck | "disabled";
   readonly options: ContainerOptions;
 }
 
-/** A network that a compose file describes. */
+/** A network that a compose file defines. */
 export interface VendorNetwork {
   readonly name: string;
   readonly place: Place;
-  /** IPv4 range, e.g. `172.30.0.0/16`; absent: the engine chooses. */
+  /** IPv4 range, e.g. `172.30.0.0/16`. If absent, Docker chooses. */
   readonly subnet?: string;
-  /** `external`: another file of the package describes it, or it is there before. */
+  /** `external`: defined in another file of the package, or pre-existing. */
   readonly owner: "package" | "external";
 }

@@ -3,7 +3,7 @@ import type { Path } from "../../../config/findings.js";
 import type { Rule } from "../../rules/rule.js";
 import type { WefeStack } from "./subject.js";
 
-/** Addresses of existing middleware, with their places in the stack file. */
+/** Lists the addresses of existing middleware, with their paths in the stack file. */
 function existingOf({ wefe: { union, members } }: WefeStack): { path: Path; address: string }[] {
   const of = (base: Path, existing: Readonly<Record<string, string | undefined>>) =>
     Object.entries(existing).flatMap(([key, address]) =>
@@ -18,11 +18,11 @@ function existingOf({ wefe: { union, members } }: WefeStack): { path: Path; addr
 /** Loopback and unspecified addresses. In a container they mean the container itself. */
 const loopback = /^(127\.|0\.0\.0\.0$|localhost$|\[?::1?\]?$)/i;
 
-/** Every written address leads to a server, from every container. */
+/** Configured addresses must be reachable from containers. */
 export const noLoopback: Rule<WefeStack> = {
   id: "wefe-loopback",
   severity: "error",
-  holds: "no address of a union or of middleware is a loopback one",
+  holds: "no union or middleware address is a loopback address",
   source: "WeFe deployment manual, 3.3 and 7.2; WeFe FAQ 2.1: in a container it is the container itself",
   check(stack, at) {
     const { url } = stack.wefe.union;
@@ -36,8 +36,8 @@ export const noLoopback: Rule<WefeStack> = {
         at(path, {
           message: "in a container this address is the container itself",
           found: address,
-          allowed: "the server's address in the network that the others dial it in",
-          remedy: "take the address that `ip -brief address` shows on that server",
+          allowed: "an address at which the other servers reach that server",
+          remedy: "use the address that `ip -brief address` shows on that server",
         }),
       );
   },
@@ -47,17 +47,17 @@ export const noLoopback: Rule<WefeStack> = {
 export const existingAddress: Rule<WefeStack> = {
   id: "wefe-existing-address",
   severity: "error",
-  holds: "middleware that is there already is named by its address",
+  holds: "existing middleware is specified by IP address",
   source: "Compose specification: extra_hosts holds IP addresses",
   check(stack, at) {
     return existingOf(stack)
       .filter(({ address }) => isIP(address) === 0 && !loopback.test(address))
       .map(({ path, address }) =>
         at(path, {
-          message: "a host entry cannot hold a name",
+          message: "a host entry cannot point to a host name",
           found: address,
           allowed: "an IP address",
-          remedy: `write its address: getent hosts ${address}`,
+          remedy: `use its IP address: getent hosts ${address}`,
         }),
       );
   },

@@ -7,8 +7,8 @@ import { pathOf, type WefeStack } from "./subject.js";
 export const partArchitecture: Rule<WefeStack> = {
   id: "wefe-part-architecture",
   severity: "error",
-  holds: "optional parts flsql and visualfl stand on x86_64 servers",
-  source: "WeFe's manuals of federated SQL and visual learning",
+  holds: "the optional parts flsql and visualfl run on x86_64 servers",
+  source: "WeFe's federated SQL and visual learning manuals",
   check(stack, at) {
     return placedSidesOf(stack).flatMap((side) => {
       const server = stack.servers[side.server];
@@ -21,21 +21,21 @@ export const partArchitecture: Rule<WefeStack> = {
       );
       return [...parts].map((part) =>
         at([...pathOf(side), "optional"], {
-          message: `${part} is made for x86_64 only`,
+          message: `${part} supports only x86_64`,
           found: `${side.server} is ${server.arch}`,
           allowed: "a server with amd64",
-          remedy: `take ${part} out, or put the member on an x86_64 server`,
+          remedy: `remove ${part}, or move the member to an x86_64 server`,
         }),
       );
     });
   },
 };
 
-/** An ARM server states its level: it decides which images run, and a wrong one ends with "illegal instruction". */
+/** An ARM server's level selects the images. The wrong image exits with "illegal instruction". */
 export const armLevel: Rule<WefeStack> = {
   id: "wefe-arm-level",
   severity: "error",
-  holds: "of an ARM server with a side of WeFe it is said whether it is v8.2 or older",
+  holds: "an ARM server that runs WeFe declares whether it is v8.2 or older",
   source: "WeFe deployment manual, 7.9 and 7.10: MongoDB 5 and ClickHouse 22.8 need ARMv8.2-A",
   check(stack, at) {
     const names = new Set(placedSidesOf(stack).map(({ server }) => server));
@@ -43,11 +43,11 @@ export const armLevel: Rule<WefeStack> = {
       .filter((name) => stack.servers[name]?.arch === "arm64")
       .map((name) =>
         at(["servers", name, "arch"], {
-          message: "which images of MongoDB and ClickHouse run depends on the processor's level",
+          message: "the MongoDB and ClickHouse images depend on the CPU's ARM level",
           found: "arm64",
           allowed: "arm64-v8.2 or arm64-v8.0",
           remedy:
-            "write arm64-v8.2 where `grep -wo -m1 asimddp /proc/cpuinfo` prints something on it, else arm64-v8.0",
+            "set arm64-v8.2 if `grep -wo -m1 asimddp /proc/cpuinfo` prints a match on the server, otherwise arm64-v8.0",
         }),
       );
   },

@@ -8,17 +8,17 @@ import type { WefeStack } from "./subject.js";
 const MiB = 1024 ** 2;
 
 const figures = [
-  { key: "cpus", of: "cpus", what: "processors", unit: 1, show: (amount: number) => `${amount} processors` },
+  { key: "cpus", of: "cpus", what: "CPU", unit: 1, show: (amount: number) => `${amount} CPUs` },
   { key: "memory", of: "memoryMiB", what: "memory", unit: MiB, show: formatSize },
   { key: "disk", of: "diskMiB", what: "disk", unit: MiB, show: formatSize },
 ] as const;
 
-/** A server has at least what the manual's table says, even if its services would need less. */
+/** A server meets WeFe's minimum hardware requirements, even if its services would need less. */
 export const hardware: Rule<WefeStack> = {
   id: "wefe-hardware",
   severity: "error",
   holds:
-    "a server with a union or a member has what its row of the manual's table says; both sides on one server have 32 GiB",
+    "a server with a union or a member meets WeFe's hardware requirements; both sides on one server need 32 GiB",
   source: "WeFe deployment manual, 1 and 7.1",
   check(stack, at) {
     const sides = placedSidesOf(stack);
@@ -32,10 +32,10 @@ export const hardware: Rule<WefeStack> = {
         if (server[key] >= needed) return [];
         return [
           at(["servers", name, key], {
-            message: `too little ${what} for its row of the manual's table`,
+            message: `not enough ${what} for WeFe's hardware requirements`,
             found: show(server[key]),
             allowed: `${show(needed)} or more: ${sideRowName(own)}`,
-            remedy: "take a larger server, or write a lower tier for this side",
+            remedy: "use a larger server, or set a lower tier for this side",
           }),
         ];
       });

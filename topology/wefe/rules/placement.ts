@@ -3,11 +3,11 @@ import { type Rule, repeated } from "../../rules/rule.js";
 import { placedSidesOf, unionName } from "../sides.js";
 import { pathOf, type WefeStack } from "./subject.js";
 
-/** The union and every member are on servers that the stack knows. */
+/** The union and every member run on servers that the stack defines. */
 export const unknownServer: Rule<WefeStack> = {
   id: "wefe-unknown-server",
   severity: "error",
-  holds: "the union and every member stand on servers that the stack knows",
+  holds: "the union and every member run on servers that the stack defines",
   source: "own",
   needsServers: true,
   check(stack, at) {
@@ -18,51 +18,51 @@ export const unknownServer: Rule<WefeStack> = {
   },
 };
 
-/** A union is either placed here or already exists. */
+/** A union is either deployed by this stack or already exists. */
 export const unionPlace: Rule<WefeStack> = {
   id: "wefe-union-place",
   severity: "error",
-  holds: "a union has a server, or a URL where it is there already, and not both",
+  holds: "a union has either a server or the URL of an existing union, not both",
   source: "WeFe deployment manual, 3",
   check({ wefe: { union } }, at) {
     if ((union.server === undefined) !== (union.url === undefined)) return [];
     return [
       at(["wefe", "union"], {
         message:
-          union.server === undefined ? "nothing says where the union is" : "the union is in two places",
+          union.server === undefined ? "the union has no location" : "the union has two locations",
         found:
           union.server === undefined ? "neither server nor url" : `server ${union.server} and ${union.url}`,
-        allowed: "server: NAME to make one, or url: http://ADDRESS:8086/union-service/ to use one",
-        remedy: union.server === undefined ? "write one of them" : "take one of them out",
+        allowed: "server: NAME to create one, or url: http://ADDRESS:8086/union-service/ to use an existing one",
+        remedy: union.server === undefined ? "set one of them" : "remove one of them",
       }),
     ];
   },
 };
 
-/** A federation has a union of its own or a member: otherwise there is nothing to make. */
+/** A federation needs its own union or a member; otherwise there is nothing to deploy. */
 export const nothingPlaced: Rule<WefeStack> = {
   id: "wefe-nothing-placed",
   severity: "error",
-  holds: "a union is placed, or a member is",
+  holds: "the stack deploys a union or at least one member",
   source: "own",
   check({ wefe: { union, members } }, at) {
     if (union.server !== undefined || Object.keys(members).length > 0) return [];
     return [
       at(["wefe", "members"], {
-        message: "nothing would be made",
+        message: "nothing would be deployed",
         found: "no union on a server and no member",
         allowed: "a union on a server, or members",
-        remedy: "name a member and its server",
+        remedy: "add a member and its server",
       }),
     ];
   },
 };
 
-/** Two members are on different servers: their services would need the same ports, names and folders. */
+/** Members need separate servers, because their services use the same ports, names and directories. */
 export const memberServer: Rule<WefeStack> = {
   id: "wefe-member-server",
   severity: "error",
-  holds: "no two members stand on one server; a union and a member may",
+  holds: "no two members share a server; a union and a member may",
   source: "WeFe deployment manual, 1",
   check(stack, at) {
     const members = placedSidesOf(stack).filter(({ side }) => side === "member");
@@ -72,41 +72,39 @@ export const memberServer: Rule<WefeStack> = {
           message: "two members on one server",
           found: `${first?.name} and ${member.name} on ${member.server}`,
           allowed: "a server for each member",
-          remedy: "put one of them on another server",
+          remedy: "move one of them to another server",
         }),
       ),
     );
   },
 };
 
-/**
- * Names of members differ, and none is `union`: the names of containers and volumes begin with the name of their side.
- */
+/** Member names are unique and not `union`, because they prefix container and volume names. */
 export const memberName: Rule<WefeStack> = {
   id: "wefe-member-name",
   severity: "error",
-  holds: "no member is called union, and members' names differ in more than case",
-  source: "own: the name begins those of containers and volumes",
+  holds: "no member is named union, and member names are unique, ignoring case",
+  source: "own: the name prefixes container and volume names",
   check({ wefe: { members } }, at) {
     const names = [unionName, ...Object.keys(members)];
     return repeated(names, (name) => name.toLowerCase()).flatMap(([first, ...others]) =>
       others.map((name) =>
         at(["wefe", "members", name], {
-          message: "a name that is taken",
+          message: "duplicate name",
           found: name,
-          allowed: `names that differ in more than case; ${first} is there already`,
-          remedy: "give the member another name",
+          allowed: `unique names, ignoring case; ${first} already exists`,
+          remedy: "rename the member",
         }),
       ),
     );
   },
 };
 
-/** The manual recommends separate servers for the services that everybody depends on. */
+/** WeFe recommends a separate server for the union, on which all members depend. */
 export const sharedServer: Rule<WefeStack> = {
   id: "wefe-shared-server",
   severity: "warning",
-  holds: "outside trial the union and a member stand on different servers",
+  holds: "outside the trial tier, the union and members run on different servers",
   source: "WeFe deployment manual, 3: better stability, and easier to maintain",
   check(stack, at) {
     const sides = placedSidesOf(stack);
@@ -115,10 +113,10 @@ export const sharedServer: Rule<WefeStack> = {
       .filter(({ side, server, tier }) => side === "member" && server === union?.server && tier !== "trial")
       .map((member) =>
         at([...pathOf(member), "server"], {
-          message: "a member stands beside the union that all members depend on",
+          message: "a member shares the server of the union, on which all members depend",
           found: `${member.name} on ${member.server}`,
-          allowed: "a server of its own",
-          remedy: "put it on another server, or accept wefe-shared-server",
+          allowed: "a separate server",
+          remedy: "move it to another server, or accept wefe-shared-server",
         }),
       );
   },

@@ -20,7 +20,7 @@ import {
 } from "./placement.js";
 import type { WefeStack } from "./subject.js";
 
-/** The trial federation with changes to it or to the stack around it. */
+/** Returns the trial federation with overrides of its own or the stack's settings. */
 function stackWith(wefe: Partial<WefeInput> = {}, more: Partial<StackInput> = {}): WefeStack {
   const { wefe: own, ...settings } = settingsOf(wefeStack(wefe, more));
   if (!own) throw new Error("no federation");
@@ -31,13 +31,13 @@ const pathsOf = (rule: Rule<WefeStack>, stack: WefeStack) => runRules([rule], st
 
 const url = "http://10.0.0.9:8086/union-service/";
 
-test("a good federation has public logins until somebody changes them, and nothing else against it", () => {
+test("a valid federation has only the default credentials warning", () => {
   expect(
     runRules(wefeStackRules, stackWith()).map(({ rule, path, severity }) => [rule, path, severity]),
   ).toEqual([["wefe-default-credentials", "wefe.members.alpha", "warning"]]);
 });
 
-test("no two rules have the same id, and each says what holds and where that comes from", () => {
+test("every rule has a unique ID, a description and a source", () => {
   const all = [...wefeStackRules, ...wefePlanRules];
   expect(repeated(all, ({ id }) => id)).toEqual([]);
   for (const { id, holds, source } of all) {
@@ -52,7 +52,7 @@ test.each<{ union: WefeInput["union"]; place: string[]; nothing: string[] }>([
   { union: { url }, place: [], nothing: ["wefe.members"] },
   { union: { server: "u1", url }, place: ["wefe.union"], nothing: [] },
   { union: {}, place: ["wefe.union"], nothing: ["wefe.members"] },
-])("a union $union has one place: $place", ({ union, place, nothing }) => {
+])("a union $union needs exactly one location: $place", ({ union, place, nothing }) => {
   expect(pathsOf(unionPlace, stackWith({ union }))).toEqual(place);
   expect(pathsOf(nothingPlaced, stackWith({ union, members: {} }))).toEqual(nothing);
 });
@@ -73,7 +73,7 @@ test.each([
   expect(pathsOf(memberName, stackWith({ members: { [name]: { server: "m1" } } }))).toEqual(paths);
 });
 
-test("servers that nobody knows", () => {
+test("unknown servers are reported", () => {
   expect(
     pathsOf(unknownServer, stackWith({ union: { server: "u9" }, members: { alpha: { server: "m9" } } })),
   ).toEqual(["wefe.union.server", "wefe.members.alpha.server"]);
@@ -114,7 +114,7 @@ describe("addresses", () => {
   });
 });
 
-describe("the manual's table", () => {
+describe("WeFe's hardware requirements", () => {
   const servers = (cpus: number, memory: string, disk: string) =>
     Object.fromEntries(
       Object.entries(serversOf({ u1: undefined, m1: undefined }) ?? {}).map(([name, server]) => [
@@ -130,7 +130,7 @@ describe("the manual's table", () => {
     { tier: "economy" as const, cpus: 4, memory: "16GiB", disk: "300GiB", short: ["cpus", "disk"] },
     { tier: "production" as const, cpus: 16, memory: "32GiB", disk: "500GiB", short: [] },
     { tier: "production" as const, cpus: 8, memory: "16GiB", disk: "500GiB", short: ["cpus", "memory"] },
-  ])("a union in $tier with $cpus processors, $memory, $disk lacks $short", (row) => {
+  ])("a union in $tier with $cpus CPUs, $memory, $disk lacks $short", (row) => {
     const stack = stackWith(
       { union: { server: "u1", tier: row.tier } },
       { servers: servers(row.cpus, row.memory, row.disk) },
@@ -138,7 +138,7 @@ describe("the manual's table", () => {
     expect(pathsOf(hardware, stack)).toEqual(row.short.map((key) => `servers.u1.${key}`));
   });
 
-  test("both sides on one server have 32 GiB, and the finding names the rows", () => {
+  test("both sides on one server need 32 GiB, and the finding names both", () => {
     const of = (memory: string) =>
       runRules(
         [hardware],
@@ -150,10 +150,10 @@ describe("the manual's table", () => {
 });
 
 describe("the chain", () => {
-  test("Huawei's is refused with its reason", () => {
+  test("Huawei BCS is rejected with a reason", () => {
     const [finding] = runRules([chainKind], stackWith({ chain: "huawei" }));
     expect(finding?.path).toBe("wefe.chain");
-    expect(finding?.remedy).toMatch(/could not be had/);
+    expect(finding?.remedy).toMatch(/the archive was unavailable/);
   });
 
   test.each<{ union: WefeInput["union"]; fisco: boolean; paths: string[] }>([
@@ -179,7 +179,7 @@ describe("the chain", () => {
   });
 });
 
-describe("processors", () => {
+describe("CPU architecture", () => {
   const onArch = (arch: "amd64" | "arm64" | "arm64-v8.0" | "arm64-v8.2") =>
     stackWith(
       { members: { alpha: { server: "m1", optional: ["serving", "flsql", "visualfl"] } } },
@@ -198,15 +198,15 @@ describe("processors", () => {
     { arch: "arm64" as const, level: ["servers.u1.arch", "servers.m1.arch"], parts: 2 },
     { arch: "arm64-v8.0" as const, level: [], parts: 2 },
     { arch: "arm64-v8.2" as const, level: [], parts: 2 },
-  ])("$arch: level asked for at $level, $parts parts refused", ({ arch, level, parts }) => {
+  ])("$arch: level required at $level, $parts parts rejected", ({ arch, level, parts }) => {
     expect(pathsOf(armLevel, onArch(arch))).toEqual(level);
     expect(runRules([partArchitecture], onArch(arch)).map(({ message }) => message)).toEqual(
-      ["flsql is made for x86_64 only", "visualfl is made for x86_64 only"].slice(0, parts),
+      ["flsql supports only x86_64", "visualfl supports only x86_64"].slice(0, parts),
     );
   });
 });
 
-test("public logins are named with what to do; where the middleware is somebody else's, that one is theirs", () => {
+test("default logins are listed, except those of existing middleware", () => {
   const found = (existing: object) =>
     runRules([defaultLogins], stackWith({ members: { alpha: { server: "m1", existing } } })).map(
       (one) => one.found,

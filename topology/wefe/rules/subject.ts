@@ -6,7 +6,7 @@ import { type PlacedSide, unionName } from "../sides.js";
 /** A stack that has a WeFe federation. */
 export type WefeStack = LoadedSettings & { readonly wefe: WefeSettings };
 
-/** The path of a side in the stack file. */
+/** Returns the path of a side in the stack file. */
 export function pathOf({ side, name }: Pick<PlacedSide, "side" | "name">): Path {
   return side === "union" ? ["wefe", unionName] : ["wefe", "members", name];
 }

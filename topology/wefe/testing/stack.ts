@@ -15,7 +15,7 @@ export type WefeInput = NonNullable<StackInput["wefe"]>;
 
 const packageSha = "0".repeat(64);
 
-/** A trial federation: a union with the manual's chain on u1, and member alpha on m1. */
+/** Returns a trial federation: a union with WeFe's default chain on u1, and member alpha on m1. */
 export function wefeStack(wefe: Partial<WefeInput> = {}, more: Partial<StackInput> = {}): StackInput {
   return {
     tier: "trial",
@@ -35,7 +35,7 @@ export function wefeStack(wefe: Partial<WefeInput> = {}, more: Partial<StackInpu
   };
 }
 
-/** Settings of a stack that the schema accepts. */
+/** Loads the settings of a valid stack. */
 export function settingsOf(stack: StackInput): LoadedSettings {
   const { settings, findings } = loadStack({ ...stack }, { stack: "prod", directory: "/" });
   if (!settings || findings.length > 0) throw new Error(JSON.stringify(findings));
@@ -44,7 +44,7 @@ export function settingsOf(stack: StackInput): LoadedSettings {
 
 let read: Promise<VendorPackage> | undefined;
 
-/** Reads the lab's fixture with everything that any side may run. What a stack does not run is ignored. */
+/** Reads the lab's fixture with all services that any side may run. Each stack ignores the unused ones. */
 async function readFixture(): Promise<VendorPackage> {
   const files = await packageOfTar(await deployTar());
   const all = wefeStack({
@@ -59,13 +59,13 @@ async function readFixture(): Promise<VendorPackage> {
   return { ...vendorPackage, archives: archivesOf(Object.values(packageTags).flat()) };
 }
 
-/** The lab's fixture of the package, with a list of images that do not exist. */
+/** Returns the lab's package fixture, with a list of fake images. */
 export function fixturePackage(): Promise<VendorPackage> {
   read ??= readFixture();
   return read;
 }
 
-/** Archives with images of these names. Only their lists exist. */
+/** Returns fake archive listings with the given image tags. */
 export function archivesOf(
   tags: readonly string[],
   arches: readonly VendorArchive["arch"][] = ["amd64"],
@@ -82,7 +82,7 @@ export function archivesOf(
   }));
 }
 
-/** A stack's plan with the fixture, and the findings about the package. */
+/** Plans a stack with the fixture, and returns the findings about the package. */
 export async function planOf(
   stack: StackInput,
   change: (read: VendorPackage) => VendorPackage = (same) => same,

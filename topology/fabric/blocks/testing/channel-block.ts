@@ -7,7 +7,7 @@ import { mspConfig } from "../msp.js";
 import { peerOrganizationPolicies } from "../policies.js";
 import { genesis, organization, origin } from "./network.js";
 
-/** An application channel's configuration with the given anchor peers, as orderers would build it from our creation. */
+/** Builds an application channel configuration with the given anchor peers, as orderers do on channel creation. */
 export function channelConfig(anchors: Readonly<Record<string, readonly Anchor[]>>): common.Config {
   const members = Object.entries(anchors).map(([mspId, list]) => {
     const peers = new peer.AnchorPeers();
@@ -22,7 +22,7 @@ export function channelConfig(anchors: Readonly<Record<string, readonly Anchor[]
       ...(list.length > 0 ? { AnchorPeers: peers } : {}),
     };
     const made = group({ values, policies: peerOrganizationPolicies(mspId) });
-    // As after an earlier change: the versions are then not all 0.
+    // Simulates an earlier change, so that not all versions are 0.
     if (list.length > 0) made.setVersion(1);
     return [mspId, made] as const;
   });
@@ -34,7 +34,7 @@ export function channelConfig(anchors: Readonly<Record<string, readonly Anchor[]
   return config;
 }
 
-/** That configuration as block 7 of `mychannel`. */
+/** Wraps a configuration as block 7 of `mychannel`. */
 export function channelBlock(config: common.Config): Uint8Array {
   const block = common.Block.deserializeBinary(genesisBlock(genesis, origin));
   const content = new common.ConfigEnvelope();

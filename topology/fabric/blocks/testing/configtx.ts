@@ -23,7 +23,7 @@ const peerOrganization = ({ mspId }: PublicOrganization) => ({
   },
 });
 
-/** The consensus as configtx.yaml has it. Certificates are files of the folder `consenters`. */
+/** Returns the consensus section of configtx.yaml. Certificates are files in the `consenters` directory. */
 function ordererType({ consensus, batch }: Genesis["ordering"]) {
   if (consensus.type === "kafka") return { OrdererType: "kafka", Kafka: { Brokers: consensus.brokers } };
   const dialled = consensus.consenters.map(({ host, port }, index) => ({
@@ -76,8 +76,8 @@ function ordererType({ consensus, batch }: Genesis["ordering"]) {
 }
 
 /**
- * The same network as a person would write it in configtx.yaml. Profile `Genesis` makes its first block, profile
- * `Channel` a channel on Kafka.
+ * Returns the equivalent hand-written configtx.yaml. The `Genesis` profile generates the genesis block, and the
+ * `Channel` profile a channel on Kafka.
  */
 export function configtxOf(genesis: Genesis): unknown {
   const { ordering, organizations } = genesis;
@@ -129,7 +129,7 @@ export function configtxOf(genesis: Genesis): unknown {
   };
 }
 
-/** The files that configtxgen reads beside configtx.yaml, by folder: MSPs by MSP id, and the consenters' certificates. */
+/** Returns configtxgen's other input files by directory: MSPs by MSP id, and the consenters' certificates. */
 export function mspFolders({ ordering, organizations }: Genesis): Record<string, Record<string, string>> {
   const { consensus } = ordering;
   const msps = [...ordering.organizations, ...organizations].map((organization) => [

@@ -4,7 +4,7 @@ import { common, msp } from "@hyperledger/fabric-protos";
 /** Changes a configuration in place. */
 export type Edit = (root: common.ConfigGroup) => unknown;
 
-/** The group at a path such as `Application/Org1MSP`. */
+/** Returns the group at a path such as `Application/Org1MSP`. */
 export function groupAt(root: common.ConfigGroup, path: string): common.ConfigGroup {
   const found = path
     .split("/")
@@ -28,7 +28,7 @@ export function editMsp(change: (config: msp.FabricMSPConfig) => unknown): Edit 
   };
 }
 
-/** A configuration block with other content and a matching data hash. */
+/** Returns a configuration block with modified content and a matching data hash. */
 export function forged(
   bytes: Uint8Array,
   change: (content: common.ConfigEnvelope, number: number) => unknown,

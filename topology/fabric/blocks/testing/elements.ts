@@ -2,12 +2,12 @@ import { createHash } from "node:crypto";
 import type { common } from "@hyperledger/fabric-protos";
 import { configOf } from "../block.js";
 
-/** More than this is written as its checksum. */
+/** Longer values are written as a checksum. */
 const longest = 120;
 
 /**
- * Every value and policy of a configuration block by its path, with who may change it. Equal blocks of other times and
- * programs have equal elements.
+ * Returns every value and policy of a configuration block by path, with its modification policy. The result does not
+ * depend on when or by which tool the block was generated.
  */
 export function elementsOf(block: Uint8Array): Record<string, string> {
   const root = configOf(block).config.getChannelGroup();
@@ -29,7 +29,7 @@ function elements(path: string, group: common.ConfigGroup): [string, string][] {
   ];
 }
 
-/** Bytes in hex, or their checksum. */
+/** Formats bytes as hex or as a checksum. */
 function short(bytes: Uint8Array): string {
   if (bytes.length > longest)
     return `${bytes.length} bytes, sha256 ${createHash("sha256").update(bytes).digest("hex")}`;

@@ -8,15 +8,15 @@ import type { SigningIdentity } from "../signature.js";
 const folder = cached("tools", "bin");
 const tool = (name: string) => join(folder, name);
 
-/** Whether Fabric's own tools are on this machine. */
+/** Whether Fabric's tools are installed. */
 export const haveFabricTools = ["configtxgen", "configtxlator", "cryptogen", "peer"].every((name) =>
   existsSync(tool(name)),
 );
 
-/** Whether they should be here: after the set-up has run, and in CI, where the whole suite must run. */
+/** Whether the tools are required: after the setup script has run, and in CI, which runs the whole suite. */
 export const wantFabricTools = existsSync(folder) || process.env.CI !== undefined;
 
-/** A message as JSON, decoded by Fabric's `configtxlator proto_decode`. */
+/** Decodes a message to JSON with `configtxlator proto_decode`. */
 export function decode(type: string, bytes: Uint8Array): unknown {
   return inFolder((work) => {
     // Files, because the tool opens /dev/stdin and /dev/stdout by name, and a socket cannot be opened that way.
@@ -32,7 +32,7 @@ export function decode(type: string, bytes: Uint8Array): unknown {
   });
 }
 
-/** The update between two configurations, by Fabric's `configtxlator compute_update`. */
+/** Computes the update between two configurations with `configtxlator compute_update`. */
 export function computeUpdate(channel: string, original: Uint8Array, updated: Uint8Array): Buffer {
   return inFolder((work) => {
     const path = (name: string) => join(work, name);
@@ -47,8 +47,8 @@ export function computeUpdate(channel: string, original: Uint8Array, updated: Ui
 }
 
 /**
- * The block or transaction that Fabric's `configtxgen` makes of a profile in `configtx.yaml`.
- * @param programs folder of the program. Default: what the set-up builds
+ * Runs `configtxgen` on a profile in `configtx.yaml` and returns the block or transaction.
+ * @param programs directory of the binary. Default: the one that the setup script builds
  */
 export function configtxgen(
   configtx: unknown,
@@ -73,8 +73,8 @@ export function configtxgen(
 }
 
 /**
- * An organisation's administrator, made by Fabric's `cryptogen`, and a channel update that `peer channel signconfigtx`
- * has signed for it: what `peer channel update` sends.
+ * Generates an administrator with `cryptogen` and signs a channel update as that administrator with
+ * `peer channel signconfigtx`. `peer channel update` sends the same envelope.
  */
 export function signedByPeer(
   mspId: string,

@@ -1,14 +1,14 @@
 import { readFileSync } from "node:fs";
 import type { Genesis, PublicOrganization } from "../index.js";
 
-/** Certificates of CAs whose keys were thrown away. */
+/** Returns an organisation with CA certificates whose keys were discarded. */
 export function organization(mspId: string): PublicOrganization {
   const pem = (kind: string) =>
     readFileSync(new URL(`certificates/${mspId}-${kind}.pem`, import.meta.url), "utf8");
   return { mspId, caCertificate: pem("ca"), tlsCaCertificate: pem("tlsca") };
 }
 
-/** The network of the tests: the manual's thirteen servers. */
+/** The test network: the 13-server reference layout. */
 export const genesis: Genesis = {
   version: "2.5",
   channel: "system-channel",
@@ -44,7 +44,7 @@ export const raftChannel: Genesis = {
       consenters: ["10.0.1.31", "10.0.1.32", "10.0.1.41"].map((host) => ({
         host,
         port: 7050,
-        // Any certificate will do where nobody connects.
+        // Any certificate works, because nothing connects.
         certificate: organization("OrdererMSP").tlsCaCertificate,
       })),
       options: {
@@ -60,7 +60,7 @@ export const raftChannel: Genesis = {
   organizations: genesis.organizations,
 };
 
-/** The same channel on BFT, which Fabric has since 3.0. */
+/** The same channel on BFT, available since Fabric 3.0. */
 export const bftChannel: Genesis = {
   ...raftChannel,
   version: "3.1",

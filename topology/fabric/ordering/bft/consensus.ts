@@ -4,8 +4,8 @@ import type { Consensus } from "../consensus.js";
 import { bftRules } from "./quorum-rules.js";
 
 /**
- * Orderers on BFT: each block is signed by a quorum of them. Their log has another form than Raft's, so it has a folder
- * of its own.
+ * Plans BFT ordering, in which a quorum of orderers signs each block. Its WAL format differs from Raft's, so it uses a
+ * separate directory.
  */
 export function planBftConsensus({ options }: BftOrderingSettings): Consensus {
   return amongOrderers({

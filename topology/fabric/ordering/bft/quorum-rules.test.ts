@@ -23,7 +23,7 @@ const health = (...answers: readonly BftAnswer[]): Health =>
     members: Object.fromEntries(answers.map((answer, index) => [`orderer${index}`, answer])),
   }) as Health;
 
-test("the leader goes last", () => {
+test("the leader restarts last", () => {
   const seen = health(orderer({ leads: true }), orderer(), orderer(), orderer());
   expect(restartOrder(quorum, seen, names).map(({ member }) => member)).toEqual([
     ...["orderer1", "orderer2", "orderer3", "orderer0"],
@@ -33,23 +33,23 @@ test("the leader goes last", () => {
 test.each([
   { title: "one of four", last: orderer(), ok: true },
   { title: "a second one of four", last: down, ok: false },
-])("$title may go: $ok", ({ last, ok }) => {
+])("$title may stop: $ok", ({ last, ok }) => {
   expect(mayRestart(quorum, health(orderer(), orderer(), orderer(), last), ["orderer0"]).ok).toBe(ok);
 });
 
 test.each([
-  { title: "with the others' height, after the same leader", back: orderer({ view: 1 }), unmet: [] },
+  { title: "in sync at the same height and view as the others", back: orderer({ view: 1 }), unmet: [] },
   {
-    title: "not while blocks are missing",
+    title: "not in sync while blocks are missing",
     back: orderer({ view: 1, height: 7 }),
     unmet: ["channel mychannel: height 7 of 9"],
   },
   {
-    title: "not while it follows a leader that the others have given up",
+    title: "not in sync while it follows the leader of an old view",
     back: orderer(),
-    unmet: ["channel mychannel: it follows the leader of view 0, others that of view 1"],
+    unmet: ["channel mychannel: it is in view 0, other orderers are in view 1"],
   },
-])("an orderer is back $title", ({ back, unmet }) => {
+])("an orderer is $title", ({ back, unmet }) => {
   const others = orderer({ view: 1 });
   const seen = health(orderer({ view: 1, leads: true }), others, others, back);
   expect(notInSync(quorum, "orderer3", seen, { mychannel: 9 }).map(({ condition }) => condition)).toEqual(
@@ -59,7 +59,7 @@ test.each([
 
 test.each([
   { title: "is far behind", last: orderer({ height: 2 }), may: ["orderer3"] },
-  { title: "invents a height and a view", last: orderer({ height: 999, view: 7 }), may: names },
+  { title: "reports a false height and view", last: orderer({ height: 999, view: 7 }), may: names },
 ])("while orderer3 $title, $may may stop", ({ last, may }) => {
   const observed = health(orderer({ leads: true }), orderer(), orderer(), last);
   expect(names.filter((name) => mayRestart(quorum, observed, [name]).ok)).toEqual(may);

@@ -10,22 +10,22 @@ import {
 } from "../consenter-rules.js";
 import { bftQuorum } from "../quorum-size.js";
 
-/** A channel as one of its consenters sees it. */
+/** A channel's state as reported by one consenter. */
 export interface BftView extends ChannelView {
-  /** Number of the period with one leader. The consenters begin the next one together when a leader fails. */
+  /** The view number. The consenters move to the next view when a leader fails. */
   readonly view: number;
 }
 
-/** What one look at an orderer on BFT reports. */
+/** The result of one probe of a BFT orderer. */
 export type BftAnswer = ConsenterAnswer<BftView>;
 
 /** Blocks by which the heights of working consenters may differ, since they are not read at the same instant. */
 const toleratedLag = 5;
 
-/** Every channel with the consenters that have its current view and height. */
+/** Returns every channel with the consenters that are at its current view and height. */
 function progress(quorum: Quorum, health: Health<BftAnswer>) {
   const faulty = Math.floor((quorum.members.length - 1) / 3);
-  // A value that more than F orderers have reached cannot be invented by the faulty ones.
+  // Faulty orderers cannot fake a value that more than F orderers have reached.
   const confirmed = (values: number[]) => values.sort((a, b) => b - a)[faulty] ?? 0;
   return channelViews(quorum, health).map(({ channel, views }) => {
     const heightOf = (name: string) => health.members[name]?.heights[channel] ?? 0;
@@ -38,13 +38,13 @@ function progress(quorum: Quorum, health: Health<BftAnswer>) {
   });
 }
 
-/** So many orderers must stay that they can sign blocks, and all that are up must follow the same leader. */
+/** Enough orderers must remain to sign blocks, and all running orderers must follow the same leader. */
 export const bftRules = consenterRules<BftView>(
   {
     kind: "BFT",
-    backWhen: "it has the others' heights and follows the same leader in each channel",
+    backWhen: "it has caught up and follows the current leader in each channel",
     refill:
-      "a consenter that forgot what it has signed may sign another block in its place. Take it out of the stack, run pulumi up, and add an orderer with another name.",
+      "a consenter that lost its record of signed blocks may sign a conflicting one. Remove it from the stack, run pulumi up, and add an orderer with another name.",
     afterLoss: "never starts empty",
     ...participationRules(progress, "is behind the other consenters"),
     lossWithout(away, walk) {
@@ -65,7 +65,7 @@ export const bftRules = consenterRules<BftView>(
       .filter(([, { view }]) => view < newest)
       .map(([member, { view }]) => ({
         member,
-        condition: `channel ${channel}: it follows the leader of view ${view}, others that of view ${newest}`,
+        condition: `channel ${channel}: it is in view ${view}, other orderers are in view ${newest}`,
       }));
   },
 );

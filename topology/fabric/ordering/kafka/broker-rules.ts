@@ -12,7 +12,7 @@ import {
   type Walk,
 } from "../../../quorum/rules.js";
 
-/** One partition of a topic. Its copies are given by `broker.id`. */
+/** One partition of a topic. Replicas are identified by `broker.id`. */
 export interface Partition {
   readonly topic: string;
   readonly partition: number;
@@ -20,20 +20,17 @@ export interface Partition {
   readonly isr: readonly number[];
 }
 
-/** The cluster as one broker sees it. */
+/** The cluster metadata as reported by one broker. */
 export interface BrokerView {
-  /** The broker that leads the cluster. Absent while one is being elected. */
+  /** The controller's id. Absent during an election. */
   readonly controller?: number;
   readonly brokers: readonly { readonly id: number; readonly host: string; readonly port: number }[];
   readonly partitions: readonly Partition[];
-  /**
-   * Bytes that this broker holds of its own copies that are not in sync, by `topic-partition`. They grow while it
-   * catches up.
-   */
+  /** Size in bytes of this broker's out-of-sync replicas, by `topic-partition`. It grows as the broker catches up. */
   readonly copied?: Readonly<Record<string, number>>;
 }
 
-/** What one look at a broker reports: its own metadata. */
+/** The result of one probe of a broker: its metadata. */
 export interface KafkaAnswer extends Answer {
   readonly view?: BrokerView;
 }
@@ -41,22 +38,22 @@ export interface KafkaAnswer extends Answer {
 type KafkaHealth = Health<KafkaAnswer>;
 
 /**
- * A broker may go if every copy that is not in sync is on a broker that is down, and enough copies stay in sync. A
- * broker is back when all brokers that are up know it and, on them, every partition's copies are in sync.
+ * A broker may stop if all out-of-sync replicas are on brokers that are down and enough replicas stay in sync. It has
+ * recovered when it is registered with all running brokers and all their replicas are in sync.
  */
 export const brokerRules: QuorumRules<KafkaAnswer> = {
   kind: "kafka",
   members: "brokers",
-  backWhen: "registered at every broker, all copies in sync",
-  refill: "it copies its partitions from the other brokers.",
+  backWhen: "registered with every broker, all replicas in sync",
+  refill: "it replicates its partitions from the other brokers.",
   // Only an in-sync replica becomes the leader of a partition.
   maxEmpty: (size) => size - 1,
   onlyGrows: true,
   leaderTitle: "controller",
-  // A broker that has just started answers with an empty view until the controller has sent it the metadata.
+  // A newly started broker returns an empty view until the controller has sent it the metadata.
   serves: ({ name, id }, { members }) => members[name]?.view?.brokers.some((one) => one.id === id) ?? false,
   trouble: ({ name }, { members }) =>
-    members[name]?.view === undefined ? undefined : "runs and is not registered in its cluster yet",
+    members[name]?.view === undefined ? undefined : "is running but not yet registered in its cluster",
   leader({ members }, health) {
     const [controller] = members.flatMap(({ name }) => health.members[name]?.view?.controller ?? []);
     return members.find(({ id }) => id !== undefined && id === controller)?.name;
@@ -109,21 +106,21 @@ function partitionLoss(away: readonly string[], { quorum, health, up, idle }: Wa
     const copying = replicas.filter((id) => !inSync.includes(id) && isLive(id) && !goes(id));
     if (copying.length > 0)
       return refusal(
-        `${topic}-${partition} is still being copied to ${copying.map((id) => names.get(id)).join(", ")}`,
+        `${topic}-${partition} is still being replicated to ${copying.map((id) => names.get(id)).join(", ")}`,
       );
     if (!inSync.some(goes)) continue;
     const rest = inSync.filter((id) => !goes(id)).length;
     if (rest >= minInSync) continue;
     if (replicas.length > minInSync)
-      return refusal(`${topic}-${partition} would have ${rest} in-sync copies, ${minInSync} must stay`);
-    warnings.push(`${topic}-${partition} has no copy to spare: it takes no messages while a broker is away`);
+      return refusal(`${topic}-${partition} would have ${rest} in-sync replicas, ${minInSync} must stay`);
+    warnings.push(`${topic}-${partition} has no spare replica: it rejects messages while a broker is down`);
   }
   return { warnings };
 }
 
 /**
- * Every partition as the brokers that are up see it. A copy counts as in sync only if all of them agree, because a
- * change reaches them one after the other.
+ * Merges the partitions that the running brokers report. A replica counts as in sync only if all of them agree, because
+ * metadata changes reach them at different times.
  */
 export function agreedPartitions(quorum: Quorum, health: KafkaHealth): Partition[] {
   const agreed = new Map<string, Partition>();
@@ -137,7 +134,7 @@ export function agreedPartitions(quorum: Quorum, health: KafkaHealth): Partition
   return [...agreed.entries()].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, partition]) => partition);
 }
 
-/** The views of other brokers in which this broker is missing. */
+/** Returns a condition for each running broker whose view lacks this broker. */
 function unregistered(quorum: Quorum, { id, name }: Member, health: KafkaHealth): Unmet[] {
   return quorum.members
     .filter(
@@ -150,7 +147,7 @@ function unregistered(quorum: Quorum, { id, name }: Member, health: KafkaHealth)
     }));
 }
 
-/** Copies that are not in sync although their broker is up. */
+/** Returns a condition for each out-of-sync replica on a running broker. */
 function behind(quorum: Quorum, health: KafkaHealth): Unmet[] {
   return agreedPartitions(quorum, health).flatMap(({ topic, partition, replicas, isr }) =>
     quorum.members
@@ -158,12 +155,12 @@ function behind(quorum: Quorum, health: KafkaHealth): Unmet[] {
       .filter((member) => isUp(member, health))
       .map(({ name }) => ({
         member: name,
-        condition: `is not in sync for ${topic}-${partition} (in sync: ${isr.join(", ")}, copies: ${replicas.join(", ")})${copiedBy(health, name, `${topic}-${partition}`)}`,
+        condition: `is not in sync for ${topic}-${partition} (in sync: ${isr.join(", ")}, replicas: ${replicas.join(", ")})${copiedBy(health, name, `${topic}-${partition}`)}`,
       })),
   );
 }
 
-/** How much of a copy is there. The figure grows while the broker catches up, and a gate counts this as progress. */
+/** Formats a replica's current size. It grows while the broker catches up, which a gate counts as progress. */
 function copiedBy({ members }: KafkaHealth, broker: string, partition: string): string {
   const bytes = members[broker]?.view?.copied?.[partition];
   return bytes === undefined ? "" : `, ${bytes} bytes copied`;

@@ -17,7 +17,7 @@ export interface KafkaMember extends PlannedService {
   readonly clientPort: number;
 }
 
-/** Room for a message's headers above the largest block (Fabric docs, kafka.rst: 1 MiB is enough). */
+/** Allowance for message headers on top of the largest block (Fabric docs, kafka.rst: 1 MiB is enough). */
 const headerBytes = 1024 ** 2;
 
 /** The garbage collector settings that Kafka's documentation recommends ("Java Version"). */
@@ -38,7 +38,7 @@ const logging = propertiesFile("log4j.properties", {
   "log4j.logger.kafka.request.logger": "WARN",
 });
 
-/** The brokers in order of id, with the manual's settings. docs/reference/source-documents.md lists where we depart from it. */
+/** Plans the brokers in id order. docs/reference/source-documents.md lists the settings' source and deviations. */
 export function planKafka(context: KafkaContext, zookeeper: readonly ZooKeeperMember[]): KafkaMember[] {
   const { kafka, replicas, minInSync, batch, kafkaProperties } = context.fabric.ordering;
   const { placement } = context;
@@ -97,7 +97,7 @@ export function planKafka(context: KafkaContext, zookeeper: readonly ZooKeeperMe
           "default.replication.factor": String(replicas),
           "offsets.topic.replication.factor": String(replicas),
           "unclean.leader.election.enable": "false",
-          // Whoever reaches a broker could delete a channel's blocks.
+          // Otherwise any client of a broker could delete a channel's blocks.
           "delete.topic.enable": "false",
           "log.retention.ms": "-1",
           "message.max.bytes": messageMaxBytes,

@@ -4,7 +4,7 @@ import type { KafkaContext } from "./context.js";
 import { noPart, ordererPart, planCertificates, speaksTls } from "./messaging.js";
 import { planZooKeeper, zookeeperQuorum } from "./zookeeper.js";
 
-/** Orderers on Kafka. Kafka keeps its own state in ZooKeeper. */
+/** Plans Kafka-based ordering. Kafka stores its own state in ZooKeeper. */
 export function planKafkaConsensus(context: KafkaContext): Consensus {
   const { ordering } = context.fabric;
   const zookeeper = planZooKeeper(context);
@@ -26,8 +26,7 @@ export function planKafkaConsensus(context: KafkaContext): Consensus {
       const part = tls ? ordererPart(name, directory, logLevel) : noPart;
       return {
         env: {
-          // With the manual's 100 s, a slow start of Kafka ends the orderer for good: it panics when the time has run
-          // out.
+          // The orderer panics when retries run out, so a total of only 100 s is fatal if Kafka starts slowly.
           ORDERER_KAFKA_RETRY_SHORTINTERVAL: "1s",
           ORDERER_KAFKA_RETRY_SHORTTOTAL: "30s",
           ORDERER_KAFKA_RETRY_LONGINTERVAL: "10s",

@@ -6,15 +6,15 @@ import type { FabricStack } from "../../rules/stack.js";
 /** Settings of a network whose orderers write to Kafka. */
 export type KafkaSettings = FabricSettings & { readonly ordering: KafkaOrderingSettings };
 
-/** What the planners of such a network need to know. */
+/** The planner context of a Kafka-based network. */
 export interface KafkaContext extends FabricContext {
   readonly fabric: KafkaSettings;
 }
 
-/** A stack with such a network. */
+/** A stack with a Kafka-based network. */
 export type KafkaStack = FabricStack & { readonly fabric: KafkaSettings };
 
-/** Whether the orderers write to Kafka. */
+/** Checks whether the ordering service uses Kafka. */
 export function onKafka<T extends { readonly fabric: FabricSettings }>(
   of: T,
 ): of is T & { readonly fabric: KafkaSettings } {

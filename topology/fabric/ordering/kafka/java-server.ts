@@ -2,13 +2,13 @@ import { quote } from "../../../../hosts/ssh/quote.js";
 import type { PlannedFile, PlannedService } from "../../../model/service.js";
 import { sortedEntries } from "../../../names.js";
 
-/** Holds the entrypoint, which root runs, so it must not be below a directory that the image gives to its user. */
+/** Contains the entrypoint, which root runs, so it must not be under a directory owned by the image's user. */
 const configDirectory = "/etc/consortium";
 
 /** `zookeeper` in the zookeeper image, `appuser` in apache/kafka and confluentinc/cp-kafka. */
 const uid = 1000;
 
-/** How to start ZooKeeper or Kafka. */
+/** The launch settings of ZooKeeper or Kafka. */
 export interface JavaServer {
   /** Shell patterns for the directory of its jars in the supported images. The first match is used. */
   readonly libraries: readonly string[];
@@ -26,9 +26,9 @@ export interface JavaServer {
 }
 
 /**
- * Runs the JVM directly, so an image only has to supply `sh`, `java` and the jars. The images' start scripts do not fit:
- * apache/kafka's supports only KRaft, zookeeper's leaves uploaded keys unreadable, and both enable JMX without
- * authentication.
+ * Runs the JVM directly, so an image only has to supply `sh`, `java` and the jars. The images' start scripts are
+ * unsuitable: apache/kafka's supports only KRaft, zookeeper's leaves uploaded keys unreadable, and both enable JMX
+ * without authentication.
  */
 export function javaServer(
   server: JavaServer,
@@ -46,7 +46,7 @@ export function javaServer(
   };
 }
 
-/** A Java properties file in {@link configDirectory}. Values are written as they are, without escaping. */
+/** Plans a Java properties file in {@link configDirectory}. Values are not escaped. */
 export function propertiesFile(name: string, properties: Readonly<Record<string, string>>): PlannedFile {
   return textFile(
     name,

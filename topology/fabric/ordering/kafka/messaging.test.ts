@@ -7,7 +7,7 @@ import { speaksTls } from "./messaging.js";
 
 const planWith = (tls: boolean | undefined, logLevel = "info"): PlanWithFabric => {
   const input = manualStack();
-  if (!input.fabric) throw new Error("the manual's stack has a network");
+  if (!input.fabric) throw new Error("the stack has no Fabric network");
   if (tls !== undefined) input.fabric.ordering.tls = tls;
   input.fabric.ordering.orderers = {
     ...input.fabric.ordering.orderers,
@@ -42,7 +42,7 @@ function consensusOf({ networks }: PlanWithFabric) {
 describe("with TLS", () => {
   const plan = planWith(true);
 
-  test("a ZooKeeper server listens for clients on TLS only, and asks them and its ensemble for certificates", () => {
+  test("a ZooKeeper server accepts only TLS and requires certificates from clients and its ensemble", () => {
     const { files } = serviceOf(plan, "zookeeper2");
     const config = files.find(({ path }) => path === "/etc/consortium/zoo.cfg")?.source;
     const lines = config?.kind === "text" ? config.text.split("\n") : [];
@@ -73,7 +73,7 @@ describe("with TLS", () => {
     ]);
   });
 
-  test("a broker has no plain listener, asks for certificates, and dials ZooKeeper with one of its own", () => {
+  test("a broker has no plain listener, requires client certificates, and has its own for ZooKeeper", () => {
     const { properties = {}, files } = serviceOf(plan, "kafka3");
     expect(
       Object.fromEntries(
@@ -103,7 +103,7 @@ describe("with TLS", () => {
     ]);
   });
 
-  test("an orderer is a client of Kafka and knows nothing of ZooKeeper", () => {
+  test("an orderer has a Kafka client certificate and none for ZooKeeper", () => {
     const { env, files } = serviceOf(plan, "orderer0.example.com");
     expect(Object.fromEntries(Object.entries(env).filter(([key]) => key.includes("KAFKA_TLS")))).toEqual({
       ORDERER_KAFKA_TLS_ENABLED: "true",
@@ -131,7 +131,7 @@ describe("with TLS", () => {
     },
   );
 
-  test("ports stay what they are without, and say whose certificates they ask for", () => {
+  test("ports are the same as without TLS, and name the CA that they trust", () => {
     const asked = plan.services.flatMap(({ name, ports }) =>
       ports.flatMap(({ port, authority }) =>
         authority === undefined ? [] : [`${name} ${port} ${authority}`],
@@ -150,7 +150,7 @@ describe("with TLS", () => {
     expect(consensusOf(plan).brokers).toEqual(consensusOf(planWith(false)).brokers);
   });
 
-  test("members are vouched for by name and address, clients by none; no orderer is known to ZooKeeper", () => {
+  test("only member certificates have SANs, and no orderer has a ZooKeeper certificate", () => {
     const listed = (consensusOf(plan).messagingTls ?? []).map(
       ({ cluster, holder, use, dnsNames, ipAddresses }) =>
         `${cluster} ${use} ${holder}: ${[...dnsNames, ...ipAddresses].join(" ")}`,
@@ -176,7 +176,7 @@ describe("with TLS", () => {
   });
 });
 
-test("without TLS nothing of it is there", () => {
+test("a plan without TLS has no TLS settings", () => {
   const plan = planWith(false);
   expect(JSON.stringify(plan)).not.toMatch(/SSL|ssl\.|messaging|KAFKA_TLS|authority/);
   expect(plan).toEqual(planWith(undefined));

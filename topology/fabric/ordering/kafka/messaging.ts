@@ -7,24 +7,24 @@ import { material } from "../../material.js";
 import type { MessagingCluster, PlannedCertificate } from "../../types.js";
 
 /**
- * Mutual TLS among orderers, brokers and ZooKeeper. Each of the two clusters has its own authority: whoever holds a
- * certificate of its authority may write. So an orderer cannot connect to ZooKeeper at
- * all, and a certificate of the ordering organisation gives access to neither.
+ * Mutual TLS among orderers, brokers and ZooKeeper. Each of the two clusters has its own CA, and any certificate from
+ * that CA grants write access. An orderer therefore cannot connect to ZooKeeper, and a certificate of the ordering
+ * organisation gives access to neither cluster.
  */
 
-/** Whether the clusters use TLS: as the stack says; by default everywhere but in trial. Frozen with the network. */
+/** Returns whether the clusters use TLS. Default: in every tier except trial. Immutable once the network exists. */
 export function speaksTls(tier: Tier, ordering: Pick<KafkaOrderingSettings, "tls">): boolean {
   return ordering.tls ?? tier !== "trial";
 }
 
-/** What a planner adds to a service that takes part in messaging. */
+/** The TLS settings that a planner adds to an orderer, broker or ZooKeeper server. */
 export interface MessagingPart {
   /** An orderer's environment variables. */
   readonly env?: Readonly<Record<string, string>>;
   /** Entries of a broker's or ZooKeeper server's configuration file. */
   readonly properties?: Readonly<Record<string, string>>;
   readonly files: readonly PlannedFile[];
-  /** The authority whose certificate its client port asks for. */
+  /** The CA whose certificates its client port requires. */
   readonly clientPort: Pick<PlannedPort, "authority">;
 }
 
@@ -34,7 +34,7 @@ export const noPart: MessagingPart = { files: [], clientPort: {} };
 const zookeeperFolder = "/conf/tls";
 const brokerFolder = "/etc/kafka/tls";
 
-/** A ZooKeeper server accepts clients on TLS only, and uses TLS within its ensemble. */
+/** Configures a ZooKeeper server to use TLS for clients and within its ensemble. */
 export function zookeeperPart(name: string, address: string, clientPort: number): MessagingPart {
   const pair = `${zookeeperFolder}/server.pem`;
   const authority = `${zookeeperFolder}/ca.pem`;
@@ -60,9 +60,9 @@ export function zookeeperPart(name: string, address: string, clientPort: number)
 }
 
 /**
- * A broker asks every client for a certificate. It shows its own to other brokers, and another one to ZooKeeper. Brokers and
- * the operator may do everything. What the other clients may do is granted when all brokers run (the step `kafka-rights`);
- * until then they may do everything too, so that a running network changes over broker by broker.
+ * Configures a broker to require client certificates. It presents one certificate to brokers and another to ZooKeeper.
+ * Brokers and the operator are super users. Other clients get ACLs once all brokers run (step `kafka-rights`). Until
+ * then they are unrestricted, which allows a rolling update of a running network.
  * @param brokers names of all brokers
  * @param domain the organisation in their certificates
  */
@@ -100,9 +100,9 @@ export function brokerPart(name: string, brokers: readonly string[], domain: str
 }
 
 /**
- * An orderer is a client of the brokers. When it starts, it prints its whole configuration, which includes the key
- * (Fabric 2.5, orderer/common/server: prettyPrintStruct). So the logger that prints it stays at warnings, whatever the
- * stack's log level: the last entry for a name counts, and a name with a full stop takes precedence over one without.
+ * Configures an orderer as a Kafka client. At startup it logs its whole configuration, including the key (Fabric 2.5,
+ * orderer/common/server: prettyPrintStruct), so that logger is pinned to `warn` regardless of the stack's log level.
+ * The last entry for a name wins, and a name with a trailing dot takes precedence over one without.
  */
 export function ordererPart(name: string, directory: string, logLevel: string): MessagingPart {
   const folder = `${directory}/kafka`;
@@ -124,12 +124,12 @@ export function ordererPart(name: string, directory: string, logLevel: string): 
 }
 
 /**
- * The client that asks the clusters for their health: the gates of `pulumi up` and the day-2 commands. Its keys are on
- * no server.
+ * The client identity that the gates of `pulumi up` and the day-2 commands use for cluster health checks. Its keys are
+ * not stored on any server.
  */
 export const operator = "operator";
 
-/** Every certificate of the two clusters. Members are dialled and dial; clients only dial. */
+/** Plans all certificates of the two clusters. Members act as both server and client. */
 export function planCertificates(
   placement: Placement,
   zookeeper: readonly PlannedService[],
@@ -142,8 +142,7 @@ export function planCertificates(
     ...certificateNames(service.name, placement.namesOf(service.server)),
     use: "member",
   });
-  // Nobody dials a client, so its certificate has no name. For this reason ZooKeeper's quorum ports refuse a broker's
-  // certificate.
+  // Client certificates have no SANs, so ZooKeeper's quorum ports reject a broker's certificate.
   const client = (cluster: MessagingCluster, holder: string): PlannedCertificate => ({
     cluster,
     holder,

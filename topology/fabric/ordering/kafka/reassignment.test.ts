@@ -9,15 +9,15 @@ const partitionsOn = (all: readonly (readonly number[])[]) =>
 
 test.each([
   {
-    title: "a new broker takes a follower's copy from the fullest",
+    title: "a new broker takes a follower replica from the most loaded broker",
     zones: "abcde",
     on: "123 214",
     move: "t0 153",
   },
   { title: "a partition stays in all its zones", zones: "abcca", on: "123 214", move: "t1 254" },
-  { title: "of two empty brokers the newer comes first", zones: "abcde", on: "123 123", move: "t0 153" },
-  { title: "shares that differ by one stay", zones: "abcde", on: "123 145", move: undefined },
-  { title: "nothing moves that would cost a zone", zones: "abcbcb", on: "123 145", move: undefined },
+  { title: "the newer of two empty brokers is filled first", zones: "abcde", on: "123 123", move: "t0 153" },
+  { title: "a difference of one replica causes no move", zones: "abcde", on: "123 145", move: undefined },
+  { title: "no move reduces a partition's zones", zones: "abcbcb", on: "123 145", move: undefined },
 ])("$title", ({ zones, on, move }) => {
   const next = nextReassignment(
     brokersIn(zones),
@@ -26,7 +26,7 @@ test.each([
   expect(next && `${next.topic} ${next.replicas.join("")}`).toBe(move);
 });
 
-test("moves come to an end, with even shares and three copies of everything", () => {
+test("moves converge to balanced brokers with three replicas per partition", () => {
   const copies = fc.shuffledSubarray([1, 2, 3, 4], { minLength: 3, maxLength: 3 });
   const brokers = brokersIn("abcdef");
   fc.assert(

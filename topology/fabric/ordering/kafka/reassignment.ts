@@ -1,14 +1,14 @@
 import type { Partition } from "./broker-rules.js";
 
-/** A broker that may hold copies. */
+/** A broker that can hold replicas. */
 export interface PlacedBroker {
   /** Its `broker.id`. */
   readonly id: number;
-  /** The zone of its server, or the server itself where there are no zones: what fails together. */
+  /** Its failure domain: its server's zone, or the server itself if there are no zones. */
   readonly zone: string;
 }
 
-/** One copy of a partition goes to another broker. */
+/** A move of one partition replica to another broker. */
 export interface Reassignment extends Pick<Partition, "topic" | "partition"> {
   readonly from: number;
   readonly to: number;
@@ -17,9 +17,9 @@ export interface Reassignment extends Pick<Partition, "topic" | "partition"> {
 }
 
 /**
- * The next move towards brokers that hold equally many copies. No partition ends up in fewer zones. A follower's copy moves
- * rather than a leader's, because orderers do not notice that.
- * @returns undefined when no move would make the shares more even
+ * Returns the next move that balances replicas across brokers without reducing any partition's zones. Follower replicas
+ * are preferred over leaders, because moving them does not affect orderers.
+ * @returns undefined if no move improves the balance
  */
 export function nextReassignment(
   brokers: readonly PlacedBroker[],
@@ -29,7 +29,7 @@ export function nextReassignment(
   const zones = (ids: readonly number[]) =>
     new Set(brokers.filter(({ id }) => ids.includes(id)).map(({ zone }) => zone)).size;
   const leads = ({ to, replicas }: Reassignment) => Number(replicas[0] === to);
-  // Of brokers with equal shares the newest comes first.
+  // Among equally loaded brokers, the newest comes first.
   const emptiestFirst = brokers
     .map(({ id }) => id)
     .sort((one, other) => copies(one) - copies(other) || other - one);

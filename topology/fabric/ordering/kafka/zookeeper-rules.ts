@@ -1,16 +1,14 @@
 import { majorityLoss } from "../../../quorum/majority.js";
 import type { Answer, Health, Quorum, QuorumRules, Unmet } from "../../../quorum/rules.js";
 
-/** What one look at a ZooKeeper server reports, by `srvr`. The fields are absent while the server serves nobody. */
+/** The result of one `srvr` probe of a ZooKeeper server. The fields are absent while it is not serving. */
 export interface ZooKeeperAnswer extends Answer {
   readonly mode?: "leader" | "follower" | "standalone" | "observer";
-  /** Leader only: followers that have its whole history (`zk_synced_followers`). */
+  /** Leader only: the number of synced followers (`zk_synced_followers`). */
   readonly syncedFollowers?: number;
 }
 
-/**
- * An ensemble serves while a majority is up. A member is back when it follows the one leader and has its whole history.
- */
+/** An ensemble serves while a majority is up. A member has recovered when it is a synced follower of the leader. */
 export const zookeeperRules: QuorumRules<ZooKeeperAnswer> = {
   kind: "zookeeper",
   members: "ZooKeeper servers",
@@ -27,10 +25,7 @@ export const zookeeperRules: QuorumRules<ZooKeeperAnswer> = {
   notWhole: leadership,
 };
 
-/**
- * There must be exactly one leader, followed by all servers that are up, with its whole history. A lone server is
- * standalone.
- */
+/** Checks for exactly one leader with all other running servers as synced followers. A lone server is standalone. */
 function leadership(quorum: Quorum, { members }: Health<ZooKeeperAnswer>): Unmet[] {
   const modes = quorum.members.flatMap(({ name }) => {
     const mode = members[name]?.mode;

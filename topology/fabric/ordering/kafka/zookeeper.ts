@@ -10,7 +10,7 @@ import { noPart, speaksTls, zookeeperPart } from "./messaging.js";
 /** Name of the ensemble's quorum. */
 export const zookeeperQuorum = "zookeeper";
 
-/** One ZooKeeper server as planned, with what the others need to dial it. */
+/** One ZooKeeper server as planned, with its connection details. */
 export interface ZooKeeperMember extends PlannedService {
   /** `myid`: 1-255, unique in the ensemble, frozen with the data volume. */
   readonly memberId: number;
@@ -24,7 +24,7 @@ const commonProperties = {
   tickTime: "2000",
   initLimit: "5",
   syncLimit: "2",
-  // The gates read srvr and mntr. Every other command stays off.
+  // The gates use srvr and mntr. All other commands are disabled.
   "4lw.commands.whitelist": "srvr,mntr",
   "admin.enableServer": "false",
   "autopurge.snapRetainCount": "3",
@@ -32,8 +32,8 @@ const commonProperties = {
 };
 
 /**
- * The ensemble, in order of id. It listens on the private address only: 3.8 takes the address of a plain port from the
- * `;address:port` form, and that of a TLS port from a separate setting.
+ * Plans the ensemble in id order. It listens on the private address only: 3.8 takes the address of a plain port from
+ * the `;address:port` form, and that of a TLS port from a separate setting.
  */
 export function planZooKeeper(context: KafkaContext): ZooKeeperMember[] {
   const { placement } = context;
@@ -88,7 +88,7 @@ export function planZooKeeper(context: KafkaContext): ZooKeeperMember[] {
           ...commonProperties,
           ...servers,
           ...part.properties,
-          // By default its quorum ports bind the address that its name resolves to. A new pod may not have that one.
+          // By default the quorum ports bind to the address that its name resolves to, which a new pod may not have.
           ...(member.address === placement.addressOf(member.server) ? {} : { quorumListenOnAllIPs: "true" }),
         },
         volumes: [
@@ -110,7 +110,7 @@ export function planZooKeeper(context: KafkaContext): ZooKeeperMember[] {
   });
 }
 
-/** Client addresses as brokers need them: `zookeeper1:2181,zookeeper2:2181,…`. */
+/** Returns the connect string for brokers: `zookeeper1:2181,zookeeper2:2181,…`. */
 export function connectString(members: readonly ZooKeeperMember[]): string {
   return members.map((m) => `${m.name}:${m.clientPort}`).join(",");
 }

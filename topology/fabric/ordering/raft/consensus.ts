@@ -3,7 +3,7 @@ import { amongOrderers } from "../among-orderers.js";
 import type { Consensus } from "../consensus.js";
 import { raftRules } from "./quorum-rules.js";
 
-/** Orderers on Raft: each channel has its own log. */
+/** Plans Raft ordering, in which each channel has its own log. */
 export function planRaftConsensus({ options }: RaftOrderingSettings): Consensus {
   return amongOrderers({
     quorumKind: raftRules.kind,

@@ -32,7 +32,7 @@ const health = (...answers: readonly RaftAnswer[]): Health =>
     members: Object.fromEntries(answers.map((answer, index) => [`orderer${index}`, answer])),
   }) as Health;
 
-test("the leader goes last", () => {
+test("the leader restarts last", () => {
   const order = restartOrder(quorum, health(leader(), orderer(9), orderer(9)), [
     "orderer0",
     "orderer1",
@@ -41,19 +41,19 @@ test("the leader goes last", () => {
   expect(order.map(({ member }) => member)).toEqual(["orderer1", "orderer2", "orderer0"]);
 });
 
-describe("who may go", () => {
+describe("an orderer may stop", () => {
   test.each([
     { title: "one of three", members: [leader(), orderer(9), orderer(9)], ok: true },
     {
-      title: "one of three while another has just started and the leader has not missed it",
+      title: "one of three while another has just started and the leader still counts it",
       members: [leader(), orderer(9), orderer(9, { hasSeenLeader: false })],
       ok: false,
     },
     { title: "one of two that are left", members: [leader(2), orderer(9), down], ok: false },
     { title: "one of three without a channel yet", members: [without, without, without], ok: true },
-    { title: "one of three while another has no vote", members: [leader(2), orderer(9), without], ok: false },
+    { title: "one of three beside a non-consenter", members: [leader(2), orderer(9), without], ok: false },
     {
-      title: "one of three while a fourth has no vote yet",
+      title: "one of three while a fourth is not a consenter yet",
       members: [leader(), orderer(9), orderer(9), without],
       ok: true,
     },
@@ -62,10 +62,10 @@ describe("who may go", () => {
   });
 });
 
-describe("an orderer is back", () => {
+describe("an orderer is in sync", () => {
   test.each([
     {
-      title: "with the others' height, in touch with the leader",
+      title: "when it has caught up and is connected to the leader",
       back: orderer(9),
       leads: leader(),
       unmet: [],
@@ -77,13 +77,13 @@ describe("an orderer is back", () => {
       unmet: ["channel mychannel: height 7 of 9"],
     },
     {
-      title: "not while the leader misses it",
+      title: "not while it is disconnected from the leader",
       back: orderer(9),
       leads: leader(2),
-      unmet: ["channel mychannel: the leader is in touch with 2 of 3 orderers that are up"],
+      unmet: ["channel mychannel: the leader is connected to 2 of 3 running orderers"],
     },
     {
-      title: "not before it has heard from the leader, which may not have missed it",
+      title: "not before it has heard from the leader, which may still count it as active",
       back: orderer(9, { hasSeenLeader: false }),
       leads: leader(),
       unmet: ["channel mychannel: it has not heard from the leader since it started"],
@@ -95,7 +95,7 @@ describe("an orderer is back", () => {
       unmet: ["channel mychannel has no leader"],
     },
     {
-      title: "when it serves, if it has no vote: its organisation may have left the channel",
+      title: "when it serves, if it is not a consenter: its organisation may have left the channel",
       back: { ...orderer(3), consents: {} },
       leads: leader(2),
       unmet: [],
@@ -115,25 +115,25 @@ describe("an orderer is back", () => {
   });
 });
 
-test("a new quorum without channels is whole as soon as all orderers serve", () => {
+test("a new quorum without channels is bootstrapped as soon as all orderers serve", () => {
   expect(notFormed(quorum, health(without, without, without))).toEqual([]);
   expect(notFormed(quorum, health(without, without, down))).toHaveLength(1);
 });
 
 test.each([
   {
-    title: "a fourth consenter, which leaves the stack, leads them",
+    title: "the leader is a fourth consenter that is leaving the stack",
     view: { size: 4, active: 4 },
     whole: true,
   },
-  { title: "there is a fourth consenter, and nobody leads", view: { size: 4, active: 0 }, whole: false },
-  { title: "they repeat the figure of a leader that is no more", view: { size: 3, active: 3 }, whole: false },
-])("three followers, and $title: whole $whole", ({ view, whole }) => {
+  { title: "there is a fourth consenter but no leader", view: { size: 4, active: 0 }, whole: false },
+  { title: "they report a former leader's stale count", view: { size: 3, active: 3 }, whole: false },
+])("three followers, and $title: healthy $whole", ({ view, whole }) => {
   const follower = orderer(9, view);
   expect(notFormed(quorum, health(follower, follower, follower)).length === 0).toBe(whole);
 });
 
-test("a leader that has just gone down is not taken for one outside the stack", () => {
+test("a leader that has just gone down is not mistaken for one outside the stack", () => {
   const follower = orderer(9, { active: 3 });
   expect(notInSync(quorum, "orderer1", health(down, follower, follower), {})).toEqual([
     { member: "orderer1", condition: "channel mychannel has no leader" },
@@ -143,7 +143,7 @@ test("a leader that has just gone down is not taken for one outside the stack", 
 describe("a rollout", () => {
   const all = { changing: ["orderer0", "orderer1", "orderer2"], joining: [] };
 
-  test("begins with an orderer that is down and ends with the leader", () => {
+  test("starts with an orderer that is down and ends with the leader", () => {
     const seen = health(leader(2), orderer(9), down);
     expect(rolloutOrder(quorum, seen)).toEqual(["orderer2", "orderer1", "orderer0"]);
     expect(mayRollOut(quorum, seen, all).ok).toBe(true);
@@ -175,7 +175,7 @@ describe.each([
 ])("an orderer that runs and $title", ({ broken }) => {
   const observed = health(leader(2), orderer(9, { active: 2 }), broken);
 
-  test("may be replaced, and goes first", () => {
+  test("may be replaced, and restarts first", () => {
     expect(mayRestart(quorum, observed, ["orderer2"]).ok).toBe(true);
     expect(rolloutOrder(quorum, observed)).toEqual(["orderer2", "orderer1", "orderer0"]);
     expect(
@@ -205,7 +205,7 @@ test("neither of two consenters may stop while the third is being rebuilt", () =
   ]);
 });
 
-test("an orderer without a leader in one of two channels goes first, and is named", () => {
+test("an orderer without a leader in one of two channels restarts first, and is named in the remedy", () => {
   const inBoth = (answer: RaftAnswer, other: RaftAnswer): RaftAnswer => ({
     ...answer,
     consents: { ...answer.consents, second: other.consents?.mychannel as ConsenterView },

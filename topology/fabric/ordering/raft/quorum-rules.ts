@@ -9,48 +9,48 @@ import {
   participationRules,
 } from "../consenter-rules.js";
 
-/** A channel as one of its consenters sees it. */
+/** A channel's state as reported by one consenter. */
 export interface ConsenterView extends ChannelView {
   /**
-   * It has seen a leader since it started. Until then it takes no part, and a leader that has not missed it yet still counts
-   * it as active.
+   * Whether it has seen a leader since it started. Until then it does not participate, although a leader that has not
+   * noticed the restart still counts it as active.
    */
   readonly hasSeenLeader: boolean;
-  /** Consenters that the leader is in touch with, itself included. A follower repeats it, and says 0 without a leader. */
+  /** Consenters connected to the leader, including the leader. A follower reports this count, or 0 if leaderless. */
   readonly active: number;
   /** Consenters in the channel's configuration. */
   readonly size: number;
 }
 
-/** What one look at an orderer on Raft reports. */
+/** The result of one probe of a Raft orderer. */
 export type RaftAnswer = ConsenterAnswer<ConsenterView>;
 
 /**
- * A channel as its leader sees it. The leader may be a consenter that is leaving the stack. Nobody asks that one, so a follower
- * speaks for it.
- * @param down members that give no view because they are down
+ * Returns the leader's view of a channel. If the leader is a consenter that is leaving the stack, it is not probed, so
+ * a follower's view is used instead.
+ * @param down number of members that report no view because they are down
  */
 function leadersView(views: readonly ConsenterView[], down: number): ConsenterView | undefined {
   const ledFromOutside = views.every(({ size, active }) => size > views.length + down && active > 0);
   return views.find(({ leads }) => leads) ?? (ledFromOutside ? views[0] : undefined);
 }
 
-/** Every channel with the consenters that are connected to its leader, or were until an election began. */
+/** Returns every channel with the consenters that are connected to its leader, or were until an election started. */
 function connections(quorum: Quorum, health: Health<RaftAnswer>) {
   return channelViews(quorum, health).map(({ channel, views }) => {
     const size = Math.max(...[...views.values()].map((view) => view.size));
     const majority = Math.floor(size / 2) + 1;
     const started = [...views].filter(([, { hasSeenLeader }]) => hasSeenLeader);
     const following = started.filter(([, { leads, active }]) => leads || active > 0);
-    // Around an election every follower reports 0, so it means "disconnected" only beside a majority that does not.
+    // During an election every follower reports 0, so 0 means "disconnected" only if a majority reports more.
     const active = (following.length >= majority ? following : started).map(([name]) => name);
     return { channel, views, size, majority, active };
   });
 }
 
 /**
- * A channel in which no majority of the consenters would be left. An orderer may be up and have no vote, so counting those
- * that are up is not enough. The leader knows whom it is in touch with.
+ * Returns a refusal if a channel would lose its majority of consenters. A running orderer may not be a consenter, so
+ * this uses the leader's count of connected consenters instead of the number of running orderers.
  */
 function withoutMajority(
   away: readonly string[],
@@ -73,13 +73,13 @@ function withoutMajority(
   return undefined;
 }
 
-/** A majority of the orderers must stay, and every channel's leader must be in touch with all that are up. */
+/** A majority of the orderers must remain, and every channel's leader must be connected to all running ones. */
 export const raftRules = consenterRules<ConsenterView>(
   {
     kind: "etcdraft",
-    backWhen: "it has the others' heights and each channel's leader is in touch with it",
+    backWhen: "it has caught up and is connected to each channel's leader",
     refill:
-      "it gets new keys, leaves the consenters of every channel, copies the blocks from the other orderers and comes back as a new consenter.",
+      "it gets new keys, leaves every channel's consenter set, replicates the blocks from the other orderers and rejoins as a new consenter.",
     afterLoss: "let in by the others",
     recovery: (survivor) => `./consortium recover-quorum --from ${survivor}`,
     ...participationRules(connections, "has no connection to a Raft leader"),
@@ -105,7 +105,7 @@ export const raftRules = consenterRules<ConsenterView>(
       : [
           {
             member,
-            condition: `channel ${channel}: the leader is in touch with ${active} of ${views.size} orderers that are up`,
+            condition: `channel ${channel}: the leader is connected to ${active} of ${views.size} running orderers`,
           },
         ];
   },

@@ -3,7 +3,7 @@ import { type StackInput, stackSchema } from "../../../../config/schema.js";
 import { type FiscoInput, fourNodes, serversOf } from "../../testing/chain.js";
 import type { FiscoStack } from "../subject.js";
 
-/** A production stack with the chain of four nodes on four servers. Arguments change the chain or the stack. */
+/** Returns a production stack with four nodes on four servers. The arguments override chain or stack settings. */
 export function stackWith(fisco: Partial<FiscoInput> = {}, more: Partial<StackInput> = {}): FiscoStack {
   const settings = stackSchema.parse({
     tier: "production",
@@ -16,7 +16,7 @@ export function stackWith(fisco: Partial<FiscoInput> = {}, more: Partial<StackIn
   return { ...(settings satisfies Omit<LoadedSettings, "servers">), servers, fisco: settings.fisco };
 }
 
-/** One agency with nodes node0, node1, … on the servers named. */
+/** Returns one agency with nodes node0, node1, … on the given servers. */
 export function onServers(...servers: readonly string[]): FiscoInput["agencies"] {
   return {
     union: { nodes: Object.fromEntries(servers.map((server, index) => [`node${index}`, server])) },

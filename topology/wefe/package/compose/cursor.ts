@@ -5,10 +5,10 @@ import { composeKey, composeKeys, type MappedKey, type Section } from "./keys.js
 import type { Located, LocatedEntry } from "./located.js";
 import { composeSeconds, dockerBytes } from "./units.js";
 
-/** A value of a compose file with the way to it, and with the place where complaints go. */
+/** A value in a compose file, with its key path and the list that collects findings. */
 export class Cursor {
   readonly value: Located;
-  /** Way to it: `services.mysql.healthcheck.interval`. */
+  /** Key path: `services.mysql.healthcheck.interval`. */
   readonly key: string;
   /** Line of its key, or of the item. */
   readonly at: Place;
@@ -21,13 +21,13 @@ export class Cursor {
     this.findings = findings;
   }
 
-  /** Adds a finding about this value; gives nothing, so that a reader can end with it. */
+  /** Adds a finding about this value. Returns undefined, so that a reader can return the result. */
   complain(rule: PackageRule, complaint: PackageComplaint): undefined {
     this.findings.push(keyFinding(rule, this.at, this.key, complaint));
     return undefined;
   }
 
-  /** Complains that the value cannot be had. */
+  /** Reports the value as invalid or unsupported. */
   refuse(message: string, remedy: string, allowed?: string): undefined {
     return this.complain("compose-value", {
       message,
@@ -37,16 +37,16 @@ export class Cursor {
     });
   }
 
-  /** Whether nothing is written: `key:` alone. */
+  /** Whether the key has no value (`key:`). */
   get empty(): boolean {
     return this.value.kind === "scalar" && this.value.value === null;
   }
 
-  /** Entries of a map by their keys; complains about what is no map. */
+  /** Returns a map's entries. Reports any other type. */
   entries(): [string, Cursor][] {
     if (this.empty) return [];
     if (this.value.kind !== "map") {
-      this.refuse("is no map", "write it as `key: value` lines");
+      this.refuse("is not a map", "write it as `key: value` lines");
       return [];
     }
     return [...this.value.entries].map(([key, entry]) => [
@@ -55,18 +55,18 @@ export class Cursor {
     ]);
   }
 
-  /** Items of a list; complains about what is no list. */
+  /** Returns a list's items. Reports any other type. */
   items(): Cursor[] {
     if (this.empty) return [];
     if (this.value.kind === "list")
       return this.value.items.map((item, at) => this.#below(item, `[${at}]`, item.at));
-    this.refuse("is no list", "write it as `- item` lines");
+    this.refuse("is not a list", "write it as `- item` lines");
     return [];
   }
 
   /**
-   * The keys of a part of the file that become something. Refused keys and unknown ones are complained about here, once
-   * and for every part; extensions (`x-…`) are passed over where keys are Compose's own, and nowhere else.
+   * Returns the mapped keys of a section, and reports unsupported and unknown keys. Extensions (`x-…`) are skipped only
+   * here, where Compose defines the keys.
    */
   known<S extends Section>(section: S): Partial<Record<MappedKey<S>, Cursor>> {
     const mapped: Record<string, Cursor> = {};
@@ -76,11 +76,11 @@ export class Cursor {
         const near = suggestion(key, Object.keys(composeKeys[section]));
         cursor.complain("compose-key", {
           message: `unknown key ${key}`,
-          remedy: near ?? "take it out, or correct it; the known ones: docs/reference/wefe-compose-keys.md",
+          remedy: near ?? "remove or correct it; see docs/reference/wefe-compose-keys.md",
         });
       } else if ("refused" in known)
         cursor.complain("compose-key", {
-          message: `${key} is refused: ${known.refused}`,
+          message: `${key} is not supported: ${known.refused}`,
           found: showValue(plain(cursor.value)),
           remedy: known.remedy,
         });
@@ -89,19 +89,19 @@ export class Cursor {
     return mapped as Partial<Record<MappedKey<S>, Cursor>>;
   }
 
-  /** A text, number or truth value as text; nothing, with a complaint, when it is a list, a map or not written. */
+  /** Returns a scalar as a string. Reports a list, a map or a missing value. */
   text(): string | undefined {
     if (this.value.kind === "scalar" && this.value.value !== null) return this.value.text;
-    return this.refuse("is no text", "write one value");
+    return this.refuse("is not a string", "write a single value");
   }
 
-  /** A text or a list of texts. */
+  /** Reads a string or a list of strings. */
   texts(): string[] {
     if (this.value.kind === "scalar") return this.empty ? [] : [this.value.text];
     return this.items().flatMap((item) => item.text() ?? []);
   }
 
-  /** A map, or a list of `KEY=VALUE`; a value that is not written is null. */
+  /** Reads a map or a list of `KEY=VALUE`. A missing value is null. */
   keyed(separators: readonly string[] = ["="]): [string, Cursor, string | null][] {
     if (this.value.kind === "map")
       return this.entries().map(([key, cursor]) => [
@@ -119,50 +119,50 @@ export class Cursor {
     });
   }
 
-  /** A truth value; `"true"` in quotes is one too, as a variable gives texts. */
+  /** Reads a boolean. Accepts the string `"true"` too, because interpolation yields strings. */
   flag(): boolean | undefined {
     if (this.value.kind === "scalar" && /^(true|false)$/.test(this.value.text))
       return this.value.text === "true";
     return this.refuse("is neither true nor false", "write true or false");
   }
 
-  /** A whole number from 0. */
+  /** Reads a non-negative integer. */
   whole(): number | undefined {
     if (this.value.kind === "scalar" && /^\d+$/.test(this.value.text)) return Number(this.value.text);
-    return this.refuse("is no whole number", "write a number");
+    return this.refuse("is not an integer", "write a number");
   }
 
-  /** A number from 0. */
+  /** Reads a non-negative number. */
   number(): number | undefined {
     if (this.value.kind === "scalar" && /^\d*\.?\d+$/.test(this.value.text)) return Number(this.value.text);
-    return this.refuse("is no number", "write a number");
+    return this.refuse("is not a number", "write a number");
   }
 
-  /** Bytes. */
+  /** Reads a size in bytes. */
   bytes(): number | undefined {
     const bytes = this.value.kind === "scalar" ? dockerBytes(this.value.text) : undefined;
-    return bytes ?? this.refuse("is no size", "write one as 512m or 2g");
+    return bytes ?? this.refuse("is not a size", "write a size such as 512m or 2g");
   }
 
-  /** Whole MiB, never less than what is written. */
+  /** Reads a size in MiB, rounded up. */
   mebibytes(): number | undefined {
     const bytes = this.bytes();
     return bytes === undefined ? undefined : Math.ceil(bytes / 1024 ** 2);
   }
 
-  /** Seconds. */
+  /** Reads a duration in seconds. */
   seconds(): number | undefined {
     const seconds = this.value.kind === "scalar" ? composeSeconds(this.value.text) : undefined;
-    return seconds ?? this.refuse("is no time", "write one as 30s or 1m30s");
+    return seconds ?? this.refuse("is not a duration", "write a duration such as 30s or 1m30s");
   }
 
-  /** One of some words. */
+  /** Reads one of the given words. */
   oneOf<W extends string>(words: readonly W[], remedy: string): W | undefined {
     const text = this.value.kind === "scalar" ? this.value.text : undefined;
-    return words.find((word) => word === text) ?? this.refuse("cannot be had here", remedy, words.join(", "));
+    return words.find((word) => word === text) ?? this.refuse("is not supported", remedy, words.join(", "));
   }
 
-  /** Another value at the same place, whose complaints go where it stands itself. */
+  /** Returns a cursor with the same key path for another value, whose findings use that value's location. */
   over({ value, at }: LocatedEntry): Cursor {
     return new Cursor(value, this.key, at, this.findings);
   }
@@ -172,7 +172,7 @@ export class Cursor {
   }
 }
 
-/** A value without places. */
+/** Strips the source locations from a value. */
 export function plain(value: Located): unknown {
   if (value.kind === "scalar") return value.value;
   if (value.kind === "list") return value.items.map(plain);

@@ -21,19 +21,19 @@ test.each([
   expect(parseEnvFile(text, outside)).toEqual({ values, problems: [] });
 });
 
-test("raw values stand as they are", () => {
+test("raw values are taken literally", () => {
   expect(parseEnvFile("A='$X' # y", outside, "raw").values).toEqual({ A: "'$X' # y" });
 });
 
-test("what cannot be read is named by its line", () => {
+test("invalid lines are reported by number", () => {
   expect(parseEnvFile("A=1\nno word here\nB=$NONE\nC='open", outside).problems).toEqual([
-    { kind: "syntax", line: 2, message: "no KEY=value" },
+    { kind: "syntax", line: 2, message: "expected KEY=value" },
     {
       kind: "variable",
       line: 3,
       written: { key: "B", text: "$NONE" },
       problem: { kind: "unset", variable: "NONE" },
     },
-    { kind: "syntax", line: 4, message: "a value that ' opens never ends" },
+    { kind: "syntax", line: 4, message: "missing closing '" },
   ]);
 });

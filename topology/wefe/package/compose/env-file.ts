@@ -7,7 +7,7 @@ export interface EnvFile {
   readonly problems: readonly EnvFileProblem[];
 }
 
-/** A line that is no variable, or one with a variable that has no value. */
+/** A syntax error, or a reference to an unset variable. */
 export type EnvFileProblem =
   | { readonly kind: "syntax"; readonly line: number; readonly message: string }
   | {
@@ -17,13 +17,13 @@ export type EnvFileProblem =
       readonly problem: InterpolationProblem;
     };
 
-/** How the values of a file are read: `raw` as they stand, otherwise as Compose does. */
+/** The value syntax: `raw` is literal, `compose` follows Compose's rules. */
 export type EnvFormat = "compose" | "raw";
 
 /**
- * Reads an `.env` or `env_file` as Compose does (compose-go, dotenv/parser.go): comments, `export`, `KEY=value` and
- * `KEY: value`, quotes, escapes in double quotes, variables in all but single quotes. A key without a value is given on
- * from outside. Variables are looked for in the lines above, then outside.
+ * Parses an `.env` or `env_file` as Compose does (compose-go, dotenv/parser.go): comments, `export`, `KEY=value` and
+ * `KEY: value`, quotes, escapes in double quotes, and interpolation outside single quotes. A key without a value is
+ * inherited from `outside`. Variables resolve from the preceding lines first, then from `outside`.
  */
 export function parseEnvFile(text: string, outside: Lookup, format: EnvFormat = "compose"): EnvFile {
   const values: Record<string, string> = {};
@@ -37,7 +37,7 @@ export function parseEnvFile(text: string, outside: Lookup, format: EnvFormat = 
     const match = /^(?:export\s+)?([\w.\-[\]]+)\s*(?:([=:])\s*(.*))?$/.exec(line.trimEnd());
     const [, key, sign, rest = ""] = match ?? [];
     if (key === undefined) {
-      problems.push({ kind: "syntax", line: number, message: "no KEY=value" });
+      problems.push({ kind: "syntax", line: number, message: "expected KEY=value" });
       continue;
     }
     if (sign === undefined) {
@@ -51,12 +51,12 @@ export function parseEnvFile(text: string, outside: Lookup, format: EnvFormat = 
     }
     const quote = /^["']/.exec(rest)?.[0];
     let written = rest;
-    // A quoted value may go on over several lines.
+    // A quoted value may span several lines.
     while (quote !== undefined && endOfQuoted(written, quote) < 0 && at + 1 < lines.length)
       written += `\n${lines[++at] ?? ""}`;
     const end = quote === undefined ? -1 : endOfQuoted(written, quote);
     if (quote !== undefined && end < 0) {
-      problems.push({ kind: "syntax", line: number, message: `a value that ${quote} opens never ends` });
+      problems.push({ kind: "syntax", line: number, message: `missing closing ${quote}` });
       continue;
     }
     if (quote === "'") values[key] = written.slice(1, end).replaceAll("\\'", "'");
@@ -90,7 +90,7 @@ const escapes: Readonly<Record<string, string>> = {
   v: "\v",
   '"': '"',
   "\\": "\\",
-  // Compose keeps an escaped dollar sign out of the search for variables.
+  // Compose does not interpolate an escaped dollar sign.
   $: "$$",
 };
 

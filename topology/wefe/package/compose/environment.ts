@@ -8,8 +8,8 @@ import type { Lookup } from "./interpolate.js";
 import { variableComplaint } from "./variable.js";
 
 /**
- * Environment of a service: its files in their order, then what the compose file itself says. A file's variables come
- * from outside, then from what the compose file says, then from the files before it.
+ * Reads a service's environment: its env files in order, then `environment`. Variables in an env file resolve from
+ * `lookup`, then from `environment`, then from the preceding files.
  */
 export function readEnvironment(
   environment: Cursor | undefined,
@@ -19,8 +19,8 @@ export function readEnvironment(
 ): Record<string, string> {
   const own = new Map<string, string | undefined>();
   for (const [name, cursor, value] of environment?.keyed() ?? []) {
-    if (!/^[^=\s]+$/.test(name)) cursor.refuse("is no variable's name", "write NAME=value");
-    // Without a value it is given on from outside, and taken away where there is none.
+    if (!/^[^=\s]+$/.test(name)) cursor.refuse("is not a variable name", "write NAME=value");
+    // A variable without a value is inherited, or unset if there is nothing to inherit.
     own.set(name, value ?? lookup(name));
   }
   const env = new Map<string, string>();
@@ -57,7 +57,7 @@ function envFilesOf(cursor: Cursor | undefined): EnvFileItem[] {
             cursor: item,
             path: text,
             missing: required?.flag() === false ? "allowed" : "refused",
-            format: format?.oneOf(["raw"], "take it out") ?? "compose",
+            format: format?.oneOf(["raw"], "remove it") ?? "compose",
           },
         ];
   });
@@ -73,9 +73,9 @@ function readEnvFile(
   if (file === undefined || text === undefined) {
     if (missing === "refused")
       cursor.complain("compose-value", {
-        message: "names a file that the package does not have",
+        message: "references a file that is not in the package",
         found: path,
-        remedy: "put it there, or take the line out",
+        remedy: "add the file, or remove the line",
       });
     return {};
   }
@@ -84,7 +84,7 @@ function readEnvFile(
   return values;
 }
 
-/** Variables of an `.env` file of the package, with findings at its lines. */
+/** Parses the variables of a package's `.env` file, with findings by line. */
 export function readVariables(
   file: string,
   text: string,
@@ -105,7 +105,7 @@ export function readVariables(
   return { values, findings };
 }
 
-/** A path that is written in a file of the package, as a path in the package; nothing when it leaves that. */
+/** Resolves a path relative to a package file. Returns undefined if it leaves the package. */
 export function inFolderOf({ file }: Place, path: string): string | undefined {
   if (path.startsWith("/")) return undefined;
   const resolved = posix.normalize(posix.join(posix.dirname(file), path));

@@ -3,20 +3,17 @@ import type { Cursor } from "./cursor.js";
 import { inFolderOf } from "./environment.js";
 import type { Located, LocatedEntry, LocatedMap, LocatedScalar } from "./located.js";
 
-/** Services of a compose file by name, for those that others complete; nothing when there is no such file. */
+/** Returns a compose file's services by name, for `extends`. Undefined if the file does not exist. */
 export type ServicesOf = (file: string) => ReadonlyMap<string, LocatedEntry> | undefined;
 
-/**
- * A service with what it `extends` put under it (Compose specification, 05-services.md, extends). Findings go to the
- * cursor.
- */
+/** Resolves a service's `extends` (Compose specification, 05-services.md). Findings go to the cursor. */
 export function extended(
   service: Cursor,
   servicesOf: ServicesOf,
   above: readonly string[] = [],
 ): LocatedMap | undefined {
   if (service.value.kind !== "map")
-    return service.refuse("is no map", "write its keys as `key: value` lines");
+    return service.refuse("is not a map", "write its keys as `key: value` lines");
   const entry = service.value.entries.get("extends");
   if (entry === undefined) return service.value;
   const own = without(service.value, "extends");
@@ -28,27 +25,27 @@ export function extended(
       : { service: cursor, file: undefined };
   const written = file?.text();
   const from = written === undefined ? entry.at.file : inFolderOf(entry.at, written);
-  const name = named === undefined ? cursor.refuse("names no service", "add `service: NAME`") : named.text();
+  const name = named === undefined ? cursor.refuse("specifies no service", "add `service: NAME`") : named.text();
   const services = from === undefined ? undefined : servicesOf(from);
   if (name === undefined) return own;
   if (services === undefined || from === undefined)
     return (
-      cursor.refuse("names a file that the package does not have", "put it there, or write the keys out") ??
+      cursor.refuse("references a file that is not in the package", "add the file, or inline its keys") ??
       own
     );
   const base = services.get(name);
   if (base === undefined)
-    return cursor.refuse(`names a service that ${from} does not have`, "correct the name") ?? own;
+    return cursor.refuse(`references a service that is not in ${from}`, "correct the name") ?? own;
   const way = `${from} ${name}`;
-  if (above.includes(way)) return cursor.refuse("goes round in a circle", "take one `extends` out") ?? own;
+  if (above.includes(way)) return cursor.refuse("is circular", "remove one `extends`") ?? own;
   const below = extended(service.over(base), servicesOf, [...above, way]);
   return below === undefined ? own : mergeServices(below, own);
 }
 
-/** Keys whose value in the later service takes the place of the earlier one's. */
+/** Keys whose value is replaced instead of merged. */
 const replaced = ["command", "entrypoint", "healthcheck.test"];
 
-/** Keys that are maps or lists of `KEY=VALUE`: one variable, name or label is one value. */
+/** Keys that are maps or lists of `KEY=VALUE`, with their separators. They are merged by key. */
 const keyed: Readonly<Record<string, readonly string[]>> = {
   environment: ["="],
   labels: ["="],
@@ -60,14 +57,14 @@ const keyed: Readonly<Record<string, readonly string[]>> = {
 /** Keys that are maps or lists of names. */
 const named = ["depends_on", "networks"];
 
-/** Keys that may be one text instead of a list. */
+/** Keys that may be a string instead of a list. */
 const listed = ["dns", "dns_search", "env_file", "tmpfs", "label_file"];
 
-/** Two services as one, as Compose merges them: maps by key, lists one after the other, of single values the later. */
+/** Merges two services as Compose does: maps by key, lists by concatenation, and for scalars the later wins. */
 export function mergeServices(earlier: LocatedMap, later: LocatedMap): LocatedMap {
   const merge = (a: Located, b: Located, key: string): Located => {
     if (replaced.includes(key)) return b;
-    // A variable that is named alone comes from outside, whatever value it had.
+    // A variable without a value is inherited from outside, whatever its earlier value.
     if (b.kind === "scalar" && b.value === null) return key.startsWith("environment.") ? b : a;
     const separators = keyed[key];
     if (separators !== undefined) return mergeMaps(asMap(a, separators), asMap(b, separators), key, merge);
@@ -99,7 +96,7 @@ function mergeMaps(
   return { kind: "map", entries, at: later.at };
 }
 
-/** A list of `KEY=VALUE` as a map; a name alone has no value. */
+/** Converts a list of `KEY=VALUE` to a map. A bare name has no value. */
 function asMap(value: Located, separators: readonly string[]): LocatedMap {
   if (value.kind === "map") return value;
   const entries = new Map<string, LocatedEntry>();
@@ -122,7 +119,7 @@ function asItems(value: Located): readonly Located[] {
   return value.kind === "scalar" && value.value === null ? [] : [value];
 }
 
-/** Texts that are said twice once, where the last of them stands. Mounts of two folders are two: their paths may be relative. */
+/** Removes duplicates, keeping the last. Mounts from different directories are distinct, as paths may be relative. */
 function unique(items: readonly Located[], key: string): Located[] {
   const textOf = ({ text, at }: LocatedScalar) =>
     key === "volumes" ? `${posix.dirname(at.file)} ${text}` : text;

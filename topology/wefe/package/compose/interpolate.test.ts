@@ -34,11 +34,11 @@ test.each([
   { text: "${SET/a/b}", problems: [{ kind: "invalid", written: "${SET/a/b}" }] },
   { text: "${1}", problems: [{ kind: "invalid", written: "${1}" }] },
   { text: "${SET", problems: [{ kind: "invalid", written: "${SET" }] },
-])("$text is complained about", ({ text, problems }) => {
+])("$text is reported", ({ text, problems }) => {
   expect(interpolate(text, lookup).problems).toEqual(problems);
 });
 
-test("a text whose dollar signs are doubled comes through as it was", () => {
+test("doubling the dollar signs escapes any text", () => {
   fc.assert(
     fc.property(fc.string(), (text) => {
       expect(interpolate(text.replaceAll("$", "$$$$"), lookup)).toEqual({ text, problems: [] });

@@ -1,24 +1,24 @@
-/** What a text becomes when variables are put in, and what stood in the way. */
+/** An interpolated string and any problems. */
 export interface Interpolated {
   readonly text: string;
   readonly problems: readonly InterpolationProblem[];
 }
 
-/** `unset`: no value and no default; `required`: the file asks for one by `?`; `invalid`: no variable is meant. */
+/** `unset`: no value and no default; `required`: no value for a `?` variable; `invalid`: a syntax error. */
 export type InterpolationProblem =
   | { readonly kind: "unset"; readonly variable: string }
   | { readonly kind: "required"; readonly variable: string; readonly message: string }
   | { readonly kind: "invalid"; readonly written: string };
 
-/** Value of a variable, nothing when it has none. */
+/** Returns a variable's value, or undefined if it is unset. */
 export type Lookup = (variable: string) => string | undefined;
 
 const namePattern = /^[A-Za-z_][A-Za-z0-9_]*/;
 
 /**
- * Puts the values of variables into a text as Compose does (Compose specification, 12-interpolation.md): `$NAME`,
- * `${NAME}`, `${NAME:-default}`, `${NAME-default}`, `${NAME:?message}`, `${NAME?message}`, `${NAME:+other}`,
- * `${NAME+other}`, each default again with variables in it, and `$$` for a dollar sign.
+ * Interpolates variables as Compose does (Compose specification, 12-interpolation.md): `$NAME`, `${NAME}`,
+ * `${NAME:-default}`, `${NAME-default}`, `${NAME:?message}`, `${NAME?message}`, `${NAME:+other}`, `${NAME+other}`,
+ * nested variables in defaults, and `$$` for a dollar sign.
  */
 export function interpolate(text: string, lookup: Lookup): Interpolated {
   const problems: InterpolationProblem[] = [];
@@ -74,7 +74,7 @@ export function interpolate(text: string, lookup: Lookup): Interpolated {
   }
 }
 
-/** Where the brace that stands first is closed; -1 when it is not. */
+/** Returns the index of the brace that closes the leading one, or -1. */
 function closing(text: string): number {
   let depth = 0;
   for (let at = 0; at < text.length; at++) {

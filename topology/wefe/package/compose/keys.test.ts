@@ -5,7 +5,7 @@ import { readKeys, readText } from "./testing.js";
 
 const bridge = { kind: "bridge", network: "default", aliases: [] } as const;
 
-/** A service that says nothing but its image. */
+/** A service with only an image. */
 const bare: VendorService = {
   name: "board",
   folder: "board",
@@ -23,7 +23,7 @@ const bare: VendorService = {
   options: {},
 };
 
-/** What each key that becomes something becomes: written out for every one of them. */
+/** The expected result of every mapped key. */
 const mapped: Readonly<
   Record<MappedKey<"service">, { readonly keys: string; readonly is: Partial<VendorService> }>
 > = {
@@ -113,7 +113,7 @@ const mapped: Readonly<
   working_dir: { keys: "working_dir: /opt/service", is: { options: { workingDir: "/opt/service" } } },
 };
 
-describe("a key of a service becomes something", () => {
+describe("each supported service key is mapped", () => {
   test.each(Object.entries(mapped))("%s", (_, { keys, is }) => {
     const { place, ...service } = readKeys(keys);
     const { place: __, ...expected } = { ...bare, ...is };
@@ -122,7 +122,7 @@ describe("a key of a service becomes something", () => {
   });
 });
 
-/** A compose file that has a key in a part of it. */
+/** Builds a compose file with a key in the given section. */
 const placed: Readonly<Record<Section, (line: string) => string>> = {
   file: (line) => `${line}\nservices: {}`,
   service: (line) => of(line),
@@ -168,7 +168,7 @@ const everyKey = Object.entries(composeKeys).flatMap(([section, keys]) =>
   Object.entries<ComposeKey>(keys).map(([key, known]) => ({ section: section as Section, key, known })),
 );
 
-describe("a refused key is named with its line, and with what to do instead", () => {
+describe("an unsupported key is reported with its line and a remedy", () => {
   test.each(everyKey.filter(({ known }) => "refused" in known))(
     "$section: $key",
     ({ section, key, known }) => {
@@ -179,19 +179,19 @@ describe("a refused key is named with its line, and with what to do instead", ()
       expect(about[0]?.path).toMatch(
         new RegExp(`^wefe\\.package: board/docker-compose\\.yml:${line} .*${key}$`),
       );
-      expect(about[0]?.message).toContain(`${key} is refused: `);
+      expect(about[0]?.message).toContain(`${key} is not supported: `);
       expect(about[0]?.remedy).toBe("refused" in known ? known.remedy : "");
     },
   );
 });
 
-describe("a key that has nothing to say is passed over", () => {
+describe("a key without effect is ignored", () => {
   test.each(everyKey.filter(({ known }) => "idle" in known))("$section: $key", ({ section, key }) => {
     expect(readText(placed[section](`${key}: "1"`), files).findings).toEqual([]);
   });
 });
 
-describe("an unknown key is refused with the nearest one that is known", () => {
+describe("an unknown key is rejected with a suggestion", () => {
   test.each(Object.keys(composeKeys).map((section) => ({ section: section as Section })))(
     "$section",
     ({ section }) => {
@@ -204,7 +204,7 @@ describe("an unknown key is refused with the nearest one that is known", () => {
     },
   );
 
-  test("extensions are nobody's business", () => {
+  test("extension keys are ignored", () => {
     for (const section of Object.keys(composeKeys) as Section[])
       expect(readText(placed[section]("x-note: 1"), files).findings).toEqual([]);
   });

@@ -1,41 +1,41 @@
 /**
- * Every key that a compose file may have, and what becomes of it here: the one source of the reader and of
- * docs/reference/wefe-compose-keys.md. Keys are those of the Compose specification (schema/compose-spec.json of June 2026).
+ * The handling of every key of the Compose specification (schema/compose-spec.json, June 2026). This table drives both
+ * the reader and docs/reference/wefe-compose-keys.md.
  */
 
-/** What becomes of a key. */
+/** The handling of a key. */
 export type ComposeKey =
-  /** It becomes something of ours. */
+  /** Mapped to the described setting. */
   | { readonly to: string }
-  /** It has nothing to say to one server with Docker, or only repeats what holds anyway: why. */
+  /** Ignored, for the given reason. */
   | { readonly idle: string }
-  /** It is refused: why, and what to do instead. */
+  /** Rejected, with a reason and a remedy. */
   | { readonly refused: string; readonly remedy: string };
 
 const swarm = { idle: "only Docker Swarm reads it" } as const;
 const ours = {
-  idle: "labels of ours name containers and networks; nothing of a package reads labels, as the Docker socket is refused",
+  idle: "the stack sets its own labels; services cannot read labels, because the Docker socket is not allowed",
 } as const;
-const windows = { refused: "is of Windows servers", remedy: "take it out" } as const;
+const windows = { refused: "it applies only to Windows", remedy: "remove it" } as const;
 const noGpu = {
-  refused: "graphics processors are not planned",
-  remedy: "take it out and use the image for processors; visual federated learning then trains slowly",
+  refused: "GPUs are not available to containers",
+  remedy: "remove this key and use the CPU image; visual federated learning then trains slowly",
 } as const;
 const fixedAddress = {
-  refused: "addresses in a server's network are the engine's",
-  remedy: "take it out and dial the service by an extra_hosts name",
+  refused: "Docker assigns the container addresses",
+  remedy: "remove it and dial the service by an extra_hosts name",
 } as const;
 const notPlanned = {
-  refused: "is not planned: no service of a package is known to need it",
-  remedy: "take it out if the service runs without, else ask for it to be built",
+  refused: "no WeFe service is known to need it",
+  remedy: "remove it if the service runs without it; otherwise file a feature request",
 } as const;
 const scheduler = {
-  refused: "processor time is given by `cpus` only",
+  refused: "only `cpus` controls resource scheduling",
   remedy: "use cpus or deploy.resources.limits.cpus",
 } as const;
-const lookOnly = { refused: "is a network setting of the whole server", remedy: "take it out" } as const;
+const lookOnly = { refused: "it is a server-wide network setting", remedy: "remove it" } as const;
 
-/** Keys by the part of the file they stand in. */
+/** Keys by section of the file. */
 export const composeKeys = {
   file: {
     version: { idle: "Compose itself ignores it" },
@@ -46,29 +46,29 @@ export const composeKeys = {
     include: { to: "the services of other files of the package" },
     configs: {
       refused: "Docker without Swarm has no configs",
-      remedy: "mount the file by `volumes`: it is placed with the package",
+      remedy: "mount the file with `volumes`; it is uploaded with the package",
     },
     secrets: {
       refused: "Docker without Swarm has no secrets",
-      remedy: "mount the file by `volumes`, or let the stack's overlay write the value",
+      remedy: "mount the file with `volumes`, or set the value in the stack's overlay",
     },
     models: notPlanned,
   },
   service: {
     annotations: ours,
-    attach: { idle: "nobody stands before a console" },
+    attach: { idle: "containers run detached" },
     blkio_config: scheduler,
-    build: { refused: "images come ready, from archives", remedy: "name the image by `image`" },
+    build: { refused: "images are loaded from archives", remedy: "set `image`" },
     cap_add: { to: "capabilities beyond Docker's default" },
-    cap_drop: { to: "capabilities taken away" },
+    cap_drop: { to: "dropped capabilities" },
     cgroup: notPlanned,
     cgroup_parent: notPlanned,
-    command: { to: "the command; a text is split into words as Compose does" },
+    command: { to: "the command; a string is split into words as Compose does" },
     configs: {
       refused: "Docker without Swarm has no configs",
-      remedy: "mount the file by `volumes`: it is placed with the package",
+      remedy: "mount the file with `volumes`; it is uploaded with the package",
     },
-    container_name: { to: "the name by which the vendor's tools know the container; ours is the stack's" },
+    container_name: { to: "the name that the vendor's tools use; the stack names the actual container" },
     cpu_count: windows,
     cpu_percent: windows,
     cpu_period: scheduler,
@@ -76,32 +76,32 @@ export const composeKeys = {
     cpu_rt_period: scheduler,
     cpu_rt_runtime: scheduler,
     cpu_shares: scheduler,
-    cpus: { to: "the processor limit" },
+    cpus: { to: "the CPU limit" },
     cpuset: scheduler,
     credential_spec: windows,
-    depends_on: { to: "the order of starts: started or healthy" },
-    deploy: { to: "limits and restarts; what else stands there is Swarm's" },
+    depends_on: { to: "the start order: started or healthy" },
+    deploy: { to: "limits and restart policy; the other keys apply only to Swarm" },
     develop: { idle: "only `docker compose watch` reads it" },
     device_cgroup_rules: notPlanned,
-    devices: { to: "devices of the server" },
+    devices: { to: "host devices" },
     dns: { to: "name servers" },
     dns_opt: notPlanned,
     dns_search: notPlanned,
     domainname: notPlanned,
-    entrypoint: { to: "the entrypoint; a text is split into words as Compose does" },
+    entrypoint: { to: "the entrypoint; a string is split into words as Compose does" },
     env_file: { to: "environment, from files of the package" },
     environment: { to: "environment" },
-    expose: { idle: "services of one network reach each other's ports anyway" },
-    extends: { to: "a service of the package that this one completes" },
+    expose: { idle: "services on one network can always reach each other's ports" },
+    extends: { to: "the base service, from the same package" },
     external_links: {
-      refused: "links to containers of other projects",
+      refused: "it links to containers of other projects",
       remedy: "dial the service by an extra_hosts name",
     },
-    extra_hosts: { to: "names that the stack fills with addresses" },
+    extra_hosts: { to: "host names that the stack resolves to addresses" },
     gpus: noGpu,
-    group_add: { to: "further groups of the user" },
-    healthcheck: { to: "the check by which Docker judges the container" },
-    hostname: { to: "the host name inside" },
+    group_add: { to: "the user's supplementary groups" },
+    healthcheck: { to: "the container's Docker health check" },
+    hostname: { to: "the container's host name" },
     image: { to: "the image, from the package's archives" },
     init: { to: "an init process that reaps children" },
     ipc: notPlanned,
@@ -109,11 +109,11 @@ export const composeKeys = {
     label_file: ours,
     labels: ours,
     links: {
-      refused: "Docker keeps links for old files only",
+      refused: "links are a legacy Docker feature",
       remedy: "dial the service by its name or by extra_hosts",
     },
     logging: {
-      idle: "output of every container is kept and rotated by the stack: json-file, five files of 50 MB",
+      idle: "the stack rotates every container's logs: json-file, five files of 50 MB",
     },
     mac_address: fixedAddress,
     mem_limit: { to: "the memory limit" },
@@ -121,14 +121,14 @@ export const composeKeys = {
     mem_swappiness: { idle: "containers of the stack never swap" },
     memswap_limit: {
       refused: "containers of the stack never swap",
-      remedy: "take it out; raise mem_limit if the service needs more",
+      remedy: "remove it; raise mem_limit if the service needs more memory",
     },
     models: notPlanned,
-    network_mode: { to: "the server's network, none, or the engine's own bridge" },
+    network_mode: { to: "host network, no network, or Docker's default bridge" },
     networks: { to: "names on the server's bridge network" },
     oom_kill_disable: {
-      refused: "a service without memory would hang instead of starting again",
-      remedy: "take it out",
+      refused: "a service that runs out of memory would hang instead of restarting",
+      remedy: "remove it",
     },
     oom_score_adj: notPlanned,
     pid: notPlanned,
@@ -137,73 +137,73 @@ export const composeKeys = {
     ports: { to: "ports published on the server, TCP only" },
     post_start: notPlanned,
     pre_stop: notPlanned,
-    privileged: { to: "a container with all rights on its server" },
+    privileged: { to: "a privileged container" },
     profiles: {
-      refused: "which services run is said by the stack",
-      remedy: "take it out; optional services are named in wefe.members.NAME.optional",
+      refused: "the stack file selects the services",
+      remedy: "remove it; list optional services in wefe.members.NAME.optional",
     },
     provider: notPlanned,
     pull_policy: { idle: "images are delivered before anything starts" },
     pull_refresh_after: { idle: "images are delivered before anything starts" },
-    read_only: { to: "a file system that cannot be written" },
-    restart: { to: "nothing: every service comes back unless it is stopped by hand; `no` is refused" },
+    read_only: { to: "a read-only root file system" },
+    restart: { to: "validated only: services always restart unless stopped manually; `no` is rejected" },
     runtime: noGpu,
-    scale: { to: "nothing: 1 is the only number, more is refused" },
+    scale: { to: "validated only: must be 1" },
     secrets: {
       refused: "Docker without Swarm has no secrets",
-      remedy: "mount the file by `volumes`, or let the stack's overlay write the value",
+      remedy: "mount the file with `volumes`, or set the value in the stack's overlay",
     },
     security_opt: { to: "security options" },
     shm_size: { to: "size of /dev/shm" },
-    stdin_open: { to: "an input that stays open" },
+    stdin_open: { to: "an open stdin" },
     stop_grace_period: { to: "time between SIGTERM and SIGKILL" },
-    stop_signal: { to: "the signal that ends it" },
+    stop_signal: { to: "the stop signal" },
     storage_opt: notPlanned,
     sysctls: { to: "kernel settings of the container" },
-    tmpfs: { to: "folders in memory" },
+    tmpfs: { to: "tmpfs mounts" },
     tty: { to: "a terminal" },
-    ulimits: { to: "limits of its processes; `nofile` goes to the open files" },
-    use_api_socket: { refused: "the Docker socket is the server itself", remedy: "take it out" },
+    ulimits: { to: "process limits; `nofile` sets the open file limit" },
+    use_api_socket: { refused: "the Docker socket grants root on the server", remedy: "remove it" },
     user: { to: "the user it runs as" },
     userns_mode: notPlanned,
     uts: notPlanned,
     volumes: { to: "content of the package, data volumes, or one of the system's time zone files" },
     volumes_from: {
-      refused: "mounts of another container",
-      remedy: "write the mounts out under `volumes`",
+      refused: "it shares another container's mounts",
+      remedy: "list the mounts under `volumes`",
     },
-    working_dir: { to: "the folder it starts in" },
+    working_dir: { to: "the working directory" },
   },
   "services.NAME.extends": {
-    service: { to: "the service that is completed" },
-    file: { to: "its compose file in the package; without it the same file" },
+    service: { to: "the base service" },
+    file: { to: "its compose file in the package (default: the same file)" },
   },
   "services.NAME.env_file[]": {
     path: { to: "the file" },
     required: { to: "whether it may be missing" },
-    format: { to: "`raw`: values as they stand" },
+    format: { to: "`raw`: literal values" },
   },
   "services.NAME.depends_on.NAME": {
     condition: { to: "started or healthy" },
     required: { to: "whether the dependency may be missing" },
-    restart: { idle: "a service that is replaced keeps its names; what dials it dials again" },
+    restart: { idle: "a replaced service keeps its names, and its clients reconnect" },
   },
   "services.NAME.healthcheck": {
     test: { to: "the command" },
     interval: { to: "time between checks (30 s)" },
-    timeout: { to: "time a check may take (30 s)" },
-    retries: { to: "failures in a row that make it unhealthy (3)" },
+    timeout: { to: "timeout of a check (30 s)" },
+    retries: { to: "consecutive failures before it is unhealthy (3)" },
     start_period: { to: "time in which failures do not count (0 s)" },
     start_interval: { idle: "needs engine 25; the check runs at its interval from the start" },
-    disable: { to: "no check, not even the image's" },
+    disable: { to: "disables the check, including the image's" },
   },
   "services.NAME.ports[]": {
     target: { to: "the port in the container" },
-    published: { to: "the port of the server" },
+    published: { to: "the host port" },
     host_ip: { to: "the address it is bound to" },
-    protocol: { to: "TCP; others are refused" },
+    protocol: { to: "TCP; other protocols are rejected" },
     name: { to: "its name in the plan" },
-    app_protocol: { idle: "a hint for people" },
+    app_protocol: { idle: "informational only" },
     mode: swarm,
   },
   "services.NAME.volumes[]": {
@@ -219,17 +219,17 @@ export const composeKeys = {
   },
   "services.NAME.volumes[].bind": {
     propagation: {
-      refused: "mounts made later are not passed on to containers",
-      remedy: "take it out: rprivate is Docker's default",
+      refused: "later mounts are not propagated to containers",
+      remedy: "remove it: rprivate is Docker's default",
     },
-    create_host_path: { idle: "what is bound is placed before, the rest is a volume" },
+    create_host_path: { idle: "bind sources are uploaded first, and all other paths become volumes" },
     recursive: notPlanned,
-    selinux: { refused: "labels of SELinux are not set", remedy: "take it out" },
+    selinux: { refused: "SELinux labels are not set", remedy: "remove it" },
   },
   "services.NAME.volumes[].volume": {
     labels: ours,
-    nocopy: { refused: "a new volume takes what the image has at its path", remedy: "take it out" },
-    subpath: { refused: "a part of a volume", remedy: "give the part a volume of its own" },
+    nocopy: { refused: "a new volume is always initialised from the image", remedy: "remove it" },
+    subpath: { refused: "volumes are mounted whole", remedy: "use a separate volume for the subpath" },
   },
   "services.NAME.volumes[].tmpfs": {
     size: { to: "its size" },
@@ -237,9 +237,9 @@ export const composeKeys = {
   },
   "services.NAME.deploy": {
     resources: { to: "limits" },
-    restart_policy: { to: "nothing: see `restart`" },
-    replicas: { to: "nothing: 1 is the only number, more is refused" },
-    mode: { to: "nothing: `replicated` is the only mode" },
+    restart_policy: { to: "validated only: see `restart`" },
+    replicas: { to: "validated only: must be 1" },
+    mode: { to: "validated only: must be `replicated`" },
     endpoint_mode: swarm,
     labels: swarm,
     placement: swarm,
@@ -248,10 +248,10 @@ export const composeKeys = {
   },
   "services.NAME.deploy.resources": {
     limits: { to: "limits" },
-    reservations: { to: "nothing but a refusal of devices" },
+    reservations: { to: "validated only: devices are rejected" },
   },
   "services.NAME.deploy.resources.limits": {
-    cpus: { to: "the processor limit" },
+    cpus: { to: "the CPU limit" },
     memory: { to: "the memory limit" },
     pids: notPlanned,
   },
@@ -263,20 +263,20 @@ export const composeKeys = {
   },
   "services.NAME.deploy.restart_policy": {
     condition: {
-      to: "nothing: every service comes back unless it is stopped by hand; `none` is refused",
+      to: "validated only: services always restart unless stopped manually; `none` is rejected",
     },
-    delay: { idle: "Docker waits longer after each failure by itself" },
-    max_attempts: { refused: "a service that gave up stays down", remedy: "take it out" },
+    delay: { idle: "Docker applies its own restart backoff" },
+    max_attempts: { refused: "the service would stay down after the last attempt", remedy: "remove it" },
     window: swarm,
   },
   "services.NAME.ulimits.NAME": {
-    soft: { to: "the limit that processes start with" },
-    hard: { to: "how far they may raise it" },
+    soft: { to: "the soft limit" },
+    hard: { to: "the hard limit" },
   },
   "services.NAME.devices[]": {
-    source: { to: "the device of the server" },
+    source: { to: "the host device" },
     target: { to: "its path in the container" },
-    permissions: { to: "of r, w and m" },
+    permissions: { to: "any of r, w and m" },
   },
   "services.NAME.networks.NAME": {
     aliases: { to: "names on the network" },
@@ -290,52 +290,52 @@ export const composeKeys = {
     gw_priority: { idle: "a service has one network" },
   },
   "networks.NAME": {
-    driver: { to: "nothing: `bridge` is the only one" },
+    driver: { to: "validated only: must be `bridge`" },
     ipam: { to: "subnet" },
-    external: { to: "a network that another file of the package describes" },
-    name: { to: "nothing: the stack names networks" },
+    external: { to: "a network defined in another file of the package" },
+    name: { to: "no effect: the stack names networks" },
     attachable: swarm,
-    driver_opts: { refused: "options of the network's driver", remedy: "take them out" },
+    driver_opts: { refused: "the stack configures the network driver", remedy: "remove it" },
     enable_ipv4: notPlanned,
-    enable_ipv6: { refused: "IPv6 is not built", remedy: "take it out" },
-    internal: { refused: "published ports would not work", remedy: "take it out" },
+    enable_ipv6: { refused: "container networks are IPv4 only", remedy: "remove it" },
+    internal: { refused: "published ports would not work", remedy: "remove it" },
     labels: ours,
   },
   "networks.NAME.ipam": {
     config: { to: "subnet" },
-    driver: { to: "nothing: `default` is the only one" },
+    driver: { to: "validated only: must be `default`" },
     options: notPlanned,
   },
   "networks.NAME.ipam.config[]": {
     subnet: { to: "the network's range" },
-    gateway: { to: "nothing: the first address of the range, which the engine takes, is the only one" },
+    gateway: { to: "validated only: must be Docker's default, the first address of the range" },
     ip_range: lookOnly,
     aux_addresses: lookOnly,
   },
   "volumes.NAME": {
-    driver: { to: "nothing: `local` is the only one" },
-    external: { to: "nothing: the volume is one of ours" },
-    name: { to: "nothing: the stack names volumes" },
+    driver: { to: "validated only: must be `local`" },
+    external: { to: "a shared volume, managed by the stack" },
+    name: { to: "a shared volume; the stack chooses its actual name" },
     driver_opts: {
-      refused: "data lies in a volume of ours",
-      remedy: "take it out: the stack says where data lies (servers.NAME.dataRoot)",
+      refused: "the stack manages data volumes",
+      remedy: "remove it; set the data location with servers.NAME.dataRoot",
     },
     labels: ours,
   },
   "include[]": {
     path: { to: "compose files of the package" },
-    env_file: { refused: "each file takes the `.env` of its own folder", remedy: "put the variables there" },
+    env_file: { refused: "each file uses the `.env` in its own directory", remedy: "put the variables there" },
     project_directory: {
-      refused: "paths are meant from the folder of their own file",
-      remedy: "write the paths so",
+      refused: "paths are relative to their own file's directory",
+      remedy: "make the paths relative to that directory",
     },
   },
 } as const satisfies Readonly<Record<string, Readonly<Record<string, ComposeKey>>>>;
 
-/** A part of a compose file whose keys are known. */
+/** A section of a compose file. */
 export type Section = keyof typeof composeKeys;
 
-/** Keys of a part that become something. */
+/** The mapped keys of a section. */
 export type MappedKey<S extends Section> = {
   [K in keyof (typeof composeKeys)[S]]: (typeof composeKeys)[S][K] extends { readonly to: string }
     ? K
@@ -343,7 +343,7 @@ export type MappedKey<S extends Section> = {
 }[keyof (typeof composeKeys)[S]] &
   string;
 
-/** What becomes of a key of a part; nothing when the part has no such key. */
+/** Returns the handling of a key, or undefined if the section has no such key. */
 export function composeKey(section: Section, key: string): ComposeKey | undefined {
   return new Map<string, ComposeKey>(Object.entries(composeKeys[section])).get(key);
 }

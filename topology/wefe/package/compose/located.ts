@@ -16,13 +16,13 @@ import type { Place } from "../types.js";
 import { yamlProblem } from "../yaml-problem.js";
 import type { Written } from "./variable.js";
 
-/** A value of a YAML file with its place, anchors and merges (`<<`) resolved. */
+/** A YAML value with its source location. Anchors and merges (`<<`) are resolved. */
 export type Located = LocatedScalar | LocatedList | LocatedMap;
 
 export interface LocatedScalar {
   readonly kind: "scalar";
   readonly value: string | number | boolean | null;
-  /** As Compose makes a text of it: a whole number as written, another in its shortest form (`1.10` is `1.1`). */
+  /** The string form that Compose uses: integers as written, other numbers in shortest form (`1.10` is `1.1`). */
   readonly text: string;
   readonly at: Place;
 }
@@ -45,20 +45,20 @@ export interface LocatedEntry {
   readonly value: Located;
 }
 
-/** What stands in a file, and what is wrong with it as YAML. */
+/** A parsed file and its YAML errors. */
 export interface LocatedFile {
-  /** Absent when the file is empty, or something is wrong with it. */
+  /** Absent if the file is empty or invalid. */
   readonly value?: Located;
   readonly findings: readonly Finding[];
 }
 
-/** Puts the values of variables into a text; complaints about it name the place. */
+/** Interpolates variables into a string. Problems are reported at the given location. */
 export type Substitute = (written: Written, at: Place) => string;
 
-/** More values than this come from anchors that multiply each other, not from a person. */
+/** Limit on the number of values, against exponential alias expansion. */
 const mostValues = 100_000;
 
-/** Reads a YAML file of the package. Variables are put into values, never into keys, before anything is merged. */
+/** Parses a YAML file of the package. Variables are interpolated into values, never keys, before merging. */
 export function locateYaml(file: string, text: string, substitute: Substitute): LocatedFile {
   const lines = new LineCounter();
   const document = parseDocument(text, { lineCounter: lines, prettyErrors: false });
@@ -67,7 +67,7 @@ export function locateYaml(file: string, text: string, substitute: Substitute): 
     return {
       findings: document.errors.map((error) =>
         keyFinding("compose-yaml", lineAt(error.pos[0]), "", {
-          message: error.code === "DUPLICATE_KEY" ? "the same key twice" : "not valid YAML",
+          message: error.code === "DUPLICATE_KEY" ? "duplicate key" : "not valid YAML",
           found: yamlProblem(error),
           remedy: error.code === "DUPLICATE_KEY" ? "keep one of them" : "correct the line",
         }),
@@ -81,7 +81,7 @@ export function locateYaml(file: string, text: string, substitute: Substitute): 
 
 class Reading {
   readonly findings: Finding[] = [];
-  /** Nodes that are being read: an alias to one of them would never end. */
+  /** Nodes currently being read. An alias to one of them is circular. */
   readonly #open = new Set<Node>();
   #values = 0;
 
@@ -95,24 +95,24 @@ class Reading {
     this.substitute = substitute;
   }
 
-  /** @param key the one that the value stands at, or the option before it in a command; empty at the top */
+  /** @param key the value's key, or the preceding option in a command; empty at the top level */
   locate(node: Node, key = ""): Located {
     const at = this.lineAt(node.range?.[0] ?? 0);
     const nothing: Located = { kind: "scalar", value: null, text: "", at };
     if (++this.#values > mostValues) {
       if (this.#values === mostValues + 1)
-        this.#refuse(at, "anchors multiply to more values than a person writes", "write them out");
+        this.#refuse(at, "aliases expand to too many values", "inline the values");
       return nothing;
     }
     if (isAlias(node)) {
       const target = node.resolve(this.document);
       if (target !== undefined && !this.#open.has(target)) return this.locate(target, key);
-      // Its name, as that of a tag, may be a password without quotes.
-      this.#refuse(at, "an alias (*) that leads nowhere", "put a text in quotes, or write the value out");
+      // Alias and tag names are not printed, because they may be unquoted passwords.
+      this.#refuse(at, "unresolved or circular alias (*)", "quote the string, or inline the value");
       return nothing;
     }
     if (node.tag !== undefined && !node.tag.startsWith("tag:yaml.org,2002:"))
-      this.#refuse(at, "a tag (!) that is not read", "put a text in quotes, or write the value out");
+      this.#refuse(at, "unsupported tag (!)", "quote the string, or inline the value");
     this.#open.add(node);
     try {
       if (isMap(node)) return { kind: "map", entries: this.#entries(node), at };
@@ -138,7 +138,7 @@ class Reading {
     if (typeof value === "number" && /^[-+]?0\d/.test(source))
       this.#refuse(
         at,
-        "a number that begins with 0 is another one to YAML 1.1 than to 1.2",
+        "a number with a leading 0 differs between YAML 1.1 and 1.2",
         "put it in quotes",
       );
     if (typeof value === "number" || typeof value === "boolean")
@@ -153,7 +153,7 @@ class Reading {
       const node = key as Node;
       const name = isScalar(node) ? String(node.source ?? node.value) : undefined;
       const at = this.lineAt(node.range?.[0] ?? 0);
-      if (name === undefined) this.#refuse(at, "a key that is no text", "write it as text");
+      if (name === undefined) this.#refuse(at, "the key is not a string", "use a string as the key");
       else if (name === "<<")
         // Of several merged maps the first wins (YAML merge key, 2005).
         for (const [one, entry] of this.#merge(value as Node | null, at))
@@ -173,7 +173,7 @@ class Reading {
     const maps = value?.kind === "list" ? value.items : [value];
     return maps.flatMap((one) => {
       if (one?.kind === "map") return [...one.entries];
-      this.#refuse(at, "`<<` merges maps only", "name anchors of maps");
+      this.#refuse(at, "`<<` merges maps only", "use aliases of maps");
       return [];
     });
   }
@@ -183,7 +183,7 @@ class Reading {
   }
 }
 
-/** An option of a command that is written word by word: the next word is its value. */
+/** Returns the item if it is an option in a list-form command, whose value is the next item. */
 function optionIn(item: unknown): string | undefined {
   return isScalar(item) && typeof item.value === "string" && /^--[\w-]+$/.test(item.value)
     ? item.value

@@ -29,7 +29,7 @@ describe("content of the package", () => {
     else expect(found).toEqual(is);
   });
 
-  test("a path that stands in the folder and at the top is told", () => {
+  test("a path that exists in both the service directory and the package root is reported", () => {
     const { services, findings } = readText(serviceText("volumes: ['./lib:/x']"), {
       "board/lib/a": "",
       "lib/a": "",
@@ -43,7 +43,7 @@ describe("data", () => {
   test.each([
     {
       mount: "./logs:/x",
-      why: "the folder holds only a placeholder",
+      why: "the directory contains only a placeholder",
       source: "./logs",
       volume: "board-logs-fc5bc6",
     },
@@ -85,7 +85,7 @@ describe("data", () => {
     ]);
   });
 
-  test("volumes of one name are one only where the files say so", () => {
+  test("volumes of the same name are shared only if the files declare it", () => {
     const file = (extra: string) => `services: { board: { image: a, volumes: ['data:/x'] } }\n${extra}`;
     const volumeOf = (extra: string) =>
       readText(file(extra)).services.find(({ name }) => name === "board")?.mounts;
@@ -94,13 +94,13 @@ describe("data", () => {
     expect(volumeOf("volumes: { data: { external: true } }")).toMatchObject([{ volume: "data" }]);
   });
 
-  test.each(["/data", "/data/"])("data inside another service's data %s is told", (outer) => {
+  test.each(["/data", "/data/"])("data inside another service's data %s is reported", (outer) => {
     const text = `services:\n  a: { image: a, volumes: ['${outer}:/d'] }\n  b: { image: a, volumes: ['/data/up:/d'] }\n`;
     expect(readText(text).findings).toMatchObject([
       {
         path: "wefe.package: board/docker-compose.yml:3 services.b.volumes",
         severity: "warning",
-        message: `/data/up lies in ${outer}, data of a`,
+        message: `/data/up is inside ${outer}, the data of a`,
       },
     ]);
   });
@@ -118,10 +118,10 @@ test.each(["/etc/localtime", "/etc/timezone", "/usr/share/zoneinfo/Asia/Shanghai
 test.each([
   {
     source: "/var/run/docker.sock",
-    message: /^\/var\/run\/docker\.sock is sockets of the server's services/,
+    message: /^\/var\/run\/docker\.sock exposes the server's service sockets/,
   },
   { source: "/run/docker.sock", message: /sockets/ },
-  { source: "/", message: /^\/ is the whole server/ },
+  { source: "/", message: /^\/ exposes the whole server/ },
   { source: "/etc/passwd", message: /passwords/ },
   { source: "/etc/localtime/../passwd", message: /passwords/ },
   { source: "../../../etc", message: /passwords/ },
@@ -129,7 +129,7 @@ test.each([
   { source: "/root/.ssh", message: /keys/ },
   { source: "/usr/bin/docker", message: /programs/ },
   { source: "/var/lib/docker/volumes", message: /every container/ },
-  { source: "~/data", message: /home folder/ },
+  { source: "~/data", message: /home directory/ },
   { source: "/opt/wefe", message: /the whole package/ },
 ])("$source is refused by name", ({ source, message }) => {
   const [finding] = findingsOf(`volumes: ['${source}:/x']`);
@@ -143,17 +143,17 @@ test.each([
 
 test.each([
   { mount: "./config:/x:z", message: "has the option z" },
-  { mount: "./config:x", message: "has a target that is no absolute path" },
+  { mount: "./config:x", message: "has a target that is not an absolute path" },
   { mount: "./config:/", message: "hides the whole image" },
-  { mount: "a:b:c:d", message: "is no mount" },
-  { mount: "{ type: npipe, source: a, target: /x }", message: "cannot be had here" },
+  { mount: "a:b:c:d", message: "is not a valid mount" },
+  { mount: "{ type: npipe, source: a, target: /x }", message: "is not supported" },
   { mount: "{ type: volume }", message: "has no target" },
   { mount: "{ type: bind, target: /x }", message: "has no source" },
 ])("$mount is refused: $message", ({ mount, message }) => {
   expect(findingsOf(`volumes:\n  - ${mount}`)).toMatchObject([{ message }]);
 });
 
-test("of two mounts at one path the last counts, and a folder in memory is none of them", () => {
+test("the last mount at a path wins, and tmpfs mounts are listed separately", () => {
   const keys =
     "volumes: ['./config:/x', './app.jar:/x', {type: tmpfs, target: /run/x, tmpfs: {size: 64m, mode: 1777}}]";
   const { mounts, options } = readKeys(keys);

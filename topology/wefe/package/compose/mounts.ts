@@ -4,16 +4,16 @@ import { hasContent } from "../entries.js";
 import type { PackageFiles, VendorMount } from "../types.js";
 import type { Cursor } from "./cursor.js";
 
-/** What mounts are judged by. */
+/** Context for classifying mounts. */
 export interface MountContext {
   readonly files: Pick<PackageFiles, "entries">;
-  /** Folder of the server into which the vendor's manual unpacks the package: `/opt/wefe` (manual 2.1). */
+  /** The vendor's installation directory: `/opt/wefe` (WeFe deployment manual, 2.1). */
   readonly vendorRoot: string;
-  /** What tells a named volume from those of other files that have the same name. */
+  /** Returns an identity that distinguishes a named volume from volumes of the same name in other files. */
   readonly volumeIdentity: (name: string) => string;
 }
 
-/** What a service sees of its server, and the folders it has in memory. */
+/** A service's mounts and tmpfs mounts. */
 export interface Mounts {
   readonly mounts: readonly VendorMount[];
   /** Options by path. */
@@ -23,14 +23,14 @@ export interface Mounts {
 /** Time zone files, which are the same on every Linux and may be read by any container. */
 const systemFiles = ["/etc/localtime", "/etc/timezone", "/usr/share/zoneinfo"] as const;
 
-/** Paths of a server that no container may see, each with what it would give away; paths below are meant too. */
+/** Host paths that no container may mount, including their subpaths, with what each would expose. */
 const refusedPaths: readonly { readonly path: string; readonly why: string }[] = [
-  { path: "/var/run", why: "sockets of the server's services, the Docker engine's among them" },
-  { path: "/run", why: "sockets of the server's services, the Docker engine's among them" },
+  { path: "/var/run", why: "the server's service sockets, including Docker's" },
+  { path: "/run", why: "the server's service sockets, including Docker's" },
   { path: "/var/lib/docker", why: "every container of the server" },
   { path: "/proc", why: "every process of the server" },
   { path: "/sys", why: "the server's kernel" },
-  { path: "/dev", why: "the server's devices; name single ones under `devices`" },
+  { path: "/dev", why: "the server's devices; list individual ones under `devices`" },
   { path: "/boot", why: "the server's kernel" },
   { path: "/etc", why: "the server's configuration and passwords" },
   { path: "/root", why: "the administrator's keys" },
@@ -41,7 +41,7 @@ const refusedPaths: readonly { readonly path: string; readonly why: string }[] =
   { path: "/lib64", why: "the server's programs" },
 ];
 
-/** Reads `volumes` of a service. A path in the container that is named twice is the last one's, as in Compose. */
+/** Reads a service's `volumes`. As in Compose, the last mount at a container path wins. */
 export function readMounts(cursor: Cursor, context: MountContext): Mounts {
   const mounts = new Map<string, VendorMount>();
   const tmpfs: Record<string, string> = {};
@@ -63,9 +63,9 @@ function shortForm(item: Cursor, context: MountContext): Mount | undefined {
   if (text === undefined) return undefined;
   const [first = "", second, modes = "", ...more] = text.split(":");
   if (more.length > 0 || first === "" || second === "")
-    return item.refuse("is no mount", "write it as SOURCE:TARGET or SOURCE:TARGET:ro");
+    return item.refuse("is not a valid mount", "write it as SOURCE:TARGET or SOURCE:TARGET:ro");
   const strange = modes.split(",").filter((mode) => !["", "ro", "rw", "rprivate", "private"].includes(mode));
-  if (strange.length > 0) return item.refuse(`has the option ${strange.join(",")}`, "take it out", "ro, rw");
+  if (strange.length > 0) return item.refuse(`has the option ${strange.join(",")}`, "remove it", "ro, rw");
   const access = modes.split(",").includes("ro") ? "read" : "write";
   if (second === undefined) return classify(item, "", first, access, context);
   return classify(item, first, second, access, context);
@@ -77,7 +77,7 @@ function longForm(item: Cursor, context: MountContext): Mount | undefined {
   volume?.known("services.NAME.volumes[].volume");
   const kind = type?.oneOf(["bind", "volume", "tmpfs"], "use a bind or a volume");
   const path =
-    target === undefined ? item.refuse("has no target", "name the path in the container") : target.text();
+    target === undefined ? item.refuse("has no target", "set the path in the container") : target.text();
   if (kind === undefined || path === undefined) return undefined;
   if (kind === "tmpfs") {
     const { size, mode } = tmpfs?.known("services.NAME.volumes[].tmpfs") ?? {};
@@ -88,14 +88,14 @@ function longForm(item: Cursor, context: MountContext): Mount | undefined {
     return { kind, path: posix.normalize(path), options: options.join(",") };
   }
   const written = source?.text() ?? "";
-  if (kind === "bind" && written === "") return item.refuse("has no source", "name the path that is bound");
+  if (kind === "bind" && written === "") return item.refuse("has no source", "set the path to bind");
   const from = kind === "bind" && !/^[./~]/.test(written) ? `./${written}` : written;
   return classify(item, from, path, read_only?.flag() === true ? "read" : "write", context);
 }
 
 /**
- * Content of the package, a file of the system, or data. A path that the package has as a file or as a folder with
- * content is content; whatever else it names is data, since only the running service knows it.
+ * Classifies a mount as package content, a system file or data. A file or non-empty directory of the package is
+ * content. Any other path is data, which only the running service can provide.
  */
 function classify(
   item: Cursor,
@@ -105,7 +105,7 @@ function classify(
   context: MountContext,
 ): VendorMount | undefined {
   const path = withoutSlash(posix.normalize(target));
-  if (!path.startsWith("/")) return item.refuse("has a target that is no absolute path", "begin it with /");
+  if (!path.startsWith("/")) return item.refuse("has a target that is not an absolute path", "start it with /");
   if (path === "/") return item.refuse("hides the whole image", "mount it below /");
   const data = (identity: string): VendorMount => ({
     kind: "data",
@@ -118,9 +118,9 @@ function classify(
   if (!/^[./~]/.test(source)) return data(context.volumeIdentity(source));
   if (source.startsWith("~"))
     return item.complain("compose-mount", {
-      message: "is in the home folder of whoever runs Compose",
+      message: "is in the home directory of the user who runs Compose",
       found: source,
-      remedy: "name a path of the package, or a volume",
+      remedy: "use a path in the package, or a volume",
     });
   return classifyPath(item, source, path, access, context, data);
 }
@@ -143,15 +143,15 @@ function classifyPath(
   );
   if (inPackage === "")
     return item.complain("compose-mount", {
-      message: "shows the service the whole package",
+      message: "mounts the whole package",
       found: source,
-      remedy: "mount the folders that it needs",
+      remedy: "mount only the directories that the service needs",
     });
   if (found.length > 1)
     item.complain("compose-source-twice", {
-      message: `stands in the package twice, ${found.join(" and ")}; the first is taken`,
+      message: `matches both ${found.join(" and ")} in the package; the first is used`,
       found: source,
-      remedy: "write the path so that one file is meant",
+      remedy: "make the path unambiguous",
     });
   const [content] = found;
   if (content !== undefined) return { kind: "package", source: content, path, access };
@@ -159,29 +159,29 @@ function classifyPath(
     return { kind: "system", source: absolute, path, access: "read" };
   const refused = refusedPaths.find((one) => within(one.path, absolute) !== undefined);
   const why = absolute === "/" ? "the whole server" : refused?.why;
-  // A folder of the package that is not there keeps its volume wherever the package is unpacked.
+  // A path inside the package is identified relatively, so that its volume does not depend on the vendor root.
   if (why === undefined) return data(inPackage ?? absolute);
   return item.complain("compose-mount", {
-    message: `${absolute} is ${why}`,
+    message: `${absolute} exposes ${why}`,
     found: source,
     allowed: `content of the package, data, ${systemFiles.join(", ")}`,
-    remedy: "take it out",
+    remedy: "remove it",
   });
 }
 
-/** Path below a folder, empty for the folder itself; nothing when it is elsewhere. */
+/** Returns the path relative to a directory: empty for the directory itself, undefined if outside it. */
 export function within(folder: string, path: string): string | undefined {
   const bare = withoutSlash(path);
   if (bare === folder) return "";
   return bare.startsWith(`${folder}/`) ? bare.slice(folder.length + 1) : undefined;
 }
 
-/** A path without the slash at its end: `/data/mysql/` is the same folder. */
+/** Removes a trailing slash. */
 export function withoutSlash(path: string): string {
   return path.replace(/(.)\/$/, "$1");
 }
 
-/** A volume's name that says where its data came from; what had to be replaced is told apart by a checksum. */
+/** Derives a volume name from the data's origin. A checksum keeps sanitised names unique. */
 function volumeOf(identity: string): string {
   const words = identity.replace(/[^A-Za-z0-9_.-]+/g, "-").replace(/^[-.]+|-+$/g, "");
   return words === identity

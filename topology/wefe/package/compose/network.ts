@@ -2,14 +2,14 @@ import { gatewayOf } from "../../../ipv4.js";
 import type { VendorAttachment, VendorNetwork } from "../types.js";
 import type { Cursor } from "./cursor.js";
 
-/** Where a service stands, from `network_mode` and `networks`. */
+/** Reads a service's network attachment from `network_mode` and `networks`. */
 export function readAttachment(
   networkMode: Cursor | undefined,
   networks: Cursor | undefined,
 ): VendorAttachment | undefined {
   if (networkMode !== undefined) {
     if (networks !== undefined)
-      networkMode.refuse("stands beside `networks`, which Compose does not allow", "keep one of them");
+      networkMode.refuse("cannot be combined with `networks`", "keep one of them");
     const mode = networkMode.oneOf(["host", "none", "bridge"], "use the networks of the package");
     if (mode === undefined) return undefined;
     return mode === "bridge" ? { kind: "bridge", network: "bridge", aliases: [] } : { kind: mode };
@@ -21,7 +21,7 @@ export function readAttachment(
   if (second !== undefined)
     return networks.refuse(
       "puts the service on several networks",
-      "keep one: a server has one for the package",
+      "keep one: each server has a single network for the package",
     );
   const [network, cursor] = first;
   const settings = cursor?.empty === false ? cursor.known("services.NAME.networks.NAME") : {};
@@ -32,7 +32,7 @@ function nameOf(item: Cursor): [string, Cursor | undefined] {
   return [item.text() ?? "", undefined];
 }
 
-/** The networks that a compose file describes. */
+/** Reads the networks that a compose file defines. */
 export function readNetworks(networks: Cursor | undefined): VendorNetwork[] {
   return (networks?.entries() ?? []).map(([name, cursor]): VendorNetwork => {
     const { driver, ipam, external } = cursor.known("networks.NAME");
@@ -50,21 +50,21 @@ export function readNetworks(networks: Cursor | undefined): VendorNetwork[] {
 
 function readIpam(cursor: Cursor): string | undefined {
   const { config, driver } = cursor.known("networks.NAME.ipam");
-  driver?.oneOf(["default"], "take it out");
+  driver?.oneOf(["default"], "remove it");
   const [only, second] = config?.items() ?? [];
   if (only === undefined) return undefined;
   if (second !== undefined) return second.refuse("is a second range", "keep the IPv4 one");
   const { subnet, gateway } = only.known("networks.NAME.ipam.config[]");
   const range = subnet?.text();
   if (subnet !== undefined && range !== undefined && !isIpv4Range(range))
-    return subnet.refuse("is no IPv4 range", "write it as 172.30.0.0/16");
+    return subnet.refuse("is not an IPv4 range", "write it as 172.30.0.0/16");
   const first = range === undefined ? undefined : gatewayOf(range);
   if (gateway !== undefined && gateway.text() !== first)
-    gateway.refuse("is no address that the engine takes by itself", "take it out", first);
+    gateway.refuse("is not Docker's default gateway address", "remove it", first);
   return range;
 }
 
-/** Whether a text is an IPv4 range such as `172.30.0.0/16`. */
+/** Checks whether a string is an IPv4 range such as `172.30.0.0/16`. */
 export function isIpv4Range(text: string): boolean {
   const match = /^(\d+)\.(\d+)\.(\d+)\.(\d+)\/(\d+)$/.exec(text);
   if (!match) return false;

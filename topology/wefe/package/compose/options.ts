@@ -3,17 +3,17 @@ import type { Cursor } from "./cursor.js";
 import type { MappedKey } from "./keys.js";
 import { readCommand } from "./process.js";
 
-/** The keys of a service that become something. */
+/** The mapped keys of a service. */
 export type ServiceKeys = Partial<Record<MappedKey<"service">, Cursor>>;
 
-/** What is read elsewhere and ends in the options too. */
+/** Options that are read separately. */
 export interface ReadApart {
-  /** Folders in memory that `volumes` names. */
+  /** tmpfs mounts from `volumes`. */
   readonly tmpfs: Readonly<Record<string, string>>;
   readonly ulimits: NonNullable<ContainerOptions["ulimits"]>;
 }
 
-/** What a service asks of its container besides what every service of ours has. */
+/** Reads a service's additional container options. */
 export function readOptions(keys: ServiceKeys, { tmpfs, ulimits }: ReadApart): ContainerOptions {
   const capabilities = { add: keys.cap_add?.texts() ?? [], drop: keys.cap_drop?.texts() ?? [] };
   const sysctls = (keys.sysctls?.keyed() ?? []).map(([name, , value]) => [name, value ?? ""]);
@@ -40,17 +40,17 @@ export function readOptions(keys: ServiceKeys, { tmpfs, ulimits }: ReadApart): C
   });
 }
 
-/** The fields that have a value. */
+/** Drops undefined fields. */
 export function present<T extends object>(fields: { readonly [K in keyof T]: T[K] | undefined }): T {
   return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined)) as T;
 }
 
-/** A map with entries; nothing in place of an empty one. */
+/** Returns the map, or undefined if it is empty. */
 function filled<T extends object>(map: T): T | undefined {
   return Object.keys(map).length === 0 ? undefined : map;
 }
 
-/** A list with items; nothing in place of an empty one. */
+/** Returns the list, or undefined if it is empty. */
 function some<T>(list: readonly T[] | undefined): readonly T[] | undefined {
   return list === undefined || list.length === 0 ? undefined : list;
 }
@@ -70,7 +70,7 @@ function readDevice(item: Cursor): Device | undefined {
   const device = (from: string, path: string, permissions: string) =>
     from.startsWith("/dev/") && /^[rwm]+$/.test(permissions)
       ? { from, path, permissions }
-      : item.refuse("is no device of the server", "write it as /dev/NAME:/dev/NAME:rwm");
+      : item.refuse("is not a host device", "write it as /dev/NAME:/dev/NAME:rwm");
   if (item.value.kind === "map") {
     const { source, target, permissions } = item.known("services.NAME.devices[]");
     const from = source?.text() ?? "";
@@ -80,7 +80,7 @@ function readDevice(item: Cursor): Device | undefined {
   return device(from, path, permissions);
 }
 
-/** Limits of processes by name, and `nofile` apart from them. */
+/** Reads process limits by name. `nofile` is returned separately. */
 export function readUlimits(cursor: Cursor | undefined): {
   readonly ulimits: Readonly<Record<string, { readonly soft: number; readonly hard: number }>>;
   readonly openFiles?: number;
@@ -95,16 +95,16 @@ export function readUlimits(cursor: Cursor | undefined): {
     const [low, high] = [both ?? (soft && unlimitedOr(soft)), both ?? (hard && unlimitedOr(hard))];
     if (low === undefined || high === undefined) {
       if (limit.value.kind === "map" && (soft === undefined || hard === undefined))
-        limit.refuse("has no soft or no hard limit", "write both");
+        limit.refuse("lacks the soft or the hard limit", "set both");
     } else ulimits[name] = { soft: low, hard: high };
   }
   const { nofile, ...rest } = ulimits;
-  // The soft limit is only where a process starts: it may raise it to the hard one.
+  // Use the hard limit: a process may raise its soft limit up to it.
   if (nofile !== undefined && nofile.hard > 0) return { ulimits: rest, openFiles: nofile.hard };
   return { ulimits: rest };
 }
 
-/** A limit, -1 for none. */
+/** Reads a limit; -1 means unlimited. */
 function unlimitedOr(cursor: Cursor): number | undefined {
   return cursor.value.kind === "scalar" && cursor.value.text === "-1" ? -1 : cursor.whole();
 }

@@ -5,7 +5,7 @@ import { findingsOf, readKeys, readText, serviceText } from "./testing.js";
 
 const reading = { vendorRoot: "/opt/wefe" };
 
-/** A package of our own making, in the shape that the manual describes: folders of services, networks at the top. */
+/** A synthetic package in the vendor's layout: one directory per service, and networks at the top level. */
 const files = {
   "docker-compose.yml": "networks:\n  wefe:\n    ipam:\n      config:\n        - subnet: 172.30.0.0/16\n",
   ".env": "VERSION=3.8.3\nTZ=Asia/Shanghai\n",
@@ -38,7 +38,7 @@ networks: { wefe: { external: true } }
   "wefe-board-service/config/application.properties": "wefe.union.base-url=http://127.0.0.1:8086/\n",
 };
 
-test("every folder with a compose file is read, with its variables, anchors and merges", () => {
+test("every directory with a compose file is read, with its variables, anchors and merges", () => {
   const { services, networks, findings } = readComposePackage(packageOf(files), reading);
   expect(findings).toEqual([]);
   expect(networks.filter(({ owner }) => owner === "package")).toEqual([
@@ -66,12 +66,12 @@ test("every folder with a compose file is read, with its variables, anchors and 
   });
 });
 
-test("variables that are given win over those of files", () => {
+test("explicit variables override those from files", () => {
   const { services } = readComposePackage(packageOf(files), { ...reading, variables: { VERSION: "9" } });
   expect(services[1]?.image).toBe("wefe/board:9");
 });
 
-test("what nobody runs is not read", () => {
+test("directories of unused services are not read", () => {
   const broken = packageOf({ ...files, "broken/docker-compose.yml": "services: [" });
   expect(composeFolders(broken)).toEqual(["", "broken", "mysql", "wefe-board-service"]);
   expect(readComposePackage(broken, reading).findings).toMatchObject([{ rule: "compose-yaml" }]);
@@ -84,17 +84,17 @@ test("what nobody runs is not read", () => {
 describe("YAML", () => {
   test.each([
     { text: "a: b: c", message: "not valid YAML", line: 1 },
-    { text: "services:\n  a: { image: a }\n  a: { image: b }", message: "the same key twice", line: 3 },
-    { text: "services:\n  a: *nowhere", message: "an alias (*) that leads nowhere", line: 2 },
+    { text: "services:\n  a: { image: a }\n  a: { image: b }", message: "duplicate key", line: 3 },
+    { text: "services:\n  a: *nowhere", message: "unresolved or circular alias (*)", line: 2 },
     {
       text: "services:\n  a: &a\n    image: a\n    x-b: *a",
-      message: "an alias (*) that leads nowhere",
+      message: "unresolved or circular alias (*)",
       line: 4,
     },
-    { text: "services:\n  a: { image: !reset null }", message: "a tag (!) that is not read", line: 2 },
+    { text: "services:\n  a: { image: !reset null }", message: "unsupported tag (!)", line: 2 },
     {
       text: "services:\n  a: { image: a, user: 0755 }",
-      message: "a number that begins with 0 is another one to YAML 1.1 than to 1.2",
+      message: "a number with a leading 0 differs between YAML 1.1 and 1.2",
       line: 2,
     },
     { text: "services:\n  a: { <<: 1, image: a }", message: "`<<` merges maps only", line: 2 },
@@ -111,13 +111,13 @@ services: { board: { <<: [*a, *b], image: own } }`;
     expect(readText(text).services[0]).toMatchObject({ image: "own", options: { user: "a", hostname: "b" } });
   });
 
-  test("anchors that multiply are cut off", () => {
+  test("exponential alias expansion is rejected", () => {
     const levels = Array.from({ length: 9 }, (_, at) => {
       const below = at === 0 ? "x" : `*l${at - 1}`;
       return `x-${at}: &l${at} [${Array.from({ length: 9 }, () => below).join(", ")}]`;
     });
     expect(readText(levels.join("\n")).findings).toMatchObject([
-      { message: "anchors multiply to more values than a person writes" },
+      { message: "aliases expand to too many values" },
     ]);
   });
 });
@@ -126,7 +126,7 @@ describe("variables", () => {
   test.each([
     { keys: "user: ${NOBODY}", message: /^the variable NOBODY has no value/, line: 4 },
     { keys: "hostname: a\nuser: ${NOBODY:?who}", message: /^the variable NOBODY must have a value/, line: 5 },
-    { keys: "user: ${1}", message: /^what follows the dollar sign is no variable/, line: 4 },
+    { keys: "user: ${1}", message: /^invalid variable after a dollar sign/, line: 4 },
   ])("$keys", ({ keys, message, line }) => {
     const [finding] = findingsOf(keys);
     expect(finding?.path).toBe(`wefe.package: board/docker-compose.yml:${line}`);
@@ -141,19 +141,19 @@ describe("variables", () => {
       keys: "command: [redis, --requirepass, Ab$Secret99]",
       said: "a variable in --requirepass has no value",
     },
-    { keys: 'environment: { PW: "ab${Secret99!yz" }', said: "what follows the dollar sign is no variable" },
-    { keys: "environment: { PW: !Secret99 }", said: "a tag (!) that is not read" },
+    { keys: 'environment: { PW: "ab${Secret99!yz" }', said: "invalid variable after a dollar sign" },
+    { keys: "environment: { PW: !Secret99 }", said: "unsupported tag (!)" },
     { keys: "environment: { PW: !Secret99!x }", said: "not valid YAML" },
-    { keys: "environment: { PW: *Secret99 }", said: "an alias (*) that leads nowhere" },
+    { keys: "environment: { PW: *Secret99 }", said: "unresolved or circular alias (*)" },
     { keys: "environment:\n  PW: |Secret99", said: "not valid YAML" },
     { keys: 'environment: { PW: "a\\uSecret99" }', said: "not valid YAML" },
-  ])("a password is not quoted: $keys", ({ keys, said }) => {
+  ])("a finding does not reveal a password: $keys", ({ keys, said }) => {
     const findings = findingsOf(keys);
     expect(findings.map(({ message }) => message)).toContain(said);
     expect(JSON.stringify(findings)).not.toMatch(/Sec|99/);
   });
 
-  test("nor that of an .env file", () => {
+  test("a finding does not reveal a password in an .env file", () => {
     const env = { "board/.env": "DB_PASSWORD=Ab$Secret99\nURL=redis://a:b$Secret99@redis" };
     const { findings } = readText("name: $URL", env);
     expect(findings).toMatchObject([
@@ -163,14 +163,14 @@ describe("variables", () => {
     expect(JSON.stringify(findings)).not.toMatch(/Secret99/);
   });
 
-  test("a line of an .env file that cannot be read is named", () => {
+  test("an invalid line of an .env file is reported", () => {
     expect(readText("services: {}", { "board/.env": "A=1\nno word" }).findings).toEqual([]);
     expect(readText("name: $A", { "board/.env": "A=1\nno word" }).findings).toMatchObject([
       { path: "wefe.package: board/.env:2", rule: "compose-variable" },
     ]);
   });
 
-  test("environment over env_file, later files over earlier ones, a name alone is given on from outside", () => {
+  test("environment overrides env_file, later files override earlier ones, and a bare name is inherited", () => {
     const keys = "env_file: [a.env, { path: b.env }]\nenvironment: [C=own, HOST_IP, GONE]";
     const { services } = readText(
       serviceText(keys),
@@ -186,7 +186,7 @@ describe("variables", () => {
     });
   });
 
-  test("a file of variables sees what is outside, then the environment, then the files before it", () => {
+  test("an env_file resolves variables from outside, then the environment, then earlier files", () => {
     const keys = "env_file: [a.env, b.env]\nenvironment: { HOST: own, PORT: '3306', NOBODY: }";
     const { services, findings } = readText(
       serviceText(keys),
@@ -197,7 +197,7 @@ describe("variables", () => {
     expect(services[0]?.env).toEqual({ DB: "wefe", PORT: "3306", URL: "10.0.0.1:3306/wefe", HOST: "own" });
   });
 
-  test("a number, a truth value and an empty text are texts in the environment, as Compose makes them", () => {
+  test("numbers, booleans and empty strings become strings in the environment, as in Compose", () => {
     expect(
       readKeys("environment: { A: 1.10, B: true, C: '', D: 08080x, E: 12345678901234567890 }").env,
     ).toEqual({
@@ -209,9 +209,9 @@ describe("variables", () => {
     });
   });
 
-  test("an env_file that is missing is refused, unless it may be", () => {
+  test("a missing env_file is rejected unless it is optional", () => {
     expect(findingsOf("env_file: none.env")).toMatchObject([
-      { message: "names a file that the package does not have", found: "none.env" },
+      { message: "references a file that is not in the package", found: "none.env" },
     ]);
     expect(findingsOf("env_file: [{ path: none.env, required: false }]")).toEqual([]);
   });
@@ -238,7 +238,7 @@ describe("extends", () => {
       { "common/base.yml": base, "common/lib/a.jar": "" },
     );
 
-  test("maps are merged by key, lists follow each other, commands are replaced, paths stay with their file", () => {
+  test("maps merge by key, lists are concatenated, commands are replaced, and paths stay relative to their file", () => {
     const { services, findings } = extending(
       "command: [b], environment: { B: 2, C: 3 }, extra_hosts: ['host.service=10.0.0.1'], cap_add: [NET_ADMIN, SYS_TIME], dns: [10.0.0.2], depends_on: { x: { condition: service_healthy } }, volumes: ['./own:/data'], healthcheck: { test: [CMD, b] }",
     );
@@ -262,7 +262,7 @@ describe("extends", () => {
     });
   });
 
-  test("the last of equal mounts counts, and mounts of two folders are not equal", () => {
+  test("the last duplicate mount wins, and mounts from different directories are distinct", () => {
     const { services } = readText(
       `services:
   one: { image: a, volumes: ["./one:/c"] }
@@ -280,7 +280,7 @@ describe("extends", () => {
     expect(mountsOf("board")).toMatchObject([{ source: "board/config", path: "/c" }]);
   });
 
-  test("a variable that is named alone comes from outside, whatever value it had below", () => {
+  test("a bare variable name is inherited from outside, not from the base service", () => {
     const files = {
       "common/docker-compose.yml": "services: { base: { image: a, environment: [A=1, B=1] } }",
     };
@@ -291,18 +291,18 @@ describe("extends", () => {
   });
 
   test.each([
-    { extend: "{ file: none.yml, service: base }", message: "names a file that the package does not have" },
+    { extend: "{ file: none.yml, service: base }", message: "references a file that is not in the package" },
     {
       extend: "{ file: /etc/base.yml, service: base }",
-      message: "names a file that the package does not have",
+      message: "references a file that is not in the package",
     },
     {
       extend: "{ file: ../../base.yml, service: base }",
-      message: "names a file that the package does not have",
+      message: "references a file that is not in the package",
     },
-    { extend: "none", message: "names a service that board/docker-compose.yml does not have" },
-    { extend: "board", message: "goes round in a circle" },
-    { extend: "{ file: ../common/docker-compose.yml }", message: "names no service" },
+    { extend: "none", message: "references a service that is not in board/docker-compose.yml" },
+    { extend: "board", message: "is circular" },
+    { extend: "{ file: ../common/docker-compose.yml }", message: "specifies no service" },
   ])("$extend: $message", ({ extend, message }) => {
     expect(findingsOf(`extends: ${extend}`)).toContainEqual(expect.objectContaining({ message }));
   });
@@ -323,7 +323,7 @@ describe("include", () => {
     expect(top(include)).toMatchObject({ findings: [], services: [{ name: "mysql", folder: "mysql" }] });
   });
 
-  test("a file that is included and lies in a service's folder is read once", () => {
+  test("an included file in a service's directory is read once", () => {
     const all = packageOf({ ...files, "docker-compose.yml": "include: [mysql/docker-compose.yml]" });
     expect(readComposePackage(all, reading)).toMatchObject({
       findings: [],
@@ -337,44 +337,44 @@ describe("include", () => {
       expect(top(`[${include}]`).findings).toMatchObject([
         {
           path: "wefe.package: docker-compose.yml:1 include[0]",
-          message: "names a file that the package does not have",
+          message: "references a file that is not in the package",
         },
       ]);
     },
   );
 });
 
-describe("values that cannot be had", () => {
+describe("unsupported values are rejected", () => {
   test.each([
     { keys: "command: sh a.sh && sh b.sh", message: /^cannot be split into words: `&` outside quotes/ },
-    { keys: "command: []", message: /^takes the image's command away/ },
-    { keys: "healthcheck: { interval: 5s }", message: /^changes the image's own check/ },
-    { keys: "healthcheck: { test: [curl, a] }", message: /^is no check/ },
-    { keys: "healthcheck: { test: [CMD, a], interval: 5 }", message: /^is no time/ },
-    { keys: "mem_limit: lots", message: /^is no size/ },
-    { keys: "restart: 'no'", message: /^stays down when it ends/ },
-    { keys: "deploy: { restart_policy: { condition: none } }", message: /^stays down when it ends/ },
-    { keys: "restart: on-failure:3", message: /^gives up after some failures/ },
-    { keys: "restart: sometimes", message: /^cannot be had here/ },
-    { keys: "scale: 2", message: /^asks for several containers/ },
-    { keys: "deploy: { replicas: 2 }", message: /^asks for several containers/ },
-    { keys: "deploy: { mode: global }", message: /^cannot be had here/ },
-    { keys: "network_mode: 'service:a'", message: /^cannot be had here/ },
-    { keys: "network_mode: host\nnetworks: [a]", message: /^stands beside `networks`/ },
+    { keys: "command: []", message: /^clears the image's command/ },
+    { keys: "healthcheck: { interval: 5s }", message: /^modifies the image's health check/ },
+    { keys: "healthcheck: { test: [curl, a] }", message: /^is not a valid health check/ },
+    { keys: "healthcheck: { test: [CMD, a], interval: 5 }", message: /^is not a duration/ },
+    { keys: "mem_limit: lots", message: /^is not a size/ },
+    { keys: "restart: 'no'", message: /^disables restarts/ },
+    { keys: "deploy: { restart_policy: { condition: none } }", message: /^disables restarts/ },
+    { keys: "restart: on-failure:3", message: /^limits the number of restarts/ },
+    { keys: "restart: sometimes", message: /^is not supported/ },
+    { keys: "scale: 2", message: /^requests a replica count other than 1/ },
+    { keys: "deploy: { replicas: 2 }", message: /^requests a replica count other than 1/ },
+    { keys: "deploy: { mode: global }", message: /^is not supported/ },
+    { keys: "network_mode: 'service:a'", message: /^is not supported/ },
+    { keys: "network_mode: host\nnetworks: [a]", message: /^cannot be combined with `networks`/ },
     { keys: "networks: [a, b]", message: /^puts the service on several networks/ },
     {
       keys: "depends_on: { board: { condition: service_completed_successfully } }",
-      message: /^cannot be had here/,
+      message: /^is not supported/,
     },
-    { keys: "extra_hosts: [mysql.service]", message: /^gives a name no address/ },
+    { keys: "extra_hosts: [mysql.service]", message: /^must have exactly one address/ },
     { keys: "extra_hosts: ['a:10.0.0.1', 'a:10.0.0.2']", message: /^gives a a second address/ },
-    { keys: "platform: windows/amd64", message: /^cannot be had here/ },
+    { keys: "platform: windows/amd64", message: /^is not supported/ },
     { keys: "privileged: maybe", message: /^is neither true nor false/ },
-    { keys: "ulimits: { nproc: { soft: 1 } }", message: /^has no soft or no hard limit/ },
-    { keys: "devices: [/etc/passwd]", message: /^is no device/ },
-    { keys: "environment: { A: [1] }", message: /^is no text/ },
-    { keys: "ports: 80", message: /^is no list/ },
-    { keys: "deploy: 1", message: /^is no map/ },
+    { keys: "ulimits: { nproc: { soft: 1 } }", message: /^lacks the soft or the hard limit/ },
+    { keys: "devices: [/etc/passwd]", message: /^is not a host device/ },
+    { keys: "environment: { A: [1] }", message: /^is not a string/ },
+    { keys: "ports: 80", message: /^is not a list/ },
+    { keys: "deploy: 1", message: /^is not a map/ },
   ])("$keys", ({ keys, message }) => {
     const findings = findingsOf(keys);
     expect(findings).toHaveLength(1);
@@ -388,13 +388,13 @@ describe("values that cannot be had", () => {
     ]);
   });
 
-  test("a service that is built is told so once", () => {
+  test("a service with `build` is reported once", () => {
     expect(readText("services: { board: { build: . } }").findings).toMatchObject([
-      { rule: "compose-key", message: "build is refused: images come ready, from archives" },
+      { rule: "compose-key", message: "build is not supported: images are loaded from archives" },
     ]);
   });
 
-  test("all at once", () => {
+  test("all findings are reported together", () => {
     expect(findingsOf("build: .\nprivilegd: true\nports: ['53:53/udp']").map(({ path }) => path)).toEqual([
       "wefe.package: board/docker-compose.yml:4 services.board.build",
       "wefe.package: board/docker-compose.yml:5 services.board.privilegd",
@@ -403,7 +403,7 @@ describe("values that cannot be had", () => {
   });
 });
 
-describe("a check that is switched off", () => {
+describe("a health check can be disabled", () => {
   test.each(["{ disable: true }", "{ test: [NONE] }"])("%s", (check) => {
     expect(readKeys(`healthcheck: ${check}`).healthcheck).toBe("disabled");
   });
@@ -422,13 +422,13 @@ describe("limits", () => {
 
 describe("networks", () => {
   test.each([
-    { network: "{ ipam: { config: [{ subnet: fd00::/64 }] } }", message: "is no IPv4 range" },
-    { network: "{ ipam: { config: [{ subnet: 172.30.0.0 }] } }", message: "is no IPv4 range" },
+    { network: "{ ipam: { config: [{ subnet: fd00::/64 }] } }", message: "is not an IPv4 range" },
+    { network: "{ ipam: { config: [{ subnet: 172.30.0.0 }] } }", message: "is not an IPv4 range" },
     {
       network: "{ ipam: { config: [{ subnet: 172.30.0.0/16, gateway: 172.30.0.254 }] } }",
-      message: "is no address that the engine takes by itself",
+      message: "is not Docker's default gateway address",
     },
-    { network: "{ driver: macvlan }", message: "cannot be had here" },
+    { network: "{ driver: macvlan }", message: "is not supported" },
     {
       network: "{ ipam: { config: [{ subnet: 172.30.0.0/16 }, { subnet: fd00::/64 }] } }",
       message: "is a second range",
@@ -442,9 +442,9 @@ test.each([
   "restart: unless-stopped",
   "restart: on-failure",
   "deploy: { restart_policy: { condition: any } }",
-])("a service that comes back: %s", (keys) => expect(findingsOf(keys)).toEqual([]));
+])("a policy that restarts the service is accepted: %s", (keys) => expect(findingsOf(keys)).toEqual([]));
 
-test("the gateway that the engine takes anyway may be named", () => {
+test("Docker's default gateway may be set explicitly", () => {
   const network = "{ ipam: { config: [{ subnet: 172.30.0.0/16, gateway: 172.30.0.1 }] } }";
   expect(readText(`networks:\n  wefe: ${network}`)).toMatchObject({
     findings: [],
@@ -452,7 +452,7 @@ test("the gateway that the engine takes anyway may be named", () => {
   });
 });
 
-test("a name that two files describe, and one that none does", () => {
+test("duplicate services and undefined dependencies are rejected", () => {
   const twice = packageOf({
     "a/docker-compose.yml": "services: { mysql: { image: a } }",
     "b/docker-compose.yml": "services: { mysql: { image: a, depends_on: [nacos] } }",
@@ -466,12 +466,12 @@ test("a name that two files describe, and one that none does", () => {
     {
       path: "wefe.package: b/docker-compose.yml:1 services.mysql.depends_on",
       rule: "compose-dependency",
-      message: "depends on nacos, which no compose file describes",
+      message: "depends on nacos, which no compose file defines",
     },
   ]);
 });
 
-test("of several compose files Compose's first counts, and the others are told", () => {
+test("of several compose files, Compose's preferred one is read and the others are reported", () => {
   const others = {
     "board/docker-compose.yaml": "services: { b: { image: b } }",
     "common/compose.yml": "services: {}",
@@ -483,12 +483,12 @@ test("of several compose files Compose's first counts, and the others are told",
       path: "wefe.package: board/docker-compose.yaml",
       rule: "compose-file-twice",
       severity: "warning",
-      message: "is not read: docker-compose.yml beside it is, as Compose does",
+      message: "is ignored: as in Compose, docker-compose.yml takes precedence",
     },
   ]);
 });
 
-test("names of the user's own may begin with x-", () => {
+test("user-defined names may start with x-", () => {
   const { services, networks, findings } = readText(`services:
   x-board:
     image: a
@@ -511,7 +511,7 @@ x-note: 1`);
   });
 });
 
-test("an override file is not passed over in silence", () => {
+test("an override file is reported", () => {
   const files = { "board/docker-compose.override.yml": "services: {}" };
   expect(readText("services: {}", files).findings).toMatchObject([
     { path: "wefe.package: board/docker-compose.override.yml" },

@@ -14,28 +14,25 @@ import { readNetworks } from "./network.js";
 import { readService } from "./service.js";
 import { variableComplaint } from "./variable.js";
 
-/** How a package's compose files are read. */
+/** Options for reading a package's compose files. */
 export interface ComposeReading {
-  /** Folder of the server that the package is made for; `/opt/wefe` (manual 2.1). */
+  /** The vendor's installation directory: `/opt/wefe` (WeFe deployment manual, 2.1). */
   readonly vendorRoot: string;
-  /**
-   * Folders whose compose files are read besides the top one; without it all that have one. What nobody runs need not
-   * be understood.
-   */
+  /** Directories to read besides the root, so that unused services need not be valid. Default: all. */
   readonly folders?: readonly string[];
-  /** Variables that win over those of `.env` files, as the environment of whoever runs Compose does. */
+  /** Variables that override those of `.env` files, like the shell environment in Compose. */
   readonly variables?: Readonly<Record<string, string>>;
 }
 
-/** What a package's compose files say, as far as it can be had. */
+/** The parsed compose files of a package. */
 export interface ComposePackage {
-  /** By folder, then name. */
+  /** Sorted by directory, then name. */
   readonly services: readonly VendorService[];
   readonly networks: readonly VendorNetwork[];
   readonly findings: readonly Finding[];
 }
 
-/** Folders of a package that hold a compose file, in the order of names; the top of the package is the empty one. */
+/** Returns the sorted directories that contain a compose file. The package root is the empty string. */
 export function composeFolders({ entries }: Pick<PackageFiles, "entries">): string[] {
   const folders = [...entries.values()]
     .filter(({ path, kind }) => kind !== "directory" && isComposeFile(posix.basename(path)))
@@ -45,7 +42,7 @@ export function composeFolders({ entries }: Pick<PackageFiles, "entries">): stri
   return [...new Set(folders)].sort(byName);
 }
 
-/** Reads the compose files of a package: the one at its top, and one a service folder. Every finding at once. */
+/** Reads the compose files at the package root and in each service directory, collecting all findings. */
 export function readComposePackage(files: PackageFiles, reading: ComposeReading): ComposePackage {
   const reader = new PackageReader(files, reading);
   const chosen = composeFolders(files).filter(
@@ -77,15 +74,15 @@ class PackageReader {
     for (const other of others)
       this.#findings.push(
         fileFinding("compose-file-twice", posix.join(folder, other), {
-          message: `is not read: ${name} beside it is, as Compose does`,
-          remedy: "take out the one that is not meant",
+          message: `is ignored: as in Compose, ${name} takes precedence`,
+          remedy: "remove the unused file",
         }),
       );
     for (const override of overridesOf(folder).filter((path) => this.#files.entries.has(path)))
       this.#findings.push(
         fileFinding("compose-key", override, {
-          message: "an override file, which Compose reads only when it is not told which files to read",
-          remedy: "write its keys into the compose file and take it out",
+          message: "is an override file, which Compose reads only if no files are specified",
+          remedy: "merge its keys into the compose file and remove it",
         }),
       );
   }
@@ -138,9 +135,9 @@ class PackageReader {
       if (file !== undefined && this.#files.text(file) !== undefined) this.#readFile(file);
       else
         item.complain("compose-value", {
-          message: "names a file that the package does not have",
+          message: "references a file that is not in the package",
           found: written,
-          remedy: "put it there, or take the line out",
+          remedy: "add the file, or remove the line",
         });
     }
   }
@@ -169,8 +166,8 @@ class PackageReader {
   }
 
   /**
-   * Variables of a folder: those given, then its `.env`, then that at the package's top. Compose reads one of the two,
-   * depending on the folder that it is run in.
+   * Returns a directory's variable lookup: explicit variables, then its `.env`, then the root `.env`. Compose reads one
+   * of the two files, depending on its working directory.
    */
   #lookupIn(folder: string): Lookup {
     const known = this.#lookups.get(folder);
@@ -187,7 +184,7 @@ class PackageReader {
   }
 }
 
-/** A volume of two files is one only when both give it the same `name`, or it is there before. */
+/** Returns the volume identity function. Files share a volume only if it has the same `name` or is external. */
 function readVolumes(volumes: Cursor | undefined, folder: string): (name: string) => string {
   const names = new Map<string, string>();
   for (const [name, cursor] of volumes?.entries() ?? []) {
@@ -218,9 +215,9 @@ function namedTwice(services: readonly VendorService[]): Finding[] {
     if (before === undefined) return [];
     return [
       keyFinding("compose-service-twice", service.place, `services.${service.name}`, {
-        message: `the service ${service.name} is described twice`,
+        message: `the service ${service.name} is defined twice`,
         found: `also ${show(before.place)}`,
-        remedy: "take one out: nobody can tell which of the two is meant",
+        remedy: "remove one of the definitions",
       }),
     ];
   });
@@ -233,15 +230,15 @@ function dependencyFindings(services: readonly VendorService[]): Finding[] {
       .filter(({ service, missing }) => missing === "refused" && !known.has(service))
       .map(({ service }) =>
         keyFinding("compose-dependency", place, `services.${name}.depends_on`, {
-          message: `depends on ${service}, which no compose file describes`,
+          message: `depends on ${service}, which no compose file defines`,
           allowed: [...known].filter((one) => one !== name).join(", "),
-          remedy: "correct the name, or take it out",
+          remedy: "correct the name, or remove it",
         }),
       ),
   );
 }
 
-/** Data that lies in a folder which is another service's data. */
+/** Reports data paths that are inside another service's data directory. */
 function nestedData(services: readonly VendorService[]): Finding[] {
   const data = services.flatMap((service) =>
     service.mounts
@@ -254,8 +251,8 @@ function nestedData(services: readonly VendorService[]): Finding[] {
     if (outer === undefined) return [];
     return [
       keyFinding("compose-data-nested", service.place, `services.${service.name}.volumes`, {
-        message: `${source} lies in ${outer.source}, data of ${outer.service.name}`,
-        remedy: "if one needs the other's files, mount the same folder in both",
+        message: `${source} is inside ${outer.source}, the data of ${outer.service.name}`,
+        remedy: "if one needs the other's files, mount the same directory in both",
       }),
     ];
   });

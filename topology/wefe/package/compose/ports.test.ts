@@ -30,13 +30,13 @@ test.each([
 test.each([
   { port: '"53:53/udp"', message: "publishes udp" },
   { port: "{ target: 53, published: 53, protocol: udp }", message: "publishes udp" },
-  { port: '"3000"', message: "lets Docker choose the server's port, which nobody then knows" },
-  { port: "3000", message: "lets Docker choose the server's port, which nobody then knows" },
-  { port: '"127.0.0.1::80"', message: "lets Docker choose the server's port, which nobody then knows" },
-  { port: "{ target: 80 }", message: "lets Docker choose the server's port, which nobody then knows" },
+  { port: '"3000"', message: "lets Docker choose a random host port" },
+  { port: "3000", message: "lets Docker choose a random host port" },
+  { port: '"127.0.0.1::80"', message: "lets Docker choose a random host port" },
+  { port: "{ target: 80 }", message: "lets Docker choose a random host port" },
   { port: '"8000-9000:80"', message: "has ranges of different length" },
-  { port: '"80:http"', message: "is no port" },
-  { port: '"70000:80"', message: "is no port" },
+  { port: '"80:http"', message: "is not a valid port" },
+  { port: '"70000:80"', message: "is not a valid port" },
   { port: "{ published: 80 }", message: "has no target" },
 ])("$port is refused: $message", ({ port, message }) => {
   expect(findingsOf(`ports:\n  - ${port}`)).toMatchObject([
@@ -44,12 +44,12 @@ test.each([
   ]);
 });
 
-test("one port of the server for two of the container is refused", () => {
+test("one host port for two container ports is rejected", () => {
   expect(findingsOf('ports: ["80:80", "80:81"]')).toMatchObject([{ message: "publishes 80 twice" }]);
 });
 
-test("a service on the server's own network publishes nothing", () => {
+test("a service on the host network cannot publish ports", () => {
   expect(findingsOf('network_mode: host\nports: ["80:80"]')).toMatchObject([
-    { message: "publishes ports of a service on the server's own network" },
+    { message: "publishes ports of a service on the host network" },
   ]);
 });

@@ -1,7 +1,7 @@
 import type { VendorPort } from "../types.js";
 import type { Cursor } from "./cursor.js";
 
-/** The ports that a service publishes, ranges written out. */
+/** Reads the ports that a service publishes, expanding ranges. */
 export function readPorts(cursor: Cursor): VendorPort[] {
   const ports = new Map<string, VendorPort>();
   for (const item of cursor.items())
@@ -25,18 +25,18 @@ function shortForm(item: Cursor): VendorPort[] {
   return together(item, outside, inside, protocol, address?.replace(/^\[(.*)\]$/, "$1"));
 }
 
-/** What stands before and after the last colon; nothing before it where there is none. */
+/** Splits at the last colon. The first part is undefined if there is no colon. */
 function lastColon(text: string): [string | undefined, string] {
   const at = text.lastIndexOf(":");
   return at < 0 ? [undefined, text] : [text.slice(0, at), text.slice(at + 1)];
 }
 
-const unreadable = ["is no port", "write it as PUBLISHED:TARGET"] as const;
+const unreadable = ["is not a valid port", "write it as PUBLISHED:TARGET"] as const;
 
 function longForm(item: Cursor): VendorPort[] {
   const { target, published, host_ip, protocol, name } = item.known("services.NAME.ports[]");
   const inside =
-    target === undefined ? item.refuse("has no target", "name the port in the container") : target.whole();
+    target === undefined ? item.refuse("has no target", "set the port in the container") : target.whole();
   if (inside === undefined) return [];
   const outside = published === undefined || published.empty ? [] : range(published.text() ?? "");
   if (outside === undefined) return published?.refuse(...unreadable) ?? [];
@@ -54,18 +54,18 @@ function together(
   address: string | undefined,
 ): VendorPort[] {
   if (protocol !== undefined && protocol.toLowerCase() !== "tcp")
-    return item.refuse(`publishes ${protocol}`, "only TCP is planned: take it out", "tcp") ?? [];
+    return item.refuse(`publishes ${protocol}`, "remove it: only TCP is supported", "tcp") ?? [];
   if (published.length === 0)
     return (
       item.refuse(
-        "lets Docker choose the server's port, which nobody then knows",
+        "lets Docker choose a random host port",
         "write PUBLISHED:TARGET",
       ) ?? []
     );
   if (published.length !== targets.length)
     return item.refuse("has ranges of different length", "publish as many ports as the container has") ?? [];
   if ([...published, ...targets].some((port) => port < 1 || port > 65_535))
-    return item.refuse("is no port", "write a number from 1 to 65535") ?? [];
+    return item.refuse("is not a valid port", "write a number from 1 to 65535") ?? [];
   const everywhere = address === undefined || ["", "0.0.0.0", "::"].includes(address);
   return published.map((port, at) => ({
     ...(everywhere ? {} : { address }),
@@ -74,7 +74,7 @@ function together(
   }));
 }
 
-/** Ports of `80` or `80-90`; nothing when it is neither. */
+/** Expands `80` or `80-90`. Returns undefined for any other text. */
 function range(text: string): number[] | undefined {
   const [, first, last] = /^(\d{1,5})(?:-(\d{1,5}))?$/.exec(text) ?? [];
   if (first === undefined) return undefined;

@@ -1,16 +1,16 @@
 import type { Cursor } from "./cursor.js";
 
-/** What `deploy` and the older keys say of one service's share of its server. */
+/** A service's resource limits, from `deploy` or the legacy keys. */
 export interface Resources {
   readonly memoryMiB?: number;
   readonly cpus?: number;
 }
 
-/** Reads `deploy`: its limits. More than one container of a service is refused, and one that stays down. */
+/** Reads the limits in `deploy`. Rejects multiple replicas and disabled restarts. */
 export function readDeploy(cursor: Cursor): Resources {
   const { resources, restart_policy, replicas, mode } = cursor.known("services.NAME.deploy");
   if (replicas !== undefined) onlyOne(replicas);
-  mode?.oneOf(["replicated"], "take it out");
+  mode?.oneOf(["replicated"], "remove it");
   const { limits, reservations } = resources?.known("services.NAME.deploy.resources") ?? {};
   reservations?.known("services.NAME.deploy.resources.reservations");
   const { cpus, memory } = limits?.known("services.NAME.deploy.resources.limits") ?? {};
@@ -19,7 +19,7 @@ export function readDeploy(cursor: Cursor): Resources {
   return limitsOf(memory, cpus);
 }
 
-/** Limits as numbers; 0 is Docker's word for none. */
+/** Reads memory and CPU limits. As in Docker, 0 means unlimited. */
 export function limitsOf(memory: Cursor | undefined, cpus: Cursor | undefined): Resources {
   const [memoryMiB, processors] = [memory?.mebibytes(), cpus?.number()];
   return {
@@ -28,30 +28,30 @@ export function limitsOf(memory: Cursor | undefined, cpus: Cursor | undefined): 
   };
 }
 
-/** Refuses every number of containers but one. */
+/** Rejects any replica count other than 1. */
 export function onlyOne(cursor: Cursor): void {
   const count = cursor.whole();
   if (count !== undefined && count !== 1)
     cursor.refuse(
-      "asks for several containers of one service",
-      "write 1: the stack says where services run",
+      "requests a replica count other than 1",
+      "set it to 1: the stack file determines where services run",
       "1",
     );
 }
 
-/** Refuses a `restart` that says otherwise than what holds for every container of ours: it comes back. */
+/** Rejects a `restart` policy that could leave the container stopped. The stack always restarts containers. */
 export function judgeRestart(cursor: Cursor): void {
   const text = cursor.text();
   if (text === undefined) return;
   if (/^on-failure:\d+$/.test(text))
-    cursor.refuse("gives up after some failures and stays down", "write on-failure");
+    cursor.refuse("limits the number of restarts", "use on-failure");
   else if (cursor.oneOf(["no", "on-failure", "always", "unless-stopped"], "use one of these") === "no")
     staysDown(cursor);
 }
 
 function staysDown(cursor: Cursor): void {
   cursor.refuse(
-    "stays down when it ends, but containers of the stack come back: what runs once would run for ever",
-    "write always if it is a service, else take it out and run it by hand",
+    "disables restarts, but the stack always restarts containers: a one-off job would run in a loop",
+    "use always for a service; otherwise remove it and run it manually",
   );
 }

@@ -9,19 +9,19 @@ import { readPorts } from "./ports.js";
 import { readCommand, readHealthcheck } from "./process.js";
 import { judgeRestart, limitsOf, onlyOne, readDeploy } from "./resources.js";
 
-/** What a service is read with. */
+/** Context for reading a service. */
 export interface ServiceContext extends MountContext {
   readonly files: Pick<PackageFiles, "entries" | "text">;
-  /** Folder of its compose file. */
+  /** Directory of its compose file. */
   readonly folder: string;
   /** Values of variables. */
   readonly lookup: Lookup;
 }
 
-/** Docker's own time between SIGTERM and SIGKILL. */
+/** Docker's default time between SIGTERM and SIGKILL. */
 const dockerStopSeconds = 10;
 
-/** Reads a service, its `extends` resolved already. Findings go to the cursor; nothing comes when it has no image. */
+/** Reads a service whose `extends` is resolved. Findings go to the cursor. Returns undefined without an image. */
 export function readService(
   name: string,
   cursor: Cursor,
@@ -38,7 +38,7 @@ export function readService(
   const attachment = readAttachment(keys.network_mode, keys.networks);
   const ports = keys.ports ? readPorts(keys.ports) : [];
   if (attachment?.kind === "host" && ports.length > 0)
-    keys.ports?.refuse("publishes ports of a service on the server's own network", "take them out");
+    keys.ports?.refuse("publishes ports of a service on the host network", "remove the ports");
   const options = readOptions(keys, { tmpfs, ulimits });
   const service = present<Omit<VendorService, "image" | "attachment">>({
     name,
@@ -62,11 +62,11 @@ export function readService(
 }
 
 function noImage(cursor: Cursor): undefined {
-  // That it is built is said already.
+  // `build` has already been reported.
   if (cursor.value.kind === "map" && cursor.value.entries.has("build")) return undefined;
   return cursor.complain("compose-value", {
     message: "the service has no image",
-    remedy: "name one by `image`: images come ready, from archives",
+    remedy: "set `image`: images are loaded from archives",
   });
 }
 
@@ -75,7 +75,7 @@ function readHosts(cursor: Cursor | undefined): Record<string, string> {
   for (const [name, item, address] of cursor?.keyed(["=", ":"]) ?? []) {
     const bare = (address ?? "").replace(/^\[(.*)\]$/, "$1");
     if (bare === "" || bare.includes(","))
-      item.refuse("gives a name no address, or several", "write NAME:ADDRESS");
+      item.refuse("must have exactly one address", "write NAME:ADDRESS");
     else if (hosts[name] !== undefined && hosts[name] !== bare)
       item.refuse(`gives ${name} a second address`, "keep one of them");
     else hosts[name] = bare;
@@ -92,7 +92,7 @@ function readDependencies(cursor: Cursor | undefined): VendorDependency[] {
     const words = { service_started: "started", service_healthy: "healthy" } as const;
     const word = condition?.oneOf(
       ["service_started", "service_healthy"],
-      "services that end by themselves are not planned: start what it does from the service itself",
+      "one-off services are not supported: run the task from the dependent service itself",
     );
     return [
       {

@@ -1,11 +1,11 @@
-/** The words of a command, or why it has none. */
+/** The words of a command, or the reason why it cannot be split. */
 export type ShellWords =
   | { readonly ok: true; readonly words: readonly string[] }
   | { readonly ok: false; readonly problem: string };
 
 /**
- * Words of a command that is written as one text: quotes and backslashes as in a shell, nothing else. What Compose 1
- * (Python's shlex) and Compose 2 (mattn/go-shellwords) split differently is refused, and what neither splits as a shell.
+ * Splits a command string into words, with shell quoting and backslashes only. Rejects input that Compose 1 (Python's
+ * shlex) and Compose 2 (mattn/go-shellwords) split differently, or that neither splits as a shell would.
  */
 export function shellWords(text: string): ShellWords {
   const words: string[] = [];
@@ -21,7 +21,7 @@ export function shellWords(text: string): ShellWords {
       if (next === "" || !(quote === "" ? "\"\\' \t" : '"\\').includes(next))
         return {
           ok: false,
-          problem: `a backslash before ${JSON.stringify(next)}: Compose makes its own of it`,
+          problem: `a backslash before ${JSON.stringify(next)}: Compose does not treat it as a shell does`,
         };
       word = (word ?? "") + next;
     } else if (quote === '"') {

@@ -4,7 +4,7 @@ import { packageOf } from "../testing/package.js";
 import type { VendorService } from "../types.js";
 import { type ComposePackage, type ComposeReading, readComposePackage } from "./package.js";
 
-/** Files that the samples of this folder's tests name. */
+/** Files that the test samples reference. */
 export const around = {
   "board/config/application.properties": "a=1\n",
   "board/app.jar": "jar",
@@ -14,7 +14,7 @@ export const around = {
   "common/docker-compose.yml": "services: { base: { image: a, environment: { BASE: '1' } } }",
 };
 
-/** Reads a compose file in the folder `board`, with some files around it. */
+/** Reads a compose file in the directory `board`, with supporting files. */
 export function readText(
   text: string,
   files: Readonly<Record<string, string>> = around,
@@ -26,7 +26,7 @@ export function readText(
   });
 }
 
-/** Reads one service `board` from its keys, indented by nothing; nothing may be wrong with them. */
+/** Reads the service `board` from its unindented keys, and asserts that there are no findings. */
 export function readKeys(keys: string): VendorService {
   const { services, findings } = readText(serviceText(keys));
   expect(findings).toEqual([]);
@@ -35,12 +35,12 @@ export function readKeys(keys: string): VendorService {
   return service;
 }
 
-/** Findings about a service `board` from its keys. */
+/** Returns the findings for the service `board` with the given keys. */
 export function findingsOf(keys: string): readonly Finding[] {
   return readText(serviceText(keys)).findings;
 }
 
-/** A compose file of one service with an image; its keys begin in line 4. */
+/** Returns a compose file with one service and its image. The keys start on line 4. */
 export function serviceText(keys: string): string {
   const lines = keys.trimEnd().split("\n");
   return `services:\n  board:\n    image: wefe/board:3.8.3\n${lines.map((line) => `    ${line}`).join("\n")}\n`;

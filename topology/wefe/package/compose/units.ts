@@ -1,4 +1,4 @@
-/** Sizes and times as Docker and Go write them; those of our own configuration are in config/units.ts. */
+/** Sizes and durations in Docker and Go syntax. The stack file's units are in config/units.ts. */
 
 const sizes: Readonly<Record<string, number>> = {
   "": 1,
@@ -9,7 +9,7 @@ const sizes: Readonly<Record<string, number>> = {
   p: 1024 ** 5,
 };
 
-/** Bytes of `512m`, `1.5GB`, `1073741824` (docker/go-units, RAMInBytes: units are binary); nothing if it is no size. */
+/** Parses `512m`, `1.5GB` or `1073741824` as bytes (docker/go-units, RAMInBytes: binary). Undefined if invalid. */
 export function dockerBytes(text: string): number | undefined {
   const match = /^(\d+(?:\.\d+)?) ?(?:([kmgtp])i?)?b?$/i.exec(text.trim());
   if (!match) return undefined;
@@ -28,7 +28,7 @@ const times: Readonly<Record<string, number>> = {
   w: 604_800,
 };
 
-/** Seconds of `1m30s`, `500ms`, `2h` (Compose specification, durations); nothing if it is no time. */
+/** Parses `1m30s`, `500ms` or `2h` as seconds (Compose specification, durations). Undefined if invalid. */
 export function composeSeconds(text: string): number | undefined {
   if (text === "0") return 0;
   if (!/^(\d+(\.\d+)?(ns|us|µs|ms|s|m|h|d|w))+$/.test(text)) return undefined;

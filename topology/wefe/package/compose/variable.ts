@@ -2,15 +2,15 @@ import { maskText, namesCredential } from "../../credential.js";
 import type { PackageComplaint } from "../findings.js";
 import type { InterpolationProblem } from "./interpolate.js";
 
-/** Where a variable is written: at which key, in which text. */
+/** The key and the string in which a variable occurs. */
 export interface Written {
   readonly key: string;
   readonly text: string;
 }
 
 /**
- * What a variable without a value, or a text that is none, is complained about with. What follows a dollar sign may be
- * the end of a password: it is never quoted, and named only where no credential stands.
+ * Describes an unset or invalid variable. The text after a dollar sign may be part of a password, so it is never
+ * quoted, and the variable is named only if the value is not a credential.
  */
 export function variableComplaint(
   problem: InterpolationProblem,
@@ -19,8 +19,8 @@ export function variableComplaint(
 ): PackageComplaint {
   if (problem.kind === "invalid")
     return {
-      message: "what follows the dollar sign is no variable",
-      remedy: "write $$ where a dollar sign is meant",
+      message: "invalid variable after a dollar sign",
+      remedy: "write $$ for a literal dollar sign",
     };
   if (namesCredential(key) || maskText(text) !== text)
     return {
@@ -28,10 +28,10 @@ export function variableComplaint(
       remedy: `write $$ for a dollar sign, or give the variable a value in ${envFile}`,
     };
   const { variable } = problem;
-  const remedy = `write ${variable}=… into ${envFile}, or a default: \${${variable}:-…}`;
+  const remedy = `set ${variable}=… in ${envFile}, or add a default: \${${variable}:-…}`;
   if (problem.kind === "unset")
     return {
-      message: `the variable ${variable} has no value: Compose would put nothing in its place`,
+      message: `the variable ${variable} has no value: Compose would substitute an empty string`,
       remedy,
     };
   return {

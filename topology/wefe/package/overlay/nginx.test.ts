@@ -3,7 +3,7 @@ import { overlayNginx } from "./nginx.js";
 
 const file = "iam-portal-web/webapp.conf";
 
-/** A configuration of our own making, with what the manual's picture shows of the vendor's. */
+/** A synthetic configuration, modelled on a screenshot in the WeFe deployment manual. */
 const text = `server {
     listen 80;  # location /manager-website/ { proxy_pass http://nobody; }
     location /portal/ { root /opt; }
@@ -36,14 +36,14 @@ test("host and port of the named locations are set, and nothing else", () => {
   expect(result.findings).toEqual([]);
 });
 
-test("what is there already is no change", () => {
+test("an identical value is not a change", () => {
   const { changes, text: same } = overlayNginx(file, text, [
     { location: "board-service", host: "host.service", port: "kept" },
   ]);
   expect({ changes, same }).toEqual({ changes: [], same: text });
 });
 
-describe("how locations are written", () => {
+describe("location syntax", () => {
   test.each([
     "location /manager-service { proxy_pass http://a:1; }",
     "location = /manager-service/ { proxy_pass http://a:1; }",
@@ -57,7 +57,7 @@ describe("how locations are written", () => {
     expect(overlayNginx(file, written, [upstream]).text).toBe(written.replace("a:1", "10.0.0.9:8085"));
   });
 
-  test("a port that is not written is the scheme's, and may be added", () => {
+  test("an omitted port stays omitted unless one is set", () => {
     const written = "location /a/ { proxy_pass http://host.service/b; }";
     expect(overlayNginx(file, written, [{ location: "a", host: "h", port: "kept" }]).text).toContain(
       "http://h/b;",
@@ -81,13 +81,13 @@ test.each([
 });
 
 test.each(["server a:85; server b:85;", "server unix:/run/web.sock;", "", "server [::1]:85;"])(
-  "of an upstream with %s no port can be kept",
+  "the port of an upstream with %s cannot be kept",
   (servers) => {
     const written = `upstream web { ${servers} }\nserver { location /a/ { proxy_pass http://web/a/; } }`;
     const result = overlayNginx(file, written, [{ location: "a", host: "10.0.0.9", port: "kept" }]);
     expect(result.text).toBe(written);
     expect(result.findings).toMatchObject([
-      { rule: "overlay-place", message: "names no host that could be replaced" },
+      { rule: "overlay-place", message: "has no replaceable host" },
     ]);
   },
 );
@@ -106,9 +106,9 @@ test.each([
     message: /^the file has no proxy_pass/,
   },
   { written: "location /manager-service/ { return 404; }", message: /^the file has no proxy_pass/ },
-  { written: "location /manager-service/ { proxy_pass $backend; }", message: /^names no host/ },
-  { written: "location /manager-service/ { proxy_pass http://${backend}:80; }", message: /^names no host/ },
-])("$written is told", ({ written, message }) => {
+  { written: "location /manager-service/ { proxy_pass $backend; }", message: /^has no replaceable host/ },
+  { written: "location /manager-service/ { proxy_pass http://${backend}:80; }", message: /^has no replaceable host/ },
+  ])("$written is reported", ({ written, message }) => {
   const result = overlayNginx(file, written, [{ location: "manager-service", host: "10.0.0.9", port: 8085 }]);
   expect(result.text).toBe(written);
   expect(result.findings).toMatchObject([{ rule: "overlay-place", severity: "error" }]);

@@ -2,16 +2,16 @@ import type { Finding } from "../../../../config/findings.js";
 import { keyFinding } from "../findings.js";
 import type { Overlaid, OverlayChange } from "./types.js";
 
-/** Where requests of a location go instead (manual 7.13). */
+/** The new upstream of a location (WeFe deployment manual, 7.13). */
 export interface Upstream {
-  /** A folder in the location's path: `manager-website` is that of `/manager-website/`. */
+  /** A segment of the location's path: `manager-website` matches `/manager-website/`. */
   readonly location: string;
   readonly host: string;
   /** `kept`: the port that the file has. */
   readonly port: number | "kept";
 }
 
-/** One word or sign of an nginx configuration. */
+/** A token of an nginx configuration. */
 interface Token {
   readonly text: string;
   readonly from: number;
@@ -19,14 +19,14 @@ interface Token {
   readonly line: number;
 }
 
-/** A `proxy_pass` with the location that it stands in. */
+/** A `proxy_pass` and its enclosing location. */
 interface ProxyPass {
   /** Path as the location names it. */
   readonly path: string;
   readonly url: Token;
 }
 
-/** What a configuration says of where requests go. */
+/** The routing of a configuration. */
 interface Routes {
   readonly passes: readonly ProxyPass[];
   /** Servers of each `upstream` block by its name, as they are written. */
@@ -34,8 +34,8 @@ interface Routes {
 }
 
 /**
- * Sets host and port of `proxy_pass` in named locations; everything else, comments too, stays as it is. One that names an
- * `upstream` has the port of that one's only server.
+ * Sets host and port of `proxy_pass` in the given locations, preserving all other text. For a `proxy_pass` to an
+ * `upstream` block, the kept port is that of the block's only server.
  */
 export function overlayNginx(file: string, text: string, upstreams: readonly Upstream[]): Overlaid {
   const { passes, groups } = routesOf(tokens(text));
@@ -70,7 +70,7 @@ export function overlayNginx(file: string, text: string, upstreams: readonly Ups
   return { text: result, changes, findings };
 }
 
-/** Words, quoted texts and the signs `{`, `}`, `;`; comments are left out. */
+/** Splits into words, quoted strings, `{`, `}` and `;`. Comments are dropped. */
 function tokens(text: string): Token[] {
   const found: Token[] = [];
   const pattern =
@@ -86,7 +86,7 @@ function tokens(text: string): Token[] {
   return found;
 }
 
-/** The port of a group's only server, as it is written behind a host (ngx_http_upstream_module: 80 where none is). */
+/** Returns `:PORT` of an upstream's only server (ngx_http_upstream_module: the default is 80). */
 function portOf([server, ...others]: readonly string[]): string | undefined {
   const match = /^[^:/"'$]+(:\d+)?$/.exec(server ?? "");
   return match === null || others.length > 0 ? undefined : (match[1] ?? ":80");
@@ -121,7 +121,7 @@ function routesOf(words: readonly Token[]): Routes {
   return { passes, groups };
 }
 
-/** Folders of a location's path, also of a pattern: `^/manager-service/(.*)$` has `manager-service`. */
+/** Returns the segments of a location's path or pattern: `^/manager-service/(.*)$` has `manager-service`. */
 function foldersOf(path: string): string[] {
   return path
     .replace(/^["']|["']$/g, "")
@@ -133,15 +133,15 @@ function foldersOf(path: string): string[] {
 function noLocation(file: string, location: string): Finding {
   return keyFinding("overlay-place", { file, line: 1 }, `location /${location}/`, {
     message: `the file has no proxy_pass in a location /${location}/`,
-    remedy: "look how this release of the package forwards these requests (manual 7.13)",
+    remedy: "check how this release of the package forwards these requests (WeFe deployment manual, 7.13)",
   });
 }
 
 function noAddress(file: string, path: string, url: Token): Finding {
   return keyFinding("overlay-place", { file, line: url.line }, `location ${path} proxy_pass`, {
-    message: "names no host that could be replaced",
+    message: "has no replaceable host",
     found: url.text,
     allowed: "http://HOST:PORT",
-    remedy: "write the address into it: a variable, or an upstream of several servers, is not followed",
+    remedy: "use a literal address: variables and upstreams with several servers are not supported",
   });
 }

@@ -5,7 +5,7 @@ import { overlayProperties, readProperties } from "./properties.js";
 const file = "wefe-board-service/config/application.properties";
 const set = (text: string, values: Readonly<Record<string, string>>) => overlayProperties(file, text, values);
 
-describe("is read as Java reads it", () => {
+describe("properties are parsed as in Java", () => {
   test.each([
     { text: "a=1", values: { a: "1" } },
     { text: "a = 1", values: { a: "1" } },
@@ -36,7 +36,7 @@ describe("is read as Java reads it", () => {
   });
 });
 
-describe("a key is set where it stands", () => {
+describe("a key is set in place", () => {
   test.each([
     { text: "# note\na=1\nb=2\n", to: "# note\na=9\nb=2\n" },
     { text: "a : 1\r\nb=2\r\n", to: "a : 9\r\nb=2\r\n" },
@@ -52,7 +52,7 @@ describe("a key is set where it stands", () => {
     expect(result.changes).toMatchObject([{ file, key: "a", to: "9" }]);
   });
 
-  test("the change tells both values", () => {
+  test("the change records the old and the new value", () => {
     const key = "wefe.union.base-url";
     const text = `${key}=http\\://127.0.0.1\\:8086/union-service/\n`;
     expect(set(text, { [key]: "http://10.0.0.9:8086/union-service/" })).toEqual({
@@ -69,11 +69,11 @@ describe("a key is set where it stands", () => {
     });
   });
 
-  test("a key that has its value is left alone, however it is written", () => {
+  test("a key that already has the value is unchanged, however it is escaped", () => {
     expect(set("a = \\u0031", { a: "1" })).toEqual({ text: "a = \\u0031", changes: [], findings: [] });
   });
 
-  test("of a key that stands twice the last one is set, and told", () => {
+  test("the last occurrence of a duplicate key is set, with a warning", () => {
     const { text, findings } = set("a=1\nb=2\na=3\n", { a: "9" });
     expect(text).toBe("a=1\nb=2\na=9\n");
     expect(findings).toMatchObject([
@@ -92,7 +92,7 @@ describe("a key is set where it stands", () => {
     { text: "b=2\r\n", to: "b=2\r\n# Added by consortium.\r\na=9\r\n" },
     { text: "", to: "# Added by consortium.\na=9\n" },
     { text: "b=2\\", to: "b=2\\\n\n# Added by consortium.\na=9\n" },
-  ])("a key that is missing is added at the end of $text, and told", ({ text, to }) => {
+  ])("a missing key is appended to $text, with a warning", ({ text, to }) => {
     const result = set(text, { a: "9" });
     expect(result.text).toBe(to);
     expect(result.changes).toEqual([{ file, key: "a", to: "9" }]);
@@ -107,7 +107,7 @@ const anyText = fc.oneof(
   fc.constantFrom(" a", "\\", "a\\", "\t", "=", "中"),
 );
 
-/** Lines as people write them: comments, blanks, all separators, continuations. */
+/** Realistic lines: comments, whitespace, all separators, continuations. */
 const line = fc.oneof(
   fc
     .tuple(key, fc.constantFrom("=", " = ", ":", " "), fc.stringMatching(/^[ -~]{0,12}$/))
@@ -117,8 +117,8 @@ const line = fc.oneof(
 );
 const fileText = fc.array(line, { maxLength: 8 }).map((lines) => lines.map((one) => `${one}\n`).join(""));
 
-describe("whatever the file and the value", () => {
-  test("a key that was set is read back as it was set, and the others as they were", () => {
+describe("for any file and value", () => {
+test("a value that is set can be read back, and other keys are unchanged", () => {
     fc.assert(
       fc.property(fileText, key, anyText, (text, name, value) => {
         const before = readProperties(text);
@@ -132,7 +132,7 @@ describe("whatever the file and the value", () => {
     );
   });
 
-  test("keys with blanks and signs come back too", () => {
+  test("keys with whitespace and special characters can be read back", () => {
     fc.assert(
       fc.property(fileText, anyText, anyText, (text, name, value) => {
         fc.pre(name !== "");
@@ -155,7 +155,7 @@ describe("whatever the file and the value", () => {
     );
   });
 
-  test("setting twice changes nothing more", () => {
+  test("setting a value is idempotent", () => {
     fc.assert(
       fc.property(fileText, key, anyText, (text, name, value) => {
         const once = set(text, { [name]: value }).text;

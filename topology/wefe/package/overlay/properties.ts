@@ -2,28 +2,28 @@ import type { Finding } from "../../../../config/findings.js";
 import { keyFinding } from "../findings.js";
 import type { Overlaid, OverlayChange } from "./types.js";
 
-/** A property of a file and the piece of text that says its value. */
+/** A property and the text range of its value. */
 interface Property {
   readonly key: string;
   readonly value: string;
-  /** Line on which it begins, from 1. */
+  /** First line, 1-based. */
   readonly line: number;
-  /** Where the value stands, escapes and continuation lines included. */
+  /** Start of the value's range, which includes escapes and continuation lines. */
   readonly from: number;
   readonly to: number;
-  /** What must stand before a value: `=` after a key that is its line's last word. */
+  /** Separator to insert before a new value: `=` if the line ends after the key. */
   readonly separator: "" | "=";
 }
 
-/** Values of a `.properties` file, the last of each key, as `java.util.Properties.load` reads them. */
+/** Parses a `.properties` file like `java.util.Properties.load`. The last value of a key wins. */
 export function readProperties(text: string): Map<string, string> {
   return new Map(properties(text).map(({ key, value }) => [key, value]));
 }
 
 /**
- * Sets properties by key; comments, order and every other line stay as they are. A key that the file does not have is
- * added at its end, with a warning: a release may have renamed it. Of a key that stands twice the last one counts in
- * Java, so that one is set, with a warning.
+ * Sets properties by key, preserving comments, order and all other lines. A missing key is appended, with a warning,
+ * because a release may have renamed it. For a duplicate key the last occurrence, which Java uses, is set, with a
+ * warning.
  */
 export function overlayProperties(
   file: string,
@@ -56,30 +56,30 @@ export function overlayProperties(
   return { text: result, changes, findings };
 }
 
-/** The text with its last line ended, and no line going on into what is added. */
+/** Terminates the last line, so that it does not continue into appended text. */
 function closed(text: string, end: string): string {
   if (text === "") return "";
   const whole = /[\r\n]$/.test(text) ? text : `${text}${end}`;
-  // A backslash at the very end would take the next line for its own.
+  // A trailing backslash would continue into the next line.
   const last = whole.replace(/(\r\n|\r|\n)$/, "");
   return /(^|[^\\])(\\\\)*\\$/.test(last) ? `${whole}${end}` : whole;
 }
 
-/** A line with those that it goes on in (by a backslash at its end), without the blanks that they begin with. */
+/** A line joined with its continuation lines, without their leading whitespace. */
 interface LogicalLine {
   readonly text: string;
-  /** Where each of its letters stands in the file. */
+  /** File offset of each character. */
   readonly at: readonly number[];
-  /** Line on which it begins, from 1. */
+  /** First line, 1-based. */
   readonly line: number;
-  /** Where it ends in the file, before the line's end. */
+  /** File offset of its end, before the line terminator. */
   readonly end: number;
 }
 
-/** Properties in the order of the file (java.util.Properties, load). */
+/** Parses the properties in file order (java.util.Properties, load). */
 function properties(text: string): Property[] {
   return logicalLines(text).map(({ text: whole, at, line, end }) => {
-    // The key ends at the first sign or blank that no backslash takes the meaning from.
+    // The key ends at the first unescaped separator or whitespace.
     const keyEnd = /^(?:\\[\s\S]?|[^\\=: \t\f])*/.exec(whole)?.[0].length ?? 0;
     const valueFrom = keyEnd + (/^[ \t\f]*[=:]?[ \t\f]*/.exec(whole.slice(keyEnd))?.[0].length ?? 0);
     return {
@@ -93,7 +93,7 @@ function properties(text: string): Property[] {
   });
 }
 
-/** Lines that are neither blank nor comments (java.util.Properties, LineReader). */
+/** Returns the lines that are neither blank nor comments (java.util.Properties, LineReader). */
 function logicalLines(text: string): LogicalLine[] {
   const found: LogicalLine[] = [];
   let letters = "";
@@ -125,7 +125,7 @@ function positions(from: number, letters: string): number[] {
   return letters.split("").map((_, index) => from + index);
 }
 
-/** The line that begins at `start`, and where the next one does. */
+/** Returns the line at `start` and the offset of the next line. */
 function physicalLine(text: string, start: number): { content: string; next: number } {
   const content = /^[^\r\n]*/.exec(text.slice(start))?.[0] ?? "";
   const end = start + content.length;
@@ -143,7 +143,7 @@ function unescaped(text: string): string {
   });
 }
 
-/** As Java's own `store` writes it: Java reads these files as ISO 8859-1, so what is not ASCII is escaped. */
+/** Escapes like Java's `store`. Java reads these files as ISO 8859-1, so non-ASCII characters are escaped. */
 function escapedValue(value: string): string {
   const escaped = value.replace(/[\\\t\n\r\f]/g, (letter) => {
     const name = Object.entries(escapes).find(([, real]) => real === letter)?.[0];
@@ -169,16 +169,16 @@ function ascii(text: string): string {
 
 function missing(file: string, key: string, value: string): Finding {
   return keyFinding("overlay-missing", { file, line: 1 }, key, {
-    message: `the file has no key ${key}; ${key}=${value} is added at its end`,
-    remedy: "look whether this release of the package calls it otherwise",
+    message: `the file has no key ${key}; ${key}=${value} is appended`,
+    remedy: "check whether this release of the package renamed the key",
   });
 }
 
 function twice(file: string, key: string, same: readonly Property[]): Finding {
   const [last] = same.slice(-1);
   return keyFinding("overlay-twice", { file, line: last?.line ?? 1 }, key, {
-    message: `the key ${key} stands ${same.length} times; the last one counts, and is set`,
+    message: `the key ${key} occurs ${same.length} times; the last occurrence takes effect and is set`,
     found: `lines ${same.map(({ line }) => line).join(", ")}`,
-    remedy: "ask the vendor which is meant",
+    remedy: "ask the vendor which one is intended",
   });
 }

@@ -3,7 +3,7 @@ import { overlayYaml } from "./yaml.js";
 
 const file = "wefe-visualfl-service/config/standalone.yaml";
 
-/** In the shape of the open source template (VisualFL, deploy_tools). */
+/** Modelled on the open-source template (VisualFL, deploy_tools). */
 const text = `# one machine
 machines:
   - ip: 127.0.0.1 # the host
@@ -40,13 +40,13 @@ test.each([
   { written: "machines:\n  - ip: # the host\n", to: "  - ip: 10.0.0.7 # the host\n" },
   { written: "machines: [{ip:}, {ip: , dir: /a}]\n", to: "[{ip: 10.0.0.7}, {ip: 10.0.0.7, dir: /a}]" },
   { written: "machines:\n  - ip: ~\n", to: "  - ip: 10.0.0.7\n" },
-])("where nothing is written the value stands apart: $written", ({ written, to }) => {
+])("a value that replaces an empty one is separated by spaces: $written", ({ written, to }) => {
   const result = overlayYaml(file, written, [{ path: ["machines", "[]", "ip"], value: "10.0.0.7" }]);
   expect(result.text).toContain(to);
   expect(result.changes[0]).toEqual({ file, key: "machines[0].ip", from: "", to: "10.0.0.7" });
 });
 
-test("what is there already is no change", () => {
+test("an identical value is not a change", () => {
   expect(overlayYaml(file, text, [{ path: ["machines", 0, "ssh_port"], value: 22 }])).toEqual({
     text,
     changes: [],
@@ -54,7 +54,7 @@ test("what is there already is no change", () => {
   });
 });
 
-describe("what the file does not have", () => {
+describe("a missing value is reported", () => {
   test.each([
     { path: ["machine", "[]", "ip"], key: "machine[].ip" },
     { path: ["machines", 5, "ip"], key: "machines[5].ip" },
@@ -68,7 +68,7 @@ describe("what the file does not have", () => {
     });
   });
 
-  test("a file that is no YAML", () => {
+  test("a file that is not valid YAML", () => {
     expect(overlayYaml(file, "a: [", [{ path: ["a"], value: 1 }])).toMatchObject({
       text: "a: [",
       findings: [{ message: "not valid YAML" }],

@@ -4,13 +4,13 @@ import { keyFinding } from "../findings.js";
 import { yamlProblem } from "../yaml-problem.js";
 import type { Overlaid, OverlayChange } from "./types.js";
 
-/** A value of a YAML file: keys, positions from 0, or `[]` for every item of a list. */
+/** A value to set. Its path consists of keys, 0-based indices, or `[]` for every item of a list. */
 export interface YamlSetting {
   readonly path: readonly (string | number)[];
   readonly value: string | number | boolean;
 }
 
-/** Sets single values of a YAML file by their paths; everything else, comments too, stays as it is. */
+/** Sets scalar values of a YAML file by path, preserving all other text. */
 export function overlayYaml(file: string, text: string, settings: readonly YamlSetting[]): Overlaid {
   const lines = new LineCounter();
   const document = parseDocument(text, { lineCounter: lines, prettyErrors: false });
@@ -20,7 +20,7 @@ export function overlayYaml(file: string, text: string, settings: readonly YamlS
     const finding = keyFinding("overlay-place", place, "", {
       message: "not valid YAML",
       found: yamlProblem(error),
-      remedy: "get a sound package",
+      remedy: "get a valid package",
     });
     return { text, changes: [], findings: [finding] };
   }
@@ -33,7 +33,7 @@ export function overlayYaml(file: string, text: string, settings: readonly YamlS
       findings.push(
         keyFinding("overlay-place", { file, line: 1 }, shown(path), {
           message: "the file has no such value",
-          remedy: "look whether this release of the package calls it otherwise",
+          remedy: "check whether this release of the package renamed the key",
         }),
       );
     for (const { key, scalar } of found) {
@@ -71,14 +71,14 @@ function scalarsAt(node: Node, path: readonly (string | number)[], key: string):
   return value === undefined ? [] : scalarsAt(value as Node, rest, `${key}.${first}`.replace(/^\./, ""));
 }
 
-/** The value in the quotes that the old one had. */
+/** Formats a value in the quoting style of the old one. */
 function written(scalar: Scalar, value: YamlSetting["value"]): string {
   if (scalar.type === "QUOTE_SINGLE") return `'${String(value).replaceAll("'", "''")}'`;
   if (scalar.type === "QUOTE_DOUBLE") return JSON.stringify(String(value));
   return stringify(value, { lineWidth: 0 }).trimEnd();
 }
 
-/** What comes where nothing was written, right behind the key's colon perhaps, or before a comment. */
+/** Pads a value that replaces an empty one, which may directly follow the colon or precede a comment. */
 function apart(text: string, at: number, value: string): string {
   const before = /\s/.test(text[at - 1] ?? " ") ? "" : " ";
   return `${before}${value}${text[at] === "#" ? " " : ""}`;

@@ -5,7 +5,7 @@ import { sha256 } from "../../../sha256.js";
 import { entryAt, type FoundEntry, judgeEntries, listingDigest } from "../entries.js";
 import type { PackageEntry, PackageFiles } from "../types.js";
 
-/** A package in memory: texts by path; `null` is an empty folder, `{ link }` a symbolic link. */
+/** Builds an in-memory package from texts by path. `null` is an empty directory, `{ link }` a symbolic link. */
 export function packageOf(
   contents: Readonly<Record<string, string | null | { readonly link: string }>>,
 ): PackageFiles {
@@ -21,7 +21,7 @@ export function packageOf(
   return filesOf(members, listingDigest);
 }
 
-/** A package as a tar in memory. */
+/** Reads a package from an in-memory tar. */
 export async function packageOfTar(tar: Buffer): Promise<PackageFiles> {
   const reader = extract();
   reader.end(tar);
@@ -35,7 +35,7 @@ export async function packageOfTar(tar: Buffer): Promise<PackageFiles> {
 }
 
 interface Member extends Pick<FoundEntry, "path" | "kind" | "mode" | "target"> {
-  /** Empty where there is none. */
+  /** Empty for directories and links. */
   readonly content: Buffer;
 }
 

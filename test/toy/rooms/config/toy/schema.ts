@@ -8,5 +8,5 @@ export const toy = z.strictObject({
     .meta({ description: "Members by name." }),
 });
 
-/** A toy network with every default filled in. */
+/** Toy network settings with defaults applied. */
 export type ToySettings = z.output<typeof toy>;

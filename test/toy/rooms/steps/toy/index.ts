@@ -7,7 +7,7 @@ const asker: QuorumAsker<ToyAnswer> = { rules: toyRules, silent: {}, ask: async 
 
 const greet: Step<{ readonly name: string }> = { run: async ({ name }) => ({ greeted: name }) };
 
-/** What a toy network adds to the steps. */
+/** The toy network's steps and probes. */
 export const toySteps: KindSteps = {
   steps: { "toy-greet": async () => greet },
   quorums: { toy: async () => asker },

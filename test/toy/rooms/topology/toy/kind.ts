@@ -22,7 +22,7 @@ declare module "../model/plan.js" {
 const oddMembers: Rule<ToySettings> = {
   id: "toy-even",
   severity: "warning",
-  holds: "toys are an odd number",
+  holds: "the number of toys is odd",
   source: "a toy",
   check: ({ members }, at) =>
     Object.keys(members).length % 2 === 1

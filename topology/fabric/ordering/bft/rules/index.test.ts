@@ -5,7 +5,7 @@ import { bftFindings } from "./index.js";
 
 const four = { orderer0: "o1", orderer1: "o2", orderer2: "o3", orderer3: "p1" };
 
-/** What the rules find in four orderers on BFT with these changes. */
+/** Returns the findings for four BFT orderers with these changes. */
 const found = (changes: Readonly<Record<string, unknown>> = {}) =>
   bftFindings(
     settingsWith({

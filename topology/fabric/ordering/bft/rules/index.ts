@@ -8,10 +8,10 @@ import { bftPool, bftTimes } from "./times.js";
 
 const own: readonly Rule<BftOrderingSettings>[] = [bftTimes, bftPool];
 
-/** Rules about orderers on BFT only. */
+/** Rules specific to BFT ordering. */
 export const bftRuleGroup: RuleGroup = { title: "BFT", rules: own };
 
-/** Judges an ordering service on BFT, also by the rules that it shares with Raft. */
+/** Validates a BFT ordering service, including the rules that it shares with Raft. */
 export function bftFindings(stack: FabricStack): Finding[] {
   const { ordering } = stack.fabric;
   if (ordering.type !== "BFT") return [];

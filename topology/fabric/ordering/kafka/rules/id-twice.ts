@@ -12,13 +12,13 @@ export const idTwice: Rule<KafkaOrderingSettings> = {
       repeated(Object.entries(ordering[cluster]), ([, { id }]) => String(id)).flatMap(([first, ...others]) =>
         others.map(([name, { id }]) =>
           at([cluster, name, "id"], {
-            message: "the id of another member",
+            message: "duplicate member id",
             found: `${id}, which is also ${first?.[0]}`,
-            allowed: `an id of its own; taken: ${Object.values(ordering[cluster])
+            allowed: `a unique id; taken: ${Object.values(ordering[cluster])
               .map((member) => member.id)
               .sort((a, b) => a - b)
               .join(", ")}`,
-            remedy: "give the newer member a free id; a member with data keeps the one it has",
+            remedy: "give the newer member an unused id; a member with data must keep its id",
           }),
         ),
       ),

@@ -7,7 +7,7 @@ test.each([
   { type: "kafka", found: ["kafka-plaintext"] },
   { type: "etcdraft", found: [] },
   { type: "BFT", found: [] },
-])("a trial's ordering by $type is asked as Kafka is: $found", ({ type, found }) => {
+])("the Kafka rules on $type ordering in the trial tier report $found", ({ type, found }) => {
   const stack = settingsWith({ tier: "trial", "fabric.ordering.type": type }) as FabricStack;
   expect(kafkaFindings(stack).map(({ rule }) => rule)).toEqual(found);
 });

@@ -31,7 +31,7 @@ export const kafkaRuleGroup: RuleGroup = {
   rules: [...stackRules, ...orderingRules],
 };
 
-/** Judges an ordering service on Kafka. Other ordering services have neither ZooKeeper nor brokers. */
+/** Validates a Kafka-based ordering service. Other ordering services have neither ZooKeeper nor brokers. */
 export function kafkaFindings(stack: FabricStack): Finding[] {
   if (!onKafka(stack)) return [];
   return [

@@ -9,7 +9,7 @@ test.each([
   { tier: "trial", absolute: "32MiB", warned: true },
   { tier: "economy", absolute: "49MiB", warned: false },
   { tier: "production", absolute: "49MiB", warned: false },
-])("blocks of $absolute in $tier are warned of: $warned", ({ tier, absolute, warned }) => {
+])("blocks of $absolute in $tier cause a warning: $warned", ({ tier, absolute, warned }) => {
   const stack = settingsWith({
     tier,
     "fabric.ordering.batch": { absoluteMaxBytes: absolute },

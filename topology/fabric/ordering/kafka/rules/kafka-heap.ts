@@ -6,18 +6,18 @@ import type { KafkaStack } from "../context.js";
 const MiB = 1024 ** 2;
 
 /**
- * How many messages of the largest size a broker's heap must have room for. A broker holds one for the producer, one
- * for each follower and, because orderers speak an older format, a converted copy for each orderer that reads. With 3
- * copies and 7 orderers that is 11 at a time; the rest is for the broker itself. Our own figure: Fabric says only that
- * a heap of 1 GiB is right for messages of 10 MiB.
+ * The number of maximum-size messages that a broker's heap must hold. A broker holds one for the producer, one per
+ * follower and, because orderers use an older message format, a converted copy per reading orderer. With 3 replicas and
+ * 7 orderers that is 11; the rest is for the broker itself. This is an estimate: the Fabric documentation only
+ * recommends a 1 GiB heap for 10 MiB messages.
  */
 const messagesInHeap = 16;
 
-/** A broker's heap has room for all messages of the largest size that it may hold at a time. */
+/** A broker's heap fits all maximum-size messages that it may hold at a time. */
 export const kafkaHeap: Rule<KafkaStack> = {
   id: "kafka-heap",
   severity: "warning",
-  holds: "a broker's heap has room for 16 messages of the largest size",
+  holds: "a broker's heap fits 16 maximum-size messages",
   source: "own figure; Fabric docs, kafka.rst: 1 GiB for messages of 10 MiB",
   check({ tier, fabric: { ordering } }, at) {
     const heapMiB = limitsFor(tier, "kafka").heapMiB ?? 0;
@@ -28,7 +28,7 @@ export const kafkaHeap: Rule<KafkaStack> = {
         message: "a few blocks of that size at a time fill a broker's heap",
         found: `${formatSize(absoluteMaxBytes)} with a heap of ${heapMiB} MiB (${rowName(tier, "kafka")})`,
         allowed: `at most ${Math.floor(heapMiB / messagesInHeap) - 1}MiB in this tier`,
-        remedy: "lower it, take a higher tier, or accept kafka-heap",
+        remedy: "lower it, use a higher tier, or accept kafka-heap",
       }),
     ];
   },

@@ -2,7 +2,7 @@ import type { Rule } from "../../../../rules/rule.js";
 import type { KafkaStack } from "../context.js";
 import { speaksTls } from "../messaging.js";
 
-/** There is no TLS between orderers, brokers and ZooKeeper. Reported every time, until the operator accepts it. */
+/** Reports missing TLS between orderers, brokers and ZooKeeper until the operator accepts the finding. */
 export const kafkaPlaintext: Rule<KafkaStack> = {
   id: "kafka-plaintext",
   severity: "warning",
@@ -19,7 +19,7 @@ export const kafkaPlaintext: Rule<KafkaStack> = {
             : "plain listeners, bound to the servers' own addresses",
         allowed: "mutual TLS, or a private network that only these servers are on",
         remedy:
-          "write tls: true before the network is founded; or let the firewalls admit only the flows that the stack's output `flows` lists to ports 2181, 2888, 3888 and 9092, and accept kafka-plaintext",
+          "set tls: true before the network is created; or restrict ports 2181, 2888, 3888 and 9092 in the firewalls to the stack output `flows`, and accept kafka-plaintext",
       }),
     ];
   },

@@ -35,7 +35,7 @@ test.each([
   expect(JSON.stringify(findings)).not.toContain("hunter2");
 });
 
-test("every property that a planned broker is given is refused from the user", () => {
+test("the user cannot override any property that the plan sets on a broker", () => {
   const [broker] = planNetwork(settingsWith(), { stack: "test" }).services.filter(
     ({ role }) => role === "kafka",
   );

@@ -9,23 +9,23 @@ const managed: Readonly<Record<string, string>> = {
   "zookeeper.connect": "ordering.zookeeper",
   listeners: "ordering.kafka.NAME.port",
   "advertised.listeners": "the broker's name and port",
-  "listener.security.protocol.map": "the listeners we set",
-  "inter.broker.listener.name": "the listeners we set",
+  "listener.security.protocol.map": "the managed listeners",
+  "inter.broker.listener.name": "the managed listeners",
   "log.dir": "the broker's data volume",
   "log.dirs": "the broker's data volume",
   "min.insync.replicas": "ordering.minInSync",
   "default.replication.factor": "ordering.replicas",
   "offsets.topic.replication.factor": "ordering.replicas",
   "unclean.leader.election.enable": "false: blocks must not be lost",
-  "delete.topic.enable": "false: nobody may delete a channel's blocks",
-  "log.retention.ms": "-1: blocks are kept for ever",
-  "log.retention.minutes": "blocks are kept for ever",
-  "log.retention.hours": "blocks are kept for ever",
-  "log.retention.bytes": "blocks are kept for ever",
-  "log.cleanup.policy": "blocks are kept for ever",
+  "delete.topic.enable": "false: a channel's blocks must not be deleted",
+  "log.retention.ms": "-1: blocks are retained indefinitely",
+  "log.retention.minutes": "unlimited block retention",
+  "log.retention.hours": "unlimited block retention",
+  "log.retention.bytes": "unlimited block retention",
+  "log.cleanup.policy": "unlimited block retention",
   "message.max.bytes": "ordering.batch.absoluteMaxBytes and 1 MiB",
   "replica.fetch.max.bytes": "ordering.batch.absoluteMaxBytes and 1 MiB",
-  "socket.request.max.bytes": "Kafka's 100 MiB, the end of the chain of message sizes",
+  "socket.request.max.bytes": "Kafka's 100 MiB, the upper bound of all message sizes",
   "zookeeper.clientcnxnsocket": "ordering.tls",
   "security.inter.broker.protocol": "ordering.tls",
   "authorizer.class.name": "ordering.tls",
@@ -33,17 +33,14 @@ const managed: Readonly<Record<string, string>> = {
   "allow.everyone.if.no.acl.found": "ordering.tls",
 };
 
-/**
- * Keys, trust and checks of TLS, towards clients and ZooKeeper: the plan sets them. Versions and cipher suites are the
- * user's choice.
- */
+/** TLS keys, trust stores and verification, which the plan sets. The user may set versions and cipher suites. */
 const managedTls = /^(zookeeper\.|listener\.name\.[^.]+\.)?ssl\.(client|key|trust|endpoint|engine)/;
 
-/** Kafka's own properties of the type PASSWORD, those of any listener too, and what plugins call so. */
+/** Kafka's PASSWORD-type properties, including per-listener ones, and similarly named plugin properties. */
 const secretProperty =
   /password|secret|token|credential|jaas\.config|(keystore|master|private)\.key|certificate\.chain|truststore\.certificates/;
 
-/** Whether a property is a secret or has one in it. These properties stand in the committed plan. */
+/** Checks whether a property is or contains a secret. These properties appear in the committed plan. */
 function isSecret(property: string, value: string): boolean {
   return secretProperty.test(property) || withoutLogins(value) !== value;
 }
@@ -58,7 +55,7 @@ function originOf(property: string): string | undefined {
 export const kafkaProperties: Rule<KafkaOrderingSettings> = {
   id: "kafka-property",
   severity: "error",
-  holds: "`kafkaProperties` sets nothing that the plan derives from elsewhere, and no secret",
+  holds: "`kafkaProperties` contains no managed property and no secret",
   source: "Fabric docs, kafka.rst: retention, leader election, replication and sizes belong together",
   check({ kafkaProperties: written }, at) {
     return Object.entries(written).flatMap(([property, value]) => {
@@ -71,15 +68,15 @@ export const kafkaProperties: Rule<KafkaOrderingSettings> = {
             message: "a broker property that holds a secret",
             found: "(not shown)",
             allowed:
-              "properties that everybody may read: they stand in the plan and in the broker's configuration file",
+              "non-sensitive properties: they appear in the plan and in the broker's configuration file",
             remedy: "remove it, and change the secret if this file was committed",
           }),
         ];
       return [
         at(["kafkaProperties", property], {
-          message: "a broker property that we set",
+          message: "a managed broker property",
           found: secret ? "(not shown)" : String(value),
-          allowed: `properties that we leave alone; this one follows from ${origin}`,
+          allowed: `unmanaged properties; this one follows from ${origin}`,
           remedy: "remove it",
         }),
       ];

@@ -1,7 +1,7 @@
 import type { KafkaOrderingSettings } from "../../../../../config/fabric/ordering.js";
 import type { Rule } from "../../../../rules/rule.js";
 
-/** A broker may fail without losing acknowledged blocks or stopping channel creation: 1 < M < N < K (Fabric docs, kafka.rst). */
+/** A broker may fail without losing acknowledged blocks or stopping channel creation (Fabric docs, kafka.rst). */
 export const kafkaReplication: Rule<KafkaOrderingSettings> = {
   id: "kafka-replication",
   severity: "error",
@@ -12,10 +12,10 @@ export const kafkaReplication: Rule<KafkaOrderingSettings> = {
     if (1 < minInSync && minInSync < replicas && replicas < brokers) return [];
     return [
       at(["kafka"], {
-        message: "a broker that fails would stop ordering or lose blocks",
+        message: "a broker failure would stop ordering or lose blocks",
         found: `${brokers} brokers, replicas ${replicas}, minInSync ${minInSync}`,
         allowed: "1 < minInSync < replicas < brokers",
-        remedy: "name at least 4 brokers and leave replicas at 3 and minInSync at 2",
+        remedy: "define at least 4 brokers and leave replicas at 3 and minInSync at 2",
       }),
     ];
   },

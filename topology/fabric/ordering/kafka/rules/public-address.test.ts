@@ -14,7 +14,7 @@ test.each([
   { server: "k1", address: "2a00::1", warned: true },
   { server: "o1", address: "8.8.8.8", warned: false },
   { server: "p1", address: "8.8.8.8", warned: false },
-])("$server at $address is warned of: $warned", ({ server, address, warned }) => {
+])("$server at $address causes a warning: $warned", ({ server, address, warned }) => {
   const stack = settingsWith({ [`servers.${server}.address`]: address }) as FabricStack;
   expect(pathsOf(publicAddress, stack)).toEqual(warned ? [`servers.${server}.address`] : []);
 });

@@ -22,15 +22,12 @@ for (const [network, prefix] of [
 notRouted.addSubnet("fc00::", 7, "ipv6");
 notRouted.addSubnet("2001:db8::", 32, "ipv6");
 
-/**
- * ZooKeeper and Kafka are for the network's own servers. At a public address one forgotten firewall exposes them to
- * all.
- */
+/** ZooKeeper and Kafka are internal services. At a public address, one missing firewall rule exposes them. */
 export const publicAddress: Rule<KafkaStack> = {
   id: "public-address",
   severity: "warning",
   holds: "ZooKeeper and Kafka are dialled at private addresses",
-  source: "RFC 1918, 6598 and 4193; the manual's network has them on the Internet without a login",
+  source: "RFC 1918, 6598 and 4193",
   check({ servers, fabric }, at) {
     const inner = placementsOf(fabric).filter(({ role }) => role === "zookeeper" || role === "kafka");
     return [...new Set(inner.map(({ server }) => server))].flatMap((name) => {
@@ -39,11 +36,11 @@ export const publicAddress: Rule<KafkaStack> = {
       const services = inner.filter(({ server }) => server === name).map((one) => one.name);
       return [
         at(["servers", name, "address"], {
-          message: "services for the network's own servers listen at a public address",
+          message: "internal services listen on a public address",
           found: `${address}, of ${services.join(", ")}`,
-          allowed: "a private address, e.g. of 10.0.0.0/8",
+          allowed: "a private address, e.g. in 10.0.0.0/8",
           remedy:
-            "write the server's address in the private network and keep the public one as ssh.host; or let its firewall admit only the flows of the plan, then accept public-address",
+            "set the server's private address and keep the public one as ssh.host; or restrict its firewall to the flows of the plan, then accept public-address",
         }),
       ];
     });

@@ -12,7 +12,7 @@ test.each([
   { tier: "production", zones: [undefined], warned: true },
   { tier: "economy", zones: ["a"], warned: true },
   { tier: "trial", zones: ["a"], warned: false },
-])("ordering in zones $zones in $tier is warned of: $warned", ({ tier, zones, warned }) => {
+])("ordering in zones $zones in $tier causes a warning: $warned", ({ tier, zones, warned }) => {
   const written = names.map((name, index) => [`servers.${name}.zone`, zones[index % zones.length]]);
   const stack = settingsWith({ tier, ...Object.fromEntries(written) }) as FabricStack;
   expect(pathsOf(singleZone, stack)).toEqual(warned ? ["servers"] : []);
@@ -45,7 +45,7 @@ test.each([
   { tier: "production", zones: ["a", "a", "a", "b", "c"], warned: true },
   { tier: "trial", zones: ["a", "a", "a", "b", "c"], warned: false },
   { tier: "production", zones: ["a", "a", "a", "b", "b"], warned: false },
-])("five ZooKeeper servers in zones $zones in $tier: a majority in one is warned of: $warned", (one) => {
+])("five ZooKeeper servers in zones $zones in $tier cause a majority warning: $warned", (one) => {
   const stack = settingsWith({ tier: one.tier, ...fiveIn(one.zones) }) as FabricStack;
   expect(pathsOf(zoneMajority, stack)).toEqual(one.warned ? ["fabric.ordering.zookeeper"] : []);
 });

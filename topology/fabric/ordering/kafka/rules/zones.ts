@@ -7,7 +7,7 @@ const clusters = [
   { role: "kafka", title: "Kafka" },
 ] as const;
 
-/** The zones of a role's services, one entry per service. */
+/** Returns the zones of a role's services, one entry per service. */
 function zonesOf({ servers, fabric }: KafkaStack, role: "zookeeper" | "kafka"): (string | undefined)[] {
   return placementsOf(fabric)
     .filter((placement) => placement.role === role)
@@ -22,8 +22,8 @@ export const singleZone: Rule<KafkaStack> = {
   id: "single-zone",
   needsServers: true,
   severity: "warning",
-  holds: "outside trial ZooKeeper and Kafka each stand in 3 zones or more",
-  source: "Kafka docs, broker.rack; own figure: a copy of each block in each of 3 zones",
+  holds: "outside the trial tier, ZooKeeper and Kafka each span at least 3 zones",
+  source: "Kafka docs, broker.rack; own figure: a replica of each block in each of 3 zones",
   check(stack, at) {
     if (stack.tier === "trial") return [];
     const few = clusters
@@ -36,7 +36,7 @@ export const singleZone: Rule<KafkaStack> = {
         message: "the loss of one zone may stop ordering",
         found: shown.join("; "),
         allowed: "3 zones or more for each",
-        remedy: "spread them and write each server's zone, or accept single-zone",
+        remedy: "spread them and set each server's zone, or accept single-zone",
       }),
     ];
   },
@@ -47,8 +47,8 @@ export const zoneMajority: Rule<KafkaStack> = {
   id: "zone-majority",
   needsServers: true,
   severity: "warning",
-  holds: "outside trial no zone holds so many ZooKeeper servers that the rest is no majority",
-  source: "ZooKeeper docs: an ensemble works while more than half of it does",
+  holds: "outside the trial tier, ZooKeeper keeps its majority when any one zone is lost",
+  source: "ZooKeeper docs: an ensemble is available while a majority is up",
   check(stack, at) {
     const zones = zonesOf(stack, "zookeeper");
     // The rule single-zone reports fewer than 3 zones.
@@ -67,12 +67,12 @@ export const zoneMajority: Rule<KafkaStack> = {
   },
 };
 
-/** Either every broker's server has a zone or none has one: otherwise Kafka does not spread copies. */
+/** Either every broker's server has a zone or none has one: otherwise Kafka does not spread replicas. */
 export const zonePartial: Rule<KafkaStack> = {
   id: "zone-partial",
   severity: "warning",
   holds: "the servers of all brokers have a zone, or none has",
-  source: "Kafka docs, broker.rack: copies are not spread when some brokers name no rack",
+  source: "Kafka docs, broker.rack: replicas are not spread if some brokers have no rack",
   check({ servers, fabric }, at) {
     const brokers = placementsOf(fabric).filter(({ role }) => role === "kafka");
     const without = [...new Set(brokers.map(({ server }) => server))].filter(
@@ -82,10 +82,10 @@ export const zonePartial: Rule<KafkaStack> = {
     if (!some) return [];
     return without.map((name) =>
       at(["servers", name, "zone"], {
-        message: "without it Kafka spreads no block over zones",
-        found: "nothing, where other brokers' servers have a zone",
+        message: "without it Kafka does not spread replicas across zones",
+        found: "no zone, while other brokers' servers have one",
         allowed: "a zone for the server of every broker",
-        remedy: "write the zone it stands in, or accept zone-partial",
+        remedy: "set the server's zone, or accept zone-partial",
       }),
     );
   },

@@ -11,22 +11,22 @@ export const zookeeperQuorum: Rule<KafkaStack> = {
   id: "zookeeper-quorum",
   severity: "error",
   holds: "an ensemble has 3, 5 or 7 servers (in trial also 1)",
-  source: "Fabric docs, kafka.rst: an even number survives no more than the next smaller",
+  source: "Fabric docs, kafka.rst: an even size tolerates no more failures than the odd size below it",
   check({ tier, fabric: { ordering } }, at) {
     const count = Object.keys(ordering.zookeeper).length;
     if ([3, 5, 7].includes(count) || (tier === "trial" && count === 1)) return [];
     return [
       at(path, {
-        message: "not an ensemble that survives the loss of a server",
+        message: "not a valid size for a fault-tolerant ensemble",
         found: `${count} ZooKeeper servers`,
         allowed: tier === "trial" ? "1, 3, 5 or 7" : "3, 5 or 7",
-        remedy: "name 3 servers, each on a server of its own",
+        remedy: "define 3 ZooKeeper servers, each on a separate machine",
       }),
     ];
   },
 };
 
-/** A single ZooKeeper server is no quorum: good for trials only. */
+/** A single ZooKeeper server has no fault tolerance and is suitable for the trial tier only. */
 export const zookeeperSingle: Rule<KafkaStack> = {
   id: "zookeeper-single",
   severity: "warning",
@@ -36,10 +36,10 @@ export const zookeeperSingle: Rule<KafkaStack> = {
     if (tier !== "trial" || Object.keys(ordering.zookeeper).length !== 1) return [];
     return [
       at(path, {
-        message: "ordering stops when this one server is away",
+        message: "ordering stops when this server is down",
         found: "1 ZooKeeper server",
-        allowed: "3 for a network that is to survive the loss of a server",
-        remedy: "name 3 servers, or accept zookeeper-single",
+        allowed: "3, to survive the loss of a server",
+        remedy: "define 3 servers, or accept zookeeper-single",
       }),
     ];
   },

@@ -9,7 +9,7 @@ const found = (changes: Readonly<Record<string, unknown>>) =>
   );
 const rulesIn = (changes: Readonly<Record<string, unknown>>) => found(changes).map(({ rule }) => rule);
 
-test("three orderers in three zones are good", () => {
+test("three orderers in three zones are valid", () => {
   expect(found({})).toEqual([]);
 });
 
@@ -50,9 +50,9 @@ test("an orderer belongs to the ordering organisation or to one with peers", () 
   ).toMatchObject([{ rule: "ordering-organization", path: "fabric.ordering.orderers" }]);
 });
 
-test("the remedy for impatient followers holds when it is applied", () => {
+test("applying the raft-ticks remedy resolves the finding", () => {
   const impatient = { "fabric.ordering.options": { heartbeatTick: 3, electionTick: 3 } };
   const [finding] = found(impatient);
-  expect(finding).toMatchObject({ rule: "raft-ticks", remedy: "write electionTick: 30" });
+  expect(finding).toMatchObject({ rule: "raft-ticks", remedy: "set electionTick: 30" });
   expect(found({ "fabric.ordering.options": { heartbeatTick: 3, electionTick: 30 } })).toEqual([]);
 });

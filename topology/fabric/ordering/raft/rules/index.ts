@@ -12,7 +12,7 @@ const orderingRules: readonly Rule<RaftOrderingSettings>[] = [orderingOrganizati
 /** Rules about orderers on Raft. */
 export const raftRuleGroup: RuleGroup = { title: "Raft", rules: [...stackRules, ...orderingRules] };
 
-/** Judges an ordering service on Raft. */
+/** Validates a Raft ordering service. */
 export function raftFindings(stack: FabricStack): Finding[] {
   const { ordering } = stack.fabric;
   if (ordering.type !== "etcdraft") return [];

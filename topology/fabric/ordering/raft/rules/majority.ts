@@ -6,32 +6,32 @@ import { bftQuorum, raftQuorum } from "../../quorum-size.js";
 
 const path = ["fabric", "ordering", "orderers"];
 
-/** One or two orderers order nothing while one of them is away. */
+/** With one or two orderers, ordering stops while any of them is down. */
 export const ordererSingle: Rule<FabricStack> = {
   id: "orderer-single",
   severity: "warning",
-  holds: "Raft has 3 orderers or more, so that one may be away",
+  holds: "Raft has at least 3 orderers, so that one may be down",
   source: "Fabric docs, raft_configuration.md: channels need a majority of their consenters",
   check({ fabric }, at) {
     const count = everyOrderer(fabric).length;
     if (count === 0 || count > 2) return [];
     return [
       at(path, {
-        message: "no orderer may be away, not even for a restart",
+        message: "ordering stops when any orderer is down, even for a restart",
         found: String(count),
-        allowed: "3, or 5 to let two be away",
-        remedy: "name 3 orderers, or accept orderer-single",
+        allowed: "3, or 5 to tolerate two failures",
+        remedy: "define 3 orderers, or accept orderer-single",
       }),
     ];
   },
 };
 
-/** No zone has so many orderers that the others cannot go on: on Raft they need a majority, on BFT more. */
+/** The orderers keep their quorum when any one zone is lost: a majority on Raft, more on BFT. */
 export const ordererZones: Rule<FabricStack> = {
   id: "orderer-zones",
   needsServers: true,
   severity: "warning",
-  holds: "outside trial no zone has so many orderers that the others cannot order",
+  holds: "outside the trial tier, the orderers keep their quorum when any one zone is lost",
   source: "Fabric docs, raft_configuration.md and bft_configuration.md",
   check({ tier, servers, fabric }, at) {
     const orderers = everyOrderer(fabric);
@@ -48,7 +48,7 @@ export const ordererZones: Rule<FabricStack> = {
               : `ordering stops when zone ${zone} is lost`,
           found: `${length} of ${orderers.length} orderers in ${zone === "" ? "no known zone" : `zone ${zone}`}`,
           allowed: `at most ${orderers.length - needed} in one zone`,
-          remedy: "spread them over more zones and write each server's zone, or accept orderer-zones",
+          remedy: "spread them over more zones and set each server's zone, or accept orderer-zones",
         }),
       );
   },

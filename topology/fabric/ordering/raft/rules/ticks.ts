@@ -1,21 +1,21 @@
 import type { RaftOrderingSettings } from "../../../../../config/fabric/ordering.js";
 import type { Rule } from "../../../../rules/rule.js";
 
-/** A leader shows a sign of life before the others lose patience. */
+/** The heartbeat interval is shorter than the election timeout. */
 export const raftTicks: Rule<RaftOrderingSettings> = {
   id: "raft-ticks",
   severity: "error",
-  holds: "a leader shows several signs of life before another is elected",
+  holds: "the election timeout is longer than the heartbeat interval",
   source:
     "Fabric: orderer/consensus/etcdraft refuses electionTick <= heartbeatTick; raft_configuration.md: 10 times",
   check({ options: { electionTick, heartbeatTick } }, at) {
     if (electionTick > heartbeatTick) return [];
     return [
       at(["options", "electionTick"], {
-        message: "a new leader would be elected before the old one shows a sign of life",
+        message: "a new leader would be elected before the current one sends a heartbeat",
         found: `${electionTick}, with heartbeatTick ${heartbeatTick}`,
         allowed: `more than ${heartbeatTick}`,
-        remedy: `write electionTick: ${heartbeatTick * 10}`,
+        remedy: `set electionTick: ${heartbeatTick * 10}`,
       }),
     ];
   },
