@@ -1,4 +1,4 @@
-import { makeNetworks } from "./components/networks.js";
+import { createNetworks } from "./components/networks.js";
 import { loadCheckedStack } from "./components/stack.js";
 import { flowsOutput } from "./topology/flows.js";
 
@@ -8,4 +8,4 @@ const stack = await loadCheckedStack();
 if (!process.env.PULUMI_DEBUG_PROMISE_LEAKS)
   Object.assign(Error, { stackTraceLimit: 2, prepareStackTrace: undefined });
 /** `StackOutputs`, and the traffic that each server's firewall must allow, besides SSH from the operator. */
-export default { ...makeNetworks(stack), flows: flowsOutput(stack.plan.flows) };
+export default { ...createNetworks(stack), flows: flowsOutput(stack.plan.flows) };

@@ -1,15 +1,15 @@
 import { lastLines } from "../hosts/process.js";
 import type { LabStack } from "../test/e2e/support/stack.js";
-import { type Ground, loadImages } from "./ground.js";
-import type { Works } from "./work.js";
+import { type BenchEnvironment, loadImages } from "./environment.js";
+import type { ContenderOperations } from "./operation.js";
 
 /** Returns the operations of consortium, as a user would run them. */
-export function consortium(ground: Ground): Works {
-  const { stack } = ground;
+export function consortium(target: BenchEnvironment): ContenderOperations {
+  const { stack } = target;
   return {
     "first up": {
       before: async () => {
-        await loadImages(ground);
+        await loadImages(target);
         await stack.configure();
       },
       measured: () => stack.up(),
@@ -17,11 +17,11 @@ export function consortium(ground: Ground): Works {
     preview: { measured: () => succeed(stack, "preview", "--expect-no-changes") },
     "second run": { measured: () => stack.up("--expect-no-changes") },
     "change of one peer": {
-      before: () => change(ground, "peer"),
+      before: () => change(target, "peer"),
       measured: () => stack.up(),
     },
     "rolling change of all brokers": {
-      before: () => change(ground, "peer", "brokers"),
+      before: () => change(target, "peer", "brokers"),
       measured: () => stack.up(),
     },
     destroy: { measured: () => destroy(stack) },
@@ -29,7 +29,10 @@ export function consortium(ground: Ground): Works {
 }
 
 /** Changes the log level of Org1's peer or one Kafka property. Each call starts from the committed stack file. */
-async function change({ stack, plan }: Ground, ...what: readonly ("peer" | "brokers")[]): Promise<void> {
+async function change(
+  { stack, plan }: BenchEnvironment,
+  ...what: readonly ("peer" | "brokers")[]
+): Promise<void> {
   const peer = plan.services.find(({ name }) => name === "peer0.org1.example.com");
   if (!peer) throw new Error("the stack has no peer0 of Org1");
   await stack.configure((config) => {

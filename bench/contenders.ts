@@ -2,37 +2,37 @@
 import { appendFile, mkdir, mkdtemp, readdir, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
-import { attempt, lastLines } from "../hosts/process.js";
-import { cached, source } from "../ops/checkout.js";
-import { type Ground, loadImages, stackOf } from "./ground.js";
+import { lastLines, tryRun } from "../hosts/process.js";
+import { cachePath, checkoutPath } from "../ops/checkout.js";
+import { type BenchEnvironment, loadImages, stackOf } from "./environment.js";
+import type { ContenderOperations, TimedOperation } from "./operation.js";
 import type { ContenderName } from "./schedule.js";
 import { programOf } from "./tools.js";
-import type { Work, Works } from "./work.js";
 
 /** The directory that {@link writeRecipe} fills. */
-export const recipe: string = cached("bench", "recipe");
+export const recipe: string = cachePath("bench", "recipe");
 
 /** Timeout for one command of a contender. */
 const timeoutSeconds = 900;
 
 /** The hand-written parallel shell scripts: one for Kafka, one for Raft. */
-export function shell(ground: Ground): Works {
+export function shell(target: BenchEnvironment): ContenderOperations {
   const script = (name: string, ...args: string[]) =>
-    program("shell", [source("bench", "shell", name), recipe, ...args], {
-      SSH_AUTH_SOCK: ground.stack.agentSocket,
+    program("shell", [checkoutPath("bench", "shell", name), recipe, ...args], {
+      SSH_AUTH_SOCK: target.stack.agentSocket,
     });
   return {
     "first up": {
-      before: () => loadImages(ground),
-      measured: () => script(ground.servers === 6 ? "up-raft.sh" : "up.sh"),
+      before: () => loadImages(target),
+      measured: () => script(target.servers === 6 ? "up-raft.sh" : "up.sh"),
     },
-    destroy: { measured: () => script("down.sh", stackOf(ground.servers)) },
+    destroy: { measured: () => script("down.sh", stackOf(target.servers)) },
   };
 }
 
 /** The plays of `bench/ansible`. */
-export function ansible(ground: Ground): Works {
-  const playbook = (name: string, prepare: () => Promise<unknown> = async () => {}): Work => {
+export function ansible(target: BenchEnvironment): ContenderOperations {
+  const playbook = (name: string, prepare: () => Promise<unknown> = async () => {}): TimedOperation => {
     // Each run has its own sockets, and short paths: a socket's path has at most 107 characters.
     let sockets = "";
     return {
@@ -48,14 +48,14 @@ export function ansible(ground: Ground): Works {
             "--inventory",
             join(recipe, "inventory.json"),
             "--extra-vars",
-            JSON.stringify({ recipe, stack: stackOf(ground.servers) }),
-            source("bench", "ansible", name),
+            JSON.stringify({ recipe, stack: stackOf(target.servers) }),
+            checkoutPath("bench", "ansible", name),
           ],
           {
-            SSH_AUTH_SOCK: ground.stack.agentSocket,
+            SSH_AUTH_SOCK: target.stack.agentSocket,
             LC_ALL: "C.UTF-8",
-            ANSIBLE_CONFIG: source("bench", "ansible", "ansible.cfg"),
-            ANSIBLE_HOME: cached("bench", "ansible-home"),
+            ANSIBLE_CONFIG: checkoutPath("bench", "ansible", "ansible.cfg"),
+            ANSIBLE_HOME: cachePath("bench", "ansible-home"),
             ANSIBLE_SSH_CONTROL_PATH_DIR: sockets,
             ANSIBLE_SSH_COMMON_ARGS: `-o UserKnownHostsFile=${join(recipe, "known_hosts")} -o StrictHostKeyChecking=yes`,
           },
@@ -63,21 +63,21 @@ export function ansible(ground: Ground): Works {
       // Close the ControlPersist connections, so that every measurement starts without any.
       after: async () => {
         for (const socket of await readdir(sockets))
-          await attempt(["ssh", "-o", `ControlPath=${join(sockets, socket)}`, "-O", "exit", "host"]);
+          await tryRun(["ssh", "-o", `ControlPath=${join(sockets, socket)}`, "-O", "exit", "host"]);
         await rm(sockets, { recursive: true, force: true });
       },
     };
   };
   return {
-    "first up": playbook("up.yml", () => loadImages(ground)),
+    "first up": playbook("up.yml", () => loadImages(target)),
     "second run": playbook("up.yml"),
     destroy: playbook("down.yml"),
   };
 }
 
 /** The deploys of `bench/pyinfra`. */
-export function pyinfra(ground: Ground): Works {
-  const deploys = source("bench", "pyinfra");
+export function pyinfra(target: BenchEnvironment): ContenderOperations {
+  const deploys = checkoutPath("bench", "pyinfra");
   const deploy = (name: string) => () =>
     program(
       "pyinfra",
@@ -90,16 +90,16 @@ export function pyinfra(ground: Ground): Works {
         join(deploys, name),
       ],
       {
-        SSH_AUTH_SOCK: ground.stack.agentSocket,
+        SSH_AUTH_SOCK: target.stack.agentSocket,
         LC_ALL: "C.UTF-8",
         PYTHONPATH: [deploys, process.env.PYTHONPATH].filter((path) => path !== undefined).join(delimiter),
         PYTHONDONTWRITEBYTECODE: "1",
         BENCH_RECIPE: recipe,
-        BENCH_STACK: stackOf(ground.servers),
+        BENCH_STACK: stackOf(target.servers),
       },
     );
   return {
-    "first up": { before: () => loadImages(ground), measured: deploy("up.py") },
+    "first up": { before: () => loadImages(target), measured: deploy("up.py") },
     "second run": { measured: deploy("up.py") },
     destroy: { measured: deploy("down.py") },
   };
@@ -111,9 +111,9 @@ async function program(
   argv: readonly [string, ...string[]],
   env: Readonly<Record<string, string>>,
 ): Promise<void> {
-  const folder = cached("bench");
+  const folder = cachePath("bench");
   await mkdir(folder, { recursive: true });
-  const { code, stdout, stderr } = await attempt(argv, { cwd: folder, env, timeoutSeconds });
+  const { code, stdout, stderr } = await tryRun(argv, { cwd: folder, env, timeoutSeconds });
   const log = join(folder, `${name}.log`);
   await writeFile(log, stdout);
   await appendFile(log, stderr);

@@ -6,17 +6,24 @@ import { readFile, writeFile } from "node:fs/promises";
 import { availableParallelism, cpus, totalmem } from "node:os";
 import { Command, InvalidArgumentError } from "commander";
 import { currentLab } from "../lab/lab.js";
-import { cached, source } from "../ops/checkout.js";
+import { cachePath, checkoutPath } from "../ops/checkout.js";
 import { consortium, destroy } from "./consortium.js";
 import { ansible, pyinfra, recipe, shell } from "./contenders.js";
-import { type Ground, leaveGround, loadImages, makeGround, refuseOthers } from "./ground.js";
+import {
+  type BenchEnvironment,
+  createBenchEnvironment,
+  loadImages,
+  rejectOtherStacks,
+  removeBenchEnvironment,
+} from "./environment.js";
 import { lineOf, measure } from "./measure.js";
+import type { ContenderOperations } from "./operation.js";
 import { parseContenders, parseRuns, parseSizes } from "./options.js";
 import { plotOf } from "./plot.js";
 import { installPython } from "./python-on-hosts.js";
 import { writeRecipe } from "./recipe.js";
 import { reportOf } from "./report.js";
-import { beginResults, type Results, resumeResults } from "./results-store.js";
+import { type Results, resumeResults, startResults } from "./results-store.js";
 import {
   type ContenderName,
   contenders,
@@ -28,13 +35,14 @@ import {
   sizes,
 } from "./schedule.js";
 import { setUp } from "./tools.js";
-import type { Works } from "./work.js";
 
-const resultsFile = source("bench", "results.csv");
-const reportFile = source("bench", "RESULTS.md");
-const plotFile = source("bench", "results.svg");
+const resultsFile = checkoutPath("bench", "results.csv");
+const reportFile = checkoutPath("bench", "RESULTS.md");
+const plotFile = checkoutPath("bench", "results.svg");
 
-const worksOf: Readonly<Record<ContenderName, (ground: Ground) => Works>> = {
+const operationsByContender: Readonly<
+  Record<ContenderName, (target: BenchEnvironment) => ContenderOperations>
+> = {
   consortium,
   shell,
   ansible,
@@ -68,9 +76,9 @@ async function bench({ resume, runs, ...asked }: Options): Promise<void> {
 async function measureAll(rounds: readonly Round[], resumed: Results | undefined): Promise<Results> {
   const servers = sizes.filter((size) => rounds.some((round) => round.servers === size));
   await setUp([...new Set(rounds.map(({ contender }) => contender))], console.log);
-  await refuseOthers(servers);
+  await rejectOtherStacks(servers);
   // Start the file only after the checks above, so that a failed check keeps the previous results.
-  const results = resumed ?? (await beginResults(resultsFile, cached("bench", "results-before.csv")));
+  const results = resumed ?? (await startResults(resultsFile, cachePath("bench", "results-before.csv")));
   for (const size of servers)
     await measureSize(
       size,
@@ -81,28 +89,28 @@ async function measureAll(rounds: readonly Round[], resumed: Results | undefined
 }
 
 async function measureSize(size: Size, rounds: readonly Round[], results: Results): Promise<void> {
-  const ground = await makeGround(size, console.log);
+  const target = await createBenchEnvironment(size, console.log);
   const others = rounds.filter(({ contender }) => contender !== "consortium");
   if (others.some(({ contender }) => contender === "ansible"))
-    await installPython(currentLab(), ground.hosts, console.log);
+    await installPython(currentLab(), target.hosts, console.log);
   if (others.length > 0) {
     console.log("deploying once to record the recipe (not measured)");
-    await loadImages(ground);
-    await ground.stack.up();
-    await writeRecipe(recipe, ground);
-    await destroy(ground.stack);
+    await loadImages(target);
+    await target.stack.up();
+    await writeRecipe(recipe, target);
+    await destroy(target.stack);
   }
-  for (const round of rounds) await measureRound(round, ground, results);
-  await leaveGround(ground, console.log);
+  for (const round of rounds) await measureRound(round, target, results);
+  await removeBenchEnvironment(target, console.log);
 }
 
-async function measureRound(round: Round, ground: Ground, results: Results): Promise<void> {
-  const works = worksOf[round.contender](ground);
+async function measureRound(round: Round, target: BenchEnvironment, results: Results): Promise<void> {
+  const works = operationsByContender[round.contender](target);
   for (const operation of operationsOf(round.contender, round.servers)) {
     const work = works[operation];
     if (!work) throw new Error(`${round.contender} has no ${operation}`);
     await work.before?.();
-    const measured = await measure({ ...round, operation }, ground.hosts, work.measured);
+    const measured = await measure({ ...round, operation }, target.hosts, work.measured);
     console.log(lineOf(measured));
     await results.add(measured);
     await work.after?.();

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { grownBy } from "./measure.js";
+import { sshUsageDelta } from "./measure.js";
 
 test("logins and bytes are the sum and maximum of the increase in each host's counters", () => {
   const before = [
@@ -10,5 +10,5 @@ test("logins and bytes are the sum and maximum of the increase in each host's co
     { logins: 11, bytes: 5_600 },
     { logins: 3, bytes: 2_000 },
   ];
-  expect(grownBy(before, after)).toEqual({ logins: 1, mostLogins: 1, bytes: 1_600, mostBytes: 1_000 });
+  expect(sshUsageDelta(before, after)).toEqual({ logins: 1, mostLogins: 1, bytes: 1_600, mostBytes: 1_000 });
 });

@@ -1,6 +1,6 @@
 import { inParallel } from "../hosts/in-parallel.js";
 import { currentLab } from "../lab/lab.js";
-import { TreeWatch, type Usage } from "../tools/processes.js";
+import { ProcessTreeMonitor, type Usage } from "../tools/processes.js";
 import type { Measured } from "./schedule.js";
 import { type SshUse, sshUse } from "./ssh-use.js";
 
@@ -26,16 +26,16 @@ export async function measure(
 ): Promise<Measurement> {
   const read = () => inParallel(4, hosts, (host) => sshUse(lab, host));
   const before = await read();
-  const watch = new TreeWatch(process.pid);
+  const watch = new ProcessTreeMonitor(process.pid);
   const begun = performance.now();
   const seconds = await work()
     .then(() => (performance.now() - begun) / 1000)
     .finally(() => watch.stop());
-  return { ...what, seconds, ...watch.usage, ...grownBy(before, await read()) };
+  return { ...what, seconds, ...watch.usage, ...sshUsageDelta(before, await read()) };
 }
 
 /** Returns the increase between two readings, which list the hosts in the same order. */
-export function grownBy(
+export function sshUsageDelta(
   before: readonly SshUse[],
   after: readonly SshUse[],
 ): Pick<Measurement, "logins" | "mostLogins" | "bytes" | "mostBytes"> {

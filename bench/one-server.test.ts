@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Inventory } from "../lab/inventory.js";
-import { inventoryOfOne, promiseOfOne } from "./one-server.js";
+import { singleHostCapacity, singleHostInventory } from "./one-server.js";
 
 const lab = {
   s1: {
@@ -16,18 +16,22 @@ const lab = {
 } as const satisfies Inventory;
 
 test("the single server reports the capacity that the whole network needs", () => {
-  expect(promiseOfOne({ cpus: 2, memoryGiB: 24 })).toEqual({ cpus: 5, memory: "6GiB", disk: undefined });
-  expect(promiseOfOne({ cpus: 16, memoryGiB: 64 }).cpus).toBe(16);
+  expect(singleHostCapacity({ cpus: 2, memoryGiB: 24 })).toEqual({
+    cpus: 5,
+    memory: "6GiB",
+    disk: undefined,
+  });
+  expect(singleHostCapacity({ cpus: 16, memoryGiB: 64 }).cpus).toBe(16);
 });
 
 test("the inventory contains only that server", () => {
   const other = { ...lab, s2: { ...lab.s1, address: "10.0.1.12" } };
-  expect(inventoryOfOne("s1", other)).toEqual(lab);
-  expect(() => inventoryOfOne("s3", other)).toThrow("lab host s3 is not in the lab's inventory");
+  expect(singleHostInventory("s1", other)).toEqual(lab);
+  expect(() => singleHostInventory("s3", other)).toThrow("lab host s3 is not in the lab's inventory");
 });
 
 test("a machine with too little memory is rejected before anything is created", () => {
-  expect(() => promiseOfOne({ cpus: 2, memoryGiB: 4 })).toThrow(
+  expect(() => singleHostCapacity({ cpus: 2, memoryGiB: 4 })).toThrow(
     "1 server: the network needs 6 GiB of memory and this machine has 4. Leave it out: --servers 4,13",
   );
 });

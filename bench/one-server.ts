@@ -5,11 +5,11 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import { dirname } from "node:path";
 import { type Inventory, renderInventory } from "../lab/inventory.js";
-import type { Promised } from "../lab/promise.js";
-import { cached } from "../ops/checkout.js";
+import type { SimulatedCapacity } from "../lab/simulated-capacity.js";
+import { cachePath } from "../ops/checkout.js";
 
 /** The inventory file that stack-1.yaml refers to. */
-const inventoryFile = cached("bench", "inventory.yaml");
+const inventoryFile = cachePath("bench", "inventory.yaml");
 /** The `trial` tier's totals for stack-1.yaml (4.25 CPUs, 5760 MiB), rounded up. */
 const needs = { cpus: 5, memoryGiB: 6 } as const;
 
@@ -17,7 +17,10 @@ const needs = { cpus: 5, memoryGiB: 6 } as const;
  * Returns the capacity that the single host reports.
  * @throws Error if this machine has too little memory
  */
-export function promiseOfOne(machine: { readonly cpus: number; readonly memoryGiB: number }): Promised {
+export function singleHostCapacity(machine: {
+  readonly cpus: number;
+  readonly memoryGiB: number;
+}): SimulatedCapacity {
   if (machine.memoryGiB < needs.memoryGiB)
     throw new Error(
       `1 server: the network needs ${needs.memoryGiB} GiB of memory and this machine has ${machine.memoryGiB}. ` +
@@ -27,14 +30,14 @@ export function promiseOfOne(machine: { readonly cpus: number; readonly memoryGi
 }
 
 /** Returns the lab's inventory, reduced to one server. @throws Error if the lab does not have it */
-export function inventoryOfOne(host: string, lab: Inventory): Inventory {
+export function singleHostInventory(host: string, lab: Inventory): Inventory {
   const server = lab[host];
   if (!server) throw new Error(`lab host ${host} is not in the lab's inventory`);
   return { [host]: server };
 }
 
 /** Writes the single-server inventory. */
-export async function writeInventoryOfOne(host: string, lab: Inventory): Promise<void> {
+export async function writeSingleHostInventory(host: string, lab: Inventory): Promise<void> {
   await mkdir(dirname(inventoryFile), { recursive: true });
-  await writeFile(inventoryFile, renderInventory(inventoryOfOne(host, lab)));
+  await writeFile(inventoryFile, renderInventory(singleHostInventory(host, lab)));
 }

@@ -3,9 +3,9 @@ import { mkdir, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { inParallel } from "../hosts/in-parallel.js";
 import { run } from "../hosts/process.js";
-import { docker, inside, tryDocker } from "../lab/docker.js";
+import { docker, execInHost, tryDocker } from "../lab/docker.js";
 import { containerOf, type Lab } from "../lab/lab.js";
-import { cached } from "../ops/checkout.js";
+import { cachePath } from "../ops/checkout.js";
 
 /** Unpacks all packages before configuring any. This must be forced, because one pre-depends on another. */
 const installScript = `export DEBIAN_FRONTEND=noninteractive
@@ -22,7 +22,7 @@ rm -r /tmp/python
 export async function installPython(
   lab: Lab,
   hosts: readonly string[],
-  say: (line: string) => void,
+  logProgress: (line: string) => void,
 ): Promise<void> {
   const without = (
     await inParallel(4, hosts, async (host) => {
@@ -32,8 +32,8 @@ export async function installPython(
   ).flat();
   const [first] = without;
   if (first === undefined) return;
-  say(`python3 for Ansible on ${without.length} hosts`);
-  const folder = cached("bench", "python");
+  logProgress(`python3 for Ansible on ${without.length} hosts`);
+  const folder = cachePath("bench", "python");
   await rm(folder, { recursive: true, force: true });
   await downloadPackages(
     folder,
@@ -41,9 +41,9 @@ export async function installPython(
   );
   await inParallel(2, without, async (host) => {
     const container = containerOf(lab, host);
-    await inside(container, "mkdir -p /tmp/python");
+    await execInHost(container, "mkdir -p /tmp/python");
     await docker(["cp", `${folder}/archives/.`, `${container}:/tmp/python`]);
-    await inside(container, installScript, { timeoutSeconds: 300 });
+    await execInHost(container, installScript, { timeoutSeconds: 300 });
   });
 }
 

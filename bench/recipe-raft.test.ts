@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { loadStack, readStackFile } from "../config/load.js";
-import { root, source } from "../ops/checkout.js";
+import { checkoutPath, root } from "../ops/checkout.js";
 import { genesisBlock } from "../topology/fabric/blocks/index.js";
 import { raftChannel } from "../topology/fabric/blocks/testing/network.js";
 import { planNetwork } from "../topology/plan.js";
@@ -11,7 +11,7 @@ import { bigServer } from "../topology/rules/testing/stack.js";
 import { writeRaft } from "./recipe-raft.js";
 
 function raftPlan() {
-  const { raw } = readStackFile(source("bench", "stack-6.yaml"));
+  const { raw } = readStackFile(checkoutPath("bench", "stack-6.yaml"));
   const { inventory: _inventory, ...rest } = raw;
   const hosts = [1, 2, 3, 4, 5, 6].map((nth) => [`s${nth}`, bigServer(`10.231.0.${10 + nth}`)]);
   const { settings } = loadStack(

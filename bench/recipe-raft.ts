@@ -1,8 +1,8 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { z } from "zod";
-import { revealed } from "../ops/revealed.js";
 import { nameIn, type StateResource } from "../ops/state.js";
+import { revealSecrets } from "../ops/state-secrets.js";
 import { anchorUpdate, signedUpdate } from "../topology/fabric/blocks/index.js";
 import type { Plan } from "../topology/model/plan.js";
 
@@ -20,10 +20,12 @@ export async function writeRaft(
   if (!fabric || !channel || !owner) throw new Error("the stack has no channel on Raft");
   const output = (name: string, key: string): string => {
     const found = resources.find(({ urn }) => nameIn(urn) === name)?.outputs;
-    return z.string().parse((revealed(found) as Readonly<Record<string, unknown>> | undefined)?.[key]);
+    return z.string().parse((revealSecrets(found) as Readonly<Record<string, unknown>> | undefined)?.[key]);
   };
-  const made = z.object({ block: z.base64() }).parse(JSON.parse(output(`${channel.name}-genesis`, "stdout")));
-  const block = Buffer.from(made.block, "base64");
+  const created = z
+    .object({ block: z.base64() })
+    .parse(JSON.parse(output(`${channel.name}-genesis`, "stdout")));
+  const block = Buffer.from(created.block, "base64");
   await writeFile(join(folder, "admin", "channel.block"), block);
   for (const { mspId, anchors } of fabric.organizations.filter(({ name }) =>
     channel.organizations.includes(name),

@@ -15,9 +15,9 @@ import { pack } from "tar-stream";
 import { z } from "zod";
 import type { Inventory } from "../lab/inventory.js";
 import { knownHostsFile } from "../lab/lab.js";
-import { cached } from "../ops/checkout.js";
-import { revealed } from "../ops/revealed.js";
+import { cachePath } from "../ops/checkout.js";
 import type { StateExport } from "../ops/state.js";
+import { revealSecrets } from "../ops/state-secrets.js";
 import type { Operations } from "../steps/fabric/specs.js";
 import type { LabStack } from "../test/e2e/support/stack.js";
 import type { Plan } from "../topology/model/plan.js";
@@ -81,26 +81,26 @@ export async function writeRecipe(folder: string, { stack, plan, inventory }: So
   const hosts = Object.entries(inventory);
   await writeFile(join(folder, "hosts"), hosts.map(([name, { address }]) => `${name} ${address}\n`).join(""));
   await copyFile(knownHostsFile, join(folder, "known_hosts"));
-  await copyFile(cached("tools", "bin", "configtxgen"), join(folder, "configtxgen"));
+  await copyFile(cachePath("tools", "bin", "configtxgen"), join(folder, "configtxgen"));
   await chmod(join(folder, "configtxgen"), 0o755);
 
   const exported = JSON.parse(
-    (await stack.silently("stack", "export", "--show-secrets")).stdout,
+    (await stack.pulumiUnlogged("stack", "export", "--show-secrets")).stdout,
   ) as StateExport;
   const resources = exported.deployment?.resources ?? [];
   const subnets = new Map(
     resources
       .filter(({ type }) => type === "docker:index/network:Network")
-      .map(({ inputs }) => networkInputs.parse(revealed(inputs)))
+      .map(({ inputs }) => networkInputs.parse(revealSecrets(inputs)))
       .map(({ name, ipamConfigs }) => [
         name,
         ipamConfigs.map(({ subnet }) => `--subnet=${subnet}\n`).join(""),
       ]),
   );
-  const made: RecipeContainer[] = [];
+  const created: RecipeContainer[] = [];
   for (const { type, inputs } of resources) {
     if (type !== "docker:index/container:Container") continue;
-    const container = containerInputs.parse(revealed(inputs));
+    const container = containerInputs.parse(revealSecrets(inputs));
     const service = plan.services.find((one) => one.container === container.name);
     if (!service) throw new Error(`${container.name} is in the state and not in the plan`);
     const own = join(folder, service.server, service.role, container.name);
@@ -112,9 +112,9 @@ export async function writeRecipe(folder: string, { stack, plan, inventory }: So
     if (container.uploads.length > 0) await writeFile(join(own, "files.tar"), await tarOf(container.uploads));
     const checksum = sha256(JSON.stringify([words, container.uploads]));
     await writeFile(join(own, "recipe.sha256"), `${checksum}\n`);
-    made.push({ host: service.server, role: service.role, name: container.name, checksum });
+    created.push({ host: service.server, role: service.role, name: container.name, checksum });
   }
-  const forAnsible = ansibleInventory(inventory, made);
+  const forAnsible = ansibleInventory(inventory, created);
   await writeFile(join(folder, "inventory.json"), `${JSON.stringify(forAnsible, undefined, 2)}\n`);
   await writeAdmin(join(folder, "admin"), stack, plan);
   if (plan.networks.fabric?.ordering.consensus.type === "etcdraft") await writeRaft(folder, resources, plan);
@@ -136,13 +136,13 @@ export function ansibleInventory(
   const rolesOn = (host: string) =>
     new Set(containers.filter((one) => one.host === host).map(({ role }) => role));
   const hosts = Object.entries(servers).map(([host, { address }]) => {
-    const wanted = [...rolesOn(host)].map((role) => [
+    const desired = [...rolesOn(host)].map((role) => [
       role,
       containers
         .filter((one) => one.host === host && one.role === role)
         .map(({ name, checksum }) => `${name} ${checksum}`),
     ]);
-    return [host, { ansible_host: address, ansible_user: "root", containers: Object.fromEntries(wanted) }];
+    return [host, { ansible_host: address, ansible_user: "root", containers: Object.fromEntries(desired) }];
   });
   const groups = [...new Set(containers.map(({ role }) => role))].map((role) => [
     role,
@@ -209,7 +209,7 @@ const nodeUnits = `NodeOUs:
 `;
 
 async function writeAdmin(folder: string, stack: LabStack, plan: Plan): Promise<void> {
-  const shown = await stack.silently("stack", "output", "operations", "--json", "--show-secrets");
+  const shown = await stack.pulumiUnlogged("stack", "output", "operations", "--json", "--show-secrets");
   const { orderers, organizations } = JSON.parse(shown.stdout) as Operations;
   for (const { mspId, caCertificate, tlsCaCertificate, identities } of organizations) {
     const admin = identities.Admin;

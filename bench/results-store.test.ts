@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import type { Measurement } from "./measure.js";
-import { beginResults, resumeResults } from "./results-store.js";
+import { resumeResults, startResults } from "./results-store.js";
 
 let folder: string;
 let file: string;
@@ -37,13 +37,13 @@ const operationsIn = async () =>
     .map((line) => line.split(",").slice(2, 4).join(" "));
 
 test("a measurement is in the file as soon as it is added", async () => {
-  const results = await beginResults(file, join(folder, "spare.csv"));
+  const results = await startResults(file, join(folder, "spare.csv"));
   await results.add(one(1, "first up"));
   expect(await operationsIn()).toEqual(["first up 1"]);
 });
 
 test("a resumed run keeps complete rounds and drops the interrupted one", async () => {
-  const results = await beginResults(file, join(folder, "spare.csv"));
+  const results = await startResults(file, join(folder, "spare.csv"));
   for (const each of [one(1, "first up"), one(1, "destroy"), one(2, "first up")]) await results.add(each);
   await appendFile(file, "shell,13,des");
   const resumed = await resumeResults(file);
@@ -57,8 +57,8 @@ test("a resumed run keeps complete rounds and drops the interrupted one", async 
 
 test("a new run starts empty and backs up the previous file", async () => {
   const spare = join(folder, "spare.csv");
-  await (await beginResults(file, spare)).add(one(1, "first up"));
-  expect((await beginResults(file, spare)).measured).toEqual([]);
+  await (await startResults(file, spare)).add(one(1, "first up"));
+  expect((await startResults(file, spare)).measured).toEqual([]);
   expect(await operationsIn()).toEqual([]);
   expect(await readFile(spare, "utf8")).toContain("shell,13,first up,1,");
 });

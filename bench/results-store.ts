@@ -11,7 +11,7 @@ export interface Results {
 }
 
 /** Starts a new file, and backs up the previous one to `spare`. */
-export async function beginResults(file: string, spare: string): Promise<Results> {
+export async function startResults(file: string, spare: string): Promise<Results> {
   await copyFile(file, spare).catch((error: NodeJS.ErrnoException) => {
     if (error.code !== "ENOENT") throw error;
   });

@@ -44,15 +44,15 @@ export function operationsOf(contender: ContenderName, servers: Size): readonly 
 }
 
 /** Returns all rounds, size by size. Contenders alternate, so that varying machine load affects them equally. */
-export function roundsOf(asked: {
+export function roundsOf(requested: {
   readonly servers: readonly Size[];
   readonly contenders: readonly ContenderName[];
   readonly runs: number;
 }): Round[] {
-  const runs = Array.from({ length: asked.runs }, (_, nth) => nth + 1);
-  return asked.servers.flatMap((servers) =>
+  const runs = Array.from({ length: requested.runs }, (_, nth) => nth + 1);
+  return requested.servers.flatMap((servers) =>
     runs.flatMap((run) =>
-      asked.contenders
+      requested.contenders
         .filter((contender) => operationsOf(contender, servers).length > 0)
         .map((contender) => ({ servers, run, contender })),
     ),

@@ -1,4 +1,4 @@
-import { inside } from "../lab/docker.js";
+import { execInHost } from "../lab/docker.js";
 import { containerOf, type Lab } from "../lab/lab.js";
 
 /** A host's cumulative SSH usage since it was created. */
@@ -21,12 +21,12 @@ iptables -w -C OUTPUT -p tcp --sport 22 -j ${chain} 2> /dev/null || iptables -w 
 
 /** Starts counting a host's SSH bytes. Idempotent. */
 export async function countSsh(lab: Lab, host: string): Promise<void> {
-  await inside(containerOf(lab, host), count);
+  await execInHost(containerOf(lab, host), count);
 }
 
 /** Reads a host's counters, bypassing SSH. @throws Error if the counting rules are missing */
 export async function sshUse(lab: Lab, host: string): Promise<SshUse> {
-  const text = await inside(
+  const text = await execInHost(
     containerOf(lab, host),
     "echo logins $(grep -c '^Accepted publickey' /var/log/sshd-auth.log || true)\niptables-save -c -t filter",
   );

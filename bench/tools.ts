@@ -1,14 +1,14 @@
 import { stat } from "node:fs/promises";
 import { join } from "node:path";
-import { attempt, run } from "../hosts/process.js";
+import { run, tryRun } from "../hosts/process.js";
 import { requireEngine } from "../lab/docker.js";
 import { imageIndex } from "../lab/images/build.js";
-import { cached, source } from "../ops/checkout.js";
+import { cachePath, checkoutPath } from "../ops/checkout.js";
 import { toolEnvironment } from "../ops/tool-environment.js";
-import { bad, runSteps, textReporter } from "../scripts/setup/run-steps.js";
+import { isUnsuccessful, runSteps, textReporter } from "../scripts/setup/run-steps.js";
 import type { Step } from "../scripts/setup/step.js";
-import { checksumOf } from "../tools/checksum.js";
-import { readStamp, writeStamp } from "../tools/stamp.js";
+import { readCacheKey, writeCacheKey } from "../tools/cache-key.js";
+import { computeChecksum } from "../tools/checksum.js";
 import type { ContenderName } from "./schedule.js";
 
 /** Contenders from PyPI; each has its pinned packages in `bench/<name>/requirements.txt`. */
@@ -21,14 +21,17 @@ export function programOf(contender: FromPyPI, program: string): string {
 }
 
 function venvOf(contender: FromPyPI): string {
-  return cached("bench", `venv-${contender}`);
+  return cachePath("bench", `venv-${contender}`);
 }
 
 /**
  * Installs what the chosen contenders need on the operator's machine, and prints one line per step.
  * @throws Error if a step fails; its line shows the remedy
  */
-export async function setUp(chosen: readonly ContenderName[], say: (line: string) => void): Promise<void> {
+export async function setUp(
+  chosen: readonly ContenderName[],
+  logProgress: (line: string) => void,
+): Promise<void> {
   const steps: Step[] = [
     { id: "project", title: "project set-up", group: "any", run: projectIsSetUp },
     ...fromPyPI
@@ -43,14 +46,14 @@ export async function setUp(chosen: readonly ContenderName[], say: (line: string
         }),
       ),
   ];
-  const failed = (await runSteps(steps, textReporter(say))).filter(bad);
+  const failed = (await runSteps(steps, textReporter(logProgress))).filter(isUnsuccessful);
   if (failed.length > 0) throw new Error(`not ready: ${failed.map(({ title }) => title).join(", ")}`);
 }
 
 async function projectIsSetUp(): Promise<{ readonly outcome: "found" }> {
   await requireEngine();
-  const pulumi = await attempt(["pulumi", "version"], { env: toolEnvironment() });
-  const configtxgen = await stat(cached("tools", "bin", "configtxgen")).catch(() => undefined);
+  const pulumi = await tryRun(["pulumi", "version"], { env: toolEnvironment() });
+  const configtxgen = await stat(cachePath("tools", "bin", "configtxgen")).catch(() => undefined);
   const missing = [
     ...(pulumi.code === 0 ? [] : ["the Pulumi CLI"]),
     ...(configtxgen ? [] : ["configtxgen"]),
@@ -62,12 +65,12 @@ async function projectIsSetUp(): Promise<{ readonly outcome: "found" }> {
 
 function venv(name: FromPyPI): Step["run"] {
   return async (onLine) => {
-    const requirements = source("bench", name, "requirements.txt");
+    const requirements = checkoutPath("bench", name, "requirements.txt");
     const version = await pythonVersion();
-    const inputs = await checksumOf([requirements], [version]);
+    const inputs = await computeChecksum([requirements], [version]);
     const stamp = `bench-${name}`;
     const there = await stat(programOf(name, "python")).catch(() => undefined);
-    if (there && (await readStamp(stamp)) === inputs)
+    if (there && (await readCacheKey(stamp)) === inputs)
       return { outcome: "found", detail: `Python ${version}` };
     await run(["python3", "-m", "venv", "--clear", venvOf(name)], { onLine, timeoutSeconds: 120 }).catch(
       (error: unknown) => {
@@ -89,15 +92,17 @@ function venv(name: FromPyPI): Step["run"] {
       ],
       { onLine, timeoutSeconds: 900 },
     ).catch((error: unknown) => {
-      throw new Error(`${String(error)}\nIf PyPI is unreachable, leave it out: --contenders consortium,shell`);
+      throw new Error(
+        `${String(error)}\nIf PyPI is unreachable, leave it out: --contenders consortium,shell`,
+      );
     });
-    await writeStamp(stamp, inputs);
+    await writeCacheKey(stamp, inputs);
     return { outcome: "made", detail: `Python ${version}` };
   };
 }
 
 async function pythonVersion(): Promise<string> {
-  const { code, stdout } = await attempt([
+  const { code, stdout } = await tryRun([
     "python3",
     "-c",
     "import sys; print('.'.join(map(str, sys.version_info[:3])))",

@@ -2,7 +2,7 @@ import * as pulumi from "@pulumi/pulumi";
 import type { Finding } from "../config/findings.js";
 import { type LoadedStack, loadStack } from "../config/load.js";
 import { type FlowOutput, flowsOutput } from "../topology/flows.js";
-import { makeNetworks, type StackOutputs } from "./networks.js";
+import { createNetworks, type StackOutputs } from "./networks.js";
 import { type ConsortiumSettings, plainSettings } from "./settings.js";
 import { type CheckedStack, checkedStack } from "./stack.js";
 
@@ -18,7 +18,7 @@ export interface ConsortiumOptions extends Pick<pulumi.ComponentResourceOptions,
 }
 
 /** Name of the consortium that this program has already created. */
-let made: string | undefined;
+let created: string | undefined;
 
 /**
  * The configured networks, as a component for use in another Pulumi program.
@@ -32,7 +32,7 @@ export class Consortium extends pulumi.ComponentResource {
 
   private constructor(name: string, stack: CheckedStack, opts: pulumi.ComponentResourceOptions) {
     super("consortium:index:Consortium", name, {}, opts);
-    this.outputs = { ...makeNetworks(stack, this), flows: flowsOutput(stack.plan.flows) };
+    this.outputs = { ...createNetworks(stack, this), flows: flowsOutput(stack.plan.flows) };
     this.registerOutputs({});
   }
 
@@ -50,11 +50,11 @@ export class Consortium extends pulumi.ComponentResource {
     const loaded = loadStack(raw, { stack, directory: process.cwd() });
     const checked = await checkedStack(withFindings(loaded, findings));
     // Nothing is awaited after this point, so the second of two concurrent calls is rejected.
-    if (made !== undefined)
+    if (created !== undefined)
       throw new pulumi.RunError(
-        `Consortium ${name}: this program already has the consortium ${made}, and their resource names would conflict. Move it to a separate program`,
+        `Consortium ${name}: this program already has the consortium ${created}, and their resource names would conflict. Move it to a separate program`,
       );
-    made = name;
+    created = name;
     const { login } = checked;
     return new Consortium(
       name,

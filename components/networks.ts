@@ -1,26 +1,26 @@
 import * as pulumi from "@pulumi/pulumi";
 import { referencesByName } from "../topology/images/catalogue.js";
 import { hasCluster } from "../topology/model/plan.js";
-import { DockerGround } from "./docker/ground.js";
-import { fabricComponents } from "./fabric/kind.js";
-import { fiscoComponents } from "./fisco/kind.js";
-import { refuseContradictions } from "./founding.js";
-import type { Ground, GroundArgs } from "./ground.js";
-import type { KindComponents, MadeNetwork, OwnOutputs } from "./kind.js";
-import { KubernetesGround } from "./kubernetes/ground.js";
+import type { DeploymentTarget, DeploymentTargetArgs } from "./deployment-target.js";
+import { DockerTarget } from "./docker/target.js";
+import { fabricComponents } from "./fabric/network-type.js";
+import { fiscoComponents } from "./fisco/network-type.js";
+import { rejectGenesisConflicts } from "./genesis-state.js";
+import { KubernetesTarget } from "./kubernetes/target.js";
+import type { DeployedNetwork, NetworkComponents, NetworkTypeOutputs } from "./network-type.js";
 import { revision } from "./revision.js";
 import type { CheckedStack } from "./stack.js";
-import { wefeComponents } from "./wefe/kind.js";
+import { wefeComponents } from "./wefe/network-type.js";
 
 /** The network types, in creation order. */
-const kinds: readonly KindComponents[] = [fabricComponents, fiscoComponents, wefeComponents];
+const kinds: readonly NetworkComponents[] = [fabricComponents, fiscoComponents, wefeComponents];
 
 /** The outputs of a stack. */
-export interface StackOutputs extends Partial<OwnOutputs> {
+export interface StackOutputs extends Partial<NetworkTypeOutputs> {
   /** `name → address` of the services that clients connect to. */
   readonly endpoints: Readonly<Record<string, string>>;
   /** On a cluster with external access: `name → host:port` for external clients. `endpoints` are then in-cluster. */
-  readonly outside?: Ground["outside"];
+  readonly outside?: DeploymentTarget["outside"];
   /** Expiry date by certificate, ISO 8601. */
   readonly certificates: pulumi.Output<Readonly<Record<string, string>>>;
   /** Inputs for day-2 commands. Secret. */
@@ -33,22 +33,22 @@ export interface StackOutputs extends Partial<OwnOutputs> {
  * Creates a stack's networks: first their genesis records, then the shared deployment target, then their services.
  * @param parent the common parent of all resources; by default, the root stack resource
  */
-export function makeNetworks(stack: CheckedStack, parent?: pulumi.Resource): StackOutputs {
+export function createNetworks(stack: CheckedStack, parent?: pulumi.Resource): StackOutputs {
   const { secrets, previous } = stack;
   const plan = kinds.reduce((known, kind) => {
     const reconciled = kind.reconcile?.(known, previous);
-    refuseContradictions(known.stack, reconciled?.findings ?? []);
+    rejectGenesisConflicts(known.stack, reconciled?.findings ?? []);
     return reconciled?.plan ?? known;
   }, stack.plan);
   const networks = kinds.flatMap((kind) => {
-    const network = kind.make(plan, parent, previous);
+    const network = kind.create(plan, parent, previous);
     return network ? [{ ...kind, network }] : [];
   });
   const holder = networks.find(({ holdsGround }) => holdsGround);
   const [issued, resolveIssued] = pulumi.deferredOutput<unknown>();
-  const args: GroundArgs = {
+  const args: DeploymentTargetArgs = {
     stack: { ...stack, plan },
-    founded: (id) => networks.reduce((known, { network }) => network.founded?.(known) ?? known, id),
+    founded: (id) => networks.reduce((known, { network }) => network.afterGenesisCheck?.(known) ?? known, id),
     revision: (network, checked) =>
       revision(
         { plan, record: stack.record, previous, network, checked, certificates: issued },
@@ -58,12 +58,13 @@ export function makeNetworks(stack: CheckedStack, parent?: pulumi.Resource): Sta
   const place = holder
     ? { name: holder.key, parent: holder.network, before: { parent } }
     : { name: "network", ...(parent ? { parent } : {}) };
-  const ground: Ground = hasCluster(plan)
-    ? new KubernetesGround(plan, args, place)
-    : new DockerGround(args, place);
-  const made = new Map<string, MadeNetwork>();
-  for (const { key, network } of networks) made.set(key, network.makeOn(ground, { secrets, made }));
-  const all = [...made.values()];
+  const target: DeploymentTarget = hasCluster(plan)
+    ? new KubernetesTarget(plan, args, place)
+    : new DockerTarget(args, place);
+  const created = new Map<string, DeployedNetwork>();
+  for (const { key, network } of networks)
+    created.set(key, network.deployTo(target, { secrets, made: created }));
+  const all = [...created.values()];
   const certificates = pulumi
     .all(all.map((one) => one.certificates))
     .apply((known) => Object.assign({}, ...known));
@@ -71,14 +72,14 @@ export function makeNetworks(stack: CheckedStack, parent?: pulumi.Resource): Sta
   return {
     ...Object.assign({}, ...all.map(({ own }) => own)),
     endpoints: Object.assign({}, ...all.map(({ endpoints }) => endpoints)),
-    ...(plan.cluster?.outside ? { outside: ground.outside } : {}),
+    ...(plan.cluster?.outside ? { outside: target.outside } : {}),
     certificates,
     operations:
-      all.map(({ operations }) => operations).find((told) => told !== undefined) ??
+      all.map(({ operations }) => operations).find((reported) => reported !== undefined) ??
       pulumi.secret({ stack: plan.stack }),
     versions: {
       ...Object.fromEntries(
-        [...made].flatMap(([key, { version }]) => (version === undefined ? [] : [[key, version]])),
+        [...created].flatMap(([key, { version }]) => (version === undefined ? [] : [[key, version]])),
       ),
       images: referencesByName(stack.images),
     },

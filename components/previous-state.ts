@@ -10,7 +10,7 @@ type Response = { readonly outputs?: Readonly<Record<string, Pick<StoredResource
  * never pass one on to a resource or a log.
  * @throws pulumi.RunError when the engine cannot read the state
  */
-export async function previousState(): Promise<StoredResource[]> {
+export async function readPreviousState(): Promise<StoredResource[]> {
   const [organization, stack] = [organizationName(), pulumi.getStack()];
   // DIY backends have this fixed organisation, and their legacy layout accepts no qualified name.
   const stackName =
@@ -25,7 +25,7 @@ export async function previousState(): Promise<StoredResource[]> {
     const monitor = pulumi.runtime.getMonitor();
     if (!monitor) return fail("no connection to the Pulumi engine");
     monitor.invoke(request, (error, response) =>
-      error ? fail(error.message) : resolve(unwrapped(response.getReturn()?.toJavaScript()) as Response),
+      error ? fail(error.message) : resolve(unwrapSecrets(response.getReturn()?.toJavaScript()) as Response),
     );
   });
   return Object.entries(outputs).map(([urn, one]) => ({
@@ -44,11 +44,11 @@ function organizationName(): string {
   }
 }
 
-function unwrapped(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(unwrapped);
+function unwrapSecrets(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(unwrapSecrets);
   if (typeof value !== "object" || value === null) return value;
-  if (pulumi.runtime.isRpcSecret(value)) return unwrapped(pulumi.runtime.unwrapRpcSecret(value));
-  return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, unwrapped(inner)]));
+  if (pulumi.runtime.isRpcSecret(value)) return unwrapSecrets(pulumi.runtime.unwrapRpcSecret(value));
+  return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, unwrapSecrets(inner)]));
 }
 
 /**

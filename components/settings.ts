@@ -36,12 +36,12 @@ export function plainSettings(settings: ConsortiumSettings): PlainSettings {
   let password: pulumi.Input<string> | undefined;
 
   function plain(value: unknown, path: Path): unknown {
-    if (isLater(value)) {
+    if (isUnresolved(value)) {
       if (path.join(".") === "images.credentials.password") {
         password = value as pulumi.Input<string>;
         return "known later";
       }
-      findings.push(notKnown(path));
+      findings.push(unresolvedFinding(path));
       return undefined;
     }
     if (Array.isArray(value)) return value.map((inner, index) => plain(inner, [...path, index]));
@@ -55,11 +55,11 @@ export function plainSettings(settings: ConsortiumSettings): PlainSettings {
   return { raw: raw ?? {}, password, findings };
 }
 
-function isLater(value: unknown): boolean {
+function isUnresolved(value: unknown): boolean {
   return pulumi.Output.isInstance(value) || value instanceof Promise;
 }
 
-function notKnown(path: Path): Finding {
+function unresolvedFinding(path: Path): Finding {
   return {
     path: formatPath(path),
     rule: "not-known-yet",

@@ -31,10 +31,10 @@ import { registryAddress } from "../topology/images/registry.js";
 import { type VendorImage, vendorImages } from "../topology/images/vendor-images.js";
 import type { Plan } from "../topology/model/plan.js";
 import type { StoredResource } from "../topology/model/stored-resource.js";
-import { kinds } from "../topology/networks.js";
+import { networkTypes } from "../topology/networks.js";
 import type { PackageSecrets } from "../topology/package-secrets.js";
 import { checkArchivedImages } from "../topology/rules/archived-images.js";
-import { previousState } from "./previous-state.js";
+import { readPreviousState } from "./previous-state.js";
 import { planDigest, refuseStaleState } from "./revision.js";
 import type { RegistryLogin } from "./server/server.js";
 import { refuseHarmfulSettings } from "./server/ssh-settings.js";
@@ -99,21 +99,21 @@ export async function checkedStack(loaded: LoadedStack): Promise<CheckedStack> {
   const { stack } = loaded;
   try {
     const { ids } = await readImageIds(loaded, process.cwd());
-    const previous = await previousState();
+    const previous = await readPreviousState();
     const builds = plannedBuilds(ids, previous);
     const checked = await checkWithPackages(loaded, process.cwd(), "package and images", builds.imageIds);
     const { good, findings, packages } = checked;
     throwOnErrors(stack, findings);
     if (!good) throw new Error("validation returned neither a plan nor an error finding");
     const { plan, secrets, settings } = good;
-    const { images, findings: imageFindings } = await catalogueOf(settings, plan, packages);
+    const { images, findings: imageFindings } = await loadImageCatalogue(settings, plan, packages);
     throwOnErrors(stack, imageFindings);
     warn([...findings, ...imageFindings]);
     await refuseHarmfulSettings(plan.servers);
     const identities = plannedIdentities(settings, plan);
     const unsafe = [
       ...identityChanges(deployedIdentities(previous), identities),
-      ...kinds.flatMap((kind) => kind.unsafeChanges?.(plan, previous) ?? []),
+      ...networkTypes.flatMap((kind) => kind.unsafeChanges?.(plan, previous) ?? []),
     ];
     const digest = planDigest(plan, images);
     // First, because findings against a stale state would mislead.
@@ -141,13 +141,13 @@ export async function checkedStack(loaded: LoadedStack): Promise<CheckedStack> {
   }
 }
 
-async function catalogueOf(settings: LoadedSettings, plan: Plan, packages: Packages) {
+async function loadImageCatalogue(settings: LoadedSettings, plan: Plan, packages: Packages) {
   const needed = neededImages(plan);
   const { archives } = settings.images;
   const names = archivesToRead(settings.images, needed);
   const vendor = vendorImages(
     needed.filter(({ name }) => names.includes(name)),
-    kinds.flatMap((kind) => kind.archives?.(packages) ?? []),
+    networkTypes.flatMap((kind) => kind.archives?.(packages) ?? []),
   );
   const others = archivesToRead(settings.images, vendor.rest);
   const registry = plan.services.find((service) => service.role === "registry");
@@ -156,13 +156,18 @@ async function catalogueOf(settings: LoadedSettings, plan: Plan, packages: Packa
     settings: settings.images,
     needed,
     archives: found,
-    byArchitecture: await Promise.all(vendor.images.map(lookupOf)),
+    byArchitecture: await Promise.all(vendor.images.map(lookUpVendorImage)),
     ...(registry ? { registry: registryAddress(registry) } : {}),
   });
   return { images, findings: [...findings, ...checkArchivedImages(settings, found)] };
 }
 
-async function lookupOf({ name, architecture, archive, id }: VendorImage): Promise<ArchitectureLookup> {
+async function lookUpVendorImage({
+  name,
+  architecture,
+  archive,
+  id,
+}: VendorImage): Promise<ArchitectureLookup> {
   const image = await readImageById(archive, id);
   const path = archive;
   return { name, architecture, lookup: image ? { kind: "image", path, image } : { kind: "missing", path } };

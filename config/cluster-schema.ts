@@ -61,7 +61,8 @@ const outside = z.discriminatedUnion("type", [
         namespace: label.meta({ description: "Namespace of the Gateway." }),
       })
       .meta({
-        description: "Gateway with a TLS listener in Passthrough mode that allows routes from the stack's namespace.",
+        description:
+          "Gateway with a TLS listener in Passthrough mode that allows routes from the stack's namespace.",
       }),
   }),
 ]);
@@ -75,7 +76,8 @@ export const cluster = z.strictObject({
   }),
   namespace: label.meta({ description: "Namespace for all objects. One stack per namespace. Immutable." }),
   createNamespace: z.boolean().default(false).meta({
-    description: "Create the namespace with the restricted Pod Security Standard. It is deleted together with the data.",
+    description:
+      "Create the namespace with the restricted Pod Security Standard. It is deleted together with the data.",
   }),
   storageClass: objectName
     .optional()

@@ -1,4 +1,4 @@
-import { shown } from "../hosts/shown.js";
+import { sanitize } from "../hosts/sanitize.js";
 import { closest } from "./closest.js";
 import { byName } from "./order.js";
 
@@ -47,11 +47,11 @@ export function formatPath(path: readonly PropertyKey[]): string {
 }
 
 /** Redacts credentials: `https://reader:PASSWORD@host` and `reader:PASSWORD@host` keep only the host. */
-export function withoutLogins(text: string): string {
-  return text.replace(/[^\s"'`]+/g, withoutLogin);
+export function redactCredentials(text: string): string {
+  return text.replace(/[^\s"'`]+/g, redactCredential);
 }
 
-function withoutLogin(text: string): string {
+function redactCredential(text: string): string {
   // The `@` of a digest does not delimit credentials.
   const end = text.replaceAll("@sha256:", "#sha256:").lastIndexOf("@");
   const before = text.slice(0, Math.max(0, end));
@@ -62,7 +62,7 @@ function withoutLogin(text: string): string {
 
 /** Formats a value for a finding: JSON, at most 60 characters. */
 export function showValue(value: unknown): string {
-  const known = typeof value === "string" ? withoutLogin(value) : value;
+  const known = typeof value === "string" ? redactCredential(value) : value;
   const text = known === undefined ? "nothing" : JSON.stringify(known);
   return text.length > 60 ? `${text.slice(0, 57)}...` : text;
 }
@@ -93,7 +93,7 @@ export function renderFindings(findings: readonly Finding[]): string {
 export function renderFindingsAsJson(findings: readonly Finding[]): string {
   return JSON.stringify(
     sortFindings(findings),
-    (_, value) => (typeof value === "string" ? withoutLogins(value) : value),
+    (_, value) => (typeof value === "string" ? redactCredentials(value) : value),
     2,
   );
 }
@@ -117,5 +117,5 @@ function renderFinding({ path, rule, severity, message, found, allowed, remedy }
   if (found !== undefined) lines.push(`  found:   ${found}`);
   if (allowed !== undefined) lines.push(`  allowed: ${allowed}`);
   lines.push(`  remedy:  ${remedy}`, "");
-  return lines.map((line) => shown(withoutLogins(line))).join("\n");
+  return lines.map((line) => sanitize(redactCredentials(line))).join("\n");
 }

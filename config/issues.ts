@@ -1,13 +1,16 @@
 import { z } from "zod";
 import { type Finding, formatPath, showValue, suggestion } from "./findings.js";
+import { displayValue, mayShowKey, notShown } from "./redact.js";
 import type { SchemaRule } from "./schema-rules.js";
 import { knownKeys, metaOf, type Schema, schemaAt, unwrap } from "./schema-walk.js";
-import { mayTellKey, notShown, toldValue } from "./told.js";
 
 type Issue = z.core.$ZodIssue;
 
 /** The fields of a finding derived from a schema issue, without path and value. */
-type Reading = Pick<Finding, "message" | "remedy"> & { readonly rule: SchemaRule; readonly allowed?: string };
+type IssueDetails = Pick<Finding, "message" | "remedy"> & {
+  readonly rule: SchemaRule;
+  readonly allowed?: string;
+};
 
 /** Returns the raw value at a path. */
 export function valueAt(raw: unknown, path: readonly PropertyKey[]): unknown {
@@ -27,8 +30,9 @@ export function findingsOf(schema: Schema, raw: unknown, issues: readonly Issue[
     const field = schemaAt(schema, issue.path);
     const meta = field ? metaOf(field) : {};
     const found =
-      issue.code === "invalid_key" ? showValue(issue.path.at(-1)) : toldValue(schema, issue.path, value);
-    const reading = value === undefined ? missing(field, formsIn(issue)) : read(issue, field, value, found);
+      issue.code === "invalid_key" ? showValue(issue.path.at(-1)) : displayValue(schema, issue.path, value);
+    const reading =
+      value === undefined ? missing(field, discriminatorOptions(issue)) : read(issue, field, value, found);
     const remedy = issue.code === "invalid_key" ? undefined : meta.remedy;
     return [
       {
@@ -52,9 +56,9 @@ function unknownKey(schema: Schema, raw: unknown, path: readonly PropertyKey[]):
   const known = parent ? knownKeys(parent, given) : [];
   const missingKeys = known.filter((name) => valueAt(given, [name]) === undefined);
   const guess = suggestion(key, missingKeys);
-  const told = mayTellKey(parent, key, known) ? path : [...path.slice(0, -1), notShown];
+  const reported = mayShowKey(parent, key, known) ? path : [...path.slice(0, -1), notShown];
   return {
-    path: formatPath(told),
+    path: formatPath(reported),
     rule: "unknown-key",
     severity: "error",
     message: guess === undefined ? "unknown key" : `unknown key: ${guess}`,
@@ -64,11 +68,11 @@ function unknownKey(schema: Schema, raw: unknown, path: readonly PropertyKey[]):
 }
 
 /** Returns the allowed values of the discriminator if the issue concerns one. */
-function formsIn(issue: Issue): readonly unknown[] | undefined {
+function discriminatorOptions(issue: Issue): readonly unknown[] | undefined {
   return "options" in issue && Array.isArray(issue.options) ? issue.options : undefined;
 }
 
-function missing(field: Schema | undefined, forms: readonly unknown[] | undefined): Reading {
+function missing(field: Schema | undefined, forms: readonly unknown[] | undefined): IssueDetails {
   const { description, examples } = field ? metaOf(field) : {};
   const [example] = forms ?? examples ?? [];
   const allowed = forms ? forms.map(showValue).join(", ") : description;
@@ -80,7 +84,7 @@ function missing(field: Schema | undefined, forms: readonly unknown[] | undefine
   };
 }
 
-function read(issue: Issue, field: Schema | undefined, value: unknown, found: string): Reading {
+function read(issue: Issue, field: Schema | undefined, value: unknown, found: string): IssueDetails {
   switch (issue.code) {
     case "invalid_type":
       return wrongType(issue.expected, field, value, found);
@@ -110,7 +114,7 @@ function read(issue: Issue, field: Schema | undefined, value: unknown, found: st
         remedy: exampleRemedy(field),
       };
     default: {
-      const forms = formsIn(issue);
+      const forms = discriminatorOptions(issue);
       if (forms) return notAllowed(value, forms);
       return {
         rule: "malformed",
@@ -122,7 +126,7 @@ function read(issue: Issue, field: Schema | undefined, value: unknown, found: st
   }
 }
 
-function notAllowed(value: unknown, allowed: readonly unknown[]): Reading {
+function notAllowed(value: unknown, allowed: readonly unknown[]): IssueDetails {
   const values = allowed.map(String);
   const guess = typeof value === "number" ? undefined : suggestion(String(value), values);
   return {
@@ -136,10 +140,8 @@ function notAllowed(value: unknown, allowed: readonly unknown[]): Reading {
   };
 }
 
-function wrongType(expected: string, field: Schema | undefined, value: unknown, found: string): Reading {
-  const allowed = { object: "a map", record: "a map by name", array: "a list", int: "an integer" }[
-    expected
-  ];
+function wrongType(expected: string, field: Schema | undefined, value: unknown, found: string): IssueDetails {
+  const allowed = { object: "a map", record: "a map by name", array: "a list", int: "an integer" }[expected];
   // A version such as 2.5 is valid in quotes. A size without its unit is not.
   const quotes =
     (typeof value === "number" || typeof value === "boolean") &&

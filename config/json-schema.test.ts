@@ -12,7 +12,7 @@ const config = stackFileJsonSchema() as {
 const fields = config.properties.config.properties;
 
 /** Returns the keys of a stack file whose values violate the JSON Schema. */
-function underlined(file: string): string[] {
+function invalidKeys(file: string): string[] {
   const { config } = parse(readFileSync(join(project, file), "utf8")) as { config: Record<string, unknown> };
   return Object.entries(config)
     .filter(([key, value]) => !fields[key] || !z.fromJSONSchema(fields[key]).safeParse(value).success)
@@ -29,7 +29,7 @@ test.each([
     keys: ["consortium:dta", "consortium:servers", "consortium:images", "consortium:fabric"],
   },
 ])("the JSON Schema rejects $keys in $file", ({ file, keys }) => {
-  expect(underlined(file)).toEqual(keys);
+  expect(invalidKeys(file)).toEqual(keys);
 });
 
 test("sizes and defaults appear in the JSON Schema in their input form", () => {

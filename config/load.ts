@@ -3,7 +3,7 @@ import { countFindings, type Finding, hasErrors, type Path, renderFindings } fro
 import { parseAll } from "./parse.js";
 import { type ServerSettings, type StackSettings, stackSchema } from "./schema.js";
 import { readServers } from "./servers.js";
-import { shownStack, stackNameFindings } from "./stack-name.js";
+import { formatStackName, stackNameFindings } from "./stack-name.js";
 
 export { readStackFile, type StackFile } from "./stack-file.js";
 
@@ -27,7 +27,7 @@ export class ConfigurationError extends Error {
 
   constructor(stack: string, findings: readonly Finding[]) {
     super(
-      `the configuration of ${shownStack(stack)} has ${countFindings(findings)}\n\n${renderFindings(findings)}`,
+      `the configuration of ${formatStackName(stack)} has ${countFindings(findings)}\n\n${renderFindings(findings)}`,
     );
     this.name = "ConfigurationError";
     this.findings = findings;

@@ -1,7 +1,7 @@
 import type { z } from "zod";
-import { assumeValid } from "./assume.js";
 import type { Finding, Path } from "./findings.js";
 import { findingsOf } from "./issues.js";
+import { assumeValid } from "./placeholders.js";
 
 /** The result of parsing a value against a schema. */
 export interface Parsed<T> {
@@ -13,7 +13,7 @@ export interface Parsed<T> {
 }
 
 /** Maximum number of parse attempts: a placeholder can reveal another error. */
-const mostRounds = 5;
+const maxAttempts = 5;
 
 /**
  * Parses `raw` against a schema. Invalid values become findings and are replaced by placeholders, so that the rest can
@@ -23,9 +23,9 @@ export function parseAll<T extends z.ZodType>(schema: T, raw: unknown): Parsed<z
   const findings: Finding[] = [];
   const assumed: Path[] = [];
   let current = raw;
-  for (let round = 0; round < mostRounds; round++) {
+  for (let round = 0; round < maxAttempts; round++) {
     const result = schema.safeParse(current);
-    if (result.success) return { value: bare(result.data), findings, assumed };
+    if (result.success) return { value: stripPrototypes(result.data), findings, assumed };
     const known = new Set(findings.map(({ path }) => path));
     findings.push(...findingsOf(schema, current, result.error.issues).filter(({ path }) => !known.has(path)));
     const replaced = assumeValid(schema, current, result.error.issues);
@@ -39,8 +39,8 @@ export function parseAll<T extends z.ZodType>(schema: T, raw: unknown): Parsed<z
  * Removes the prototype from all maps, so that a lookup by a user-supplied name never returns an inherited property
  * such as `constructor` or `toString`.
  */
-function bare<T>(value: T): T {
+function stripPrototypes<T>(value: T): T {
   if (typeof value !== "object" || value === null) return value;
-  for (const inner of Object.values(value)) bare(inner);
+  for (const inner of Object.values(value)) stripPrototypes(inner);
   return Array.isArray(value) ? value : Object.setPrototypeOf(value, null);
 }

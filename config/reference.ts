@@ -1,8 +1,8 @@
 import { z } from "zod";
-import { defaultOf, formsOf, isOptional, metaOf, type Schema, unwrap } from "./schema-walk.js";
+import { type Tier, tier } from "./enums.js";
+import { defaultOf, isOptional, metaOf, type Schema, unionVariants, unwrap } from "./schema-walk.js";
 import { limitsFor, reserveFor, roles } from "./tiers.js";
 import { formatSize, sizePattern, timePattern } from "./units.js";
-import { type Tier, tier } from "./words.js";
 
 /** Renders the configuration reference as Markdown: one table per schema section, followed by the tiers. */
 export function configurationReference(schema: Schema): string {
@@ -28,7 +28,7 @@ function sectionsOf(schema: Schema, path: string): string[] {
   if (inner instanceof z.ZodRecord) return sectionsOf(inner.valueType, `${path}.NAME`);
   if (inner instanceof z.ZodArray) return sectionsOf(inner.element as Schema, `${path}[]`);
   if (inner instanceof z.ZodDiscriminatedUnion)
-    return formsOf(inner).flatMap(({ name, form }) => [
+    return unionVariants(inner).flatMap(({ name, form }) => [
       tableOf(form, `${path}, ${inner.def.discriminator}: ${name}`, metaOf(schema).description),
       ...below(form, path),
     ]);

@@ -6,8 +6,7 @@ const source = "the schema (consortium.schema.json)";
 const holds = {
   file: "the stack file and its inventory are readable",
   yaml: "the stack file and its inventory are valid YAML without duplicate keys",
-  "too-large":
-    "each file has at most 1 MiB, 50,000 values (with aliases expanded) and 32 nesting levels",
+  "too-large": "each file has at most 1 MiB, 50,000 values (with aliases expanded) and 32 nesting levels",
   "stack-name": "the stack name is valid for both Pulumi and Docker",
   "stack-file": "the stack file has a `config:` section with keys in the `consortium` namespace",
   namespace: "every key has a correctly spelt namespace",

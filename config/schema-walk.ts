@@ -70,21 +70,21 @@ export function knownKeys(schema: Schema, value: unknown): readonly string[] {
   const inner = unwrap(schema);
   if (inner instanceof z.ZodObject) return Object.keys(inner.shape);
   if (!(inner instanceof z.ZodDiscriminatedUnion)) return [];
-  const forms = formsOf(inner);
-  const said = (value as Readonly<Record<string, unknown>> | undefined)?.[inner.def.discriminator];
-  const known = forms.find(({ name }) => name === said) ?? forms[0];
+  const forms = unionVariants(inner);
+  const output = (value as Readonly<Record<string, unknown>> | undefined)?.[inner.def.discriminator];
+  const known = forms.find(({ name }) => name === output) ?? forms[0];
   return known ? Object.keys(known.form.shape) : [];
 }
 
 /** Returns the variants of a discriminated union, each with its discriminator value. */
-export function formsOf(
+export function unionVariants(
   choice: z.ZodDiscriminatedUnion,
 ): { readonly name: string; readonly form: z.ZodObject }[] {
   return choice.options.flatMap((option) => {
     const form = unwrap(option);
     if (!(form instanceof z.ZodObject)) return [];
-    const told = form.shape[choice.def.discriminator];
-    return told instanceof z.ZodLiteral ? [{ name: String(told.value), form }] : [];
+    const reported = form.shape[choice.def.discriminator];
+    return reported instanceof z.ZodLiteral ? [{ name: String(reported.value), form }] : [];
   });
 }
 

@@ -1,9 +1,9 @@
 import { z } from "zod";
 import { cluster } from "./cluster-schema.js";
+import { dataPolicy, tier } from "./enums.js";
 import { images } from "./images-schema.js";
 import { networkSchemas } from "./networks.js";
 import { host, hostKey, name, port, server, user } from "./server-schema.js";
-import { dataPolicy, tier } from "./words.js";
 
 /** The complete `consortium:` configuration of a stack. Unknown keys are errors. */
 export const stackSchema = z.strictObject({
@@ -37,7 +37,9 @@ export const stackSchema = z.strictObject({
       }),
     )
     .default({})
-    .meta({ description: "Bastion hosts that servers reference in `ssh.jump`, each with a pinned host key." }),
+    .meta({
+      description: "Bastion hosts that servers reference in `ssh.jump`, each with a pinned host key.",
+    }),
   images,
   accept: z.array(z.string().min(1)).default([]).meta({
     description: "Rule IDs of warnings to suppress. Errors cannot be suppressed.",

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { readPastedKey } from "../hosts/ssh/host-key.js";
+import { cpuTypes } from "./cpu-type.js";
 import { valueAt } from "./issues.js";
-import { processors } from "./processor.js";
 import { parseSize, parseTime, sizePattern, timePattern } from "./units.js";
 
 /** A name used in host entries, container names and certificates: one DNS label in lower or upper case. */
@@ -102,7 +102,9 @@ const ssh = z
     port: port.default(22).meta({ description: "SSH port." }),
     user: user
       .default("root")
-      .meta({ description: "SSH user: root, or a member of the docker group with passwordless sudo (`sudo -n`)." }),
+      .meta({
+        description: "SSH user: root, or a member of the docker group with passwordless sudo (`sudo -n`).",
+      }),
     jump: name.optional().meta({ description: "Name of the `jumpHosts` entry to connect through." }),
   })
   .meta({ description: "SSH connection settings." });
@@ -111,16 +113,19 @@ const ssh = z
 export const server = z.strictObject({
   address: z.union([z.ipv4(), z.ipv6()], { error: "an IP address, e.g. 10.0.1.11" }).meta({
     examples: ["10.0.1.11"],
-    description: "IP address that other servers use to reach this server's services. Use a private address if available.",
+    description:
+      "IP address that other servers use to reach this server's services. Use a private address if available.",
   }),
   hostKey,
-  arch: z.enum(processors).default("amd64").meta({
+  arch: z.enum(cpuTypes).default("amd64").meta({
     description:
       "CPU architecture, verified by preflight. `arm64-v8.2` means ARMv8.2-A or later, which the MongoDB 5 and ClickHouse 22.8 images require. `arm64-v8.0` means an older ARM CPU.",
   }),
   zone: name
     .optional()
-    .meta({ description: "Failure zone, such as a rack or data centre. Kafka spreads replicas across zones." }),
+    .meta({
+      description: "Failure zone, such as a rack or data centre. Kafka spreads replicas across zones.",
+    }),
   cpus: z
     .int()
     .min(1)
@@ -133,7 +138,7 @@ export const server = z.strictObject({
   dataRoot: z
     .string()
     .regex(/^(\/(?!\.{1,2}(\/|$))[A-Za-z0-9._-]+)+\/?$/, "an absolute path without . and ..")
-    .refine(holdsData, "a dedicated directory on a disk, e.g. /data/docker")
+    .refine(isValidDataRoot, "a dedicated directory on a disk, e.g. /data/docker")
     .optional()
     .meta({
       description:
@@ -143,9 +148,9 @@ export const server = z.strictObject({
 });
 
 /** In-memory file systems and system directories. Docker would restrict them to root. */
-const ofTheSystem =
+const systemPathPattern =
   /^\/((proc|sys|dev|(var\/)?run|tmp|boot)(\/.*)?|(var\/)?(tmp|lib|log)|bin|sbin|lib\d*|usr|etc|var|home|root|opt)\/?$/;
 
-function holdsData(path: string): boolean {
-  return !ofTheSystem.test(path);
+function isValidDataRoot(path: string): boolean {
+  return !systemPathPattern.test(path);
 }

@@ -13,16 +13,16 @@ type Servers = Record<string, z.output<typeof server>>;
 export function readServers(raw: Readonly<Record<string, unknown>>, directory: string): Parsed<Servers> {
   const { servers, inventory, cluster } = raw;
   if (cluster !== undefined)
-    return nothing(servers === undefined && inventory === undefined ? [] : [besideCluster]);
+    return noServers(servers === undefined && inventory === undefined ? [] : [besideCluster]);
   if (servers !== undefined) {
     const parsed = parseServers(servers);
     return inventory === undefined ? parsed : { ...parsed, findings: [bothGiven, ...parsed.findings] };
   }
-  if (inventory === undefined) return nothing([noneGiven]);
+  if (inventory === undefined) return noServers([noneGiven]);
   // The stack schema reports a wrong type.
-  if (typeof inventory !== "string" || inventory === "") return nothing([]);
+  if (typeof inventory !== "string" || inventory === "") return noServers([]);
   const file = readYaml(resolve(directory, inventory), inventory);
-  if (!file.ok) return nothing(file.findings);
+  if (!file.ok) return noServers(file.findings);
   const parsed = parseServers(file.value);
   return {
     ...parsed,
@@ -43,7 +43,7 @@ function parseServers(value: unknown): Parsed<Servers> {
 }
 
 /** Returns a result without servers, so that rules about server names are skipped. */
-function nothing(findings: readonly Finding[]): Parsed<Servers> {
+function noServers(findings: readonly Finding[]): Parsed<Servers> {
   return { value: {}, findings, assumed: [["servers"]] };
 }
 

@@ -29,7 +29,7 @@ export interface StackFile {
 export function readStackFile(path: string): StackFile {
   const absolute = resolve(path);
   const stack = stackOfFile(absolute) ?? basename(absolute).replace(/\.[^.]*$/, "");
-  const empty = { stack, directory: projectOf(dirname(absolute)) ?? dirname(absolute), raw: {} };
+  const empty = { stack, directory: findProjectDirectory(dirname(absolute)) ?? dirname(absolute), raw: {} };
   const badName = stackNameFindings(stack);
   if (badName.length > 0) return { ...empty, findings: badName };
   const content = readYaml(absolute, path);
@@ -41,21 +41,21 @@ export function readStackFile(path: string): StackFile {
   const own = keys.filter((key) => key.startsWith(`${namespace}:`));
   const unusable = own.flatMap((key) => jsonFindings(key, config[key]));
   if (unusable.length > 0) return { ...empty, findings: unusable };
-  const findings = keys.flatMap((key) => suspicious(key) ?? []);
+  const findings = keys.flatMap((key) => namespaceFindings(key) ?? []);
   return {
     ...empty,
     raw: Object.fromEntries(
-      own.map((key) => [key.slice(namespace.length + 1), plain(parsedJson(config[key]))]),
+      own.map((key) => [key.slice(namespace.length + 1), maskSecrets(parsedJson(config[key]))]),
     ),
     findings: own.length === 0 && findings.length === 0 ? [noConfig(path)] : findings,
   };
 }
 
 /** Returns the nearest directory, from this one upwards, that contains a Pulumi.yaml. */
-function projectOf(directory: string): string | undefined {
+function findProjectDirectory(directory: string): string | undefined {
   if (existsSync(join(directory, "Pulumi.yaml"))) return directory;
   const parent = dirname(directory);
-  return parent === directory ? undefined : projectOf(parent);
+  return parent === directory ? undefined : findProjectDirectory(parent);
 }
 
 function isMap(value: unknown): value is Record<string, unknown> {
@@ -63,12 +63,12 @@ function isMap(value: unknown): value is Record<string, unknown> {
 }
 
 /** Replaces every `{ secure: … }` by the placeholder. */
-function plain(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(plain);
+function maskSecrets(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(maskSecrets);
   if (!isMap(value)) return value;
   const keys = Object.keys(value);
   if (keys.length === 1 && keys[0] === "secure") return secretPlaceholder;
-  return Object.fromEntries(keys.map((key) => [key, plain(value[key])]));
+  return Object.fromEntries(keys.map((key) => [key, maskSecrets(value[key])]));
 }
 
 /** `pulumi config set consortium:servers '{…}'` stores the map as JSON text. */
@@ -89,7 +89,7 @@ function jsonFindings(key: string, value: unknown): readonly Finding[] {
 }
 
 /** Reports a key without a namespace, or with a misspelt one: Pulumi would ignore it silently. */
-function suspicious(key: string): Finding[] | undefined {
+function namespaceFindings(key: string): Finding[] | undefined {
   const [space, rest] = key.split(":", 2);
   if (rest === undefined)
     return [

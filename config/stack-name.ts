@@ -29,6 +29,6 @@ export function stackNameFindings(stack: string): Finding[] {
 }
 
 /** Formats a stack name for messages, quoted if it is invalid. */
-export function shownStack(stack: string): string {
+export function formatStackName(stack: string): string {
   return stackName.test(stack) ? stack : showValue(stack);
 }

@@ -1,4 +1,4 @@
-import type { CommonTier, Edition } from "./words.js";
+import type { CommonTier, Edition } from "./enums.js";
 
 /** Container limits and disk space for one service of a role. */
 export interface RoleLimits {

@@ -13,13 +13,10 @@ test.each([
   expect(limitsFor(tier, role)).toMatchObject(expected);
 });
 
-test.each(everyRow)(
-  "%s/%s has a memory limit of at least twice the heap",
-  (tier, role) => {
-    const { heapMiB = 0, memoryMiB } = limitsFor(tier, role);
-    expect(memoryMiB).toBeGreaterThanOrEqual(2 * heapMiB);
-  },
-);
+test.each(everyRow)("%s/%s has a memory limit of at least twice the heap", (tier, role) => {
+  const { heapMiB = 0, memoryMiB } = limitsFor(tier, role);
+  expect(memoryMiB).toBeGreaterThanOrEqual(2 * heapMiB);
+});
 
 test.each(everyRow)("%s/%s has a source", (tier, role) => {
   expect(limitsFor(tier, role).source).not.toBe("");
@@ -27,8 +24,8 @@ test.each(everyRow)("%s/%s has a source", (tier, role) => {
 
 test.each(roles)("a higher tier never gives %s fewer resources", (role) => {
   for (const figure of ["memoryMiB", "cpus", "diskMiB"] as const) {
-    const [trial = 0, economy = 0, production = 0] = tiers.map((tier) => limitsFor(tier, role)[figure]);
-    expect(trial).toBeLessThanOrEqual(economy);
+    const [scenario = 0, economy = 0, production = 0] = tiers.map((tier) => limitsFor(tier, role)[figure]);
+    expect(scenario).toBeLessThanOrEqual(economy);
     expect(economy).toBeLessThanOrEqual(production);
   }
 });

@@ -1,6 +1,6 @@
+import { commonTier, type Tier } from "./enums.js";
 import { networkTiers } from "./networks.js";
 import type { RoleLimits, Rows, TierRows } from "./tier-rows.js";
-import { commonTier, type Tier } from "./words.js";
 
 /** Memory reserved on a server for its operating system and its Docker engine. */
 export interface SystemReserve {

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { parse } from "yaml";
 import { readStackFile } from "./stack-file.js";
-import { largestFile, parseYaml, readYaml } from "./yaml-file.js";
+import { maxFileBytes, parseYaml, readYaml } from "./yaml-file.js";
 
 let directory = "";
 beforeAll(() => {
@@ -16,7 +16,7 @@ const lines = (count: number, line: (nth: number) => string) =>
   Array.from({ length: count }, (_, nth) => `${line(nth)}\n`).join("");
 
 /** Returns the rule and line of each finding for a text. */
-function said(text: string): string[] {
+function findingLocations(text: string): string[] {
   const content = parseYaml(text, "f");
   return content.ok ? [] : content.findings.map(({ rule, path }) => `${rule} ${path}`);
 }
@@ -43,7 +43,7 @@ test.each([
   ["a key that the schema parser would skip", "servers:\n  __proto__: { cpus: 4 }\n", "yaml f:2"],
   ["a map as a key", "{ a: 1 }: 2\n", "yaml f:1"],
 ])("%s produces one finding", (_, text, finding) => {
-  expect(said(text)).toEqual([finding]);
+  expect(findingLocations(text)).toEqual([finding]);
 });
 
 test.each([
@@ -63,7 +63,7 @@ test.each([
 });
 
 test.each([
-  ["too large", " ".repeat(largestFile + 1), "too-large"],
+  ["too large", " ".repeat(maxFileBytes + 1), "too-large"],
   ["not UTF-8", Buffer.from([0x61, 0x3a, 0x20, 0xff]), "yaml"],
 ])("a file that is %s is rejected without parsing", (_, content, rule) => {
   const path = join(directory, "file.yaml");

@@ -11,17 +11,17 @@ export type YamlContent =
   | { readonly ok: false; readonly findings: readonly Finding[] };
 
 /** Maximum file size in bytes, enough for 3,000 servers. Worst-case parsing at this size takes seconds. */
-export const largestFile = 1024 ** 2;
+export const maxFileBytes = 1024 ** 2;
 
 /** Reads a YAML file. Findings refer to it as `shown`. */
 export function readYaml(path: string, shown: string): YamlContent {
   let bytes: Buffer;
   try {
-    bytes = beginningOf(path);
+    bytes = readUpToLimit(path);
   } catch (error) {
     return { ok: false, findings: [unreadable(shown, error)] };
   }
-  if (bytes.length > largestFile) return { ok: false, findings: [tooLarge(shown)] };
+  if (bytes.length > maxFileBytes) return { ok: false, findings: [tooLarge(shown)] };
   if (!isUtf8(bytes)) return { ok: false, findings: [notText(shown)] };
   return parseYaml(bytes.toString("utf8"), shown);
 }
@@ -52,8 +52,8 @@ export function parseYaml(text: string, shown: string): YamlContent {
 }
 
 /** Reads at most one byte more than the size limit. Devices and pipes may never end. */
-function beginningOf(path: string): Buffer {
-  const bytes = Buffer.alloc(largestFile + 1);
+function readUpToLimit(path: string): Buffer {
+  const bytes = Buffer.alloc(maxFileBytes + 1);
   const file = openSync(path, "r");
   try {
     let length = 0;
@@ -73,7 +73,8 @@ function tooLarge(path: string): Finding {
     message: "the file is too large",
     found: "more than 1MiB",
     allowed: "1MiB, which is enough for 3,000 servers",
-    remedy: "check that this is a stack file or an inventory; move networks that share no server to separate stacks",
+    remedy:
+      "check that this is a stack file or an inventory; move networks that share no server to separate stacks",
   };
 }
 

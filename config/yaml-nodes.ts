@@ -5,10 +5,10 @@ import type { Finding } from "./findings.js";
 export type YamlProblem = Omit<Finding, "path" | "severity"> & { readonly offset: number };
 
 /** Maximum number of values in a file with aliases expanded. Enough for 3,000 servers. */
-const mostValues = 50_000;
+const maxValues = 50_000;
 
 /** Maximum nesting depth. The schema needs 10 levels. */
-const deepest = 32;
+const maxDepth = 32;
 
 /** The size of a value, including the value itself. */
 interface Extent {
@@ -52,8 +52,8 @@ export function checkNodes(contents: Node | null): YamlProblem[] {
   }
 
   const { values, depth } = extentOf(contents);
-  if (values > mostValues) return [tooMany];
-  return depth > deepest ? [tooDeep] : problems;
+  if (values > maxValues) return [tooMany];
+  return depth > maxDepth ? [tooDeep] : problems;
 }
 
 /** Finds duplicate and invalid keys. As in the Pulumi engine, `1` and `"1"` are the same key. */
@@ -117,6 +117,6 @@ export const tooDeep: YamlProblem = {
   offset: 0,
   rule: "too-large",
   message: "maps and lists are nested too deeply",
-  allowed: `${deepest} levels; no setting needs more than 10`,
+  allowed: `${maxDepth} levels; no setting needs more than 10`,
   remedy: "use the structure described in configuration.md",
 };

@@ -1,8 +1,8 @@
 import type { ChannelConfig } from "../topology/fabric/blocks/index.js";
-import { type Edit, mychannelOf, organizationOf, redefine } from "./edits.js";
+import { type Edit, mychannelOf, organizationOf, redefineChaincode } from "./edits.js";
 import type { Episode } from "./episodes.js";
-import { configurations } from "./orderers.js";
-import type { Stage, Trial } from "./trial.js";
+import { fetchChannelConfigs } from "./orderers.js";
+import type { Scenario, ScenarioContext } from "./scenario.js";
 
 /** An edit to the stack file of a running network. */
 export interface Change extends Omit<Episode, "run"> {
@@ -17,19 +17,19 @@ export interface Change extends Omit<Episode, "run"> {
  * Returns an episode that applies a change with `pulumi up`.
  * @param meanwhile runs between the edit and the update
  */
-export function applied(
+export function applyChange(
   { edit, shows, channel = "mychannel", ...episode }: Change,
-  meanwhile?: (stage: Stage) => Promise<void>,
-): Episode & Pick<Trial, "run"> {
+  meanwhile?: (stage: ScenarioContext) => Promise<void>,
+): Episode & Pick<Scenario, "run"> {
   return {
     ...episode,
-    async run(stage: Stage) {
-      const { bed, findings } = stage;
-      await bed.change(edit);
+    async run(stage: ScenarioContext) {
+      const { testEnv, findings } = stage;
+      await testEnv.configurePermanently(edit);
       await meanwhile?.(stage);
-      await bed.up();
+      await testEnv.up();
       if (!shows) return;
-      for (const [orderer, config] of await configurations(bed, channel))
+      for (const [orderer, config] of await fetchChannelConfigs(testEnv, channel))
         findings.expect(shows(config), `${episode.title}: ${orderer} has ${JSON.stringify(config)}`);
     },
   };
@@ -109,5 +109,5 @@ export const batchChanged: Change = {
 /** Tightens the policy, which is the harder case: one organisation's endorsement is no longer enough. */
 export const chaincodeUpgraded: Change = {
   title: "the chaincode is upgraded, and both organisations must endorse",
-  edit: (config) => redefine(config, { policy: "AND('Org1MSP.peer','Org5MSP.peer')" }),
+  edit: (config) => redefineChaincode(config, { policy: "AND('Org1MSP.peer','Org5MSP.peer')" }),
 };

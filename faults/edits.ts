@@ -15,7 +15,7 @@ export const mychannelOf = (config: Configuration) =>
 const myccOf = (config: Configuration) => entry(mychannelOf(config).chaincodes, "mycc");
 
 /** Advances `mycc` to its next definition. */
-export function redefine(config: Configuration, changes: Partial<ReturnType<typeof myccOf>>): void {
+export function redefineChaincode(config: Configuration, changes: Partial<ReturnType<typeof myccOf>>): void {
   const chaincode = myccOf(config);
   const sequence = (chaincode.sequence ?? 1) + 1;
   Object.assign(chaincode, { sequence, version: `${sequence}.0` }, changes);
@@ -27,7 +27,7 @@ export function useArchives(config: Configuration, archives: string): void {
 }
 
 /** Changes the log level of all orderers, which replaces their containers. */
-export const otherLogLevel: Edit = (config) => {
+export const changeOrdererLogLevel: Edit = (config) => {
   const { orderers } = config["consortium:fabric"].ordering;
   for (const [name, placed] of Object.entries(orderers))
     orderers[name] = {

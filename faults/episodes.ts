@@ -1,7 +1,7 @@
 import type { Load } from "../test/load/load.js";
 import { between, countOutcomes, longestGap } from "../test/load/record.js";
-import { summaryText } from "./bed.js";
-import type { Stage, Trial } from "./trial.js";
+import type { Scenario, ScenarioContext } from "./scenario.js";
+import { summaryText } from "./test-environment.js";
 import { underLoad } from "./under-load.js";
 
 /** One of several events that run in sequence under the same load. */
@@ -11,27 +11,34 @@ export interface Episode {
   /** Allows calls to fail, e.g. because a leader stops. By default, each failed call is a problem. */
   readonly interrupts?: true;
   /** An exception aborts the scenario. */
-  run(stage: Stage, load: Load): Promise<void>;
+  run(stage: ScenarioContext, load: Load): Promise<void>;
 }
 
 /** Returns a scenario that runs episodes in sequence under the same load. */
-export function inEpisodes(trial: Omit<Trial, "starts" | "run">, episodes: readonly Episode[]): Trial {
-  return { ...trial, starts: "network", run: (stage) => runEpisodes(trial.name, stage, episodes) };
+export function episodeScenario(
+  scenario: Omit<Scenario, "starts" | "run">,
+  episodes: readonly Episode[],
+): Scenario {
+  return { ...scenario, starts: "network", run: (stage) => runEpisodes(scenario.name, stage, episodes) };
 }
 
 /** Runs episodes under load and reports metrics for each. Afterwards `pulumi up` must have no changes. */
-export async function runEpisodes(name: string, stage: Stage, episodes: readonly Episode[]): Promise<void> {
-  const { bed, findings } = stage;
+export async function runEpisodes(
+  name: string,
+  stage: ScenarioContext,
+  episodes: readonly Episode[],
+): Promise<void> {
+  const { testEnv, findings } = stage;
   const done: (Episode & { readonly begun: number; readonly ended: number })[] = [];
   const record = await underLoad(name, stage, async (load) => {
     for (const episode of episodes) {
-      findings.say(episode.title);
+      findings.logProgress(episode.title);
       const begun = done.at(-1)?.ended ?? Date.now();
       await episode.run(stage, load);
-      await load.commits(4, 180);
+      await load.waitForCommits(4, 180);
       done.push({ ...episode, begun, ended: Date.now() });
       // The last calls are still waiting for their block, and the next episode may stop the leader.
-      await load.commits(8, 180);
+      await load.waitForCommits(8, 180);
     }
   });
   const rows = done.map(({ title, interrupts, begun, ended }) => {
@@ -51,8 +58,8 @@ export async function runEpisodes(name: string, stage: Stage, episodes: readonly
     return [title, ...figures.map(String), (longestGap(part) / 1000).toFixed(1)];
   });
   const header = ["episode", "seconds", "committed", "failed", "resent", "longest gap, s"];
-  for (const row of [header, ...rows]) findings.say(row.join(" | "));
+  for (const row of [header, ...rows]) findings.logProgress(row.join(" | "));
   findings.detail({ title: "Episodes", header, rows });
   if (done.length < episodes.length) throw new Error("the remaining episodes were not run");
-  findings.rerun(summaryText((await bed.up("--expect-no-changes")).text));
+  findings.rerun(summaryText((await testEnv.up("--expect-no-changes")).text));
 }

@@ -4,19 +4,19 @@ import { availableParallelism, totalmem } from "node:os";
 import { Command, InvalidArgumentError } from "commander";
 import { messageOf } from "../hosts/ssh/errors.js";
 import { requireEngine } from "../lab/docker.js";
-import { source } from "../ops/checkout.js";
-import { Bed } from "./bed.js";
-import { beds } from "./beds.js";
-import { chanceOf } from "./chance.js";
-import { choose } from "./choose.js";
-import { merge, reportOf } from "./report.js";
-import { Findings, type TrialResult } from "./result.js";
-import { shapes } from "./shapes.js";
-import type { Trial } from "./trial.js";
-import { trials } from "./trials.js";
+import { checkoutPath } from "../ops/checkout.js";
+import { environmentSpecs } from "./environment-specs.js";
+import { environmentDescriptions } from "./environments.js";
+import { merge, renderReport } from "./report.js";
+import { Findings, type ScenarioResult } from "./result.js";
+import type { Scenario } from "./scenario.js";
+import { scenarios } from "./scenarios.js";
+import { seededRandom } from "./seeded-random.js";
+import { selectScenarios } from "./select.js";
+import { TestEnvironment } from "./test-environment.js";
 
-const rawFile = source("faults", "results.json");
-const reportFile = source("faults", "RESULTS.md");
+const rawFile = checkoutPath("faults", "results.json");
+const reportFile = checkoutPath("faults", "RESULTS.md");
 
 const details = `
 Requires the lab (npm run setup). Recreates the lab hosts b1 to b5, s1 to s4 and zk1 to p3, or the lab cluster, and fails
@@ -44,26 +44,24 @@ interface Options {
 // A closed pipe (`| head`) is not a failure.
 process.stdout.on("error", () => process.exit(0));
 
-const say = (line: string) => console.log(`${new Date().toISOString().slice(11, 19)} ${line}`);
+const logProgress = (line: string) => console.log(`${new Date().toISOString().slice(11, 19)} ${line}`);
 
 const program = new Command("faults")
-  .description(
-    "Run fault scenarios on lab hosts in sequence and check their invariants.",
-  )
+  .description("Run fault scenarios on lab hosts in sequence and check their invariants.")
   .option("--list", "list the scenarios and their invariants")
   .option("--only <name...>", "run only these scenarios", [])
   .option(
     "--few <count>",
     "run a random sample of the scenarios for a running four-host Kafka network, or of those given with --only",
-    whole,
+    parseInteger,
   )
   .option(
     "--seed <number>",
     "random seed (default: different for each run)",
-    whole,
+    parseInteger,
     Date.now() % 100_000,
   )
-  .option("--steps <count>", "number of steps in a randomised scenario", whole, 20)
+  .option("--steps <count>", "number of steps in a randomised scenario", parseInteger, 20)
   .option("--no-record", "do not update the result files")
   .option("--keep", "keep the hosts and the network afterwards")
   .addHelpText("after", details)
@@ -72,75 +70,79 @@ const program = new Command("faults")
 
 async function main(options: Options): Promise<void> {
   if (options.list) return list();
-  const chance = chanceOf(options.seed);
-  const chosen = choose(trials, options, chance);
+  const chance = seededRandom(options.seed);
+  const chosen = selectScenarios(scenarios, options, chance);
   await requireEngine();
-  say(`seed ${options.seed}: ${chosen.map(({ name }) => name).join(", ")}`);
+  logProgress(`seed ${options.seed}: ${chosen.map(({ name }) => name).join(", ")}`);
   if (options.few !== undefined)
-    say(
-      `skipped: ${trials
-        .filter((trial) => !chosen.includes(trial))
+    logProgress(
+      `skipped: ${scenarios
+        .filter((scenario) => !chosen.includes(scenario))
         .map(({ name }) => name)
         .join(", ")}`,
     );
-  const results: TrialResult[] = [];
-  for (const name of new Set(chosen.map(({ bed }) => bed))) {
-    const here = chosen.filter(({ bed }) => bed === name);
-    const lacks = shapes[name].lacks?.();
+  const results: ScenarioResult[] = [];
+  for (const name of new Set(chosen.map(({ testEnv }) => testEnv))) {
+    const here = chosen.filter(({ testEnv }) => testEnv === name);
+    const lacks = environmentSpecs[name].missingPrerequisite?.();
     if (lacks !== undefined) {
-      say(`not run: ${here.map((trial) => trial.name).join(", ")}; ${lacks}`);
+      logProgress(`not run: ${here.map((scenario) => scenario.name).join(", ")}; ${lacks}`);
       if (options.only.length > 0) process.exitCode = 2;
       continue;
     }
-    const bed = await Bed.make(name, say);
-    for (const trial of here) {
-      const result = await runTrial(trial, bed, options);
+    const testEnv = await TestEnvironment.create(name, logProgress);
+    for (const scenario of here) {
+      const result = await runScenario(scenario, testEnv, options);
       results.push(result);
       if (options.record) await record(results);
     }
     if (options.keep) continue;
-    await bed.nothing().catch((error: unknown) => say(`destroy: ${messageOf(error)}`));
-    await bed.remove();
+    await testEnv.reset().catch((error: unknown) => logProgress(`destroy: ${messageOf(error)}`));
+    await testEnv.remove();
   }
   const lost = results.filter(({ problems }) => problems.length > 0);
   for (const { name, problems, seconds } of results)
-    say(`${problems.length === 0 ? "survived" : "FAILED  "} ${name} (${seconds} s)`);
-  say(`${results.length - lost.length} survived, ${lost.length} not`);
+    logProgress(`${problems.length === 0 ? "survived" : "FAILED  "} ${name} (${seconds} s)`);
+  logProgress(`${results.length - lost.length} survived, ${lost.length} not`);
   if (lost.length > 0) process.exitCode = 1;
 }
 
-async function runTrial(trial: Trial, bed: Bed, { seed, steps }: Options): Promise<TrialResult> {
-  say(`== ${trial.name}: ${trial.title}`);
-  const findings = new Findings((line) => say(`   ${line}`));
+async function runScenario(
+  scenario: Scenario,
+  testEnv: TestEnvironment,
+  { seed, steps }: Options,
+): Promise<ScenarioResult> {
+  logProgress(`== ${scenario.name}: ${scenario.title}`);
+  const findings = new Findings((line) => logProgress(`   ${line}`));
   try {
-    if (trial.starts === "network") await bed.network();
+    if (scenario.starts === "network") await testEnv.ensureNetwork();
     // Each scenario gets its own generator, so it behaves the same when run alone.
-    await trial.run({ bed, findings, seed, steps, chance: chanceOf(seed) });
+    await scenario.run({ testEnv, findings, seed, steps, chance: seededRandom(seed) });
   } catch (error) {
     findings.problem(messageOf(error));
-    bed.unsure();
+    testEnv.markStateUnknown();
   }
-  return findings.result(trial.name, seed);
+  return findings.result(scenario.name, seed);
 }
 
-async function record(results: readonly TrialResult[]): Promise<void> {
-  const earlier = JSON.parse(await readFile(rawFile, "utf8").catch(() => "[]")) as TrialResult[];
-  const merged = merge(trials, earlier, results);
+async function record(results: readonly ScenarioResult[]): Promise<void> {
+  const earlier = JSON.parse(await readFile(rawFile, "utf8").catch(() => "[]")) as ScenarioResult[];
+  const merged = merge(scenarios, earlier, results);
   await writeFile(rawFile, `${JSON.stringify(merged, undefined, 2)}\n`);
-  await writeFile(reportFile, reportOf(trials, merged, machine()));
+  await writeFile(reportFile, renderReport(scenarios, merged, describeMachine()));
 }
 
-function machine(): string {
+function describeMachine(): string {
   const memory = Math.round(totalmem() / 1024 ** 3);
   return `Lab hosts on a machine with ${availableParallelism()} CPUs and ${memory} GiB.`;
 }
 
 function list(): void {
-  for (const { name, title, holds, bed } of trials)
-    console.log(`${name}  (${beds[bed]})\n    ${title}\n    must hold: ${holds}`);
+  for (const { name, title, holds, testEnv } of scenarios)
+    console.log(`${name}  (${environmentDescriptions[testEnv]})\n    ${title}\n    must hold: ${holds}`);
 }
 
-function whole(text: string): number {
+function parseInteger(text: string): number {
   if (!/^\d{1,9}$/.test(text)) throw new InvalidArgumentError("expected a non-negative integer");
   return Number(text);
 }

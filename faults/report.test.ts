@@ -1,14 +1,14 @@
 import { expect, test } from "vitest";
-import { merge, reportOf } from "./report.js";
-import { Findings, type TrialResult } from "./result.js";
+import { merge, renderReport } from "./report.js";
+import { Findings, type ScenarioResult } from "./result.js";
 
-const trials = [
-  { name: "cut", title: "a host is cut off", holds: "nothing is lost", bed: "kafka" },
-  { name: "key", title: "wrong key", holds: "refused", bed: "kafka" },
-  { name: "sshd", title: "stock sshd", holds: "no drop", bed: "kafka13" },
+const scenarios = [
+  { name: "cut", title: "a host is cut off", holds: "nothing is lost", testEnv: "kafka" },
+  { name: "key", title: "wrong key", holds: "refused", testEnv: "kafka" },
+  { name: "sshd", title: "stock sshd", holds: "no drop", testEnv: "kafka13" },
 ] as const;
 
-const result = (name: string, more: Partial<TrialResult> = {}): TrialResult => ({
+const result = (name: string, more: Partial<ScenarioResult> = {}): ScenarioResult => ({
   name,
   at: "2026-01-02T03:04:05.000Z",
   seed: 7,
@@ -31,8 +31,8 @@ const load = {
 };
 
 test("the report shows survival, commits, losses, gap and re-run changes, and lists skipped scenarios", () => {
-  const report = reportOf(
-    trials,
+  const report = renderReport(
+    scenarios,
     [
       result("cut", { load, rerun: "nothing", notes: ["whole after 12 s"] }),
       result("key", { problems: ["it was | not\nrefused"] }),
@@ -50,7 +50,7 @@ test("the report shows survival, commits, losses, gap and re-run changes, and li
 
 test("a later result replaces the earlier one and other results are retained", () => {
   const earlier = [result("sshd"), result("cut", { seconds: 1 })];
-  const merged = merge(trials, earlier, [result("cut", { seconds: 2 })]);
+  const merged = merge(scenarios, earlier, [result("cut", { seconds: 2 })]);
   expect(merged.map(({ name, seconds }) => [name, seconds])).toEqual([
     ["cut", 2],
     ["sshd", 90],

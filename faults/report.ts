@@ -1,28 +1,32 @@
-import { beds } from "./beds.js";
-import type { Detail, LoadResult, TrialResult } from "./result.js";
-import type { Trial } from "./trial.js";
+import { environmentDescriptions } from "./environments.js";
+import type { Detail, LoadResult, ScenarioResult } from "./result.js";
+import type { Scenario } from "./scenario.js";
 
-type Told = Pick<Trial, "name" | "title" | "holds" | "bed">;
+type ScenarioSummary = Pick<Scenario, "name" | "title" | "holds" | "testEnv">;
 
 /** Merges results in scenario order. A later result replaces an earlier one with the same name. */
 export function merge(
-  trials: readonly Told[],
-  earlier: readonly TrialResult[],
-  later: readonly TrialResult[],
-): TrialResult[] {
-  return trials.flatMap(({ name }) => {
+  scenarios: readonly ScenarioSummary[],
+  earlier: readonly ScenarioResult[],
+  later: readonly ScenarioResult[],
+): ScenarioResult[] {
+  return scenarios.flatMap(({ name }) => {
     const found = [...later, ...earlier].find((result) => result.name === name);
     return found ? [found] : [];
   });
 }
 
 /** Renders `RESULTS.md`: one row per scenario, then the details of each. */
-export function reportOf(trials: readonly Told[], results: readonly TrialResult[], machine: string): string {
-  const ran = trials.flatMap((trial) => {
-    const result = results.find(({ name }) => name === trial.name);
-    return result ? [{ trial, result }] : [];
+export function renderReport(
+  scenarios: readonly ScenarioSummary[],
+  results: readonly ScenarioResult[],
+  machine: string,
+): string {
+  const ran = scenarios.flatMap((scenario) => {
+    const result = results.find(({ name }) => name === scenario.name);
+    return result ? [{ trial: scenario, result }] : [];
   });
-  const missing = trials.filter(({ name }) => !results.some((result) => result.name === name));
+  const missing = scenarios.filter(({ name }) => !results.some((result) => result.name === name));
   const survived = ran.filter(({ result }) => result.problems.length === 0).length;
   return [
     "# Faults",
@@ -34,34 +38,34 @@ export function reportOf(trials: readonly Told[], results: readonly TrialResult[
     "Gap: the longest interval without a commit for either of the two applications. Without a fault it is about 2.5 s:",
     "a block every 2 s plus the round trip. `-`: no load.",
     "",
-    ...tableOf(
+    ...renderTable(
       ["fault", "survived", "committed", "lost", "failed", "longest gap, s", "re-run changes"],
       ran.map(({ trial, result }) => [
         trial.title,
         result.problems.length === 0 ? "yes" : "**no**",
         String(result.load?.committed ?? "-"),
         String(result.load?.lost ?? "-"),
-        result.load ? String(failedIn(result.load)) : "-",
+        result.load ? String(countFailed(result.load)) : "-",
         result.load?.gapSeconds.toFixed(1) ?? "-",
         result.rerun ?? "no re-run",
       ]),
     ),
     "",
     ...(missing.length > 0 ? [`Not run: ${missing.map(({ title }) => title).join("; ")}.`, ""] : []),
-    ...ran.flatMap(({ trial, result }) => sectionOf(trial, result)),
+    ...ran.flatMap(({ trial, result }) => renderSection(trial, result)),
   ].join("\n");
 }
 
-function failedIn({ refused, invalid, unknownPresent, unknownAbsent }: LoadResult): number {
+function countFailed({ refused, invalid, unknownPresent, unknownAbsent }: LoadResult): number {
   return refused + invalid + unknownPresent + unknownAbsent;
 }
 
-function sectionOf(trial: Told, result: TrialResult): string[] {
+function renderSection(scenario: ScenarioSummary, result: ScenarioResult): string[] {
   const { load, problems, notes, details } = result;
   return [
-    `## ${trial.name}`,
+    `## ${scenario.name}`,
     "",
-    `${trial.title}. Must hold: ${trial.holds}. ${beds[trial.bed]}; ${result.at}, ${result.seconds} s, seed ${result.seed}.`,
+    `${scenario.title}. Must hold: ${scenario.holds}. ${environmentDescriptions[scenario.testEnv]}; ${result.at}, ${result.seconds} s, seed ${result.seed}.`,
     "",
     ...problems.map((problem) => `- **problem**: ${oneLine(problem)}`),
     ...notes.map((note) => `- ${oneLine(note)}`),
@@ -71,15 +75,15 @@ function sectionOf(trial: Told, result: TrialResult): string[] {
         ]
       : []),
     "",
-    ...details.flatMap((detail) => [...detailOf(detail), ""]),
+    ...details.flatMap((detail) => [...renderDetail(detail), ""]),
   ];
 }
 
-function detailOf({ title, header, rows }: Detail): string[] {
-  return [`${title}:`, "", ...tableOf(header, rows)];
+function renderDetail({ title, header, rows }: Detail): string[] {
+  return [`${title}:`, "", ...renderTable(header, rows)];
 }
 
-function tableOf(header: readonly string[], rows: readonly (readonly string[])[]): string[] {
+function renderTable(header: readonly string[], rows: readonly (readonly string[])[]): string[] {
   const line = (cells: readonly string[]) =>
     `| ${cells.map((cell) => oneLine(cell).replaceAll("|", "\\|")).join(" | ")} |`;
   return [line(header), line(header.map(() => "---")), ...rows.map(line)];

@@ -23,7 +23,7 @@ export interface Detail {
 }
 
 /** The result of one scenario. */
-export interface TrialResult {
+export interface ScenarioResult {
   readonly name: string;
   /** Start time, ISO 8601. */
   readonly at: string;
@@ -47,16 +47,16 @@ export class Findings {
   #load: LoadResult | undefined;
   #rerun: string | undefined;
   /** Prints a line without recording it. */
-  readonly say: (line: string) => void;
+  readonly logProgress: (line: string) => void;
 
   /** @param say prints each finding as it is recorded */
-  constructor(say: (line: string) => void) {
-    this.say = say;
+  constructor(logProgress: (line: string) => void) {
+    this.logProgress = logProgress;
   }
 
   /** Records a failed expectation. */
   problem(text: string): void {
-    this.say(`PROBLEM: ${text}`);
+    this.logProgress(`PROBLEM: ${text}`);
     this.#problems.push(text);
   }
 
@@ -66,13 +66,16 @@ export class Findings {
   }
 
   /** Records a problem unless the output contains `words`. */
-  expectSaid(output: string, words: string): void {
-    this.expect(output.includes(words), `expected "${words}" in the output: ${output.slice(-800) || "(empty)"}`);
+  expectOutput(output: string, words: string): void {
+    this.expect(
+      output.includes(words),
+      `expected "${words}" in the output: ${output.slice(-800) || "(empty)"}`,
+    );
   }
 
   /** Records a note for the report. */
   note(text: string): void {
-    this.say(text);
+    this.logProgress(text);
     this.#notes.push(text);
   }
 
@@ -82,19 +85,19 @@ export class Findings {
 
   /** Records the changes made by the update after the fault. */
   rerun(text: string): void {
-    this.say(`re-run: ${text}`);
+    this.logProgress(`re-run: ${text}`);
     this.#rerun = text;
   }
 
   /** Records the load metrics. Lost transactions are a problem. */
   load(load: LoadResult): void {
     const { committed, lost, gapSeconds } = load;
-    this.say(`${committed} committed, ${lost} lost, longest gap ${gapSeconds} s`);
+    this.logProgress(`${committed} committed, ${lost} lost, longest gap ${gapSeconds} s`);
     this.#load = load;
     this.expect(lost === 0, `${lost} committed transactions are lost`);
   }
 
-  result(name: string, seed: number): TrialResult {
+  result(name: string, seed: number): ScenarioResult {
     return {
       name,
       at: new Date(this.#begun).toISOString(),

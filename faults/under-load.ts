@@ -2,8 +2,8 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { Load } from "../test/load/load.js";
 import { countOutcomes, type LoadRecord, longestGap } from "../test/load/record.js";
-import { recordFolder } from "./bed.js";
-import type { Stage } from "./trial.js";
+import type { ScenarioContext } from "./scenario.js";
+import { artifactDirectory } from "./test-environment.js";
 
 /** Commits required from each application before and after the fault. */
 const commits = 4;
@@ -20,21 +20,21 @@ const catchUpSeconds = 180;
  */
 export async function underLoad(
   name: string,
-  { bed, findings }: Stage,
+  { testEnv, findings }: ScenarioContext,
   work: (load: Load) => Promise<void>,
 ): Promise<LoadRecord> {
-  const load = new Load(`${name}-${Date.now().toString(36)}`, await bed.operations());
+  const load = new Load(`${name}-${Date.now().toString(36)}`, await testEnv.operations());
   try {
-    await load.commits(commits, commitSeconds);
+    await load.waitForCommits(commits, commitSeconds);
     try {
       await work(load);
-      await load.commits(commits, commitSeconds);
+      await load.waitForCommits(commits, commitSeconds);
     } catch (error) {
       findings.problem(error instanceof Error ? error.message : String(error));
     }
     const record = await load.stop();
-    await writeFile(join(recordFolder, `${name}.csv`), csvOf(record));
-    const audit = await load.audit(record, await bed.operations(), catchUpSeconds);
+    await writeFile(join(artifactDirectory, `${name}.csv`), csvOf(record));
+    const audit = await load.audit(record, await testEnv.operations(), catchUpSeconds);
     for (const account of audit.differing) findings.problem(`the peers differ on ${account}`);
     for (const account of audit.unexplained)
       findings.problem(`${account} is in a ledger although its client received a rejection`);

@@ -1,5 +1,5 @@
 /** A queue of byte chunks. They are concatenated only when enough bytes have arrived, so the cost is linear. */
-export class Bytes {
+export class ByteQueue {
   #pieces: Buffer[] = [];
   #length = 0;
 

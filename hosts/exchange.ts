@@ -1,5 +1,5 @@
 import type { Duplex } from "node:stream";
-import { Bytes } from "./bytes.js";
+import { ByteQueue } from "./bytes.js";
 import { limits } from "./limits.js";
 
 /** Bytes of a response that are searched for its length. Equals Node's maximum HTTP header size. */
@@ -15,7 +15,7 @@ export async function exchange(
   request: string | Uint8Array,
   lengthOf: (start: Buffer) => number | undefined = () => undefined,
 ): Promise<Buffer> {
-  const answer = new Bytes();
+  const response = new ByteQueue();
   let length: number | undefined;
   let timer: NodeJS.Timeout | undefined;
   try {
@@ -25,11 +25,11 @@ export async function exchange(
         limits.answerSeconds * 1000,
       );
       socket.on("data", (chunk: Buffer) => {
-        answer.push(chunk);
-        if (answer.length > limits.outputBytes)
+        response.push(chunk);
+        if (response.length > limits.outputBytes)
           reject(new Error(`the response is larger than ${limits.outputBytes / 1024 / 1024} MiB`));
-        length ??= lengthOf(answer.first(startBytes));
-        if (length !== undefined && answer.length >= length) resolve();
+        length ??= lengthOf(response.first(startBytes));
+        if (length !== undefined && response.length >= length) resolve();
       });
       socket.once("end", resolve);
       socket.once("close", resolve);
@@ -42,11 +42,11 @@ export async function exchange(
     socket.removeAllListeners("data");
     socket.destroy();
   }
-  return answer.first(answer.length);
+  return response.first(response.length);
 }
 
 /** An HTTP response. */
-export interface HttpAnswer {
+export interface HttpResponse {
   readonly status: number;
   readonly body: string;
 }
@@ -61,7 +61,7 @@ export function httpGet(
   host: string,
   path: string,
   login?: { readonly user: string; readonly password: string },
-): Promise<HttpAnswer> {
+): Promise<HttpResponse> {
   const basic = login && Buffer.from(`${login.user}:${login.password}`).toString("base64");
   const authorization = basic === undefined ? "" : `Authorization: Basic ${basic}\r\n`;
   return http(socket, `GET ${path} HTTP/1.0\r\nHost: ${host}\r\nAccept: */*\r\n${authorization}\r\n`);
@@ -74,7 +74,7 @@ export function httpPost(
   path: string,
   body: string | Uint8Array,
   type = "application/json",
-): Promise<HttpAnswer> {
+): Promise<HttpResponse> {
   const head = [
     `POST ${path} HTTP/1.0`,
     `Host: ${host}`,
@@ -85,21 +85,21 @@ export function httpPost(
 }
 
 /** Sends one DELETE, like {@link httpGet}. */
-export function httpDelete(socket: Duplex, host: string, path: string): Promise<HttpAnswer> {
+export function httpDelete(socket: Duplex, host: string, path: string): Promise<HttpResponse> {
   return http(socket, `DELETE ${path} HTTP/1.0\r\nHost: ${host}\r\n\r\n`);
 }
 
-async function http(socket: Duplex, request: string | Uint8Array): Promise<HttpAnswer> {
-  const answer = (await exchange(socket, request, lengthInHead)).toString();
-  const status = /^HTTP\/1\.[01] (\d{3})/.exec(answer)?.[1];
-  const end = answer.indexOf("\r\n\r\n");
+async function http(socket: Duplex, request: string | Uint8Array): Promise<HttpResponse> {
+  const response = (await exchange(socket, request, responseLength)).toString();
+  const status = /^HTTP\/1\.[01] (\d{3})/.exec(response)?.[1];
+  const end = response.indexOf("\r\n\r\n");
   if (status === undefined || end < 0)
-    throw new Error(answer === "" ? "closed the connection without a response" : "not an HTTP response");
-  return { status: Number(status), body: answer.slice(end + 4) };
+    throw new Error(response === "" ? "closed the connection without a response" : "not an HTTP response");
+  return { status: Number(status), body: response.slice(end + 4) };
 }
 
 /** Returns the response length from Content-Length, because a server may still keep the connection open. */
-function lengthInHead(start: Buffer): number | undefined {
+function responseLength(start: Buffer): number | undefined {
   const end = start.indexOf("\r\n\r\n");
   if (end < 0) return undefined;
   const length = /^content-length: *(\d+)\r?$/im.exec(start.subarray(0, end).toString())?.[1];

@@ -1,4 +1,4 @@
-import { impatient } from "./round.js";
+import { interactiveDialPolicy } from "./fail-fast-pool.js";
 import { dial, type ExecResult, type SshTarget } from "./ssh/index.js";
 
 /** A server to run a command on. */
@@ -8,15 +8,15 @@ export interface FleetServer {
 }
 
 /** The result of a command on one server. */
-export type FleetAnswer =
+export type FleetResult =
   | { readonly server: string; readonly stdout: string }
   | { readonly server: string; readonly error: string };
 
 /** Runs a command on all servers at the same time. A server that fails does not stop the others. */
-export function onEveryServer(
+export function runOnEveryServer(
   servers: readonly FleetServer[],
   commandFor: (server: FleetServer) => string,
-): Promise<FleetAnswer[]> {
+): Promise<FleetResult[]> {
   return Promise.all(
     servers.map(async (server) => {
       try {
@@ -31,29 +31,31 @@ export function onEveryServer(
 }
 
 async function onServer({ ssh }: FleetServer, command: string): Promise<ExecResult> {
-  const link = await dial(ssh, impatient);
+  const connection = await dial(ssh, interactiveDialPolicy);
   try {
-    return await link.exec(command);
+    return await connection.exec(command);
   } finally {
-    await link.close();
+    await connection.close();
   }
 }
 
 /** Returns one line for each server that was unreachable or where the command failed. */
-export function fleetErrors(answers: readonly FleetAnswer[]): string[] {
-  return answers.flatMap((answer) => ("error" in answer ? [`${answer.server}: ${answer.error}`] : []));
+export function fleetErrors(responses: readonly FleetResult[]): string[] {
+  return responses.flatMap((response) =>
+    "error" in response ? [`${response.server}: ${response.error}`] : [],
+  );
 }
 
 /** Returns the lines that each server printed. */
 export function fleetLines(
-  answers: readonly FleetAnswer[],
+  responses: readonly FleetResult[],
 ): { readonly server: string; readonly line: string }[] {
-  return answers.flatMap((answer) =>
-    "error" in answer
+  return responses.flatMap((response) =>
+    "error" in response
       ? []
-      : answer.stdout
+      : response.stdout
           .split("\n")
           .filter((line) => line !== "")
-          .map((line) => ({ server: answer.server, line })),
+          .map((line) => ({ server: response.server, line })),
   );
 }

@@ -1,7 +1,7 @@
 import { type ClientHttp2Stream, connect, constants } from "node:http2";
 import { unescape as percentDecode } from "node:querystring";
 import type { Duplex } from "node:stream";
-import { Bytes } from "./bytes.js";
+import { ByteQueue } from "./bytes.js";
 import { limits } from "./limits.js";
 
 /** Flag and length before each message. */
@@ -33,7 +33,7 @@ export async function grpcCall(
   socket: Duplex,
   path: string,
   message: Uint8Array,
-  isLast: (answer: Uint8Array) => boolean,
+  isLast: (response: Uint8Array) => boolean,
   seconds: number = limits.answerSeconds,
 ): Promise<Uint8Array[]> {
   const session = connect("https://grpc", {
@@ -78,17 +78,17 @@ export async function grpcCall(
 
 function collect(
   stream: ClientHttp2Stream,
-  isLast: (answer: Uint8Array) => boolean,
-  resolve: (answers: Uint8Array[]) => void,
+  isLast: (response: Uint8Array) => boolean,
+  resolve: (responses: Uint8Array[]) => void,
   reject: (error: Error) => void,
 ): void {
-  const bytes = new Bytes();
-  const answers: Uint8Array[] = [];
+  const bytes = new ByteQueue();
+  const responses: Uint8Array[] = [];
   const ended = (headers: Readonly<Record<string, unknown>>) => {
     const status = headers["grpc-status"];
     if (status === undefined) return;
     const text = percentDecode(String(headers["grpc-message"] ?? ""));
-    if (Number(status) === 0) resolve(answers);
+    if (Number(status) === 0) resolve(responses);
     else reject(new GrpcError(Number(status), text));
   };
   stream.on("response", ended);
@@ -104,9 +104,9 @@ function collect(
       const length = prefix.readUInt32BE(1);
       const whole = bytes.take(prefixBytes + length);
       if (!whole) return;
-      const answer = whole.subarray(prefixBytes);
-      answers.push(answer);
-      if (isLast(answer)) resolve(answers);
+      const response = whole.subarray(prefixBytes);
+      responses.push(response);
+      if (isLast(response)) resolve(responses);
     }
   });
 }

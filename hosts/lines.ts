@@ -1,5 +1,5 @@
 /** Maximum line length in characters. A single-line stack trace has tens of thousands. */
-const longest = 1024 * 1024;
+const maxLineLength = 1024 * 1024;
 
 /** Splits chunks of text into lines. An unterminated line is emitted in parts of 1 Mi characters. */
 export class Lines {
@@ -19,7 +19,7 @@ export class Lines {
     if (lines.length > 0) lines[0] = this.rest() + lines[0];
     if (rest !== "") this.#open.push(rest);
     this.#length += rest.length;
-    if (this.#length > longest) lines.push(this.rest());
+    if (this.#length > maxLineLength) lines.push(this.rest());
     return lines;
   }
 

@@ -26,7 +26,8 @@ export function isPod(server: HostOrPod): server is Pod {
 
 /** Narrows to a server, for operations that need SSH. @throws Error for a pod */
 export function asHost(server: HostOrPod): Host {
-  if (isPod(server)) throw new Error(`${server.name} is a pod, and this operation is supported only on servers`);
+  if (isPod(server))
+    throw new Error(`${server.name} is a pod, and this operation is supported only on servers`);
   return server;
 }
 

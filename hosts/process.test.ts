@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { attempt, lastLines, run } from "./process.js";
+import { lastLines, run, tryRun } from "./process.js";
 
 test("a missing program returns status 127", async () => {
-  expect((await attempt(["no-such-program-here"])).code).toBe(127);
+  expect((await tryRun(["no-such-program-here"])).code).toBe(127);
 });
 
 test("a failure names the command, its status and its last lines", async () => {
@@ -23,12 +23,12 @@ test("empty lines are not shown", () => {
 });
 
 test("a program that times out is terminated with status 143", async () => {
-  expect((await attempt(["sleep", "30"], { timeoutSeconds: 0.1 })).code).toBe(143);
+  expect((await tryRun(["sleep", "30"], { timeoutSeconds: 0.1 })).code).toBe(143);
 });
 
 test("the timeout of a missing program does not keep the caller alive", async () => {
   const script = `import { attempt } from "${import.meta.dirname}/process.ts"; await attempt(["no-such-program-here"], { timeoutSeconds: 600 });`;
-  const ended = await attempt(["node", "--import", "tsx", "--input-type=module", "-e", script], {
+  const ended = await tryRun(["node", "--import", "tsx", "--input-type=module", "-e", script], {
     timeoutSeconds: 15,
   });
   expect(ended.code).toBe(0);

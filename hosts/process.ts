@@ -3,7 +3,7 @@ import type { Readable } from "node:stream";
 import { Lines } from "./lines.js";
 
 /** The result of a finished process. `code` is 128 + signal number if a signal terminated it. */
-export interface Finished {
+export interface ProcessResult {
   readonly code: number;
   readonly stdout: string;
   readonly stderr: string;
@@ -20,13 +20,13 @@ export interface RunOptions {
 }
 
 /** A process exited with a non-zero status. The message includes its last output lines. */
-export class ProgramFailed extends Error {
-  readonly finished: Finished;
+export class ProcessError extends Error {
+  readonly finished: ProcessResult;
 
-  constructor(argv: readonly string[], finished: Finished) {
+  constructor(argv: readonly string[], finished: ProcessResult) {
     const last = lastLines(`${finished.stdout}\n${finished.stderr}`, 12);
     super(`${argv.join(" ")}: exit status ${finished.code}\n${last}`);
-    this.name = "ProgramFailed";
+    this.name = "ProcessError";
     this.finished = finished;
   }
 }
@@ -42,7 +42,10 @@ export function lastLines(text: string, count: number): string {
 }
 
 /** Runs a program without a shell and collects its output; a missing program is status 127. */
-export function attempt(argv: readonly [string, ...string[]], options: RunOptions = {}): Promise<Finished> {
+export function tryRun(
+  argv: readonly [string, ...string[]],
+  options: RunOptions = {},
+): Promise<ProcessResult> {
   const [program, ...args] = argv;
   return new Promise((resolve) => {
     const child = spawn(program, args, {
@@ -83,10 +86,10 @@ export function attempt(argv: readonly [string, ...string[]], options: RunOption
   });
 }
 
-/** Like {@link attempt}, but throws {@link ProgramFailed} unless the status is 0. Returns standard output. */
+/** Like {@link tryRun}, but throws {@link ProcessError} unless the status is 0. Returns standard output. */
 export async function run(argv: readonly [string, ...string[]], options: RunOptions = {}): Promise<string> {
-  const finished = await attempt(argv, options);
-  if (finished.code !== 0) throw new ProgramFailed(argv, finished);
+  const finished = await tryRun(argv, options);
+  if (finished.code !== 0) throw new ProcessError(argv, finished);
   return finished.stdout;
 }
 

@@ -1,8 +1,8 @@
-import { apiOf } from "./kubernetes/api.js";
+import type { ConnectionPool } from "./connection-pool.js";
+import { connectApi } from "./kubernetes/api.js";
 import { pathOf } from "./kubernetes/paths.js";
 import { openClaim, type PodTemplate } from "./kubernetes/volume.js";
 import { limits } from "./limits.js";
-import type { Links } from "./links.js";
 import { type HostOrPod, isPod } from "./pod.js";
 import { asRoot, outputOf } from "./shell.js";
 import type { ExecOptions, ExecResult } from "./ssh/index.js";
@@ -39,7 +39,7 @@ const outputBytes = 128 * 1024 ** 2;
  * @param access `inspect` creates no helper pod; `write` also provisions claims that are not bound yet
  */
 export async function withVolumes<T>(
-  links: Pick<Links, "to">,
+  connections: Pick<ConnectionPool, "to">,
   access: "inspect" | "read" | "write",
   work: (open: OpenVolume) => Promise<T>,
 ): Promise<T> {
@@ -50,8 +50,8 @@ export async function withVolumes<T>(
       const exec = await openClaim({ ...target, server }, access, (cleanup) => cleanups.push(cleanup));
       return exec && shellOver(target, target.path, exec);
     }
-    const link = await links.to(server);
-    const exec: Exec = (script, options) => link.exec(asRoot(server.ssh.user, script), options);
+    const connection = await connections.to(server);
+    const exec: Exec = (script, options) => connection.exec(asRoot(server.ssh.user, script), options);
     const found = await exec(mountpointScript(volume), { timeoutSeconds: limits.logSeconds });
     const mountpoint = outputOf(server.name, `inspecting volume ${volume}`, found).trim();
     return mountpoint === "" ? undefined : shellOver(target, mountpoint, exec);
@@ -64,11 +64,14 @@ export async function withVolumes<T>(
 }
 
 /** Checks whether a volume or claim exists, with or without data. */
-export async function volumeExists(target: ServiceVolume, links: Pick<Links, "to">): Promise<boolean> {
+export async function volumeExists(
+  target: ServiceVolume,
+  connections: Pick<ConnectionPool, "to">,
+): Promise<boolean> {
   const { server, volume } = target;
   if (!isPod(server))
-    return withVolumes(links, "inspect", async (open) => (await open(target)) !== undefined);
-  const api = await apiOf(server.cluster);
+    return withVolumes(connections, "inspect", async (open) => (await open(target)) !== undefined);
+  const api = await connectApi(server.cluster);
   return (await api.get(pathOf(server.cluster.namespace, "PersistentVolumeClaim", volume))) !== undefined;
 }
 

@@ -2,7 +2,7 @@ import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { z } from "zod";
-import { attempt, run } from "../hosts/process.js";
+import { run, tryRun } from "../hosts/process.js";
 import { ensureIdentity } from "./identity.js";
 import { identityFile, labFolder } from "./lab.js";
 
@@ -17,14 +17,14 @@ export async function ensureAgent(): Promise<Agent> {
   const publicKey = await ensureIdentity();
   const known = await readRecord();
   if (known) {
-    const listing = await attempt(["ssh-add", "-L"], { env: { SSH_AUTH_SOCK: known.socket } });
+    const listing = await tryRun(["ssh-add", "-L"], { env: { SSH_AUTH_SOCK: known.socket } });
     if (listing.stdout.includes(publicKey.split(" ")[1] ?? publicKey)) return known;
     await stopAgent();
   }
   const folder = await mkdtemp(join(tmpdir(), "consortium-agent-"));
   const socket = join(folder, "agent.sock");
-  const answer = await run(["ssh-agent", "-s", "-a", socket]);
-  const pid = Number(/SSH_AGENT_PID=(\d+)/.exec(answer)?.[1]);
+  const response = await run(["ssh-agent", "-s", "-a", socket]);
+  const pid = Number(/SSH_AGENT_PID=(\d+)/.exec(response)?.[1]);
   const agent = record.parse({ socket, pid });
   await writeFile(recordFile, JSON.stringify(agent), { mode: 0o600 });
   await run(["ssh-add", "-q", identityFile], { env: { SSH_AUTH_SOCK: socket } });

@@ -1,4 +1,4 @@
-import { attempt, type Finished, type RunOptions, run } from "../hosts/process.js";
+import { type ProcessResult, type RunOptions, run, tryRun } from "../hosts/process.js";
 
 /** Runs the Docker CLI against the local engine. Throws with the last output lines on failure. */
 export function docker(args: readonly string[], options: RunOptions = {}): Promise<string> {
@@ -6,12 +6,12 @@ export function docker(args: readonly string[], options: RunOptions = {}): Promi
 }
 
 /** Like {@link docker}, but returns a failure instead of throwing. */
-export function tryDocker(args: readonly string[], options: RunOptions = {}): Promise<Finished> {
-  return attempt(["docker", ...args], options);
+export function tryDocker(args: readonly string[], options: RunOptions = {}): Promise<ProcessResult> {
+  return tryRun(["docker", ...args], options);
 }
 
 /** Runs a shell script as root in a lab host. Bypasses sshd, so faults and status work while sshd is down. */
-export function inside(container: string, script: string, options: RunOptions = {}): Promise<string> {
+export function execInHost(container: string, script: string, options: RunOptions = {}): Promise<string> {
   return docker(["exec", "-i", container, "bash", "-s"], { ...options, stdin: `set -eu\n${script}\n` });
 }
 

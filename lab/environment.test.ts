@@ -4,8 +4,8 @@ import { exportLines } from "./environment.js";
 
 test("a shell reads every value unchanged", () => {
   const lines = exportLines({ A_FOLDER: "/with space/it's", A_LIST: "$HOME:`id`" });
-  const seen = execFileSync("sh", ["-c", `${lines}printf '%s|%s' "$A_FOLDER" "$A_LIST"`], {
+  const observed = execFileSync("sh", ["-c", `${lines}printf '%s|%s' "$A_FOLDER" "$A_LIST"`], {
     encoding: "utf8",
   });
-  expect(seen).toBe("/with space/it's|$HOME:`id`");
+  expect(observed).toBe("/with space/it's|$HOME:`id`");
 });

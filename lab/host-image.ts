@@ -1,7 +1,7 @@
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { attempt, run } from "../hosts/process.js";
+import { run, tryRun } from "../hosts/process.js";
 import { sha256 } from "../topology/sha256.js";
 import { docker, tryDocker } from "./docker.js";
 
@@ -19,7 +19,7 @@ const packages = [
 ];
 
 /** Script that runs in the new root file system before it is imported as an image. */
-const finish = `set -eu
+const finalizeScript = `set -eu
 rm -f /etc/ssh/ssh_host_* /etc/machine-id /etc/hostname /etc/resolv.conf
 rm -rf /var/cache/apt/archives/*.deb /var/lib/apt/lists/* /var/log/*.log /var/log/apt
 useradd --create-home --shell /bin/bash --groups docker deploy
@@ -44,7 +44,7 @@ export async function ensureHostImage(
   onLine: (line: string) => void = () => undefined,
 ): Promise<{ readonly reference: string; readonly found: boolean }> {
   const release = await machineRelease();
-  const inputs = sha256(JSON.stringify([release, packages, finish])).slice(0, 12);
+  const inputs = sha256(JSON.stringify([release, packages, finalizeScript])).slice(0, 12);
   const reference = `consortium-lab/host:${inputs}`;
   if ((await tryDocker(["image", "inspect", reference])).code === 0) return { reference, found: true };
   if (process.getuid?.() !== 0) {
@@ -65,7 +65,7 @@ export async function ensureHostImage(
       ],
       { onLine, timeoutSeconds: 1200 },
     );
-    await run(["chroot", folder, "/bin/sh", "-s"], { stdin: finish });
+    await run(["chroot", folder, "/bin/sh", "-s"], { stdin: finalizeScript });
     onLine("importing the image");
     await importRoot(folder, reference, inputs);
   } finally {
@@ -100,7 +100,7 @@ async function machineRelease(): Promise<Release> {
   if (codename === undefined || (id !== "debian" && id !== "ubuntu")) {
     throw new Error("lab hosts are built with debootstrap: run the lab on Debian or Ubuntu");
   }
-  const targets = await attempt([
+  const targets = await tryRun([
     "apt-get",
     "indextargets",
     "--format",
@@ -108,8 +108,7 @@ async function machineRelease(): Promise<Release> {
     "Created-By: Packages",
   ]);
   const mirror = mirrorOf(targets.stdout, codename);
-  if (mirror === undefined)
-    throw new Error(`apt has no package source for ${codename}. Run: apt-get update`);
+  if (mirror === undefined) throw new Error(`apt has no package source for ${codename}. Run: apt-get update`);
   return {
     codename,
     mirror,

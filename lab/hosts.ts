@@ -1,10 +1,10 @@
 import { mkdir, readFile, statfs, writeFile } from "node:fs/promises";
 import { availableParallelism, totalmem } from "node:os";
 import { inParallel } from "../hosts/in-parallel.js";
-import { root, source } from "../ops/checkout.js";
-import { checksumOf } from "../tools/checksum.js";
+import { checkoutPath, root } from "../ops/checkout.js";
+import { computeChecksum } from "../tools/checksum.js";
 import { ensureAgent } from "./agent.js";
-import { docker, inside, requireEngine, tryDocker } from "./docker.js";
+import { docker, execInHost, requireEngine, tryDocker } from "./docker.js";
 import { ensureHostImage } from "./host-image.js";
 import { ensureIdentity } from "./identity.js";
 import {
@@ -30,7 +30,12 @@ import { zoneOf } from "./names.js";
 import { ensureNetwork } from "./network.js";
 import { type HostStep, type PresentHost, planHosts } from "./plan.js";
 import { cgroupArguments, privilegeArguments } from "./privilege.js";
-import { type Promised, promiseEnvironment, promiseOf, promiseText } from "./promise.js";
+import {
+  capacityEnvironment,
+  formatCapacity,
+  parseCapacityLabel,
+  type SimulatedCapacity,
+} from "./simulated-capacity.js";
 
 /** Labels of a host container. */
 const nameLabel = "consortium.lab.host";
@@ -45,23 +50,23 @@ export interface UpOptions {
   /** Size of a dedicated disk for each new host, e.g. `4GiB`. If undefined, hosts share this machine's disk. */
   readonly disk: string | undefined;
   /** Simulated capacity. If undefined, existing hosts keep theirs and new hosts report real values. */
-  readonly promise: Promised | undefined;
-  readonly say: (line: string) => void;
+  readonly promise: SimulatedCapacity | undefined;
+  readonly logProgress: (line: string) => void;
 }
 
 /** Creates or starts the hosts, waits for sshd and the Docker engine on each, and writes the inventory. */
 export async function up(lab: Lab, options: UpOptions): Promise<Inventory> {
   await requireEngine();
-  const image = await ensureHostImage(options.say);
+  const image = await ensureHostImage(options.logProgress);
   const key = await ensureIdentity();
   const subnet = await ensureNetwork(lab);
   await ensureAgent();
-  const spec = await checksumOf(
-    ["init.sh", "promise.sh", "sshd.conf"].map((file) => source("lab", "host", file)),
+  const spec = await computeChecksum(
+    ["init.sh", "promise.sh", "sshd.conf"].map((file) => checkoutPath("lab", "host", file)),
     [image.reference, key],
   );
   const present = await presentHosts(lab);
-  const promise = options.promise && promiseText(options.promise);
+  const promise = options.promise && formatCapacity(options.promise);
   const steps = planHosts(options.names, present, subnet, spec, promise);
   const rights = [
     ...privilegeArguments(await readFile("/proc/self/status", "utf8")),
@@ -69,32 +74,32 @@ export async function up(lab: Lab, options: UpOptions): Promise<Inventory> {
   ];
   await inParallel(4, steps, async (step) => {
     if (step.action === "keep") return;
-    options.say(`${step.name}  ${step.address}  ${step.action}`);
+    options.logProgress(`${step.name}  ${step.address}  ${step.action}`);
     if (step.action === "start") return void (await docker(["start", containerOf(lab, step.name)]));
     const before = present.find((host) => host.name === step.name);
     // A recreated host keeps its data, and therefore its disk type.
     const disk = before ? before.disk : options.disk;
-    const promised = promiseOf(promise ?? before?.promise ?? "");
+    const promised = parseCapacityLabel(promise ?? before?.promise ?? "");
     if (disk !== undefined && promised.disk !== undefined)
       throw new Error(
         `${step.name}: has a dedicated disk of ${disk} and cannot simulate a disk of ${promised.disk}`,
       );
-    await make(lab, step, { image: image.reference, key, spec, rights, disk, promised });
+    await createHost(lab, step, { image: image.reference, key, spec, rights, disk, promised });
   });
   await inParallel(4, steps, (step) => waitReady(lab, step.name));
   return writeInventory(lab);
 }
 
-interface Making {
+interface HostSettings {
   readonly image: string;
   readonly key: string;
   readonly spec: string;
   readonly rights: readonly string[];
   readonly disk: string | undefined;
-  readonly promised: Promised;
+  readonly promised: SimulatedCapacity;
 }
 
-async function make(lab: Lab, step: HostStep, making: Making): Promise<void> {
+async function createHost(lab: Lab, step: HostStep, making: HostSettings): Promise<void> {
   const container = containerOf(lab, step.name);
   if (step.action === "replace") await docker(["rm", "--force", container]);
   const volume = volumeOf(lab, step.name);
@@ -117,8 +122,8 @@ async function make(lab: Lab, step: HostStep, making: Making): Promise<void> {
     `--label=${addressLabel}=${step.address}`,
     `--label=${specLabel}=${making.spec}`,
     `--label=${diskLabel}=${making.disk ?? ""}`,
-    `--label=${promiseLabel}=${promiseText(making.promised)}`,
-    ...promiseEnvironment(making.promised).map((line) => `--env=${line}`),
+    `--label=${promiseLabel}=${formatCapacity(making.promised)}`,
+    ...capacityEnvironment(making.promised).map((line) => `--env=${line}`),
     `--env=LAB_AUTHORIZED_KEY=${making.key}`,
     `--env=LAB_CGROUP_PARENT=/${container}`,
     ...diskArguments(making.disk),
@@ -129,9 +134,13 @@ async function make(lab: Lab, step: HostStep, making: Making): Promise<void> {
     ...making.rights,
     making.image,
   ]);
-  await docker(["cp", source("lab", "host", "init.sh"), `${container}:/usr/local/sbin/lab-init`]);
-  await docker(["cp", source("lab", "host", "promise.sh"), `${container}:/usr/local/sbin/lab-promise`]);
-  await docker(["cp", source("lab", "host", "sshd.conf"), `${container}:/etc/ssh/sshd_config.d/lab.conf`]);
+  await docker(["cp", checkoutPath("lab", "host", "init.sh"), `${container}:/usr/local/sbin/lab-init`]);
+  await docker(["cp", checkoutPath("lab", "host", "promise.sh"), `${container}:/usr/local/sbin/lab-promise`]);
+  await docker([
+    "cp",
+    checkoutPath("lab", "host", "sshd.conf"),
+    `${container}:/etc/ssh/sshd_config.d/lab.conf`,
+  ]);
   await docker(["start", container]);
 }
 
@@ -173,11 +182,11 @@ export async function waitReady(lab: Lab, name: string, seconds = 90): Promise<v
     "test -s /etc/ssh/ssh_host_ed25519_key.pub; docker version > /dev/null; exec 3<>/dev/tcp/127.0.0.1/22";
   const deadline = Date.now() + seconds * 1000;
   for (;;) {
-    const answer = await tryDocker(["exec", container, "bash", "-ec", probe], { timeoutSeconds: 20 });
-    if (answer.code === 0) return;
+    const response = await tryDocker(["exec", container, "bash", "-ec", probe], { timeoutSeconds: 20 });
+    if (response.code === 0) return;
     if (Date.now() > deadline) {
       const log = await tryDocker(["exec", container, "tail", "-n", "8", "/var/log/dockerd.log"]);
-      throw new Error(`lab host ${name} is not ready after ${seconds} s\n${answer.stderr}${log.stdout}`);
+      throw new Error(`lab host ${name} is not ready after ${seconds} s\n${response.stderr}${log.stdout}`);
     }
     await new Promise((resolve) => setTimeout(resolve, 300));
   }
@@ -196,8 +205,8 @@ export async function writeInventory(lab: Lab): Promise<Inventory> {
     4,
     running,
     async ({ name, address, promise }): Promise<[string, InventoryServer]> => {
-      const { cpus, memory, disk } = promiseOf(promise);
-      const key = await inside(containerOf(lab, name), "cat /etc/ssh/ssh_host_ed25519_key.pub");
+      const { cpus, memory, disk } = parseCapacityLabel(promise);
+      const key = await execInHost(containerOf(lab, name), "cat /etc/ssh/ssh_host_ed25519_key.pub");
       return [
         name,
         {

@@ -1,11 +1,11 @@
 import { mkdir, readFile } from "node:fs/promises";
-import { attempt, run } from "../hosts/process.js";
+import { run, tryRun } from "../hosts/process.js";
 import { identityFile, labFolder } from "./lab.js";
 
 /** Returns the lab's public SSH key. Generates the key pair on first use (ed25519, no passphrase, mode 0600). */
 export async function ensureIdentity(): Promise<string> {
   await mkdir(labFolder, { recursive: true, mode: 0o700 });
-  const found = await attempt(["test", "-f", identityFile]);
+  const found = await tryRun(["test", "-f", identityFile]);
   if (found.code !== 0) {
     await run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-C", "consortium-lab", "-f", identityFile]);
   }

@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { cached } from "../ops/checkout.js";
+import { cachePath } from "../ops/checkout.js";
 
 /** A lab on this machine. The names of all its resources include its name. */
 export interface Lab {
@@ -26,7 +26,7 @@ export function volumeOf(lab: Lab, host: string): string {
 }
 
 /** The current lab's directory: `.cache/lab`, with the suffix from `CONSORTIUM_LAB` if set. */
-export const labFolder: string = cached(currentLab().name.replace("consortium-", ""));
+export const labFolder: string = cachePath(currentLab().name.replace("consortium-", ""));
 /** The running hosts, in the format of `consortium:servers`. */
 export const inventoryFile: string = join(labFolder, "inventory.yaml");
 /** The private SSH key. The public key is in the same directory. */

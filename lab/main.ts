@@ -2,31 +2,31 @@ import { relative, resolve } from "node:path";
 import { Command } from "commander";
 import { stringify } from "yaml";
 import { root } from "../ops/checkout.js";
-import { outliveOutput } from "../ops/output.js";
+import { handleOutputErrors } from "../ops/output.js";
 import { stopEngine } from "../tools/engine.js";
 import { ensureAgent } from "./agent.js";
 import { requireEngine } from "./docker.js";
 import { down, downHosts, removeHostImages } from "./down.js";
 import { exportLines, labEnvironment } from "./environment.js";
 import type { FaultOptions } from "./faults/fault.js";
-import { faults, healFaults, makeFault } from "./faults/index.js";
+import { faults, healFaults, injectFault } from "./faults/index.js";
 import { up } from "./hosts.js";
 import { ensureImages } from "./images/build.js";
 import { imageGroupOf, imageGroups } from "./images/catalog.js";
 import { minorOf } from "./images/fabric.js";
-import { readRelease, releaseImages } from "./images/fabric-release.js";
+import { buildReleaseImages, readRelease } from "./images/fabric-release.js";
 import { kubernetesCommand } from "./kubernetes/command.js";
 import { currentLab, identityFile, inventoryFile } from "./lab.js";
 import { login } from "./login.js";
 import { checkNames, hostNames } from "./names.js";
-import { parsePromise } from "./promise.js";
+import { parseCapacityOption } from "./simulated-capacity.js";
 import { status } from "./status.js";
 import { ensureWefePackage } from "./wefe-package/build.js";
 
 const lab = currentLab();
-const say = (line: string) => console.error(line);
+const logProgress = (line: string) => console.error(line);
 
-outliveOutput();
+handleOutputErrors();
 
 const program = new Command("lab")
   .description("Disposable servers on this machine: containers with their own Docker engine and sshd.")
@@ -49,8 +49,8 @@ program
     const inventory = await up(lab, {
       names,
       disk: options.disk,
-      promise: options.promise === undefined ? undefined : parsePromise(options.promise),
-      say,
+      promise: options.promise === undefined ? undefined : parseCapacityOption(options.promise),
+      logProgress,
     });
     const { socket } = await ensureAgent();
     console.log(`${names.length} hosts ready in ${((Date.now() - begun) / 1000).toFixed(1)} s`);
@@ -69,12 +69,12 @@ program
   .action(async (names: string[], options: { images?: true; engine?: true }) => {
     if (names.length > 0) {
       await requireEngine();
-      await downHosts(lab, checkNames(names), say);
+      await downHosts(lab, checkNames(names), logProgress);
     } else {
-      await down(lab, say);
+      await down(lab, logProgress);
     }
-    if (options.images) await removeHostImages(say);
-    if (options.engine) say(await stopEngine());
+    if (options.images) await removeHostImages(logProgress);
+    if (options.engine) logProgress(await stopEngine());
   });
 
 program
@@ -112,7 +112,7 @@ program
   .action(async (group: string, options: { fabricPrograms?: string }) => {
     if (options.fabricPrograms !== undefined) {
       const release = await readRelease(resolve(options.fabricPrograms));
-      const archives = await releaseImages(release, say);
+      const archives = await buildReleaseImages(release, logProgress);
       const lines = {
         "consortium:images": { archives },
         "consortium:fabric": { version: minorOf(release) },
@@ -120,7 +120,7 @@ program
       return console.log(stringify(lines).trimEnd());
     }
     const chosen = imageGroupOf(group);
-    const built = await ensureImages(chosen, say);
+    const built = await ensureImages(chosen, logProgress);
     console.log(built.length === 0 ? `${group}: nothing to build` : `${group}: built ${built.join(", ")}`);
   });
 
@@ -130,7 +130,7 @@ program
     "build the WeFe package fixture (not the vendor's package) and its images, and print their configuration",
   )
   .action(async () => {
-    const { deploy, arch, images, checksums } = await ensureWefePackage(say);
+    const { deploy, arch, images, checksums } = await ensureWefePackage(logProgress);
     const lines = {
       "consortium:wefe": {
         package: {
@@ -172,11 +172,11 @@ program
       throw new Error("--offset: must be an integer number of seconds, e.g. -600");
     const options = offset === undefined ? rest : { ...rest, offsetSeconds: offset };
     const chosen =
-      name === "heal" ? await healFaults(lab, hosts) : await makeFault(lab, name, hosts, options);
+      name === "heal" ? await healFaults(lab, hosts) : await injectFault(lab, name, hosts, options);
     console.log(`${name}: ${chosen.join(" ")}`);
   });
 
-program.addCommand(kubernetesCommand(say));
+program.addCommand(kubernetesCommand(logProgress));
 
 await program.parseAsync().catch((error: unknown) => {
   console.error(error instanceof Error ? error.message : error);

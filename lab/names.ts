@@ -2,14 +2,16 @@
 export type Zone = "a" | "b" | "c" | "d";
 
 /** The thirteen servers of the reference network. */
-export const thirteen: readonly string[] = [..."zk1 zk2 zk3 k1 k2 k3 k4 o1 o2 o3 p1 p2 p3".split(" ")];
+export const referenceHostNames: readonly string[] = [
+  ..."zk1 zk2 zk3 k1 k2 k3 k4 o1 o2 o3 p1 p2 p3".split(" "),
+];
 
 /** Returns the reference network's host names for 13, otherwise `s1` … `sN`. */
 export function hostNames(count: number): string[] {
   if (!Number.isInteger(count) || count < 1 || count > 100) {
     throw new Error(`--hosts ${count}: must be an integer from 1 to 100`);
   }
-  if (count === thirteen.length) return [...thirteen];
+  if (count === referenceHostNames.length) return [...referenceHostNames];
   return Array.from({ length: count }, (_, index) => `s${index + 1}`);
 }
 

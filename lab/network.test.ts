@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { root } from "../ops/checkout.js";
-import { judgeOwner } from "./network.js";
+import { determineOwner } from "./network.js";
 
 const lab = { name: "consortium-lab" };
 
@@ -9,7 +9,7 @@ test.each([
   { home: root, hosts: "none", owner: "us" },
   { home: "/elsewhere", hosts: "none", owner: "nobody" },
 ] as const)("a lab created by $home with hosts=$hosts has the owner $owner", ({ home, hosts, owner }) => {
-  expect(judgeOwner(lab, { home, hosts })).toBe(owner);
+  expect(determineOwner(lab, { home, hosts })).toBe(owner);
 });
 
 test.each([
@@ -17,5 +17,5 @@ test.each([
   { home: undefined, hosts: "none", says: "exists and does not belong to a lab" },
   { home: undefined, hosts: "some", says: "exists and does not belong to a lab" },
 ] as const)("a lab created by $home with hosts=$hosts is rejected", ({ home, hosts, says }) => {
-  expect(() => judgeOwner(lab, { home, hosts })).toThrow(says);
+  expect(() => determineOwner(lab, { home, hosts })).toThrow(says);
 });

@@ -1,4 +1,4 @@
-import { attempt } from "../hosts/process.js";
+import { tryRun } from "../hosts/process.js";
 import { root } from "../ops/checkout.js";
 import { docker, tryDocker } from "./docker.js";
 import { homeLabel, type Lab, labLabel } from "./lab.js";
@@ -12,7 +12,7 @@ interface NetworkInspection {
 /** Finds the lab's network, or creates it on an unused subnet. Returns the subnet. */
 export async function ensureNetwork(lab: Lab): Promise<string> {
   const present = await inspect(lab);
-  if (present && (await ownerOf(lab, present)) === "us") {
+  if (present && (await inspectOwner(lab, present)) === "us") {
     const subnet = present.IPAM.Config?.[0]?.Subnet;
     if (subnet === undefined) throw new Error(`network ${lab.name} has no subnet`);
     return subnet;
@@ -35,9 +35,9 @@ export async function ensureNetwork(lab: Lab): Promise<string> {
  * Throws if the lab belongs to another checkout (which has a different key and inventory), or if an unrelated network
  * has the lab's name.
  */
-export async function refuseForeign(lab: Lab): Promise<void> {
+export async function requireLabOwnership(lab: Lab): Promise<void> {
   const present = await inspect(lab);
-  if (present) await ownerOf(lab, present);
+  if (present) await inspectOwner(lab, present);
 }
 
 async function inspect(lab: Lab): Promise<NetworkInspection | undefined> {
@@ -47,7 +47,7 @@ async function inspect(lab: Lab): Promise<NetworkInspection | undefined> {
   return network;
 }
 
-async function ownerOf(lab: Lab, network: NetworkInspection): Promise<"us" | "nobody"> {
+async function inspectOwner(lab: Lab, network: NetworkInspection): Promise<"us" | "nobody"> {
   const hosts = await docker([
     "container",
     "ls",
@@ -55,7 +55,10 @@ async function ownerOf(lab: Lab, network: NetworkInspection): Promise<"us" | "no
     "--quiet",
     `--filter=label=${labLabel}=${lab.name}`,
   ]);
-  return judgeOwner(lab, { home: network.Labels?.[homeLabel], hosts: hosts.trim() === "" ? "none" : "some" });
+  return determineOwner(lab, {
+    home: network.Labels?.[homeLabel],
+    hosts: hosts.trim() === "" ? "none" : "some",
+  });
 }
 
 /**
@@ -63,7 +66,7 @@ async function ownerOf(lab: Lab, network: NetworkInspection): Promise<"us" | "no
  * @param found the checkout that created the network, if any, and whether the lab has hosts, including stopped ones
  * @throws Error if the network has another owner
  */
-export function judgeOwner(
+export function determineOwner(
   lab: Lab,
   found: { readonly home: string | undefined; readonly hosts: "none" | "some" },
 ): "us" | "nobody" {
@@ -89,8 +92,8 @@ async function takenNetworks(): Promise<string[]> {
 
 /** Lists the networks that this machine has a route to or an address on. */
 export async function routedNetworks(): Promise<string[]> {
-  const routes = await attempt(["ip", "-4", "-o", "route", "show", "table", "all"]);
-  const addresses = await attempt(["ip", "-4", "-o", "addr"]);
+  const routes = await tryRun(["ip", "-4", "-o", "route", "show", "table", "all"]);
+  const addresses = await tryRun(["ip", "-4", "-o", "addr"]);
   const words = `${routes.stdout} ${addresses.stdout}`.split(/\s+/);
   return words.filter((word) => /^\d+\.\d+\.\d+\.\d+(\/\d+)?$/.test(word) && word !== "0.0.0.0/0");
 }

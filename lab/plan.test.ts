@@ -10,8 +10,8 @@ const host = (name: string, address: string, more: Partial<PresentHost> = {}): P
   promise: "",
   ...more,
 });
-const plan = (wanted: string[], present: PresentHost[], promise?: string) =>
-  planHosts(wanted, present, "10.231.0.0/24", "now", promise).map(
+const plan = (desired: string[], present: PresentHost[], promise?: string) =>
+  planHosts(desired, present, "10.231.0.0/24", "now", promise).map(
     ({ name, address, action }) => `${name} ${address} ${action}`,
   );
 

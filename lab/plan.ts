@@ -26,18 +26,18 @@ export interface HostStep {
  * simulated capacity are replaced.
  */
 export function planHosts(
-  wanted: readonly string[],
+  desired: readonly string[],
   present: readonly PresentHost[],
   subnet: string,
   spec: string,
   promise: string | undefined,
 ): HostStep[] {
   const taken = new Set(present.map((host) => host.address));
-  return wanted.map((name) => {
+  return desired.map((name) => {
     const host = present.find((candidate) => candidate.name === name);
     if (host) {
-      const told = promise ?? host.promise;
-      if (host.spec !== spec || host.promise !== told)
+      const reported = promise ?? host.promise;
+      if (host.spec !== spec || host.promise !== reported)
         return { name, address: host.address, action: "replace" };
       return { name, address: host.address, action: host.running ? "keep" : "start" };
     }

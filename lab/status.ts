@@ -1,5 +1,5 @@
 import { inParallel } from "../hosts/in-parallel.js";
-import { inside, tryDocker } from "./docker.js";
+import { execInHost, tryDocker } from "./docker.js";
 import { presentHosts } from "./hosts.js";
 import { containerOf, type Lab } from "./lab.js";
 
@@ -45,7 +45,7 @@ export async function status(lab: Lab): Promise<HostStatus[]> {
 
 /** Counts the SSH logins (one per handshake) that a host has accepted since it was created. */
 export async function acceptedLogins(lab: Lab, name: string): Promise<number> {
-  const count = await inside(
+  const count = await execInHost(
     containerOf(lab, name),
     "grep -c '^Accepted publickey' /var/log/sshd-auth.log || true",
   );

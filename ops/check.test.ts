@@ -1,19 +1,28 @@
 import { describe, expect, test } from "vitest";
-import { about, fail, pass, warn } from "../steps/preflight/report.js";
-import { isNoStack, jsonOf, preflightText, statusOf, withStackOfFile } from "./check.js";
+import { fail, pass, warn, withSubject } from "../steps/preflight/report.js";
+import {
+  isNoStack,
+  preflightExitStatus,
+  preflightJson,
+  preflightText,
+  withStackFromFileName,
+} from "./check.js";
 
-const good = pass("clock", "right", "within 1 s of this machine");
+const valid = pass("clock", "right", "within 1 s of this machine");
 const odd = warn("disk free", "20 GiB (10 %)", "15 % beside our data", "free space");
-const bad = about(9092, fail("port", "taken by java", "free on 10.0.1.21 for kafka1 client", "stop it"));
+const bad = withSubject(
+  9092,
+  fail("port", "taken by java", "free on 10.0.1.21 for kafka1 client", "stop it"),
+);
 
 test.each([
-  { rows: [good], status: 0 },
-  { rows: [good, odd], status: 0 },
-  { rows: [good, odd, bad], status: 1 },
+  { rows: [valid], status: 0 },
+  { rows: [valid, odd], status: 0 },
+  { rows: [valid, odd, bad], status: 1 },
 ])("only a failed check causes exit status 1: $status", ({ rows, status }) => {
   expect(
-    statusOf([
-      { server: "k1", rows: [good] },
+    preflightExitStatus([
+      { server: "k1", rows: [valid] },
       { server: "k2", rows },
     ]),
   ).toBe(status);
@@ -21,8 +30,8 @@ test.each([
 
 test("the text report lists every check per server, worst first, with totals", () => {
   const text = preflightText("prod", [
-    { server: "k1", rows: [good, bad] },
-    { server: "k2", rows: [good, odd] },
+    { server: "k1", rows: [valid, bad] },
+    { server: "k2", rows: [valid, odd] },
   ]);
   expect(text).toBe(`SERVER  RESULT  CHECK      FOUND          WANTED                               REMEDY
 k1      fail    port 9092  taken by java  free on 10.0.1.21 for kafka1 client  stop it
@@ -36,9 +45,9 @@ stack prod, 2 servers: 2 passed, 1 warning, 1 failed
 
 test("the JSON report has the overall result, each server's result and every row with its subject", () => {
   const json: unknown = JSON.parse(
-    jsonOf("prod", undefined, [
+    preflightJson("prod", undefined, [
       { server: "k1", rows: [bad] },
-      { server: "k2", rows: [good] },
+      { server: "k2", rows: [valid] },
     ]),
   );
   expect(json).toEqual({
@@ -84,7 +93,7 @@ describe("the stack name defaults to the one in the file name", () => {
     { options: { file: "network.yaml" }, stack: undefined },
     { options: {}, stack: undefined },
   ])("$options: $stack", ({ options, stack }) => {
-    expect(withStackOfFile(options).stack).toBe(stack);
+    expect(withStackFromFileName(options).stack).toBe(stack);
   });
 });
 

@@ -11,14 +11,14 @@ import {
   type Verdict,
   worst,
 } from "../steps/preflight/report.js";
-import { writtenImages } from "../topology/kubernetes/images.js";
+import { configuredPodImages } from "../topology/kubernetes/images.js";
 import { hasCluster } from "../topology/model/plan.js";
-import { placeOf, type StackPlace, stackOf } from "./place.js";
+import { type CliCommand, type ExitStatus, type SetExitStatus, UsageError } from "./cli-command.js";
 import { attemptPulumi } from "./pulumi.js";
 import { selectionHelp, selectServices, servicesArgument } from "./selection.js";
+import { loadPlanAndSettings, resolveStack, type StackRef } from "./stack-ref.js";
 import { networkOf, type StateExport } from "./state.js";
 import { type Paint, paintFor, plain, type Style, table } from "./table.js";
-import { type ExitStatus, type Finish, UsageError, type Verb } from "./verb.js";
 
 const details = `
 Runs the preflight checks of pulumi up on the servers of the selected services (default: all): login, operating
@@ -41,8 +41,8 @@ interface CheckOptions {
   readonly json?: true;
 }
 
-export const check: Verb = {
-  register(program: Command, finish: Finish): void {
+export const check: CliCommand = {
+  register(program: Command, finish: SetExitStatus): void {
     program
       .command("check")
       .summary("Run preflight checks")
@@ -53,15 +53,15 @@ export const check: Verb = {
       .option("--json", "print the report as JSON {stack, network, result, servers}")
       .addHelpText("after", details)
       .action(async (patterns: string[], options: CheckOptions) => {
-        const place = await placeOf(withStackOfFile(options));
-        const { plan, settings } = await stackOf(place);
+        const place = await resolveStack(withStackFromFileName(options));
+        const { plan, settings } = await loadPlanAndSettings(place);
         const chosen = new Set(selectServices(plan, patterns).map(({ server }) => server));
-        const network = await networkIn(place);
+        const network = await readNetworkId(place);
         // Loaded on demand, so that other commands do not load SSH.
         const { runPreflight } = await import("../steps/preflight/run.js");
         const { preflightSpec } = await import("../steps/preflight/specs.js");
         const reports = hasCluster(plan)
-          ? [await checkCluster(clusterCheckSpec(plan, writtenImages(settings.images), network))]
+          ? [await checkCluster(clusterCheckSpec(plan, configuredPodImages(settings.images), network))]
           : await Promise.all(
               plan.servers
                 .filter(({ name }) => chosen.has(name))
@@ -69,16 +69,16 @@ export const check: Verb = {
             );
         process.stdout.write(
           options.json
-            ? jsonOf(place.label, network, reports)
+            ? preflightJson(place.label, network, reports)
             : preflightText(place.label, reports, paintFor(process.stdout)),
         );
-        finish(statusOf(reports));
+        finish(preflightExitStatus(reports));
       });
   },
 };
 
 /** Takes the stack's name from the file name, so that `--file` is enough before the stack exists. */
-export function withStackOfFile(options: CheckOptions): CheckOptions {
+export function withStackFromFileName(options: CheckOptions): CheckOptions {
   const named = options.file === undefined ? undefined : stackOfFile(options.file);
   return options.stack !== undefined || named === undefined ? options : { ...options, stack: named };
 }
@@ -87,7 +87,7 @@ export function withStackOfFile(options: CheckOptions): CheckOptions {
  * Reads the network ID from the state. Returns undefined before the first `up` or if the stack does not exist.
  * @throws UsageError when the state cannot be read, because ownership of containers and volumes is then unknown
  */
-async function networkIn({ stack, folder }: StackPlace): Promise<string | undefined> {
+async function readNetworkId({ stack, folder }: StackRef): Promise<string | undefined> {
   const { code, stdout, stderr } = await attemptPulumi(["stack", "export", "--non-interactive"], {
     stack,
     folder,
@@ -106,7 +106,7 @@ export function isNoStack(stderr: string): boolean {
 }
 
 /** Returns the exit status for the worst result. A warning is not a failure. */
-export function statusOf(reports: readonly PreflightReport[]): ExitStatus {
+export function preflightExitStatus(reports: readonly PreflightReport[]): ExitStatus {
   return worst(reports) === "fail" ? 1 : 0;
 }
 
@@ -130,7 +130,7 @@ export function preflightText(
 }
 
 /** Formats the report as JSON. */
-export function jsonOf(
+export function preflightJson(
   stack: string,
   network: string | undefined,
   reports: readonly PreflightReport[],

@@ -8,11 +8,11 @@ export const root: string = dirname(dirname(fileURLToPath(import.meta.url)));
 export const cache: string = join(root, ".cache");
 
 /** Returns a path under `.cache/`. */
-export function cached(...parts: string[]): string {
+export function cachePath(...parts: string[]): string {
   return join(cache, ...parts);
 }
 
 /** Returns a path in the checkout. */
-export function source(...parts: string[]): string {
+export function checkoutPath(...parts: string[]): string {
   return join(root, ...parts);
 }

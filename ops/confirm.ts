@@ -1,4 +1,4 @@
-import { dialogue } from "./dialogue.js";
+import { createPrompt } from "./prompt.js";
 
 /**
  * Prompts on the terminal and returns whether the user typed the expected word. Without a terminal it returns false and
@@ -11,7 +11,7 @@ export async function confirm(question: string, expected: string): Promise<boole
     );
     return false;
   }
-  const terminal = dialogue();
+  const terminal = createPrompt();
   try {
     if ((await terminal.question(`${question} `)).trim() === expected) return true;
     process.stderr.write("nothing was changed\n");

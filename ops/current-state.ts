@@ -2,15 +2,15 @@ import { messageOf } from "../hosts/ssh/errors.js";
 import { type RevisionSpec, requireCurrent, StaleStateError, withRevisionStores } from "../steps/revision.js";
 import type { Plan } from "../topology/model/plan.js";
 import { storedSteps } from "../topology/model/state.js";
-import { exportState, type StackPlace } from "./place.js";
+import { UsageError } from "./cli-command.js";
+import { exportState, type StackRef } from "./stack-ref.js";
 import { networkOf, type StateExport } from "./state.js";
-import { UsageError } from "./verb.js";
 
 /**
  * Exports the stack's state and checks that it is current. Used by commands that make changes based on it.
  * @throws StaleStateError if the network was updated from a newer state; UsageError if that cannot be checked
  */
-export async function currentState(place: StackPlace, plan: Plan): Promise<StateExport> {
+export async function readCurrentState(place: StackRef, plan: Plan): Promise<StateExport> {
   const state = await exportState(place);
   const spec = revisionSpec(plan, state);
   if (spec)

@@ -1,11 +1,11 @@
-import { keyed } from "../steps/drift/inspected.js";
+import { parseKeyValuePairs } from "../steps/drift/inspected.js";
 import { bindText } from "../topology/drift/bind-text.js";
-import { rightsText } from "../topology/drift/rights.js";
+import { formatPrivileges } from "../topology/drift/privileges.js";
 import type { ContainerSettings, DesiredContainer } from "../topology/drift/types.js";
 import { knownRoles, traitsOf } from "../topology/networks.js";
 import { sha256 } from "../topology/sha256.js";
-import { holdsSecret, revealed } from "./revealed.js";
 import type { StateResource } from "./state.js";
+import { holdsSecret, revealSecrets } from "./state-secrets.js";
 
 /** Inputs of a container, as `components/service` writes them to the state. */
 interface ContainerInputs {
@@ -47,7 +47,7 @@ interface ContainerInputs {
 }
 
 /** The inputs from which each compared setting is derived. A setting is secret if any of its inputs is. */
-const madeOf: Readonly<Record<keyof ContainerSettings, readonly (keyof ContainerInputs)[]>> = {
+const settingInputs: Readonly<Record<keyof ContainerSettings, readonly (keyof ContainerInputs)[]>> = {
   image: ["image"],
   spec: ["labels"],
   entrypoint: ["entrypoints"],
@@ -68,13 +68,13 @@ const madeOf: Readonly<Record<keyof ContainerSettings, readonly (keyof Container
 
 /** Returns the settings that the state marks as secret. */
 function secretSettings(inputs: StateResource["inputs"] = {}): Pick<DesiredContainer, "secret"> {
-  const all = Object.keys(madeOf) as (keyof ContainerSettings)[];
-  const secret = all.filter((setting) => madeOf[setting].some((input) => holdsSecret(inputs[input])));
+  const all = Object.keys(settingInputs) as (keyof ContainerSettings)[];
+  const secret = all.filter((setting) => settingInputs[setting].some((input) => holdsSecret(inputs[input])));
   return secret.length === 0 ? {} : { secret };
 }
 
 /** Builds the desired container from its inputs in the state. Secrets are in plain text and flagged. */
-export function containerByState(server: string, { id, inputs }: StateResource): DesiredContainer {
+export function containerFromState(server: string, { id, inputs }: StateResource): DesiredContainer {
   const { uploads, ...rest } = inputs ?? {};
   const {
     name,
@@ -97,8 +97,8 @@ export function containerByState(server: string, { id, inputs }: StateResource):
     memory = 0,
     cpus = "0",
     restart = "no",
-  } = revealed(rest) as ContainerInputs;
-  const label = (wanted: string) => labels.find((one) => one.label === wanted)?.value;
+  } = revealSecrets(rest) as ContainerInputs;
+  const label = (desired: string) => labels.find((one) => one.label === desired)?.value;
   const spec = label("consortium.spec");
   return {
     server,
@@ -110,7 +110,7 @@ export function containerByState(server: string, { id, inputs }: StateResource):
       ...(entrypoints === undefined ? {} : { entrypoint: entrypoints }),
       ...(command === undefined ? {} : { command }),
       ...(user === undefined ? {} : { user }),
-      rights: rightsText({
+      rights: formatPrivileges({
         privileged,
         added: capabilities?.adds,
         dropped: capabilities?.drops,
@@ -122,7 +122,7 @@ export function containerByState(server: string, { id, inputs }: StateResource):
         securityOptions: securityOpts,
         pidMode,
       }),
-      env: keyed(envs, "="),
+      env: parseKeyValuePairs(envs, "="),
       hosts: Object.fromEntries(hosts.map(({ host, ip }) => [host, ip])),
       volumes: Object.fromEntries(
         volumes.flatMap(({ volumeName, containerPath }) =>
@@ -144,7 +144,7 @@ export function containerByState(server: string, { id, inputs }: StateResource):
       restart,
     },
     ...secretSettings(inputs),
-    files: filesOf(revealed(uploads) as ContainerInputs["uploads"], label("consortium.role") ?? ""),
+    files: filesOf(revealSecrets(uploads) as ContainerInputs["uploads"], label("consortium.role") ?? ""),
   };
 }
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { desiredByState } from "./drift-desired.js";
+import { desiredFromState } from "./drift-desired.js";
 import { desiredChannels } from "./fabric/drift-channels.js";
 import type { StateExport, StateResource } from "./state.js";
 
@@ -64,7 +64,7 @@ test("a desired container has its inputs' settings, its provider's server and it
     { file: "/etc/key", content: "PEM" },
     { file: "/etc/block", contentBase64: "UEVN" },
   ]);
-  expect(desiredByState("prod", stateOf(networkId, container(uploads)))).toEqual({
+  expect(desiredFromState("prod", stateOf(networkId, container(uploads)))).toEqual({
     stack: "prod",
     network: "3f9a",
     containers: [
@@ -111,7 +111,7 @@ test.each([
 ])("the environment is flagged secret and keeps its values with $title secret", ({ envs }) => {
   const one = container([]);
   const state = stateOf({ ...one, inputs: { ...one.inputs, envs, command: secretOf(["-p", "x"]) } });
-  expect(desiredByState("prod", state).containers[0]).toMatchObject({
+  expect(desiredFromState("prod", state).containers[0]).toMatchObject({
     settings: { env: { A: "1" }, command: ["-p", "x"] },
     secret: ["command", "env"],
   });
@@ -129,7 +129,7 @@ test("a container's desired privileges come from its inputs", () => {
     pidMode: "host",
   };
   const state = stateOf({ ...one, inputs: { ...one.inputs, ...free } });
-  expect(desiredByState("prod", state).containers[0]?.settings).toMatchObject({
+  expect(desiredFromState("prod", state).containers[0]?.settings).toMatchObject({
     entrypoint: ["/bin/sh"],
     user: "1000:1000",
     rights: {
@@ -144,23 +144,23 @@ test("a container's desired privileges come from its inputs", () => {
 });
 
 test("files whose contents stay encrypted are not compared", () =>
-  expect(desiredByState("prod", stateOf(container(encrypted))).containers[0]?.files).toEqual({}));
+  expect(desiredFromState("prod", stateOf(container(encrypted))).containers[0]?.files).toEqual({}));
 
 test("the file that CouchDB rewrites on startup is not compared", () => {
   const uploads = [
     { file: "/opt/couchdb/etc/local.d/10-consortium.ini", content: "PEM" },
     { file: "/opt/couchdb/etc/local.d/docker.ini", content: "PEM" },
   ];
-  const files = desiredByState("prod", stateOf(container(uploads, "couchdb"))).containers[0]?.files;
+  const files = desiredFromState("prod", stateOf(container(uploads, "couchdb"))).containers[0]?.files;
   expect(Object.keys(files ?? {})).toEqual(["/opt/couchdb/etc/local.d/10-consortium.ini"]);
 });
 
 test.each([{ pendingReplacement: true }, { delete: true }])("a resource with %o is not desired", (half) =>
-  expect(desiredByState("prod", stateOf({ ...container([]), ...half })).containers).toEqual([]),
+  expect(desiredFromState("prod", stateOf({ ...container([]), ...half })).containers).toEqual([]),
 );
 
 test("desired images, volumes and hosts come from the state", () => {
-  const desired = desiredByState(
+  const desired = desiredFromState(
     "prod",
     stateOf(
       {
@@ -214,7 +214,7 @@ test("a desired container includes its Docker network, published ports and bind 
     provider,
     inputs: { name: "prod-wefe", ipamConfigs: [{ subnet: "172.30.0.0/16", gateway: "172.30.0.1" }] },
   };
-  const { containers, bridges } = desiredByState("prod", stateOf(network, bridged));
+  const { containers, bridges } = desiredFromState("prod", stateOf(network, bridged));
   expect(containers[0]?.settings).toMatchObject({
     volumes: { "/data": "prod-mysql-data" },
     network: "bridge",

@@ -1,14 +1,14 @@
-import { stampOf } from "../topology/drift/stamp.js";
+import { markerHashOf } from "../topology/drift/marker.js";
 import type { Desired, DesiredHost } from "../topology/drift/types.js";
-import { containerByState } from "./drift-container.js";
-import { revealed } from "./revealed.js";
+import { containerFromState } from "./drift-container.js";
 import { nameIn, networkOf, type StateExport, type StateResource, serverOf, stepsOf } from "./state.js";
+import { revealSecrets } from "./state-secrets.js";
 
 /**
  * Builds the desired server state from the Pulumi state: containers, images, volumes and host preparation. Files that
  * contain keys are compared only if the export has secrets in plain text.
  */
-export function desiredByState(stack: string, state: StateExport): Desired {
+export function desiredFromState(stack: string, state: StateExport): Desired {
   const resources = (state.deployment?.resources ?? []).filter(
     (one) => one.delete !== true && one.pendingReplacement !== true,
   );
@@ -22,7 +22,7 @@ export function desiredByState(stack: string, state: StateExport): Desired {
     stack,
     ...(network === undefined ? {} : { network }),
     containers: ofType("docker:index/container:Container").map(({ server, resource }) =>
-      containerByState(server, resource),
+      containerFromState(server, resource),
     ),
     images: ofType("docker:index/remoteImage:RemoteImage").map(({ server, resource }) => {
       const id = resource.outputs?.imageId;
@@ -38,7 +38,7 @@ export function desiredByState(stack: string, state: StateExport): Desired {
     })),
     bridges: ofType("docker:index/network:Network").map(({ server, resource }) => ({
       server,
-      ...bridgeOf(revealed(resource.inputs) as BridgeInputs),
+      ...bridgeOf(revealSecrets(resource.inputs) as BridgeInputs),
     })),
     hosts: hostsOf(resources, state),
   };
@@ -56,7 +56,7 @@ function bridgeOf({ name, ipamConfigs = [] }: BridgeInputs) {
 
 /** Returns each prepared server with the checksum of its preparation script and its bootstrapped quorums. */
 function hostsOf(resources: readonly StateResource[], state: StateExport): DesiredHost[] {
-  const formed = stepsOf(state)
+  const bootstrapped = stepsOf(state)
     .filter(({ step }) => step === "formed")
     .flatMap(({ spec }) => {
       const { name, members } = spec.quorum as {
@@ -69,13 +69,13 @@ function hostsOf(resources: readonly StateResource[], state: StateExport): Desir
     const name = nameIn(resource.urn);
     if (resource.type !== "command:remote:Command" || !name.endsWith("-prepare")) return [];
     const server = name.slice(0, -"-prepare".length);
-    const stdin = revealed(resource.inputs?.stdin);
-    const script = typeof stdin === "string" ? stampOf(stdin, "prepare") : undefined;
+    const stdin = revealSecrets(resource.inputs?.stdin);
+    const script = typeof stdin === "string" ? markerHashOf(stdin, "prepare") : undefined;
     return [
       {
         server,
         ...(script === undefined ? {} : { script }),
-        formed: [...new Set(formed.filter((one) => one.server === server).map(({ quorum }) => quorum))],
+        formed: [...new Set(bootstrapped.filter((one) => one.server === server).map(({ quorum }) => quorum))],
       },
     ];
   });

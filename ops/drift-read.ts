@@ -1,5 +1,5 @@
+import { interactiveDialPolicy } from "../hosts/fail-fast-pool.js";
 import type { FleetServer } from "../hosts/fleet.js";
-import { impatient } from "../hosts/round.js";
 import { rootShell } from "../hosts/shell.js";
 import { messageOf } from "../hosts/ssh/errors.js";
 import { dial } from "../hosts/ssh/index.js";
@@ -7,43 +7,46 @@ import { parseProbe, probeScript } from "../steps/drift/probe.js";
 import type { ActualServer, Desired } from "../topology/drift/types.js";
 
 /** A failed query and its cause. */
-export interface NotAsked {
+export interface FailedQuery {
   readonly what: string;
   readonly reason: string;
 }
 
 /** The observed state of the servers, and the servers that could not be queried. */
-export interface SeenFleet {
+export interface ObservedFleet {
   readonly seen: Readonly<Record<string, ActualServer>>;
-  readonly notAsked: readonly NotAsked[];
+  readonly notAsked: readonly FailedQuery[];
 }
 
 /** Inspects all servers in parallel, with one script each. An unreachable server does not affect the others. */
-export async function seeServers(desired: Desired, servers: readonly FleetServer[]): Promise<SeenFleet> {
-  const seen: Record<string, ActualServer> = {};
-  const notAsked: NotAsked[] = [];
+export async function observeServers(
+  desired: Desired,
+  servers: readonly FleetServer[],
+): Promise<ObservedFleet> {
+  const observed: Record<string, ActualServer> = {};
+  const notAsked: FailedQuery[] = [];
   await Promise.all(
     servers.map(async (server) => {
       try {
-        seen[server.name] = await seeServer(desired, server);
+        observed[server.name] = await observeServer(desired, server);
       } catch (error) {
         notAsked.push({ what: `server ${server.name}`, reason: reasonOf(error) });
       }
     }),
   );
-  return { seen, notAsked };
+  return { seen: observed, notAsked };
 }
 
-async function seeServer(desired: Desired, { name, ssh }: FleetServer): Promise<ActualServer> {
-  const link = await dial(ssh, impatient);
+async function observeServer(desired: Desired, { name, ssh }: FleetServer): Promise<ActualServer> {
+  const connection = await dial(ssh, interactiveDialPolicy);
   try {
-    const { code, stdout, stderr } = await link.exec(rootShell(ssh.user), {
+    const { code, stdout, stderr } = await connection.exec(rootShell(ssh.user), {
       stdin: probeScript(desired, name),
     });
     if (code !== 0) throw new Error(`exit status ${code}: ${stderr.trim().split("\n").slice(-3).join("; ")}`);
     return parseProbe(stdout);
   } finally {
-    await link.close();
+    await connection.close();
   }
 }
 

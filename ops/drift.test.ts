@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { type DriftReport, driftText, statusOf } from "./drift.js";
+import { type DriftReport, driftExitStatus, driftText } from "./drift.js";
 
 const clean: DriftReport = { stack: "prod", network: "3f9a", drift: [], notAsked: [], notShown: [] };
 const drifted: DriftReport = {
@@ -15,15 +15,19 @@ const drifted: DriftReport = {
     },
   ],
 };
-const away = { what: "server k2", reason: "nothing answers" };
+const unreachable = { what: "server k2", reason: "nothing answers" };
 
 test.each([
   { title: "nothing differs", report: clean, status: 0 },
   { title: "something differs", report: drifted, status: 1 },
-  { title: "a server could not be queried", report: { ...clean, notAsked: [away] }, status: 2 },
-  { title: "there is drift and the report is incomplete", report: { ...drifted, notAsked: [away] }, status: 2 },
+  { title: "a server could not be queried", report: { ...clean, notAsked: [unreachable] }, status: 2 },
+  {
+    title: "there is drift and the report is incomplete",
+    report: { ...drifted, notAsked: [unreachable] },
+    status: 2,
+  },
   { title: "a comparison is skipped for lack of state", report: { ...clean, notShown: ["keys"] }, status: 0 },
-])("$title: exit status $status", ({ report, status }) => expect(statusOf(report)).toBe(status));
+])("$title: exit status $status", ({ report, status }) => expect(driftExitStatus(report)).toBe(status));
 
 test("a report without drift is one line", () => expect(driftText(clean)).toBe("stack prod: no drift\n"));
 
@@ -40,7 +44,9 @@ test("a server's error message cannot add lines to the report", () => {
 });
 
 test("differences are shown in a table, followed by failed queries and skipped comparisons", () => {
-  expect(driftText({ ...drifted, notAsked: [away], notShown: ["channels: no output"] }).split("\n")).toEqual([
+  expect(
+    driftText({ ...drifted, notAsked: [unreachable], notShown: ["channels: no output"] }).split("\n"),
+  ).toEqual([
     "SERVER  KIND       NAME         EXPECTED  FOUND    REMEDY",
     "k1      container  prod-kafka1  running   missing  pulumi up --refresh makes it again on its volume",
     "server k2 could not be queried: nothing answers",

@@ -1,25 +1,25 @@
 import type { Command } from "commander";
 import { lastLines } from "../hosts/process.js";
-import { shown } from "../hosts/shown.js";
+import { sanitize } from "../hosts/sanitize.js";
 import { certificateDrift } from "../topology/drift/certificates.js";
-import { inOrder, serverDrift } from "../topology/drift/compare.js";
+import { serverDrift, sortDrift } from "../topology/drift/compare.js";
 import { desiredByPlan } from "../topology/drift/from-plan.js";
 import type { ActualServers, Desired, Drift } from "../topology/drift/types.js";
 import { hasCluster, type Plan } from "../topology/model/plan.js";
 import { byName } from "../topology/names.js";
 import { leafLifetime } from "../topology/networks.js";
+import { type CliCommand, type ExitStatus, type SetExitStatus, UsageError } from "./cli-command.js";
+import type { NetworkDrift, TargetDrift } from "./command-hooks.js";
 import { refuseStaleComparison } from "./current-state.js";
-import { desiredByState } from "./drift-desired.js";
-import { type NotAsked, seeServers } from "./drift-read.js";
-import type { GroundDrift, NetworkDrift } from "./kind.js";
+import { desiredFromState } from "./drift-desired.js";
+import { type FailedQuery, observeServers } from "./drift-read.js";
 import { clusterDrift } from "./kubernetes/drift.js";
-import { kindVerbs } from "./networks.js";
-import { placeOf, planOf, type StackPlace } from "./place.js";
+import { commandHooks } from "./networks.js";
 import { attemptPulumi } from "./pulumi.js";
-import { revealed } from "./revealed.js";
+import { loadPlan, resolveStack, type StackRef } from "./stack-ref.js";
 import { networkOf, type StateExport } from "./state.js";
+import { revealSecrets } from "./state-secrets.js";
 import { type Paint, paintFor, plain, table } from "./table.js";
-import { type ExitStatus, type Finish, UsageError, type Verb } from "./verb.js";
 
 const details = `
 Compares the deployed resources with the state of the last pulumi up. Changes nothing.
@@ -55,13 +55,13 @@ export interface DriftReport {
   readonly stack: string;
   readonly network: string | null;
   readonly drift: readonly Drift[];
-  readonly notAsked: readonly NotAsked[];
+  readonly notAsked: readonly FailedQuery[];
   /** Skipped comparisons, each with its reason. */
   readonly notShown: readonly string[];
 }
 
-export const drift: Verb = {
-  register(program: Command, finish: Finish): void {
+export const drift: CliCommand = {
+  register(program: Command, finish: SetExitStatus): void {
     program
       .command("drift")
       .summary("Detect drift from the last update")
@@ -71,60 +71,63 @@ export const drift: Verb = {
       .option("--json", "print the report as JSON {stack, network, drift, notAsked, notShown}")
       .addHelpText("after", details)
       .action(async (options: DriftOptions) => {
-        const report = await compare(await placeOf(options));
+        const report = await detectDrift(await resolveStack(options));
         process.stdout.write(
           options.json ? `${JSON.stringify(report, null, 2)}\n` : driftText(report, paintFor(process.stdout)),
         );
-        finish(statusOf(report));
+        finish(driftExitStatus(report));
       });
   },
 };
 
-async function compare(place: StackPlace): Promise<DriftReport> {
-  const plan = await planOf(place);
-  const { state, missing } = await clearState(place);
-  if (plan.cluster && !state) throw new UsageError(`drift detection on a cluster requires the state, but ${missing}`);
+async function detectDrift(place: StackRef): Promise<DriftReport> {
+  const plan = await loadPlan(place);
+  const { state, missing } = await exportDecryptedState(place);
+  if (plan.cluster && !state)
+    throw new UsageError(`drift detection on a cluster requires the state, but ${missing}`);
   if (state) await refuseStaleComparison(plan, state);
-  const ground = await (hasCluster(plan) && state ? clusterDrift(plan, state) : onServers(plan, state));
+  const target = await (hasCluster(plan) && state
+    ? clusterDrift(plan, state)
+    : detectServerDrift(plan, state));
   const outputs = state ? outputsOf(state) : {};
   const networks = state
     ? await Promise.all(
-        kindVerbs.map(({ drift: compared }) => compared?.(plan, state, outputs, ground.running) ?? none),
+        commandHooks.map(({ drift: compared }) => compared?.(plan, state, outputs, target.running) ?? none),
       )
     : [];
   const notShown = [
-    ...ground.notShown,
+    ...target.notShown,
     ...(missing === undefined
       ? []
       : [
-          `${["images", "keys", ...kindVerbs.flatMap((kind) => kind.comparedBesides?.(plan) ?? [])].join(", ")} and certificates: ${missing}`,
+          `${["images", "keys", ...commandHooks.flatMap((kind) => kind.driftSubject?.(plan) ?? [])].join(", ")} and certificates: ${missing}`,
         ]),
     ...networks.flatMap((one) => one.notShown),
   ];
   return {
     stack: place.stack,
     network: (state && networkOf(state)) ?? null,
-    drift: inOrder([
-      ...ground.drift,
+    drift: sortDrift([
+      ...target.drift,
       ...networks.flatMap((one) => one.drift),
       ...certificateDrift(outputs.certificates ?? {}, new Date(), leafLifetime(plan)),
     ]),
-    notAsked: [...ground.notAsked, ...networks.flatMap((one) => one.notAsked)].sort((a, b) =>
+    notAsked: [...target.notAsked, ...networks.flatMap((one) => one.notAsked)].sort((a, b) =>
       byName(a.what, b.what),
     ),
     notShown,
   };
 }
 
-async function onServers(plan: Plan, state: StateExport | undefined): Promise<GroundDrift> {
-  const desired = state ? desiredByState(plan.stack, state) : desiredByPlan(plan);
+async function detectServerDrift(plan: Plan, state: StateExport | undefined): Promise<TargetDrift> {
+  const desired = state ? desiredFromState(plan.stack, state) : desiredByPlan(plan);
   const known = new Map(plan.servers.map((server) => [server.name, server]));
-  const wanted = serversOf(desired);
-  const { seen, notAsked } = await seeServers(
+  const expected = serversOf(desired);
+  const { seen, notAsked } = await observeServers(
     desired,
-    wanted.flatMap((name) => known.get(name) ?? []),
+    expected.flatMap((name) => known.get(name) ?? []),
   );
-  const forgotten = wanted
+  const forgotten = expected
     .filter((name) => !known.has(name))
     .map((name) => ({
       what: `server ${name}`,
@@ -133,7 +136,7 @@ async function onServers(plan: Plan, state: StateExport | undefined): Promise<Gr
   return {
     drift: serverDrift(desired, seen),
     notAsked: [...notAsked, ...forgotten],
-    notShown: stoppedOnPurpose(seen),
+    notShown: intentionalStops(seen),
     running: Object.values(seen)
       .flatMap(({ containers }) => Object.entries(containers))
       .flatMap(([name, { status }]) => (status === "running" ? name.slice(plan.stack.length + 1) : [])),
@@ -141,13 +144,13 @@ async function onServers(plan: Plan, state: StateExport | undefined): Promise<Gr
 }
 
 /** Returns the reasons why stopped containers are not reported as drift. */
-function stoppedOnPurpose(seen: ActualServers): string[] {
+function intentionalStops(observed: ActualServers): string[] {
   const reasons = {
     hibernated: "the network is hibernated; ./consortium wake",
     migrating: "a migration is in progress; ./consortium status shows the command that resumes it",
   };
   return (["hibernated", "migrating"] as const).flatMap((power) => {
-    const servers = Object.keys(seen).filter((name) => seen[name]?.power === power);
+    const servers = Object.keys(observed).filter((name) => observed[name]?.power === power);
     return servers.length === 0
       ? []
       : [`stopped containers on ${servers.sort(byName).join(", ")}: ${reasons[power]}`];
@@ -161,7 +164,10 @@ function serversOf({ containers, images, volumes, hosts }: Desired): string[] {
 }
 
 /** Exports the state with secrets in plain text, in memory only. Returns the reason if it cannot be read. */
-async function clearState({ stack, folder }: StackPlace): Promise<{ state?: StateExport; missing?: string }> {
+async function exportDecryptedState({
+  stack,
+  folder,
+}: StackRef): Promise<{ state?: StateExport; missing?: string }> {
   const { code, stdout, stderr } = await attemptPulumi(
     ["stack", "export", "--show-secrets", "--non-interactive"],
     { stack, folder, timeoutSeconds: 120 },
@@ -181,11 +187,11 @@ interface Outputs {
 
 function outputsOf({ deployment }: StateExport): Outputs {
   const stack = deployment?.resources?.find(({ type }) => type === "pulumi:pulumi:Stack");
-  return (revealed(stack?.outputs) ?? {}) as Outputs;
+  return (revealSecrets(stack?.outputs) ?? {}) as Outputs;
 }
 
 /** Returns the exit status. An incomplete report gives 2, whether or not drift was found. */
-export function statusOf({ drift: found, notAsked }: DriftReport): ExitStatus {
+export function driftExitStatus({ drift: found, notAsked }: DriftReport): ExitStatus {
   return notAsked.length > 0 ? 2 : found.length > 0 ? 1 : 0;
 }
 
@@ -194,17 +200,17 @@ export function driftText(
   { stack, drift: found, notAsked, notShown }: DriftReport,
   paint: Paint = plain,
 ): string {
-  const rows = found.map(({ server, kind, name, expected, found: seen, remedy }) => [
+  const rows = found.map(({ server, kind, name, expected, found: observed, remedy }) => [
     ...[server, kind, name, expected],
-    { text: seen, style: "bad" } as const,
+    { text: observed, style: "bad" } as const,
     remedy,
   ]);
   return [
     ...(rows.length > 0
       ? table([["SERVER", "KIND", "NAME", "EXPECTED", "FOUND", "REMEDY"], ...rows], { paint })
       : []),
-    ...notAsked.map(({ what, reason }) => shown(`${what} could not be queried: ${reason}`)),
-    ...notShown.map((line) => shown(`not shown: ${line}`)),
+    ...notAsked.map(({ what, reason }) => sanitize(`${what} could not be queried: ${reason}`)),
+    ...notShown.map((line) => sanitize(`not shown: ${line}`)),
     `stack ${stack}: ${found.length === 0 ? "no drift" : `${found.length} ${found.length === 1 ? "difference" : "differences"}`}${notAsked.length > 0 ? " (incomplete)" : ""}`,
     "",
   ].join("\n");

@@ -1,8 +1,8 @@
 import { join } from "node:path";
 import type { Command } from "commander";
-import { attempt } from "../hosts/process.js";
+import { tryRun } from "../hosts/process.js";
 import { root } from "./checkout.js";
-import { UsageError, type Verb } from "./verb.js";
+import { type CliCommand, UsageError } from "./cli-command.js";
 
 const details = `
 Prints POSIX shell commands that select the Pulumi CLI and state under .cache/, an SSH agent with the lab's key (started
@@ -16,7 +16,7 @@ Examples:
 
 Exit status: 0 done, 2 the lab has no key yet; see: npm run lab -- --help`;
 
-export const env: Verb = {
+export const env: CliCommand = {
   register(program: Command): void {
     program
       .command("env")
@@ -26,7 +26,7 @@ export const env: Verb = {
       .action(async () => {
         // The lab is not part of the product, so its own CLI prints its variables.
         const lab = [process.execPath, "--import", "tsx", join(root, "lab", "main.ts"), "env"] as const;
-        const { code, stdout, stderr } = await attempt(lab, { cwd: root });
+        const { code, stdout, stderr } = await tryRun(lab, { cwd: root });
         if (code !== 0) throw new UsageError(stderr.trim());
         process.stdout.write(stdout);
       });

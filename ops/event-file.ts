@@ -1,7 +1,7 @@
 import { appendFile, mkdir, readFile, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import type { StackPlace } from "./place.js";
-import { UsageError } from "./verb.js";
+import { UsageError } from "./cli-command.js";
+import type { StackRef } from "./stack-ref.js";
 
 /** The recorded arguments of a command. Must not contain secrets: they are stored, and `events` prints them. */
 export type EventArguments = Readonly<Record<string, string | number | boolean | readonly string[]>>;
@@ -25,7 +25,7 @@ export interface OperationEvent {
 }
 
 /** Returns the path of the audit log: `.consortium/events.jsonl` next to the stack file. */
-export function eventFile({ file }: Pick<StackPlace, "file">): string {
+export function eventFile({ file }: Pick<StackRef, "file">): string {
   return join(dirname(file), ".consortium", "events.jsonl");
 }
 
@@ -34,28 +34,28 @@ export function eventFile({ file }: Pick<StackPlace, "file">): string {
  * owner can read the file.
  * @throws UsageError when it cannot be written.
  */
-export async function openEventFile(place: Pick<StackPlace, "file">): Promise<string> {
+export async function openEventFile(place: Pick<StackRef, "file">): Promise<string> {
   const file = eventFile(place);
   try {
     await mkdir(dirname(file), { recursive: true, mode: 0o700 });
-    await writeFile(join(dirname(file), ".gitignore"), "*\n", { flag: "wx" }).catch(unlessThere);
+    await writeFile(join(dirname(file), ".gitignore"), "*\n", { flag: "wx" }).catch(ignoreExisting);
     await appendFile(file, "", { mode: 0o600 });
   } catch (error) {
     throw new UsageError(
       `${file}: cannot write the audit log (${error instanceof Error ? error.message : String(error)}). ` +
-      "Nothing was changed; make the file writable or move it",
+        "Nothing was changed; make the file writable or move it",
     );
   }
   return file;
 }
 
-function unlessThere(error: unknown): void {
+function ignoreExisting(error: unknown): void {
   if ((error as NodeJS.ErrnoException).code !== "EEXIST") throw error;
 }
 
 /** Reads the events, oldest first, and counts malformed lines. A missing file has no events. */
 export async function readEvents(
-  place: Pick<StackPlace, "file">,
+  place: Pick<StackRef, "file">,
 ): Promise<{ readonly events: readonly OperationEvent[]; readonly unreadable: number }> {
   let text: string;
   try {
@@ -65,11 +65,11 @@ export async function readEvents(
     throw new UsageError(`${eventFile(place)} cannot be read: ${(error as Error).message}`);
   }
   const lines = text.split("\n").filter((line) => line !== "");
-  const events = lines.flatMap((line) => eventOf(line) ?? []);
+  const events = lines.flatMap((line) => parseEvent(line) ?? []);
   return { events, unreadable: lines.length - events.length };
 }
 
-function eventOf(line: string): OperationEvent | undefined {
+function parseEvent(line: string): OperationEvent | undefined {
   try {
     const event = JSON.parse(line) as Partial<OperationEvent> | null;
     return typeof event?.time === "string" && typeof event.verb === "string"

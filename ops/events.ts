@@ -1,10 +1,10 @@
 import type { Command } from "commander";
+import type { CliCommand, SetExitStatus } from "./cli-command.js";
 import { eventFile, type OperationEvent, readEvents } from "./event-file.js";
-import { sinceOption } from "./moment.js";
-import { placeOf, planOf } from "./place.js";
 import { readClusterEvents, readServerEvents, type ServerEvent } from "./server-events.js";
+import { sinceOption } from "./since.js";
+import { loadPlan, resolveStack } from "./stack-ref.js";
 import { type Paint, paintFor, plain, table } from "./table.js";
-import type { Finish, Verb } from "./verb.js";
 
 const details = `
 Mutating commands (such as repair, purge, forget, restart, stop, start, hibernate, wake, exec and verify --write) append
@@ -31,8 +31,8 @@ interface EventsOptions {
   readonly json?: true;
 }
 
-export const events: Verb = {
-  register(program: Command, finish: Finish): void {
+export const events: CliCommand = {
+  register(program: Command, finish: SetExitStatus): void {
     program
       .command("events")
       .summary("Show the audit log")
@@ -44,11 +44,11 @@ export const events: Verb = {
       .option("--json", "print one JSON object per event")
       .addHelpText("after", details)
       .action(async (options: EventsOptions) => {
-        const place = await placeOf(options);
+        const place = await resolveStack(options);
         const isRecent = ({ time }: { readonly time: string }) =>
           options.since === undefined || new Date(time) >= options.since;
         if (options.servers) {
-          const { cluster, servers } = await planOf(place);
+          const { cluster, servers } = await loadPlan(place);
           const { events, errors } = cluster
             ? await readClusterEvents(cluster.target)
             : await readServerEvents(place.label, servers);

@@ -1,19 +1,19 @@
 import type { Command } from "commander";
+import { FailFastPool } from "../hosts/fail-fast-pool.js";
 import { runInPod } from "../hosts/kubernetes/streams.js";
 import { noLimit } from "../hosts/limits.js";
 import { isPod } from "../hosts/pod.js";
-import { Round } from "../hosts/round.js";
 import { dockerOf } from "../hosts/shell.js";
 import { messageOf } from "../hosts/ssh/errors.js";
 import { commandLine } from "../hosts/ssh/index.js";
 import { serverOf } from "../steps/gates/member.js";
 import type { Plan } from "../topology/model/plan.js";
 import type { PlannedService } from "../topology/model/service.js";
+import { type CliCommand, type SetExitStatus, UsageError } from "./cli-command.js";
 import { requireOwnNamespace } from "./kubernetes/own-namespace.js";
-import { placeOf, planOf } from "./place.js";
 import { recordEvent } from "./record-event.js";
 import { selectionHelp, selectService } from "./selection.js";
-import { type Finish, UsageError, type Verb } from "./verb.js";
+import { loadPlan, resolveStack } from "./stack-ref.js";
 
 const details = `
 Standard input, output and error are passed through unchanged; no TTY is allocated. Ctrl-C or a closed output pipe
@@ -37,8 +37,8 @@ interface ExecOptions {
   readonly file?: string;
 }
 
-export const exec: Verb = {
-  register(program: Command, finish: Finish): void {
+export const exec: CliCommand = {
+  register(program: Command, finish: SetExitStatus): void {
     program
       .command("exec")
       .summary("Run a program in a service's container")
@@ -50,18 +50,22 @@ export const exec: Verb = {
       .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
       .addHelpText("after", details)
       .action(async (pattern: string, words: readonly string[], options: ExecOptions) => {
-        const place = await placeOf(options);
-        const plan = await planOf(place);
+        const place = await resolveStack(options);
+        const plan = await loadPlan(place);
         const service = selectService(plan, pattern);
         await requireOwnNamespace(plan);
         const act = { verb: "exec", arguments: { service: service.name, program: words[0] ?? "" } };
-        finish(await recordEvent(place, act, () => runIn(plan, service, words)));
+        finish(await recordEvent(place, act, () => runInContainer(plan, service, words)));
       });
   },
 };
 
 /** Runs a program in a container, attached to this process's standard streams, and returns its exit status. */
-async function runIn(plan: Plan, service: PlannedService, words: readonly string[]): Promise<number> {
+async function runInContainer(
+  plan: Plan,
+  service: PlannedService,
+  words: readonly string[],
+): Promise<number> {
   const stop = new AbortController();
   const onInterrupt = () => stop.abort(interrupted);
   // The program's exit status is then unknown and must not be reported as 0.
@@ -70,7 +74,7 @@ async function runIn(plan: Plan, service: PlannedService, words: readonly string
   process.stdout.once("error", onUnread);
   process.stderr.once("error", onUnread);
   try {
-    return await Round.during(async (round) => {
+    return await FailFastPool.during(async (round) => {
       const server = serverOf(plan, service);
       const streams = {
         stdin: process.stdin,

@@ -10,7 +10,7 @@ import {
   type TestServer,
 } from "../hosts/ssh/test-server.js";
 import { useLimits } from "../hosts/testing.js";
-import { makeProgram } from "./program.js";
+import { createProgram } from "./program.js";
 import { writeStackFile } from "./testing.js";
 
 /* Runs the read-only commands while one of two servers is faulty. `up1` is this machine, with an empty Docker stub. */
@@ -50,8 +50,8 @@ async function call(words: readonly string[]): Promise<{ status: number; stdout:
     }),
   );
   try {
-    await makeProgram((said) => {
-      status = said;
+    await createProgram((output) => {
+      status = output;
     }).parseAsync(words, { from: "user" });
   } finally {
     for (const spy of spies) spy.mockRestore();
@@ -64,13 +64,13 @@ test.each<{ fault: Fault }>([{ fault: "no-channel" }, { fault: "flood" }])(
   async ({ fault }) => {
     const down = await startServer({ authorized: agent.publicKey, fault });
     const file = writeStackFile(folder, { up1: up.target, down1: down.target });
-    for (const verb of ["ps", "stats", "images", "logs"]) {
-      const { status, stdout, stderr } = await call([verb, "--file", file, "kafka1", "bar*"]);
-      expect({ verb, status }).toEqual({ verb, status: 2 });
+    for (const command of ["ps", "stats", "images", "logs"]) {
+      const { status, stdout, stderr } = await call([command, "--file", file, "kafka1", "bar*"]);
+      expect({ verb: command, status }).toEqual({ verb: command, status: 2 });
       expect(stderr).toMatch(/^down1/m);
       expect(stderr).not.toMatch(/^up1 did not respond/m);
       // This machine has no Docker log to read.
-      if (verb !== "logs") expect(stdout).toContain("up1");
+      if (command !== "logs") expect(stdout).toContain("up1");
     }
     await down.close();
   },

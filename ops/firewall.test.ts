@@ -4,15 +4,20 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { firewallsOf } from "../topology/firewall/openings.js";
 import { planWithoutFabric } from "../topology/testing/bridged.js";
-import { source } from "./checkout.js";
-import { chosenFirewalls, printed, warningOf } from "./firewall.js";
+import { checkoutPath } from "./checkout.js";
+import { renderFirewalls, selectFirewalls, warningOf } from "./firewall.js";
 
-const place = { stack: "prod", label: "prod", file: source("Pulumi.prod.yaml"), folder: source() };
+const place = {
+  stack: "prod",
+  label: "prod",
+  file: checkoutPath("Pulumi.prod.yaml"),
+  folder: checkoutPath(),
+};
 const options = { server: [], operator: [], clients: [] };
 const print = { format: "table", policy: "accept", operator: [] } as const;
 
 test("the table shows the ports and allowed sources of each selected server", async () => {
-  const shown = printed(await chosenFirewalls(place, { ...options, server: ["zk1", "o?"] }), print);
+  const shown = renderFirewalls(await selectFirewalls(place, { ...options, server: ["zk1", "o?"] }), print);
   expect(shown).toBe(`SERVER  ADDRESS        PORT  SERVICE                    FROM
 o1      198.51.100.18  22    ssh                        operator (any), p1, p2, p3
                        7050  orderer0.example.com grpc  clients (any), p1, p2, p3
@@ -28,7 +33,7 @@ zk1     198.51.100.11  22    ssh                        operator (any), k1, k2, 
 });
 
 test("a glob that matches no server is rejected with the list of servers", async () => {
-  await expect(chosenFirewalls(place, { ...options, server: ["x*"] })).rejects.toThrow(
+  await expect(selectFirewalls(place, { ...options, server: ["x*"] })).rejects.toThrow(
     "k1, k2, k3, k4, o1, o2, o3",
   );
 });
@@ -53,16 +58,16 @@ test.each([
     says: "--out requires --format nftables or ufw, not table",
   },
 ] as const)("$title", async ({ server, print: how, says }) => {
-  const firewalls = await chosenFirewalls(place, { ...options, server });
-  expect(() => printed(firewalls, how)).toThrow(says);
+  const firewalls = await selectFirewalls(place, { ...options, server });
+  expect(() => renderFirewalls(firewalls, how)).toThrow(says);
 });
 
 test("--out writes one file per server and prints the paths", async () => {
   const out = mkdtempSync(join(tmpdir(), "consortium-firewall-"));
   try {
-    const firewalls = await chosenFirewalls(place, { ...options, server: ["o*"] });
-    const said = printed(firewalls, { ...print, format: "nftables", out });
-    expect(said).toBe(`${out}/o1.nft\n${out}/o2.nft\n${out}/o3.nft\n`);
+    const firewalls = await selectFirewalls(place, { ...options, server: ["o*"] });
+    const output = renderFirewalls(firewalls, { ...print, format: "nftables", out });
+    expect(output).toBe(`${out}/o1.nft\n${out}/o2.nft\n${out}/o3.nft\n`);
     expect(readdirSync(out)).toEqual(["o1.nft", "o2.nft", "o3.nft"]);
     expect(readFileSync(join(out, "o2.nft"), "utf8")).toContain("# Firewall of server o2 (198.51.100.19)");
   } finally {
@@ -74,5 +79,5 @@ test("only servers with ports published by Docker get a warning", async () => {
   expect(warningOf(firewallsOf(planWithoutFabric(), { operator: [], clients: [] }))).toBe(
     "warning: server p1: Published by Docker, whose own rules let these in from outside whatever stands here: 13306. Restrict them in Docker's chain DOCKER-USER, or in front of the server.\n",
   );
-  expect(warningOf(await chosenFirewalls(place, options))).toBe("");
+  expect(warningOf(await selectFirewalls(place, options))).toBe("");
 });

@@ -12,10 +12,10 @@ import {
 } from "../topology/firewall/openings.js";
 import { type Policy, policies, publishedText } from "../topology/firewall/policy.js";
 import { ufwOf } from "../topology/firewall/ufw.js";
-import { needingServers, placeOf, planOf, type StackPlace } from "./place.js";
+import { type CliCommand, UsageError } from "./cli-command.js";
 import { selectServices } from "./selection.js";
+import { loadPlan, requireServerTarget, resolveStack, type StackRef } from "./stack-ref.js";
 import { table } from "./table.js";
-import { UsageError, type Verb } from "./verb.js";
 
 const details = `
 Derives each server's inbound rules from the plan. No server is contacted or changed.
@@ -59,7 +59,7 @@ export interface FirewallOptions {
   readonly out?: string;
 }
 
-export const firewall: Verb = {
+export const firewall: CliCommand = {
   register(program: Command): void {
     program
       .command("firewall")
@@ -67,7 +67,7 @@ export const firewall: Verb = {
       .description("Generate each server's inbound firewall rules as a table, nftables, ufw or JSON.")
       .option("--stack <name>", "stack name (default: from the file name, else the selected stack)")
       .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
-      .option("--server <glob>", "only these servers (repeatable)", more, [])
+      .option("--server <glob>", "only these servers (repeatable)", appendValue, [])
       .addOption(new Option("--format <format>", "output format").choices(formats).default("table"))
       .option("--json", "same as --format json")
       .addOption(
@@ -75,25 +75,25 @@ export const firewall: Verb = {
           .choices(policies)
           .default("accept"),
       )
-      .option("--operator <network>", "source address or CIDR of SSH logins (repeatable)", network, [])
-      .option("--clients <network>", "source address or CIDR of applications (repeatable)", network, [])
+      .option("--operator <network>", "source address or CIDR of SSH logins (repeatable)", appendNetwork, [])
+      .option("--clients <network>", "source address or CIDR of applications (repeatable)", appendNetwork, [])
       .option("--out <directory>", "write one file per server to this directory (nftables, ufw)")
       .addHelpText("after", details)
       .action(async (options: FirewallOptions) => {
-        const firewalls = await chosenFirewalls(await placeFor(options), options);
-        process.stdout.write(printed(firewalls, options));
+        const firewalls = await selectFirewalls(await resolveFirewallStack(options), options);
+        process.stdout.write(renderFirewalls(firewalls, options));
         process.stderr.write(warningOf(firewalls));
       });
   },
 };
 
 /** Returns the firewalls of the selected servers. @throws UsageError when a glob matches no server */
-export async function chosenFirewalls(
-  place: StackPlace,
+export async function selectFirewalls(
+  place: StackRef,
   { server, operator, clients }: Pick<FirewallOptions, "server" | "operator" | "clients">,
 ): Promise<ServerFirewall[]> {
-  const plan = needingServers(
-    await planOf(place),
+  const plan = requireServerTarget(
+    await loadPlan(place),
     "pulumi up creates NetworkPolicies instead; ./consortium plan shows them",
   );
   const chosen = selectServices(
@@ -108,17 +108,17 @@ export async function chosenFirewalls(
  * Returns the command's output. With `out` it writes files and returns their paths.
  * @throws UsageError for the rules of several servers in one stream, and for a policy that would lock the operator out
  */
-export function printed(
+export function renderFirewalls(
   firewalls: readonly ServerFirewall[],
   {
-    format: wanted,
+    format: desired,
     json,
     policy,
     operator,
     out,
   }: Pick<FirewallOptions, "format" | "json" | "policy" | "operator" | "out">,
 ): string {
-  const format = json ? "json" : wanted;
+  const format = json ? "json" : desired;
   if (format === "table" || format === "json") {
     if (out !== undefined)
       throw new UsageError(`--out requires --format ${Object.keys(scripts).join(" or ")}, not ${format}`);
@@ -178,23 +178,23 @@ function callersOf({ from }: Opening): string {
 }
 
 /** Takes the stack's name from its file name, so that no stack has to be selected. */
-function placeFor({ stack, file }: FirewallOptions): Promise<StackPlace> {
+function resolveFirewallStack({ stack, file }: FirewallOptions): Promise<StackRef> {
   const name = stack ?? (file === undefined ? undefined : readStackFile(file).stack);
-  return placeOf({
+  return resolveStack({
     ...(name === undefined ? {} : { stack: name }),
     ...(file === undefined ? {} : { file }),
   });
 }
 
-function more(value: string, before: readonly string[]): string[] {
+function appendValue(value: string, before: readonly string[]): string[] {
   return [...before, value];
 }
 
-function network(value: string, before: readonly string[]): string[] {
+function appendNetwork(value: string, before: readonly string[]): string[] {
   const parsed = addressOrNetwork(value);
   if (parsed === undefined)
     throw new InvalidArgumentError(
       "Expected an IP address or CIDR, e.g. 203.0.113.7 or 10.0.0.0/8. Host names are not resolved.",
     );
-  return more(parsed, before);
+  return appendValue(parsed, before);
 }

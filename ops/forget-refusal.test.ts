@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { type ForgetQuestion, forgetRefusals } from "./forget-refusal.js";
+import { type ForgetRequest, forgetRefusals } from "./forget-refusal.js";
 
 const machine = { host: "10.0.0.14", port: 22, user: "root", hostKey: "ssh-ed25519 OLD comment" };
-const gone: ForgetQuestion = {
+const removed: ForgetRequest = {
   server: "k4",
   known: machine,
   named: undefined,
@@ -11,7 +11,7 @@ const gone: ForgetQuestion = {
   protectedToo: "no",
 };
 
-test.each<{ title: string; question: Partial<ForgetQuestion>; reasons: string[] }>([
+test.each<{ title: string; question: Partial<ForgetRequest>; reasons: string[] }>([
   { title: "an unreachable server that is not in the stack file is forgotten", question: {}, reasons: [] },
   {
     title: "a server whose address another machine uses is forgotten",
@@ -31,9 +31,7 @@ test.each<{ title: string; question: Partial<ForgetQuestion>; reasons: string[] 
   {
     title: "a reachable server is refused",
     question: { answering: { kind: "the server" } },
-    reasons: [
-      "k4 is reachable: remove its services from the stack file and run pulumi up to delete them",
-    ],
+    reasons: ["k4 is reachable: remove its services from the stack file and run pulumi up to delete them"],
   },
   {
     title: "a server is refused when no server responds",
@@ -59,4 +57,4 @@ test.each<{ title: string; question: Partial<ForgetQuestion>; reasons: string[] 
     question: { protectedNames: ["prod-kafka4-data"], protectedToo: "yes" },
     reasons: [],
   },
-])("$title", ({ question, reasons }) => expect(forgetRefusals({ ...gone, ...question })).toEqual(reasons));
+])("$title", ({ question, reasons }) => expect(forgetRefusals({ ...removed, ...question })).toEqual(reasons));

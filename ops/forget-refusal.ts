@@ -1,7 +1,7 @@
 import type { SshTarget } from "../hosts/ssh/index.js";
 
 /** The result of probing a server's last known address. */
-export type Answering =
+export type ServerProbeResult =
   /** No response, while another server of the stack responds. */
   | { readonly kind: "nothing" }
   /** A machine with another host key. */
@@ -12,20 +12,20 @@ export type Answering =
   | { readonly kind: "unknown"; readonly reason: string };
 
 /** The inputs for deciding whether a server may be forgotten. */
-export interface ForgetQuestion {
+export interface ForgetRequest {
   readonly server: string;
   /** Its last known SSH target; undefined if it is not in the state. */
   readonly known: SshTarget | undefined;
   /** The address of a server of this name in the stack file, if it has services. */
   readonly named: SshTarget | undefined;
-  readonly answering: Answering;
+  readonly answering: ServerProbeResult;
   /** Names of protected resources that would be removed. */
   readonly protectedNames: readonly string[];
   readonly protectedToo: "yes" | "no";
 }
 
 /** Returns all reasons why a server may not be forgotten, each with a remedy. */
-export function forgetRefusals(question: ForgetQuestion): string[] {
+export function forgetRefusals(question: ForgetRequest): string[] {
   const { server, known, named, answering, protectedNames, protectedToo } = question;
   if (!known) return [`server ${server} is not in the state`];
   const reasons: string[] = [];
@@ -38,7 +38,7 @@ export function forgetRefusals(question: ForgetQuestion): string[] {
   if (named && keyOf(named) === keyOf(known))
     reasons.push(
       `the stack file still assigns services to ${server} with the lost machine's host key: move them to another server, ` +
-      "or set hostKey to the new machine's key",
+        "or set hostKey to the new machine's key",
     );
   if (protectedNames.length > 0 && protectedToo === "no")
     reasons.push(

@@ -136,7 +136,7 @@ describe("forgetting a server", () => {
 
   test("removes all references to it, so that Pulumi accepts the state", () => {
     const text = JSON.stringify(left);
-    for (const { urn: gone } of removed) expect(text).not.toContain(`"${gone}"`);
+    for (const { urn: missing } of removed) expect(text).not.toContain(`"${missing}"`);
   });
 
   test("removes it from the teardown's inputs and outputs", () => {

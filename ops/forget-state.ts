@@ -2,7 +2,7 @@ import type { Host } from "../hosts/host.js";
 import { nameIn, type StateExport, type StateResource, serverOf } from "./state.js";
 
 /** The state without a server, and the removed resources. */
-export interface Forgotten {
+export interface ForgetResult {
   readonly state: StateExport;
   readonly removed: readonly StateResource[];
 }
@@ -21,33 +21,37 @@ export function serversIn(state: StateExport): readonly Host[] {
  * empty peer rejoins its channels. The teardown is retained for the remaining servers. References to removed
  * resources are pruned.
  */
-export function forgetServer(state: StateExport, server: string): Forgotten {
+export function forgetServer(state: StateExport, server: string): ForgetResult {
   const resources = state.deployment?.resources ?? [];
-  const gone = new Set<string>();
+  const removed = new Set<string>();
   for (const { urn, type } of resources)
-    if (type === "consortium:server:Server" && nameIn(urn) === server) gone.add(urn);
+    if (type === "consortium:server:Server" && nameIn(urn) === server) removed.add(urn);
   for (const resource of resources)
-    if (gone.has(resource.parent ?? "") || serverOf(resource) === server) gone.add(resource.urn);
+    if (removed.has(resource.parent ?? "") || serverOf(resource) === server) removed.add(resource.urn);
   // A state lists resources after those they refer to, so one pass finds the steps that depend on other steps.
   for (const resource of resources)
     if (
       resource.type === step &&
       !isTeardown(resource) &&
-      referencesOf(resource).some((urn) => gone.has(urn))
+      referencesOf(resource).some((urn) => removed.has(urn))
     )
-      gone.add(resource.urn);
+      removed.add(resource.urn);
 
   const { pending_operations: pending, ...deployment } = state.deployment ?? {};
   return {
-    removed: resources.filter(({ urn }) => gone.has(urn)),
+    removed: resources.filter(({ urn }) => removed.has(urn)),
     state: {
       ...state,
       deployment: {
         ...deployment,
         resources: resources
-          .filter(({ urn }) => !gone.has(urn))
-          .map((resource) => pruned(isTeardown(resource) ? notGoingTo(server, resource) : resource, gone)),
-        ...(pending ? { pending_operations: pending.filter(({ resource }) => !gone.has(resource.urn)) } : {}),
+          .filter(({ urn }) => !removed.has(urn))
+          .map((resource) =>
+            pruned(isTeardown(resource) ? withoutTeardownServer(server, resource) : resource, removed),
+          ),
+        ...(pending
+          ? { pending_operations: pending.filter(({ resource }) => !removed.has(resource.urn)) }
+          : {}),
       },
     },
   };
@@ -57,9 +61,9 @@ function referencesOf({ dependencies = [], propertyDependencies = {} }: StateRes
   return [...dependencies, ...Object.values(propertyDependencies).flat()];
 }
 
-function pruned(resource: StateResource, gone: ReadonlySet<string>): StateResource {
+function pruned(resource: StateResource, removed: ReadonlySet<string>): StateResource {
   const { deletedWith, dependencies, propertyDependencies, ...rest } = resource;
-  const left = (urns: readonly string[]) => urns.filter((urn) => !gone.has(urn));
+  const left = (urns: readonly string[]) => urns.filter((urn) => !removed.has(urn));
   return {
     ...rest,
     ...(dependencies ? { dependencies: left(dependencies) } : {}),
@@ -70,7 +74,7 @@ function pruned(resource: StateResource, gone: ReadonlySet<string>): StateResour
           ),
         }
       : {}),
-    ...(deletedWith === undefined || gone.has(deletedWith) ? {} : { deletedWith }),
+    ...(deletedWith === undefined || removed.has(deletedWith) ? {} : { deletedWith }),
   };
 }
 
@@ -88,7 +92,7 @@ function specOf({ inputs }: StateResource): Readonly<Record<string, unknown>> {
   return typeof text === "string" ? (JSON.parse(text) as Readonly<Record<string, unknown>>) : {};
 }
 
-function notGoingTo(server: string, resource: StateResource): StateResource {
+function withoutTeardownServer(server: string, resource: StateResource): StateResource {
   const { servers = [], ...spec } = specOf(resource);
   const left = (servers as readonly Host[]).filter(({ name }) => name !== server);
   const text = JSON.stringify({ ...spec, servers: left });

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { startAgent, startServer } from "../hosts/ssh/test-server.js";
 import { useLimits } from "../hosts/testing.js";
-import { forgetIn } from "./forget.js";
+import { runForget } from "./forget.js";
 
 useLimits({ openSeconds: 1, dialSeconds: 3 });
 
@@ -22,7 +22,7 @@ afterEach(() => {
 test("a refusal is reported as JSON with its reasons", async () => {
   const place = { stack: "acme/prod", label: "prod", file: "Pulumi.prod.yaml", folder: "." };
   const meant = { place, server: "k9", named: undefined };
-  expect(await forgetIn({}, meant, { yes: true, json: true })).toBe(1);
+  expect(await runForget({}, meant, { yes: true, json: true })).toBe(1);
   expect(JSON.parse(printed)).toEqual({
     stack: "acme/prod",
     server: "k9",
@@ -31,7 +31,7 @@ test("a refusal is reported as JSON with its reasons", async () => {
   });
 
   printed = "";
-  expect(await forgetIn({}, meant, { yes: true })).toBe(1);
+  expect(await runForget({}, meant, { yes: true })).toBe(1);
   expect(printed).toBe("");
 });
 
@@ -52,6 +52,8 @@ test("a server that its jump host cannot reach is not forgotten while another se
   const inputs = { delete: "run teardown", environment: { CONSORTIUM_STEP: JSON.stringify({ servers }) } };
   const state = { deployment: { resources: [{ urn: "::teardown", type: "command:local:Command", inputs }] } };
   const place = { stack: "prod", label: "prod", file: "Pulumi.prod.yaml", folder: "." };
-  expect(await forgetIn(state, { place, server: "k1", named: undefined }, { yes: true, json: true })).toBe(1);
+  expect(await runForget(state, { place, server: "k1", named: undefined }, { yes: true, json: true })).toBe(
+    1,
+  );
   expect(printed).toContain("k2 still receives an SSH banner");
 });

@@ -4,14 +4,14 @@ import { dirname, join } from "node:path";
 import type { Command } from "commander";
 import { limits } from "../hosts/limits.js";
 import { dial, SshError, type SshTarget } from "../hosts/ssh/index.js";
+import type { CliCommand, ExitStatus, SetExitStatus } from "./cli-command.js";
 import { confirm } from "./confirm.js";
-import { currentState } from "./current-state.js";
-import { type Answering, forgetRefusals } from "./forget-refusal.js";
-import { type Forgotten, forgetServer, serversIn } from "./forget-state.js";
-import { importState, needingServers, placeOf, planOf, type StackPlace } from "./place.js";
+import { readCurrentState } from "./current-state.js";
+import { forgetRefusals, type ServerProbeResult } from "./forget-refusal.js";
+import { type ForgetResult, forgetServer, serversIn } from "./forget-state.js";
 import { recordEvent } from "./record-event.js";
+import { importState, loadPlan, requireServerTarget, resolveStack, type StackRef } from "./stack-ref.js";
 import { nameIn, type StateExport } from "./state.js";
-import type { ExitStatus, Finish, Verb } from "./verb.js";
 
 const details = `
 Use this when a server is permanently lost, so that pulumi up and destroy do not wait for it. Edit the stack file first:
@@ -57,8 +57,8 @@ export interface ForgetReport {
   readonly backup?: string;
 }
 
-export const forget: Verb = {
-  register(program: Command, finish: Finish): void {
+export const forget: CliCommand = {
+  register(program: Command, finish: SetExitStatus): void {
     program
       .command("forget")
       .summary("Remove a lost server from the state")
@@ -71,31 +71,31 @@ export const forget: Verb = {
       .option("--json", "print the result as JSON {stack, server, removed, refused, backup}")
       .addHelpText("after", details)
       .action(async (server: string, options: ForgetOptions) => {
-        const place = await placeOf(options);
-        const plan = needingServers(await planOf(place), lostNode);
+        const place = await resolveStack(options);
+        const plan = requireServerTarget(await loadPlan(place), lostNode);
         const named = plan.servers.find(({ name }) => name === server)?.ssh;
-        const state = await currentState(place, {
+        const state = await readCurrentState(place, {
           ...plan,
           servers: plan.servers.filter(({ name }) => name !== server),
         });
-        const status = await forgetIn(state, { place, server, named }, options);
+        const status = await runForget(state, { place, server, named }, options);
         if (status !== 0) finish(status);
       });
   },
 };
 
 /** The stack and the server to forget. */
-interface Meant {
-  readonly place: StackPlace;
+interface ForgetTarget {
+  readonly place: StackRef;
   readonly server: string;
   /** The address of a server of this name in the stack file, if it has services. */
   readonly named: SshTarget | undefined;
 }
 
 /** Removes a server from the state, or reports the reasons for refusing. Returns the exit status. */
-export async function forgetIn(
+export async function runForget(
   state: StateExport,
-  { place, server, named }: Meant,
+  { place, server, named }: ForgetTarget,
   options: Pick<ForgetOptions, "withVolumes" | "yes" | "json">,
 ): Promise<ExitStatus> {
   const known = serversIn(state).find(({ name }) => name === server)?.ssh;
@@ -104,13 +104,13 @@ export async function forgetIn(
     server,
     known,
     named,
-    answering: known ? await whoAnswers(state, server, known) : { kind: "nothing" },
+    answering: known ? await probeLostServer(state, server, known) : { kind: "nothing" },
     protectedNames: forgotten.removed
       .filter((resource) => resource.protect === true)
       .map(({ urn }) => nameIn(urn)),
     protectedToo: options.withVolumes ? "yes" : "no",
   });
-  process.stderr.write(intentOf(place, server, forgotten, reasons));
+  process.stderr.write(intentText(place, server, forgotten, reasons));
   const print = (more: Pick<ForgetReport, "removed" | "backup">) => {
     const report: ForgetReport = { stack: place.stack, server, refused: reasons, ...more };
     process.stdout.write(`${JSON.stringify(report, null, 2)}\n`);
@@ -122,7 +122,7 @@ export async function forgetIn(
   if (!options.yes && !(await confirm("Type the server's name to forget it:", server))) return 1;
 
   return recordEvent(place, { verb: "forget", arguments: { server } }, async () => {
-    const backup = keepBackup(place, server, state);
+    const backup = saveStateBackup(place, server, state);
     await importState(place, forgotten.state);
     if (options.json) print({ removed: forgotten.removed.map(({ urn }) => urn), backup });
     else process.stdout.write(doneText(place, server, backup));
@@ -131,17 +131,21 @@ export async function forgetIn(
 }
 
 /** Probes the server's last known address. A missing response is conclusive only if another server responds. */
-async function whoAnswers(state: StateExport, server: string, target: SshTarget): Promise<Answering> {
-  if (target.jump && (await failureOf(target.jump)) !== undefined)
+async function probeLostServer(
+  state: StateExport,
+  server: string,
+  target: SshTarget,
+): Promise<ServerProbeResult> {
+  if (target.jump && (await tryLogin(target.jump)) !== undefined)
     return { kind: "unknown", reason: `cannot log in to its jump host ${target.jump.host}` };
-  const failure = await failureOf(target);
+  const failure = await tryLogin(target);
   if (failure === undefined) return { kind: "the server" };
   if (failure.failure === "host-key") return { kind: "another machine" };
   if (!["unreachable", "handshake", "lost", "timeout"].includes(failure.failure))
     return { kind: "unknown", reason: failure.message };
   const others = serversIn(state).filter(({ name }) => name !== server);
   if (others.length === 0) return { kind: "nothing" };
-  const found = await Promise.all(others.map(({ ssh }) => reaches(ssh, target)));
+  const found = await Promise.all(others.map(({ ssh }) => canReachSsh(ssh, target)));
   const witness = others[found.indexOf(true)];
   if (witness)
     return {
@@ -150,26 +154,29 @@ async function whoAnswers(state: StateExport, server: string, target: SshTarget)
     };
   return found.includes(false)
     ? { kind: "nothing" }
-    : { kind: "unknown", reason: "no other server of the stack responds either; this machine may be offline" };
+    : {
+        kind: "unknown",
+        reason: "no other server of the stack responds either; this machine may be offline",
+      };
 }
 
 /** Checks from another server whether SSH responds at the target's address. Undefined if that server is down. */
-async function reaches(from: SshTarget, { host, port }: SshTarget): Promise<boolean | undefined> {
-  const link = await dial(from).catch(() => undefined);
-  if (!link) return undefined;
+async function canReachSsh(from: SshTarget, { host, port }: SshTarget): Promise<boolean | undefined> {
+  const connection = await dial(from).catch(() => undefined);
+  if (!connection) return undefined;
   try {
     const signal = AbortSignal.timeout(limits.openSeconds * 1000);
-    const [greeting] = await once(await link.connectTcp(host, port), "data", { signal });
+    const [greeting] = await once(await connection.connectTcp(host, port), "data", { signal });
     return String(greeting).startsWith("SSH-");
   } catch {
     return false;
   } finally {
-    await link.close();
+    await connection.close();
   }
 }
 
 /** Tries to log in to a server and returns the error, if any. */
-async function failureOf(target: SshTarget): Promise<SshError | undefined> {
+async function tryLogin(target: SshTarget): Promise<SshError | undefined> {
   try {
     await (await dial(target)).close();
     return undefined;
@@ -180,10 +187,10 @@ async function failureOf(target: SshTarget): Promise<SshError | undefined> {
 }
 
 /** Formats the planned changes, or the reasons for a refusal. */
-export function intentOf(
-  { stack }: Pick<StackPlace, "stack">,
+export function intentText(
+  { stack }: Pick<StackRef, "stack">,
   server: string,
-  { removed }: Pick<Forgotten, "removed">,
+  { removed }: Pick<ForgetResult, "removed">,
   reasons: readonly string[],
 ): string {
   if (reasons.length > 0)
@@ -203,7 +210,7 @@ export function intentOf(
 }
 
 /** Saves the previous state, with its secrets encrypted, next to the audit log. */
-function keepBackup({ file, label }: StackPlace, server: string, state: StateExport): string {
+function saveStateBackup({ file, label }: StackRef, server: string, state: StateExport): string {
   const folder = join(dirname(file), ".consortium");
   mkdirSync(folder, { recursive: true });
   const time = new Date().toISOString().replace(/[:.]/g, "-");
@@ -212,7 +219,7 @@ function keepBackup({ file, label }: StackPlace, server: string, state: StateExp
   return backup;
 }
 
-function doneText({ stack }: StackPlace, server: string, backup: string): string {
+function doneText({ stack }: StackRef, server: string, backup: string): string {
   return [
     `Removed ${server} from the state. Backup of the previous state: ${backup}`,
     `Next: pulumi up --stack ${stack}`,

@@ -2,18 +2,18 @@ import type { Command } from "commander";
 import { caller } from "../hosts/caller.js";
 import { messageOf } from "../hosts/ssh/errors.js";
 import type { Hibernation } from "../steps/gates/hibernation.js";
-import { type HeightsByService, heightsKept, higherOf } from "../topology/heights.js";
+import { compareHeights, type HeightsByService, higherOf } from "../topology/heights.js";
 import { wavesOf } from "../topology/waves.js";
-import { atSite } from "./at-site.js";
+import type { CliCommand, ExitStatus, SetExitStatus } from "./cli-command.js";
+import { type CommandContext, withQuorumLock } from "./command-context.js";
 import { confirm } from "./confirm.js";
-import { heightsNow, ledgersOf, readSleep, writeSleep } from "./hibernation.js";
+import { ledgersOf, queryHeights, readHibernationState, saveHibernationRecord } from "./hibernation.js";
 import { requireClaims } from "./kubernetes/claims.js";
-import { placeOf } from "./place.js";
-import { type Done, runningOf, stopWaves } from "./power.js";
+import { listRunningServices, type ServiceResult, stopWaves } from "./power.js";
 import { recordEvent } from "./record-event.js";
-import { alone, type Site } from "./site.js";
+import { resolveStack } from "./stack-ref.js";
 import { table } from "./table.js";
-import type { ExitStatus, Finish, Verb } from "./verb.js";
+import { withCommandContext } from "./with-command-context.js";
 
 const details = `
 Records the block heights of all ledger nodes on every server, then stops all containers in reverse start order. Data is
@@ -52,12 +52,12 @@ export interface HibernateReport {
   readonly unread: readonly string[];
   /** Services that were running and must be stopped. */
   readonly services: readonly string[];
-  readonly stopped: readonly Done[];
+  readonly stopped: readonly ServiceResult[];
   readonly failed?: string;
 }
 
-export const hibernate: Verb = {
-  register(program: Command, finish: Finish): void {
+export const hibernate: CliCommand = {
+  register(program: Command, finish: SetExitStatus): void {
     program
       .command("hibernate")
       .summary("Record block heights and stop the whole network")
@@ -70,16 +70,16 @@ export const hibernate: Verb = {
       .option("--json", "print the result as JSON; progress goes to stderr")
       .addHelpText("after", details)
       .action(async (options: HibernateOptions) => {
-        const place = await placeOf(options);
-        await atSite(place, async (site) => {
+        const place = await resolveStack(options);
+        await withCommandContext(place, async (context) => {
           const shown = options.json ? process.stderr : process.stdout;
-          const { network, record } = await readSleep(site);
-          const running = await runningOf(site.plan.services, site);
-          await requireClaims(site.plan, running);
+          const { network, record } = await readHibernationState(context);
+          const running = await listRunningServices(context.plan.services, context);
+          await requireClaims(context.plan, running);
           const sleeps = record !== undefined && running.length === 0;
           // After an interrupted run, the heights of already stopped services come from the first record.
-          const heights = higherOf(record?.heights ?? {}, sleeps ? {} : await heightsNow(site));
-          const missing = unread(site, heights);
+          const heights = higherOf(record?.heights ?? {}, sleeps ? {} : await queryHeights(context));
+          const missing = unreadLedgers(context, heights);
           const found: HibernateReport = {
             stack: place.stack,
             ...(record ? { since: record.since } : {}),
@@ -95,7 +95,7 @@ export const hibernate: Verb = {
             shown.write(`stack ${place.stack} was already hibernated at ${record.since} by ${record.by}\n`);
             return print(found);
           }
-          shown.write(intentOf(place.stack, heights, running.length, missing));
+          shown.write(intentText(place.stack, heights, running.length, missing));
           const refused = missing.length > 0 && !options.force;
           if (refused || options.dryRun) {
             print(found);
@@ -108,7 +108,7 @@ export const hibernate: Verb = {
           const written: Hibernation = { network, since, by: `${user}@${host}`, heights };
           const act = { verb: "hibernate", arguments: { services: running.length } };
           const status = await recordEvent(place, act, () =>
-            sleep(site, written, (more) => print({ ...found, since, ...more })),
+            hibernateNetwork(context, written, (more) => print({ ...found, since, ...more })),
           );
           if (status !== 0) return finish(status);
           shown.write(
@@ -119,18 +119,18 @@ export const hibernate: Verb = {
   },
 };
 
-async function sleep(
-  site: Site,
+async function hibernateNetwork(
+  context: CommandContext,
   record: Hibernation,
   print: (more: Pick<HibernateReport, "stopped" | "failed">) => void,
 ): Promise<ExitStatus> {
-  const stopped: Done[] = [];
+  const stopped: ServiceResult[] = [];
   try {
-    const waves = wavesOf(site.plan, site.plan.services);
-    const say = (line: string) => process.stderr.write(`${line}\n`);
-    await alone("hibernate", waves, site, async () => {
-      await writeSleep(site, record);
-      await stopWaves(waves, site, say, (done) => stopped.push(done));
+    const waves = wavesOf(context.plan, context.plan.services);
+    const logProgress = (line: string) => process.stderr.write(`${line}\n`);
+    await withQuorumLock("hibernate", waves, context, async () => {
+      await saveHibernationRecord(context, record);
+      await stopWaves(waves, context, logProgress, (done) => stopped.push(done));
     });
     print({ stopped });
     return 0;
@@ -144,20 +144,20 @@ async function sleep(
 }
 
 /** Returns the ledgers whose height is unknown. */
-function unread({ plan }: Site, heights: HeightsByService): string[] {
+function unreadLedgers({ plan }: CommandContext, heights: HeightsByService): string[] {
   return ledgersOf(plan)
     .flatMap(({ members }) => members.map(({ name }) => name))
     .filter((name) => heights[name] === undefined);
 }
 
 /** Formats the planned changes. */
-export function intentOf(
+export function intentText(
   stack: string,
   heights: HeightsByService,
   running: number,
   missing: readonly string[],
 ): string {
-  const rows = heightsKept(heights, heights).map(({ service, channel, before }) => [
+  const rows = compareHeights(heights, heights).map(({ service, channel, before }) => [
     service,
     channel,
     String(before),

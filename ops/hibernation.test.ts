@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { intentOf } from "./hibernate.js";
-import { sleepOf } from "./hibernation.js";
+import { intentText } from "./hibernate.js";
+import { mergeHibernationRecords } from "./hibernation.js";
 import { wakeText } from "./wake.js";
 
 const record = (since: string, network = "3f9a") => ({
@@ -17,22 +17,24 @@ test("the latest record of the servers' own network is used", () => {
     { network: "3f9a", record: record("2026-04-02T00:00:00.000Z", "old") },
     { network: "3f9a" },
   ];
-  expect(sleepOf("prod", found)).toEqual({
+  expect(mergeHibernationRecords("prod", found)).toEqual({
     network: "3f9a",
     record: record("2026-03-02T00:00:00.000Z"),
   });
-  expect(sleepOf("prod", [{ network: "3f9a" }, {}])).toEqual({ network: "3f9a" });
+  expect(mergeHibernationRecords("prod", [{ network: "3f9a" }, {}])).toEqual({ network: "3f9a" });
 });
 
 test("servers that belong to no network, or to several, are rejected", () => {
-  expect(() => sleepOf("prod", [{}, {}])).toThrow("stack prod is not deployed on any server; run pulumi up");
-  expect(() => sleepOf("prod", [{ network: "a" }, { network: "b" }])).toThrow(
+  expect(() => mergeHibernationRecords("prod", [{}, {}])).toThrow(
+    "stack prod is not deployed on any server; run pulumi up",
+  );
+  expect(() => mergeHibernationRecords("prod", [{ network: "a" }, { network: "b" }])).toThrow(
     "claimed for several networks (a, b)",
   );
 });
 
 test("the hibernation plan lists the heights, and unreadable ledgers with a remedy", () => {
-  expect(intentOf("prod", { p1: { ch: 8 } }, 3, ["p2"]).split("\n")).toEqual([
+  expect(intentText("prod", { p1: { ch: 8 } }, 3, ["p2"]).split("\n")).toEqual([
     "stack prod: record these heights and stop 3 containers",
     "  LEDGER  CHANNEL  HEIGHT",
     "  p1      ch       8",
@@ -42,7 +44,7 @@ test("the hibernation plan lists the heights, and unreadable ledgers with a reme
 });
 
 test("a network without ledgers reports that there are no heights", () => {
-  expect(intentOf("wefe", {}, 3, []).split("\n")).toEqual([
+  expect(intentText("wefe", {}, 3, []).split("\n")).toEqual([
     "stack wefe: stop 3 containers; there are no heights to record",
     "",
   ]);

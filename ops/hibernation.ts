@@ -13,9 +13,9 @@ import type { Plan } from "../topology/model/plan.js";
 import type { PlannedQuorum } from "../topology/model/quorum.js";
 import { quorumRulesOf } from "../topology/networks.js";
 import { heightsOf } from "../topology/quorum/heights.js";
-import { claimed, onAll } from "./server-records.js";
-import { type Site, watched } from "./site.js";
-import { UsageError } from "./verb.js";
+import { UsageError } from "./cli-command.js";
+import { type CommandContext, quorumWithClient } from "./command-context.js";
+import { mergeNetworkRecords, runOnAllServers } from "./server-records.js";
 
 /** Returns the quorums whose members store a ledger. */
 export function ledgersOf({ quorums }: Pick<Plan, "quorums">): PlannedQuorum[] {
@@ -23,10 +23,10 @@ export function ledgersOf({ quorums }: Pick<Plan, "quorums">): PlannedQuorum[] {
 }
 
 /** Queries all ledgers in parallel and returns the heights of those that respond. */
-export async function heightsNow(site: Site): Promise<HeightsByService> {
+export async function queryHeights(context: CommandContext): Promise<HeightsByService> {
   const found = await Promise.all(
-    ledgersOf(site.plan).map(async (quorum) => {
-      const health = await observe(watched(quorum, site), site.reach);
+    ledgersOf(context.plan).map(async (quorum) => {
+      const health = await observe(quorumWithClient(quorum, context), context.runtime);
       return quorum.members.map(({ name }) => [name, heightsOf(health, name)] as const);
     }),
   );
@@ -34,7 +34,7 @@ export async function heightsNow(site: Site): Promise<HeightsByService> {
 }
 
 /** The combined hibernation records of the servers. */
-export interface Sleep {
+export interface HibernationState {
   /** The network that the servers are claimed for. */
   readonly network: string;
   /** The latest record of that network; undefined when it is awake. */
@@ -42,34 +42,39 @@ export interface Sleep {
 }
 
 /** Reads every server's record. @throws UsageError when the servers belong to no network, or to several */
-export async function readSleep(site: Site): Promise<Sleep> {
-  const { cluster } = site.plan;
+export async function readHibernationState(context: CommandContext): Promise<HibernationState> {
+  const { cluster } = context.plan;
   if (cluster) {
     const records = await readRecords(cluster.target);
     if (!records?.network) throw new UsageError(noRecords(cluster.target));
     const record = recordIn<Hibernation>(records, "hibernation");
     return { network: records.network, ...(record ? { record } : {}) };
   }
-  const found = await onAll(site, "reading the hibernation record", readHibernation(site.plan.stack));
-  return sleepOf(site.plan.stack, found.map(parseHibernation));
+  const found = await runOnAllServers(
+    context,
+    "reading the hibernation record",
+    readHibernation(context.plan.stack),
+  );
+  return mergeHibernationRecords(context.plan.stack, found.map(parseHibernation));
 }
 
 /** Combines the servers' records. @throws UsageError when they belong to no network, or to several */
-export function sleepOf(stack: string, found: readonly HibernationFound[]): Sleep {
-  const { network, records } = claimed(stack, found);
+export function mergeHibernationRecords(stack: string, found: readonly HibernationFound[]): HibernationState {
+  const { network, records } = mergeNetworkRecords(stack, found);
   const [latest] = [...records].sort((a, b) => (a.since < b.since ? 1 : -1));
   return { network, ...(latest ? { record: latest } : {}) };
 }
 
 /** Writes the record on every server. */
-export async function writeSleep(site: Site, record: Hibernation): Promise<void> {
-  if (site.plan.cluster)
-    return changeRecords(site.plan.cluster.target, () => ({ hibernation: JSON.stringify(record) }));
-  await onAll(site, "recording the heights", writeHibernation(site.plan.stack, record));
+export async function saveHibernationRecord(context: CommandContext, record: Hibernation): Promise<void> {
+  if (context.plan.cluster)
+    return changeRecords(context.plan.cluster.target, () => ({ hibernation: JSON.stringify(record) }));
+  await runOnAllServers(context, "recording the heights", writeHibernation(context.plan.stack, record));
 }
 
 /** Removes the record from every server. */
-export async function forgetSleep(site: Site): Promise<void> {
-  if (site.plan.cluster) return changeRecords(site.plan.cluster.target, () => ({ hibernation: undefined }));
-  await onAll(site, "removing the hibernation record", forgetHibernation(site.plan.stack));
+export async function deleteHibernationRecord(context: CommandContext): Promise<void> {
+  if (context.plan.cluster)
+    return changeRecords(context.plan.cluster.target, () => ({ hibernation: undefined }));
+  await runOnAllServers(context, "removing the hibernation record", forgetHibernation(context.plan.stack));
 }

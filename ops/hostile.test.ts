@@ -2,11 +2,11 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
-import { showText } from "../hosts/shown-output.js";
+import { sanitizeStream } from "../hosts/sanitize-stream.js";
 import { messageOf } from "../hosts/ssh/errors.js";
 import { startAgent, startServer, type TestAgent, type TestServer } from "../hosts/ssh/test-server.js";
 import { quotedText } from "./output.js";
-import { makeProgram } from "./program.js";
+import { createProgram } from "./program.js";
 import { writeStackFile } from "./testing.js";
 
 /*
@@ -16,7 +16,7 @@ import { writeStackFile } from "./testing.js";
 
 const hostile = "x\u001b]52;c;cm0=\u0007\u009b2J\u202e\r\n::add-mask::x\nforged  running";
 const quoted = JSON.stringify(hostile);
-const looked = {
+const inspectedContainer = {
   name: `/dev-${hostile}`,
   state: {
     Status: hostile,
@@ -36,7 +36,7 @@ case "$1 $2" in
   "version --format") echo 24.0.7 ;;
   "ps -aq") echo f1 ;;
   "inspect --format") cat <<'END'
-container ${JSON.stringify(looked)}
+container ${JSON.stringify(inspectedContainer)}
 END
   ;;
   *) printf '%b' ${"'"}${quoted.slice(1, -1).replaceAll("\\u001b", "\\033").replaceAll("\\u0007", "\\007")}${"'"} >&2; exit 1 ;;
@@ -116,7 +116,7 @@ afterAll(async () => {
 });
 
 /** Runs a command as the CLI does and returns its output. */
-async function printedBy(verb: string): Promise<string> {
+async function printedBy(command: string): Promise<string> {
   let printed = "";
   const streams = [process.stdout, process.stderr].map((stream) => {
     const spy = vi.spyOn(stream, "write").mockImplementation((chunk) => {
@@ -124,16 +124,17 @@ async function printedBy(verb: string): Promise<string> {
       return true;
     });
     const { write } = stream;
-    showText(stream);
+    sanitizeStream(stream);
     return { stream, spy, write };
   });
   try {
-    const program = makeProgram(() => {});
-    const known = program.commands.find((one) => one.name() === verb)?.options.map(({ long }) => long) ?? [];
+    const program = createProgram(() => {});
+    const known =
+      program.commands.find((one) => one.name() === command)?.options.map(({ long }) => long) ?? [];
     const place = ["--stack", stack, "--file", file].filter((_, nth, all) =>
       known.includes(all[nth - (nth % 2)] ?? ""),
     );
-    await program.parseAsync(["node", "consortium", verb, ...place, ...(calls[verb]?.(folder) ?? [])]);
+    await program.parseAsync(["node", "consortium", command, ...place, ...(calls[command]?.(folder) ?? [])]);
   } catch (error) {
     process.stderr.write(`consortium: ${quotedText(messageOf(error))}\n`);
   } finally {
@@ -145,17 +146,17 @@ async function printedBy(verb: string): Promise<string> {
   return printed;
 }
 
-const verbs = makeProgram(() => {}).commands.map((command) => command.name());
+const commands = createProgram(() => {}).commands.map((command) => command.name());
 
 test("every command is covered", () =>
-  expect(Object.keys(calls).sort()).toEqual(verbs.filter((name) => name !== "exec").sort()));
+  expect(Object.keys(calls).sort()).toEqual(commands.filter((name) => name !== "exec").sort()));
 
-test.each(verbs.filter((name) => name !== "exec"))(
+test.each(commands.filter((name) => name !== "exec"))(
   "%s escapes control sequences in server output",
-  async (verb) => {
-    const printed = await printedBy(verb);
+  async (command) => {
+    const printed = await printedBy(command);
     expect(printed).not.toBe("");
-    if (reading.includes(verb)) expect(printed).toContain("\\u001b]52;c;cm0=");
+    if (reading.includes(command)) expect(printed).toContain("\\u001b]52;c;cm0=");
     expect(printed).not.toMatch(/(?![\n\t])[\p{Cc}\p{Cf}]|^\s*::\w|^forged/mu);
   },
   120_000,

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { quote } from "../hosts/ssh/quote.js";
 
 /** An image on a server. */
-export interface HeldImage {
+export interface ServerImage {
   /** `sha256:…`: checksum of its configuration or, with containerd's image store, of its manifest. */
   readonly id: string;
   /** Uncompressed size, including layers that it shares with other images. */
@@ -21,7 +21,7 @@ export interface ServerImages {
   /** Image id by container. */
   readonly containers: ReadonlyMap<string, string>;
   /** Images by id. An image that was removed while its container existed is missing. */
-  readonly images: ReadonlyMap<string, HeldImage>;
+  readonly images: ReadonlyMap<string, ServerImage>;
 }
 
 /** Returns a read-only POSIX script that prints the images of the stack's containers, including stopped ones. */
@@ -59,7 +59,7 @@ const printedImage = z.object({
 /** Parses the output of {@link imagesScript}. @throws Error on an unexpected line */
 export function parseImages(printed: string): ServerImages {
   const containers = new Map<string, string>();
-  const images = new Map<string, HeldImage>();
+  const images = new Map<string, ServerImage>();
   for (const line of printed.split("\n").filter((one) => one !== "")) {
     const [word, ...rest] = line.split(" ");
     if (word === "runs") containers.set((rest[0] ?? "").replace(/^\//, ""), rest[1] ?? "");

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import { planNetwork } from "../topology/plan.js";
-import { manualStack, settingsOf } from "../topology/testing/stack.js";
+import { referenceStack, settingsOf } from "../topology/testing/stack.js";
 import { imageRows, imagesText } from "./images.js";
 import { imagesScript, parseImages } from "./images-read.js";
 import { selectServices } from "./selection.js";
 
-const plan = planNetwork(settingsOf(manualStack()), { stack: "dev" });
+const plan = planNetwork(settingsOf(referenceStack()), { stack: "dev" });
 const services = selectServices(plan, ["kafka1", "kafka2", "kafka3"]);
 const k1 = `runs /dev-kafka1 sha256:0123456789abcdef
 runs /dev-kafka9 sha256:fedcba9876543210

@@ -1,19 +1,19 @@
 import type { Command } from "commander";
+import { FailFastPool } from "../hosts/fail-fast-pool.js";
 import { limits } from "../hosts/limits.js";
-import { Round } from "../hosts/round.js";
 import { outputOf, rootShell } from "../hosts/shell.js";
 import { messageOf } from "../hosts/ssh/errors.js";
 import type { Plan } from "../topology/model/plan.js";
 import type { PlannedService } from "../topology/model/service.js";
-import { type HeldImage, imagesScript, parseImages, type ServerImages } from "./images-read.js";
-import { lookAtPods } from "./kubernetes/look.js";
-import { serversOf } from "./look.js";
-import { placeOf, planOf } from "./place.js";
+import type { CliCommand, SetExitStatus } from "./cli-command.js";
+import { imagesScript, parseImages, type ServerImage, type ServerImages } from "./images-read.js";
+import { serversOf } from "./inspect.js";
+import { inspectPods } from "./kubernetes/inspect.js";
 import { selectionHelp, selectServices, servicesArgument } from "./selection.js";
 import { sizeText } from "./size.js";
+import { loadPlan, resolveStack } from "./stack-ref.js";
 import { type Cell, type Paint, paintFor, plain, table } from "./table.js";
-import { reportUnanswered } from "./unanswered.js";
-import type { Finish, Verb } from "./verb.js";
+import { reportUnanswered } from "./unreachable.js";
 
 const details = `
 Shows each container's planned image name, pull digest, image ID, architecture and size. Services share images and
@@ -34,7 +34,7 @@ interface ImagesOptions {
 }
 
 /** The image of one container, or of a planned container that is missing. */
-export interface ImageRow extends Partial<Omit<HeldImage, "id">> {
+export interface ImageRow extends Partial<Omit<ServerImage, "id">> {
   readonly server: string;
   /** Planned name; undefined for a container that is not in the plan. */
   readonly service?: string;
@@ -45,21 +45,19 @@ export interface ImageRow extends Partial<Omit<HeldImage, "id">> {
   readonly id?: string;
 }
 
-export const images: Verb = {
-  register(program: Command, finish: Finish): void {
+export const images: CliCommand = {
+  register(program: Command, finish: SetExitStatus): void {
     program
       .command("images")
       .summary("List container images")
-      .description(
-        "List the images of the stack's containers on all servers.",
-      )
+      .description("List the images of the stack's containers on all servers.")
       .argument(...servicesArgument)
       .option("--stack <name>", "stack name (default: the selected stack)")
       .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
       .option("--json", "print the images as a JSON array, with sizes in bytes")
       .addHelpText("after", details)
       .action(async (patterns: readonly string[], options: ImagesOptions) => {
-        const plan = await planOf(await placeOf(options));
+        const plan = await loadPlan(await resolveStack(options));
         const services = selectServices(plan, patterns);
         const { held, away } = await readServers(plan, services);
         const rows = imageRows(plan, services, held, patterns.length === 0 ? "all" : "selected");
@@ -73,33 +71,33 @@ export const images: Verb = {
 
 async function readServers(plan: Plan, services: readonly PlannedService[]) {
   const held = new Map<string, ServerImages>();
-  const away = new Map<string, string>();
+  const unreachable = new Map<string, string>();
   if (plan.cluster) {
-    const seen = await lookAtPods(plan.cluster, services, []);
-    for (const [pod, { containers }] of Object.entries(seen.servers))
+    const observed = await inspectPods(plan.cluster, services, []);
+    for (const [pod, { containers }] of Object.entries(observed.servers))
       held.set(pod, {
         containers: new Map(containers.filter(({ image }) => image).map(({ name, image }) => [name, image])),
         images: new Map(),
       });
-    return { held, away: new Map(Object.entries(seen.away)) };
+    return { held, away: new Map(Object.entries(observed.away)) };
   }
-  await Round.during((round) =>
+  await FailFastPool.during((round) =>
     Promise.all(
       serversOf(plan, services).map(async (server) => {
         try {
-          const link = await round.to(server);
-          const result = await link.exec(rootShell(server.ssh.user), {
+          const connection = await round.to(server);
+          const result = await connection.exec(rootShell(server.ssh.user), {
             stdin: imagesScript(plan.stack),
             timeoutSeconds: limits.lookSeconds,
           });
           held.set(server.name, parseImages(outputOf(server.name, "listing images", result)));
         } catch (error) {
-          away.set(server.name, messageOf(error));
+          unreachable.set(server.name, messageOf(error));
         }
       }),
     ),
   );
-  return { held, away };
+  return { held, away: unreachable };
 }
 
 /** Returns the services' images in plan order. `all` adds the images of unplanned containers. */

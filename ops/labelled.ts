@@ -1,7 +1,7 @@
-import { type FleetServer, fleetErrors, fleetLines, onEveryServer } from "../hosts/fleet.js";
+import { type FleetServer, fleetErrors, fleetLines, runOnEveryServer } from "../hosts/fleet.js";
 import { dockerOf } from "../hosts/shell.js";
 import { quote } from "../hosts/ssh/quote.js";
-import { UsageError } from "./verb.js";
+import { UsageError } from "./cli-command.js";
 
 /** Kinds of a stack's Docker objects that can be left behind on a server. */
 export type LabelledKind = "container" | "network" | "volume";
@@ -18,29 +18,29 @@ export interface Labelled {
 const fields = '{{.Label "consortium.network"}}|{{.Label "consortium.role"}}';
 
 /** Lists all containers with the stack's label, running or not. @throws UsageError when a query fails */
-export function containersOf(stack: string, servers: readonly FleetServer[]): Promise<Labelled[]> {
-  return listed(stack, servers, (filter) => `ps -a ${filter} --format '{{.Names}}|${fields}'`);
+export function listStackContainers(stack: string, servers: readonly FleetServer[]): Promise<Labelled[]> {
+  return listLabelled(stack, servers, (filter) => `ps -a ${filter} --format '{{.Names}}|${fields}'`);
 }
 
 /** Lists all volumes with the stack's label. @throws UsageError when a query fails */
-export function volumesOf(stack: string, servers: readonly FleetServer[]): Promise<Labelled[]> {
-  return listed(stack, servers, (filter) => `volume ls ${filter} --format '{{.Name}}|${fields}'`);
+export function listStackVolumes(stack: string, servers: readonly FleetServer[]): Promise<Labelled[]> {
+  return listLabelled(stack, servers, (filter) => `volume ls ${filter} --format '{{.Name}}|${fields}'`);
 }
 
 /** Lists all Docker networks with the stack's label. @throws UsageError when a query fails */
-export function bridgesOf(stack: string, servers: readonly FleetServer[]): Promise<Labelled[]> {
-  return listed(stack, servers, (filter) => `network ls ${filter} --format '{{.Name}}|${fields}'`);
+export function listStackBridges(stack: string, servers: readonly FleetServer[]): Promise<Labelled[]> {
+  return listLabelled(stack, servers, (filter) => `network ls ${filter} --format '{{.Name}}|${fields}'`);
 }
 
-async function listed(
+async function listLabelled(
   stack: string,
   servers: readonly FleetServer[],
   words: (filter: string) => string,
 ): Promise<Labelled[]> {
   const filter = `--filter ${quote(`label=consortium.stack=${stack}`)}`;
-  const answers = await onEveryServer(servers, ({ ssh }) => `${dockerOf(ssh.user)} ${words(filter)}`);
-  refuseErrors("not every server could be queried, so nothing was changed", answers);
-  return fleetLines(answers).map(({ server, line }) => {
+  const responses = await runOnEveryServer(servers, ({ ssh }) => `${dockerOf(ssh.user)} ${words(filter)}`);
+  refuseErrors("not every server could be queried, so nothing was changed", responses);
+  return fleetLines(responses).map(({ server, line }) => {
     const [name = "", network, role] = line.split("|");
     return { server, name, network: network || undefined, role: role || undefined };
   });
@@ -63,14 +63,14 @@ export async function removeLabelled(
   servers: readonly FleetServer[],
 ): Promise<void> {
   const touched = servers.filter(({ name }) => found.some(({ server }) => server === name));
-  const answers = await onEveryServer(touched, ({ name: server, ssh }) => {
+  const responses = await runOnEveryServer(touched, ({ name: server, ssh }) => {
     const names = found.filter((one) => one.server === server).map(({ name }) => quote(name));
     return `${dockerOf(ssh.user)} ${removal[kind]} ${names.join(" ")}`;
   });
-  refuseErrors(`removing ${kind}s failed; fix the cause and run the command again`, answers);
+  refuseErrors(`removing ${kind}s failed; fix the cause and run the command again`, responses);
 }
 
-function refuseErrors(what: string, answers: Parameters<typeof fleetErrors>[0]): void {
-  const errors = fleetErrors(answers);
+function refuseErrors(what: string, responses: Parameters<typeof fleetErrors>[0]): void {
+  const errors = fleetErrors(responses);
   if (errors.length > 0) throw new UsageError(`${what}\n${errors.map((line) => `  ${line}`).join("\n")}`);
 }

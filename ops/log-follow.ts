@@ -6,7 +6,7 @@ import { messageOf } from "../hosts/ssh/errors.js";
 const retryMs = { first: 1000, most: 10_000 } as const;
 
 /** Options for following a log across container restarts and disconnects. */
-export interface Following {
+export interface FollowOptions {
   /** Opens and follows the log from the given time. Returns or throws when the stream closes. */
   readonly open: (since: string) => AsyncIterable<LogLine>;
   /** Start time, RFC 3339 with nanoseconds. */
@@ -21,7 +21,7 @@ export interface Following {
 }
 
 /** Follows a log until aborted. After a disconnect it resumes at the last line, without duplicates. */
-export async function* followLog(following: Following): AsyncGenerator<LogLine> {
+export async function* followLog(following: FollowOptions): AsyncGenerator<LogLine> {
   const { open, signal, onBreak, waitMs = retryMs } = following;
   let since = following.since;
   let shown = new Set((following.shown ?? []).filter(({ time }) => time === since).map(keyOf));

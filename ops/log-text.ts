@@ -1,7 +1,7 @@
 import { stripVTControlCharacters, styleText } from "node:util";
 import type { LogLine } from "../hosts/docker/logs.js";
-import { shown, shownInColour } from "../hosts/shown.js";
-import { takesColours } from "../hosts/shown-output.js";
+import { sanitize, sanitizeColouredLines } from "../hosts/sanitize.js";
+import { supportsColour } from "../hosts/sanitize-stream.js";
 
 /** A line with its server and service. */
 export interface SourcedLine extends LogLine {
@@ -23,7 +23,7 @@ const colours = [
 ] as const;
 
 /** Rendering options. Colours, including those in the log text, are used only on a terminal. */
-export interface LogLook {
+export interface LogRenderOptions {
   /** Prefixes (`server/service`) in plan order. Each has its own colour, and the longest sets the width. */
   readonly places: readonly string[];
   readonly times: "shown" | "hidden";
@@ -31,7 +31,7 @@ export interface LogLook {
 }
 
 /** Returns the prefix of a line: `server/service`. */
-export function placeText({
+export function logPrefix({
   server,
   service,
 }: {
@@ -42,20 +42,20 @@ export function placeText({
 }
 
 /** Returns a function that renders a line as text. */
-export function logRenderer({ places, times, stream }: LogLook): (line: SourcedLine) => string {
+export function logRenderer({ places, times, stream }: LogRenderOptions): (line: SourcedLine) => string {
   const width = Math.max(0, ...places.map((place) => place.length));
   return (line) => {
-    const place = placeText(line);
+    const place = logPrefix(line);
     const colour = colours[places.indexOf(place) % colours.length] ?? "white";
     const prefix = styleText(colour, `${place.padEnd(width)} |`, { stream });
-    const text = takesColours(stream) ? coloured(line.text) : shown(stripVTControlCharacters(line.text));
+    const text = supportsColour(stream) ? coloured(line.text) : sanitize(stripVTControlCharacters(line.text));
     return `${prefix}${times === "shown" ? ` ${line.time}` : ""}${text === "" ? "" : ` ${text}`}\n`;
   };
 }
 
 /** Preserves a line's colours and resets them at its end. */
 function coloured(text: string): string {
-  const line = shownInColour(text.replaceAll("\n", "\\n"));
+  const line = sanitizeColouredLines(text.replaceAll("\n", "\\n"));
   return line.includes("\u001b") ? `${line}\u001b[0m` : line;
 }
 

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from "vitest";
 import { rangeOf } from "./logs.js";
-import { callVerb, writeStackFile } from "./testing.js";
+import { spawnCli, writeStackFile } from "./testing.js";
 
 /* Runs the CLI against a fake SSH broker and a fake Docker daemon. */
 
@@ -75,7 +75,7 @@ afterAll(() => {
 });
 
 function logs(...args: string[]) {
-  return callVerb(["logs", "--file", file, ...args], { CONSORTIUM_SSH_BROKER: join(folder, "broker.sock") });
+  return spawnCli(["logs", "--file", file, ...args], { CONSORTIUM_SSH_BROKER: join(folder, "broker.sock") });
 }
 
 const both = `up1/kafka1 | one
@@ -154,7 +154,7 @@ test("--follow exits with 0 when the output pipe is closed", async () => {
 test("--follow exits with 2 when the output cannot be written", async () => {
   const full = openSync("/dev/full", "w");
   const env = { CONSORTIUM_SSH_BROKER: join(folder, "broker.sock") };
-  const { ended, printed } = callVerb(["logs", "--file", file, "-f", "kafka1"], env, "", full);
+  const { ended, printed } = spawnCli(["logs", "--file", file, "-f", "kafka1"], env, "", full);
   closeSync(full);
   expect(await ended).toBe(2);
   expect(printed.stderr).toMatch(/^consortium: the output could not be written: ENOSPC.*\n$/);

@@ -1,19 +1,19 @@
 import { type Command, InvalidArgumentError } from "commander";
+import { ConnectionPool } from "../hosts/connection-pool.js";
 import { dockerLogs, type LogLine, type LogRange } from "../hosts/docker/logs.js";
+import { interactiveDialPolicy } from "../hosts/fail-fast-pool.js";
 import { podLogs } from "../hosts/kubernetes/logs.js";
-import { Links } from "../hosts/links.js";
 import { type HostOrPod, isPod } from "../hosts/pod.js";
-import { impatient } from "../hosts/round.js";
 import { messageOf } from "../hosts/ssh/errors.js";
 import { serverOf } from "../steps/gates/member.js";
 import type { Plan } from "../topology/model/plan.js";
 import type { PlannedService } from "../topology/model/service.js";
+import type { CliCommand, SetExitStatus } from "./cli-command.js";
 import { followLog } from "./log-follow.js";
-import { byTime, logRenderer, matches, placeText, type SourcedLine } from "./log-text.js";
-import { sinceOption } from "./moment.js";
-import { placeOf, planOf } from "./place.js";
+import { byTime, logPrefix, logRenderer, matches, type SourcedLine } from "./log-text.js";
 import { selectionHelp, selectServices, servicesArgument } from "./selection.js";
-import type { Finish, Verb } from "./verb.js";
+import { sinceOption } from "./since.js";
+import { loadPlan, resolveStack } from "./stack-ref.js";
 
 const details = `
 Each line is prefixed with its server and service. Without --tail or --since, shows the last 50 lines of each service;
@@ -45,8 +45,8 @@ const defaultTail = 50;
 /** How long followed lines are buffered, so that lines from several servers can be sorted. */
 const holdMs = 300;
 
-export const logs: Verb = {
-  register(program: Command, finish: Finish): void {
+export const logs: CliCommand = {
+  register(program: Command, finish: SetExitStatus): void {
     program
       .command("logs")
       .summary("Show service logs")
@@ -57,21 +57,22 @@ export const logs: Verb = {
       .option("-f, --follow", "stream new lines until Ctrl-C")
       .option("--grep <regex>", "show only lines that match a JavaScript regular expression", pattern)
       .addOption(sinceOption())
-      .option("--tail <lines>", "number of most recent lines per service", wholeNumber)
+      .option("--tail <lines>", "number of most recent lines per service", parseLineCount)
       .option("--timestamps", "show timestamps")
       .option("--json", "print one JSON object {time, server, service, stream, text} per line")
       .addHelpText("after", details)
       .action(async (patterns: readonly string[], options: LogsOptions) => {
-        const plan = await planOf(await placeOf(options));
+        const plan = await loadPlan(await resolveStack(options));
         const sources = sourcesOf(plan, selectServices(plan, patterns));
         const write = writerOf(sources, options);
-        await Links.during(async (links) => {
-          const { lines, problems } = await readAll(links, sources, rangeOf(options), options.grep);
+        await ConnectionPool.during(async (connections) => {
+          const { lines, problems } = await readAll(connections, sources, rangeOf(options), options.grep);
           for (const line of lines) write(line);
           for (const problem of problems) process.stderr.write(`${problem}\n`);
-          if (options.follow) await followAll(links, sources, { before: lines, write, grep: options.grep });
+          if (options.follow)
+            await followAll(connections, sources, { before: lines, write, grep: options.grep });
           else if (problems.length > 0) finish(2);
-        }, impatient);
+        }, interactiveDialPolicy);
       });
   },
 };
@@ -95,16 +96,16 @@ export function rangeOf({ since, tail, grep }: Pick<LogsOptions, "since" | "tail
   };
 }
 
-function placeOfSource({ service, server }: Source): string {
-  return placeText({ server: server.name, service: service.name });
+function sourcePrefix({ service, server }: Source): string {
+  return logPrefix({ server: server.name, service: service.name });
 }
 
-function placed({ service, server }: Source, line: LogLine): SourcedLine {
+function withSource({ service, server }: Source, line: LogLine): SourcedLine {
   return { ...line, server: server.name, service: service.name };
 }
 
 async function readAll(
-  links: Links,
+  connections: ConnectionPool,
   sources: readonly Source[],
   range: LogRange,
   grep: RegExp | undefined,
@@ -114,17 +115,17 @@ async function readAll(
   await Promise.all(
     sources.map(async (source) => {
       try {
-        for await (const line of opened(links, source, range, "read"))
-          if (matches(grep, line)) lines.push(placed(source, line));
+        for await (const line of openLog(connections, source, range, "read"))
+          if (matches(grep, line)) lines.push(withSource(source, line));
       } catch (error) {
-        problems.push(`${placeOfSource(source)}: ${messageOf(error)}`);
+        problems.push(`${sourcePrefix(source)}: ${messageOf(error)}`);
       }
     }),
   );
   return { lines: byTime(lines), problems };
 }
 
-interface Onward {
+interface FollowAllOptions {
   /** Lines that were already shown. */
   readonly before: readonly SourcedLine[];
   readonly write: (line: SourcedLine) => void;
@@ -133,9 +134,9 @@ interface Onward {
 
 /** Follows all logs from their last lines until Ctrl-C or an output error. */
 async function followAll(
-  links: Links,
+  connections: ConnectionPool,
   sources: readonly Source[],
-  { before, write, grep }: Onward,
+  { before, write, grep }: FollowAllOptions,
 ): Promise<void> {
   const stop = new AbortController();
   const end = () => stop.abort();
@@ -153,16 +154,16 @@ async function followAll(
   try {
     await Promise.all(
       sources.map(async (source) => {
-        const own = before.filter((line) => placeText(line) === placeOfSource(source));
+        const own = before.filter((line) => logPrefix(line) === sourcePrefix(source));
         const follow = followLog({
           since: own.at(-1)?.time ?? begun,
           shown: own,
           signal: stop.signal,
-          open: (since) => opened(links, source, { since }, "follow", stop.signal),
-          onBreak: (reason) => process.stderr.write(`${placeOfSource(source)}: ${reason}; retrying\n`),
+          open: (since) => openLog(connections, source, { since }, "follow", stop.signal),
+          onBreak: (reason) => process.stderr.write(`${sourcePrefix(source)}: ${reason}; retrying\n`),
         });
         for await (const line of follow)
-          if (matches(grep, line)) held.push({ at: Date.now(), line: placed(source, line) });
+          if (matches(grep, line)) held.push({ at: Date.now(), line: withSource(source, line) });
       }),
     );
   } finally {
@@ -174,15 +175,15 @@ async function followAll(
   }
 }
 
-async function* opened(
-  links: Links,
+async function* openLog(
+  connections: ConnectionPool,
   { server, service }: Source,
   range: LogRange,
   mode: "read" | "follow",
   signal?: AbortSignal,
 ) {
   if (isPod(server)) yield* podLogs(server, service.container, range, mode, signal);
-  else yield* dockerLogs(await links.to(server), service.container, range, mode, signal);
+  else yield* dockerLogs(await connections.to(server), service.container, range, mode, signal);
 }
 
 function writerOf(
@@ -193,7 +194,7 @@ function writerOf(
     return ({ time, server, service, stream, text }) =>
       process.stdout.write(`${JSON.stringify({ time, server, service, stream, text })}\n`);
   const render = logRenderer({
-    places: sources.map(({ server, service }) => placeText({ server: server.name, service: service.name })),
+    places: sources.map(({ server, service }) => logPrefix({ server: server.name, service: service.name })),
     times: timestamps ? "shown" : "hidden",
     stream: process.stdout,
   });
@@ -208,7 +209,7 @@ function pattern(text: string): RegExp {
   }
 }
 
-function wholeNumber(text: string): number {
+function parseLineCount(text: string): number {
   if (!/^\d{1,7}$/.test(text)) throw new InvalidArgumentError("Expected a non-negative integer.");
   return Number(text);
 }

@@ -2,26 +2,26 @@ import { type Command, CommanderError } from "commander";
 import { renderFindingsAsJson } from "../config/findings.js";
 import { ConfigurationError } from "../config/load.js";
 import { ClusterError } from "../hosts/kubernetes/errors.js";
-import { showText } from "../hosts/shown-output.js";
+import { sanitizeStream } from "../hosts/sanitize-stream.js";
 import { messageOf } from "../hosts/ssh/errors.js";
 import { LeaseError } from "../steps/gates/lease.js";
 import { StaleStateError } from "../steps/revision.js";
-import { outliveOutput, quotedText } from "./output.js";
-import { makeProgram } from "./program.js";
-import { UsageError } from "./verb.js";
+import { UsageError } from "./cli-command.js";
+import { handleOutputErrors, quotedText } from "./output.js";
+import { createProgram } from "./program.js";
 
-outliveOutput();
-showText(process.stdout);
-showText(process.stderr);
+handleOutputErrors();
+sanitizeStream(process.stdout);
+sanitizeStream(process.stderr);
 
-const program = makeProgram((status) => {
+const program = createProgram((status) => {
   process.exitCode = status;
 });
 
 /** The invoked command. */
 let called: Command | undefined;
-program.hook("preAction", (_program, verb) => {
-  called = verb;
+program.hook("preAction", (_program, command) => {
+  called = command;
 });
 
 try {
@@ -54,7 +54,7 @@ function report(error: unknown): number {
 }
 
 /** Checks whether the command prints JSON. */
-function printsJson(verb: Command | undefined): boolean {
-  const { json, format } = verb?.opts<{ json?: true; format?: string }>() ?? {};
+function printsJson(command: Command | undefined): boolean {
+  const { json, format } = command?.opts<{ json?: true; format?: string }>() ?? {};
   return json === true || format === "json";
 }

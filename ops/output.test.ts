@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { attempt } from "../hosts/process.js";
-import { endingOf } from "./output.js";
+import { tryRun } from "../hosts/process.js";
+import { exitAfterWriteError } from "./output.js";
 
 const project = join(import.meta.dirname, "..");
 let directory = "";
@@ -20,19 +20,19 @@ test.each([
   { error: noSpace, status: 1, ends: 1 },
   { error: noSpace, status: 3, ends: 3 },
 ])("a write error is reported, and status $status becomes $ends", ({ error, status, ends }) => {
-  expect(endingOf(status, error)).toEqual({
+  expect(exitAfterWriteError(status, error)).toEqual({
     status: ends,
     message: "consortium: the output could not be written: ENOSPC: no space left on device, write\n",
   });
 });
 
 test.each([0, 1, 2])("a closed pipe preserves exit status %d", (status) => {
-  expect(endingOf(status, noReader)).toEqual({ status });
+  expect(exitAfterWriteError(status, noReader)).toEqual({ status });
 });
 
 /** Runs `./consortium` as `"$@"` in a shell line. Returns the status that the line prints, and stderr. */
 async function call(line: string, args: readonly string[], env = {}) {
-  const { stdout, stderr } = await attempt(
+  const { stdout, stderr } = await tryRun(
     ["/bin/sh", "-c", line, "sh", join(project, "consortium"), ...args],
     { cwd: directory, env },
   );
@@ -46,16 +46,16 @@ const bothClosed = '{ { "$@" 2>&1; echo $? >&3; } | true; } 3>&1';
 const cutShort = 'ulimit -f 1; "$@" >cut; echo $?';
 
 const bad = join(project, "test/stacks/bad.yaml");
-const good = join(project, "Pulumi.prod.yaml");
+const valid = join(project, "Pulumi.prod.yaml");
 
 test.each([
   { what: "an invalid file", args: ["validate", bad], onFull: "1", onClosed: "1" },
   { what: "an invalid file as JSON", args: ["validate", bad, "--json"], onFull: "1", onClosed: "1" },
-  { what: "a valid file", args: ["validate", good], onFull: "2", onClosed: "0" },
-  { what: "a valid file as JSON", args: ["validate", good, "--json"], onFull: "2", onClosed: "0" },
+  { what: "a valid file", args: ["validate", valid], onFull: "2", onClosed: "0" },
+  { what: "a valid file as JSON", args: ["validate", valid, "--json"], onFull: "2", onClosed: "0" },
   {
     what: "a plan that differs",
-    args: ["plan", good, "--check", "--out", "none"],
+    args: ["plan", valid, "--check", "--out", "none"],
     onFull: "1",
     onClosed: "1",
   },
@@ -76,7 +76,7 @@ test("a closed stderr does not change the exit status", async () => {
   const ended = await Promise.all([
     call(bothClosed, ["plan", bad]),
     call(bothClosed, ["plan", "none.yaml"]),
-    call(bothClosed, ["validate", good]),
+    call(bothClosed, ["validate", valid]),
   ]);
   expect(ended.map(({ status }) => status)).toEqual(["1", "2", "0"]);
 }, 120_000);
@@ -84,7 +84,7 @@ test("a closed stderr does not change the exit status", async () => {
 test("a report truncated by a full disk is an error", async () => {
   // The size limit would also truncate the shared compilation cache.
   const env = { TSX_DISABLE_CACHE: "1" };
-  expect(await call(cutShort, ["firewall", "--file", good, "--json"], env)).toEqual({
+  expect(await call(cutShort, ["firewall", "--file", valid, "--json"], env)).toEqual({
     status: "2",
     said: "consortium: the output could not be written: EFBIG: file too large, write\n",
   });

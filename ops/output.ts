@@ -3,7 +3,7 @@ import { Socket } from "node:net";
 import type { Writable } from "node:stream";
 
 /** The exit status of the process, and its last message on standard error. */
-export interface Ending {
+export interface ExitResult {
   readonly status: number;
   readonly message?: string;
 }
@@ -12,7 +12,7 @@ export interface Ending {
  * Returns the exit status and message after a failed write to stdout. Status 0 becomes 2, because a truncated report
  * must not appear complete. A closed pipe (`| head`) is not a failure.
  */
-export function endingOf(status: number, { code, message }: NodeJS.ErrnoException): Ending {
+export function exitAfterWriteError(status: number, { code, message }: NodeJS.ErrnoException): ExitResult {
   if (code === "EPIPE") return { status };
   return {
     status: status === 0 ? 2 : status,
@@ -21,10 +21,10 @@ export function endingOf(status: number, { code, message }: NodeJS.ErrnoExceptio
 }
 
 /**
- * Lets a command run to completion even if its output fails. The process then exits according to {@link endingOf}.
+ * Lets a command run to completion even if its output fails. The process then exits according to {@link exitAfterWriteError}.
  * A command that runs indefinitely must listen for errors on stdout.
  */
-export function outliveOutput(): void {
+export function handleOutputErrors(): void {
   const { stdout, stderr } = process;
   let lost: Error | undefined;
   stdout.on("error", (error) => {
@@ -35,18 +35,18 @@ export function outliveOutput(): void {
   // Wait for the exit: a pipe may close before its reader has consumed the last output.
   process.on("exit", (status) => {
     if (lost === undefined) return;
-    const ending = endingOf(status, lost);
+    const ending = exitAfterWriteError(status, lost);
     process.exitCode = ending.status;
     if (ending.message !== undefined) stderr.write(ending.message);
   });
-  writeWhole(stdout);
+  enforceFullWrites(stdout);
 }
 
 /**
  * Writes to files in a loop, because Node reports success when a full disk truncates a write. Pipes and terminals are
  * not affected.
  */
-function writeWhole(output: Writable & { readonly fd: number }): void {
+function enforceFullWrites(output: Writable & { readonly fd: number }): void {
   if (output instanceof Socket) return;
   output._write = (bytes: Buffer, _encoding, done) => {
     try {

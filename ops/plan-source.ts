@@ -4,7 +4,7 @@ import { loadStack, readStackFile, throwOnErrors } from "../config/load.js";
 import { checkWithPackages } from "../packages/check.js";
 import { readers } from "../packages/networks.js";
 import type { PlanSource } from "../topology/plan-text/plan-text.js";
-import { UsageError } from "./verb.js";
+import { UsageError } from "./cli-command.js";
 
 /** The inputs for rendering a stack's plan. */
 export interface ReviewedStack extends PlanSource {
@@ -19,7 +19,7 @@ export interface ReviewedStack extends PlanSource {
  * inventory exists only on one machine and reflects that machine's size.)
  * @throws ConfigurationError with all errors; UsageError when a file cannot be read
  */
-export async function reviewedStack(file: string, inventory?: string): Promise<ReviewedStack> {
+export async function loadPlanSource(file: string, inventory?: string): Promise<ReviewedStack> {
   const { stack, directory, raw, findings } = readStackFile(file);
   if (Object.keys(raw).length === 0 && !findings.some(({ rule }) => rule === "file"))
     throwOnErrors(stack, findings);

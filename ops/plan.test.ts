@@ -13,7 +13,7 @@ import { join } from "node:path";
 import { afterEach, beforeAll, beforeEach, expect, test, vi } from "vitest";
 import { ensureDeployTar } from "../lab/wefe-package/build.js";
 import { plannable, planReports } from "./plan.js";
-import { makeProgram } from "./program.js";
+import { createProgram } from "./program.js";
 
 const project = join(import.meta.dirname, "..");
 const production = join(project, "Pulumi.prod.yaml");
@@ -40,7 +40,7 @@ afterEach(async () => {
 async function run(...args: string[]): Promise<number> {
   let status = 0;
   printed = "";
-  await makeProgram((ended) => {
+  await createProgram((ended) => {
     status = ended;
   }).parseAsync(["plan", ...args], { from: "user" });
   return status;
@@ -73,9 +73,7 @@ test("--check prints the diff of outdated plans, writes nothing and exits with 1
     '-      broker.id: "7"',
     '+      broker.id: "2"',
   ]);
-  expect(printed).toContain(
-    "1 of 14 files differ; if this is intended, run ./consortium plan and commit",
-  );
+  expect(printed).toContain("1 of 14 files differ; if this is intended, run ./consortium plan and commit");
   expect(readFileSync(file, "utf8")).toBe(edited);
 });
 
@@ -144,13 +142,13 @@ test("stack file errors are reported as by validate, before anything is written"
 });
 
 test("a stack with a missing package is skipped by default, and rejected if requested explicitly", async () => {
-  const said: string[] = [];
-  vi.spyOn(process.stderr, "write").mockImplementation((text) => said.push(String(text)) > 0);
+  const output: string[] = [];
+  vi.spyOn(process.stderr, "write").mockImplementation((text) => output.push(String(text)) > 0);
   writeFileSync(join(directory, "Pulumi.yaml"), "name: x\n");
   cpSync(join(project, "Pulumi.wefe-prod.yaml"), join(directory, "Pulumi.wefe-prod.yaml"));
   const federation = join(directory, "Pulumi.wefe-prod.yaml");
   expect(plannable([production, federation])).toEqual([production]);
-  expect(said).toEqual([
+  expect(output).toEqual([
     expect.stringMatching(
       /^Pulumi\.wefe-prod\.yaml: skipped, package not found: \.cache\/wefe-package\/.*npm run lab -- --help\n$/,
     ),

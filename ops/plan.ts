@@ -4,9 +4,9 @@ import type { Command } from "commander";
 import { byName } from "../topology/names.js";
 import { planFiles } from "../topology/plan-text/plan-text.js";
 import { root } from "./checkout.js";
+import { type CliCommand, type SetExitStatus, UsageError } from "./cli-command.js";
 import { type ComparedFile, compareFolder, writeFolder } from "./plan-folder.js";
-import { missingPackage, reviewedStack } from "./plan-source.js";
-import { type Finish, UsageError, type Verb } from "./verb.js";
+import { loadPlanSource, missingPackage } from "./plan-source.js";
 
 const details = `
 Writes each server's configuration to plans/<stack>/<server>.yaml and network-wide settings to plans/<stack>/network.md.
@@ -43,8 +43,8 @@ export interface PlanReport {
   readonly files: readonly ComparedFile[];
 }
 
-export const plan: Verb = {
-  register(program: Command, finish: Finish): void {
+export const plan: CliCommand = {
+  register(program: Command, finish: SetExitStatus): void {
     program
       .command("plan")
       .summary("Render each server's configuration for review")
@@ -77,7 +77,7 @@ export async function planReports(
   if (inventory !== undefined && chosen.length !== 1)
     throw new UsageError("--inventory requires exactly one stack file");
   const planned = chosen.map(async (file) => {
-    const source = await reviewedStack(file, inventory);
+    const source = await loadPlanSource(file, inventory);
     const folder = join(out === undefined ? join(source.directory, "plans") : resolve(out), source.stack);
     const within = relative(source.directory, folder);
     const shown = within.startsWith("..") ? folder : within;
@@ -88,7 +88,8 @@ export async function planReports(
 
 function stackFiles(): string[] {
   const names = readdirSync(root).filter((name) => /^Pulumi\..+\.yaml$/.test(name));
-  if (names.length === 0) throw new UsageError(`no Pulumi.<stack>.yaml found in ${root}; specify a stack file`);
+  if (names.length === 0)
+    throw new UsageError(`no Pulumi.<stack>.yaml found in ${root}; specify a stack file`);
   return names.sort(byName).map((name) => join(root, name));
 }
 

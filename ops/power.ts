@@ -1,22 +1,29 @@
 import { messageOf } from "../hosts/ssh/errors.js";
 import { waitUntilUp } from "../steps/gates/in-sync.js";
 import { serverOf } from "../steps/gates/member.js";
-import { waitUntilServing } from "../steps/gates/single.js";
+import { waitUntilServing } from "../steps/gates/standalone-service.js";
 import { checkStart, prepareStart } from "../steps/networks.js";
 import type { PlannedService } from "../topology/model/service.js";
 import type { Heights } from "../topology/quorum/rules.js";
 import type { Wave } from "../topology/waves.js";
+import {
+  type CommandContext,
+  isActive,
+  queryContainerStates,
+  quorumWithClient,
+  runServiceAction,
+  secondsSince,
+} from "./command-context.js";
 import { requireClaims } from "./kubernetes/claims.js";
-import { act, containersNow, runs, type Site, secondsSince, watched } from "./site.js";
 
 /** Prints a progress line. */
-export type Say = (line: string) => void;
+export type ProgressLogger = (line: string) => void;
 
 /** Exit status of a container that was killed after its stop timeout. */
-export const killed = 137;
+export const killedExitCode = 137;
 
 /** The result for a service that was stopped or started. */
-export interface Done {
+export interface ServiceResult {
   readonly service: string;
   readonly server: string;
   readonly seconds: number;
@@ -31,32 +38,34 @@ export interface Done {
  */
 export async function stopWaves(
   waves: readonly Wave[],
-  site: Site,
-  say: Say,
-  told: (done: Done) => void,
+  context: CommandContext,
+  logProgress: ProgressLogger,
+  reported: (done: ServiceResult) => void,
 ): Promise<void> {
   await requireClaims(
-    site.plan,
+    context.plan,
     waves.flatMap(({ services }) => services),
   );
   for (const wave of [...waves].reverse()) {
-    const running = await runningOf(wave.services, site);
-    await settled(
+    const running = await listRunningServices(wave.services, context);
+    await awaitAll(
       running.map(async (service) => {
-        const stopped = await stopOne(service, site);
-        told(stopped);
-        say(
+        const stopped = await stopOne(service, context);
+        reported(stopped);
+        logProgress(
           `${service.name} on ${service.server} stopped after ${stopped.seconds} s` +
-            (stopped.exitCode === killed ? `, killed: it did not exit within ${service.stopSeconds} s` : ""),
+            (stopped.exitCode === killedExitCode
+              ? `, killed: it did not exit within ${service.stopSeconds} s`
+              : ""),
         );
       }),
     );
   }
 }
 
-async function stopOne(service: PlannedService, site: Site): Promise<Done> {
-  const seconds = await act("stop", service, site);
-  const stoppedService = await site.reach.to({ ...service, server: serverOf(site.plan, service) });
+async function stopOne(service: PlannedService, context: CommandContext): Promise<ServiceResult> {
+  const seconds = await runServiceAction("stop", service, context);
+  const stoppedService = await context.runtime.to({ ...service, server: serverOf(context.plan, service) });
   const { exitCode } = await stoppedService.state();
   const stopped = { service: service.name, server: service.server, seconds };
   return exitCode === undefined ? stopped : { ...stopped, exitCode };
@@ -77,55 +86,58 @@ export interface StartOptions {
  */
 export async function startWaves(
   waves: readonly Wave[],
-  site: Site,
-  say: Say,
-  told: (done: Done) => void,
+  context: CommandContext,
+  logProgress: ProgressLogger,
+  reported: (done: ServiceResult) => void,
   { heights = {}, again }: StartOptions,
 ): Promise<void> {
   for (const wave of waves) {
-    const running = new Set(await runningOf(wave.services, site));
+    const running = new Set(await listRunningServices(wave.services, context));
     const stopped = wave.services.filter((service) => !running.has(service));
-    await checkStart(site.plan, stopped, heights);
-    await prepareStart(site.plan, stopped, heights);
+    await checkStart(context.plan, stopped, heights);
+    await prepareStart(context.plan, stopped, heights);
     const begun = Date.now();
-    await settled(
+    await awaitAll(
       stopped.map(async (service) => {
-        await act("start", service, site);
+        await runServiceAction("start", service, context);
       }),
     );
     const ready = async (services: readonly PlannedService[], wait: Promise<void>) => {
       await wait;
       const seconds = secondsSince(begun);
       for (const service of services.filter((one) => !running.has(one))) {
-        told({ service: service.name, server: service.server, seconds });
-        say(`${service.name} on ${service.server} is ready after ${seconds} s`);
+        reported({ service: service.name, server: service.server, seconds });
+        logProgress(`${service.name} on ${service.server} is ready after ${seconds} s`);
       }
     };
-    await settled([
+    await awaitAll([
       ...wave.quorums.map(({ quorum, members }) =>
         ready(
           wave.services.filter(({ name }) => members.includes(name)),
-          waitUntilUp({ quorum: watched(quorum, site), members, again }, site.reach),
+          waitUntilUp({ quorum: quorumWithClient(quorum, context), members, again }, context.runtime),
         ),
       ),
       ...wave.singles.map((service) =>
-        ready([service], waitUntilServing(service, serverOf(site.plan, service), again, site.reach)),
+        ready([service], waitUntilServing(service, serverOf(context.plan, service), again, context.runtime)),
       ),
     ]);
   }
 }
 
 /** Returns the services whose containers are running. */
-export async function runningOf(services: readonly PlannedService[], site: Site): Promise<PlannedService[]> {
-  const states = await containersNow(services, site);
+export async function listRunningServices(
+  services: readonly PlannedService[],
+  context: CommandContext,
+): Promise<PlannedService[]> {
+  const states = await queryContainerStates(services, context);
   return services.filter(({ name }) => {
     const state = states.get(name);
-    return state !== undefined && runs(state);
+    return state !== undefined && isActive(state);
   });
 }
 
 /** Waits until all promises have settled. @throws Error with every failure */
-async function settled(works: readonly Promise<void>[]): Promise<void> {
+async function awaitAll(works: readonly Promise<void>[]): Promise<void> {
   const results = await Promise.allSettled(works);
   const failures = results.flatMap((result) =>
     result.status === "rejected" ? [messageOf(result.reason)] : [],

@@ -1,6 +1,6 @@
 import { Command } from "commander";
-import type { Finish } from "./verb.js";
-import { verbs } from "./verbs.js";
+import type { SetExitStatus } from "./cli-command.js";
+import { cliCommands } from "./commands.js";
 
 const about = `Validate stack files, and inspect and operate deployed networks.
 Use \`pulumi up\` to create or update a network.`;
@@ -14,7 +14,7 @@ Exit status: 0 success, 1 negative result (findings, not ready, refused), 2 the 
 output.`;
 
 /** Creates the CLI with all commands. */
-export function makeProgram(finish: Finish): Command {
+export function createProgram(finish: SetExitStatus): Command {
   const program = new Command("consortium")
     .description(about)
     .helpCommand(false)
@@ -22,6 +22,6 @@ export function makeProgram(finish: Finish): Command {
     .showSuggestionAfterError()
     .addHelpText("after", exits)
     .exitOverride();
-  for (const verb of verbs) verb.register(program, finish);
+  for (const command of cliCommands) command.register(program, finish);
   return program;
 }

@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
 import { planNetwork } from "../topology/plan.js";
-import type { SeenContainer } from "../topology/status/seen.js";
-import { manualStack, settingsOf } from "../topology/testing/stack.js";
+import type { ObservedContainer } from "../topology/status/observed.js";
+import { referenceStack, settingsOf } from "../topology/testing/stack.js";
 import { psRows, psText } from "./ps.js";
 import { selectServices } from "./selection.js";
 
-const plan = planNetwork(settingsOf(manualStack()), { stack: "dev" });
+const plan = planNetwork(settingsOf(referenceStack()), { stack: "dev" });
 const services = selectServices(plan, ["kafka1", "kafka2", "kafka3"]);
-const container: SeenContainer = {
+const container: ObservedContainer = {
   name: "dev-kafka1",
   role: "kafka",
   status: "running",
@@ -44,8 +44,8 @@ test("a selection returns only the selected services", () => {
 
 test("a malicious label cannot forge a row or write to the clipboard", () => {
   const role = "x\nk2      dev-kafka2  kafka  running\u001b]52;c;cm0gLXJm\u0007";
-  const look = { containers: [{ ...stranger, role }], disks: [], certificates: [] };
-  const lines = psText(psRows(plan, [], { servers: { k1: look } }, "all")).split("\n");
+  const probe = { containers: [{ ...stranger, role }], disks: [], certificates: [] };
+  const lines = psText(psRows(plan, [], { servers: { k1: probe } }, "all")).split("\n");
   expect(lines).toHaveLength(3);
   expect(lines[1]).toContain(
     String.raw`x\nk2      dev-kafka2  kafka  running\u001b]52;c;cm0gLXJm\u0007 (not planned)`,

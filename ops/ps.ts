@@ -1,15 +1,15 @@
 import type { Command } from "commander";
-import { Round } from "../hosts/round.js";
+import { FailFastPool } from "../hosts/fail-fast-pool.js";
 import type { Plan } from "../topology/model/plan.js";
 import type { PlannedService } from "../topology/model/service.js";
-import type { Seen, SeenContainer } from "../topology/status/seen.js";
+import type { Observation, ObservedContainer } from "../topology/status/observed.js";
+import type { CliCommand, SetExitStatus } from "./cli-command.js";
 import { formatDuration } from "./duration.js";
-import { lookAtServers } from "./look.js";
-import { placeOf, planOf } from "./place.js";
+import { inspectServers } from "./inspect.js";
 import { selectionHelp, selectServices, servicesArgument } from "./selection.js";
+import { loadPlan, resolveStack } from "./stack-ref.js";
 import { type Cell, type Paint, paintFor, plain, table } from "./table.js";
-import { reportUnanswered } from "./unanswered.js";
-import type { Finish, Verb } from "./verb.js";
+import { reportUnanswered } from "./unreachable.js";
 
 const details = `
 Lists the planned services and any unplanned containers that have the stack's label. For health checks, use
@@ -45,8 +45,8 @@ export interface PsRow {
   readonly image?: string;
 }
 
-export const ps: Verb = {
-  register(program: Command, finish: Finish): void {
+export const ps: CliCommand = {
+  register(program: Command, finish: SetExitStatus): void {
     program
       .command("ps")
       .summary("List containers")
@@ -57,20 +57,20 @@ export const ps: Verb = {
       .option("--json", "print the containers as a JSON array")
       .addHelpText("after", details)
       .action(async (patterns: readonly string[], options: PsOptions) => {
-        const plan = await planOf(await placeOf(options));
+        const plan = await loadPlan(await resolveStack(options));
         const services = selectServices(plan, patterns);
-        const seen = await Round.during((round) => lookAtServers(round, plan, services, []));
-        const rows = psRows(plan, services, seen, patterns.length === 0 ? "all" : "selected");
+        const observed = await FailFastPool.during((round) => inspectServers(round, plan, services, []));
+        const rows = psRows(plan, services, observed, patterns.length === 0 ? "all" : "selected");
         process.stdout.write(
           options.json ? `${JSON.stringify(rows, null, 2)}\n` : psText(rows, paintFor(process.stdout)),
         );
-        reportUnanswered(unansweredIn(seen), finish);
+        reportUnanswered(unansweredIn(observed), finish);
       });
   },
 };
 
 /** Returns the errors of servers that did not respond, or whose Docker daemon did not. */
-function unansweredIn({ servers, away }: Pick<Seen, "servers" | "away">): Record<string, string> {
+function unansweredIn({ servers, away }: Pick<Observation, "servers" | "away">): Record<string, string> {
   const engines = Object.entries(servers).flatMap(([server, { engineProblem }]) =>
     engineProblem === undefined ? [] : [[server, `Docker daemon: ${engineProblem}`]],
   );
@@ -81,13 +81,13 @@ function unansweredIn({ servers, away }: Pick<Seen, "servers" | "away">): Record
 export function psRows(
   plan: Plan,
   services: readonly PlannedService[],
-  { servers }: Pick<Seen, "servers">,
+  { servers }: Pick<Observation, "servers">,
   which: "all" | "selected",
 ): PsRow[] {
   const rows = services.map(({ name: service, role, server, container }): PsRow => {
-    const look = servers[server];
-    const found = look?.containers.find(({ name }) => name === container);
-    const silent = look === undefined || look.engineProblem !== undefined;
+    const probe = servers[server];
+    const found = probe?.containers.find(({ name }) => name === container);
+    const silent = probe === undefined || probe.engineProblem !== undefined;
     const place = { server, service, role, container };
     return found ? { ...place, ...stateOf(found) } : { ...place, state: silent ? "unknown" : "absent" };
   });
@@ -108,7 +108,7 @@ export function psRows(
   return [...rows, ...others];
 }
 
-function stateOf({ status, exitCode, upSeconds, restarts, image }: SeenContainer) {
+function stateOf({ status, exitCode, upSeconds, restarts, image }: ObservedContainer) {
   return {
     state: status,
     ...(status === "running" ? {} : { exitCode }),

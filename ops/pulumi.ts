@@ -1,7 +1,7 @@
-import { attempt, type Finished, lastLines, type RunOptions } from "../hosts/process.js";
+import { lastLines, type ProcessResult, type RunOptions, tryRun } from "../hosts/process.js";
 import { root } from "./checkout.js";
+import { UsageError } from "./cli-command.js";
 import { toolEnvironment } from "./tool-environment.js";
-import { UsageError } from "./verb.js";
 
 /** Options for running the Pulumi CLI. */
 export interface PulumiOptions {
@@ -21,7 +21,7 @@ export interface PulumiOptions {
 export function attemptPulumi(
   args: readonly string[],
   { folder = root, stack, timeoutSeconds, stdin, onLine, env }: PulumiOptions,
-): Promise<Finished> {
+): Promise<ProcessResult> {
   const chosen = stack === undefined ? [] : ["--stack", stack];
   const options: RunOptions = {
     cwd: folder,
@@ -30,7 +30,7 @@ export function attemptPulumi(
     ...(stdin === undefined ? {} : { stdin }),
     ...(onLine ? { onLine } : {}),
   };
-  return attempt(["pulumi", ...args, ...chosen], options);
+  return tryRun(["pulumi", ...args, ...chosen], options);
 }
 
 /** Like {@link attemptPulumi}, but returns standard output. @throws UsageError when the CLI fails */

@@ -2,17 +2,17 @@ import type { Command } from "commander";
 import type { FleetServer } from "../hosts/fleet.js";
 import { leaveNamespace } from "../steps/kubernetes/namespace.js";
 import { type ClusterPlan, hasCluster } from "../topology/model/plan.js";
+import type { CliCommand, SetExitStatus } from "./cli-command.js";
 import { confirm } from "./confirm.js";
-import { currentState } from "./current-state.js";
-import { objectsOf } from "./kubernetes/labelled.js";
-import { bridgesOf, containersOf, removeLabelled, volumesOf } from "./labelled.js";
-import { type Leftovers, leftovers } from "./leftovers.js";
+import { readCurrentState } from "./current-state.js";
+import { listStackObjects } from "./kubernetes/labelled.js";
+import { listStackBridges, listStackContainers, listStackVolumes, removeLabelled } from "./labelled.js";
 import { orphans } from "./orphans.js";
-import { placeOf, planOf, type StackPlace, serversOf } from "./place.js";
 import { runPulumi } from "./pulumi.js";
+import { decidePurge, type PurgeDecision } from "./purge-decision.js";
 import { recordEvent } from "./record-event.js";
+import { loadPlan, loadStackServers, resolveStack, type StackRef } from "./stack-ref.js";
 import { nameIn, networkOf, type StateExport } from "./state.js";
-import type { Finish, Verb } from "./verb.js";
 
 const details = `
 With consortium:data: keep, the volumes, keys and genesis block are protected. To delete such a stack completely:
@@ -37,8 +37,8 @@ interface PurgeOptions {
   readonly yes?: true;
 }
 
-export const purge: Verb = {
-  register(program: Command, finish: Finish): void {
+export const purge: CliCommand = {
+  register(program: Command, finish: SetExitStatus): void {
     program
       .command("purge")
       .summary("Delete the retained data of a destroyed stack")
@@ -48,13 +48,13 @@ export const purge: Verb = {
       .option("--yes", "skip the confirmation prompt")
       .addHelpText("after", details)
       .action(async (options: PurgeOptions) => {
-        const place = await placeOf(options);
-        const plan = await planOf(place);
-        const state = await currentState(place, plan);
+        const place = await resolveStack(options);
+        const plan = await loadPlan(place);
+        const state = await readCurrentState(place, plan);
         const { decision, remove } = await (hasCluster(plan)
-          ? keptInCluster(plan, state)
-          : keptOnServers(place, state));
-        process.stderr.write(intentOf(place, decision));
+          ? findRetainedInCluster(plan, state)
+          : findRetainedOnServers(place, state));
+        process.stderr.write(intentText(place, decision));
         if (decision.kind === "refuse") return finish(1);
         if (!options.yes && !(await confirm("Type the stack's name to remove all this:", place.label)))
           return finish(1);
@@ -64,7 +64,7 @@ export const purge: Verb = {
         );
         await recordEvent(place, { verb: "purge", arguments: { removed } }, async () => {
           await remove(decision);
-          await destroyTheRest(place);
+          await destroyProtectedResources(place);
           return 0;
         });
         process.stdout.write(`${place.stack} is purged\n`);
@@ -73,22 +73,22 @@ export const purge: Verb = {
 };
 
 /** The retained data of a destroyed stack, and the function that removes it. */
-interface Kept {
-  readonly decision: Leftovers;
-  remove(decided: Extract<Leftovers, { kind: "purge" }>): Promise<unknown>;
+interface RetainedData {
+  readonly decision: PurgeDecision;
+  remove(decided: Extract<PurgeDecision, { kind: "purge" }>): Promise<unknown>;
 }
 
-async function keptOnServers(place: StackPlace, state: StateExport): Promise<Kept> {
-  const { used, spare } = await serversOf(place);
-  const servers = [...used, ...(await withVolumes(place.label, spare))];
+async function findRetainedOnServers(place: StackRef, state: StateExport): Promise<RetainedData> {
+  const { used, spare } = await loadStackServers(place);
+  const servers = [...used, ...(await serversWithVolumes(place.label, spare))];
   const [containers, volumes, bridges] = await Promise.all([
-    containersOf(place.label, servers),
-    volumesOf(place.label, servers),
-    bridgesOf(place.label, servers),
+    listStackContainers(place.label, servers),
+    listStackVolumes(place.label, servers),
+    listStackBridges(place.label, servers),
   ]);
   return {
     // Docker networks in the state are removed by `pulumi destroy`.
-    decision: leftovers(
+    decision: decidePurge(
       networkOf(state),
       containers,
       volumes,
@@ -102,17 +102,17 @@ async function keptOnServers(place: StackPlace, state: StateExport): Promise<Kep
   };
 }
 
-async function keptInCluster(plan: ClusterPlan, state: StateExport): Promise<Kept> {
+async function findRetainedInCluster(plan: ClusterPlan, state: StateExport): Promise<RetainedData> {
   const { target: cluster, createNamespace } = plan.cluster;
   const network = networkOf(state);
   const [workloads, claims] = await Promise.all([
-    objectsOf(plan, "StatefulSet", "Deployment"),
-    objectsOf(plan, "PersistentVolumeClaim"),
+    listStackObjects(plan, "StatefulSet", "Deployment"),
+    listStackObjects(plan, "PersistentVolumeClaim"),
   ]);
   if (createNamespace)
     process.stderr.write(`namespace ${cluster.namespace} and everything in it will also be deleted\n`);
   return {
-    decision: leftovers(network, workloads, claims, [], workloadsIn(state)),
+    decision: decidePurge(network, workloads, claims, [], workloadsIn(state)),
     remove: async () =>
       network &&
       leaveNamespace.run({ cluster, stack: plan.stack, network, data: "delete", createNamespace }, {}),
@@ -126,18 +126,23 @@ function workloadsIn({ deployment }: StateExport): string[] {
 }
 
 /** Returns the unused servers that still have volumes of the stack. Unreachable ones are skipped with a warning. */
-async function withVolumes(stack: string, spare: readonly FleetServer[]): Promise<FleetServer[]> {
+async function serversWithVolumes(stack: string, spare: readonly FleetServer[]): Promise<FleetServer[]> {
   const found = spare.map(async (server) => {
-    const volumes = await volumesOf(stack, [server]).catch(() => undefined);
+    const volumes = await listStackVolumes(stack, [server]).catch(() => undefined);
     if (!volumes)
-      process.stderr.write(`warning: unused server ${server.name} could not be queried; its volumes are not removed\n`);
+      process.stderr.write(
+        `warning: unused server ${server.name} could not be queried; its volumes are not removed\n`,
+      );
     return volumes?.length ? [server] : [];
   });
   return (await Promise.all(found)).flat();
 }
 
 /** Formats the planned changes, or the reasons for a refusal. */
-export function intentOf({ stack, label }: Pick<StackPlace, "stack" | "label">, decision: Leftovers): string {
+export function intentText(
+  { stack, label }: Pick<StackRef, "stack" | "label">,
+  decision: PurgeDecision,
+): string {
   if (decision.kind === "refuse")
     return [
       `cannot purge stack ${stack}:`,
@@ -160,7 +165,7 @@ export function intentOf({ stack, label }: Pick<StackPlace, "stack" | "label">, 
   ].join("\n");
 }
 
-async function destroyTheRest({ stack, folder }: StackPlace): Promise<void> {
+async function destroyProtectedResources({ stack, folder }: StackRef): Promise<void> {
   const onLine = (line: string) => process.stderr.write(`  ${line}\n`);
   await runPulumi(["state", "unprotect", "--all", "--yes", "--non-interactive"], { stack, folder });
   await runPulumi(["destroy", "--yes", "--non-interactive", "--suppress-outputs"], { stack, folder, onLine });

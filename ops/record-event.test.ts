@@ -3,10 +3,10 @@ import { chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writ
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import { UsageError } from "./cli-command.js";
 import { readEvents } from "./event-file.js";
 import { eventsText } from "./events.js";
 import { recordEvent } from "./record-event.js";
-import { UsageError } from "./verb.js";
 
 let folder = "";
 const place = () => ({ file: join(folder, "Pulumi.dev.yaml"), label: "dev" });

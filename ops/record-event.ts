@@ -1,10 +1,10 @@
 import { appendFileSync } from "node:fs";
 import { caller } from "../hosts/caller.js";
 import { type EventArguments, type OperationEvent, openEventFile } from "./event-file.js";
-import type { StackPlace } from "./place.js";
+import type { StackRef } from "./stack-ref.js";
 
 /** A command invocation, as recorded in the audit log. */
-export interface Act {
+export interface AuditEntry {
   readonly verb: string;
   /** Selection and options, without secrets. */
   readonly arguments: EventArguments;
@@ -21,8 +21,8 @@ export interface Act {
  * @throws UsageError before `work` starts when the file cannot be written; else what `work` throws.
  */
 export async function recordEvent<Status extends number>(
-  place: Pick<StackPlace, "file" | "label">,
-  act: Act,
+  place: Pick<StackRef, "file" | "label">,
+  act: AuditEntry,
   work: () => Promise<Status>,
 ): Promise<Status> {
   const file = await openEventFile(place);

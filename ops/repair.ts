@@ -1,14 +1,14 @@
 import type { Command } from "commander";
+import { type CliCommand, type SetExitStatus, UsageError } from "./cli-command.js";
 import { confirm } from "./confirm.js";
-import { acceptStaleState, currentState } from "./current-state.js";
-import { bridgesOf, containersOf, removeLabelled } from "./labelled.js";
+import { acceptStaleState, readCurrentState } from "./current-state.js";
+import { listStackBridges, listStackContainers, removeLabelled } from "./labelled.js";
 import { type Orphans, orphans, stuckImageDeletes } from "./orphans.js";
-import { exportState, importState, placeOf, planOf, type StackPlace } from "./place.js";
-import { prepareAgain } from "./prepare-again.js";
 import { attemptPulumi, runPulumi } from "./pulumi.js";
 import { recordEvent } from "./record-event.js";
+import { rerunPreparation } from "./rerun-preparation.js";
+import { exportState, importState, loadPlan, resolveStack, type StackRef } from "./stack-ref.js";
 import { networkOf, type StateExport } from "./state.js";
-import { type Finish, UsageError, type Verb } from "./verb.js";
 
 const details = `
 A killed update can leave the state locked, and orphaned containers whose names make the next pulumi up fail.
@@ -44,36 +44,33 @@ interface RepairOptions {
   readonly json?: true;
 }
 
-export const repair: Verb = {
-  register(program: Command, finish: Finish): void {
+export const repair: CliCommand = {
+  register(program: Command, finish: SetExitStatus): void {
     program
       .command("repair")
       .summary("Repair a stack after an interrupted update")
       .description("Repair a stack after an interrupted update, so that pulumi up can continue.")
       .option("--stack <name>", "stack name (default: the selected stack)")
       .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
-      .option(
-        "--accept-stale-state",
-        "continue from a stale state; removes containers that are not in it",
-      )
+      .option("--accept-stale-state", "continue from a stale state; removes containers that are not in it")
       .option("--dry-run", "show the planned changes without applying them")
       .option("--yes", "skip the confirmation prompt")
       .option("--json", "print the result as JSON {stack, network, removed, left}; progress goes to stderr")
       .addHelpText("after", details)
       .action(async (options: RepairOptions) => {
-        const place = await placeOf(options);
-        const plan = await planOf(place);
+        const place = await resolveStack(options);
+        const plan = await loadPlan(place);
         const { servers } = plan;
-        const state = await (options.acceptStaleState ? exportState(place) : currentState(place, plan));
+        const state = await (options.acceptStaleState ? exportState(place) : readCurrentState(place, plan));
         const [containers, bridges] = await Promise.all([
-          containersOf(place.label, servers),
-          bridgesOf(place.label, servers),
+          listStackContainers(place.label, servers),
+          listStackBridges(place.label, servers),
         ]);
-        const found: Found = {
+        const found: FoundOrphans = {
           container: orphans(state, "container", containers),
           network: orphans(state, "network", bridges),
         };
-        process.stderr.write(intentOf(place, found));
+        process.stderr.write(intentText(place, found));
         const { acceptStaleState: accepted = false } = options;
         if (accepted)
           process.stderr.write(
@@ -95,7 +92,7 @@ export const repair: Verb = {
             await releaseLock(place);
             await removeLabelled("container", found.container.remove, servers);
             await removeLabelled("network", found.network.remove, servers);
-            await prepareAgain(state, servers);
+            await rerunPreparation(state, servers);
             await refresh(place);
             if (stuckImageDeletes(state).length > 0) await retainImagesInUse(place);
             if (accepted) await acceptStaleState(plan, state);
@@ -110,24 +107,27 @@ export const repair: Verb = {
 };
 
 /** The orphans of a killed update, by kind. */
-type Found = Readonly<Record<"container" | "network", Orphans>>;
+type FoundOrphans = Readonly<Record<"container" | "network", Orphans>>;
 
 /** Names in messages. "network" alone means the consortium's network. */
-const called: Readonly<Record<keyof Found, string>> = { container: "container", network: "Docker network" };
+const kindNames: Readonly<Record<keyof FoundOrphans, string>> = {
+  container: "container",
+  network: "Docker network",
+};
 const kinds = ["container", "network"] as const;
 
 /** Formats the planned changes. */
-export function intentOf(place: Pick<StackPlace, "stack">, found: Found): string {
+export function intentText(place: Pick<StackRef, "stack">, found: FoundOrphans): string {
   return [
     `stack ${place.stack}:`,
     "  release the state lock",
     ...kinds.flatMap((kind) =>
-      found[kind].remove.map(({ server, name }) => `  remove ${called[kind]} ${name} on ${server}`),
+      found[kind].remove.map(({ server, name }) => `  remove ${kindNames[kind]} ${name} on ${server}`),
     ),
     ...(found.container.remove.length === 0 ? ["  no container to remove"] : []),
     ...kinds.flatMap((kind) =>
       found[kind].leave.map(
-        ({ found: { server, name }, reason }) => `  skip ${called[kind]} ${name} on ${server}: ${reason}`,
+        ({ found: { server, name }, reason }) => `  skip ${kindNames[kind]} ${name} on ${server}: ${reason}`,
       ),
     ),
     "  rerun the preparation script on every server",
@@ -136,7 +136,7 @@ export function intentOf(place: Pick<StackPlace, "stack">, found: Found): string
   ].join("\n");
 }
 
-async function releaseLock({ stack, folder }: StackPlace): Promise<void> {
+async function releaseLock({ stack, folder }: StackRef): Promise<void> {
   const { code, stderr } = await attemptPulumi(["cancel", "--yes", "--non-interactive"], {
     folder,
     timeoutSeconds: 120,
@@ -146,7 +146,7 @@ async function releaseLock({ stack, folder }: StackPlace): Promise<void> {
     throw new UsageError(`the state lock could not be released\n${stderr.trim()}`);
 }
 
-async function refresh({ stack, folder }: StackPlace): Promise<void> {
+async function refresh({ stack, folder }: StackRef): Promise<void> {
   await runPulumi(
     ["refresh", "--yes", "--clear-pending-creates", "--non-interactive", "--suppress-outputs"],
     {
@@ -157,7 +157,7 @@ async function refresh({ stack, folder }: StackPlace): Promise<void> {
   );
 }
 
-async function retainImagesInUse(place: StackPlace): Promise<void> {
+async function retainImagesInUse(place: StackRef): Promise<void> {
   const state = await exportState(place);
   const stuck = stuckImageDeletes(state);
   const resources = (state.deployment?.resources ?? []).map((one) =>
@@ -166,9 +166,9 @@ async function retainImagesInUse(place: StackPlace): Promise<void> {
   await importState(place, { ...state, deployment: { ...state.deployment, resources } });
 }
 
-function jsonOf({ stack }: StackPlace, state: StateExport, found: Found): string {
+function jsonOf({ stack }: StackRef, state: StateExport, found: FoundOrphans): string {
   // Container entries have no `kind`, for backward compatibility.
-  const kindOf = (kind: keyof Found) => (kind === "container" ? {} : { kind });
+  const kindOf = (kind: keyof FoundOrphans) => (kind === "container" ? {} : { kind });
   const report = {
     stack,
     network: networkOf(state) ?? null,

@@ -1,28 +1,28 @@
 import type { Command } from "commander";
 import { messageOf } from "../hosts/ssh/errors.js";
-import { readKept, refuseHibernated, stampsIn } from "../steps/gates/kept.js";
 import { heldVariable } from "../steps/gates/member.js";
 import { observe, observeBeforeStop } from "../steps/gates/observe.js";
-import { emptied, refuseEmptied, refuseMigrating } from "../steps/gates/ready.js";
+import { membersWithDataLoss, refuseDataLoss, refuseMigrating } from "../steps/gates/ready.js";
+import { bootstrapMarkersIn, readStoredState, refuseHibernated } from "../steps/gates/stored-state.js";
 import type { PlannedQuorum } from "../topology/model/quorum.js";
 import type { PlannedService } from "../topology/model/service.js";
 import { isBroken, isUp } from "../topology/quorum/health.js";
 import { heightsOf } from "../topology/quorum/heights.js";
 import { wavesOf } from "../topology/waves.js";
-import { atSite } from "./at-site.js";
-import { beginAnew, untilBack } from "./begin-anew.js";
+import { type CliCommand, type SetExitStatus, UsageError } from "./cli-command.js";
+import { type CommandContext, quorumWithClient, withQuorumLock } from "./command-context.js";
 import { confirm } from "./confirm.js";
-import { currentState } from "./current-state.js";
+import { readCurrentState } from "./current-state.js";
 import { requireClaims } from "./kubernetes/claims.js";
-import { kindVerbs } from "./networks.js";
-import { placeOf, type StackPlace } from "./place.js";
+import { commandHooks } from "./networks.js";
 import { streamPulumi } from "./pulumi.js";
+import { prepareRebuild, waitUntilRebuilt } from "./rebuild-member.js";
 import { recordEvent } from "./record-event.js";
-import { type Replacement, replacementOf } from "./replacement.js";
+import { planReplacement, type Replacement } from "./replacement.js";
 import { selectService } from "./selection.js";
-import { alone, type Site, watched } from "./site.js";
+import { resolveStack, type StackRef } from "./stack-ref.js";
 import { networkOf } from "./state.js";
-import { type Finish, UsageError, type Verb } from "./verb.js";
+import { withCommandContext } from "./with-command-context.js";
 
 const details = `
 Rebuilds a quorum member whose disk or volume is lost. The member restarts under the same name with an empty volume and
@@ -69,8 +69,8 @@ export interface ReplaceReport extends Replacement {
   readonly done: boolean;
 }
 
-export const replace: Verb = {
-  register(program: Command, finish: Finish): void {
+export const replace: CliCommand = {
+  register(program: Command, finish: SetExitStatus): void {
     program
       .command("replace")
       .summary("Rebuild a node after data loss")
@@ -84,17 +84,17 @@ export const replace: Verb = {
       .option("--json", "print the result as JSON; progress goes to stderr")
       .addHelpText("after", details)
       .action(async (pattern: string, options: ReplaceOptions) => {
-        const place = await placeOf(options);
-        await atSite(place, async (site) => {
-          const service = selectService(site.plan, pattern);
-          const quorum = quorumOf(service, site);
-          await requireClaims(site.plan, [service]);
-          const found = await look(service, quorum, site, place, options);
+        const place = await resolveStack(options);
+        await withCommandContext(place, async (context) => {
+          const service = selectService(context.plan, pattern);
+          const quorum = quorumOf(service, context);
+          await requireClaims(context.plan, [service]);
+          const found = await assessMember(service, quorum, context, place, options);
           const print = (done: boolean) => {
             const report: ReplaceReport = { stack: place.stack, ...found, done };
             if (options.json) process.stdout.write(`${JSON.stringify(report, null, 2)}\n`);
           };
-          say(intentOf(place.stack, found));
+          logProgress(intentText(place.stack, found));
           if (found.refused.length > 0) {
             print(false);
             return finish(1);
@@ -108,44 +108,44 @@ export const replace: Verb = {
           const act = { verb: "replace", arguments: { service: service.name, way: found.way } };
           await recordEvent(place, act, async () => {
             if (found.way !== "go on")
-              await alone("replace", wavesOf(site.plan, [service]), site, async () => {
+              await withQuorumLock("replace", wavesOf(context.plan, [service]), context, async () => {
                 // Check again: the quorum may have changed during the confirmation prompt.
-                const now = await look(service, quorum, site, place, options);
-                if (now.refused.length > 0) throw new UsageError(intentOf(place.stack, now));
-                await beginAnew(service, quorum, found, { site, place });
+                const now = await assessMember(service, quorum, context, place, options);
+                if (now.refused.length > 0) throw new UsageError(intentText(place.stack, now));
+                await prepareRebuild(service, quorum, found, { context, place });
               });
             if (found.alsoLost.length > 0) return 0;
-            const held = await votersBeside(service, quorum, site);
+            const held = await otherVoters(service, quorum, context);
             await streamPulumi(place, ["up", "--yes", "--skip-preview", "--refresh"], {
               [heldVariable]: held.join(","),
             });
-            await untilBack(service, quorum, site);
+            await waitUntilRebuilt(service, quorum, context);
             if (held.length > 0) await streamPulumi(place, ["up", "--yes", "--skip-preview"]);
             return 0;
           });
           print(found.alsoLost.length === 0);
-          say(endOf(place.stack, found));
+          logProgress(resultText(place.stack, found));
         });
       });
   },
 };
 
-type Found = Omit<ReplaceReport, "stack" | "done">;
+type ReplaceAssessment = Omit<ReplaceReport, "stack" | "done">;
 
 /** Inspects a member's volumes and its quorum. @throws UsageError if its server is down or nothing is deployed */
-async function look(
+async function assessMember(
   service: PlannedService,
   planned: PlannedQuorum,
-  site: Site,
-  place: StackPlace,
+  context: CommandContext,
+  place: StackRef,
   { withData = false }: { readonly withData?: boolean },
-): Promise<Found> {
-  const network = networkOf(await currentState(place, site.plan));
+): Promise<ReplaceAssessment> {
+  const network = networkOf(await readCurrentState(place, context.plan));
   if (network === undefined) throw new UsageError(`stack ${place.stack} has no network yet; run pulumi up`);
-  const quorum = { ...watched(planned, site), stack: site.plan.stack, network };
+  const quorum = { ...quorumWithClient(planned, context), stack: context.plan.stack, network };
   const [health, kept] = await Promise.all([
-    observeBeforeStop(quorum, [service.name], () => observe(quorum, site.reach)),
-    readKept(quorum, site.links),
+    observeBeforeStop(quorum, [service.name], () => observe(quorum, context.runtime)),
+    readStoredState(quorum, context.connections),
   ]);
   const own = kept.kept.get(service.server);
   if (!own)
@@ -153,27 +153,28 @@ async function look(
       `${service.server} does not respond; if it is permanently lost, see ./consortium forget`,
     );
   const volumes = quorum.members.find(({ name }) => name === service.name)?.volumes ?? [];
-  const replacement = replacementOf({
+  const replacement = planReplacement({
     name: service.name,
     quorum,
     health,
     data: volumes.every((volume) => own.volumes[volume] === "data") ? "there" : "gone",
     accepted: own.accepted.includes(service.name),
     withData,
-    lost: emptied(quorum, kept),
-    unreplicated: withData ? await unreplicated(service, site) : [],
+    lost: membersWithDataLoss(quorum, kept),
+    unreplicated: withData ? await unreplicated(service, context) : [],
   });
   // Evaluate the gates as if every loss were already accepted.
   const emptying = replacement.way === "delete and begin" ? { volumes: {} } : {};
   const servers = new Map([...kept.kept, [service.server, { ...own, ...emptying }]]);
-  const lost = emptied(quorum, { ...kept, kept: servers });
+  const lost = membersWithDataLoss(quorum, { ...kept, kept: servers });
   const accepted = new Map([...servers].map(([name, one]) => [name, { ...one, accepted: lost }]));
   const gates = [
     () => refuseHibernated(quorum, kept),
     () => refuseMigrating(quorum, kept),
-    () => refuseEmptied(quorum, { ...kept, kept: accepted }, health.rules),
+    () => refuseDataLoss(quorum, { ...kept, kept: accepted }, health.rules),
     () => {
-      if (stampsIn(kept).length === 0) throw new Error(`${quorum.name} was never bootstrapped; run pulumi up`);
+      if (bootstrapMarkersIn(kept).length === 0)
+        throw new Error(`${quorum.name} was never bootstrapped; run pulumi up`);
     },
   ].flatMap(refusalOf);
   const known = [...kept.kept.values()].flatMap((one) => one.accepted);
@@ -188,32 +189,36 @@ async function look(
   };
 }
 
-async function unreplicated(service: PlannedService, site: Site): Promise<string[]> {
+async function unreplicated(service: PlannedService, context: CommandContext): Promise<string[]> {
   const up = await Promise.all(
-    site.plan.quorums.map(async (planned) => {
-      const quorum = watched(planned, site);
-      const health = await observe(quorum, site.reach);
+    context.plan.quorums.map(async (planned) => {
+      const quorum = quorumWithClient(planned, context);
+      const health = await observe(quorum, context.runtime);
       return quorum.members
         .filter((member) => isUp(member, health))
         .map(({ name }) => [name, heightsOf(health, name)] as const);
     }),
   );
-  return kindVerbs.flatMap(
-    (kind) => kind.unreplicated?.(site.plan, service, Object.fromEntries(up.flat())) ?? [],
+  return commandHooks.flatMap(
+    (kind) => kind.unreplicated?.(context.plan, service, Object.fromEntries(up.flat())) ?? [],
   );
 }
 
 /** Returns the members whose updates must wait, because their votes are needed until the rebuilt member can vote. */
-async function votersBeside(service: PlannedService, planned: PlannedQuorum, site: Site): Promise<string[]> {
-  const quorum = watched(planned, site);
-  const health = await observe(quorum, site.reach);
+async function otherVoters(
+  service: PlannedService,
+  planned: PlannedQuorum,
+  context: CommandContext,
+): Promise<string[]> {
+  const quorum = quorumWithClient(planned, context);
+  const health = await observe(quorum, context.runtime);
   if (health.rules.afterLoss !== "let in by the others") return [];
   return quorum.members
     .map(({ name }) => name)
     .filter((name) => name !== service.name && !isBroken(quorum, name, health));
 }
 
-function quorumOf(service: PlannedService, { plan }: Site): PlannedQuorum {
+function quorumOf(service: PlannedService, { plan }: CommandContext): PlannedQuorum {
   const found = plan.quorums.find(({ members }) => members.some(({ name }) => name === service.name));
   if (found) return found;
   throw new UsageError(
@@ -231,7 +236,7 @@ function refusalOf(gate: () => void): string[] {
 }
 
 /** Formats the planned changes, or the reasons for a refusal. */
-export function intentOf(stack: string, found: Found): string {
+export function intentText(stack: string, found: ReplaceAssessment): string {
   const { service, server, volumes, way, refill, refused, warnings } = found;
   if (refused.length > 0)
     return [
@@ -249,13 +254,13 @@ export function intentOf(stack: string, found: Found): string {
   ].join("\n");
 }
 
-function endOf(stack: string, { service, alsoLost: [next] }: Found): string {
+function resultText(stack: string, { service, alsoLost: [next] }: ReplaceAssessment): string {
   return next === undefined
     ? `${service} is rebuilt\n`
     : `${service} will be rebuilt together with ${next}, which has also lost its data.\nNext: ./consortium replace ${next} --stack ${stack}\n`;
 }
 
 /** Progress goes to stderr, so that --json prints one document. */
-function say(text: string): void {
+function logProgress(text: string): void {
   process.stderr.write(text);
 }

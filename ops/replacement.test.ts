@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
-import { type RaftAnswer, raftRules } from "../topology/fabric/ordering/raft/quorum-rules.js";
+import { type RaftResponse, raftRules } from "../topology/fabric/ordering/raft/quorum-rules.js";
 import type { Health } from "../topology/quorum/rules.js";
 import { brokers, ensemble, ledgers, quorumOf, sealers } from "../topology/quorum/testing.js";
-import { type FoundMember, lackingOf, replacementOf } from "./replacement.js";
+import { type FoundMember, missingLedgers, planReplacement } from "./replacement.js";
 
 const channel = (leads: boolean, active: number) => ({
   heights: { mychannel: 9 },
@@ -10,7 +10,7 @@ const channel = (leads: boolean, active: number) => ({
 });
 const running = { container: { status: "running", restarts: 0 }, serves: true } as const;
 /** `L` leader, `F` follower, `f` has the blocks but no vote, `n` has joined no channel, `-` down. */
-const answers: Readonly<Record<string, (active: number) => RaftAnswer>> = {
+const responses: Readonly<Record<string, (active: number) => RaftResponse>> = {
   L: (active) => ({ ...running, ...channel(true, active) }),
   F: () => ({ ...running, ...channel(false, 0) }),
   f: () => ({ ...running, heights: { mychannel: 9 }, consents: {} }),
@@ -22,7 +22,7 @@ const answers: Readonly<Record<string, (active: number) => RaftAnswer>> = {
 function orderers(roles: string): Pick<FoundMember, "name" | "quorum" | "health"> {
   const names = [...roles].map((_, index) => `orderer${index + 1}`);
   const active = [...roles].filter((role) => "LF".includes(role)).length;
-  const members = names.map((name, index) => [name, answers[roles[index] ?? ""]?.(active)]);
+  const members = names.map((name, index) => [name, responses[roles[index] ?? ""]?.(active)]);
   return {
     name: names.at(-1) ?? "",
     quorum: { members: names.map((name) => ({ name })) },
@@ -34,18 +34,30 @@ test.each([
   { title: "its disk is lost", roles: "LF-", data: "gone", way: "begin" },
   { title: "it runs on a volume that was emptied", roles: "LFn", data: "gone", way: "begin" },
   { title: "its data is corrupt", roles: "LF-", data: "there", withData: true, way: "delete and begin" },
-  { title: "interrupted before its container existed", roles: "LF-", data: "gone", accepted: true, way: "go on" },
+  {
+    title: "interrupted before its container existed",
+    roles: "LF-",
+    data: "gone",
+    accepted: true,
+    way: "go on",
+  },
   { title: "interrupted before it joined", roles: "LFn", data: "there", way: "go on" },
   { title: "interrupted before it had a vote", roles: "LFf", data: "there", way: "go on" },
-  { title: "restarted with --with-data", roles: "LFf", data: "there", withData: true, way: "delete and begin" },
+  {
+    title: "restarted with --with-data",
+    roles: "LFf",
+    data: "there",
+    withData: true,
+    way: "delete and begin",
+  },
 ] as const)("$title: $way", ({ roles, way, data, ...given }) => {
   const found = { accepted: false, withData: false, ...orderers(roles), data, ...given };
-  expect(replacementOf(found)).toEqual({ way, refused: [], warnings: [] });
+  expect(planReplacement(found)).toEqual({ way, refused: [], warnings: [] });
 });
 
 describe("a member is not replaced", () => {
   const refused = (roles: string, data: "there" | "gone") =>
-    replacementOf({ ...orderers(roles), data, accepted: false, withData: false }).refused;
+    planReplacement({ ...orderers(roles), data, accepted: false, withData: false }).refused;
 
   test("if it has its data and participates", () => {
     expect(refused("LFF", "there")).toEqual([expect.stringMatching(/^orderer3 still has its data\./)]);
@@ -66,7 +78,7 @@ describe("a member is not replaced", () => {
 
 test("an orderer lacks the channels in which it has no vote", () => {
   const { quorum, health } = orderers("LFf");
-  expect(["orderer2", "orderer3"].map((name) => lackingOf(quorum, health, name))).toEqual([
+  expect(["orderer2", "orderer3"].map((name) => missingLedgers(quorum, health, name))).toEqual([
     [],
     ["mychannel"],
   ]);
@@ -80,7 +92,7 @@ test.each([
   { title: "a broken peer beside another", health: ledgers("peer", undefined, undefined), last: undefined },
 ])("--with-data on $title: last copy of $last", ({ health, last }) => {
   const quorum = quorumOf(Object.keys(health.members).length);
-  const { refused } = replacementOf({
+  const { refused } = planReplacement({
     name: "1",
     quorum,
     health,
@@ -111,5 +123,5 @@ test.each([
 ])("starting $title empty is allowed: $allowed", ({ health, lost, allowed }) => {
   const quorum = quorumOf(Object.keys(health.members).length, 2);
   const found = { name: "1", quorum, health, data: "gone", accepted: false, withData: false } as const;
-  expect(replacementOf({ ...found, lost: [...lost] }).refused.length === 0).toBe(allowed);
+  expect(planReplacement({ ...found, lost: [...lost] }).refused.length === 0).toBe(allowed);
 });

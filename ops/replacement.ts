@@ -32,7 +32,7 @@ export interface Replacement {
 }
 
 /** Decides how to rebuild a member, and whether its quorum can operate without it in the meantime. */
-export function replacementOf(found: FoundMember): Replacement {
+export function planReplacement(found: FoundMember): Replacement {
   const { name, quorum, health, data, accepted, withData } = found;
   const { refused, warnings } = lossWithout(quorum, health, name);
   // If members replicate from each other, an empty one must not join a majority that lacks the data.
@@ -45,7 +45,7 @@ export function replacementOf(found: FoundMember): Replacement {
     refused === undefined || harmless || renewed
       ? []
       : [`the quorum cannot operate without ${name}: ${refused}`];
-  if (accepted || (!withData && data === "there" && lackingOf(quorum, health, name).length > 0))
+  if (accepted || (!withData && data === "there" && missingLedgers(quorum, health, name).length > 0))
     return { way: "go on", refused: refusals, warnings };
   if (data === "gone") return { way: "begin", refused: refusals, warnings };
   if (withData) {
@@ -98,7 +98,7 @@ function lastCopies({ name, quorum, health }: FoundMember): readonly string[] {
 }
 
 /** Returns the quorum's ledgers that a running member has not joined or in which it has no vote. */
-export function lackingOf(quorum: Quorum, health: Health, name: string): readonly string[] {
+export function missingLedgers(quorum: Quorum, health: Health, name: string): readonly string[] {
   const member = quorum.members.find((one) => one.name === name);
   if (!member || !isUp(member, health)) return [];
   const own = heightsOf(health, name);

@@ -3,21 +3,21 @@ import { isPod } from "../hosts/pod.js";
 import { outputOf, rootShell } from "../hosts/shell.js";
 import { messageOf } from "../hosts/ssh/errors.js";
 import { serverOf } from "../steps/gates/member.js";
-import { withMembers } from "../topology/companions.js";
 import type { PlannedService } from "../topology/model/service.js";
+import { withMembers } from "../topology/sidecars.js";
 import { wavesOf } from "../topology/waves.js";
-import { atSite } from "./at-site.js";
+import { type CliCommand, type ExitStatus, type SetExitStatus, UsageError } from "./cli-command.js";
+import { type CommandContext, queryContainerStates, withQuorumLock } from "./command-context.js";
 import { confirm } from "./confirm.js";
-import { runInstead } from "./kubernetes/run-instead.js";
-import { kindVerbs } from "./networks.js";
-import { placeOf } from "./place.js";
-import type { Done } from "./power.js";
+import { runOneOffPod } from "./kubernetes/one-off-pod.js";
+import { commandHooks } from "./networks.js";
+import type { ServiceResult } from "./power.js";
 import { recordEvent } from "./record-event.js";
-import { planRestart, type RestartPlan, roll } from "./roll.js";
+import { planRestart, type RestartPlan, rollingRestart } from "./rolling-restart.js";
 import { selectionHelp, selectServices } from "./selection.js";
-import { alone, containersNow, type Site } from "./site.js";
+import { resolveStack } from "./stack-ref.js";
 import { paintFor, table } from "./table.js";
-import { type ExitStatus, type Finish, UsageError, type Verb } from "./verb.js";
+import { withCommandContext } from "./with-command-context.js";
 
 const details = `
 Restarts one container at a time and waits until it is in sync, with the same checks and quorum order as pulumi up.
@@ -48,13 +48,13 @@ interface RestartOptions {
 /** The plan and result of a restart. */
 export interface RestartReport extends RestartPlan {
   readonly stack: string;
-  readonly restarted: readonly Done[];
+  readonly restarted: readonly ServiceResult[];
   /** The error that aborted the restart. */
   readonly failed?: string;
 }
 
-export const restart: Verb = {
-  register(program: Command, finish: Finish): void {
+export const restart: CliCommand = {
+  register(program: Command, finish: SetExitStatus): void {
     program
       .command("restart")
       .summary("Restart services one at a time")
@@ -62,32 +62,29 @@ export const restart: Verb = {
       .argument("<services...>", "service names or patterns")
       .option("--stack <name>", "stack name (default: the selected stack)")
       .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
-      .option(
-        "--rebuild-state",
-        "rebuild each peer's state database from its blocks",
-      )
+      .option("--rebuild-state", "rebuild each peer's state database from its blocks")
       .option("--dry-run", "show the restart order and readiness conditions without restarting")
       .option("--yes", "skip the confirmation prompt")
       .option("--json", "print the plan and result as JSON; progress goes to stderr")
       .addHelpText("after", details)
       .action(async (patterns: readonly string[], options: RestartOptions) => {
-        const place = await placeOf(options);
-        await atSite(place, async (site) => {
-          const { plan } = site;
+        const place = await resolveStack(options);
+        await withCommandContext(place, async (context) => {
+          const { plan } = context;
           const services = withMembers(selectServices(plan, patterns), plan.services);
           const waves = wavesOf(plan, services);
-          const work = options.rebuildState ? rebuilding(services, site) : undefined;
-          const absent = [...(await containersNow(services, site))]
+          const work = options.rebuildState ? stateRebuildTasks(services, context) : undefined;
+          const absent = [...(await queryContainerStates(services, context))]
             .filter(([, { status }]) => status === "absent")
             .map(([name]) => `${name}: its container is missing; pulumi up --refresh recreates it`);
-          const planned = await planRestart(waves, site);
+          const planned = await planRestart(waves, context);
           const decided = { ...planned, refused: [...absent, ...planned.refused] };
           const shown = options.json ? process.stderr : process.stdout;
           shown.write(planText(place.stack, decided));
           const print = (report: RestartReport) => {
             if (options.json) process.stdout.write(`${JSON.stringify(report, null, 2)}\n`);
           };
-          const restarted: Done[] = [];
+          const restarted: ServiceResult[] = [];
           if (decided.refused.length > 0 || options.dryRun) {
             print({ stack: place.stack, ...decided, restarted });
             return decided.refused.length > 0 ? finish(1) : undefined;
@@ -99,14 +96,14 @@ export const restart: Verb = {
           const act = { verb: "restart", arguments: { services: names, ...rebuild } };
           const status = await recordEvent(place, act, async (): Promise<ExitStatus> => {
             try {
-              await alone("restart", waves, site, () =>
-                roll(waves, site, progress, (done) => restarted.push(done), work),
+              await withQuorumLock("restart", waves, context, () =>
+                rollingRestart(waves, context, progress, (done) => restarted.push(done), work),
               );
               print({ stack: place.stack, ...decided, restarted });
               return 0;
             } catch (error) {
               const left = services.filter(({ name }) => restarted.every(({ service }) => service !== name));
-              process.stderr.write(`${messageOf(error)}\n${leftText(left.map(({ name }) => name))}`);
+              process.stderr.write(`${messageOf(error)}\n${abortedText(left.map(({ name }) => name))}`);
               print({ stack: place.stack, ...decided, restarted, failed: messageOf(error) });
               return 1;
             }
@@ -125,27 +122,29 @@ const dropSeconds = 600;
  * Returns, for each service, the function that drops its state database while it is stopped.
  * @throws UsageError when one of them has none
  */
-function rebuilding(
+function stateRebuildTasks(
   services: readonly PlannedService[],
-  { plan, links }: Site,
+  { plan, connections }: CommandContext,
 ): ReadonlyMap<string, () => Promise<void>> {
   const scripts = services.map((service) => {
-    const dropping = kindVerbs
+    const dropping = commandHooks
       .map((kind) => kind.dropDerived?.(plan.stack, service))
       .find((one) => one !== undefined);
     return { service, dropping };
   });
   const without = scripts.filter(({ dropping }) => dropping === undefined).map(({ service }) => service.name);
   if (without.length > 0)
-    throw new UsageError(`--rebuild-state applies only to peers; remove ${without.join(", ")} from the selection`);
+    throw new UsageError(
+      `--rebuild-state applies only to peers; remove ${without.join(", ")} from the selection`,
+    );
   return new Map(
     scripts.map(({ service, dropping }) => [
       service.name,
       async () => {
         const server = serverOf(plan, service);
-        if (isPod(server)) return runInstead(server, dropping?.command ?? [], dropSeconds);
-        const link = await links.to(server);
-        const result = await link.exec(rootShell(server.ssh.user), {
+        if (isPod(server)) return runOneOffPod(server, dropping?.command ?? [], dropSeconds);
+        const connection = await connections.to(server);
+        const result = await connection.exec(rootShell(server.ssh.user), {
           stdin: dropping?.script ?? "",
           timeoutSeconds: dropSeconds,
         });
@@ -159,7 +158,7 @@ function progress(line: string): void {
   process.stderr.write(`${line}\n`);
 }
 
-function leftText(names: readonly string[]): string {
+function abortedText(names: readonly string[]): string {
   return `restart aborted; not restarted or not ready: ${names.join(", ")}\n`;
 }
 

@@ -1,12 +1,12 @@
-import { attempt } from "../hosts/process.js";
+import { tryRun } from "../hosts/process.js";
 import { fingerprint, parseHostKey } from "../hosts/ssh/index.js";
-import { UsageError } from "./verb.js";
+import { UsageError } from "./cli-command.js";
 
 /** Timeout per server. */
 const answerSeconds = 5;
 
 /** A host key fetched over the network. */
-export interface SeenHostKey {
+export interface ScannedHostKey {
   readonly address: string;
   /** In stack file format: `ssh-ed25519 AAAA…`. */
   readonly hostKey: string;
@@ -22,23 +22,21 @@ export interface SeenHostKey {
 export async function scanHostKeys(
   addresses: readonly string[],
   { port }: { readonly port: number } = { port: 22 },
-): Promise<SeenHostKey[]> {
-  const { code, stdout, stderr } = await attempt(
+): Promise<ScannedHostKey[]> {
+  const { code, stdout, stderr } = await tryRun(
     ["ssh-keyscan", "-T", String(answerSeconds), "-p", String(port), "-t", "ed25519", "--", ...addresses],
     { timeoutSeconds: answerSeconds * addresses.length + 30 },
   );
   if (code === 127)
-    throw new UsageError(
-      `ssh-keyscan not found (${stderr.trim()}); install openssh-client or omit --scan`,
-    );
-  return addresses.flatMap((address) => seenOf(address, port, stdout) ?? []);
+    throw new UsageError(`ssh-keyscan not found (${stderr.trim()}); install openssh-client or omit --scan`);
+  return addresses.flatMap((address) => parseScannedKey(address, port, stdout) ?? []);
 }
 
 /**
  * Finds the line of a server in the output of ssh-keyscan: `<address> ssh-ed25519 AAAA…`, with a port
  * `[<address>]:<port> …`.
  */
-function seenOf(address: string, port: number, output: string): SeenHostKey | undefined {
+function parseScannedKey(address: string, port: number, output: string): ScannedHostKey | undefined {
   const shown = port === 22 ? address : `[${address}]:${port}`;
   const [, type, key] =
     output

@@ -2,11 +2,11 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { loadStack, readStackFile } from "../config/load.js";
 import { planNetwork } from "../topology/plan.js";
-import { manualStack, settingsOf } from "../topology/testing/stack.js";
+import { referenceStack, settingsOf } from "../topology/testing/stack.js";
 import { selectService, selectServices } from "./selection.js";
 
 const project = join(import.meta.dirname, "..");
-const plan = planNetwork(settingsOf(manualStack()), { stack: "dev" });
+const plan = planNetwork(settingsOf(referenceStack()), { stack: "dev" });
 
 function names(...patterns: string[]): string[] {
   return selectServices(plan, patterns).map(({ name }) => name);

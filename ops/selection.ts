@@ -1,7 +1,7 @@
 import type { Plan } from "../topology/model/plan.js";
 import type { PlannedService } from "../topology/model/service.js";
 import { byName } from "../topology/names.js";
-import { UsageError } from "./verb.js";
+import { UsageError } from "./cli-command.js";
 
 /** The `services` argument, for commander's `.argument(name, description)`. */
 export const servicesArgument = ["[services...]", "service names or patterns (default: all)"] as const;
@@ -43,8 +43,8 @@ export function selectService(plan: Plan, pattern: string): PlannedService {
 
 function matcherOf(plan: Plan, pattern: string): (service: PlannedService) => boolean {
   const { kind, glob } = parsed(pattern);
-  const wanted = globPattern(glob);
-  const matches = (service: PlannedService) => namesOf(service, kind).some((name) => wanted.test(name));
+  const desired = globPattern(glob);
+  const matches = (service: PlannedService) => namesOf(service, kind).some((name) => desired.test(name));
   if (!plan.services.some(matches)) {
     const known = new Set(plan.services.flatMap((service) => namesOf(service, kind).slice(0, 1)));
     throw new UsageError(

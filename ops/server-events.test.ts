@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { mergedEvents } from "./server-events.js";
 
-const at = (server: string, time: string, quorums: string, verb = "restart") => ({
+const at = (server: string, time: string, quorums: string, command = "restart") => ({
   server,
-  line: JSON.stringify({ time, user: "anna", host: "desk", verb, quorums }),
+  line: JSON.stringify({ time, user: "anna", host: "desk", verb: command, quorums }),
 });
 
 test("entries of one run on several servers merge into one event, sorted by time", () => {

@@ -1,4 +1,4 @@
-import { type FleetServer, fleetErrors, fleetLines, onEveryServer } from "../hosts/fleet.js";
+import { type FleetServer, fleetErrors, fleetLines, runOnEveryServer } from "../hosts/fleet.js";
 import { readRecords } from "../hosts/kubernetes/records.js";
 import type { ClusterTarget } from "../hosts/pod.js";
 import { asRoot } from "../hosts/shell.js";
@@ -32,10 +32,10 @@ export async function readServerEvents(
   servers: readonly FleetServer[],
 ): Promise<ServerEvents> {
   const file = quote(eventsFile({ stack }));
-  const answers = await onEveryServer(servers, ({ ssh }) =>
+  const responses = await runOnEveryServer(servers, ({ ssh }) =>
     asRoot(ssh.user, `if [ -f ${file} ]; then cat ${file}; fi`),
   );
-  return { events: mergedEvents(fleetLines(answers)), errors: fleetErrors(answers) };
+  return { events: mergedEvents(fleetLines(responses)), errors: fleetErrors(responses) };
 }
 
 /** Reads the event log of a namespace. @throws ClusterError */
@@ -50,7 +50,7 @@ export function mergedEvents(
 ): ServerEvent[] {
   const merged = new Map<string, ServerEvent>();
   for (const { server, line } of lines) {
-    const event = eventOf(line);
+    const event = parseServerEvent(line);
     if (!event) continue;
     const { quorums, ...about } = event;
     const key = JSON.stringify([about.time, about.user, about.host, about.verb]);
@@ -64,12 +64,14 @@ export function mergedEvents(
   return [...merged.values()].sort((a, b) => byName(a.time, b.time));
 }
 
-function eventOf(line: string): (Omit<ServerEvent, "quorums" | "servers"> & { quorums: string }) | undefined {
+function parseServerEvent(
+  line: string,
+): (Omit<ServerEvent, "quorums" | "servers"> & { quorums: string }) | undefined {
   try {
     const { time, user, host, verb, quorums } = JSON.parse(line) as Readonly<Record<string, unknown>>;
     const texts = { time, user, host, verb, quorums };
     return Object.values(texts).every((value) => typeof value === "string")
-      ? (texts as ReturnType<typeof eventOf>)
+      ? (texts as ReturnType<typeof parseServerEvent>)
       : undefined;
   } catch {
     return undefined;

@@ -1,21 +1,21 @@
 import { outputOf, rootShell } from "../hosts/shell.js";
 import { stepServer } from "../steps/gates/member.js";
 import type { RecordFound } from "../steps/gates/server-record.js";
-import type { Site } from "./site.js";
-import { UsageError } from "./verb.js";
+import { UsageError } from "./cli-command.js";
+import type { CommandContext } from "./command-context.js";
 
 /** A stack's network ID and that network's records. */
-export interface Claimed<Record> {
+export interface NetworkRecords<Record> {
   /** The network that the servers are claimed for. */
   readonly network: string;
   readonly records: readonly Record[];
 }
 
 /** Combines the servers' records. @throws UsageError when they belong to no network, or to several */
-export function claimed<Record extends { readonly network: string }>(
+export function mergeNetworkRecords<Record extends { readonly network: string }>(
   stack: string,
   found: readonly RecordFound<Record>[],
-): Claimed<Record> {
+): NetworkRecords<Record> {
   const networks = [...new Set(found.flatMap(({ network }) => network ?? []))];
   const [network, ...others] = networks;
   if (network === undefined || others.length > 0)
@@ -29,11 +29,15 @@ export function claimed<Record extends { readonly network: string }>(
 }
 
 /** Runs a script as root on all servers in parallel and returns the output of each. */
-export function onAll({ plan, links }: Site, what: string, script: string): Promise<string[]> {
+export function runOnAllServers(
+  { plan, connections }: CommandContext,
+  what: string,
+  script: string,
+): Promise<string[]> {
   return Promise.all(
     plan.servers.map(async (server) => {
-      const link = await links.to(stepServer(server));
-      const result = await link.exec(rootShell(server.ssh.user), { stdin: script });
+      const connection = await connections.to(stepServer(server));
+      const result = await connection.exec(rootShell(server.ssh.user), { stdin: script });
       return outputOf(server.name, what, result);
     }),
   );

@@ -1,14 +1,14 @@
 import type { Command } from "commander";
 import { messageOf } from "../hosts/ssh/errors.js";
-import { withCompanions } from "../topology/companions.js";
+import { withSidecars } from "../topology/sidecars.js";
 import { wavesOf } from "../topology/waves.js";
-import { atSite } from "./at-site.js";
-import { placeOf } from "./place.js";
-import { type Done, startWaves } from "./power.js";
+import type { CliCommand, ExitStatus, SetExitStatus } from "./cli-command.js";
+import { isActive, queryContainerStates, withQuorumLock } from "./command-context.js";
+import { type ServiceResult, startWaves } from "./power.js";
 import { recordEvent } from "./record-event.js";
 import { selectionHelp, selectServices, servicesArgument } from "./selection.js";
-import { alone, containersNow, runs } from "./site.js";
-import type { ExitStatus, Finish, Verb } from "./verb.js";
+import { resolveStack } from "./stack-ref.js";
+import { withCommandContext } from "./with-command-context.js";
 
 const details = `
 Starts stopped containers in the same order and with the same readiness checks as pulumi up. Running containers are
@@ -35,18 +35,20 @@ interface StartOptions {
 export interface StartReport {
   readonly stack: string;
   readonly stopped: readonly string[];
-  readonly started: readonly Done[];
+  readonly started: readonly ServiceResult[];
   /** Services without a container. */
   readonly absent: readonly string[];
   readonly failed?: string;
 }
 
-export const start: Verb = {
-  register(program: Command, finish: Finish): void {
+export const start: CliCommand = {
+  register(program: Command, finish: SetExitStatus): void {
     program
       .command("start")
       .summary("Start stopped services")
-      .description("Start stopped services in dependency order. Each phase must be ready before the next one starts.")
+      .description(
+        "Start stopped services in dependency order. Each phase must be ready before the next one starts.",
+      )
       .argument(...servicesArgument)
       .option("--stack <name>", "stack name (default: the selected stack)")
       .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
@@ -54,14 +56,14 @@ export const start: Verb = {
       .option("--json", "print the result as JSON; progress goes to stderr")
       .addHelpText("after", details)
       .action(async (patterns: readonly string[], options: StartOptions) => {
-        const place = await placeOf(options);
-        await atSite(place, async (site) => {
-          const services = withCompanions(selectServices(site.plan, patterns), site.plan.services);
-          const states = await containersNow(services, site);
+        const place = await resolveStack(options);
+        await withCommandContext(place, async (context) => {
+          const services = withSidecars(selectServices(context.plan, patterns), context.plan.services);
+          const states = await queryContainerStates(services, context);
           const absent = services.filter(({ name }) => states.get(name)?.status === "absent");
           const stopped = services.filter(({ name }) => {
             const state = states.get(name);
-            return state !== undefined && state.status !== "absent" && !runs(state);
+            return state !== undefined && state.status !== "absent" && !isActive(state);
           });
           const names = stopped.map(({ name }) => name);
           const report = (more: Pick<StartReport, "started" | "failed">): StartReport => ({
@@ -77,14 +79,16 @@ export const start: Verb = {
             return absent.length > 0 ? finish(1) : undefined;
           }
           const act = { verb: "start", arguments: { services: names } };
-          const started: Done[] = [];
+          const started: ServiceResult[] = [];
           const status = await recordEvent(place, act, async (): Promise<ExitStatus> => {
-            const say = (line: string) => process.stderr.write(`${line}\n`);
-            const told = (done: Done) => started.push(done);
+            const logProgress = (line: string) => process.stderr.write(`${line}\n`);
+            const reported = (done: ServiceResult) => started.push(done);
             try {
               const again = "run ./consortium start again to resume";
-              const waves = wavesOf(site.plan, stopped);
-              await alone("start", waves, site, () => startWaves(waves, site, say, told, { again }));
+              const waves = wavesOf(context.plan, stopped);
+              await withQuorumLock("start", waves, context, () =>
+                startWaves(waves, context, logProgress, reported, { again }),
+              );
               print(report({ started }));
               return absent.length > 0 ? 1 : 0;
             } catch (error) {

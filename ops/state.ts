@@ -1,5 +1,5 @@
 import { networkIdIn } from "../topology/model/state.js";
-import { revealed } from "./revealed.js";
+import { revealSecrets } from "./state-secrets.js";
 
 /** The parts of `pulumi stack export` that the CLI reads. They are never printed. */
 export interface StateExport {
@@ -56,9 +56,9 @@ export function knownBridges(state: StateExport): ReadonlySet<string> {
   );
 }
 
-function known({ deployment }: StateExport, wanted: string): readonly StateResource[] {
+function known({ deployment }: StateExport, desired: string): readonly StateResource[] {
   return (deployment?.resources ?? []).filter(
-    ({ type, pendingReplacement }) => type === wanted && !pendingReplacement,
+    ({ type, pendingReplacement }) => type === desired && !pendingReplacement,
   );
 }
 
@@ -91,7 +91,7 @@ export interface StateStep {
 export function stepsOf({ deployment }: StateExport): StateStep[] {
   return (deployment?.resources ?? []).flatMap(({ type, urn, inputs, delete: going }) => {
     if (type !== "command:local:Command" || going === true) return [];
-    const { create, environment } = revealed(inputs) as {
+    const { create, environment } = revealSecrets(inputs) as {
       readonly create?: unknown;
       readonly environment?: { readonly CONSORTIUM_STEP?: unknown };
     };

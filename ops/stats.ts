@@ -1,19 +1,19 @@
 import type { Command } from "commander";
+import { FailFastPool } from "../hosts/fail-fast-pool.js";
 import { limits } from "../hosts/limits.js";
-import { Round } from "../hosts/round.js";
 import { outputOf, rootShell } from "../hosts/shell.js";
 import { messageOf } from "../hosts/ssh/errors.js";
 import { hasCluster, type Plan } from "../topology/model/plan.js";
 import type { PlannedService } from "../topology/model/service.js";
+import type { CliCommand, SetExitStatus } from "./cli-command.js";
+import { serversOf } from "./inspect.js";
 import { measurePods } from "./kubernetes/stats.js";
-import { serversOf } from "./look.js";
-import { placeOf, planOf } from "./place.js";
 import { selectionHelp, selectServices, servicesArgument } from "./selection.js";
 import { sizeText } from "./size.js";
+import { loadPlan, resolveStack } from "./stack-ref.js";
 import { parseStats, type ServerStats, type ServiceStats, statsScript } from "./stats-read.js";
 import { type Cell, type Paint, paintFor, plain, table } from "./table.js";
-import { reportUnanswered } from "./unanswered.js";
-import type { Finish, Verb } from "./verb.js";
+import { reportUnanswered } from "./unreachable.js";
 
 const details = `
 Shows CPU, memory and disk I/O per service with its limits, and load, memory and network traffic per server. Network
@@ -43,8 +43,8 @@ export interface StatsReport {
   readonly away: Readonly<Record<string, string>>;
 }
 
-export const stats: Verb = {
-  register(program: Command, finish: Finish): void {
+export const stats: CliCommand = {
+  register(program: Command, finish: SetExitStatus): void {
     program
       .command("stats")
       .summary("Show resource usage")
@@ -55,7 +55,7 @@ export const stats: Verb = {
       .option("--json", "print the statistics as JSON, with sizes in bytes")
       .addHelpText("after", details)
       .action(async (patterns: readonly string[], options: StatsOptions) => {
-        const plan = await planOf(await placeOf(options));
+        const plan = await loadPlan(await resolveStack(options));
         const report = await measure(plan, selectServices(plan, patterns));
         process.stdout.write(
           options.json ? `${JSON.stringify(report, null, 2)}\n` : statsText(report, paintFor(process.stdout)),
@@ -67,19 +67,19 @@ export const stats: Verb = {
 
 async function measure(plan: Plan, services: readonly PlannedService[]): Promise<StatsReport> {
   if (hasCluster(plan)) return { stack: plan.stack, servers: [], ...(await measurePods(plan, services)) };
-  const away: Record<string, string> = {};
-  const measured = await Round.during((round) =>
+  const unreachable: Record<string, string> = {};
+  const measured = await FailFastPool.during((round) =>
     Promise.all(
       serversOf(plan, services).map(async (server) => {
         try {
-          const link = await round.to(server);
-          const result = await link.exec(rootShell(server.ssh.user), {
+          const connection = await round.to(server);
+          const result = await connection.exec(rootShell(server.ssh.user), {
             stdin: statsScript(plan.stack),
             timeoutSeconds: limits.lookSeconds,
           });
           return [parseStats(server.name, outputOf(server.name, "measuring", result))];
         } catch (error) {
-          away[server.name] = messageOf(error);
+          unreachable[server.name] = messageOf(error);
           return [];
         }
       }),
@@ -95,7 +95,7 @@ async function measure(plan: Plan, services: readonly PlannedService[]): Promise
         .map((one) => ({ service: name, ...one })),
     ),
     servers: all.map(({ server }) => server),
-    away,
+    away: unreachable,
   };
 }
 

@@ -87,7 +87,7 @@ test("a healthy selection shows only the selected services", () => {
   const [service] = report.services;
   if (!service) throw new Error("no service");
   const { zookeeper, kafka, ...rest } = report;
-  const good = {
+  const valid = {
     ...rest,
     good: true,
     services: [service],
@@ -98,7 +98,7 @@ test("a healthy selection shows only the selected services", () => {
     alarms: {},
     notShown: [],
   };
-  expect(statusText(good)).toBe(`SERVICE     SERVER  STATE    HEALTH  UP     RESTARTS  IMAGE
+  expect(statusText(valid)).toBe(`SERVICE     SERVER  STATE    HEALTH  UP     RESTARTS  IMAGE
 zookeeper1  h1      running  leader  2h 5m  0         fabric-zookeeper 0123456789ab
 
 dev is healthy: 1 service
@@ -106,7 +106,7 @@ dev is healthy: 1 service
 });
 
 test("a hibernated network shows the time, the user and the wake command", () => {
-  const asleep: StatusReport = {
+  const hibernated: StatusReport = {
     stack: "dev",
     good: false,
     hibernated: { since: "2026-01-02T03:04:05.000Z", by: "anna@desk" },
@@ -129,14 +129,17 @@ test("a hibernated network shows the time, the user and the wake command", () =>
     alarms: {},
     notShown: [],
   };
-  expect(statusText(asleep)).toBe(`SERVICE  SERVER  STATE   HEALTH  UP  RESTARTS  IMAGE
+  expect(statusText(hibernated)).toBe(`SERVICE  SERVER  STATE   HEALTH  UP  RESTARTS  IMAGE
 kafka1   h2      exited  asleep  -   0         fabric-kafka 0123456789ab
 
 dev is hibernated since 2026-01-02T03:04:05.000Z by anna@desk; wake it with: ./consortium wake --stack dev
 `);
-  const worse = { ...asleep, findings: [{ level: "bad" as const, subject: "h9", says: "does not answer" }] };
+  const worse = {
+    ...hibernated,
+    findings: [{ level: "bad" as const, subject: "h9", says: "does not answer" }],
+  };
   expect(statusText(worse)).toContain(
     "dev is hibernated since 2026-01-02T03:04:05.000Z by anna@desk, and unhealthy: 1 finding; wake it with",
   );
-  expect([asleep, worse, { ...asleep, good: true }].map(exitStatusOf)).toEqual([3, 1, 0]);
+  expect([hibernated, worse, { ...hibernated, good: true }].map(exitStatusOf)).toEqual([3, 1, 0]);
 });

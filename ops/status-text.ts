@@ -1,7 +1,7 @@
-import { shown } from "../hosts/shown.js";
+import { sanitize } from "../hosts/sanitize.js";
 import { byName } from "../topology/names.js";
 import type { CertificateStatus, StatusReport } from "../topology/status/report.js";
-import { kindStatuses } from "../topology/status/statuses.js";
+import { networkStatusRules } from "../topology/status/statuses.js";
 import { formatDuration } from "./duration.js";
 import { sizeText } from "./size.js";
 import { type Cell, type Paint, plain, table } from "./table.js";
@@ -10,7 +10,9 @@ import { type Cell, type Paint, plain, table } from "./table.js";
 export function statusText(report: StatusReport, paint: Paint = plain): string {
   const blocks = [
     services(report, paint),
-    [...kindStatuses.flatMap(({ lines }) => lines(report)), ...certificates(report.certificates)].map(shown),
+    [...networkStatusRules.flatMap(({ lines }) => lines(report)), ...certificates(report.certificates)].map(
+      sanitize,
+    ),
     heights(report, paint),
     disks(report, paint),
     findings(report, paint),
@@ -19,7 +21,7 @@ export function statusText(report: StatusReport, paint: Paint = plain): string {
       `  cause:  ${cause}`,
       `  action: ${action}`,
     ]),
-    report.notShown.map((what) => shown(`not shown: ${what}`)),
+    report.notShown.map((what) => sanitize(`not shown: ${what}`)),
     [verdict(report, paint)],
   ];
   return `${blocks
@@ -103,20 +105,20 @@ function verdict(
 ): string {
   const bad = all.filter(({ level }) => level === "bad").length;
   const warnings = all.length - bad;
-  const said = warnings === 0 ? "" : `, ${counted(warnings, "warning")}`;
+  const output = warnings === 0 ? "" : `, ${counted(warnings, "warning")}`;
   if (hibernated)
     return paint(
       bad > 0 ? "bad" : "warn",
-      `${stack} is hibernated since ${shown(hibernated.since)} by ${shown(hibernated.by)}${bad > 0 ? `, and unhealthy: ${counted(bad, "finding")}` : ""}${said}; wake it with: ./consortium wake --stack ${stack}`,
+      `${stack} is hibernated since ${sanitize(hibernated.since)} by ${sanitize(hibernated.by)}${bad > 0 ? `, and unhealthy: ${counted(bad, "finding")}` : ""}${output}; wake it with: ./consortium wake --stack ${stack}`,
     );
   if (!good && bad === 0)
     return paint(
       "warn",
-      `the health of ${stack} is unknown: ${counted(notShown.length, "check")} skipped${said}`,
+      `the health of ${stack} is unknown: ${counted(notShown.length, "check")} skipped${output}`,
     );
   return good
-    ? paint("good", `${stack} is healthy: ${counted(rows.length, "service")}${said}`)
-    : paint("bad", `${stack} is unhealthy: ${counted(bad, "finding")}${said}`);
+    ? paint("good", `${stack} is healthy: ${counted(rows.length, "service")}${output}`)
+    : paint("bad", `${stack} is unhealthy: ${counted(bad, "finding")}${output}`);
 }
 
 function counted(count: number, what: string): string {

@@ -1,23 +1,23 @@
 import type { Command } from "commander";
-import { reachOver } from "../hosts/reach-over.js";
-import { Round } from "../hosts/round.js";
+import { createRuntime } from "../hosts/create-runtime.js";
+import { FailFastPool } from "../hosts/fail-fast-pool.js";
 import { withVolumes } from "../hosts/volume.js";
 import type { Plan } from "../topology/model/plan.js";
 import type { PlannedService } from "../topology/model/service.js";
-import { statusOf } from "../topology/status/judge.js";
+import { statusOf } from "../topology/status/evaluate.js";
+import type { Observation } from "../topology/status/observed.js";
 import type { StatusReport } from "../topology/status/report.js";
-import type { Seen } from "../topology/status/seen.js";
+import type { CliCommand, SetExitStatus } from "./cli-command.js";
+import { inspectServers, observeQuorums, probeStandaloneServices } from "./inspect.js";
 import { claimFindings } from "./kubernetes/claims.js";
-import { outsideFindings } from "./kubernetes/outside.js";
+import { externalAccessFindings } from "./kubernetes/external-access.js";
 import { namespaceFindings } from "./kubernetes/own-namespace.js";
-import { lookAtOthers, lookAtQuorums, lookAtServers } from "./look.js";
-import { clientsOf, kindVerbs } from "./networks.js";
-import { placeOf, planOf, type StackPlace } from "./place.js";
+import { commandHooks, readQuorumClients } from "./networks.js";
 import { attemptPulumi } from "./pulumi.js";
 import { selectionHelp, selectServices, servicesArgument } from "./selection.js";
+import { loadPlan, resolveStack, type StackRef } from "./stack-ref.js";
 import { statusText } from "./status-text.js";
 import { paintFor } from "./table.js";
-import type { Finish, Verb } from "./verb.js";
 
 const details = `
 Queries all servers in parallel for container health, quorum leaders and replication, block heights and hashes, disks
@@ -52,8 +52,8 @@ interface StatusOptions {
 /** Timeout for reading the stack outputs, which runs in parallel with the server queries. */
 const outputSeconds = 60;
 
-export const status: Verb = {
-  register(program: Command, finish: Finish): void {
+export const status: CliCommand = {
+  register(program: Command, finish: SetExitStatus): void {
     program
       .command("status")
       .summary("Show network health")
@@ -64,9 +64,9 @@ export const status: Verb = {
       .option("--json", "print the report as JSON")
       .addHelpText("after", details)
       .action(async (patterns: readonly string[], options: StatusOptions) => {
-        const place = await placeOf(options);
-        const plan = await planOf(place);
-        const report = await reportOf(place, plan, selectServices(plan, patterns));
+        const place = await resolveStack(options);
+        const plan = await loadPlan(place);
+        const report = await collectStatus(place, plan, selectServices(plan, patterns));
         process.stdout.write(
           options.json
             ? `${JSON.stringify(report, null, 2)}\n`
@@ -86,32 +86,32 @@ export function exitStatusOf({ good, hibernated, findings }: StatusReport): 0 | 
 }
 
 /** Observes the selected services and evaluates their health. */
-export function reportOf(
-  place: StackPlace,
+export function collectStatus(
+  place: StackRef,
   plan: Plan,
   services: readonly PlannedService[],
 ): Promise<StatusReport> {
-  return Round.during(async (round) => {
-    const reach = reachOver(round);
-    const looked = lookAtServers(round, plan, services, ["disks", "certificates"]);
-    const running = looked.then((seen) => services.filter((service) => runs(service, seen)));
+  return FailFastPool.during(async (round) => {
+    const runtime = createRuntime(round);
+    const inspected = inspectServers(round, plan, services, ["disks", "certificates"]);
+    const running = inspected.then((observed) => services.filter((service) => runs(service, observed)));
     const published = publicOutputs(place);
     const [servers, quorums, unanswered, outputs, called, examined] = await Promise.all([
-      looked,
+      inspected,
       // Without a client certificate, the probes of members that require one report the problem.
-      clientsOf(plan, place)
+      readQuorumClients(plan, place)
         .catch(() => ({}))
-        .then((clients) => lookAtQuorums(reach, plan, services, clients)),
-      lookAtOthers(reach, plan, services),
+        .then((clients) => observeQuorums(runtime, plan, services, clients)),
+      probeStandaloneServices(runtime, plan, services),
       published,
-      Promise.all(kindVerbs.flatMap((kind) => kind.call?.(plan, place, running) ?? [])),
+      Promise.all(commandHooks.flatMap((kind) => kind.call?.(plan, place, running) ?? [])),
       Promise.all([
-        ...kindVerbs.map((kind) =>
-          withVolumes(round, "inspect", async (open) => kind.examine?.(plan, services, reach, open) ?? []),
+        ...commandHooks.map((kind) =>
+          withVolumes(round, "inspect", async (open) => kind.examine?.(plan, services, runtime, open) ?? []),
         ),
         claimFindings(plan, services),
         namespaceFindings(plan),
-        published.then(async (known) => outsideFindings(await running, known?.outside)),
+        published.then(async (known) => externalAccessFindings(await running, known?.outside)),
       ]),
     ]);
     return statusOf(
@@ -132,21 +132,21 @@ export function reportOf(
   });
 }
 
-function runs({ server, container }: PlannedService, { servers }: Pick<Seen, "servers">): boolean {
+function runs({ server, container }: PlannedService, { servers }: Pick<Observation, "servers">): boolean {
   return (servers[server]?.containers ?? []).some(
     ({ name, status: state }) => name === container && state === "running",
   );
 }
 
 /** Reads the non-secret outputs of the last `pulumi up`. */
-async function publicOutputs({ stack, folder }: StackPlace): Promise<Seen["outputs"] | undefined> {
+async function publicOutputs({ stack, folder }: StackRef): Promise<Observation["outputs"] | undefined> {
   try {
     const { code, stdout } = await attemptPulumi(["stack", "output", "--json", "--non-interactive"], {
       stack,
       folder,
       timeoutSeconds: outputSeconds,
     });
-    return code === 0 ? (JSON.parse(stdout) as Seen["outputs"]) : undefined;
+    return code === 0 ? (JSON.parse(stdout) as Observation["outputs"]) : undefined;
   } catch {
     // Pulumi or its output is unavailable. The report lists the skipped checks.
     return undefined;

@@ -1,18 +1,24 @@
 import type { Command } from "commander";
 import { messageOf } from "../hosts/ssh/errors.js";
 import { observe, observeBeforeStop } from "../steps/gates/observe.js";
-import { withMembers } from "../topology/companions.js";
 import { lossOfStopping } from "../topology/quorum/may-restart.js";
+import { withMembers } from "../topology/sidecars.js";
 import { type Wave, wavesOf } from "../topology/waves.js";
-import { atSite } from "./at-site.js";
+import type { CliCommand, ExitStatus, SetExitStatus } from "./cli-command.js";
+import {
+  type CommandContext,
+  isActive,
+  queryContainerStates,
+  quorumWithClient,
+  withQuorumLock,
+} from "./command-context.js";
 import { confirm } from "./confirm.js";
 import { requireClaims } from "./kubernetes/claims.js";
-import { placeOf } from "./place.js";
-import { type Done, stopWaves } from "./power.js";
+import { type ServiceResult, stopWaves } from "./power.js";
 import { recordEvent } from "./record-event.js";
 import { selectionHelp, selectServices } from "./selection.js";
-import { alone, containersNow, runs, type Site, watched } from "./site.js";
-import type { ExitStatus, Finish, Verb } from "./verb.js";
+import { resolveStack } from "./stack-ref.js";
+import { withCommandContext } from "./with-command-context.js";
 
 const details = `
 Stops containers in reverse start order, each with its own stop timeout. Sidecars stop with their member. Containers and
@@ -44,12 +50,12 @@ export interface StopReport {
   readonly stack: string;
   readonly services: readonly string[];
   readonly losses: readonly string[];
-  readonly stopped: readonly Done[];
+  readonly stopped: readonly ServiceResult[];
   readonly failed?: string;
 }
 
-export const stop: Verb = {
-  register(program: Command, finish: Finish): void {
+export const stop: CliCommand = {
+  register(program: Command, finish: SetExitStatus): void {
     program
       .command("stop")
       .summary("Stop services")
@@ -63,24 +69,24 @@ export const stop: Verb = {
       .option("--json", "print the impact and result as JSON; progress goes to stderr")
       .addHelpText("after", details)
       .action(async (patterns: readonly string[], options: StopOptions) => {
-        const place = await placeOf(options);
-        await atSite(place, async (site) => {
-          const services = withMembers(selectServices(site.plan, patterns), site.plan.services);
-          const states = await containersNow(services, site);
+        const place = await resolveStack(options);
+        await withCommandContext(place, async (context) => {
+          const services = withMembers(selectServices(context.plan, patterns), context.plan.services);
+          const states = await queryContainerStates(services, context);
           const running = services.filter(({ name }) => {
             const state = states.get(name);
-            return state !== undefined && runs(state);
+            return state !== undefined && isActive(state);
           });
-          await requireClaims(site.plan, running);
-          const waves = wavesOf(site.plan, running);
-          const losses = await lossesOf(waves, site);
+          await requireClaims(context.plan, running);
+          const waves = wavesOf(context.plan, running);
+          const losses = await evaluateStopImpact(waves, context);
           const names = running.map(({ name }) => name);
           const print = (more: Pick<StopReport, "stopped" | "failed">) => {
             const report: StopReport = { stack: place.stack, services: names, losses, ...more };
             if (options.json) process.stdout.write(`${JSON.stringify(report, null, 2)}\n`);
           };
           const shown = options.json ? process.stderr : process.stdout;
-          shown.write(intentOf(place.stack, names, losses, options.force));
+          shown.write(intentText(place.stack, names, losses, options.force));
           if (losses.length > 0 && !options.force) {
             print({ stopped: [] });
             return finish(1);
@@ -89,15 +95,15 @@ export const stop: Verb = {
           if (!options.yes && !(await confirm("Continue? Type yes:", "yes"))) return finish(1);
 
           const act = { verb: "stop", arguments: { services: names, force: options.force === true } };
-          const stopped: Done[] = [];
+          const stopped: ServiceResult[] = [];
           const status = await recordEvent(place, act, async (): Promise<ExitStatus> => {
-            const say = (line: string) => process.stderr.write(`${line}\n`);
+            const logProgress = (line: string) => process.stderr.write(`${line}\n`);
             try {
-              await alone("stop", waves, site, async () => {
+              await withQuorumLock("stop", waves, context, async () => {
                 // Another operator may have stopped services during the confirmation prompt.
-                const more = options.force ? [] : await lossesOf(waves, site);
+                const more = options.force ? [] : await evaluateStopImpact(waves, context);
                 if (more.length > 0) throw new Error(`${more.join("\n")}\nnothing was changed`);
-                await stopWaves(waves, site, say, (done) => stopped.push(done));
+                await stopWaves(waves, context, logProgress, (done) => stopped.push(done));
               });
               print({ stopped });
               return 0;
@@ -114,18 +120,18 @@ export const stop: Verb = {
 };
 
 /** Evaluates the impact of stopping these services on each quorum. */
-async function lossesOf(waves: readonly Wave[], site: Site): Promise<string[]> {
+async function evaluateStopImpact(waves: readonly Wave[], context: CommandContext): Promise<string[]> {
   const stopping = waves.flatMap(({ services }) => services);
   const losses = await Promise.all(
-    site.plan.quorums.map(async (quorum) => {
+    context.plan.quorums.map(async (quorum) => {
       const names = quorum.members.map(({ name }) => name);
       const members = names.filter((name) => stopping.some((one) => one.name === name));
       if (members.length === 0 && !stopping.some(({ belongsTo = "" }) => names.includes(belongsTo)))
         return [];
-      const asked = watched(quorum, site);
-      const health = await observeBeforeStop(asked, members, () => observe(asked, site.reach));
-      const guests = health.rules.lossWithoutGuests?.(stopping, asked, health) ?? [];
-      const lost = new Set([...lossOfStopping(asked, health, members), ...guests]);
+      const requested = quorumWithClient(quorum, context);
+      const health = await observeBeforeStop(requested, members, () => observe(requested, context.runtime));
+      const guests = health.rules.lossWithoutGuests?.(stopping, requested, health) ?? [];
+      const lost = new Set([...lossOfStopping(requested, health, members), ...guests]);
       return [...lost].map((loss) => `${quorum.name}: ${loss}`);
     }),
   );
@@ -133,7 +139,7 @@ async function lossesOf(waves: readonly Wave[], site: Site): Promise<string[]> {
 }
 
 /** Formats the planned changes. */
-export function intentOf(
+export function intentText(
   stack: string,
   names: readonly string[],
   losses: readonly string[],

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { planNetwork } from "../topology/plan.js";
-import { manualStack, settingsOf } from "../topology/testing/stack.js";
+import { referenceStack, settingsOf } from "../topology/testing/stack.js";
 import { planOf, wefeStack } from "../topology/wefe/testing/stack.js";
 import { summaryOf } from "./summary.js";
 
@@ -10,7 +10,7 @@ function memoryOf(summary: string, server: string): string | undefined {
 }
 
 test("the system reserve is added to a server's memory unless its tier rows include it", async () => {
-  const fabric = summaryOf(planNetwork(settingsOf(manualStack()), { stack: "test" }));
+  const fabric = summaryOf(planNetwork(settingsOf(referenceStack()), { stack: "test" }));
   expect(memoryOf(fabric, "k1")).toBe("1.3 GiB of 32 GiB");
   const { plan } = await planOf(wefeStack());
   expect(memoryOf(summaryOf(plan), "u1")).toBe("16 GiB of 256 GiB");

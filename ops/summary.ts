@@ -2,7 +2,7 @@ import { reserveFor } from "../config/tiers.js";
 import { podsOf, volumeMiB } from "../topology/kubernetes/pods.js";
 import { type ClusterPlan, hasCluster, type Plan } from "../topology/model/plan.js";
 import { needsOf } from "../topology/needs.js";
-import { groundOf } from "../topology/placement/addresses.js";
+import { describeDeploymentTarget } from "../topology/placement/addresses.js";
 import { sizeText } from "./size.js";
 import { table } from "./table.js";
 
@@ -45,7 +45,7 @@ function podSummary(plan: ClusterPlan): string {
       service.name,
     ]),
   );
-  const title = `stack ${plan.stack}, tier ${plan.tier}, data ${plan.data}: ${plan.services.length} services in ${groundOf(plan)}`;
+  const title = `stack ${plan.stack}, tier ${plan.tier}, data ${plan.data}: ${plan.services.length} services in ${describeDeploymentTarget(plan)}`;
   return [title, ...table([["pod", "cpus", "memory", "disk", "service"], ...rows], { indent: "  " })].join(
     "\n",
   );

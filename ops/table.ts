@@ -1,6 +1,6 @@
 import { styleText } from "node:util";
 import stringWidth from "string-width";
-import { shown } from "../hosts/shown.js";
+import { sanitize } from "../hosts/sanitize.js";
 
 /** Styles of a cell. */
 export type Style = "good" | "warn" | "bad" | "dim" | "bold";
@@ -56,5 +56,5 @@ function padded(text: string, width: number): string {
 }
 
 function textOf(cell: Cell): string {
-  return shown(typeof cell === "string" ? cell : cell.text);
+  return sanitize(typeof cell === "string" ? cell : cell.text);
 }

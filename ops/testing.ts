@@ -1,10 +1,10 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { manualStack } from "../topology/testing/stack.js";
+import { referenceStack } from "../topology/testing/stack.js";
 
 /** The SSH endpoint of a server in the CLI tests. */
-export interface TestPlace {
+export interface TestEndpoint {
   readonly port: number;
   /** In OpenSSH format; any comment is dropped. */
   readonly hostKey: string;
@@ -15,11 +15,14 @@ export interface TestPlace {
  * `bar.org5.example.com` on `down1`, everything else on `up1`.
  * @returns the file path
  */
-export function writeStackFile(folder: string, { up1, down1 }: Record<"up1" | "down1", TestPlace>): string {
-  const { servers: _, ...network } = manualStack();
+export function writeStackFile(
+  folder: string,
+  { up1, down1 }: Record<"up1" | "down1", TestEndpoint>,
+): string {
+  const { servers: _, ...network } = referenceStack();
   const input = JSON.parse(JSON.stringify(network).replaceAll(/"(zk|k|o|p)\d"/g, '"up1"'));
   input.fabric.organizations.Org5.peers.bar = "down1";
-  const server = (address: string, zone: string, { port, hostKey }: TestPlace) => ({
+  const server = (address: string, zone: string, { port, hostKey }: TestEndpoint) => ({
     ...{ address, zone, cpus: 64, memory: "512GiB", disk: "9TiB" },
     hostKey: hostKey.split(" ").slice(0, 2).join(" "),
     ssh: { host: "127.0.0.1", port, user: "root" },
@@ -34,7 +37,7 @@ export function writeStackFile(folder: string, { up1, down1 }: Record<"up1" | "d
 }
 
 /** A running CLI process. */
-export interface Called {
+export interface CliProcess {
   readonly child: ChildProcess;
   /** The output so far. */
   readonly printed: { stdout: string; stderr: string };
@@ -43,12 +46,12 @@ export interface Called {
 }
 
 /** Spawns the CLI, writes `stdin` and closes it. `stdout` may be a file descriptor. */
-export function callVerb(
+export function spawnCli(
   args: readonly string[],
   env: Readonly<Record<string, string>>,
   stdin = "",
   stdout: "pipe" | number = "pipe",
-): Called {
+): CliProcess {
   const child = spawn(process.execPath, ["--import", "tsx", join(import.meta.dirname, "main.ts"), ...args], {
     env: { ...process.env, ...env },
     stdio: ["pipe", stdout, "pipe"],

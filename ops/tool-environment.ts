@@ -1,19 +1,19 @@
-import { cached, source } from "./checkout.js";
+import { cachePath, checkoutPath } from "./checkout.js";
 
 /** Directory of the local file backend. */
-export const stateFolder: string = cached("state");
+export const stateFolder: string = cachePath("state");
 /** Passphrase for the secrets of stacks in that backend. */
-export const passphraseFile: string = cached("passphrase");
+export const passphraseFile: string = cachePath("passphrase");
 /** The checkout's Pulumi home with plugins and credentials, separate from the user's. */
-export const pulumiHome: string = cached("pulumi");
+export const pulumiHome: string = cachePath("pulumi");
 
 /** Returns the variables to add to `process.env` for the Pulumi CLI and the checkout's tools. */
 export function toolEnvironment(): Record<string, string> {
   return {
     // The `ssh` wrapper in the first directory keeps the operator's SSH configuration out of Docker's connections.
     PATH: [
-      source("components", "server", "bin"),
-      cached("tools", "bin"),
+      checkoutPath("components", "server", "bin"),
+      cachePath("tools", "bin"),
       process.env.PATH ?? "/usr/local/bin:/usr/bin:/bin",
     ].join(":"),
     PULUMI_HOME: pulumiHome,

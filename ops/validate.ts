@@ -7,11 +7,11 @@ import {
   renderFindingsAsJson,
 } from "../config/findings.js";
 import { loadStack, readStackFile } from "../config/load.js";
-import { shown } from "../hosts/shown.js";
+import { sanitize } from "../hosts/sanitize.js";
 import { checkWithPackages } from "../packages/check.js";
 import type { CheckedStack } from "../topology/check.js";
+import type { CliCommand, ExitStatus, SetExitStatus } from "./cli-command.js";
 import { summaryOf } from "./summary.js";
-import type { ExitStatus, Finish, Verb } from "./verb.js";
 
 const details = `
 Contacts no server, reads no secrets and does not run Pulumi. A vendor package that the stack file references must be on
@@ -60,7 +60,7 @@ function validationText(file: string, { findings, good }: CheckedStack): string 
   const blocks: string[] = [];
   if (findings.length > 0) blocks.push(renderFindings(findings));
   if (good) blocks.push(`${summaryOf(good.plan)}\n`);
-  blocks.push(`${shown(file)}: ${verdictOf(findings)}\n`);
+  blocks.push(`${sanitize(file)}: ${verdictOf(findings)}\n`);
   return blocks.join("\n");
 }
 
@@ -70,14 +70,17 @@ function verdictOf(findings: readonly Finding[]): string {
     : `${hasErrors(findings) ? "invalid" : "valid"}, ${countFindings(findings)}`;
 }
 
-export const validate: Verb = {
-  register(program: Command, finish: Finish): void {
+export const validate: CliCommand = {
+  register(program: Command, finish: SetExitStatus): void {
     program
       .command("validate")
       .summary("Validate a stack file offline")
       .description("Validate a stack file offline against the schema and all rules.")
       .argument("<file>", "a stack file, e.g. Pulumi.prod.yaml")
-      .option("--json", "print the findings as JSON [{path, rule, severity, message, found, allowed, remedy}]")
+      .option(
+        "--json",
+        "print the findings as JSON [{path, rule, severity, message, found, allowed, remedy}]",
+      )
       .addHelpText("after", details)
       .action(async (file: string, { json }: { json?: boolean }) => {
         const { output, status } = await validateFile(file, json ? "json" : "text");

@@ -1,18 +1,18 @@
 import type { Command } from "commander";
 import { messageOf } from "../hosts/ssh/errors.js";
 import type { Hibernation } from "../steps/gates/hibernation.js";
-import { Waited, waitUntil } from "../steps/gates/wait.js";
-import { type HeightKept, heightsKept } from "../topology/heights.js";
+import { WaitError, waitUntil } from "../steps/gates/wait.js";
+import { compareHeights, type HeightComparison } from "../topology/heights.js";
 import type { PlannedService } from "../topology/model/service.js";
 import { wavesOf } from "../topology/waves.js";
-import { atSite } from "./at-site.js";
-import { forgetSleep, heightsNow, readSleep } from "./hibernation.js";
-import { placeOf } from "./place.js";
-import { type Done, startWaves } from "./power.js";
+import type { CliCommand, ExitStatus, SetExitStatus } from "./cli-command.js";
+import { type CommandContext, queryContainerStates, withQuorumLock } from "./command-context.js";
+import { deleteHibernationRecord, queryHeights, readHibernationState } from "./hibernation.js";
+import { type ServiceResult, startWaves } from "./power.js";
 import { recordEvent } from "./record-event.js";
-import { alone, containersNow, type Site } from "./site.js";
+import { resolveStack } from "./stack-ref.js";
 import { type Paint, paintFor, plain, table } from "./table.js";
-import type { ExitStatus, Finish, Verb } from "./verb.js";
+import { withCommandContext } from "./with-command-context.js";
 
 const details = `
 Starts all containers in the same order and with the same readiness checks as pulumi up, then compares each ledger with
@@ -45,14 +45,14 @@ export interface WakeReport {
   readonly stack: string;
   /** When the network was hibernated; undefined when it was not. */
   readonly since?: string;
-  readonly started: readonly Done[];
-  readonly heights: readonly HeightKept[];
+  readonly started: readonly ServiceResult[];
+  readonly heights: readonly HeightComparison[];
   readonly awake: boolean;
   readonly failed?: string;
 }
 
-export const wake: Verb = {
-  register(program: Command, finish: Finish): void {
+export const wake: CliCommand = {
+  register(program: Command, finish: SetExitStatus): void {
     program
       .command("wake")
       .summary("Start a hibernated network and verify block heights")
@@ -63,9 +63,9 @@ export const wake: Verb = {
       .option("--json", "print the result as JSON; progress goes to stderr")
       .addHelpText("after", details)
       .action(async (options: WakeOptions) => {
-        const place = await placeOf(options);
-        await atSite(place, async (site) => {
-          const { record } = await readSleep(site);
+        const place = await resolveStack(options);
+        await withCommandContext(place, async (context) => {
+          const { record } = await readHibernationState(context);
           const print = (report: WakeReport) =>
             process.stdout.write(
               options.json
@@ -78,14 +78,14 @@ export const wake: Verb = {
             if (options.json) print({ stack: place.stack, started: [], heights: [], awake: false, failed });
             return finish(1);
           }
-          const states = await containersNow(site.plan.services, site);
-          const there = site.plan.services.filter(({ name }) => states.get(name)?.status !== "absent");
-          const absent = site.plan.services.filter((service) => !there.includes(service));
+          const states = await queryContainerStates(context.plan.services, context);
+          const there = context.plan.services.filter(({ name }) => states.get(name)?.status !== "absent");
+          const absent = context.plan.services.filter((service) => !there.includes(service));
           if (absent.length > 0) process.stderr.write(absentText(absent));
           const act = { verb: "wake", arguments: { since: record.since, force: options.force === true } };
           const status = await recordEvent(place, act, async (): Promise<ExitStatus> => {
-            const report = await wakeUp(site, there, record, options);
-            if (report.awake || options.force) await forgetSleep(site);
+            const report = await wakeUp(context, there, record, options);
+            if (report.awake || options.force) await deleteHibernationRecord(context);
             print(report);
             return report.awake ? 0 : 1;
           });
@@ -104,26 +104,29 @@ function absentText(absent: readonly PlannedService[]): string {
 }
 
 async function wakeUp(
-  site: Site,
+  context: CommandContext,
   services: readonly PlannedService[],
   { since, heights }: Hibernation,
   { force }: WakeOptions,
 ): Promise<WakeReport> {
-  const about = { stack: site.plan.stack, since };
-  const waves = wavesOf(site.plan, services);
+  const about = { stack: context.plan.stack, since };
+  const waves = wavesOf(context.plan, services);
   const again = "run ./consortium wake again to resume";
-  const started: Done[] = [];
+  const started: ServiceResult[] = [];
   try {
-    const say = (line: string) => process.stderr.write(`${line}\n`);
-    await alone("wake", waves, site, () =>
-      startWaves(waves, site, say, (done) => started.push(done), { heights: force ? {} : heights, again }),
+    const logProgress = (line: string) => process.stderr.write(`${line}\n`);
+    await withQuorumLock("wake", waves, context, () =>
+      startWaves(waves, context, logProgress, (done) => started.push(done), {
+        heights: force ? {} : heights,
+        again,
+      }),
     );
-    let proved: HeightKept[] = [];
+    let proved: HeightComparison[] = [];
     await waitUntil({
       deadlineSeconds: catchUpSeconds,
-      say: (line) => say(`waiting ${line}`),
-      async look() {
-        proved = heightsKept(heights, await heightsNow(site));
+      logProgress: (line) => logProgress(`waiting ${line}`),
+      async probe() {
+        proved = compareHeights(heights, await queryHeights(context));
         const unmet = proved
           .filter(({ kept }) => !kept && !force)
           .map(({ service, channel, now = 0, before }) => ({
@@ -133,20 +136,22 @@ async function wakeUp(
         return { unmet, restarts: {} };
       },
     }).catch((error: unknown) => {
-      if (!(error instanceof Waited)) throw error;
+      if (!(error instanceof WaitError)) throw error;
       throw new Error(
         `Heights are lower than at hibernation and are not increasing. If you restored a backup and accept losing the later blocks: ./consortium wake --force --stack ${about.stack}`,
       );
     });
     return { ...about, started, heights: proved, awake: true };
   } catch (error) {
-    const proved = heightsKept(heights, await heightsNow(site).catch(() => ({})));
+    const proved = compareHeights(heights, await queryHeights(context).catch(() => ({})));
     return { ...about, started, heights: proved, awake: false, failed: messageOf(error) };
   }
 }
 
-function keptText(heights: number): string {
-  return heights === 0 ? "no heights were recorded, so none were verified" : `all ${heights} heights are verified`;
+function verifiedText(heights: number): string {
+  return heights === 0
+    ? "no heights were recorded, so none were verified"
+    : `all ${heights} heights are verified`;
 }
 
 /** Formats the report as text. */
@@ -163,7 +168,7 @@ export function wakeText(report: WakeReport, paint: Paint = plain): string {
     ...(report.failed === undefined ? [] : [report.failed]),
     ...(rows.length === 0 ? [] : table([["LEDGER", "CHANNEL", "BEFORE", "NOW", ""], ...rows], { paint })),
     report.awake
-      ? `stack ${report.stack} is awake: ${lower.length > 0 ? `${lower.length} lower heights were accepted` : keptText(report.heights.length)}`
+      ? `stack ${report.stack} is awake: ${lower.length > 0 ? `${lower.length} lower heights were accepted` : verifiedText(report.heights.length)}`
       : `stack ${report.stack} failed verification: ${lower.length} of ${report.heights.length} heights are lower or unknown`,
     "",
   ].join("\n");

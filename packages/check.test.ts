@@ -39,7 +39,7 @@ beforeAll(async () => {
 }, 60_000);
 
 /** Validates a federation (union on u1, member on m1) with the given archives for amd64 and arm64. */
-async function judge(amd64: readonly string[], arm64: readonly string[], memberArch = "amd64") {
+async function validateFederation(amd64: readonly string[], arm64: readonly string[], memberArch = "amd64") {
   const list = (paths: readonly string[]) => paths.map((path) => ({ path }));
   const stack = wefeStack(
     {
@@ -71,12 +71,12 @@ test.each([
 ])(
   "archives $amd64 and $arm64 are valid for a member on $memberArch",
   async ({ amd64, arm64, memberArch }) => {
-    expect(await judge(amd64, arm64, memberArch)).toEqual({ planned: true, errors: [] });
+    expect(await validateFederation(amd64, arm64, memberArch)).toEqual({ planned: true, errors: [] });
   },
 );
 
 test("an archive listed under the wrong architecture is rejected once, by name", async () => {
-  const { planned, errors } = await judge(["arm.tar"], []);
+  const { planned, errors } = await validateFederation(["arm.tar"], []);
   expect(planned).toBe(false);
   expect(errors).toMatchObject([
     {
@@ -91,7 +91,7 @@ test("an archive listed under the wrong architecture is rejected once, by name",
 });
 
 test("a single image of the wrong architecture is rejected if a service runs it", async () => {
-  const { planned, errors } = await judge(["mixed.tar"], []);
+  const { planned, errors } = await validateFederation(["mixed.tar"], []);
   expect(planned).toBe(false);
   expect(errors).toMatchObject([
     {
@@ -104,7 +104,7 @@ test("a single image of the wrong architecture is rejected if a service runs it"
 });
 
 test("an architecture without archives is reported with its missing images", async () => {
-  const { planned, errors } = await judge(["x86.tar"], [], "arm64-v8.2");
+  const { planned, errors } = await validateFederation(["x86.tar"], [], "arm64-v8.2");
   expect(planned).toBe(false);
   expect(new Set(errors.map(({ rule }) => rule))).toEqual(new Set(["package-image-missing"]));
 });

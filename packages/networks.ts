@@ -1,4 +1,4 @@
-import type { PackageReader } from "./kind.js";
+import type { PackageReader } from "./reader.js";
 import { wefePackages } from "./wefe/reader.js";
 
 /** One reader for each network type that runs a vendor's package. */

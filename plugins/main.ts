@@ -39,9 +39,9 @@ process.on("SIGINT", () => {});
 process.on("SIGTERM", () => void stop());
 process.on("unhandledRejection", (error) => process.stderr.write(`${String(error)}\n`));
 
-watch(directory, () => void answer());
+watch(directory, () => void serveRequests());
 setInterval(() => {
-  void answer();
+  void serveRequests();
   if (!isAlive(Number(engineProcess))) void stop();
   // The engine terminates a launcher when it no longer needs that provider.
   for (const [launcher, provider] of served) {
@@ -50,10 +50,10 @@ setInterval(() => {
     provider.close();
   }
 }, watchMs);
-await answer();
+await serveRequests();
 
 /** Serves all pending requests in the run directory. Stops the process if the directory was deleted. */
-async function answer(): Promise<void> {
+async function serveRequests(): Promise<void> {
   if (!existsSync(directory)) return stop();
   for (const name of readdirSync(directory)) {
     const match = /^([a-z]+)\.(\d+)\.want$/.exec(name);
@@ -98,13 +98,13 @@ async function stop(): Promise<void> {
   for (const provider of served.values()) provider.close();
   setTimeout(() => process.exit(0), 3000).unref();
   await Promise.all([command.close(), pool.close()]).catch(() => {});
-  for (const pid of served.keys()) endLauncher(pid);
+  for (const pid of served.keys()) terminateLauncher(pid);
   rmSync(directory, { recursive: true, force: true });
   process.exit(0);
 }
 
 /** Terminates the sleeping launcher of a killed engine, after checking that the pid is still a launcher. */
-function endLauncher(pid: number): void {
+function terminateLauncher(pid: number): void {
   try {
     if (readFileSync(`/proc/${pid}/cmdline`, "latin1").startsWith("sleep\0")) process.kill(pid);
   } catch {

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { run } from "../hosts/process.js";
 
 /** The context for running `pulumi` in a demo: the checkout with the stack files, and environment overrides. */
-export interface Place {
+export interface DemoContext {
   readonly checkout: string;
   readonly env: Readonly<Record<string, string>>;
 }
@@ -12,15 +12,15 @@ export interface Place {
  * Checks whether the demo's state has a stack. If not, removes the salt from the stack file: it belongs to a stack that
  * was deleted with the cache and its passphrase, and Pulumi would refuse to create a new stack with it.
  */
-export async function findStack(stack: string, place: Place): Promise<boolean> {
+export async function findStack(stack: string, place: DemoContext): Promise<boolean> {
   const stdout = await run(["pulumi", "stack", "ls", "--json"], { cwd: place.checkout, env: place.env });
   const found = (JSON.parse(stdout) as { name: string }[]).some(({ name }) => name === stack);
-  if (!found) await forgetSalt(stack, place);
+  if (!found) await removeSalt(stack, place);
   return found;
 }
 
 /** Removes the encryption salt of a deleted stack from its stack file. */
-export async function forgetSalt(stack: string, { checkout }: Place): Promise<void> {
+export async function removeSalt(stack: string, { checkout }: DemoContext): Promise<void> {
   const file = join(checkout, `Pulumi.${stack}.yaml`);
   const text = await readFile(file, "utf8");
   await writeFile(file, text.replace(/^encryptionsalt:.*\n?/m, ""));

@@ -10,9 +10,9 @@ import { labEnvironment } from "../lab/environment.js";
 import { presentHosts } from "../lab/hosts.js";
 import { kubeconfigFile } from "../lab/kubernetes/folder.js";
 import { currentLab } from "../lab/lab.js";
-import { source } from "../ops/checkout.js";
+import { checkoutPath } from "../ops/checkout.js";
 import { stateFolder } from "../ops/tool-environment.js";
-import { findStack, forgetSalt, type Place } from "./demo-stack.js";
+import { type DemoContext, findStack, removeSalt } from "./demo-stack.js";
 import { type Demo, demos } from "./demos.js";
 
 interface Timed {
@@ -30,7 +30,11 @@ function show(
 ): Promise<void> {
   const [program, ...args] = argv;
   return new Promise((resolve, reject) => {
-    const child = spawn(program, args, { cwd: source(), env: { ...process.env, ...env }, stdio: "inherit" });
+    const child = spawn(program, args, {
+      cwd: checkoutPath(),
+      env: { ...process.env, ...env },
+      stdio: "inherit",
+    });
     child.on("error", reject);
     child.on("close", (code) => {
       if (code === 0) resolve();
@@ -57,23 +61,23 @@ function report(): void {
 const node = [process.execPath, "--import", "tsx"] as const;
 
 /** Returns the context for `pulumi`. The lab must have been started once, because the agent holds its key. */
-async function here(): Promise<Place> {
+async function demoContext(): Promise<DemoContext> {
   await mkdir(stateFolder, { recursive: true });
-  return { checkout: source(), env: await labEnvironment() };
+  return { checkout: checkoutPath(), env: await labEnvironment() };
 }
 
 async function up(name: string): Promise<void> {
-  const { stack, hosts, promise, needs, proof } = demoCalled(name);
+  const { stack, hosts, promise, needs, proof } = demoByName(name);
   await timed("set-up: tools, plugins, engine, images", async () => {
     await show([...node, "scripts/setup.ts"]);
     for (const need of needs) await show([...node, "lab/main.ts", ...need]);
   });
   const promised = promise === undefined ? [] : ["--promise", promise];
-  const made = hosts.length === 0 ? ["kubernetes", "up"] : ["up", "--names", hosts.join(","), ...promised];
+  const created = hosts.length === 0 ? ["kubernetes", "up"] : ["up", "--names", hosts.join(","), ...promised];
   await timed(`lab: ${hosts.join(" ") || "a Kubernetes cluster"}`, () =>
-    show([...node, "lab/main.ts", ...made]),
+    show([...node, "lab/main.ts", ...created]),
   );
-  const place = await here();
+  const place = await demoContext();
   const { env } = place;
   await timed("pulumi up: deploy the network", async () => {
     await findStack(stack, place);
@@ -84,18 +88,18 @@ async function up(name: string): Promise<void> {
   await timed(proof.title, () => show(["./consortium", ...proof.args, "--stack", stack], env));
   report();
   console.log(`\nInspect it: eval "$(./consortium env)" && ./consortium status`);
-  console.log(`Remove it:  npm run demo -- down${name === usual ? "" : ` ${name}`}`);
+  console.log(`Remove it:  npm run demo -- down${name === defaultDemo ? "" : ` ${name}`}`);
 }
 
 async function down(name: string): Promise<void> {
-  const { stack, hosts } = demoCalled(name);
-  const place = await here();
+  const { stack, hosts } = demoByName(name);
+  const place = await demoContext();
   const { env } = place;
   await timed("pulumi destroy", async () => {
     if (!(await findStack(stack, place))) return console.log(`there is no stack ${stack}`);
     await show(["pulumi", "destroy", "--yes", "--stack", stack], env);
     await show(["pulumi", "stack", "rm", "--yes", "--preserve-config", "--stack", stack], env);
-    await forgetSalt(stack, place);
+    await removeSalt(stack, place);
   });
   if (hosts.length === 0)
     await timed("cluster down", () => show([...node, "lab/main.ts", "kubernetes", "down"]));
@@ -114,15 +118,15 @@ async function down(name: string): Promise<void> {
   report();
 }
 
-const usual = "fabric";
+const defaultDemo = "fabric";
 
-function demoCalled(name: string): Demo {
+function demoByName(name: string): Demo {
   const demo = demos[name];
   if (!demo) throw new Error(`unknown demo ${name}`);
   return demo;
 }
 
-const which = () => new Argument("[network]").choices(Object.keys(demos)).default(usual);
+const which = () => new Argument("[network]").choices(Object.keys(demos)).default(defaultDemo);
 const listed = Object.entries(demos).map(([name, { shows }]) => `  ${name.padEnd(10)} ${shows}`);
 
 const program = new Command("demo")

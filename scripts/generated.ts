@@ -4,8 +4,8 @@ import { stackFileJsonSchema } from "../config/json-schema.js";
 import { configurationReference } from "../config/reference.js";
 import { stackSchema } from "../config/schema.js";
 import { wefeTierTable } from "../config/wefe/tier-table.js";
-import { source } from "../ops/checkout.js";
-import { makeProgram } from "../ops/program.js";
+import { checkoutPath } from "../ops/checkout.js";
+import { createProgram } from "../ops/program.js";
 import { checkTable, clusterChecks } from "../steps/preflight/catalogue.js";
 import { code, markdownTable } from "../topology/plan-text/markdown.js";
 import { ruleGroups } from "../topology/rules/index.js";
@@ -50,7 +50,7 @@ function commandReference(): string {
     ];
   };
   const title = "# Commands\n\nGenerated from `--help` by `npm run generate`.\n";
-  const program = makeProgram(() => {});
+  const program = createProgram(() => {});
   return [title, ...sections(program, "consortium")].join("\n");
 }
 
@@ -62,7 +62,7 @@ function alarmTable(): string {
 /** Returns a docs page with one generated section replaced. @throws Error if the page has no such section */
 function withPart(page: string, name: string, text: string): string {
   const [begin, end] = [`<!-- generated: ${name} -->\n`, "<!-- end -->"];
-  const [before, rest] = readFileSync(source(page), "utf8").split(begin);
+  const [before, rest] = readFileSync(checkoutPath(page), "utf8").split(begin);
   const after = rest?.split(end).slice(1).join(end);
   if (after === undefined) throw new Error(`${page} has no section ${begin}`);
   return `${before}${begin}${text}\n${end}${after}`;

@@ -1,18 +1,20 @@
 import { Command, Option } from "commander";
-import { alone } from "./setup/lock.js";
-import type { PluginWish } from "./setup/plugins.js";
-import { bad, runSteps, textReporter } from "./setup/run-steps.js";
+import { withSetupLock } from "./setup/lock.js";
+import type { PluginChoice } from "./setup/plugins.js";
+import { isUnsuccessful, runSteps, textReporter } from "./setup/run-steps.js";
 import { groups, groupsOf, parseGroups, selectSteps } from "./setup/step.js";
 import { allSteps } from "./setup/steps.js";
 
 interface Options {
   readonly only?: string;
-  readonly plugins: PluginWish;
+  readonly plugins: PluginChoice;
   readonly json?: true;
 }
 
 const program = new Command("setup")
-  .description("Install or build everything that the demo, the lab and the tests need. A second run takes seconds.")
+  .description(
+    "Install or build everything that the demo, the lab and the tests need. A second run takes seconds.",
+  )
   .option("--only <groups>", `any of ${groups.join(",")}`)
   .addOption(
     new Option("--plugins <kind>", "source of the provider plugins")
@@ -31,14 +33,14 @@ async function main(options: Options): Promise<number> {
   const begun = Date.now();
   // Go's installer uses this directory and does not add it to the PATH.
   process.env.PATH = `${process.env.PATH ?? ""}:/usr/local/go/bin`;
-  const wanted = parseGroups(options.only);
+  const desired = parseGroups(options.only);
   const write = options.json ? console.error : console.log;
   // Check system packages for every step that will run, including dependencies.
-  const touched = groupsOf(selectSteps(allSteps(wanted, options.plugins), wanted));
-  const steps = selectSteps(allSteps(touched, options.plugins), wanted);
-  const results = await alone(write, () => runSteps(steps, textReporter(write)));
+  const touched = groupsOf(selectSteps(allSteps(desired, options.plugins), desired));
+  const steps = selectSteps(allSteps(touched, options.plugins), desired);
+  const results = await withSetupLock(write, () => runSteps(steps, textReporter(write)));
   const seconds = Math.round((Date.now() - begun) / 100) / 10;
-  const complete = !results.some(bad);
+  const complete = !results.some(isUnsuccessful);
   if (options.json) console.log(JSON.stringify({ complete, seconds, steps: results }, undefined, 2));
   else console.log(complete ? `ready in ${seconds} s` : `not complete: see the failed lines above`);
   return complete ? 0 : 1;

@@ -1,10 +1,10 @@
 import { spawnSync } from "node:child_process";
 import { expect, test } from "vitest";
-import { source } from "../ops/checkout.js";
+import { checkoutPath } from "../ops/checkout.js";
 
 test("untrusted text in a step's output is escaped", () => {
   const name = "\u001b]52;c;cm0=\u0007\n::add-mask::x";
-  const { status, stderr } = spawnSync(process.execPath, [source("steps/run.mjs"), name], {
+  const { status, stderr } = spawnSync(process.execPath, [checkoutPath("steps/run.mjs"), name], {
     encoding: "utf8",
     input: "",
   });

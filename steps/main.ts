@@ -3,18 +3,18 @@
  * JSON from stdin. It exits with status 0 on success, or 1 with the reason and the remedy on stderr.
  */
 import { text } from "node:stream/consumers";
-import { showText } from "../hosts/shown-output.js";
+import { sanitizeStream } from "../hosts/sanitize-stream.js";
 import { messageOf } from "../hosts/ssh/errors.js";
 import { networkSteps } from "./networks.js";
-import { endWithParent } from "./parent.js";
+import { exitWithParent } from "./parent.js";
 import type { Step } from "./step.js";
 
 // Loaded on demand, so that a gate loads only what it uses.
 const steps: Record<string, () => Promise<Step<never, never>>> = {
   ready: async () => (await import("./gates/ready.js")).ready,
   "in-sync": async () => (await import("./gates/in-sync.js")).inSync,
-  formed: async () => (await import("./gates/formed.js")).formed,
-  whole: async () => (await import("./gates/formed.js")).whole,
+  formed: async () => (await import("./gates/bootstrap.js")).bootstrapGate,
+  whole: async () => (await import("./gates/bootstrap.js")).healthyGate,
   "request-deletion": async () => (await import("./gates/deletion.js")).requestDeletion,
   "quorum-check": async () => (await import("./gates/quorum-check.js")).quorumCheck,
   "stop-member": async () => (await import("./gates/stop-member.js")).stopMember,
@@ -26,7 +26,7 @@ const steps: Record<string, () => Promise<Step<never, never>>> = {
   "push-images": async () => (await import("./images/push.js")).pushImages,
   "registry-ready": async () => (await import("./images/registry-ready.js")).registryReady,
   "service-ready": async () => (await import("./gates/service-ready.js")).serviceReady,
-  "data-kept": async () => (await import("./gates/own-data.js")).dataKept,
+  "data-kept": async () => (await import("./gates/data-loss.js")).dataLossCheck,
   "cluster-preflight": async () => (await import("./kubernetes/preflight/run.js")).clusterPreflight,
   "claim-namespace": async () => (await import("./kubernetes/namespace.js")).claimNamespace,
   "leave-namespace": async () => (await import("./kubernetes/namespace.js")).leaveNamespace,
@@ -51,9 +51,9 @@ async function run(name: string | undefined): Promise<void> {
  * @param parent the process that started this one
  */
 export function runStep(name: string | undefined, parent: number): void {
-  endWithParent(parent);
-  showText(process.stdout);
-  showText(process.stderr);
+  exitWithParent(parent);
+  sanitizeStream(process.stdout);
+  sanitizeStream(process.stderr);
   run(name).then(
     // An open SSH connection must not keep a finished step alive.
     () => process.exit(0),

@@ -6,31 +6,31 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 
 /** Runs `node ARG …` in a shell, kills the shell once `word` is printed, and returns the output. */
-async function saidWithoutItsShell(word: string, ...args: readonly string[]) {
+async function outputAfterShellKill(word: string, ...args: readonly string[]) {
   // The trailing command prevents the shell from exec-ing node.
   const shell = spawn("sh", ["-c", `node "$@"; true`, "sh", ...args], {
     stdio: ["ignore", "pipe", "inherit"],
   });
   const closed = once(shell, "close");
-  let said = "";
+  let output = "";
   for await (const chunk of shell.stdout) {
-    said += String(chunk);
-    if (said.includes(word)) shell.kill("SIGKILL");
+    output += String(chunk);
+    if (output.includes(word)) shell.kill("SIGKILL");
   }
   await closed;
-  return { said, shell: shell.pid };
+  return { said: output, shell: shell.pid };
 }
 
 test("a step exits when its shell is killed, has time to clean up, and closes its pipe", async () => {
   const waits = `
-    import { endWithParent } from "./steps/parent.ts";
+    import { exitWithParent } from "./steps/parent.ts";
     process.once("SIGTERM", () => {
       setTimeout(() => process.stdout.write("tidied up\\n", () => process.exit(1)), 500);
     });
-    endWithParent(process.ppid);
+    exitWithParent(process.ppid);
     setTimeout(() => {}, 3_600_000);
     process.stdout.write("waiting\\n");`;
-  const { said } = await saidWithoutItsShell(
+  const { said } = await outputAfterShellKill(
     "waiting",
     "--import",
     "tsx",
@@ -54,17 +54,17 @@ test("a step records its parent shell even if the shell is killed while the step
     await new Promise((resolve) => setTimeout(resolve, 500));
     export const runStep = (name, parent) => process.stdout.write(name + " of " + parent + "\\n");`,
   );
-  const { said, shell } = await saidWithoutItsShell("loading", join(folder, "steps", "run.mjs"), "ready");
+  const { said, shell } = await outputAfterShellKill("loading", join(folder, "steps", "run.mjs"), "ready");
   await rm(folder, { recursive: true });
   expect(said).toBe(`loading\nready of ${shell}\n`);
 });
 
 test("a step exits when its parent exited before the first check", async () => {
   const late = `
-    import { endWithParent } from "./steps/parent.ts";
+    import { exitWithParent } from "./steps/parent.ts";
     process.once("SIGTERM", () => process.stdout.write("ended\\n", () => process.exit(1)));
-    endWithParent(0);
+    exitWithParent(0);
     setTimeout(() => {}, 3_600_000);`;
-  const { said } = await saidWithoutItsShell("ended", "--import", "tsx", "--input-type=module", "-e", late);
+  const { said } = await outputAfterShellKill("ended", "--import", "tsx", "--input-type=module", "-e", late);
   expect(said).toBe("ended\n");
 });

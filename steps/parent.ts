@@ -1,16 +1,16 @@
 /** Polling interval for the parent process. */
-const lookMs = 200;
+const pollIntervalMs = 200;
 
 /**
  * Sends SIGTERM to this process once its parent has exited. Cancelling a run may kill only the step's shell. The
  * orphaned step would then keep running, and hold open the pipe that the run waits for.
  * @param parent `process.ppid`, read in this process's first statement, so that a later exit of the parent is detected
  */
-export function endWithParent(parent: number): void {
-  const look = setInterval(() => {
+export function exitWithParent(parent: number): void {
+  const probe = setInterval(() => {
     if (process.ppid === parent) return;
     // Only once: a second signal would stop a handler that is cleaning up.
-    clearInterval(look);
+    clearInterval(probe);
     process.kill(process.pid, "SIGTERM");
-  }, lookMs).unref();
+  }, pollIntervalMs).unref();
 }

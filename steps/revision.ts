@@ -2,11 +2,12 @@
  * Detects a stale Pulumi state. Every update increments a serial number, first in the state and then on the servers or
  * in the namespace. A killed run can therefore leave the servers behind the state, but never ahead of it.
  */
+
+import { ConnectionPool } from "../hosts/connection-pool.js";
+import { interactiveDialPolicy } from "../hosts/fail-fast-pool.js";
 import type { Host } from "../hosts/host.js";
 import { changeRecords, readRecords, recordIn } from "../hosts/kubernetes/records.js";
-import { Links } from "../hosts/links.js";
 import type { ClusterTarget } from "../hosts/pod.js";
-import { impatient } from "../hosts/round.js";
 import { outputOf, rootShell } from "../hosts/shell.js";
 import { messageOf } from "../hosts/ssh/errors.js";
 import { type RecordFound, serverRecord } from "./gates/server-record.js";
@@ -49,16 +50,19 @@ export function withRevisionStores<T>(
   work: (stores: readonly RevisionStore[]) => Promise<T>,
 ): Promise<T> {
   if (cluster) return work([namespaceStore(cluster)]);
-  return Links.during((links) => work(servers.map((server) => serverStore(stack, server, links))), impatient);
+  return ConnectionPool.during(
+    (connections) => work(servers.map((server) => serverStore(stack, server, connections))),
+    interactiveDialPolicy,
+  );
 }
 
-function serverStore(stack: string, server: Host, links: Links): RevisionStore {
+function serverStore(stack: string, server: Host, connections: ConnectionPool): RevisionStore {
   const run = async (what: string, stdin: string) => {
-    const link = await links.to(server);
+    const connection = await connections.to(server);
     return outputOf(
       server.name,
       what,
-      await link.exec(rootShell(server.ssh.user), { stdin, timeoutSeconds: 30 }),
+      await connection.exec(rootShell(server.ssh.user), { stdin, timeoutSeconds: 30 }),
     );
   };
   return {
@@ -109,8 +113,8 @@ export async function requireCurrent(
   stores: readonly RevisionStore[],
 ): Promise<RevisionStore[]> {
   const { serial = 0, timeMs } = parse(revision) ?? {};
-  const answers = stores.map(async (store) => ({ store, ...(await store.read()) }));
-  const own = (await atLeastOne("check whether the state is current", answers)).filter(
+  const responses = stores.map(async (store) => ({ store, ...(await store.read()) }));
+  const own = (await atLeastOne("check whether the state is current", responses)).filter(
     (one) => one.network === network,
   );
   const newer = own.flatMap(({ store, record }) =>

@@ -7,7 +7,7 @@ import type { EngineRange } from "../topology/engine-range.js";
  * pods through the Kubernetes API.
  */
 
-import type { ArmLevel } from "../config/processor.js";
+import type { ArmLevel } from "../config/cpu-type.js";
 import type { ReadyCheck } from "../topology/model/service.js";
 import type { TlsClient } from "./tls-over.js";
 
@@ -94,7 +94,7 @@ export interface InSyncSpec {
  * Checks that the whole quorum is healthy, and writes the bootstrap marker on every member's server. If members ever
  * lost their data, its result has `refilled`: the recovery date by member.
  */
-export interface FormedSpec {
+export interface BootstrapGateSpec {
   readonly step: "formed";
   readonly quorum: GateQuorum;
   /** The containers' IDs. They bind the gate to those containers; the step does not read them. */
@@ -102,7 +102,7 @@ export interface FormedSpec {
 }
 
 /** Checks that the whole quorum is healthy. Runs after containers were updated in place, e.g. restarted. */
-export interface WholeSpec {
+export interface HealthyGateSpec {
   readonly step: "whole";
   readonly quorum: GateQuorum;
 }
@@ -120,10 +120,10 @@ export interface StopMemberSpec {
   readonly stopSeconds: number;
 }
 
-export type GateSpec = ReadySpec | InSyncSpec | FormedSpec;
+export type GateSpec = ReadySpec | InSyncSpec | BootstrapGateSpec;
 
 /** Data volumes on one server of services outside a quorum. */
-export interface OwnData {
+export interface GuardedVolumes {
   readonly stack: string;
   /** Random ID of the network that owns the data. */
   readonly network: string;
@@ -135,10 +135,10 @@ export interface OwnData {
  * Checks that a server's services outside a quorum still have their data. Runs before one of their containers is
  * created, because the container would otherwise start on an emptied volume.
  */
-export interface DataKeptSpec {
+export interface DataLossCheckSpec {
   readonly step: "data-kept";
   readonly server: Host;
-  readonly data: OwnData;
+  readonly data: GuardedVolumes;
 }
 
 /**
@@ -152,7 +152,7 @@ export interface ServiceReadySpec {
   readonly server: HostOrPod;
   readonly checks: readonly ReadyCheck[];
   /** Volumes guarded against data loss; undefined for a service that can rebuild its data. */
-  readonly data?: OwnData;
+  readonly data?: GuardedVolumes;
   readonly deadlineSeconds: number;
 }
 

@@ -35,7 +35,7 @@ export function tlsOver(
     ...(certificate === undefined ? {} : { cert: certificate }),
     ...(key === undefined ? {} : { key }),
   });
-  return shaken(socket, secure, handshakeSeconds);
+  return waitForHandshake(socket, secure, handshakeSeconds);
 }
 
 /**
@@ -43,9 +43,9 @@ export function tlsOver(
  * application data is exchanged.
  * @throws Error when the handshake fails or times out
  */
-export async function answersTls(socket: Duplex, protocol: string): Promise<void> {
+export async function probeTls(socket: Duplex, protocol: string): Promise<void> {
   const secure = connect({ socket, rejectUnauthorized: false, ALPNProtocols: [protocol] });
-  (await shaken(socket, secure, limits.answerSeconds)).destroy();
+  (await waitForHandshake(socket, secure, limits.answerSeconds)).destroy();
 }
 
 /**
@@ -59,13 +59,13 @@ export async function presentedExpiry(socket: Duplex, client: TlsClient | undefi
     rejectUnauthorized: false,
     ...(client ? { cert: client.certificate, key: client.key } : { ALPNProtocols: ["h2"] }),
   });
-  const certificate = (await shaken(socket, secure, limits.answerSeconds)).getPeerCertificate();
+  const certificate = (await waitForHandshake(socket, secure, limits.answerSeconds)).getPeerCertificate();
   secure.on("error", () => {}).destroy();
   return new Date(certificate.valid_to);
 }
 
 /** Waits for the handshake on `socket` to complete. Destroys the stream on failure. */
-function shaken(socket: Duplex, secure: TLSSocket, seconds: number): Promise<TLSSocket> {
+function waitForHandshake(socket: Duplex, secure: TLSSocket, seconds: number): Promise<TLSSocket> {
   return new Promise((resolve, reject) => {
     const failed = (error: Error) => {
       clearTimeout(timer);

@@ -2,18 +2,18 @@ import { once } from "node:events";
 import { type AddressInfo, connect } from "node:net";
 import { createServer } from "node:tls";
 import { describe, expect, onTestFinished, test } from "vitest";
-import type { ReachedService } from "../hosts/reach.js";
-import { replacementOf } from "../ops/replacement.js";
+import type { ServiceHandle } from "../hosts/runtime.js";
+import { planReplacement } from "../ops/replacement.js";
 import { observeMembers } from "../steps/gates/observe-members.js";
 import { quorum } from "../steps/gates/testing.js";
-import { askerOf } from "../steps/networks.js";
+import { loadQuorumProbe } from "../steps/networks.js";
 import { raftRules } from "../topology/fabric/ordering/raft/quorum-rules.js";
 import { sealerRules } from "../topology/fisco/quorum/sealer.js";
 import { isUp } from "../topology/quorum/health.js";
-import { cannotGoOn, notInSync } from "../topology/quorum/in-sync.js";
+import { notInSync, rolloutBlockers } from "../topology/quorum/in-sync.js";
 import { mayRestart } from "../topology/quorum/may-restart.js";
 import { mayRollOut, rolloutOrder } from "../topology/quorum/rollout.js";
-import type { Answer, Health } from "../topology/quorum/rules.js";
+import type { Health, MemberProbeResult } from "../topology/quorum/rules.js";
 import {
   brokers,
   ensemble,
@@ -29,7 +29,7 @@ const ca = await testCa();
 const expired = { expired: "2026-01-01T00:00:00.000Z" };
 const crashLoop = { container: { status: "restarting", restarts: 9 } };
 
-function withMember(health: Health, name: string, change: Partial<Answer>): Health {
+function withMember(health: Health, name: string, change: Partial<MemberProbeResult>): Health {
   return {
     ...health,
     members: { ...health.members, [name]: { container: running, ...health.members[name], ...change } },
@@ -51,12 +51,12 @@ describe.each(["zookeeper", "kafka", "orderer", "etcdraft", "BFT", "peer", seale
         state: async () => ({ ...running, spec: `${kind}${hours}` }),
         dial: async () => connect((server.address() as AddressInfo).port, "127.0.0.1"),
         run: async () => ({ code: 0, stdout: certificate, stderr: "" }),
-      } as unknown as ReachedService;
-      const asker = await askerOf(kind);
+      } as unknown as ServiceHandle;
+      const probe = await loadQuorumProbe(kind);
       const serving = {
-        ...asker,
-        ask: async () => asker.silent,
-        rules: { ...asker.rules, serves: () => true },
+        ...probe,
+        query: async () => probe.silent,
+        rules: { ...probe.rules, serves: () => true },
       };
       const members = quorum.members.slice(0, 1).map((member) => ({ ...member, authority: kind }));
       expect(
@@ -84,7 +84,9 @@ test.each([
 ])(
   "a replaced member is not in sync and the next $next: the rollout continues: $goesOn",
   ({ health, goesOn }) => {
-    expect(cannotGoOn(quorumOf(3), "1", health, { target: {}, after: ["2", "3"] }).length === 0).toBe(goesOn);
+    expect(rolloutBlockers(quorumOf(3), "1", health, { target: {}, after: ["2", "3"] }).length === 0).toBe(
+      goesOn,
+    );
   },
 );
 
@@ -120,7 +122,7 @@ test.each([
   "replacing a $rules.kind member whose data is $data while the others are expired: $allowed",
   ({ rules, data, allowed }) => {
     const health = withMember(withMember({ ...ensemble("sxs"), rules }, "1", expired), "3", crashLoop);
-    const { refused } = replacementOf({
+    const { refused } = planReplacement({
       name: "2",
       quorum: quorumOf(3),
       health,

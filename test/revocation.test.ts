@@ -5,12 +5,12 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import type { Revocation } from "../config/fabric/certificates.js";
-import { listed } from "../ops/fabric/certs.js";
+import { listCertificates } from "../ops/fabric/certs.js";
 import { planRevocation, withRevoked } from "../ops/fabric/certs-revoke.js";
 import { issueCrl } from "../topology/fabric/pki/crl.js";
 import { issuedIn, summarize } from "../topology/fabric/pki/issued.js";
 import { reconcileRevocations } from "../topology/fabric/pki/revocation.js";
-import { fabricPlanOf, manualStack } from "../topology/testing/stack.js";
+import { fabricPlanOf, referenceStack } from "../topology/testing/stack.js";
 import { stored, testCa } from "./test-ca.js";
 
 const identity = "Eve@org1.example.com";
@@ -31,7 +31,7 @@ const succeeded = (step: string, spec: object) =>
   });
 
 function planWith(users: string[], revoked: Revocation[]) {
-  const stack = manualStack();
+  const stack = referenceStack();
   Object.assign(stack.fabric.organizations.Org1 ?? {}, { users });
   return fabricPlanOf({ ...stack, fabric: { ...stack.fabric, revoked } }, "prod");
 }
@@ -99,7 +99,7 @@ describe("the stack file against the state", () => {
     const orderer = await ca.issue(`${node}.example.com`);
     const applied = succeeded("configure-channel", { orderers: [{ name: "leaving.example.com" }] });
     const { name, key, serial } = summarize(orderer.certificate);
-    const stack = manualStack();
+    const stack = referenceStack();
     const { organization, orderers } = stack.fabric.ordering;
     const revoked = [{ identity: name, key, date, serials: [serial] }];
     const plan = fabricPlanOf(
@@ -154,7 +154,7 @@ describe("certs revoke", () => {
     { steps: [], status: "pending" },
     { steps: [succeeded("publish-crls", { serials: [eve.serial] })], status: "revoked" },
   ])("certs list shows revoked only after the last step has succeeded: $status", ({ steps, status }) => {
-    const rows = listed(
+    const rows = listCertificates(
       { ...inventory, issued: issuedIn([database([eve.certificate], [entry]), ...steps]) },
       new Date(),
     );

@@ -1,7 +1,7 @@
 import "reflect-metadata";
 import { createPublicKey, generateKeyPairSync, type KeyObject } from "node:crypto";
 import { Name } from "@peculiar/x509";
-import { makeRequest, makeSelfSigned, makeSigned } from "../plugins/tls/certificate.js";
+import { createRequest, createSelfSigned, createSigned } from "../plugins/tls/certificate.js";
 import type { StoredResource } from "../topology/model/stored-resource.js";
 
 const names = { dnsNames: [], ipAddresses: [], uris: [] };
@@ -18,10 +18,10 @@ const pemOf = (key: KeyObject) => String(key.export({ type: "pkcs8", format: "pe
 /** Creates a CA. Certificates and keys are PEM. */
 export async function testCa() {
   const caKey = newKey();
-  const ca = await makeSelfSigned(caKey, new Name("CN=ca"), names, { ...terms, isCa: true }, false);
+  const ca = await createSelfSigned(caKey, new Name("CN=ca"), names, { ...terms, isCa: true }, false);
   async function issue(identity: string, validityPeriodHours = 24, key = newKey()) {
-    const request = await makeRequest(key, new Name([{ CN: [identity] }]), names);
-    const { pem, serial } = await makeSigned(request, ca.pem, caKey, { ...terms, validityPeriodHours });
+    const request = await createRequest(key, new Name([{ CN: [identity] }]), names);
+    const { pem, serial } = await createSigned(request, ca.pem, caKey, { ...terms, validityPeriodHours });
     const prefix = identity.includes("@") ? identity : `${identity}-identity`;
     return {
       certificate: pem,

@@ -2,7 +2,7 @@ import { chmod, mkdir, mkdtemp, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { checksumOf } from "./checksum.js";
+import { computeChecksum } from "./checksum.js";
 
 async function folder(): Promise<string> {
   const path = await mkdtemp(join(tmpdir(), "checksum-"));
@@ -13,18 +13,18 @@ async function folder(): Promise<string> {
 }
 
 test("the same files in another directory have the same checksum", async () => {
-  expect(await checksumOf([await folder()])).toBe(await checksumOf([await folder()]));
+  expect(await computeChecksum([await folder()])).toBe(await computeChecksum([await folder()]));
 });
 
 test("tests and Markdown files do not affect the checksum", async () => {
   const more = await folder();
   await writeFile(join(more, "a.test.ts"), "");
   await writeFile(join(more, "README.md"), "");
-  expect(await checksumOf([more])).toBe(await checksumOf([await folder()]));
+  expect(await computeChecksum([more])).toBe(await computeChecksum([await folder()]));
 });
 
 test("content, name, executable bit and facts each change it", async () => {
-  const first = await checksumOf([await folder()]);
+  const first = await computeChecksum([await folder()]);
   const content = await folder();
   await writeFile(join(content, "sub", "b"), "three");
   const name = await folder();
@@ -32,10 +32,10 @@ test("content, name, executable bit and facts each change it", async () => {
   const mode = await folder();
   await chmod(join(mode, "a"), 0o755);
   const sums = [
-    await checksumOf([content]),
-    await checksumOf([name]),
-    await checksumOf([mode]),
-    await checksumOf([await folder()], ["go 1.26"]),
+    await computeChecksum([content]),
+    await computeChecksum([name]),
+    await computeChecksum([mode]),
+    await computeChecksum([await folder()], ["go 1.26"]),
   ];
   expect(new Set([first, ...sums]).size).toBe(5);
 });

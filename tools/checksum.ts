@@ -27,7 +27,10 @@ function isInput(file: string): boolean {
 }
 
 /** Computes one checksum over the names, executable bits and contents of these paths, plus free-form `facts`. */
-export async function checksumOf(paths: readonly string[], facts: readonly string[] = []): Promise<string> {
+export async function computeChecksum(
+  paths: readonly string[],
+  facts: readonly string[] = [],
+): Promise<string> {
   const hash = createHash("sha256");
   for (const path of [...paths].sort()) {
     const files = (await stat(path)).isDirectory() ? (await filesUnder(path)).filter(isInput) : [""];

@@ -2,8 +2,8 @@ import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { run } from "../hosts/process.js";
-import { cached } from "../ops/checkout.js";
-import { readStamp, writeStamp } from "./stamp.js";
+import { cachePath } from "../ops/checkout.js";
+import { readCacheKey, writeCacheKey } from "./cache-key.js";
 
 /** Checks whether micromamba is installed. */
 export function hasMicromamba(): boolean {
@@ -11,7 +11,7 @@ export function hasMicromamba(): boolean {
 }
 
 /** Returns the directory in which {@link ensureCondaPackages} installs this environment. */
-export const condaFolder = (name: string): string => cached("tools", "conda", name);
+export const condaFolder = (name: string): string => cachePath("tools", "conda", name);
 
 /**
  * Installs conda-forge packages, unless they are already installed. micromamba verifies their checksums.
@@ -25,17 +25,17 @@ export async function ensureCondaPackages(
   onLine: (line: string) => void,
 ): Promise<string> {
   const prefix = condaFolder(name);
-  const wanted = packages.join(" ");
-  if (existsSync(prefix) && (await readStamp(`conda-${name}`)) === wanted) return prefix;
+  const desired = packages.join(" ");
+  if (existsSync(prefix) && (await readCacheKey(`conda-${name}`)) === desired) return prefix;
   if (!hasMicromamba())
     throw new Error(`micromamba is required to fetch ${name} from conda-forge. Install it, then try again`);
-    onLine(`fetching ${name} from conda-forge (first run only)`);
+  onLine(`fetching ${name} from conda-forge (first run only)`);
   await rm(prefix, { recursive: true, force: true });
   const channel = ["--override-channels", "--channel", "conda-forge"];
   await run(["micromamba", "create", "--yes", "--quiet", "--prefix", prefix, ...channel, ...packages], {
     onLine,
     timeoutSeconds: 600,
   });
-  await writeStamp(`conda-${name}`, wanted);
+  await writeCacheKey(`conda-${name}`, desired);
   return prefix;
 }

@@ -1,9 +1,9 @@
 import { copyFile, cp, mkdir, readFile, rename, rm, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { attempt, run } from "../hosts/process.js";
-import { cached, source } from "../ops/checkout.js";
-import { checksumOf } from "./checksum.js";
-import { readStamp, writeStamp } from "./stamp.js";
+import { run, tryRun } from "../hosts/process.js";
+import { cachePath, checkoutPath } from "../ops/checkout.js";
+import { readCacheKey, writeCacheKey } from "./cache-key.js";
+import { computeChecksum } from "./checksum.js";
 
 /** Pulumi CLI: the newest whose Go module verifies and whose SDK runs on Node 20. */
 export const pulumiVersion = "3.245.0";
@@ -21,11 +21,11 @@ export interface GoTools {
   readonly packages: readonly string[];
   readonly ldflags: string;
   /** Bug fixes backported from later versions. */
-  readonly mended?: readonly Mended[];
+  readonly mended?: readonly SourcePatch[];
 }
 
 /** A patch: a line of a module's source, and its replacement. */
-export interface Mended {
+export interface SourcePatch {
   readonly module: string;
   /** Path in the module. */
   readonly file: string;
@@ -37,7 +37,7 @@ export interface Mended {
  * An orderer of Fabric 2.5.0 to 2.5.2 can deadlock when it reads a consenter change from its log. Since 2.5.3, the
  * goroutine that writes the log also syncs it (hyperledger/fabric#4201).
  */
-const raftLog: readonly Mended[] = [
+const raftLogPatches: readonly SourcePatch[] = [
   {
     module: "github.com/hyperledger/fabric",
     file: "orderer/consensus/etcdraft/chain.go",
@@ -72,7 +72,7 @@ export const fabricTools: GoTools = {
     (program) => `github.com/hyperledger/fabric/cmd/${program}`,
   ),
   ldflags: `-X github.com/hyperledger/fabric/common/metadata.Version=${fabricVersion}`,
-  mended: raftLog,
+  mended: raftLogPatches,
 };
 
 export const registryTool: GoTools = {
@@ -89,7 +89,7 @@ export const actionlintTool: GoTools = {
 };
 
 /** The directory of the built binaries. */
-export const toolFolder: string = cached("tools", "bin");
+export const toolFolder: string = cachePath("tools", "bin");
 
 /**
  * Builds a group of programs (static, two compilers at a time) unless the same inputs were built before.
@@ -99,8 +99,8 @@ export async function ensureGoTools(
   tools: GoTools,
   onLine: (line: string) => void,
 ): Promise<"found" | "made"> {
-  const folder = source("tools", tools.name);
-  const inputs = await checksumOf(
+  const folder = checkoutPath("tools", tools.name);
+  const inputs = await computeChecksum(
     ["go.mod", "go.sum"].map((file) => join(folder, file)),
     [tools.ldflags, process.arch, ...(tools.mended ? [JSON.stringify(tools.mended)] : [])],
   );
@@ -108,16 +108,16 @@ export async function ensureGoTools(
   const present = await Promise.all(
     programs.map((program) => stat(join(toolFolder, program)).catch(() => undefined)),
   );
-  if (present.every((file) => file) && (await readStamp(`go-${tools.name}`)) === inputs) return "found";
-  if ((await attempt(["go", "version"])).code !== 0) {
+  if (present.every((file) => file) && (await readCacheKey(`go-${tools.name}`)) === inputs) return "found";
+  if ((await tryRun(["go", "version"])).code !== 0) {
     throw new Error(
       "no Go compiler: install Go 1.21 or later (e.g. unpack the official download to /usr/local/go) and run: npm run setup -- --only tools",
     );
   }
-  const partial = cached("tools", "partial");
+  const partial = cachePath("tools", "partial");
   await mkdir(partial, { recursive: true });
   await mkdir(toolFolder, { recursive: true });
-  const modfile = tools.mended ? ["-modfile", await withMended(tools.mended, folder, partial)] : [];
+  const modfile = tools.mended ? ["-modfile", await patchModules(tools.mended, folder, partial)] : [];
   await run(
     [
       "go",
@@ -136,7 +136,7 @@ export async function ensureGoTools(
     { cwd: folder, env: { CGO_ENABLED: "0", GOFLAGS: "-mod=readonly -buildvcs=false" }, onLine },
   );
   for (const program of programs) await rename(join(partial, program), join(toolFolder, program));
-  await writeStamp(`go-${tools.name}`, inputs);
+  await writeCacheKey(`go-${tools.name}`, inputs);
   return "made";
 }
 
@@ -144,7 +144,7 @@ export async function ensureGoTools(
  * Copies the modules and patches the copies, because Go does not build modified files in its module cache.
  * @returns the path of a go.mod that uses the copies
  */
-async function withMended(mended: readonly Mended[], folder: string, work: string): Promise<string> {
+async function patchModules(mended: readonly SourcePatch[], folder: string, work: string): Promise<string> {
   const own = join(work, "go.mod");
   await copyFile(join(folder, "go.mod"), own);
   await copyFile(join(folder, "go.sum"), join(work, "go.sum"));
@@ -158,7 +158,8 @@ async function withMended(mended: readonly Mended[], folder: string, work: strin
     await run(["go", "mod", "edit", "-replace", `${module}=${copy}`, own]);
     for (const { file, line, by } of mended.filter((one) => one.module === module)) {
       const text = await readFile(join(copy, file), "utf8");
-      if (text.split(line).length !== 2) throw new Error(`${module}: ${file} must contain exactly one occurrence of ${line}`);
+      if (text.split(line).length !== 2)
+        throw new Error(`${module}: ${file} must contain exactly one occurrence of ${line}`);
       await writeFile(
         join(copy, file),
         text.replace(line, () => by),

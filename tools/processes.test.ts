@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { below, parseStat, ticksBelow } from "./processes.js";
+import { descendantTicks, parseStat, processTree } from "./processes.js";
 
 test("a stat line is parsed even if the process name has spaces and parentheses", () => {
   const line =
@@ -14,7 +14,7 @@ test("an exited process is parsed as undefined", () => {
 test("a tree contains a process and all its descendants, in any input order", () => {
   const process = (pid: number, parent: number) => ({ pid, parent, ticks: 0, waitedTicks: 0, pages: 0 });
   const all = [process(5, 4), process(4, 2), process(3, 1), process(2, 1), process(9, 8)];
-  expect(below(2, all).map(({ pid }) => pid)).toEqual([5, 4, 2]);
+  expect(processTree(2, all).map(({ pid }) => pid)).toEqual([5, 4, 2]);
 });
 
 test("CPU time includes the root's exited children, but not the root itself", () => {
@@ -22,5 +22,5 @@ test("CPU time includes the root's exited children, but not the root itself", ()
     { pid: 1, parent: 0, ticks: 1000, waitedTicks: 40, pages: 0 },
     { pid: 2, parent: 1, ticks: 5, waitedTicks: 2, pages: 0 },
   ];
-  expect(ticksBelow(1, tree)).toBe(47);
+  expect(descendantTicks(1, tree)).toBe(47);
 });

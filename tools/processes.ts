@@ -17,7 +17,7 @@ const ticksPerSecond = 100;
 const pageMiB = 4096 / 1024 ** 2;
 
 /** Samples the descendants of a process until it is stopped. The root process is not counted. */
-export class TreeWatch {
+export class ProcessTreeMonitor {
   readonly #root: number;
   readonly #timer: NodeJS.Timeout;
   readonly #first: Promise<void>;
@@ -28,17 +28,17 @@ export class TreeWatch {
 
   constructor(root: number) {
     this.#root = root;
-    this.#first = this.#look().then(() => {
+    this.#first = this.#probe().then(() => {
       this.#ticksBefore = this.#ticks;
     });
-    this.#timer = setInterval(() => void this.#look(), milliseconds);
+    this.#timer = setInterval(() => void this.#probe(), milliseconds);
   }
 
   /** Takes a last sample and stops. */
   async stop(): Promise<void> {
     clearInterval(this.#timer);
     await this.#first;
-    await this.#look();
+    await this.#probe();
   }
 
   /** The usage so far. */
@@ -50,13 +50,13 @@ export class TreeWatch {
     };
   }
 
-  async #look(): Promise<void> {
+  async #probe(): Promise<void> {
     const pids = (await readdir("/proc")).filter((entry) => /^\d+$/.test(entry));
     const all = (await Promise.all(pids.map(readProcess))).filter((one) => one !== undefined);
-    const tree = below(this.#root, all);
+    const tree = processTree(this.#root, all);
     const children = tree.filter(({ pid }) => pid !== this.#root);
     // The maximum retains the time of orphaned processes that have left the tree.
-    this.#ticks = Math.max(this.#ticks, ticksBelow(this.#root, tree));
+    this.#ticks = Math.max(this.#ticks, descendantTicks(this.#root, tree));
     this.#peakMiB = Math.max(
       this.#peakMiB,
       children.reduce((sum, { pages }) => sum + pages * pageMiB, 0),
@@ -66,7 +66,7 @@ export class TreeWatch {
 }
 
 /** Returns the CPU time of a process's descendants, including exited ones that a process in the tree waited for. */
-export function ticksBelow(root: number, tree: readonly Process[]): number {
+export function descendantTicks(root: number, tree: readonly Process[]): number {
   return tree.reduce((sum, { pid, ticks, waitedTicks }) => sum + (pid === root ? 0 : ticks) + waitedTicks, 0);
 }
 
@@ -82,7 +82,7 @@ export interface Process {
 }
 
 /** Returns a process and all its descendants. */
-export function below(root: number, all: readonly Process[]): Process[] {
+export function processTree(root: number, all: readonly Process[]): Process[] {
   const found = new Set([root]);
   for (let before = 0; before !== found.size; ) {
     before = found.size;

@@ -4,10 +4,10 @@ import type { LoadedSettings, LoadedStack } from "../config/load.js";
 import { networkKeys } from "../config/networks.js";
 import type { Packages } from "./context.js";
 import type { Plan } from "./model/plan.js";
-import { kinds } from "./networks.js";
+import { networkTypes } from "./networks.js";
 import type { PackageSecrets } from "./package-secrets.js";
 import { type PlanOptions, planStack } from "./plan.js";
-import { settleAccepted } from "./rules/accept.js";
+import { applyAcceptList } from "./rules/accept.js";
 import { checkPlan, checkSettings } from "./rules/index.js";
 
 /** A stack after all offline checks. */
@@ -38,17 +38,17 @@ export function checkStack(
   if (!settings) return { findings: sortFindings(findings), good: undefined };
   const own = [...findings, ...checkSettings(settings, assumed)];
   const options = { stack, packages };
-  const planned = hasErrors(own) ? planOfTheRest(settings, options) : planStack(settings, options);
+  const planned = hasErrors(own) ? planValidServices(settings, options) : planStack(settings, options);
   const plan = planned?.plan;
   const found = [...own, ...(planned?.findings ?? []), ...(plan ? checkPlan(plan, settings, assumed) : [])];
-  const all = sortFindings(settleAccepted(found, settings.accept));
-  const good =
+  const all = sortFindings(applyAcceptList(found, settings.accept));
+  const valid =
     planned && !hasErrors(all) ? { settings, plan: planned.plan, secrets: planned.secrets } : undefined;
-  return { findings: all, good };
+  return { findings: all, good: valid };
 }
 
 /** Plans the services on known servers, so that ports and sizes are validated despite other errors. */
-function planOfTheRest(
+function planValidServices(
   settings: LoadedSettings,
   options: PlanOptions,
 ): ReturnType<typeof planStack> | undefined {
@@ -62,8 +62,10 @@ function planOfTheRest(
       ...bare,
       images: { ...images, registry: images.registry && servers[images.registry.server] && images.registry },
     },
-    ...kinds.map((kind) =>
-      settings.cluster && kind.moved ? { [kind.key]: settings[kind.key] } : kind.placed(settings),
+    ...networkTypes.map((kind) =>
+      settings.cluster && kind.reassignServers
+        ? { [kind.key]: settings[kind.key] }
+        : kind.onKnownServers(settings),
     ),
   ) as LoadedSettings;
   try {

@@ -1,15 +1,15 @@
 import { expect, onTestFinished, test, vi } from "vitest";
-import { everyContainer } from "./container.js";
+import { containerDefaults } from "./container.js";
 import { containerSpecV1 } from "./container-spec.js";
 import type { PlannedService } from "./model/service.js";
 import { planNetwork } from "./plan.js";
 import { sha256 } from "./sha256.js";
 import { bridgedService } from "./testing/bridged.js";
-import { manualStack, settingsOf } from "./testing/stack.js";
+import { referenceStack, settingsOf } from "./testing/stack.js";
 
 /** Plans features that the example stacks (test/pins) lack: CouchDB, and TLS for Kafka and ZooKeeper. */
 function otherStack(): readonly PlannedService[] {
-  const stack = manualStack();
+  const stack = referenceStack();
   if (!stack.fabric) throw new Error("no Fabric network");
   const { ordering, organizations } = stack.fabric;
   const withCouchDB = Object.entries(organizations).map(([name, own]) => [
@@ -88,7 +88,7 @@ test("log options and ulimits, which the provider ignores, change the spec", () 
   const before = pin(bridgedService);
   expect(pin({ ...bridgedService, limits: { ...limits, openFiles: 777 } })).not.toBe(before);
   expect(pin({ ...bridgedService, options: { ...options, ulimits: {} } })).not.toBe(before);
-  const settings: { logOpts: object } = everyContainer;
+  const settings: { logOpts: object } = containerDefaults;
   const changed = vi
     .spyOn(settings, "logOpts", "get")
     .mockReturnValue({ "max-file": "6", "max-size": "50m" });

@@ -1,4 +1,4 @@
-import { everyContainer } from "./container.js";
+import { containerDefaults } from "./container.js";
 import type { PlannedService } from "./model/service.js";
 
 /** A planned service with the role-specific fields that version 1 of the spec includes. */
@@ -106,6 +106,6 @@ function listV1(service: SpecifiedService, files: readonly object[], ready: Plan
       entrypoint: secrets.entrypoint,
       healthcheck: secrets.healthcheck,
     },
-    logOpts: JSON.stringify(everyContainer.logOpts) === logOptsV1 ? undefined : everyContainer.logOpts,
+    logOpts: JSON.stringify(containerDefaults.logOpts) === logOptsV1 ? undefined : containerDefaults.logOpts,
   };
 }

@@ -2,7 +2,7 @@
  * Settings shared by all managed containers. The components apply them and the plan output shows them. A container runs
  * as its image's user unless its service specifies another.
  */
-export const everyContainer = {
+export const containerDefaults = {
   /** Host networking: no address translation between advertised and dialled addresses. */
   networkMode: "host",
   /** Restarts after a Docker or server restart, but not after a manual stop. */

@@ -1,6 +1,6 @@
+import type { Tier } from "../config/enums.js";
 import type { StackSettings } from "../config/schema.js";
 import { limitsFor } from "../config/tiers.js";
-import type { Tier } from "../config/words.js";
 import type { Limits, PlannedVolume } from "./model/service.js";
 import { containerName, volumeName } from "./names.js";
 import type { Placement } from "./placement/placement.js";

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { loadStack } from "../config/load.js";
 import { checkStack } from "./check.js";
 import { deployedIdentities, plannedBuilds, plannedIdentities, servingBuilds } from "./deployed.js";
-import { fabricKind } from "./fabric/kind.js";
+import { fabricNetworkType } from "./fabric/network-type.js";
 import { identityChanges } from "./identities.js";
 import type { StoredResource } from "./model/stored-resource.js";
 import { bigServer, stackWith } from "./rules/testing/stack.js";
@@ -148,8 +148,8 @@ test.each([
     stored("commit-chaincode", { channel: "mychannel", chaincode: { name: "mycc" } }),
   ];
   const { plan } = edited(raft, from, to);
-  expect(fabricKind.unsafeChanges?.(plan, state).map(({ path }) => path)).toEqual(paths);
-  expect(fabricKind.unsafeChanges?.(plan, [])).toEqual([]);
+  expect(fabricNetworkType.unsafeChanges?.(plan, state).map(({ path }) => path)).toEqual(paths);
+  expect(fabricNetworkType.unsafeChanges?.(plan, [])).toEqual([]);
 });
 
 describe("with exactly four BFT orderers", () => {

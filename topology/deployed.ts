@@ -3,7 +3,7 @@ import { type Identity, memberTrait, type PlannedIdentity, targetIdentities } fr
 import type { Plan } from "./model/plan.js";
 import { storedSteps } from "./model/state.js";
 import type { StoredResource } from "./model/stored-resource.js";
-import { kinds } from "./networks.js";
+import { networkTypes } from "./networks.js";
 
 /** The record, stored in the state, of the last update that passed preflight. */
 export interface DeploymentRecord {
@@ -41,13 +41,16 @@ export function servingBuilds(archived: ImageIds, state: readonly Partial<Stored
   if (!last) return storedSteps(state, "formed").length > 0 ? {} : archived;
   return Object.assign(
     { ...archived, ...last.spec.imageIds },
-    ...kinds.map((kind) => kind.servingBuilds?.(state)),
+    ...networkTypes.map((kind) => kind.servingBuilds?.(state)),
   );
 }
 
 /** Returns all identities defined by a stack file. */
 export function plannedIdentities(settings: LoadedSettings, plan: Plan): PlannedIdentity[] {
-  return [...targetIdentities(plan), ...kinds.flatMap((kind) => kind.identities?.(settings, plan) ?? [])];
+  return [
+    ...targetIdentities(plan),
+    ...networkTypes.flatMap((kind) => kind.identities?.(settings, plan) ?? []),
+  ];
 }
 
 /**
@@ -55,10 +58,10 @@ export function plannedIdentities(settings: LoadedSettings, plan: Plan): Planned
  * failed removal.
  */
 export function deployedIdentities(state: readonly StoredResource[]): Identity[] {
-  const members = formedMembers(state);
+  const members = bootstrappedMembers(state);
   const all = [
     ...members,
-    ...(members.length > 0 ? kinds.flatMap((kind) => kind.storedIdentities?.(state) ?? []) : []),
+    ...(members.length > 0 ? networkTypes.flatMap((kind) => kind.storedIdentities?.(state) ?? []) : []),
     ...storedSteps<DeploymentRecord>(state, "revision").flatMap(({ spec }) => spec.identities),
   ];
   const servers = state
@@ -77,7 +80,7 @@ export function deployedIdentities(state: readonly StoredResource[]): Identity[]
 
 type StoredPreflight = { readonly servers: readonly { readonly services: Plan["services"] }[] };
 
-interface FormedQuorum {
+interface BootstrappedQuorum {
   readonly name: string;
   readonly kind: string;
   readonly members: readonly {
@@ -87,20 +90,21 @@ interface FormedQuorum {
   }[];
 }
 
-function formedMembers(state: readonly StoredResource[]): Identity[] {
+function bootstrappedMembers(state: readonly StoredResource[]): Identity[] {
   const services = storedSteps<StoredPreflight>(state, "preflight").flatMap(({ spec }) =>
     spec.servers.flatMap((one) => one.services),
   );
   const portsOf = (member: string) => services.find(({ name }) => name === member)?.ports ?? [];
-  return storedSteps<{ readonly quorum: FormedQuorum }>(state, "formed").flatMap(({ spec: { quorum } }) =>
-    quorum.members.map(({ name, port, server }) => ({
-      id: `node ${name}`,
-      fixed: {
-        ...(server.cluster ? {} : { server: server.name, address: server.address }),
-        port: String(port),
-        ...Object.fromEntries(portsOf(name).map((one) => [`${one.name}Port`, String(one.port)])),
-      },
-      traits: [memberTrait(quorum, server.cluster ? undefined : server.name)],
-    })),
+  return storedSteps<{ readonly quorum: BootstrappedQuorum }>(state, "formed").flatMap(
+    ({ spec: { quorum } }) =>
+      quorum.members.map(({ name, port, server }) => ({
+        id: `node ${name}`,
+        fixed: {
+          ...(server.cluster ? {} : { server: server.name, address: server.address }),
+          port: String(port),
+          ...Object.fromEntries(portsOf(name).map((one) => [`${one.name}Port`, String(one.port)])),
+        },
+        traits: [memberTrait(quorum, server.cluster ? undefined : server.name)],
+      })),
   );
 }

@@ -3,11 +3,11 @@ import type { StackInput } from "../config/schema.js";
 import { firewallsOf, isOpenToAny } from "./firewall/openings.js";
 import { flowsOutput } from "./flows.js";
 import { planNetwork } from "./plan.js";
-import { manualStack, settingsOf, thirteenServers } from "./testing/stack.js";
+import { referenceStack, settingsOf, thirteenServers } from "./testing/stack.js";
 
 /** Returns the reference stack with one server renamed. */
 function renamed(server: string, name: string): StackInput {
-  const stack = JSON.stringify(manualStack()).replaceAll(`"${server}"`, `"${name}"`);
+  const stack = JSON.stringify(referenceStack()).replaceAll(`"${server}"`, `"${name}"`);
   return JSON.parse(stack) as StackInput;
 }
 
@@ -25,7 +25,7 @@ function openToAny(stack: StackInput): string[] {
 test.each(["clients", "operator", "everyone", "any", "peer", "kafka"])(
   "a server named %s opens no additional port to any source",
   (name) => {
-    const expected = openToAny(manualStack());
+    const expected = openToAny(referenceStack());
     for (const server of Object.keys(thirteenServers()))
       expect(openToAny(renamed(server, name)), server).toEqual(expected);
   },

@@ -14,11 +14,11 @@ export function callersOf(
 }
 
 /** Callers that are not servers of the stack. In output, these names never denote a server. */
-const outsiders: readonly string[] = ["operator", "clients"];
+const externalCallers: readonly string[] = ["operator", "clients"];
 
 /** Returns a server's name for caller lists. A name that clashes with an external caller becomes `server clients`. */
 export function callerName(server: string): string {
-  return outsiders.includes(server) ? `server ${server}` : server;
+  return externalCallers.includes(server) ? `server ${server}` : server;
 }
 
 /** Returns the connections that each server's firewall must allow, excluding SSH from the operator. */

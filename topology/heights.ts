@@ -12,7 +12,7 @@ export function higherOf(one: HeightsByService, other: HeightsByService): Height
 }
 
 /** The recorded and current height of one ledger. */
-export interface HeightKept {
+export interface HeightComparison {
   readonly service: string;
   readonly channel: string;
   readonly before: number;
@@ -22,20 +22,20 @@ export interface HeightKept {
 }
 
 /** Compares each recorded height with the current one, ordered by service and channel. */
-export function heightsKept(before: HeightsByService, now: HeightsByService): HeightKept[] {
+export function compareHeights(before: HeightsByService, now: HeightsByService): HeightComparison[] {
   return Object.entries(before)
     .sort(([a], [b]) => byName(a, b))
     .flatMap(([service, channels]) =>
       Object.entries(channels)
         .sort(([a], [b]) => byName(a, b))
-        .map(([channel, height]): HeightKept => {
-          const seen = now[service]?.[channel];
+        .map(([channel, height]): HeightComparison => {
+          const observed = now[service]?.[channel];
           return {
             service,
             channel,
             before: height,
-            ...(seen === undefined ? {} : { now: seen }),
-            kept: seen !== undefined && seen >= height,
+            ...(observed === undefined ? {} : { now: observed }),
+            kept: observed !== undefined && observed >= height,
           };
         }),
     );

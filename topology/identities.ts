@@ -1,6 +1,6 @@
 import type { Finding, RuleDescription } from "../config/findings.js";
 import type { Plan } from "./model/plan.js";
-import { groundOf } from "./placement/addresses.js";
+import { describeDeploymentTarget } from "./placement/addresses.js";
 
 /** A deployed entity whose keys, data or channel entries are bound to its name. Stored in the state. */
 export interface Identity {
@@ -41,7 +41,7 @@ export function targetIdentities(plan: Plan): PlannedIdentity[] {
     {
       id: target,
       path: "cluster",
-      fixed: { namespace: groundOf(plan) ?? "servers" },
+      fixed: { namespace: describeDeploymentTarget(plan) ?? "servers" },
       traits: [],
       within: [],
       reason: "a running network cannot be moved",

@@ -1,7 +1,7 @@
 import { hasRow, limitsFor, rowName } from "../config/tiers.js";
 import type { Plan } from "./model/plan.js";
 import type { NeedRow } from "./need.js";
-import { kinds } from "./networks.js";
+import { networkTypes } from "./networks.js";
 import { groupedBy, servicesOn } from "./services-on.js";
 
 /** The itemised requirements of a server. */
@@ -16,7 +16,7 @@ type Planned = Pick<Plan, "tier" | "services" | "networks">;
 
 /** Returns a server's requirements: the tier rows of its services, plus any totals that a network declares. */
 export function needsOf(plan: Planned, server: string): ServerNeeds {
-  const own = kinds.map((kind) => kind.needs?.(plan, server)).find((needs) => needs !== undefined);
+  const own = networkTypes.map((kind) => kind.needs?.(plan, server)).find((needs) => needs !== undefined);
   const covered = new Set(own?.covers ?? []);
   const alike = groupedBy(
     servicesOn(plan.services, server).filter(({ role }) => !covered.has(role) && hasRow(role)),

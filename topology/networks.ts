@@ -1,23 +1,23 @@
 import { type EngineRange, oldestEngine } from "./engine-range.js";
-import { fabricKind } from "./fabric/kind.js";
-import { fiscoKind } from "./fisco/kind.js";
+import { fabricNetworkType } from "./fabric/network-type.js";
+import { fiscoNetworkType } from "./fisco/network-type.js";
 import { registryPhase, registryRole, registryTraits } from "./images/registry-role.js";
-import type { NetworkKind } from "./kind.js";
 import { defaultLifetime, type Lifetime } from "./model/lifetime.js";
 import type { Plan } from "./model/plan.js";
 import type { RoleTraits } from "./model/role-traits.js";
+import type { NetworkType } from "./network-type.js";
 import type { QuorumRules } from "./quorum/rules.js";
-import { wefeKind } from "./wefe/kind.js";
+import { wefeNetworkType } from "./wefe/network-type.js";
 
 /** The registry of network types, in planning order. */
-export const kinds: readonly NetworkKind[] = [fabricKind, fiscoKind, wefeKind];
+export const networkTypes: readonly NetworkType[] = [fabricNetworkType, fiscoNetworkType, wefeNetworkType];
 
 /** The phases of a first `up`. Services of one phase may start together; the next starts when all of them are ready. */
-export const phases: readonly string[] = [registryPhase, ...kinds.flatMap((kind) => kind.phases)];
+export const phases: readonly string[] = [registryPhase, ...networkTypes.flatMap((kind) => kind.phases)];
 
 const traits = new Map<string, RoleTraits>([
   [registryRole, registryTraits],
-  ...kinds.flatMap(({ roles }) => Object.entries(roles)),
+  ...networkTypes.flatMap(({ roles }) => Object.entries(roles)),
 ]);
 
 /** Every role that a service of a plan may have. */
@@ -44,24 +44,24 @@ export function rolesThatDial(
 
 /** Returns the rules of a quorum type. @throws Error for an unknown type */
 export function quorumRulesOf(kind: string): QuorumRules {
-  const found = kinds.flatMap(({ quorums }) => quorums).find((rules) => rules.kind === kind);
+  const found = networkTypes.flatMap(({ quorums }) => quorums).find((rules) => rules.kind === kind);
   if (!found) throw new Error(`no network type defines the quorum type ${kind}`);
   return found;
 }
 
 /** Returns the supported Docker Engine versions, from the first network type that restricts them. */
 export function enginesOf(plan: Plan): EngineRange {
-  const own = kinds.map((kind) => kind.engines?.(plan)).find((range) => range !== undefined);
+  const own = networkTypes.map((kind) => kind.engines?.(plan)).find((range) => range !== undefined);
   // `reason` is part of the preflight step's input. Changing it reruns the step.
   return own ?? { minimum: oldestEngine, reason: "the oldest that networks were run on" };
 }
 
 /** Returns the explanation for a log that matches a known exit cause. */
-export function meaningOf(log: string): string | undefined {
-  return kinds.flatMap(({ reasons = [] }) => reasons).find(({ said }) => said.test(log))?.means;
+export function explainExitLog(log: string): string | undefined {
+  return networkTypes.flatMap(({ reasons = [] }) => reasons).find(({ said }) => said.test(log))?.means;
 }
 
 /** Returns the validity of the leaf certificates that `pulumi up` renews. */
 export function leafLifetime(plan: Plan): Lifetime {
-  return kinds.flatMap((kind) => kind.lifetime?.(plan) ?? [])[0] ?? defaultLifetime;
+  return networkTypes.flatMap((kind) => kind.lifetime?.(plan) ?? [])[0] ?? defaultLifetime;
 }

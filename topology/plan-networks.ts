@@ -1,20 +1,20 @@
 import type { StackBase, StackContext } from "./context.js";
-import type { NetworkPart } from "./kind.js";
-import { withLeastRights } from "./least-rights.js";
+import { withLeastPrivilege } from "./least-privilege.js";
 import type { Networks } from "./model/plan.js";
 import type { PlannedService } from "./model/service.js";
-import { kinds } from "./networks.js";
+import type { NetworkPart } from "./network-type.js";
+import { networkTypes } from "./networks.js";
 import { mergedSecrets } from "./package-secrets.js";
 
 /** Plans every network of a stack. Explicit ports are claimed before any port is allocated. */
 export function planNetworks(stack: StackBase): Required<NetworkPart> {
   const context: StackContext = {
     ...stack,
-    contracts: kinds.flatMap((kind) => kind.contracts?.(stack) ?? []),
+    contracts: networkTypes.flatMap((kind) => kind.contracts?.(stack) ?? []),
     share: (limits, place) =>
-      kinds.reduce((left, kind) => kind.share?.(left, stack.settings, place) ?? left, limits),
+      networkTypes.reduce((left, kind) => kind.share?.(left, stack.settings, place) ?? left, limits),
   };
-  const planners = kinds.flatMap((kind) => kind.planner(context) ?? []);
+  const planners = networkTypes.flatMap((kind) => kind.planner(context) ?? []);
   for (const { claimPorts } of planners) claimPorts();
   const own: Networks = {};
   const parts = planners.map(({ plan }) => {
@@ -23,7 +23,7 @@ export function planNetworks(stack: StackBase): Required<NetworkPart> {
     return part;
   });
   const finished = (service: PlannedService) =>
-    withLeastRights({ ...service, container: stack.placement.containerOf(service) });
+    withLeastPrivilege({ ...service, container: stack.placement.containerOf(service) });
   return {
     services: parts.flatMap(({ services }) => services.map(finished)),
     quorums: parts.flatMap(({ quorums }) =>

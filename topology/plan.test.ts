@@ -3,7 +3,7 @@ import type { StackInput } from "../config/schema.js";
 import type { Plan } from "./model/plan.js";
 import type { PlannedService } from "./model/service.js";
 import { planNetwork } from "./plan.js";
-import { type ManualStack, manualStack, settingsOf } from "./testing/stack.js";
+import { type ReferenceStack, referenceStack, settingsOf } from "./testing/stack.js";
 
 const planOf = (input: StackInput): Plan => planNetwork(settingsOf(input), { stack: "prod" });
 const serviceOf = (plan: Plan, name: string): PlannedService => {
@@ -14,7 +14,7 @@ const serviceOf = (plan: Plan, name: string): PlannedService => {
 
 /** Returns the reference network on one server. */
 function oneServer(): StackInput {
-  const input = manualStack();
+  const input = referenceStack();
   const { servers, fabric } = input;
   if (!servers || !fabric) throw new Error("the reference stack has no servers or no network");
   for (const member of [
@@ -31,7 +31,7 @@ function oneServer(): StackInput {
 }
 
 describe("the reference network on thirteen servers", () => {
-  const plan = planOf(manualStack());
+  const plan = planOf(referenceStack());
 
   test("each server runs one role, and each peer has a chaincode next to it", () => {
     const placed = plan.services.map((s) => `${s.server} ${s.name}`);
@@ -121,14 +121,14 @@ describe("the reference network on thirteen servers", () => {
   });
 
   test("planning again gives the same plan", () => {
-    expect(planOf(manualStack())).toEqual(plan);
+    expect(planOf(referenceStack())).toEqual(plan);
   });
 });
 
 describe("a change of the settings", () => {
-  const before = planOf(manualStack());
-  const changed = (edit: (input: ManualStack) => void): string[] => {
-    const input = manualStack();
+  const before = planOf(referenceStack());
+  const changed = (edit: (input: ReferenceStack) => void): string[] => {
+    const input = referenceStack();
     edit(input);
     const after = planOf(input);
     return after.services

@@ -1,16 +1,16 @@
+import { parseCpuType } from "../config/cpu-type.js";
 import type { Finding } from "../config/findings.js";
-import { processorOf } from "../config/processor.js";
 import type { ServerSettings, StackSettings } from "../config/schema.js";
 import type { SshTarget } from "../hosts/ssh/target.js";
 import type { Packages } from "./context.js";
 import { planFlows } from "./flows.js";
 import { planRegistry } from "./images/registry.js";
-import type { NetworkPart } from "./kind.js";
-import { withLeastRights } from "./least-rights.js";
+import { withLeastPrivilege } from "./least-privilege.js";
 import type { Plan } from "./model/plan.js";
 import type { PlannedServer } from "./model/server.js";
 import { byName, sortedEntries } from "./names.js";
 import { needsOf, sumOfRows } from "./needs.js";
+import type { NetworkPart } from "./network-type.js";
 import { phases } from "./networks.js";
 import type { PackageSecrets } from "./package-secrets.js";
 import { inPods } from "./placement/in-pods.js";
@@ -74,7 +74,7 @@ function planServers(settings: StackSettings, parts: Parts): PlannedServer[] {
       name,
       address: server.address,
       ssh: sshTarget(settings, name),
-      ...processorOf(server.arch),
+      ...parseCpuType(server.arch),
       ...(server.zone === undefined ? {} : { zone: server.zone }),
       cpus: server.cpus,
       memoryMiB: Math.floor(server.memory / mebibyte),
@@ -122,7 +122,7 @@ export function planStack(settings: StackSettings, { stack, packages = {} }: Pla
   };
   const registry = planRegistry(context);
   const { services: ofNetworks, quorums, bridges, own, dials, secrets, findings } = planNetworks(context);
-  const services = [...(registry ? [withLeastRights(registry)] : []), ...ofNetworks].sort(
+  const services = [...(registry ? [withLeastPrivilege(registry)] : []), ...ofNetworks].sort(
     (a, b) => phases.indexOf(a.phase) - phases.indexOf(b.phase) || byName(a.name, b.name),
   );
   const plan: Plan = {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { planNetwork } from "./plan.js";
-import { besideWritten, PortPlan } from "./ports.js";
-import { manualStack, settingsOf } from "./testing/stack.js";
+import { PortPlan, secondaryPort } from "./ports.js";
+import { referenceStack, settingsOf } from "./testing/stack.js";
 
 describe("ports of a server", () => {
   test("the first instance of a role gets the role's default port", () => {
@@ -39,13 +39,13 @@ describe("a service's secondary ports", () => {
     { written: 22_779, main: 30_300, other: 8545, port: 8545 },
     { written: 22_780, main: 30_300, other: 8545, port: 1025 },
   ])("keep their offset from the explicit port: %j", ({ written, main, other, port }) => {
-    expect(besideWritten(written, main, other)).toBe(port);
+    expect(secondaryPort(written, main, other)).toBe(port);
   });
 });
 
 test("with explicit ports, adding a peer that sorts first does not change existing ports", () => {
   const portsOfPeer1 = (peers: Record<string, { server: string; port: number }>) => {
-    const stack = manualStack();
+    const stack = referenceStack();
     if (stack.fabric) stack.fabric.organizations.Org1 = { domain: "org1.example.com", peers };
     const { services } = planNetwork(settingsOf(stack), { stack: "prod" });
     return services.find(({ name }) => name === "peer1.org1.example.com")?.ports.map(({ port }) => port);

@@ -1,5 +1,5 @@
 /** The lowest port to allocate. FISCO BCOS rejects 1024 (libinitializer/Common.h: isValidPort). */
-const leastPort = 1025;
+const minPort = 1025;
 
 /** Port offset between instances of a role on one server, as in Fabric's samples. */
 const step = 1000;
@@ -10,9 +10,9 @@ const step = 1000;
  * @param main the role's default main port
  * @param other the role's default secondary port
  */
-export function besideWritten(written: number | undefined, main: number, other: number): number {
+export function secondaryPort(written: number | undefined, main: number, other: number): number {
   const port = other + ((written ?? main) - main);
-  return port >= leastPort && port <= 65_535 ? port : other;
+  return port >= minPort && port <= 65_535 ? port : other;
 }
 
 /** Allocates unique ports per server. Explicit ports must be claimed before any allocation. */

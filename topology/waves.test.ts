@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import { planNetwork } from "./plan.js";
-import { manualStack, settingsOf } from "./testing/stack.js";
+import { referenceStack, settingsOf } from "./testing/stack.js";
 import { wavesOf } from "./waves.js";
 import { planOf, wefeStack } from "./wefe/testing/stack.js";
 
-const plan = planNetwork(settingsOf(manualStack()), { stack: "dev" });
+const plan = planNetwork(settingsOf(referenceStack()), { stack: "dev" });
 
 function waves(...names: string[]) {
   const chosen = plan.services.filter(({ name }) => names.includes(name));
@@ -48,9 +48,9 @@ test("within a phase, services follow their dependencies, including those throug
       },
       federation.services.filter(({ name }) => names.includes(name)),
     ).map(({ singles }) => singles.map(({ name }) => name));
-  const asked = ["alpha-wefe-board-service", "alpha-welab-iam", "union-wefe-union-service"];
+  const requested = ["alpha-wefe-board-service", "alpha-welab-iam", "union-wefe-union-service"];
   const planned = Object.fromEntries(federation.services.map(({ name, after = [] }) => [name, after]));
-  expect(wavesWith(planned, ...asked)).toEqual([
+  expect(wavesWith(planned, ...requested)).toEqual([
     ["alpha-welab-iam", "union-wefe-union-service"],
     ["alpha-wefe-board-service"],
   ]);

@@ -1,8 +1,8 @@
 import type * as pulumi from "@pulumi/pulumi";
 import type { PlannedService } from "../../topology/model/service.js";
 import type { NetworkIdentity } from "../network-identity.js";
-import { boundTo, type Companion, memberStopsFirst } from "../quorum/companion.js";
 import type { DescribeMember } from "../quorum/member.js";
+import { type Sidecar, stopMemberHooks, withSidecarLabels } from "../quorum/sidecar.js";
 import type { Server } from "../server/server.js";
 import type { Material } from "../service/material.js";
 import { createContainer, dataVolume, describeContainer } from "../service/service.js";
@@ -19,7 +19,7 @@ export interface ContainerMembersArgs {
   /** The volumes are created after these resources and deleted before them. */
   readonly volumesAfter: readonly pulumi.Resource[];
   /** Default: none. */
-  readonly companions?: readonly Companion[];
+  readonly companions?: readonly Sidecar[];
 }
 
 /** Describes quorum members as containers on servers. */
@@ -27,13 +27,13 @@ export function containerMembers(args: ContainerMembersArgs): DescribeMember {
   const { network, material, keep } = args;
   return (service, parent, hooks) => {
     const server = args.serverOf(service);
-    const companions = (args.companions ?? []).filter((one) => one.service.belongsTo === service.name);
+    const sidecars = (args.companions ?? []).filter((one) => one.service.belongsTo === service.name);
     const described = describeContainer({
       service,
       network,
       imageId: args.imageId(service),
       material,
-      companions: companions.map(({ spec }) => spec),
+      companions: sidecars.map(({ spec }) => spec),
     });
     const volumes = service.volumes.map((volume) =>
       dataVolume(service, volume, network, {
@@ -49,12 +49,12 @@ export function containerMembers(args: ContainerMembersArgs): DescribeMember {
       spec: described.spec,
       volumes,
       create({ isNew, after, held, guard, updates }) {
-        const beside = companions.map((one) =>
+        const beside = sidecars.map((one) =>
           one.create({
             after: isNew.then((born) => (born ? [] : after)),
             hooks: {
               ...updates.hooks,
-              ...memberStopsFirst(one, service, server, () => guard.mayBeMade(), isNew),
+              ...stopMemberHooks(one, service, server, () => guard.checkCreation(), isNew),
             },
           }),
         );
@@ -63,7 +63,7 @@ export function containerMembers(args: ContainerMembersArgs): DescribeMember {
           ...gates,
           ...beside.map(({ proof }) => proof),
         ]);
-        const resource = createContainer(service, boundTo(beside, described), server, {
+        const resource = createContainer(service, withSidecarLabels(beside, described), server, {
           parent,
           hooks: { ...updates.hooks, ...guard.memberHooks },
           dependsOn,

@@ -1,9 +1,9 @@
 import type * as command from "@pulumi/command";
 import type * as pulumi from "@pulumi/pulumi";
 import type { PlannedChaincode } from "../../topology/fabric/types.js";
-import type { Act, ChannelMember, ChannelOrganization } from "./act.js";
+import type { ChannelMember, ChannelOperation, ChannelOrganization } from "./channel-operation.js";
 import { definitionPreview } from "./definition-preview.js";
-import { fabricNode } from "./places.js";
+import { fabricNode } from "./locations.js";
 
 /** A channel's organisation, with the step that joins its peers. */
 export interface JoinedOrganization extends ChannelOrganization {
@@ -11,7 +11,7 @@ export interface JoinedOrganization extends ChannelOrganization {
 }
 
 /** One of a chaincode's servers. */
-export interface ServedChaincode {
+export interface ChaincodeServerGate {
   /** The organisation of the peer that it serves. */
   readonly owner: string | undefined;
   /** Its readiness gate. */
@@ -30,8 +30,8 @@ export interface ServedChaincode {
 export function commitChaincode(
   { channel, ...chaincode }: PlannedChaincode,
   organizations: readonly JoinedOrganization[],
-  served: readonly ServedChaincode[],
-  act: Act,
+  served: readonly ChaincodeServerGate[],
+  act: ChannelOperation,
 ): command.local.Command {
   const { name, version, sequence, policy, init, collections } = chaincode;
   const definition = { name, version, sequence, policy, collections, ...(init ? { init } : {}) };

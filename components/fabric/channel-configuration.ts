@@ -13,15 +13,15 @@ import { material } from "../../topology/fabric/material.js";
 import type { PlanWithFabric } from "../../topology/fabric/with-fabric.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import type { StoredResource } from "../../topology/model/stored-resource.js";
-import type { Ground } from "../ground.js";
+import type { DeploymentTarget } from "../deployment-target.js";
 import { runStep } from "../quorum/run-step.js";
 import { step } from "../step.js";
 import { channelPreview } from "./channel-preview.js";
 import { genesisBlockIn, genesisOf } from "./genesis.js";
+import { adminDeadlineSeconds } from "./locations.js";
 import type { Organization } from "./organization.js";
 import type { OrganizationPki } from "./pki/organization-pki.js";
 import type { PublicBundle } from "./pki/public-bundle.js";
-import { adminDeadlineSeconds } from "./places.js";
 
 /** The ordering service of a channel. */
 export interface OrderingService {
@@ -47,7 +47,7 @@ export interface ChannelConfigurationArgs {
   readonly ordering: OrderingService;
   /** Every organisation whose keys the stack holds: their admins sign changes. */
   readonly signers: readonly Organization[];
-  readonly ground: Ground;
+  readonly target: DeploymentTarget;
   /** On Kafka: the result of the step that created the channel, with the hash of its block 0. */
   readonly created?: pulumi.Output<string> | undefined;
   /** Recorded before the anchor peers change. */
@@ -66,11 +66,11 @@ export function channelConfiguration(
   args: ChannelConfigurationArgs,
   parent: pulumi.Resource,
 ): { readonly configured: pulumi.Resource; readonly genesisHash: pulumi.Output<string> } {
-  const { plan, channel, kind, members, ordering, signers, ground, after } = args;
-  const wanted = genesisOf(plan, channel, ordering.organizations, members);
+  const { plan, channel, kind, members, ordering, signers, target, after } = args;
+  const desired = genesisOf(plan, channel, ordering.organizations, members);
   const [owner] = ordering.organizations;
   if (!owner) throw new Error("no organisation runs an orderer");
-  const orderers = dialledOrderers(plan, ordering.organizations, ground);
+  const orderers = ordererInputs(plan, ordering.organizations, target);
   const frozen = { parent, protect: plan.data === "keep", ignoreChanges: ["create", "environment"] };
   const onKafka = plan.networks.fabric.ordering.consensus.type === "kafka";
   const first = onKafka
@@ -81,7 +81,7 @@ export function channelConfiguration(
               `${channel}-genesis`,
               {
                 step: "first-block",
-                spec: { genesis: wanted, orderers, deadlineSeconds: adminDeadlineSeconds },
+                spec: { genesis: desired, orderers, deadlineSeconds: adminDeadlineSeconds },
                 secrets: { sender: administrators(owner, signers).sender },
               },
               // Not protected: `destroy --exclude-protected` would retain the orderers, and the block can be refetched.
@@ -89,9 +89,9 @@ export function channelConfiguration(
             )
           : step(
               `${channel}-genesis`,
-              { step: "genesis", spec: { genesis: wanted } },
+              { step: "genesis", spec: { genesis: desired } },
               // The block fixes the orderers' addresses, so the preflight must have checked them.
-              { ...frozen, dependsOn: [ground.end] },
+              { ...frozen, dependsOn: [target.end] },
             ),
       );
   const created = first?.stdout ?? args.created;
@@ -102,7 +102,7 @@ export function channelConfiguration(
       spec: {
         channel,
         created: created && hashIn(created),
-        recorded: hashToKeep(args),
+        recorded: hashToPin(args),
         orderers,
         deadlineSeconds: adminDeadlineSeconds,
       },
@@ -116,7 +116,7 @@ export function channelConfiguration(
   const hooks = channelPreview({
     channel,
     kind,
-    wanted,
+    wanted: desired,
     history,
     signers: signers.map(({ pki }) => pki.mspId),
     isNew: ordering.isNew,
@@ -126,7 +126,7 @@ export function channelConfiguration(
     `${channel}-managed`,
     {
       step: "managed",
-      spec: { kind, wanted, baseline, anchors: args.anchors },
+      spec: { kind, wanted: desired, baseline, anchors: args.anchors },
       previousResult: "in PULUMI_COMMAND_STDOUT",
     },
     { parent },
@@ -140,7 +140,7 @@ export function channelConfiguration(
         channel,
         genesisHash,
         kind,
-        wanted,
+        wanted: desired,
         managed: managed.stdout.apply((noted) => JSON.parse(noted || "{}") as unknown),
         orderers,
         deadlineSeconds: adminDeadlineSeconds,
@@ -159,7 +159,7 @@ export function channelConfiguration(
 }
 
 /** Returns undefined once the `genesis-hash` step exists. It then runs only with `--replace`, to accept a new block. */
-function hashToKeep({ channel, kind, ordering: { previous } }: ChannelConfigurationArgs): string | undefined {
+function hashToPin({ channel, kind, ordering: { previous } }: ChannelConfigurationArgs): string | undefined {
   if (hashPrintedBy(previous, `${channel}-genesis-hash`) !== undefined) return undefined;
   return kind === "system"
     ? hashPrintedBy(previous, "fabric-genesis")
@@ -203,7 +203,7 @@ function earlierUpdates({ channel, kind, ordering: { previous } }: ChannelConfig
 }
 
 /** Returns the orderers and the peers of the channel's organisations. */
-function nodesOf({ plan, members, ordering, ground }: ChannelConfigurationArgs) {
+function nodesOf({ plan, members, ordering, target }: ChannelConfigurationArgs) {
   const names = [
     ...ordering.organizations.flatMap(({ planned }) => planned.orderers),
     ...plan.networks.fabric.organizations
@@ -212,23 +212,25 @@ function nodesOf({ plan, members, ordering, ground }: ChannelConfigurationArgs) 
   ];
   return plan.services
     .filter(({ name }) => names.includes(name))
-    .map((service) => gateMember(service, ground.server(service.server).forSteps));
+    .map((service) => gateMember(service, target.server(service.server).forSteps));
 }
 
 /** A `ChannelOrderer` whose certificate is a Pulumi input. */
-type Dialled = Omit<ChannelOrderer, "tlsCaCertificate"> & { readonly tlsCaCertificate: pulumi.Input<string> };
+type OrdererInput = Omit<ChannelOrderer, "tlsCaCertificate"> & {
+  readonly tlsCaCertificate: pulumi.Input<string>;
+};
 
 /** Returns the connection details of these organisations' orderers. */
-export function dialledOrderers(
+export function ordererInputs(
   plan: PlanWithFabric,
   organizations: readonly Organization[],
-  ground: Ground,
-): Dialled[] {
+  target: DeploymentTarget,
+): OrdererInput[] {
   const onKafka = plan.networks.fabric.ordering.consensus.type === "kafka";
   return organizations.flatMap((organization) =>
     plan.services
       .filter(({ name }) => organization.planned.orderers.includes(name))
-      .map((orderer) => dialledOrderer(orderer, organization, ground, onKafka)),
+      .map((orderer) => ordererInput(orderer, organization, target, onKafka)),
   );
 }
 
@@ -239,12 +241,12 @@ export function ordererAdmins(organizations: readonly Organization[]) {
   );
 }
 
-function dialledOrderer(
+function ordererInput(
   orderer: PlannedService,
   { planned, pki }: Organization,
-  ground: Ground,
+  target: DeploymentTarget,
   onKafka: boolean,
-): Dialled {
+): OrdererInput {
   const portOf = (port: string) => {
     const found = orderer.ports.find(({ name }) => name === port);
     if (!found) throw new Error(`${orderer.name} has no ${port} port`);
@@ -254,7 +256,7 @@ function dialledOrderer(
     name: orderer.name,
     organization: planned.name,
     container: orderer.container,
-    server: ground.server(orderer.server).forSteps,
+    server: target.server(orderer.server).forSteps,
     ...portOf("grpc"),
     tlsCaCertificate: pki.tlsCaPem,
     ...(onKafka ? {} : { admin: portOf("admin") }),

@@ -4,7 +4,7 @@ import { type Genesis, unknownCertificate } from "../../topology/fabric/blocks/i
 import {
   type ChannelHistory,
   cannotChangeBrokers,
-  cannotClimb,
+  cannotChangeVersion,
   cannotSign,
   channelFacts,
   previewUpdate,
@@ -31,21 +31,23 @@ export interface ChannelPreviewArgs extends Pick<ConfigureChannelSpec, "channel"
 export function channelPreview(args: ChannelPreviewArgs): pulumi.ResourceHookBinding {
   const { channel, kind, history, signers } = args;
   const known = knownPart(args.wanted, "");
-  const say = (line: string) => pulumi.log.info(`channel ${channel}: ${line}`);
+  const logProgress = (line: string) => pulumi.log.info(`channel ${channel}: ${line}`);
   const changes = async () => {
     if (!history) return;
-    const wanted = known() as Genesis;
-    const [before, now] = [channelFacts(history.wanted), channelFacts(wanted)];
+    const desired = known() as Genesis;
+    const [before, now] = [channelFacts(history.wanted), channelFacts(desired)];
     const refused =
-      cannotClimb(before, now) ?? cannotChangeBrokers(before, now) ?? cannotSign(before, now, signers);
+      cannotChangeVersion(before, now) ??
+      cannotChangeBrokers(before, now) ??
+      cannotSign(before, now, signers);
     if (refused !== undefined) throw new Error(`channel ${channel}: ${refused}`);
-    for (const line of previewUpdate(history, wanted, kind, signers)) await say(line);
+    for (const line of previewUpdate(history, desired, kind, signers)) await logProgress(line);
     if (before.version !== now.version && !pulumi.runtime.isDryRun()) await args.checkVersions();
   };
   const reset = async () => {
     await changes();
     if (!(await args.isNew))
-      await say(
+      await logProgress(
         "all managed settings are reset to the values in the stack file, including any that were changed manually",
       );
   };

@@ -5,15 +5,15 @@ import { type AnchorRevisions, nextAnchorRevisions } from "../../topology/fabric
 import type { PlannedChaincode, PlannedChannel } from "../../topology/fabric/types.js";
 import type { PlanWithFabric } from "../../topology/fabric/with-fabric.js";
 import { byName } from "../../topology/names.js";
-import type { Ground } from "../ground.js";
+import type { DeploymentTarget } from "../deployment-target.js";
 import { onlyAfterAll } from "../revision.js";
 import { serviceReady } from "../service/ready.js";
 import { step } from "../step.js";
-import { actingOn, adminOf, type ChannelOrganization } from "./act.js";
-import { commitChaincode, peersOf, type ServedChaincode } from "./chaincode.js";
+import { type ChaincodeServerGate, commitChaincode, peersOf } from "./chaincode.js";
 import { channelConfiguration, lastRun, type OrderingService } from "./channel-configuration.js";
+import { adminOf, type ChannelOrganization, channelOperations } from "./channel-operation.js";
+import { fabricNode } from "./locations.js";
 import type { Organization } from "./organization.js";
-import { fabricNode } from "./places.js";
 
 export interface ChannelArgs {
   readonly plan: PlanWithFabric;
@@ -26,7 +26,7 @@ export interface ChannelArgs {
   readonly ordering: OrderingService;
   /** Every organisation whose keys the stack holds: their admins sign changes of the channel. */
   readonly signers: readonly Organization[];
-  readonly ground: Ground;
+  readonly target: DeploymentTarget;
 }
 
 /** A channel that is ready for use: created, joined by every peer, with anchor peers and chaincodes. */
@@ -41,7 +41,7 @@ export class Channel extends pulumi.ComponentResource {
     const { plan, channel, organizations } = args;
     const [founder] = organizations;
     if (!founder) throw new Error(`channel ${channel.name} has no organisation`);
-    const act = actingOn(channel.name, this);
+    const act = channelOperations(channel.name, this);
 
     const { version, ordering } = plan.networks.fabric;
     const created =
@@ -143,9 +143,9 @@ export class Channel extends pulumi.ComponentResource {
  */
 function chaincodeContainers(
   chaincode: PlannedChaincode,
-  { plan, ground, ordering: { previous } }: ChannelArgs,
+  { plan, target, ordering: { previous } }: ChannelArgs,
   { parent, movedFrom }: { readonly parent: pulumi.Resource; readonly movedFrom: pulumi.Resource },
-): ServedChaincode[] {
+): ChaincodeServerGate[] {
   const deployed: { readonly owner: string | undefined; readonly ready: command.local.Command }[] = [];
   return plan.services
     .filter(({ name }) => chaincode.services.includes(name))
@@ -155,11 +155,11 @@ function chaincodeContainers(
       const isDeployed = previous.some((one) => one.name === `${name}-ready`);
       const earlier = isDeployed ? deployed.filter((one) => one.owner === owner) : [];
       const after = onlyAfterAll(earlier.map(({ ready }) => ready));
-      const container = ground.service(service, { material: new Map(), parent, movedFrom, after });
-      const ready = serviceReady(service, ground.server(server), container, { parent });
+      const container = target.service(service, { material: new Map(), parent, movedFrom, after });
+      const ready = serviceReady(service, target.server(server), container, { parent });
       if (isDeployed) {
         deployed.push({ owner, ready });
-        ground.recordGate?.(service, ready);
+        target.recordGate?.(service, ready);
       }
       return { owner, ready };
     });

@@ -2,8 +2,8 @@ import type * as command from "@pulumi/command";
 import type * as pulumi from "@pulumi/pulumi";
 import { couchdbUser } from "../../topology/fabric/couchdb.js";
 import type { PlannedService } from "../../topology/model/service.js";
-import type { PreparedServer } from "../ground.js";
-import type { Running } from "../quorum/member.js";
+import type { PreparedServer } from "../deployment-target.js";
+import type { Workload } from "../quorum/member.js";
 import { step } from "../step.js";
 
 /** Timeout for CouchDB to respond. */
@@ -17,7 +17,7 @@ const deadlineSeconds = 180;
 export function couchdbReady(
   service: PlannedService,
   server: PreparedServer,
-  container: Running,
+  container: Workload,
   password: pulumi.Input<string>,
   opts: pulumi.CustomResourceOptions,
 ): command.local.Command {

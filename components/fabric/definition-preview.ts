@@ -4,7 +4,7 @@ import {
   cannotFollow,
   type DefinedChaincode,
   definitionChanges,
-  wantedDefinition,
+  desiredDefinition,
 } from "../../topology/fabric/definition.js";
 
 /**
@@ -20,7 +20,7 @@ export function definitionPreview(channel: string, now: DefinedChaincode): pulum
       };
       if (spec === undefined) return;
       const { chaincode: before } = JSON.parse(spec) as CommitSpec;
-      const refused = cannotFollow(wantedDefinition(now), wantedDefinition(before));
+      const refused = cannotFollow(desiredDefinition(now), desiredDefinition(before));
       if (refused !== undefined)
         throw new Error(
           `fabric.channels.${channel}.chaincodes.${now.name}: ${refused}. ` +

@@ -1,7 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import { ledgerVolumes } from "../../steps/fabric/ledger-volumes.js";
-import { fabricFounding } from "../../topology/fabric/founding.js";
-import type { FabricFounding } from "../../topology/fabric/founding-record.js";
+import type { FabricGenesisSettings } from "../../topology/fabric/genesis-record.js";
+import { fabricGenesisSettings } from "../../topology/fabric/genesis-settings.js";
 import { formerChannels, formerChannelsName } from "../../topology/fabric/known-channels.js";
 import { material } from "../../topology/fabric/material.js";
 import { kafkaQuorum } from "../../topology/fabric/ordering/kafka/brokers.js";
@@ -11,23 +11,23 @@ import { issuedIn } from "../../topology/fabric/pki/issued.js";
 import type { PlannedOrganization } from "../../topology/fabric/types.js";
 import type { PlanWithFabric } from "../../topology/fabric/with-fabric.js";
 import type { StoredResource } from "../../topology/model/stored-resource.js";
-import { Founding } from "../founding.js";
+import type { DeploymentTarget } from "../deployment-target.js";
 import { Gates } from "../gates.js";
-import type { Ground } from "../ground.js";
-import type { MadeNetwork, NetworkComponent } from "../kind.js";
-import type { ChannelOrganization } from "./act.js";
+import { GenesisState } from "../genesis-state.js";
+import type { DeployedNetwork, NetworkComponent } from "../network-type.js";
 import { Channel } from "./channel.js";
 import { channelConfiguration } from "./channel-configuration.js";
+import type { ChannelOrganization } from "./channel-operation.js";
 import { genesisBlockIn, genesisOf } from "./genesis.js";
+import { kafkaAclStep } from "./kafka-acls.js";
 import { kafkaPartitions } from "./kafka-partitions.js";
-import { kafkaRights } from "./kafka-rights.js";
+import { adminLocation, peerServices } from "./locations.js";
 import { couchdbMaterial, messagingPki } from "./material.js";
 import { migrations, removeSystemChannel } from "./migration.js";
 import { Organization } from "./organization.js";
 import { fabricOutputs } from "./outputs.js";
 import { caDatabase } from "./pki/ca-database.js";
 import type { MessagingPki } from "./pki/messaging-pki.js";
-import { adminPlace, peerServices } from "./places.js";
 import { publishCrls } from "./revocations.js";
 
 /**
@@ -42,7 +42,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
   /** All organisations whose keys this stack holds, by name. */
   readonly #organizations: ReadonlyMap<string, Organization>;
   readonly #messaging: MessagingPki | undefined;
-  readonly #founding: Founding<FabricFounding>;
+  readonly #founding: GenesisState<FabricGenesisSettings>;
   readonly #caDatabase: pulumi.Resource;
 
   constructor(
@@ -76,13 +76,13 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
       protect: keep,
     });
     this.#messaging = messagingPki(plan, keep, this);
-    this.#founding = new Founding(
+    this.#founding = new GenesisState(
       "consortium:fabric:Founding",
       name,
       {
         plan,
-        kind: fabricFounding,
-        record: (wanted) => pulumi.output(wanted),
+        kind: fabricGenesisSettings,
+        record: (desired) => pulumi.output(desired),
         first: { name: `${name}-genesis`, ...this.#firstStep() },
         transitions: migrations(plan),
       },
@@ -94,13 +94,13 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
    * Returns the value once the configuration is validated against the genesis record. Resources that use the value wait
    * for that check.
    */
-  founded<T>(value: pulumi.Output<T>): pulumi.Output<T> {
+  afterGenesisCheck<T>(value: pulumi.Output<T>): pulumi.Output<T> {
     // No certificate or CRL reaches a server before the state has recorded it.
     return this.#founding.checked(this.#caDatabase.urn.apply(() => value));
   }
 
   /** Creates the network's services and returns its outputs. Call it once. */
-  makeOn(ground: Ground): MadeNetwork {
+  deployTo(target: DeploymentTarget): DeployedNetwork {
     const plan = this.#plan;
     const messaging = this.#messaging;
     const { ordering, organizations, channels } = plan.networks.fabric;
@@ -119,14 +119,14 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
       {
         type: "consortium:fabric:Orderers",
         name: ordererQuorum,
-        startCheck: { step: "start-check", spec: ledgerVolumes(plan, (one) => ground.templateOf?.(one)) },
+        startCheck: { step: "start-check", spec: ledgerVolumes(plan, (one) => target.templateOf?.(one)) },
       },
     ];
     let newOrderers = Promise.resolve(false);
     for (const { type, name, client, startCheck } of clusters) {
       const quorum = plan.quorums.find((one) => one.name === name);
       if (!quorum) continue;
-      const { formed, isNew } = ground.quorum(type, quorum, {
+      const { formed, isNew } = target.quorum(type, quorum, {
         material: files,
         parent: this,
         after: gates.before(...quorum.members),
@@ -135,7 +135,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
       });
       const limited =
         name === kafkaQuorum && client
-          ? kafkaRights(quorum, ground, client, { parent: this, dependsOn: [formed] })
+          ? kafkaAclStep(quorum, target, client, { parent: this, dependsOn: [formed] })
           : formed;
       gates.set(name, limited);
       if (name === ordererQuorum) newOrderers = isNew;
@@ -146,18 +146,18 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
     });
 
     const orderedBy = this.#of(ordering.organizations);
-    const ordererTlsCa = joined(orderedBy.map(({ pki }) => pki.tlsCaPem));
+    const ordererTlsCa = caBundle(orderedBy.map(({ pki }) => pki.tlsCaPem));
     const members = this.#of(organizations)
       .filter(({ planned }) => planned.peers.length > 0)
       .map((organization): ChannelOrganization => {
         const { planned, pki } = organization;
-        const imageFor = ground.imageOf.bind(ground);
+        const imageFor = target.imageOf.bind(target);
         return {
           organization: planned,
           pki,
-          place: adminPlace(plan, planned, pki, ordererTlsCa, imageFor),
+          place: adminLocation(plan, planned, pki, ordererTlsCa, imageFor),
           peers: peerServices(plan, planned),
-          running: organization.run(ground, gates, files),
+          running: organization.run(target, gates, files),
         };
       });
     const ordered = {
@@ -168,7 +168,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
       migrated: this.#founding.taken.apply((taken) => taken.includes("kafka-to-raft")),
     };
     const signers = [...this.#organizations.values()];
-    if (ordering.consensus.type !== "kafka") removeSystemChannel(plan, ordered, signers, ground, this);
+    if (ordering.consensus.type !== "kafka") removeSystemChannel(plan, ordered, signers, target, this);
     // New channels take the ordering service and their organisations from the system channel.
     const genesisHashes = new Map<string, pulumi.Output<string>>();
     const system =
@@ -182,7 +182,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
               members: this.#of(organizations).map(({ pki }) => pki),
               ordering: ordered,
               signers,
-              ground,
+              target,
               after: Promise.resolve([]),
             },
             this,
@@ -203,7 +203,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
           }),
           ordering: { ...ordered, formed: before },
           signers,
-          ground,
+          target,
         },
         { parent: this },
       );
@@ -224,7 +224,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
         ? { [ordering.consensus.systemChannel]: system?.genesisHash }
         : {}),
     };
-    publishCrls(plan, signers, ground, allHashes, { parent: this, dependsOn: updated });
+    publishCrls(plan, signers, target, allHashes, { parent: this, dependsOn: updated });
     this.registerOutputs({});
     return fabricOutputs(
       plan,
@@ -233,7 +233,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
         genesisHashes,
         organizations: [...this.#organizations.values()],
         messaging,
-        outside: ground.outside,
+        outside: target.outside,
       },
       members,
     );
@@ -263,6 +263,6 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
 }
 
 /** Concatenates certificates into a CA bundle. A single certificate is returned unchanged. */
-function joined(certificates: readonly pulumi.Input<string>[]): pulumi.Output<string> {
+function caBundle(certificates: readonly pulumi.Input<string>[]): pulumi.Output<string> {
   return pulumi.all([...certificates]).apply((known) => known.join(""));
 }

@@ -4,7 +4,7 @@ import type { OrderingPlan, PlannedOrganization } from "../../topology/fabric/ty
 import type { PlanWithFabric } from "../../topology/fabric/with-fabric.js";
 import type { Organization } from "./organization.js";
 import type { OrganizationPki } from "./pki/organization-pki.js";
-import { describedBundle, type PublicBundle } from "./pki/public-bundle.js";
+import { bundleSpec, type PublicBundle } from "./pki/public-bundle.js";
 
 /** Returns the input of the `genesis` step: the content of a channel's genesis block. */
 export function genesisOf(
@@ -20,13 +20,13 @@ export function genesisOf(
     channel,
     ordering: {
       organizations: ordering.map((organization) => ({
-        ...describedBundle(organization.pki),
+        ...bundleSpec(organization.pki),
         endpoints: endpointsOf(planned, organization.planned),
       })),
       consensus: consensusOf(planned, ordering),
       batch: planned.batch,
     },
-    organizations: organizations.map(describedBundle),
+    organizations: organizations.map(bundleSpec),
     ...(agreement ? { agreement } : {}),
   };
 }

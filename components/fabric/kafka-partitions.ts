@@ -1,7 +1,7 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { watchedQuorum } from "../../steps/gates/member.js";
 import type { TlsClient } from "../../steps/tls-over.js";
-import type { FabricFounding } from "../../topology/fabric/founding-record.js";
+import type { FabricGenesisSettings } from "../../topology/fabric/genesis-record.js";
 import { kafkaQuorum } from "../../topology/fabric/ordering/kafka/brokers.js";
 import type { Plan } from "../../topology/model/plan.js";
 import { step } from "../step.js";
@@ -13,7 +13,7 @@ import { step } from "../step.js";
  */
 export function kafkaPartitions(
   plan: Plan,
-  firstDay: pulumi.Output<FabricFounding>,
+  firstDay: pulumi.Output<FabricGenesisSettings>,
   client: pulumi.Input<TlsClient> | undefined,
   opts: pulumi.CustomResourceOptions,
 ): void {

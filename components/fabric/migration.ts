@@ -1,29 +1,32 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { stepServer, watchedQuorum } from "../../steps/gates/member.js";
-import type { FabricFounding } from "../../topology/fabric/founding-record.js";
-import type { WayThere } from "../../topology/fabric/migration/phases.js";
+import type { FabricGenesisSettings } from "../../topology/fabric/genesis-record.js";
+import type { ForwardDirection } from "../../topology/fabric/migration/phases.js";
 import { kafkaToRaft, raftToBft } from "../../topology/fabric/migration/transition.js";
 import { ordererQuorum } from "../../topology/fabric/ordering/orderer.js";
 import type { PlanWithFabric } from "../../topology/fabric/with-fabric.js";
-import type { PossibleTransition } from "../founding.js";
-import type { Ground } from "../ground.js";
+import type { DeploymentTarget } from "../deployment-target.js";
+import type { PossibleTransition } from "../genesis-state.js";
 import { step } from "../step.js";
 import {
   administrators,
-  dialledOrderers,
   type OrderingService,
   ordererAdmins,
+  ordererInputs,
 } from "./channel-configuration.js";
+import { adminDeadlineSeconds } from "./locations.js";
 import type { Organization } from "./organization.js";
-import { adminDeadlineSeconds } from "./places.js";
 
 /** Returns the possible consensus migrations. `./consortium migrate` performs them before the update. */
-export function migrations(plan: PlanWithFabric): PossibleTransition<FabricFounding>[] {
+export function migrations(plan: PlanWithFabric): PossibleTransition<FabricGenesisSettings>[] {
   const { stack, servers } = plan;
-  const ways = { "to raft": kafkaToRaft, "to bft": raftToBft } as const satisfies Record<WayThere, unknown>;
+  const ways = { "to raft": kafkaToRaft, "to bft": raftToBft } as const satisfies Record<
+    ForwardDirection,
+    unknown
+  >;
   return Object.entries(ways).map(([way, changed]) => ({
     // The step fills in the time.
-    foreseen: (now, wanted) => changed(now, wanted, ""),
+    foreseen: (now, desired) => changed(now, desired, ""),
     proof: (transition) => ({
       step: "migrated",
       spec: { stack, servers: servers.map(stepServer), way, transition },
@@ -39,7 +42,7 @@ export function removeSystemChannel(
   plan: PlanWithFabric,
   { organizations, formed, migrated }: OrderingService,
   signers: readonly Organization[],
-  ground: Ground,
+  target: DeploymentTarget,
   parent: pulumi.Resource,
 ): void {
   const [owner] = organizations;
@@ -52,7 +55,7 @@ export function removeSystemChannel(
       {
         step: "no-system-channel",
         spec: {
-          orderers: dialledOrderers(plan, organizations, ground),
+          orderers: ordererInputs(plan, organizations, target),
           quorum: watchedQuorum(plan, quorum),
           deadlineSeconds: adminDeadlineSeconds,
         },

@@ -1,17 +1,17 @@
 import * as pulumi from "@pulumi/pulumi";
-import { companionsOf } from "../../topology/companions.js";
 import { material } from "../../topology/fabric/material.js";
 import { domainOf, type IdentityKey } from "../../topology/fabric/pki/issued.js";
 import type { PlannedOrganization } from "../../topology/fabric/types.js";
 import type { PlanWithFabric } from "../../topology/fabric/with-fabric.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import { addressesOf } from "../../topology/placement/addresses.js";
+import { sidecarsOf } from "../../topology/sidecars.js";
+import type { DeploymentTarget } from "../deployment-target.js";
 import type { Gates } from "../gates.js";
-import type { Ground } from "../ground.js";
 import type { Material } from "../service/material.js";
 import { couchdbReady } from "./couchdb.js";
+import { peerServices } from "./locations.js";
 import { type OrganizationPki, organizationPki } from "./pki/organization-pki.js";
-import { peerServices } from "./places.js";
 
 export interface OrganizationArgs {
   readonly plan: PlanWithFabric;
@@ -70,16 +70,16 @@ export class Organization extends pulumi.ComponentResource {
   }
 
   /** Creates its state databases and peers. @returns the peers' readiness gate */
-  run(ground: Ground, gates: Gates, files: Material): ReturnType<Ground["quorum"]> {
+  run(target: DeploymentTarget, gates: Gates, files: Material): ReturnType<DeploymentTarget["quorum"]> {
     const place = { material: files, parent: this, movedFrom: this.#network };
     const peers = peerServices(this.#plan, this.planned).map(({ name }) => name);
     const quorum = this.#plan.quorums.find(({ members }) => members.some(({ name }) => peers.includes(name)));
     if (!quorum) throw new Error(`the plan has no peers of ${this.planned.name}`);
-    const databases = quorum.members.flatMap((peer) => companionsOf(peer, this.#plan.services));
+    const databases = quorum.members.flatMap((peer) => sidecarsOf(peer, this.#plan.services));
     const before = quorum.members
       .flatMap(({ after = [] }) => after)
       .filter((name) => !databases.some((database) => database.name === name));
-    return ground.quorum("consortium:fabric:Peers", quorum, {
+    return target.quorum("consortium:fabric:Peers", quorum, {
       ...place,
       after: [...new Set(before)].map((name) => gates.of(name)),
       companions: databases.map((service) => ({
@@ -87,7 +87,7 @@ export class Organization extends pulumi.ComponentResource {
         prove: (container) => {
           const password = files.get(material.couchdbPassword(service.belongsTo ?? ""));
           if (!password) throw new Error(`${service.name} has no password`);
-          return couchdbReady(service, ground.server(service.server), container, password, {
+          return couchdbReady(service, target.server(service.server), container, password, {
             parent: this,
             aliases: [{ parent: this.#network }],
           });

@@ -1,19 +1,19 @@
 import * as pulumi from "@pulumi/pulumi";
-import { connectionProfile, fromOutside, privateProfile } from "../../topology/fabric/profile.js";
+import { connectionProfile, privateProfile, withExternalEndpoints } from "../../topology/fabric/profile.js";
 import type { PlanWithFabric } from "../../topology/fabric/with-fabric.js";
 import type { Plan } from "../../topology/model/plan.js";
-import type { Ground } from "../ground.js";
-import type { MadeNetwork } from "../kind.js";
-import type { ChannelOrganization } from "./act.js";
+import type { DeploymentTarget } from "../deployment-target.js";
+import type { DeployedNetwork } from "../network-type.js";
 import { administrators } from "./channel-configuration.js";
+import type { ChannelOrganization } from "./channel-operation.js";
+import { fabricNode, ordererNodes, peerServices } from "./locations.js";
 import type { Organization } from "./organization.js";
 import type { MessagingPki } from "./pki/messaging-pki.js";
 import type { OrganizationPki } from "./pki/organization-pki.js";
-import { describedBundle } from "./pki/public-bundle.js";
-import { fabricNode, ordererNodes, peerServices } from "./places.js";
+import { bundleSpec } from "./pki/public-bundle.js";
 
-declare module "../kind.js" {
-  interface OwnOutputs {
+declare module "../network-type.js" {
+  interface NetworkTypeOutputs {
     /** Connection profile of each organisation, without keys. */
     readonly connectionProfiles: pulumi.Output<Readonly<Record<string, unknown>>>;
     /** The same profiles, with the certificates and keys of each organisation's users. Secret. */
@@ -38,10 +38,10 @@ export function fabricOutputs(
     /** All organisations whose keys this stack holds. */
     readonly organizations: readonly Organization[];
     readonly messaging: MessagingPki | undefined;
-    readonly outside: Ground["outside"];
+    readonly outside: DeploymentTarget["outside"];
   },
   members: readonly ChannelOrganization[],
-): MadeNetwork {
+): DeployedNetwork {
   const { ordering } = plan.networks.fabric;
   const owner = organizations.find(({ planned }) => planned.name === ordering.organizations[0]?.name);
   const profiles = members.map(({ organization, pki }) => ({
@@ -50,7 +50,7 @@ export function fabricOutputs(
     profile: pulumi
       .all([pki.tlsCaPem, ordererTlsCa, outside])
       .apply(([tlsCa, ordererCa, dialled]) =>
-        fromOutside(connectionProfile(plan, organization, tlsCa, ordererCa), dialled),
+        withExternalEndpoints(connectionProfile(plan, organization, tlsCa, ordererCa), dialled),
       ),
   }));
   return {
@@ -64,7 +64,9 @@ export function fabricOutputs(
         Object.fromEntries(
           profiles.map(({ organization, pki, profile }) => [
             organization,
-            pulumi.all([profile, peopleOf(pki)]).apply(([known, people]) => privateProfile(known, people)),
+            pulumi
+              .all([profile, userIdentities(pki)])
+              .apply(([known, users]) => privateProfile(known, users)),
           ]),
         ),
       ),
@@ -84,10 +86,10 @@ export function fabricOutputs(
       ...(owner ? { administrators: administrators(owner, organizations) } : {}),
       organizations: members.map(({ organization, pki, place }) => ({
         name: organization.name,
-        ...describedBundle(pki),
+        ...bundleSpec(pki),
         server: place.server,
         peers: peerServices(plan, organization).map(fabricNode),
-        identities: peopleOf(pki),
+        identities: userIdentities(pki),
       })),
       channels: plan.networks.fabric.channels.map(
         ({ name, organizations, peers, agreement, chaincodes }) => ({
@@ -117,7 +119,7 @@ function endpointsOf(plan: Plan): Record<string, string> {
   );
 }
 
-function peopleOf(pki: OrganizationPki) {
+function userIdentities(pki: OrganizationPki) {
   return Object.fromEntries(
     [...pki.people].map(([name, { certificatePem, keyPem }]) => [
       name,

@@ -2,18 +2,18 @@ import type * as pulumi from "@pulumi/pulumi";
 import { watchedQuorum } from "../../steps/gates/member.js";
 import { ordererQuorum } from "../../topology/fabric/ordering/orderer.js";
 import type { PlanWithFabric } from "../../topology/fabric/with-fabric.js";
-import type { Ground } from "../ground.js";
+import type { DeploymentTarget } from "../deployment-target.js";
 import { step } from "../step.js";
-import { administrators, dialledOrderers } from "./channel-configuration.js";
+import { administrators, ordererInputs } from "./channel-configuration.js";
+import { adminDeadlineSeconds } from "./locations.js";
 import type { Organization } from "./organization.js";
-import { describedBundle } from "./pki/public-bundle.js";
-import { adminDeadlineSeconds } from "./places.js";
+import { bundleSpec } from "./pki/public-bundle.js";
 
 /** Registers the step that publishes CRLs, if any key is revoked. It must depend on all nodes and channels. */
 export function publishCrls(
   plan: PlanWithFabric,
   organizations: readonly Organization[],
-  ground: Ground,
+  target: DeploymentTarget,
   genesisHashes: Readonly<Record<string, pulumi.Input<string> | undefined>>,
   opts: pulumi.CustomResourceOptions,
 ): void {
@@ -24,10 +24,10 @@ export function publishCrls(
   const system = ordering.consensus.type === "kafka" ? [ordering.consensus.systemChannel] : [];
   const spec = {
     quorum: watchedQuorum(plan, quorum),
-    orderers: dialledOrderers(plan, organizations, ground),
+    orderers: ordererInputs(plan, organizations, target),
     managed: [...system, ...channels.map(({ name }) => name)],
     genesisHashes,
-    organizations: organizations.filter(({ pki }) => pki.crls).map(({ pki }) => describedBundle(pki)),
+    organizations: organizations.filter(({ pki }) => pki.crls).map(({ pki }) => bundleSpec(pki)),
     serials: revoked.flatMap(({ serials }) => serials),
     deadlineSeconds: adminDeadlineSeconds,
   };

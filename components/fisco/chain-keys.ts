@@ -3,7 +3,7 @@ import * as random from "@pulumi/random";
 import * as tls from "@pulumi/tls";
 import type { KeySources } from "../../topology/fisco/certificates/issue.js";
 import { identityIds } from "../../topology/fisco/certificates/planned.js";
-import { makeMaterial, materialNames, nodeIds } from "../../topology/fisco/material.js";
+import { generateFiscoMaterial, materialNames, nodeIds } from "../../topology/fisco/material.js";
 import type { FiscoPlan } from "../../topology/fisco/types.js";
 import type { Material } from "../service/material.js";
 
@@ -58,12 +58,14 @@ export class ChainKeys extends pulumi.ComponentResource {
    * @param timestampMs the chain's creation time, in milliseconds since 1970
    */
   material(timestampMs: pulumi.Output<number>): Material {
-    const made = pulumi
+    const created = pulumi
       .all([this.#sources, timestampMs])
-      .apply(([keys, at]) => makeMaterial(this.#plan, { keys, notBefore: new Date(at), timestampMs: at }));
+      .apply(([keys, at]) =>
+        generateFiscoMaterial(this.#plan, { keys, notBefore: new Date(at), timestampMs: at }),
+      );
     return new Map(
       materialNames(this.#plan).map(({ name, secret }) => {
-        const content = made.apply((all) => {
+        const content = created.apply((all) => {
           const found = all.get(name);
           if (found === undefined) throw new Error(`no material named ${name}`);
           return found;

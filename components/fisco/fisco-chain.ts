@@ -1,16 +1,20 @@
 import * as pulumi from "@pulumi/pulumi";
-import type { FiscoFounded } from "../../steps/fisco/founding.js";
+import type { FiscoGenesisResult } from "../../steps/fisco/genesis-settings.js";
 import { gateMember, watchedQuorum } from "../../steps/gates/member.js";
-import { fiscoFounding } from "../../topology/fisco/founding.js";
-import { type FiscoFounding, type WantedFounding, withIds } from "../../topology/fisco/founding-record.js";
+import { fiscoGenesisSettings } from "../../topology/fisco/genesis-changes.js";
+import {
+  type DesiredFiscoGenesis,
+  type FiscoGenesisSettings,
+  withNodeIds,
+} from "../../topology/fisco/genesis-record.js";
 import { certificateName } from "../../topology/fisco/material.js";
 import type { FiscoPlan, FiscoSdk } from "../../topology/fisco/types.js";
 import type { Networks, Plan } from "../../topology/model/plan.js";
 import type { PlannedQuorum } from "../../topology/model/quorum.js";
-import { Founding } from "../founding.js";
+import type { DeploymentTarget } from "../deployment-target.js";
 import { Gates } from "../gates.js";
-import type { Ground } from "../ground.js";
-import type { MadeNetwork, NetworkComponent } from "../kind.js";
+import { GenesisState } from "../genesis-state.js";
+import type { DeployedNetwork, NetworkComponent } from "../network-type.js";
 import type { Material } from "../service/material.js";
 import { serviceReady } from "../service/ready.js";
 import { contentOf } from "../service/service.js";
@@ -25,8 +29,8 @@ export function hasFisco(plan: Plan): plan is PlanWithFisco {
   return plan.networks.fisco !== undefined;
 }
 
-declare module "../kind.js" {
-  interface OwnOutputs {
+declare module "../network-type.js" {
+  interface NetworkTypeOutputs {
     /** Node ids. A node's id is its public key. */
     readonly nodeIds: pulumi.Output<Readonly<Record<string, string>>>;
     /** SDK connection details for each agency. Secret. */
@@ -35,7 +39,7 @@ declare module "../kind.js" {
 }
 
 /**
- * A FISCO BCOS 2.9 chain. The constructor creates its keys, genesis record and block 0. `makeOn` creates the rest on a
+ * A FISCO BCOS 2.9 chain. The constructor creates its keys, genesis record and block 0. `deployTo` creates the rest on a
  * prepared deployment target:
  *
  * sealers → console
@@ -44,7 +48,7 @@ export class FiscoChain extends pulumi.ComponentResource implements NetworkCompo
   /** Certificates, keys and block 0, under the names that planned files use. */
   readonly #material: Material;
   readonly #plan: PlanWithFisco;
-  readonly #founding: Founding<FiscoFounding, WantedFounding>;
+  readonly #founding: GenesisState<FiscoGenesisSettings, DesiredFiscoGenesis>;
   /** Milliseconds since 1970: the time of block 0, from which certificates are valid. */
   readonly #timestampMs: pulumi.Output<number>;
   readonly #nodeIds: pulumi.Output<Readonly<Record<string, string>>>;
@@ -59,13 +63,13 @@ export class FiscoChain extends pulumi.ComponentResource implements NetworkCompo
     );
     this.#plan = plan;
     this.#nodeIds = keys.nodeIds;
-    this.#founding = new Founding(
+    this.#founding = new GenesisState(
       "consortium:fisco:Founding",
       name,
       {
         plan,
-        kind: fiscoFounding,
-        record: (wanted) => keys.nodeIds.apply((ids) => withIds(wanted, ids)),
+        kind: fiscoGenesisSettings,
+        record: (desired) => keys.nodeIds.apply((ids) => withNodeIds(desired, ids)),
         first: {
           name: `${name}-founding`,
           step: "fisco-founding",
@@ -76,7 +80,7 @@ export class FiscoChain extends pulumi.ComponentResource implements NetworkCompo
       { parent: this },
     );
     this.#timestampMs = this.#founding.result.apply(
-      (printed) => (JSON.parse(printed) as FiscoFounded).timestampMs,
+      (printed) => (JSON.parse(printed) as FiscoGenesisResult).timestampMs,
     );
     this.#material = keys.material(this.#timestampMs);
   }
@@ -85,12 +89,12 @@ export class FiscoChain extends pulumi.ComponentResource implements NetworkCompo
    * Returns the value once the configuration is validated against the genesis record. Resources that use the value wait
    * for that check.
    */
-  founded<T>(value: pulumi.Output<T>): pulumi.Output<T> {
+  afterGenesisCheck<T>(value: pulumi.Output<T>): pulumi.Output<T> {
     return this.#founding.checked(value);
   }
 
   /** Creates the chain's services and returns its outputs. Call it once. */
-  makeOn(ground: Ground): MadeNetwork {
+  deployTo(target: DeploymentTarget): DeployedNetwork {
     const plan = this.#plan;
     const around = (...after: readonly pulumi.Resource[]) => ({
       material: this.#material,
@@ -100,9 +104,9 @@ export class FiscoChain extends pulumi.ComponentResource implements NetworkCompo
     const quorum = plan.quorums.find(({ kind }) => kind === "sealer");
     if (!quorum) throw new Error("the plan has a chain without sealers");
     const gates = new Gates();
-    const { formed } = ground.quorum("consortium:fisco:Sealers", quorum, {
+    const { formed } = target.quorum("consortium:fisco:Sealers", quorum, {
       ...around(),
-      startCheck: this.#startCheck(ground, quorum),
+      startCheck: this.#startCheck(target, quorum),
     });
     gates.set(quorum.name, formed);
     const consoles = plan.services
@@ -110,8 +114,8 @@ export class FiscoChain extends pulumi.ComponentResource implements NetworkCompo
       .map((service) =>
         serviceReady(
           service,
-          ground.server(service.server),
-          ground.service(service, around(...gates.before(service))),
+          target.server(service.server),
+          target.service(service, around(...gates.before(service))),
           { parent: this },
         ),
       );
@@ -141,11 +145,11 @@ export class FiscoChain extends pulumi.ComponentResource implements NetworkCompo
   }
 
   /** Returns the start check. It includes each node's image and files, as a node may have data but no container. */
-  #startCheck(ground: Ground, quorum: PlannedQuorum): StepArgs {
+  #startCheck(target: DeploymentTarget, quorum: PlannedQuorum): StepArgs {
     const { version, chainId, sdkCertificate, nodes } = this.#plan.networks.fisco;
     const sources = quorum.members.map((service) => {
       const files = service.files.map((file) => [file.path, contentOf(file, this.#material)]);
-      return [service.name, { image: ground.imageOf(service), files: Object.fromEntries(files) }];
+      return [service.name, { image: target.imageOf(service), files: Object.fromEntries(files) }];
     });
     return {
       step: "fisco-start-check",
@@ -153,9 +157,9 @@ export class FiscoChain extends pulumi.ComponentResource implements NetworkCompo
         chain: { version, chainId, sdkCertificate, nodes },
         quorum: {
           ...watchedQuorum(this.#plan, quorum),
-          members: quorum.members.map((one) => gateMember(one, ground.server(one.server).forSteps)),
-          stack: ground.network.stack,
-          network: ground.network.id,
+          members: quorum.members.map((one) => gateMember(one, target.server(one.server).forSteps)),
+          stack: target.network.stack,
+          network: target.network.id,
         },
       },
       secrets: Object.fromEntries(sources),

@@ -3,7 +3,7 @@ import * as random from "@pulumi/random";
 import { registryMaterial, registryUsername } from "../../topology/images/registry.js";
 import type { Lifetime } from "../../topology/model/lifetime.js";
 import type { PlannedService } from "../../topology/model/service.js";
-import { Authority } from "../pki/authority.js";
+import { CertificateAuthority } from "../pki/certificate-authority.js";
 import { profiles } from "../pki/profiles.js";
 import type { Material } from "../service/material.js";
 
@@ -27,12 +27,12 @@ export class RegistryAccess extends pulumi.ComponentResource {
 
   constructor(name: string, args: RegistryAccessArgs, opts?: pulumi.ComponentResourceOptions) {
     super("consortium:images:RegistryAccess", name, {}, opts);
-    const authority = new Authority(
+    const ca = new CertificateAuthority(
       `${name}-ca`,
       { commonName: "registry ca", organization: "consortium", protect: false, lifetime: args.lifetime },
       { parent: this },
     );
-    const pair = authority.issue(`${name}-tls`, {
+    const pair = ca.issue(`${name}-tls`, {
       commonName: args.service.name,
       organization: "consortium",
       profile: profiles.tls,
@@ -44,10 +44,10 @@ export class RegistryAccess extends pulumi.ComponentResource {
       { length: 32, special: false },
       { parent: this },
     );
-    this.caPem = authority.certificatePem;
+    this.caPem = ca.certificatePem;
     this.password = password.result;
     this.material = new Map([
-      [registryMaterial.ca, authority.certificatePem],
+      [registryMaterial.ca, ca.certificatePem],
       [registryMaterial.certificate, pair.certificatePem],
       [registryMaterial.key, pair.keyPem],
       [registryMaterial.htpasswd, pulumi.interpolate`${registryUsername}:${password.bcryptHash}\n`],

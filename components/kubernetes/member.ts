@@ -4,26 +4,23 @@ import * as random from "@pulumi/random";
 import { serverOf } from "../../steps/gates/member.js";
 import { podOf } from "../../topology/kubernetes/pods.js";
 import { statefulSetSpec } from "../../topology/kubernetes/workloads.js";
-import type { QuorumSurroundings } from "../ground.js";
+import type { QuorumOptions } from "../deployment-target.js";
 import type { DescribeMember } from "../quorum/member.js";
 import { step } from "../step.js";
-import { describePod, type PodSurroundings } from "./pod.js";
+import { describePod, type PodContext } from "./pod.js";
 
 /** Describes quorum members as StatefulSets. Update order per member: files, StatefulSet, deletion of the old pod. */
-export function podMembers(
-  around: PodSurroundings,
-  { material, companions = [] }: QuorumSurroundings,
-): DescribeMember {
+export function podMembers(around: PodContext, { material, companions = [] }: QuorumOptions): DescribeMember {
   const { plan, namespace, images } = around;
   return (service, parent, hooks) => {
     const pod = podOf(plan, service.server);
     const server = serverOf(plan, service);
-    const { claims, hash, equip } = describePod(around, pod, material, { parent, hooks });
+    const { claims, hash, createDependencies: equip } = describePod(around, pod, material, { parent, hooks });
     return {
       server,
       spec: hash,
       volumes: claims,
-      create({ after, held, guard, asking }) {
+      create({ after, held, guard, quorumStep: asking }) {
         // The hash is not enough: after a failed change is reverted, the gates would see their old input and not run.
         const revision = new random.RandomId(
           `${pod.name}-revision`,

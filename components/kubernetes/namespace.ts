@@ -10,7 +10,7 @@ import { onlyAfter } from "../revision.js";
 import { stepCommand } from "../step.js";
 
 /** The stack file overrides manual changes. The field manager's name is fixed, as only it can remove its fields. */
-const applying = { "pulumi.com/patchForce": "true", "pulumi.com/patchFieldManager": "consortium" };
+const serverSideApply = { "pulumi.com/patchForce": "true", "pulumi.com/patchFieldManager": "consortium" };
 
 /** Gates check readiness instead of the provider, because they are more precise and report the cause of a failure. */
 const notAwaited = { "pulumi.com/skipAwait": "true" };
@@ -111,7 +111,7 @@ export class Namespace extends pulumi.ComponentResource {
       name,
       namespace: this.#name,
       labels: { ...labels, ...this.#labels },
-      annotations: { ...annotations, ...applying },
+      annotations: { ...annotations, ...serverSideApply },
     };
   }
 

@@ -13,7 +13,7 @@ import { contentOf } from "../service/service.js";
 import type { Namespace } from "./namespace.js";
 
 /** Context shared by all pods of a stack. */
-export interface PodSurroundings {
+export interface PodContext {
   readonly plan: ClusterPlan;
   readonly namespace: Namespace;
   readonly images: PodImages;
@@ -27,12 +27,12 @@ export interface DescribedPod {
   /** Hash of everything that defines it. */
   readonly hash: pulumi.Output<string>;
   /** Creates its supporting objects after the resources in `after`. @returns the dependencies of its workload */
-  equip(after: pulumi.Input<pulumi.Input<pulumi.Resource>[]>): pulumi.Resource[];
+  createDependencies(after: pulumi.Input<pulumi.Input<pulumi.Resource>[]>): pulumi.Resource[];
 }
 
 /** Describes a pod. @param options resource options of its claims */
 export function describePod(
-  { plan, namespace, images, login }: PodSurroundings,
+  { plan, namespace, images, login }: PodContext,
   pod: PlannedPod,
   material: Material,
   options: { readonly parent: pulumi.Resource; readonly hooks?: pulumi.ResourceHookBinding },
@@ -80,7 +80,7 @@ export function describePod(
   return {
     claims,
     hash,
-    equip: (after) => [
+    createDependencies: (after) => [
       ...login,
       ...claims,
       new k8s.networking.v1.NetworkPolicy(

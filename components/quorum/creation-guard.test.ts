@@ -4,14 +4,14 @@ import { CreationGuard } from "./creation-guard.js";
 // The engine runs the hooks, so these tests call their callbacks directly.
 vi.mock("@pulumi/pulumi", () => ({ ResourceHook: class {} }));
 
-function guardWith(ask: () => Promise<void>) {
-  const asked = vi.fn(ask);
-  return { asked, guard: new CreationGuard("kafka", asked) };
+function guardWith(query: () => Promise<void>) {
+  const requested = vi.fn(query);
+  return { asked: requested, guard: new CreationGuard("kafka", requested) };
 }
 
 test("the check runs once for all members that are recreated without a spec change", async () => {
   const { asked, guard } = guardWith(async () => {});
-  await Promise.all([guard.mayBeMade(), guard.mayBeMade()]);
+  await Promise.all([guard.checkCreation(), guard.checkCreation()]);
   expect(asked).toHaveBeenCalledTimes(1);
 });
 
@@ -19,16 +19,16 @@ test("no member is created when the check fails", async () => {
   const { guard } = guardWith(async () => {
     throw new Error("kafka is formed, and data of its members is gone");
   });
-  await expect(guard.mayBeMade()).rejects.toThrow("data of its members is gone");
-  await expect(guard.mayBeMade()).rejects.toThrow("data of its members is gone");
+  await expect(guard.checkCreation()).rejects.toThrow("data of its members is gone");
+  await expect(guard.checkCreation()).rejects.toThrow("data of its members is gone");
 });
 
 test("the check is skipped when the gate has already run", async () => {
   const { asked, guard } = guardWith(async () => {
     throw new Error("asked twice");
   });
-  guard.gateRan();
-  await guard.mayBeMade();
+  guard.recordGatePassed();
+  await guard.checkCreation();
   expect(asked).not.toHaveBeenCalled();
 });
 

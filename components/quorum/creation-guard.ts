@@ -5,7 +5,7 @@ import * as pulumi from "@pulumi/pulumi";
  * A run that creates no container skips the check.
  */
 export class CreationGuard {
-  readonly #ask: () => Promise<void>;
+  readonly #query: () => Promise<void>;
   readonly #gate: pulumi.ResourceHook;
   readonly #member: pulumi.ResourceHook;
   readonly #checkStart: (() => Promise<void>) | undefined;
@@ -18,12 +18,12 @@ export class CreationGuard {
    * @param ask throws to prevent the engine from creating any container.
    * @param checkStart throws to prevent any member from starting. Runs once, before the gate or any creation or update.
    */
-  constructor(name: string, ask: () => Promise<void>, checkStart?: () => Promise<void>) {
+  constructor(name: string, query: () => Promise<void>, checkStart?: () => Promise<void>) {
     this.#checkStart = checkStart;
     this.#start = checkStart && new pulumi.ResourceHook(`${name}-may-start`, () => this.#mayStart());
-    this.#ask = ask;
-    this.#gate = new pulumi.ResourceHook(`${name}-gate-ran`, () => this.gateRan());
-    this.#member = new pulumi.ResourceHook(`${name}-may-be-made`, () => this.mayBeMade());
+    this.#query = query;
+    this.#gate = new pulumi.ResourceHook(`${name}-gate-ran`, () => this.recordGatePassed());
+    this.#member = new pulumi.ResourceHook(`${name}-may-be-made`, () => this.checkCreation());
   }
 
   /** Hooks of a resource whose creation or update may start a member. */
@@ -47,14 +47,14 @@ export class CreationGuard {
   }
 
   /** Records that the quorum's gate passed in this run. */
-  gateRan(): void {
+  recordGatePassed(): void {
     this.#asked = Promise.resolve();
   }
 
   /** Runs the check once. Members that are created concurrently share its result. @throws the error of `ask` */
-  async mayBeMade(): Promise<void> {
+  async checkCreation(): Promise<void> {
     await this.#mayStart();
-    this.#asked ??= this.#ask();
+    this.#asked ??= this.#query();
     return this.#asked;
   }
 

@@ -3,14 +3,14 @@ import { chmodSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
 import * as command from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
-import { ownProcess } from "../../hosts/own-process.js";
+import { currentProcessId } from "../../hosts/process-id.js";
 import { messageOf } from "../../hosts/ssh/errors.js";
 import { allowed, type DeletionSpec, deletionSocket, programFile } from "../../steps/gates/deletion.js";
 import type { GateMember } from "../../steps/specs.js";
 import type { NetworkIdentity } from "../network-identity.js";
 import { stepCommand } from "../step.js";
-import type { Running, Turn } from "./member.js";
-import { known } from "./run-step.js";
+import type { MemberUpdate, Workload } from "./member.js";
+import { resolvedValue } from "./run-step.js";
 
 /** Throws unless the member can be deleted now. Receives the member as last applied. */
 type Check = (member: GateMember) => Promise<void>;
@@ -52,17 +52,17 @@ export class DeletionGuard {
    */
   protect(
     member: GateMember,
-    args: Pick<Turn, "after"> & {
+    args: Pick<MemberUpdate, "after"> & {
       readonly parent: pulumi.Resource;
       readonly firstCheck: (() => Promise<void>) | undefined;
     },
-    create: (after: Turn["after"]) => Running,
-  ): Running {
+    create: (after: MemberUpdate["after"]) => Workload,
+  ): Workload {
     this.#phases.set(member.name, "waiting");
     const running = create(
       args.after.then(async (gates) => {
         if (pulumi.runtime.isDryRun()) return gates;
-        await known(
+        await resolvedValue(
           pulumi.all([this.#network, ...gates.map((gate) => pulumi.output(gate).apply(({ urn }) => urn))]),
         );
         await args.firstCheck?.().catch((error: unknown) => {
@@ -125,7 +125,7 @@ async function listen(network: string): Promise<Map<string, Check>> {
     for (const file of [path, programFile(network)]) rmSync(file, { force: true });
   };
   remove();
-  writeFileSync(programFile(network), ownProcess() ?? "", { flag: "wx", mode: 0o600 });
+  writeFileSync(programFile(network), currentProcessId() ?? "", { flag: "wx", mode: 0o600 });
   process.once("exit", remove);
   await once(server.listen(path).unref(), "listening");
   chmodSync(path, 0o600);

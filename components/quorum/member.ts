@@ -3,16 +3,16 @@ import type { HostOrPod } from "../../hosts/pod.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import type { StepArgs } from "../step.js";
 import type { CreationGuard } from "./creation-guard.js";
-import type { Updates } from "./updates.js";
+import type { InPlaceUpdates } from "./updates.js";
 
 /** The resource that runs a service. Its id changes with every update, which reruns the gates that use it. */
-export interface Running {
+export interface Workload {
   readonly resource: pulumi.Resource;
   readonly id: pulumi.Output<string>;
 }
 
 /** The context for creating or updating one member. */
-export interface Turn {
+export interface MemberUpdate {
   /** Whether the quorum is created in this run. */
   readonly isNew: Promise<boolean>;
   /** The gates after which the member may change. */
@@ -20,9 +20,9 @@ export interface Turn {
   /** Whether its pending changes are deferred to the next update. */
   readonly held: boolean;
   readonly guard: CreationGuard;
-  readonly updates: Updates;
+  readonly updates: InPlaceUpdates;
   /** Builds the input of a step that queries the quorum, by adding the quorum and secrets to this spec. */
-  asking(step: string, spec: object): StepArgs;
+  quorumStep(step: string, spec: object): StepArgs;
 }
 
 /** A quorum member for which only the volumes are registered so far. */
@@ -32,7 +32,7 @@ export interface DescribedMember {
   readonly spec: pulumi.Output<string>;
   readonly volumes: readonly pulumi.Resource[];
   /** Creates the member and its sidecars. */
-  create(turn: Turn): Running;
+  create(turn: MemberUpdate): Workload;
 }
 
 /** Describes a member on a deployment target. @param hooks hooks for its volumes */

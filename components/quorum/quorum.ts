@@ -6,16 +6,16 @@ import type { PlannedQuorum } from "../../topology/model/quorum.js";
 import type { StoredResource } from "../../topology/model/stored-resource.js";
 import { quorumRulesOf } from "../../topology/networks.js";
 import { unavoidableOutage } from "../../topology/quorum/may-restart.js";
-import type { Refilled } from "../ground.js";
+import type { RebuildDates } from "../deployment-target.js";
 import type { NetworkIdentity } from "../network-identity.js";
 import { requireCurrentState, type StepArgs, step } from "../step.js";
-import { Births } from "./births.js";
 import { CreationGuard } from "./creation-guard.js";
+import { CreationTracker } from "./creation-tracker.js";
 import { DeletionGuard } from "./deletion-guard.js";
-import type { DescribeMember, Running, Turn } from "./member.js";
+import type { DescribeMember, MemberUpdate, Workload } from "./member.js";
+import { RolloutOrder } from "./rollout-order.js";
 import { runStep, stepOutput } from "./run-step.js";
-import { Turns } from "./turns.js";
-import { Updates } from "./updates.js";
+import { InPlaceUpdates } from "./updates.js";
 
 export interface QuorumArgs {
   readonly quorum: PlannedQuorum;
@@ -36,7 +36,7 @@ export interface QuorumArgs {
 
 /**
  * The members of a quorum: ZooKeeper servers, brokers, orderers, the peers of an organisation. Members of a new quorum
- * start in parallel. Later, they are replaced one at a time ({@link Turns}), and each must be in sync before the next
+ * start in parallel. Later, they are replaced one at a time ({@link RolloutOrder}), and each must be in sync before the next
  * one is stopped:
  *
  * volumes → ready gate → member 1 → in-sync gate 1 → member 2 → … → formed gate
@@ -56,7 +56,7 @@ export class Quorum extends pulumi.ComponentResource {
   /** Verifies that the whole quorum is healthy. Later resources depend on it. */
   readonly formed: command.local.Command;
   /** The date on which each member was rebuilt after data loss. Undefined if none was. */
-  readonly refilled: Refilled;
+  readonly refilled: RebuildDates;
   /** Whether it is created in this run. */
   readonly isNew: Promise<boolean>;
 
@@ -74,12 +74,12 @@ export class Quorum extends pulumi.ComponentResource {
     super(type, name, {}, { ...opts, aliases: [before] });
     const { quorum, network, startCheck } = args;
 
-    const births = new Births(name);
+    const births = new CreationTracker(name);
     const members = quorum.members.map((service) => ({
       service,
       ...args.describe(service, this, births.hooks),
     }));
-    const isNew = births.allBorn(members.flatMap((member) => member.volumes));
+    const isNew = births.allCreated(members.flatMap((member) => member.volumes));
     this.isNew = isNew;
 
     const quorumWith = (withSpecs: "specs" | "no specs") => ({
@@ -111,10 +111,10 @@ export class Quorum extends pulumi.ComponentResource {
       dependsOn: [...args.after, ...members.flatMap((member) => member.volumes)],
     });
 
-    const updates = new Updates(name);
-    const running: Running[] = [];
-    const turns = new Turns(quorum, ready);
-    const asking: Turn["asking"] = (step, spec) => ({
+    const updates = new InPlaceUpdates(name);
+    const running: Workload[] = [];
+    const turns = new RolloutOrder(quorum, ready);
+    const asking: MemberUpdate["quorumStep"] = (step, spec) => ({
       step,
       spec: { ...spec, quorum: quorumWith("no specs") },
       ...secrets,
@@ -122,7 +122,7 @@ export class Quorum extends pulumi.ComponentResource {
     const deletions = new DeletionGuard(name, network, async (member) => {
       // Run all checks that could reject the new container before the old one is deleted.
       await requireCurrentState();
-      if (quorum.members.some((one) => one.name === member.name)) await guard.mayBeMade();
+      if (quorum.members.some((one) => one.name === member.name)) await guard.checkCreation();
       await runStep(asking("quorum-check", { member }));
     });
     const announcement = announceOutage(quorum);
@@ -142,7 +142,7 @@ export class Quorum extends pulumi.ComponentResource {
             ? () => runStep(asking("quorum-check", { member, precaution: true }))
             : undefined,
         },
-        (after) => create({ isNew, after, held, guard, updates, asking }),
+        (after) => create({ isNew, after, held, guard, updates, quorumStep: asking }),
       );
       running.push(container);
       const inSync = step(
@@ -168,7 +168,7 @@ export class Quorum extends pulumi.ComponentResource {
     }
     const ids = running.map(({ id }) => id);
     const containers = running.map(({ resource }) => resource);
-    const proved = updates.proved(containers, () =>
+    const proved = updates.verify(containers, () =>
       runStep({ step: "whole", spec: { step: "whole", quorum: quorumWith("no specs") }, ...secrets }),
     );
     const all: Promise<pulumi.Input<pulumi.Resource>[]> = proved.then(() => [turns.last(), ...containers]);
@@ -177,7 +177,7 @@ export class Quorum extends pulumi.ComponentResource {
       { step: "formed", spec: { step: "formed", quorum: quorumWith("specs"), containers: ids }, ...secrets },
       { parent: this, dependsOn: all },
     );
-    this.refilled = this.formed.stdout.apply((result) => refilledOf(result));
+    this.refilled = this.formed.stdout.apply((result) => parseRebuildDates(result));
     this.registerOutputs({});
   }
 }
@@ -193,7 +193,7 @@ function announceOutage(quorum: PlannedQuorum): pulumi.ResourceHookBinding {
 }
 
 /** Parses the rebuild dates from the output of the `formed` gate. Mocks have no output. */
-function refilledOf(result: string | undefined): Readonly<Record<string, string>> | undefined {
+function parseRebuildDates(result: string | undefined): Readonly<Record<string, string>> | undefined {
   const { refilled } = JSON.parse(result || "{}") as { readonly refilled?: Readonly<Record<string, string>> };
   return refilled;
 }

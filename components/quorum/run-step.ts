@@ -9,7 +9,7 @@ import { type StepArgs, stepCommand } from "../step.js";
  * @throws Error with the step's error output
  */
 export async function stepOutput({ step, spec, secrets }: Omit<StepArgs, "previousResult">): Promise<string> {
-  const [told, hidden] = await known(
+  const [reported, hidden] = await resolvedValue(
     pulumi.all([
       pulumi.jsonStringify(spec),
       secrets === undefined ? "" : pulumi.unsecret(pulumi.jsonStringify(secrets)),
@@ -17,26 +17,26 @@ export async function stepOutput({ step, spec, secrets }: Omit<StepArgs, "previo
   );
   return new Promise<string>((resolve, reject) => {
     const child = spawn("/bin/sh", ["-c", stepCommand(step)], {
-      env: { ...process.env, CONSORTIUM_STEP: told },
+      env: { ...process.env, CONSORTIUM_STEP: reported },
       stdio: ["pipe", "pipe", "pipe"],
     });
     let printed = "";
     child.stdout.setEncoding("utf8").on("data", (text: string) => {
       printed += text;
     });
-    let said = "";
+    let output = "";
     createInterface({ input: child.stderr }).on("line", (line) => {
       // The engine shows the progress of resources, but not of hooks.
       if (line.startsWith("waiting ")) void pulumi.log.info(line, undefined, undefined, true);
       else if (line.startsWith("warning: ")) void pulumi.log.warn(line.slice("warning: ".length));
-      else said += `${line}\n`;
+      else output += `${line}\n`;
     });
     child.stdin.on("error", () => undefined);
     child.stdin.end(hidden);
     child.on("error", reject);
     child.on("close", (code) => {
       if (code === 0) resolve(printed);
-      else reject(new Error(said.trim() || `step ${step} exited with status ${code}`));
+      else reject(new Error(output.trim() || `step ${step} exited with status ${code}`));
     });
   });
 }
@@ -47,7 +47,7 @@ export async function runStep(args: Omit<StepArgs, "previousResult">): Promise<v
 }
 
 /** Returns the value of a resolved output. Safe in hooks, which run during updates after all their dependencies. */
-export function known<T>(output: pulumi.Output<T>): Promise<T> {
+export function resolvedValue<T>(output: pulumi.Output<T>): Promise<T> {
   return new Promise((resolve) => {
     output.apply((value) => resolve(value as T));
   });

@@ -1,6 +1,6 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { beforeEach, expect, test, vi } from "vitest";
-import { Updates } from "./updates.js";
+import { InPlaceUpdates } from "./updates.js";
 
 /** The hook callbacks, in registration order. */
 const hooks: (() => void)[] = [];
@@ -15,21 +15,21 @@ vi.mock("@pulumi/pulumi", () => ({
 beforeEach(() => void hooks.splice(0));
 
 const container = {
-  urn: { apply: (told: (urn: string) => void) => told("urn") },
+  urn: { apply: (reported: (urn: string) => void) => reported("urn") },
 } as unknown as pulumi.Resource;
 
 test("a restarted container is verified, and a failure stops the run", async () => {
-  const updates = new Updates("peers-Org1");
+  const updates = new InPlaceUpdates("peers-Org1");
   hooks[0]?.();
   const check = vi.fn(async () => {
     throw new Error("peer0 restarts again and again");
   });
-  await expect(updates.proved([container], check)).rejects.toThrow("peer0 restarts again and again");
+  await expect(updates.verify([container], check)).rejects.toThrow("peer0 restarts again and again");
   expect(check).toHaveBeenCalledTimes(1);
 });
 
 test("a run that updates no container skips the check", async () => {
   const check = vi.fn(async () => {});
-  await new Updates("peers-Org1").proved([container], check);
+  await new InPlaceUpdates("peers-Org1").verify([container], check);
   expect(check).not.toHaveBeenCalled();
 });

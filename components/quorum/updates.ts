@@ -4,7 +4,7 @@ import * as pulumi from "@pulumi/pulumi";
  * Records whether a run updates containers in place, e.g. restarts a stopped one. The id and specification do not
  * change, so no gate would rerun, and the run would succeed even with the container in a crash loop.
  */
-export class Updates {
+export class InPlaceUpdates {
   readonly #hook: pulumi.ResourceHook;
   #seen = false;
 
@@ -24,7 +24,7 @@ export class Updates {
    * Runs a check after all these containers are done, if one of them was updated.
    * @throws RunError with the check's message; dependent resources are then not created
    */
-  async proved(containers: readonly pulumi.Resource[], check: () => Promise<void>): Promise<void> {
+  async verify(containers: readonly pulumi.Resource[], check: () => Promise<void>): Promise<void> {
     await Promise.all(containers.map(({ urn }) => new Promise((resolve) => urn.apply(resolve))));
     if (!this.#seen) return;
     await check().catch((error: unknown) => {

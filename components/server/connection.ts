@@ -35,7 +35,7 @@ export function dockerHost({ user, host, port }: SshTarget): string {
 }
 
 // KnownHostsCommand pins the host key without a local file. The key's comment is omitted.
-function pinned(target: SshTarget): string[] {
+function hostKeyOptions(target: SshTarget): string[] {
   const [type, key] = target.hostKey.split(" ");
   return [
     "BatchMode=yes",
@@ -55,12 +55,15 @@ const dialScript = relative(process.cwd(), fileURLToPath(new URL("dial.sh", impo
  */
 export function dockerSshOptions(target: SshTarget): string[] {
   const way = target.jump ? `through ${throughJump(target.jump, target.host)}` : "tcp %h %p";
-  return [...pinned(target), `ProxyCommand=bash ${dialScript} ${way}`].flatMap((option) => ["-o", option]);
+  return [...hostKeyOptions(target), `ProxyCommand=bash ${dialScript} ${way}`].flatMap((option) => [
+    "-o",
+    option,
+  ]);
 }
 
 function throughJump(jump: SshTarget, host: string): string {
   // The outer ssh turns `%%` into `%` for the inner ssh.
-  const options = [...pinned(jump), `ProxyCommand=bash ${dialScript} tcp %h %p`].map(
+  const options = [...hostKeyOptions(jump), `ProxyCommand=bash ${dialScript} tcp %h %p`].map(
     (option) => `-o '${option.replaceAll("%", "%%")}'`,
   );
   const way = host.includes(":") ? "'[%h]:%p'" : "%h:%p";

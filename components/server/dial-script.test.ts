@@ -30,7 +30,7 @@ function connections(): Promise<number> {
   });
 }
 
-const hangUp = (socket: Socket) => socket.end();
+const closeImmediately = (socket: Socket) => socket.end();
 const refuse = (socket: Socket) => socket.end("Exceeded MaxStartups\r\n");
 /** Sends the SSH banner and echoes all input. */
 const serve = (socket: Socket) => {
@@ -45,9 +45,9 @@ async function dial(words: readonly string[]) {
   const closed = once(child, "close");
   const read = await text(child.stdout);
   child.stdin.end();
-  const said = await text(child.stderr);
+  const output = await text(child.stderr);
   const [code] = (await closed) as [number];
-  return { read, said, code };
+  return { read, said: output, code };
 }
 
 test("arbitrary bytes are relayed in both directions", async () => {
@@ -70,7 +70,7 @@ test("arbitrary bytes are relayed in both directions", async () => {
 
 test("the connection is retried when the server closes it before the banner", async () => {
   const last = (socket: Socket) => socket.end("SSH-2.0-x\r\nbye");
-  const port = await listen(hangUp, refuse, hangUp, last);
+  const port = await listen(closeImmediately, refuse, closeImmediately, last);
   expect(await dial(["tcp", "127.0.0.1", port])).toEqual({ read: "SSH-2.0-x\r\nbye", said: "", code: 0 });
 });
 
@@ -119,7 +119,7 @@ test("a name resolution failure is reported", async () => {
 
 test("a proxy command is retried while it exits with 0, as ssh -W does when the server disconnects", async () => {
   const last = (socket: Socket) => socket.end("SSH-2.0-x\r\nbye");
-  const port = await listen(hangUp, hangUp, last);
+  const port = await listen(closeImmediately, closeImmediately, last);
   const command = ["bash", "-c", 'exec 5<>"/dev/tcp/127.0.0.1/$0"; cat <&5', port];
   expect(await dial(["through", ...command])).toEqual({ read: "SSH-2.0-x\r\nbye", said: "", code: 0 });
 });

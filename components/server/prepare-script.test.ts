@@ -14,7 +14,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { removeScript } from "../../steps/teardown/remove-script.js";
-import { stampOf } from "../../topology/drift/stamp.js";
+import { markerHashOf } from "../../topology/drift/marker.js";
 import { prepareScript } from "./prepare-script.js";
 
 const target = { host: "10.0.1.11", port: 22, user: "root", hostKey: "ssh-ed25519 AAAA" };
@@ -83,7 +83,7 @@ describe("preparing a server", () => {
     run(script);
     const stamps = join(root, "var/lib/consortium/prod/stamps");
     const [first, second, ...rest] = readFileSync(join(stamps, "prepare"), "utf8").split("\n");
-    expect(first).toBe(`script ${stampOf(script, "prepare")}`);
+    expect(first).toBe(`script ${markerHashOf(script, "prepare")}`);
     expect(first).toMatch(/^script [0-9a-f]{64}$/);
     // printf 'PEM\n' | sha256sum
     expect(second).toBe(
@@ -96,7 +96,7 @@ describe("preparing a server", () => {
 
   test("a different certificate changes the script's checksum", () => {
     const withCa = (registryCaPem: string) =>
-      stampOf(prepareScript({ ...args, registry: "10.0.1.11:5000", registryCaPem }, root), "prepare");
+      markerHashOf(prepareScript({ ...args, registry: "10.0.1.11:5000", registryCaPem }, root), "prepare");
     expect(withCa("a")).not.toBe(withCa("b"));
   });
 

@@ -1,6 +1,6 @@
 import { quote } from "../../hosts/ssh/quote.js";
 import type { RemoveArgs } from "../../steps/teardown/remove-script.js";
-import { stampFolder, writeStamp } from "../../topology/drift/stamp.js";
+import { markerDirectory, writeMarkerCommands } from "../../topology/drift/marker.js";
 import { sha256 } from "../../topology/sha256.js";
 
 export interface PrepareArgs extends RemoveArgs {
@@ -22,7 +22,7 @@ const engineStartSeconds = 60;
  */
 export function prepareScript(args: PrepareArgs, root = ""): string {
   const directory = `${root}/var/lib/consortium/${args.stack}`;
-  const folder = stampFolder(args.stack, root);
+  const folder = markerDirectory(args.stack, root);
   const { registry, registryCaPem } = args;
   const trusted =
     registry === undefined || registryCaPem === undefined
@@ -38,18 +38,18 @@ export function prepareScript(args: PrepareArgs, root = ""): string {
     startEngine,
     claim(directory, args),
     ...Object.entries(trusted).map(([certificate, pem]) => trustRegistry(certificate, pem)),
-    forgetRegistries(`${folder}/prepare`, Object.keys(trusted)),
+    removeStaleRegistries(`${folder}/prepare`, Object.keys(trusted)),
   ].join("\n");
   const script = sha256(body);
   return [
     body,
     `if [ -n "\${installed:-}" ]; then`,
-    writeStamp(folder, "engine", { script, holds: ["docker.io"] }),
+    writeMarkerCommands(folder, "engine", { script, holds: ["docker.io"] }),
     "fi",
     `if [ -n "\${configured:-}" ]; then`,
-    writeStamp(folder, "engine-configuration", { script, files: engineFiles(args, root) }),
+    writeMarkerCommands(folder, "engine-configuration", { script, files: engineFiles(args, root) }),
     "fi",
-    writeStamp(folder, "prepare", { script, files: trusted }),
+    writeMarkerCommands(folder, "prepare", { script, files: trusted }),
     `echo "ready: Docker $(docker version --format '{{.Server.Version}}')"`,
     "",
   ].join("\n");
@@ -119,7 +119,7 @@ function trustRegistry(path: string, caPem: string): string {
 }
 
 /** Removes certificates that the last script wrote and this one does not, e.g. after the registry's address changed. */
-function forgetRegistries(stamp: string, trusted: readonly string[]): string {
+function removeStaleRegistries(stamp: string, trusted: readonly string[]): string {
   return [
     `if [ -f ${quote(stamp)} ]; then`,
     "  while read -r kind _ written; do",

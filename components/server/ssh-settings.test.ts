@@ -5,20 +5,20 @@ import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import ssh2 from "ssh2";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
-import { attempt, type Finished, run } from "../../hosts/process.js";
+import { type ProcessResult, run, tryRun } from "../../hosts/process.js";
 import { dial } from "../../hosts/ssh/index.js";
 import type { SshTarget } from "../../hosts/ssh/target.js";
-import { newKey, startServer, type WatchingServer } from "../../hosts/ssh/test-server.js";
+import { newKey, type RecordingServer, startServer } from "../../hosts/ssh/test-server.js";
 import { startSshAgent } from "../../hosts/ssh/test-sshd.js";
 import { dockerSshOptions } from "./connection.js";
 import { harmfulSettings, refuseHarmfulSettings } from "./ssh-settings.js";
 
-const ours = join(import.meta.dirname, "bin");
+const wrapperDirectory = join(import.meta.dirname, "bin");
 const path = process.env.PATH ?? "";
 
 const key = newKey();
 let agent: Awaited<ReturnType<typeof startSshAgent>>;
-let server: WatchingServer;
+let server: RecordingServer;
 let folder: string;
 beforeAll(async () => {
   server = await startServer({ authorized: key.public });
@@ -41,7 +41,7 @@ afterEach(() => {
  * Simulates `settings` in the operator's ~/.ssh/config with an `ssh` wrapper on the PATH. OpenSSH locates the real file
  * by user id, not by HOME.
  */
-async function operatorHas(...settings: string[]): Promise<void> {
+async function withSshConfig(...settings: string[]): Promise<void> {
   const config = join(folder, "config");
   writeFileSync(config, `Host *\n${settings.map((line) => `  ${line}\n`).join("")}`);
   const ssh = (await run(["sh", "-c", "command -v ssh"], { env: { PATH: path } })).trim();
@@ -50,12 +50,12 @@ async function operatorHas(...settings: string[]): Promise<void> {
   vi.stubEnv("PATH", [join(folder, "bin"), path].join(delimiter));
 }
 
-const oursFirst = () => vi.stubEnv("PATH", [ours, process.env.PATH].join(delimiter));
+const useSshWrapper = () => vi.stubEnv("PATH", [wrapperDirectory, process.env.PATH].join(delimiter));
 
 /** Connects like the Docker client, which would run `docker system dial-stdio`. */
-function asDocker(target: SshTarget, ...words: string[]): Promise<Finished> {
+function asDocker(target: SshTarget, ...words: string[]): Promise<ProcessResult> {
   const login = ["-l", target.user, "-p", String(target.port), "--", target.host];
-  return attempt(["ssh", ...dockerSshOptions(target), ...words, ...login, "echo reached"]);
+  return tryRun(["ssh", ...dockerSshOptions(target), ...words, ...login, "echo reached"]);
 }
 
 const otherKey = (target: SshTarget): SshTarget => ({ ...target, hostKey: newKey().public });
@@ -75,16 +75,16 @@ describe("the operator's SSH settings", () => {
     { setting: "Tunnel yes", found: /^tunnel point-to-point$/ },
     { setting: "PermitLocalCommand yes", found: /^permitlocalcommand yes$/ },
   ])("$setting is detected, and disabled by the ssh wrapper", async ({ setting, found }) => {
-    await operatorHas(setting);
+    await withSshConfig(setting);
     expect(harmfulSettings((await asDocker(server.target, "-G")).stdout)).toEqual([
       expect.stringMatching(found),
     ]);
-    oursFirst();
+    useSshWrapper();
     expect(harmfulSettings((await asDocker(server.target, "-G")).stdout)).toEqual([]);
   });
 
   test("are accepted if they are distribution defaults", async () => {
-    await operatorHas(
+    await withSshConfig(
       "SendEnv LANG LC_*",
       "HashKnownHosts yes",
       "GSSAPIAuthentication yes",
@@ -94,7 +94,7 @@ describe("the operator's SSH settings", () => {
   });
 
   test("are rejected before any login, and listed once each with the remedy", async () => {
-    await operatorHas("ForwardAgent yes", "ControlPath /tmp/%C");
+    await withSshConfig("ForwardAgent yes", "ControlPath /tmp/%C");
     const logins = server.logins();
     const servers = [
       { name: "k1", ssh: server.target },
@@ -106,10 +106,10 @@ describe("the operator's SSH settings", () => {
         "  controlpath: would reuse an open session without verifying the pinned host key (k1, k2)",
         "  forwardagent yes: would let the servers log in elsewhere with your keys (k1, k2)",
         "Put consortium's ssh wrapper first on the PATH. It ignores these settings for Docker's connections only:",
-        `  export PATH="${ours}:$PATH"`,
+        `  export PATH="${wrapperDirectory}:$PATH"`,
       ].join("\n"),
     );
-    oursFirst();
+    useSshWrapper();
     await expect(refuseHarmfulSettings(servers)).resolves.toBeUndefined();
     expect(server.logins()).toBe(logins);
   });
@@ -117,26 +117,26 @@ describe("the operator's SSH settings", () => {
 
 describe("with the ssh wrapper first on the PATH", () => {
   test("the ssh agent is not offered to the server", async () => {
-    await operatorHas("ForwardAgent yes");
+    await withSshConfig("ForwardAgent yes");
     expect(await asDocker(server.target)).toMatchObject({ code: 0, stdout: "reached\n" });
     expect(server.agentsOffered()).toBe(1);
-    oursFirst();
+    useSshWrapper();
     expect(await asDocker(server.target)).toMatchObject({ code: 0, stdout: "reached\n" });
     expect(server.agentsOffered()).toBe(1);
   });
 
   test("only the agent's keys are tried", async () => {
-    await operatorHas("IdentityFile ~/.ssh/other");
-    oursFirst();
+    await withSshConfig("IdentityFile ~/.ssh/other");
+    useSshWrapper();
     expect((await asDocker(server.target, "-G")).stdout.match(/^identityfile .*/gm)).toEqual([
       "identityfile none",
     ]);
   });
 
   test("any other call of ssh keeps the operator's settings", async () => {
-    await operatorHas("ForwardAgent yes", "User ann");
-    oursFirst();
-    const { stdout } = await attempt(["ssh", "-G", "bastion"]);
+    await withSshConfig("ForwardAgent yes", "User ann");
+    useSshWrapper();
+    const { stdout } = await tryRun(["ssh", "-G", "bastion"]);
     expect(stdout).toMatch(/^user ann$/m);
     expect(stdout).toMatch(/^forwardagent yes$/m);
   });
@@ -144,13 +144,15 @@ describe("with the ssh wrapper first on the PATH", () => {
   test("the real ssh is found, even behind the wrapper of another checkout", async () => {
     const other = join(folder, "other");
     mkdirSync(other);
-    await run(["cp", join(ours, "ssh"), other]);
-    vi.stubEnv("PATH", [ours, other, ours, other, path].join(delimiter));
+    await run(["cp", join(wrapperDirectory, "ssh"), other]);
+    vi.stubEnv("PATH", [wrapperDirectory, other, wrapperDirectory, other, path].join(delimiter));
     expect(await asDocker(server.target)).toMatchObject({ code: 0, stdout: "reached\n" });
   });
 
   test("a missing OpenSSH client is reported", async () => {
-    const { code, stderr } = await attempt([join(ours, "ssh"), "-V"], { env: { PATH: ours } });
+    const { code, stderr } = await tryRun([join(wrapperDirectory, "ssh"), "-V"], {
+      env: { PATH: wrapperDirectory },
+    });
     expect({ code, stderr }).toEqual({
       code: 127,
       stderr:
@@ -162,10 +164,10 @@ describe("with the ssh wrapper first on the PATH", () => {
 test("the Docker client and the built-in client request the pinned key of a server with several", async () => {
   const secondHostKey = ssh2.utils.generateKeyPairSync("rsa", { bits: 2048 });
   const { target, close } = await startServer({ authorized: key.public, secondHostKey });
-  oursFirst();
+  useSshWrapper();
   expect(await asDocker(target)).toMatchObject({ code: 0, stdout: "reached\n" });
-  const link = await dial(target);
-  await link.close();
+  const connection = await dial(target);
+  await connection.close();
   await close();
 });
 
@@ -173,23 +175,27 @@ test.each([
   { user: "CORP\\ann", host: "2001:db8::11" },
   { user: "ops@corp.example", host: "10.0.1.11" },
   { user: "svc$", host: "my_host" },
-])("OpenSSH parses the login $user at $host correctly, including on the jump host", async ({ user, host }) => {
-  // With -G, the jump host's ssh prints its configuration instead of connecting.
-  const jump = { ...server.target, user, host: "2001:db8::1", port: 24 };
-  const options = dockerSshOptions({ ...server.target, user, host, jump });
-  const proxy = options.find((option) => option.startsWith("ProxyCommand="))?.split(" through ", 2)[1] ?? "";
-  const asked = proxy.replaceAll("%%", "%").replaceAll("%h", host).replaceAll("%p", "22");
-  const { stdout } = await attempt(["sh", "-c", `exec ${asked.replace("ssh ", "ssh -v -G ")}`]);
-  expect(stdout.split("\n")).toEqual(
-    expect.arrayContaining([`user ${user}`, "hostname 2001:db8::1", "port 24"]),
-  );
-});
+])(
+  "OpenSSH parses the login $user at $host correctly, including on the jump host",
+  async ({ user, host }) => {
+    // With -G, the jump host's ssh prints its configuration instead of connecting.
+    const jump = { ...server.target, user, host: "2001:db8::1", port: 24 };
+    const options = dockerSshOptions({ ...server.target, user, host, jump });
+    const proxy =
+      options.find((option) => option.startsWith("ProxyCommand="))?.split(" through ", 2)[1] ?? "";
+    const requested = proxy.replaceAll("%%", "%").replaceAll("%h", host).replaceAll("%p", "22");
+    const { stdout } = await tryRun(["sh", "-c", `exec ${requested.replace("ssh ", "ssh -v -G ")}`]);
+    expect(stdout.split("\n")).toEqual(
+      expect.arrayContaining([`user ${user}`, "hostname 2001:db8::1", "port 24"]),
+    );
+  },
+);
 
 describe("an open session whose host key was not verified", () => {
   let master: ChildProcess;
   beforeEach(async () => {
     const socket = join(folder, "open");
-    await operatorHas(`ControlPath ${socket}`);
+    await withSshConfig(`ControlPath ${socket}`);
     const { user, host, port } = server.target;
     const blind = ["-o", "StrictHostKeyChecking=no", "-o", "UserKnownHostsFile=/dev/null"];
     master = spawn("ssh", ["-M", "-N", ...blind, "-p", String(port), `${user}@${host}`], { stdio: "ignore" });
@@ -203,7 +209,7 @@ describe("an open session whose host key was not verified", () => {
   test("bypasses the pinned host key, except with the ssh wrapper", async () => {
     const wrong = otherKey(server.target);
     expect(await asDocker(wrong)).toMatchObject({ code: 0, stdout: "reached\n" });
-    oursFirst();
+    useSshWrapper();
     const refused = await asDocker(wrong);
     expect(refused).toMatchObject({ code: 255, stdout: "" });
     expect(refused.stderr).toContain("Host key verification failed.");
@@ -215,7 +221,7 @@ describe("an open session whose host key was not verified", () => {
     const refused = await asDocker(behind, "-o", "ControlPath=none");
     expect(refused).toMatchObject({ code: 255, stdout: "" });
     expect(refused.stderr).toContain("Host key verification failed.");
-    const good = { ...server.target, jump: server.target };
-    expect(await asDocker(good, "-o", "ControlPath=none")).toMatchObject({ code: 0, stdout: "reached\n" });
+    const valid = { ...server.target, jump: server.target };
+    expect(await asDocker(valid, "-o", "ControlPath=none")).toMatchObject({ code: 0, stdout: "reached\n" });
   });
 });

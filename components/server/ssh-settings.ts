@@ -1,6 +1,6 @@
 import { fileURLToPath } from "node:url";
 import * as pulumi from "@pulumi/pulumi";
-import { attempt } from "../../hosts/process.js";
+import { tryRun } from "../../hosts/process.js";
 import type { SshTarget } from "../../hosts/ssh/target.js";
 import { dockerSshOptions } from "./connection.js";
 
@@ -38,25 +38,25 @@ export function harmfulSettings(printed: string): string[] {
 export async function refuseHarmfulSettings(
   servers: readonly { readonly name: string; readonly ssh: SshTarget }[],
 ): Promise<void> {
-  const asked = await Promise.all(
+  const requested = await Promise.all(
     servers.map(async ({ name, ssh }) => {
       // The Docker client's arguments. Ignore failures: it reports them itself, and fallback providers need no `ssh`.
       const login = ["-l", ssh.user, "-p", String(ssh.port), "--", ssh.host];
-      const { code, stdout } = await attempt(["ssh", ...dockerSshOptions(ssh), "-G", ...login]);
+      const { code, stdout } = await tryRun(["ssh", ...dockerSshOptions(ssh), "-G", ...login]);
       return { name, settings: code === 0 ? harmfulSettings(stdout) : [] };
     }),
   );
   const found = new Map<string, string[]>();
-  for (const { name, settings } of asked)
+  for (const { name, settings } of requested)
     for (const setting of settings) {
       // The control path differs for each server.
       const key = setting.startsWith("controlpath ") ? "controlpath" : setting;
       found.set(key, [...(found.get(key) ?? []), name]);
     }
-  if (found.size > 0) throw new pulumi.RunError(refusal(found));
+  if (found.size > 0) throw new pulumi.RunError(unsafeSettingsMessage(found));
 }
 
-function refusal(found: ReadonlyMap<string, readonly string[]>): string {
+function unsafeSettingsMessage(found: ReadonlyMap<string, readonly string[]>): string {
   const lines = [...found].map(
     ([setting, servers]) =>
       `  ${setting}: ${harmful[setting.split(" ", 1)[0] ?? ""]} (${servers.join(", ")})`,

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import { bridgedService, plainService } from "../../topology/testing/bridged.js";
-import { bindArgs, furtherUlimits, packageArgs } from "./package-args.js";
+import { bindArgs, extraUlimits, packageArgs } from "./package-args.js";
 
 test("a service without package options adds no container arguments", () => {
   expect(packageArgs(plainService, undefined)).toEqual({});
   expect(bindArgs(plainService)).toEqual([]);
-  expect(furtherUlimits(plainService)).toEqual([]);
+  expect(extraUlimits(plainService)).toEqual([]);
 });
 
 test("ports are in the order in which the provider reads them back", () => {

@@ -1,6 +1,6 @@
 import type * as docker from "@pulumi/docker";
 import type * as pulumi from "@pulumi/pulumi";
-import { capabilityNames } from "../../topology/as-read.js";
+import { capabilityNames } from "../../topology/docker-format.js";
 import { goDuration } from "../../topology/go-duration.js";
 import type {
   ContainerOptions,
@@ -57,7 +57,7 @@ function optionArgs(options: ContainerOptions): Partial<docker.ContainerArgs> {
   const { entrypoint, capabilities, devices, securityOptions, shmMiB, dns, groups } = options;
   const { workingDir, user, hostname, privileged, init, stopSignal, sysctls, tmpfs } = options;
   const { tty, stdin, readOnly } = options;
-  return present({
+  return omitUndefined({
     tty,
     stdinOpen: stdin,
     readOnly,
@@ -87,7 +87,7 @@ function optionArgs(options: ContainerOptions): Partial<docker.ContainerArgs> {
 }
 
 /** Returns the package's ulimits, except the one for open files. */
-export function furtherUlimits({ options }: PlannedService): docker.types.input.ContainerUlimit[] {
+export function extraUlimits({ options }: PlannedService): docker.types.input.ContainerUlimit[] {
   return sortedEntries(options?.ulimits ?? {}).map(([name, { soft, hard }]) => ({ name, soft, hard }));
 }
 
@@ -103,6 +103,6 @@ export function bindArgs({ binds = [] }: PlannedService): docker.types.input.Con
 type Present<T> = { [K in keyof T]?: Exclude<T[K], undefined> };
 
 /** Omits undefined fields, because the engine distinguishes them from absent ones. */
-function present<T extends object>(values: T): Present<T> {
+function omitUndefined<T extends object>(values: T): Present<T> {
   return Object.fromEntries(Object.entries(values).filter(([, value]) => value !== undefined)) as Present<T>;
 }

@@ -2,10 +2,10 @@ import type * as command from "@pulumi/command";
 import type * as pulumi from "@pulumi/pulumi";
 import { deadlineSeconds } from "../../steps/gates/member.js";
 import type { PlannedService } from "../../topology/model/service.js";
-import type { PreparedServer } from "../ground.js";
-import type { Running } from "../quorum/member.js";
+import type { PreparedServer } from "../deployment-target.js";
+import type { Workload } from "../quorum/member.js";
 import { step } from "../step.js";
-import type { GuardedData } from "./own-data.js";
+import type { GuardedData } from "./data-guard.js";
 
 /**
  * Creates the readiness gate of a service outside any quorum. It runs again when the container is replaced.
@@ -14,7 +14,7 @@ import type { GuardedData } from "./own-data.js";
 export function serviceReady(
   { name, container: physical, ready = [] }: PlannedService,
   server: PreparedServer,
-  container: Running,
+  container: Workload,
   opts: pulumi.CustomResourceOptions,
   data?: GuardedData,
 ): command.local.Command {

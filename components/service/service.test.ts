@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import type { PlannedService } from "../../topology/model/service.js";
 import { planNetwork } from "../../topology/plan.js";
 import { bridgedService } from "../../topology/testing/bridged.js";
-import { manualStack, settingsOf } from "../../topology/testing/stack.js";
+import { referenceStack, settingsOf } from "../../topology/testing/stack.js";
 import { describeContainer } from "./service.js";
 
 const network = { stack: "prod", id: pulumi.output("3f9a") };
@@ -11,7 +11,7 @@ const resolved = <T>(output: pulumi.Output<T>) => new Promise<T>((resolve) => vo
 
 // A changed hash recreates the container, which would cause a rolling update of every running network.
 test("the hash of a service's specification is stable across releases", async () => {
-  const plan = planNetwork(settingsOf(manualStack()), { stack: "prod" });
+  const plan = planNetwork(settingsOf(referenceStack()), { stack: "prod" });
   const service = plan.services.find(({ name }) => name === "kafka1");
   if (!service) throw new Error("no kafka1");
   const { spec } = describeContainer({ service, network, imageId: "sha256:aaa", material: new Map() });
@@ -19,10 +19,10 @@ test("the hash of a service's specification is stable across releases", async ()
 });
 
 test("a member's specification changes with that of its sidecar", async () => {
-  const specWith = (companions: readonly string[]) =>
+  const specWith = (sidecars: readonly string[]) =>
     resolved(
       describeContainer({
-        ...{ service: bridgedService, network, companions },
+        ...{ service: bridgedService, network, companions: sidecars },
         bridge: "prod-wefe",
         imageId: "sha256:aaa",
         material: new Map(),
@@ -44,12 +44,12 @@ test("a changed readiness probe does not replace the container", async () => {
       }).spec,
     );
   const { ready: _, ...without } = bridgedService;
-  const asked = (host: string): PlannedService => ({
+  const requested = (host: string): PlannedService => ({
     ...without,
     ready: [{ kind: "tcp", host, port: 3306 }],
   });
-  expect(await specOf(asked("10.0.0.9"))).toBe(await specOf(asked("10.0.0.1")));
-  expect(await specOf(asked("10.0.0.1"))).toBe(await specOf(without));
+  expect(await specOf(requested("10.0.0.9"))).toBe(await specOf(requested("10.0.0.1")));
+  expect(await specOf(requested("10.0.0.1"))).toBe(await specOf(without));
   expect(await specOf({ ...without, stopSeconds: 61 })).not.toBe(await specOf(without));
 });
 

@@ -1,9 +1,9 @@
 import { createHash } from "node:crypto";
 import * as docker from "@pulumi/docker";
 import * as pulumi from "@pulumi/pulumi";
-import { cpusText } from "../../topology/as-read.js";
-import { everyContainer } from "../../topology/container.js";
+import { containerDefaults } from "../../topology/container.js";
 import { containerSpecV1 } from "../../topology/container-spec.js";
+import { cpusText } from "../../topology/docker-format.js";
 import type { PlannedFile, PlannedService, PlannedVolume } from "../../topology/model/service.js";
 import { byName } from "../../topology/names.js";
 import { sha256 } from "../../topology/sha256.js";
@@ -11,7 +11,7 @@ import type { NetworkIdentity } from "../network-identity.js";
 import type { Server } from "../server/server.js";
 import { withStateCheck } from "../step.js";
 import type { Material } from "./material.js";
-import { bindArgs, furtherUlimits, packageArgs } from "./package-args.js";
+import { bindArgs, extraUlimits, packageArgs } from "./package-args.js";
 import { plainEnv, secretArgs, secretFields } from "./secret-args.js";
 
 /** The inputs for describing a service's container. */
@@ -73,7 +73,7 @@ export function dataVolume(
 }
 
 /** Fields that Docker cannot change in place although the plugin plans an update. */
-const replacedByHand = ["healthcheck", "tmpfs", "init", "cpuPeriod", "cpuQuota"];
+const forceReplacement = ["healthcheck", "tmpfs", "init", "cpuPeriod", "cpuQuota"];
 
 /**
  * Docker merges `log-opts` and `default-ulimits` from daemon.json into these fields, and the provider reports a diff.
@@ -103,7 +103,7 @@ export function describeContainer(args: ServiceArgs): DescribedContainer {
       })),
     ),
   );
-  const placed = placedDigest(service, args.material);
+  const placed = uploadDigest(service, args.material);
   const plan = containerSpecV1(service);
   // A digest of high-entropy keys reveals nothing about them, so it may be shown.
   const spec = pulumi.unsecret(
@@ -122,7 +122,7 @@ export function describeContainer(args: ServiceArgs): DescribedContainer {
       name: service.container,
       image: args.imageId,
       ...(service.command.length > 0 ? { command: [...service.command] } : {}),
-      ...everyContainer,
+      ...containerDefaults,
       envs: plainEnv(service.env).sort(),
       hosts: Object.entries(service.hosts)
         .map(([host, ip]) => ({ host, ip }))
@@ -145,7 +145,7 @@ export function describeContainer(args: ServiceArgs): DescribedContainer {
         : { cpuShares: service.limits.cpuWeight }),
       ulimits: [
         { name: "nofile", soft: service.limits.openFiles, hard: service.limits.openFiles },
-        ...furtherUlimits(service),
+        ...extraUlimits(service),
       ],
       destroyGraceSeconds: service.stopSeconds,
       stopTimeout: service.stopSeconds,
@@ -161,7 +161,7 @@ export function describeContainer(args: ServiceArgs): DescribedContainer {
 }
 
 /** Returns the digest of the files uploaded for a service, including the content of the material. */
-function placedDigest(
+function uploadDigest(
   { name, placed, placedMaterial }: PlannedService,
   material: Material,
 ): pulumi.Input<string> | undefined {
@@ -191,7 +191,7 @@ export function createContainer(
     // Docker returns these fields in plain text, and the provider stores the response in the state.
     ...(service.secrets ? { additionalSecretOutputs: [...secretFields] } : {}),
     deleteBeforeReplace: true,
-    replaceOnChanges: replacedByHand,
+    replaceOnChanges: forceReplacement,
     ignoreChanges: [...mergedWithDaemonDefaults, ...(opts.ignoreChanges ?? [])],
   });
 }

@@ -4,15 +4,15 @@ import type { Networks, Plan } from "../../topology/model/plan.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import { contractsStep, contractVersion, unionContracts } from "../../topology/wefe/contracts.js";
 import type { WefePlan, WefeRootOrganization } from "../../topology/wefe/types.js";
+import type { DeploymentTarget } from "../deployment-target.js";
 import { Gates } from "../gates.js";
-import type { Ground } from "../ground.js";
-import type { MadeNetwork, NetworkComponent, Surroundings } from "../kind.js";
-import type { Running } from "../quorum/member.js";
+import type { DeployedNetwork, NetworkComponent, NetworkInputs } from "../network-type.js";
+import type { Workload } from "../quorum/member.js";
+import { dataGuard, guardedData } from "../service/data-guard.js";
 import type { Material } from "../service/material.js";
-import { dataGuard, guardedData } from "../service/own-data.js";
 import { serviceReady } from "../service/ready.js";
 import { step } from "../step.js";
-import { placedFiles } from "./placed-files.js";
+import { uploadedFiles } from "./uploaded-files.js";
 
 /** The plan of a stack that has a federation. */
 export type PlanWithWefe = Plan & { readonly networks: Networks & { readonly wefe: WefePlan } };
@@ -22,14 +22,14 @@ export function hasWefe(plan: Plan): plan is PlanWithWefe {
   return plan.networks.wefe !== undefined;
 }
 
-declare module "../kind.js" {
-  interface OwnOutputs {
+declare module "../network-type.js" {
+  interface NetworkTypeOutputs {
     /** The remaining manual tasks in the federation's web UI, in order. */
     readonly byHand: WefePlan["byHand"];
   }
 }
 
-type Offers = NonNullable<MadeNetwork["offers"]>;
+type Offers = NonNullable<DeployedNetwork["offers"]>;
 
 /**
  * A WeFe federation from the vendor's package: a union, its members, or both.
@@ -46,7 +46,7 @@ export class WefeFederation extends pulumi.ComponentResource implements NetworkC
   }
 
   /** Creates the federation's services and returns its outputs. Call it once. */
-  makeOn(ground: Ground, { secrets, made }: Surroundings): MadeNetwork {
+  deployTo(target: DeploymentTarget, { secrets, made }: NetworkInputs): DeployedNetwork {
     const plan = this.#plan;
     // The chain to which a union in this stack writes.
     const chain = made.get("fisco")?.offers;
@@ -58,45 +58,45 @@ export class WefeFederation extends pulumi.ComponentResource implements NetworkC
     const placed = new Map(
       wefe.placements.map((placement) => [
         placement.server,
-        placedFiles(
+        uploadedFiles(
           `${placement.server}-wefe-files`,
           {
             placement,
             package: wefe.package,
-            network: ground.network,
-            server: ground.server(placement.server),
+            network: target.network,
+            server: target.server(placement.server),
             material,
           },
-          { parent: this, dependsOn: [ground.end] },
+          { parent: this, dependsOn: [target.end] },
         ),
       ]),
     );
     const sides = [...(wefe.union.kind === "placed" ? [wefe.union] : []), ...wefe.members];
     const services = sides.flatMap((side) => side.services.map((name) => this.#service(name)));
-    const guards = this.#dataGuards(ground, services);
+    const guards = this.#dataGuards(target, services);
 
     const gates = new Gates();
     if (chain && services.some(({ after }) => after?.includes(contractsStep)))
-      gates.set(contractsStep, this.#contracts(ground, chain));
-    const containers = new Map<string, Running>();
+      gates.set(contractsStep, this.#contracts(target, chain));
+    const containers = new Map<string, Workload>();
     const start = (service: PlannedService): void => {
       if (gates.has(service.name)) return;
       for (const other of services.filter(({ name }) => service.after?.includes(name))) start(other);
       const files = placed.get(service.server);
-      const data = guardedData([service], ground.network);
+      const data = guardedData([service], target.network);
       const guard = data && guards.get(service.server);
-      const container = ground.service(service, {
+      const container = target.service(service, {
         ...(guard ? { hooks: guard } : {}),
         material,
         parent: this,
         after: [...(files ? [files] : []), ...gates.before(service)],
       });
       containers.set(service.name, container);
-      const server = ground.server(service.server);
+      const server = target.server(service.server);
       gates.set(service.name, serviceReady(service, server, container, { parent: this }, data));
     };
     for (const service of services) start(service);
-    for (const named of wefe.rootOrganizations) this.#nameRoot(ground, named, gates, containers);
+    for (const named of wefe.rootOrganizations) this.#nameRoot(target, named, gates, containers);
     this.registerOutputs({});
     return {
       endpoints: {
@@ -104,7 +104,7 @@ export class WefeFederation extends pulumi.ComponentResource implements NetworkC
         ...Object.fromEntries(
           wefe.members.map(({ name, server }) => [
             name,
-            `http://${ground.server(server).forSteps.address}/portal/login`,
+            `http://${target.server(server).forSteps.address}/portal/login`,
           ]),
         ),
       },
@@ -113,18 +113,18 @@ export class WefeFederation extends pulumi.ComponentResource implements NetworkC
   }
 
   /** Returns the data guards by server. Each runs once per update. */
-  #dataGuards(ground: Ground, services: readonly PlannedService[]) {
+  #dataGuards(target: DeploymentTarget, services: readonly PlannedService[]) {
     return new Map(
       [...new Set(services.map(({ server }) => server))].flatMap((name) => {
         const own = services.filter(({ server }) => server === name);
-        const data = guardedData(own, ground.network);
-        return data ? [[name, dataGuard(`${name}-wefe-data-kept`, ground.server(name), data)] as const] : [];
+        const data = guardedData(own, target.network);
+        return data ? [[name, dataGuard(`${name}-wefe-data-kept`, target.server(name), data)] as const] : [];
       }),
     );
   }
 
   /** Deploys missing contracts for the union and manager services through the chain's console. */
-  #contracts(ground: Ground, { ready }: Offers): command.local.Command {
+  #contracts(target: DeploymentTarget, { ready }: Offers): command.local.Command {
     const plan = this.#plan;
     const console = plan.services.find(({ role }) => role === "fisco-console");
     if (!console) throw new Error("the union's contracts need the chain's console");
@@ -134,7 +134,7 @@ export class WefeFederation extends pulumi.ComponentResource implements NetworkC
         step: "fisco-contracts",
         spec: {
           step: "fisco-contracts",
-          server: ground.server(console.server).forSteps,
+          server: target.server(console.server).forSteps,
           container: console.container,
           contracts: unionContracts,
           version: contractVersion,
@@ -146,10 +146,10 @@ export class WefeFederation extends pulumi.ComponentResource implements NetworkC
 
   /** Sets the name of a member's IAM root organisation once IAM is ready (WeFe deployment manual, 7.5). */
   #nameRoot(
-    ground: Ground,
+    target: DeploymentTarget,
     { member, name, mysql, after }: WefeRootOrganization,
     gates: Gates,
-    containers: ReadonlyMap<string, Running>,
+    containers: ReadonlyMap<string, Workload>,
   ): void {
     const service = this.#service(mysql);
     step(
@@ -158,7 +158,7 @@ export class WefeFederation extends pulumi.ComponentResource implements NetworkC
         step: "wefe-root-organization",
         spec: {
           step: "wefe-root-organization",
-          server: ground.server(service.server).forSteps,
+          server: target.server(service.server).forSteps,
           container: service.container,
           name,
           id: containers.get(mysql)?.id,

@@ -4,7 +4,8 @@ import { milliseconds } from "../server-schema.js";
 /** Validity of leaf certificates. */
 export const certificates = z.strictObject({
   duration: milliseconds.prefault("8760h").meta({
-    description: "Validity period in whole hours. Changing it reissues all leaf certificates and restarts all nodes.",
+    description:
+      "Validity period in whole hours. Changing it reissues all leaf certificates and restarts all nodes.",
     examples: ["2160h"],
   }),
   renewBefore: milliseconds.optional().meta({

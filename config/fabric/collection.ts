@@ -35,9 +35,17 @@ export const collection = z.strictObject({
     .min(0)
     .max(int32)
     .optional()
-    .meta({ description: "Maximum number of other peers to which an endorser distributes the data. Default: 1." }),
-  memberOnlyRead: z.boolean().optional().meta({ description: "Allow only clients of member organisations to read." }),
-  memberOnlyWrite: z.boolean().optional().meta({ description: "Allow only clients of member organisations to write." }),
+    .meta({
+      description: "Maximum number of other peers to which an endorser distributes the data. Default: 1.",
+    }),
+  memberOnlyRead: z
+    .boolean()
+    .optional()
+    .meta({ description: "Allow only clients of member organisations to read." }),
+  memberOnlyWrite: z
+    .boolean()
+    .optional()
+    .meta({ description: "Allow only clients of member organisations to write." }),
   name: z
     .string()
     .regex(/^[A-Za-z0-9-][A-Za-z0-9_-]*$/, "letters, digits, - and _, not starting with _")
@@ -51,5 +59,8 @@ export const collection = z.strictObject({
     .min(0)
     .max(int32)
     .optional()
-    .meta({ description: "Minimum number of other peers that must receive the data before an endorser signs. Default: 0." }),
+    .meta({
+      description:
+        "Minimum number of other peers that must receive the data before an endorser signs. Default: 0.",
+    }),
 });

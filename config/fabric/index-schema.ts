@@ -10,7 +10,9 @@ export const index = z.strictObject({
     .string()
     .regex(/^[A-Za-z0-9][A-Za-z0-9_-]*$/, "letters, digits, - and _")
     .optional()
-    .meta({ description: "Design document name, as used in a query's `use_index`. Default: the index name." }),
+    .meta({
+      description: "Design document name, as used in a query's `use_index`. Default: the index name.",
+    }),
   collection: z
     .string()
     .min(1)

@@ -1,16 +1,18 @@
 import { z } from "zod";
 import { bytes, domain, milliseconds, name } from "../server-schema.js";
-import { mspId, numbered, placed } from "./words.js";
+import { mspId, numberedMemberSchema, placedNodeSchema } from "./common-schemas.js";
 
 /** Maximum of an unsigned 32-bit field, the type of the counts in a channel configuration. */
 const uint32 = 4_294_967_295;
 
 /** Broker IDs range from 1 to 255, which limits the replication factor. */
-const mostCopies = 255;
+const maxReplicas = 255;
 
 const batch = z
   .strictObject({
-    timeout: milliseconds.prefault("2s").meta({ description: "Maximum time to wait before cutting a block." }),
+    timeout: milliseconds
+      .prefault("2s")
+      .meta({ description: "Maximum time to wait before cutting a block." }),
     maxMessageCount: z
       .int()
       .min(1)
@@ -33,30 +35,35 @@ const organization = z
   })
   .meta({ description: "The organisation that runs the orderers." });
 
-const orderers = z.record(name, placed);
+const orderers = z.record(name, placedNodeSchema);
 
 const kafka = z.strictObject({
   type: z.literal("kafka").meta({ description: "Kafka-based ordering." }),
   organization,
   zookeeper: z
-    .record(name, numbered)
+    .record(name, numberedMemberSchema)
     .default({})
     .meta({ description: "ZooKeeper servers by name: 3, 5 or 7." }),
-  kafka: z.record(name, numbered).default({}).meta({ description: "Kafka brokers by name: at least 4." }),
+  kafka: z
+    .record(name, numberedMemberSchema)
+    .default({})
+    .meta({ description: "Kafka brokers by name: at least 4." }),
   orderers: orderers.meta({ description: "Orderers by name." }),
   batch,
   replicas: z
     .int()
     .min(1)
-    .max(mostCopies)
+    .max(maxReplicas)
     .default(3)
     .meta({ description: "Replication factor of each channel's topic (N in M < N < K)." }),
   minInSync: z
     .int()
     .min(1)
-    .max(mostCopies)
+    .max(maxReplicas)
     .default(2)
-    .meta({ description: "Minimum number of in-sync replicas that must acknowledge a block (M in M < N < K)." }),
+    .meta({
+      description: "Minimum number of in-sync replicas that must acknowledge a block (M in M < N < K).",
+    }),
   kafkaProperties: z
     .record(
       z.string().regex(/^[a-z][a-z0-9.]*$/, "a Kafka broker property, e.g. num.io.threads"),
@@ -83,10 +90,9 @@ const kafka = z.strictObject({
 /**
  * Settings shared by Raft and BFT. The ordering organisation is optional if all orderers belong to peer organisations.
  */
-const amongOrderers = {
+const consenterFields = {
   organization: organization.optional().meta({
-    description:
-      "Organisation that runs only orderers. Peer organisations declare their own `orderers`.",
+    description: "Organisation that runs only orderers. Peer organisations declare their own `orderers`.",
   }),
   orderers: orderers.default({}).meta({ description: "Orderers of the ordering organisation, by name." }),
   batch,
@@ -95,7 +101,9 @@ const amongOrderers = {
 /** Defaults and limits as in Fabric's own configtx.yaml and `orderer/consensus/etcdraft`. */
 const raftOptions = z
   .strictObject({
-    tickInterval: milliseconds.prefault("500ms").meta({ description: "Duration of a tick, the unit of `electionTick` and `heartbeatTick`." }),
+    tickInterval: milliseconds
+      .prefault("500ms")
+      .meta({ description: "Duration of a tick, the unit of `electionTick` and `heartbeatTick`." }),
     electionTick: z.int().min(2).max(uint32).default(10).meta({
       description:
         "Ticks without a message from the leader before an election starts. Must exceed `heartbeatTick`; 10 times its value is recommended.",
@@ -122,7 +130,7 @@ const raftOptions = z
 
 const raft = z.strictObject({
   type: z.literal("etcdraft").meta({ description: "Raft-based ordering." }),
-  ...amongOrderers,
+  ...consenterFields,
   options: raftOptions,
 });
 
@@ -139,7 +147,8 @@ const bftOptions = z
       .prefault("3m")
       .meta({ description: "Time after the view change request before the orderer drops the transaction." }),
     requestPoolSize: z.int().min(1).max(uint32).default(100_000).meta({
-      description: "Maximum number of pending transactions per orderer. At least twice `batch.maxMessageCount`.",
+      description:
+        "Maximum number of pending transactions per orderer. At least twice `batch.maxMessageCount`.",
     }),
     viewChangeResendInterval: milliseconds
       .prefault("5s")
@@ -175,7 +184,7 @@ const bft = z.strictObject({
     description:
       "Byzantine fault tolerant ordering: fewer than a third of the orderers may be faulty. Requires Fabric 3.1. Blocks are cut by `batch.timeout`, `maxMessageCount` or `absoluteMaxBytes`; `preferredMaxBytes` has no effect.",
   }),
-  ...amongOrderers,
+  ...consenterFields,
   options: bftOptions,
 });
 

@@ -3,21 +3,26 @@ import { imageReference } from "../images-schema.js";
 import { bytes, domain, name, port } from "../server-schema.js";
 import { certificates, revocation } from "./certificates.js";
 import { collection } from "./collection.js";
+import { mspId, placedNodeSchema } from "./common-schemas.js";
 import { index } from "./index-schema.js";
 import { ordering } from "./ordering.js";
-import { mspId, placed } from "./words.js";
 
 /** An organisation that runs peers. */
 export const organization = z.strictObject({
   mspId: mspId
     .optional()
-    .meta({ description: "Membership service provider (MSP) ID. Default: the organisation name followed by MSP." }),
+    .meta({
+      description: "Membership service provider (MSP) ID. Default: the organisation name followed by MSP.",
+    }),
   domain: domain.meta({ description: "Domain of the peers. The host name of peer0 is peer0.<domain>." }),
-  peers: z.record(name, placed).default({}).meta({ description: "Peers by name." }),
+  peers: z.record(name, placedNodeSchema).default({}).meta({ description: "Peers by name." }),
   orderers: z
-    .record(name, placed)
+    .record(name, placedNodeSchema)
     .default({})
-    .meta({ description: "Orderers run by this organisation, by name, in addition to those of the ordering organisation." }),
+    .meta({
+      description:
+        "Orderers run by this organisation, by name, in addition to those of the ordering organisation.",
+    }),
   anchors: z
     .array(name)
     .default([])
@@ -28,14 +33,20 @@ export const organization = z.strictObject({
   users: z
     .array(name)
     .default(["User1"])
-    .meta({ description: "Client identities in addition to Admin. Revoke a user before you remove or rename it." }),
+    .meta({
+      description: "Client identities in addition to Admin. Revoke a user before you remove or rename it.",
+    }),
   foreign: z
     .strictObject({
-      bundle: z.string().min(1).meta({ description: "File with the organisation's MSP certificates and endpoints." }),
+      bundle: z
+        .string()
+        .min(1)
+        .meta({ description: "File with the organisation's MSP certificates and endpoints." }),
     })
     .optional()
     .meta({
-      description: "An externally operated organisation, defined only by its public bundle. Not implemented yet.",
+      description:
+        "An externally operated organisation, defined only by its public bundle. Not implemented yet.",
     }),
 });
 
@@ -44,10 +55,7 @@ const call = z.strictObject({
     .string()
     .min(1)
     .meta({ description: "Chaincode function to call.", examples: ["query"] }),
-  args: z
-    .array(z.string())
-    .default([])
-    .meta({ description: "Arguments, as strings. Quote numbers." }),
+  args: z.array(z.string()).default([]).meta({ description: "Arguments, as strings. Quote numbers." }),
 });
 
 /** A chaincode that runs as a service next to each peer of the channel's organisations. */
@@ -63,7 +71,9 @@ export const chaincode = z.strictObject({
     .int()
     .min(1)
     .default(1)
-    .meta({ description: "Sequence number of the chaincode definition. Increment it for each new definition." }),
+    .meta({
+      description: "Sequence number of the chaincode definition. Increment it for each new definition.",
+    }),
   policy: z
     .string()
     .min(1)
@@ -77,7 +87,10 @@ export const chaincode = z.strictObject({
     .meta({ description: "Function invoked once after the first commit, e.g. to set initial values." }),
   check: call
     .optional()
-    .meta({ description: "Read-only query that must return the same result on every organisation's peers after `up`." }),
+    .meta({
+      description:
+        "Read-only query that must return the same result on every organisation's peers after `up`.",
+    }),
   collections: z.array(collection).default([]).meta({
     description: "Private data collections, in the format of Fabric's collections file.",
   }),
@@ -92,7 +105,10 @@ export const chaincode = z.strictObject({
       examples: [{ byOwner: { fields: ["docType", "owner"] } }],
     }),
   env: z
-    .record(z.string().regex(/^[A-Za-z_][A-Za-z0-9_]*$/, "letters, digits and _, not starting with a digit"), z.string())
+    .record(
+      z.string().regex(/^[A-Za-z_][A-Za-z0-9_]*$/, "letters, digits and _, not starting with a digit"),
+      z.string(),
+    )
     .default({})
     .meta({
       description: "Environment variables, as strings. They appear in plans, so do not include secrets.",
@@ -173,7 +189,10 @@ export const fabric = z.strictObject({
     .record(
       z
         .string()
-        .regex(/^[a-z][a-z0-9.-]{0,248}$/, "lower-case letters, digits, dots and hyphens, starting with a letter"),
+        .regex(
+          /^[a-z][a-z0-9.-]{0,248}$/,
+          "lower-case letters, digits, dots and hyphens, starting with a letter",
+        ),
       channel,
     )
     .default({})

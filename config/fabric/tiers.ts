@@ -12,8 +12,10 @@ const GiB = 1024;
  * - a year at 1 tx/s: 150 GiB at 5 KiB per transaction, with a quarter of the disk left free.
  */
 
-const professional = "Huawei BCS user guide, tables 1-1 and 2-4: 3 orderers and 4 peers on 4 vCPUs, 8 GB and 510 GB of disk";
-const enterprise = "Huawei BCS user guide, tables 1-1 and 2-4: 4 orderers and 10 peers on 8 vCPUs, 16 GB and 510 GB of disk";
+const professional =
+  "Huawei BCS user guide, tables 1-1 and 2-4: 3 orderers and 4 peers on 4 vCPUs, 8 GB and 510 GB of disk";
+const enterprise =
+  "Huawei BCS user guide, tables 1-1 and 2-4: 4 orderers and 10 peers on 8 vCPUs, 16 GB and 510 GB of disk";
 
 /** Resource limits of the Fabric roles by tier. */
 export const fabricTiers = {
@@ -76,7 +78,12 @@ export const fabricTiers = {
       diskMiB: 50 * GiB,
       source: "Fabric deployment guide: three times an orderer; a quarter of the production disk",
     },
-    chaincode: { cpus: 0.25, memoryMiB: 256, diskMiB: 1 * GiB, source: "estimate: 20 times the measured 13 MB" },
+    chaincode: {
+      cpus: 0.25,
+      memoryMiB: 256,
+      diskMiB: 1 * GiB,
+      source: "estimate: 20 times the measured 13 MB",
+    },
   },
   production: {
     zookeeper: {
@@ -91,7 +98,8 @@ export const fabricTiers = {
       memoryMiB: 6 * GiB,
       heapMiB: 2 * GiB,
       diskMiB: 200 * GiB,
-      source: "Fabric kafka.rst: -Xmx1G or more for 10 MiB messages; twice the heap for page cache; a year at 1 tx/s",
+      source:
+        "Fabric kafka.rst: -Xmx1G or more for 10 MiB messages; twice the heap for page cache; a year at 1 tx/s",
     },
     orderer: {
       cpus: 1,

@@ -18,7 +18,8 @@ const node = z
     z.strictObject({
       server: name.meta({ description: "Server that runs the node. Immutable once the node has data." }),
       p2pPort: port.optional().meta({
-        description: "P2P port for connections between nodes. Default: 30300, or the next free port on the server.",
+        description:
+          "P2P port for connections between nodes. Default: 30300, or the next free port on the server.",
       }),
       channelPort: nodePort("TLS port for SDKs and the console.", 20200),
       rpcPort: nodePort("JSON-RPC port on loopback.", 8545),
@@ -49,12 +50,12 @@ const logs = z
 
 const genesis = z
   .strictObject({
-    maxTransactions: z.int().min(1).default(1000).meta({ description: "Maximum number of transactions in a block." }),
-    gasLimit: z
+    maxTransactions: z
       .int()
-      .min(100_000)
-      .default(300_000_000)
-      .meta({ description: "Gas limit per transaction." }),
+      .min(1)
+      .default(1000)
+      .meta({ description: "Maximum number of transactions in a block." }),
+    gasLimit: z.int().min(100_000).default(300_000_000).meta({ description: "Gas limit per transaction." }),
     timeout: milliseconds
       .refine((time) => time >= 3000 && time % 1000 === 0, "whole seconds, 3s or more")
       .prefault("3s")
@@ -70,12 +71,19 @@ export const fisco = z.strictObject({
     .regex(/^\d+\.\d+\.\d+$/, 'a three-part version, e.g. "2.9.1"')
     .meta({ description: "Node version. 2.9.0 and 2.9.1 are supported.", examples: ["2.9.1"] }),
   chainId: z.int().min(1).max(2_147_483_647).default(1).meta({ description: "Chain ID. Immutable." }),
-  groupId: z.int().min(1).max(32_767).default(1).meta({ description: "ID of the chain's only group. Immutable." }),
+  groupId: z
+    .int()
+    .min(1)
+    .max(32_767)
+    .default(1)
+    .meta({ description: "ID of the chain's only group. Immutable." }),
   agencies: z.record(name, agency).meta({ description: "Agencies by name, each with its nodes." }),
   console: z
     .strictObject({
       server: name.meta({ description: "Server that runs the console." }),
-      agency: name.meta({ description: "Agency that issues the console's SDK certificate and whose nodes it connects to." }),
+      agency: name.meta({
+        description: "Agency that issues the console's SDK certificate and whose nodes it connects to.",
+      }),
     })
     .optional()
     .meta({ description: "The FISCO BCOS console, available to users logged in to its server." }),

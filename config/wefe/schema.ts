@@ -14,17 +14,19 @@ const archive = z.strictObject({
     .string()
     .min(1)
     .meta({
-      description: "Path of a `docker save` archive with one or more images, relative to the project directory.",
+      description:
+        "Path of a `docker save` archive with one or more images, relative to the project directory.",
       examples: ["vendor/allImages.tar"],
     }),
   sha256: sha256.optional().meta({
     ...sha256.meta(),
-    description: "SHA-256 checksum of the archive. A mismatch is an error. Default: its entry in `checksums`.",
+    description:
+      "SHA-256 checksum of the archive. A mismatch is an error. Default: its entry in `checksums`.",
   }),
 });
 
 /** Compose keys that can give a container control of its host. */
-export const rightsKeys = [
+export const privilegeKeys = [
   "privileged",
   "cap_add",
   "devices",
@@ -40,7 +42,8 @@ export const wefePackage = z.strictObject({
     .string()
     .min(1)
     .meta({
-      description: "Path of the vendor's deployment package (a tar file or directory), relative to the project directory.",
+      description:
+        "Path of the vendor's deployment package (a tar file or directory), relative to the project directory.",
       examples: ["vendor/wefe-deploy-v3.8.6.tar"],
     }),
   sha256: sha256.optional().meta({
@@ -65,7 +68,7 @@ export const wefePackage = z.strictObject({
     .prefault({})
     .meta({ description: "The vendor's image archives by architecture, e.g. allImages.tar." }),
   rights: z
-    .partialRecord(z.enum(rightsKeys), z.array(z.string().min(1)))
+    .partialRecord(z.enum(privilegeKeys), z.array(z.string().min(1)))
     .default({})
     .meta({
       description:
@@ -85,7 +88,9 @@ const tier = sideTier.optional().meta({
 /** The union, either deployed by this stack or external. */
 export const union = z
   .strictObject({
-    server: name.optional().meta({ description: "Server that runs the union. Set either `server` or `url`." }),
+    server: name
+      .optional()
+      .meta({ description: "Server that runs the union. Set either `server` or `url`." }),
     url: z
       .string()
       .regex(/^https?:\/\/[A-Za-z0-9.:[\]-]+(\/[A-Za-z0-9._~/-]*)?\/$/, "http://host:port/union-service/")

@@ -1,4 +1,4 @@
-import type { CommonTier } from "../words.js";
+import type { CommonTier } from "../enums.js";
 
 /** One side of a federation. WeFe's hardware table has a row for each. */
 export type WefeSide = "union" | "member";
@@ -109,10 +109,10 @@ const optionalShare: Share = {
 const chainShare = 2.5;
 
 /** Minimum memory of a node in MiB (hardware_requirements.md of FISCO BCOS 2.x). */
-const leastNodeMiB = GiB;
+const minNodeMiB = GiB;
 
 /** Returns the union's memory in MiB that is left for the chain nodes, the console and the registry. */
-export function roomBesideUnion(tier: CommonTier): number {
+export function unionSpareMemoryMiB(tier: CommonTier): number {
   const taken = Object.values(shares.union).reduce((sum, { memory }) => sum + memory, systemShare);
   return (hardware[tier].union.memoryMiB * (16 - taken)) / 16;
 }
@@ -124,7 +124,7 @@ export function roomBesideUnion(tier: CommonTier): number {
  */
 export function chainNodeMiB(tier: CommonTier, nodes: number): number {
   const each = (hardware[tier].union.memoryMiB * chainShare) / 16 / nodes;
-  return Math.max(leastNodeMiB, Math.floor(each / 64) * 64);
+  return Math.max(minNodeMiB, Math.floor(each / 64) * 64);
 }
 
 /** Limits of one vendor service's container. */

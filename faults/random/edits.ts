@@ -1,5 +1,5 @@
 import { batchChanged } from "../changes.js";
-import { type Edit, mychannelOf, organizationOf, otherLogLevel } from "../edits.js";
+import { changeOrdererLogLevel, type Edit, mychannelOf, organizationOf } from "../edits.js";
 
 /** A valid edit that can be applied and reverted at any time. */
 export interface ReversibleEdit {
@@ -36,7 +36,7 @@ export function validEdits(consensus: string, hosts: readonly string[]): Record<
     },
   };
   return {
-    "orderers' log level": { rolls: "orderers", edit: () => otherLogLevel },
+    "orderers' log level": { rolls: "orderers", edit: () => changeOrdererLogLevel },
     "peers' log level": {
       rolls: "peers-Org5",
       edit: () => (config) => {

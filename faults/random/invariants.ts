@@ -1,10 +1,10 @@
 import type { Operations } from "../../steps/fabric/specs.js";
 import { onHosts } from "../../test/e2e/support/hosts.js";
-import { GatewayPeer, type Person, peersOf } from "../../test/load/gateway-peer.js";
+import { GatewayPeer, peersOf, type UserCredentials } from "../../test/load/gateway-peer.js";
 import { readBlock } from "../../topology/fabric/blocks/index.js";
 import type { Plan } from "../../topology/model/plan.js";
-import type { Bed } from "../bed.js";
-import { atEachOrderer, given } from "../orderers.js";
+import { queryEachOrderer, requireBlock } from "../orderers.js";
+import type { TestEnvironment } from "../test-environment.js";
 import { quorumLosses, type RequiredMembers } from "./quorum-history.js";
 
 /** Returns the minimum number of running members for each quorum that has a spare member. */
@@ -19,13 +19,13 @@ export function requiredMembers({ quorums }: Plan): RequiredMembers[] {
 }
 
 /** Runs commands of the product. @throws Error if they took a working quorum down, even briefly */
-export async function keepingQuorums(
-  bed: Bed,
+export async function assertQuorumsPreserved(
+  testEnv: TestEnvironment,
   quorums: readonly RequiredMembers[],
   commands: () => Promise<void>,
 ): Promise<void> {
   const since = Date.now() / 1000;
-  const running = Object.entries(await bed.containers()).flatMap(([name, { status }]) =>
+  const running = Object.entries(await testEnv.containers()).flatMap(([name, { status }]) =>
     status === "running" ? [name] : [],
   );
   await commands();
@@ -33,7 +33,7 @@ export async function keepingQuorums(
   const format = "{{.TimeNano}} {{.Action}} {{.Actor.Attributes.name}}";
   const printed = await onHosts(
     `docker events --since ${since} --until ${Date.now() / 1000} ${filters} --format '${format}'`,
-    bed.hosts,
+    testEnv.hosts,
   );
   const events = [
     ...Object.values(printed)
@@ -42,14 +42,14 @@ export async function keepingQuorums(
   ].map(([, time, action = "", container = ""]) => ({
     timeMs: Number(time) / 1e6,
     action,
-    member: container.replace(`${bed.stack.name}-`, ""),
+    member: container.replace(`${testEnv.stack.name}-`, ""),
   }));
   const losses = quorumLosses(quorums, running, events);
   if (losses.length > 0) throw new Error(`a working quorum was taken down: ${losses.join("; ")}`);
 }
 
 /** Returns an organisation's user with its current key. */
-export function userOf({ organizations }: Operations, organization: string, user: string): Person {
+export function userOf({ organizations }: Operations, organization: string, user: string): UserCredentials {
   const found = organizations.find(({ name }) => name === organization);
   const identity = found?.identities[user];
   if (!found || !identity) throw new Error(`${organization} has no user ${user}`);
@@ -57,9 +57,9 @@ export function userOf({ organizations }: Operations, organization: string, user
 }
 
 /** Reads a block from every peer. @returns `hash HASH` or the error, by peer */
-function blockAtPeers(
+function readBlockFromPeers(
   { organizations }: Operations,
-  user: Person,
+  user: UserCredentials,
   number: number,
 ): Promise<[string, string][]> {
   return Promise.all(
@@ -79,30 +79,37 @@ function blockAtPeers(
 }
 
 /** @throws Error unless every peer denies each of these users access */
-export async function requireRevoked(operations: Operations, users: readonly Person[]): Promise<void> {
+export async function requireRevoked(
+  operations: Operations,
+  users: readonly UserCredentials[],
+): Promise<void> {
   for (const user of users)
-    for (const [peer, result] of await blockAtPeers(operations, user, 0))
+    for (const [peer, result] of await readBlockFromPeers(operations, user, 0))
       if (!result.includes("access denied"))
         throw new Error(`${peer} does not reject a revoked user of ${user.mspId}: ${result}`);
 }
 
 /** Returns the number of the newest block that every orderer has. */
-export async function commonBlock(bed: Bed): Promise<number> {
-  const newest = await atEachOrderer(
-    bed,
-    async (client) => readBlock(given(await client.block("mychannel", "newest"))).number,
+export async function commonBlock(testEnv: TestEnvironment): Promise<number> {
+  const newest = await queryEachOrderer(
+    testEnv,
+    async (client) => readBlock(requireBlock(await client.block("mychannel", "newest"))).number,
   );
   return Math.min(...newest.values());
 }
 
 /** @throws Error unless all orderers and peers have the same hash for this block, and so for all before it */
-export async function requireEqualHashes(bed: Bed, operations: Operations, number: number): Promise<void> {
+export async function requireEqualHashes(
+  testEnv: TestEnvironment,
+  operations: Operations,
+  number: number,
+): Promise<void> {
   const hashes = new Map([
-    ...(await atEachOrderer(
-      bed,
-      async (client) => `hash ${readBlock(given(await client.block("mychannel", number))).hash}`,
+    ...(await queryEachOrderer(
+      testEnv,
+      async (client) => `hash ${readBlock(requireBlock(await client.block("mychannel", number))).hash}`,
     )),
-    ...(await blockAtPeers(operations, userOf(operations, "Org1", "User1"), number)),
+    ...(await readBlockFromPeers(operations, userOf(operations, "Org1", "User1"), number)),
   ]);
   if (new Set(hashes.values()).size > 1)
     throw new Error(`block ${number} differs: ${JSON.stringify([...hashes])}`);

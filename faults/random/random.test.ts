@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { chanceOf } from "../chance.js";
+import { seededRandom } from "../seeded-random.js";
 import { quorumLosses } from "./quorum-history.js";
 import { drawSteps } from "./schedule.js";
 
@@ -13,8 +13,8 @@ const choices = {
 test("a seed gives the same steps, also in a shorter run, and every run ends with healing", () => {
   fc.assert(
     fc.property(fc.nat(), (seed) => {
-      const long = drawSteps(chanceOf(seed), 30, choices);
-      expect(drawSteps(chanceOf(seed), 10, choices)).toEqual([...long.slice(0, 9), { op: "heal" }]);
+      const long = drawSteps(seededRandom(seed), 30, choices);
+      expect(drawSteps(seededRandom(seed), 10, choices)).toEqual([...long.slice(0, 9), { op: "heal" }]);
     }),
   );
 });
@@ -23,7 +23,7 @@ test("no quorum gets a second fault before it is healed", () => {
   fc.assert(
     fc.property(fc.nat(), (seed) => {
       const faulty = new Set<string>();
-      for (const step of drawSteps(chanceOf(seed), 40, choices)) {
+      for (const step of drawSteps(seededRandom(seed), 40, choices)) {
         if (step.op === "heal") faulty.clear();
         if (step.op !== "fault") continue;
         expect(faulty).not.toContain(step.member.charAt(0));
@@ -40,12 +40,15 @@ test.each([
   { before: "bc", events: "kill a", losses: 0 },
   { before: "bc", events: "die b", losses: 0 },
   { before: "abc", events: "die a, kill b", losses: 1 },
-])("with $before running, $events causes $losses quorum losses by a command", ({ before, events, losses }) => {
-  const history = events.split(", ").map((event, timeMs) => {
-    const [action = "", member = ""] = event.split(" ");
-    return { timeMs, action, member };
-  });
-  expect(quorumLosses([{ name: "q", members: [..."abc"], needed: 2 }], [...before], history)).toHaveLength(
-    losses,
-  );
-});
+])(
+  "with $before running, $events causes $losses quorum losses by a command",
+  ({ before, events, losses }) => {
+    const history = events.split(", ").map((event, timeMs) => {
+      const [action = "", member = ""] = event.split(" ");
+      return { timeMs, action, member };
+    });
+    expect(quorumLosses([{ name: "q", members: [..."abc"], needed: 2 }], [...before], history)).toHaveLength(
+      losses,
+    );
+  },
+);

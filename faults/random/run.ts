@@ -2,26 +2,26 @@ import { X509Certificate } from "node:crypto";
 import { setTimeout as pause } from "node:timers/promises";
 import type { Revocation } from "../../config/fabric/certificates.js";
 import { messageOf } from "../../hosts/ssh/errors.js";
-import { fabricImagesWith } from "../../lab/images/build.js";
-import { revealed } from "../../ops/revealed.js";
+import { buildFabricImageSet } from "../../lab/images/build.js";
 import { nameIn, type StateExport } from "../../ops/state.js";
-import { changed, onHost } from "../../test/e2e/support/hosts.js";
-import type { Person } from "../../test/load/gateway-peer.js";
+import { revealSecrets } from "../../ops/state-secrets.js";
+import { changedContainers, onHost } from "../../test/e2e/support/hosts.js";
+import type { UserCredentials } from "../../test/load/gateway-peer.js";
 import type { Load } from "../../test/load/load.js";
 import { editMsp } from "../../topology/fabric/blocks/testing/edits.js";
 import { issueCrl } from "../../topology/fabric/pki/crl.js";
-import type { Bed } from "../bed.js";
-import type { BedName } from "../beds.js";
-import { changing, cutUp } from "../cut-run.js";
 import { type Edit, organizationOf, useArchives } from "../edits.js";
-import { leadingOrderer, quorumOf, updateByHand } from "../orderers.js";
-import type { Trial } from "../trial.js";
+import type { EnvironmentName } from "../environments.js";
+import { changingResource, interruptUp } from "../interrupt.js";
+import { findOrdererLeader, quorumOf, updateChannelManually } from "../orderers.js";
+import type { Scenario } from "../scenario.js";
+import type { TestEnvironment } from "../test-environment.js";
 import { crashingImage } from "../trials/reverted.js";
 import { underLoad } from "../under-load.js";
 import { mistakes, type ReversibleEdit, validEdits } from "./edits.js";
 import {
+  assertQuorumsPreserved,
   commonBlock,
-  keepingQuorums,
   requiredMembers,
   requireEqualHashes,
   requireRevoked,
@@ -37,24 +37,24 @@ const waitedSeconds = (line: string) => Number(/waiting.*since (\d+) s/.exec(lin
 
 /** Runs steps on a network and checks the invariants after each. */
 class Run {
-  readonly #bed: Bed;
+  readonly #testEnv: TestEnvironment;
   readonly #load: Load;
   readonly #quorums: readonly RequiredMembers[];
   readonly #edits: Readonly<Record<string, ReversibleEdit>>;
   readonly #applied = new Map<string, Edit>();
   /** Persistent faults by member. */
   readonly #faults = new Map<string, Fault>();
-  readonly #revoked: Person[];
+  readonly #revoked: UserCredentials[];
   /** Removed from the stack file once applied. The removal must not undo the revocation. */
   #revocation: Revocation[] | undefined;
   #converged = true;
 
   constructor(
-    bed: Bed,
+    testEnv: TestEnvironment,
     load: Load,
-    network: { quorums: RequiredMembers[]; edits: Record<string, ReversibleEdit>; revoked: Person },
+    network: { quorums: RequiredMembers[]; edits: Record<string, ReversibleEdit>; revoked: UserCredentials },
   ) {
-    this.#bed = bed;
+    this.#testEnv = testEnv;
     this.#load = load;
     this.#quorums = network.quorums;
     this.#edits = network.edits;
@@ -62,17 +62,17 @@ class Run {
   }
 
   /** @returns a short description of the outcome. @throws Error if an invariant is violated */
-  async take(step: Step, id: number): Promise<string> {
+  async runStep(step: Step, id: number): Promise<string> {
     if (step.op === "fault") return this.#inject(step.fault, step.member);
     if (step.op === "heal") await this.#undoFaults();
     const survivor = step.op === "lose quorum" ? await this.#loseQuorum() : undefined;
     let outcome = "";
-    await keepingQuorums(this.#bed, this.#quorums, async () => {
+    await assertQuorumsPreserved(this.#testEnv, this.#quorums, async () => {
       outcome = await (step.op === "lose quorum" ? this.#recover(survivor) : this.#act(step, id));
     });
     if (this.#healthy && step.op !== "mistake") {
-      await this.#load.commits(5, 180);
-      await requireRevoked(await this.#bed.operations(), this.#revoked);
+      await this.#load.waitForCommits(5, 180);
+      await requireRevoked(await this.#testEnv.operations(), this.#revoked);
     }
     return outcome;
   }
@@ -105,7 +105,7 @@ class Run {
   }
 
   #write(mistake?: Edit): Promise<void> {
-    return this.#bed.configure((config) => {
+    return this.#testEnv.configure((config) => {
       for (const edit of this.#applied.values()) edit(config);
       if (this.#revocation) config["consortium:fabric"].revoked = this.#revocation;
       mistake?.(config);
@@ -121,9 +121,9 @@ class Run {
     const when = (line: string) =>
       (at === "first member"
         ? /in-sync updated/.test(line)
-        : operations.add(changing(line)).size - 1 === at) ||
+        : operations.add(changingResource(line)).size - 1 === at) ||
       (this.#faults.size > 0 && waitedSeconds(line) >= 15);
-    const run = await cutUp(this.#bed.stack, { how, delayMs, when }, ...args);
+    const run = await interruptUp(this.#testEnv.stack, { how, delayMs, when }, ...args);
     this.#converged = run.code === 0;
     if (run.code === 0) {
       this.#revocation = undefined;
@@ -131,16 +131,16 @@ class Run {
     }
     if (run.at === undefined && mustSucceed) throw new Error(`pulumi up failed:\n${run.text.slice(-3000)}`);
     if (run.at === undefined) return "failed";
-    if (how === "kill") await this.#bed.stack.consortium("repair", "--yes");
+    if (how === "kill") await this.#testEnv.stack.consortium("repair", "--yes");
     return `interrupted at ${run.at.slice(0, 200)}`;
   }
 
   async #mistype(name: string): Promise<string> {
-    const before = await this.#bed.containers();
+    const before = await this.#testEnv.containers();
     await this.#write(mistakes[name]);
-    const refusal = await this.#bed.refusal("up", "--yes", "--skip-preview");
+    const refusal = await this.#testEnv.pulumiError("up", "--yes", "--skip-preview");
     await this.#write();
-    const replaced = changed(before, await this.#bed.containers());
+    const replaced = changedContainers(before, await this.#testEnv.containers());
     if (refusal === "" || replaced.length > 0 || / deleted /.test(refusal))
       throw new Error(
         `the mistake was not refused before any change (${replaced.join(", ")}):\n${refusal.slice(-2000)}`,
@@ -149,19 +149,19 @@ class Run {
   }
 
   async #rollBack(image: string): Promise<string> {
-    const archives = await fabricImagesWith(`crashing-${image}`, [crashingImage(image)], () => {});
+    const archives = await buildFabricImageSet(`crashing-${image}`, [crashingImage(image)], () => {});
     await this.#write((config) => useArchives(config, archives));
     const when = (line: string) => waitedSeconds(line) >= 15;
-    const { code } = await cutUp(this.#bed.stack, { how: "ctrl-c", delayMs: 0, when });
+    const { code } = await interruptUp(this.#testEnv.stack, { how: "ctrl-c", delayMs: 0, when });
     if (code === 0) throw new Error(`a build of ${image} that exits at start was applied`);
-    await this.#load.commits(5, 60);
+    await this.#load.waitForCommits(5, 60);
     return `failed; rollback ${await this.#up()}`;
   }
 
   async #revoke(): Promise<string> {
     if (!this.#revocation) {
-      this.#revoked.push(userOf(await this.#bed.operations(), "Org5", "Eve"));
-      const report = await this.#bed.stack.consortium<{ revoked: Revocation[] }>(
+      this.#revoked.push(userOf(await this.#testEnv.operations(), "Org5", "Eve"));
+      const report = await this.#testEnv.stack.consortium<{ revoked: Revocation[] }>(
         "certs",
         "revoke",
         "Eve@org5.example.com",
@@ -174,8 +174,8 @@ class Run {
 
   async #command(command: string, member: string): Promise<string> {
     if (command === "up --replace")
-      return this.#up(undefined, "--replace", `**::${(await this.#bed.service(member)).container}`);
-    const { code, stdout, stderr } = await this.#bed.stack.ask(command, member, "--yes");
+      return this.#up(undefined, "--replace", `**::${(await this.#testEnv.service(member)).container}`);
+    const { code, stdout, stderr } = await this.#testEnv.stack.tryConsortium(command, member, "--yes");
     if (code !== 0 && this.#healthy)
       throw new Error(`${command} failed on a healthy network:\n${stdout}${stderr}`);
     if (code === 0 && command === "stop" && !this.#faults.has(member)) this.#faults.set(member, "stop");
@@ -183,20 +183,20 @@ class Run {
   }
 
   async #inject(fault: Fault, member: string): Promise<string> {
-    const bed = this.#bed;
-    const containers = await bed.containers();
+    const testEnv = this.#testEnv;
+    const containers = await testEnv.containers();
     const { members = [] } = this.#quorums.find((quorum) => quorum.members.includes(member)) ?? {};
     if (members.some((name) => containers[name]?.status !== "running"))
       return "skipped: a member is down already";
-    const service = await bed.service(member);
+    const service = await testEnv.service(member);
     if (fault === "crash") {
-      await bed.kill(service);
+      await testEnv.kill(service);
       await pause(2000);
-      if (this.#healthy) await bed.whole();
+      if (this.#healthy) await testEnv.waitUntilHealthy();
       return "done";
     }
     this.#faults.set(member, fault);
-    if (fault === "lose disk") await bed.loseDisk(member);
+    if (fault === "lose disk") await testEnv.loseDisk(member);
     else
       await onHost(
         service.server,
@@ -208,43 +208,45 @@ class Run {
   /** All orderers but the leader lose their disks. @returns the leader; undefined if the network is not healthy */
   async #loseQuorum(): Promise<string | undefined> {
     if (!this.#healthy) return undefined;
-    const bed = this.#bed;
-    const leader = await leadingOrderer(bed);
-    const followers = quorumOf(await bed.plan(), "orderers").members.filter(({ name }) => name !== leader);
-    await Promise.all(followers.map(({ name }) => bed.loseDisk(name)));
+    const testEnv = this.#testEnv;
+    const leader = await findOrdererLeader(testEnv);
+    const followers = quorumOf(await testEnv.plan(), "orderers").members.filter(
+      ({ name }) => name !== leader,
+    );
+    await Promise.all(followers.map(({ name }) => testEnv.loseDisk(name)));
     return leader;
   }
 
   async #recover(survivor: string | undefined): Promise<string> {
     if (survivor === undefined) return "skipped: the network is not healthy";
-    await this.#bed.stack.consortium("recover-quorum", "--from", survivor, "--yes");
+    await this.#testEnv.stack.consortium("recover-quorum", "--from", survivor, "--yes");
     return `recovered from ${survivor}`;
   }
 
   async #undoFaults(): Promise<void> {
-    for (const [member, { host, id, status }] of Object.entries(await this.#bed.containers()))
+    for (const [member, { host, id, status }] of Object.entries(await this.#testEnv.containers()))
       if (this.#faults.has(member) && status !== "running")
         await onHost(host, `docker ${status === "paused" ? "unpause" : "start"} ${id}`);
   }
 
   async #heal(): Promise<string> {
-    const bed = this.#bed;
+    const testEnv = this.#testEnv;
     const [lost] = [...this.#faults].find(([, fault]) => fault === "lose disk") ?? [];
     await this.#write();
-    if (lost === undefined) await bed.up("--refresh");
-    else await bed.stack.consortium("replace", lost, "--yes");
+    if (lost === undefined) await testEnv.up("--refresh");
+    else await testEnv.stack.consortium("replace", lost, "--yes");
     this.#faults.clear();
     this.#converged = true;
     this.#revocation = undefined;
-    await bed.whole();
-    const block = await commonBlock(bed);
-    await bed.up("--expect-no-changes");
-    await this.#load.commits(5, 180);
-    const operations = await bed.operations();
+    await testEnv.waitUntilHealthy();
+    const block = await commonBlock(testEnv);
+    await testEnv.up("--expect-no-changes");
+    await this.#load.waitForCommits(5, 180);
+    const operations = await testEnv.operations();
     // A peer that was down may take a while to reconnect to an orderer.
     for (const deadline = Date.now() + 120_000; ; await pause(5000))
       try {
-        await requireEqualHashes(bed, operations, block);
+        await requireEqualHashes(testEnv, operations, block);
         return `converged, 0 changes, block ${block} equal`;
       } catch (error) {
         if (Date.now() > deadline) throw error;
@@ -253,25 +255,31 @@ class Run {
 }
 
 /** Revokes Eve of Org1 in the channel only, without recording it in the stack. */
-async function revokeByHand(bed: Bed): Promise<Person> {
-  const user = userOf(await bed.operations(), "Org1", "Eve");
-  const { stdout } = await bed.stack.silently("stack", "export", "--show-secrets", "--stack", bed.stack.name);
+async function revokeManually(testEnv: TestEnvironment): Promise<UserCredentials> {
+  const user = userOf(await testEnv.operations(), "Org1", "Eve");
+  const { stdout } = await testEnv.stack.pulumiUnlogged(
+    "stack",
+    "export",
+    "--show-secrets",
+    "--stack",
+    testEnv.stack.name,
+  );
   const ca = (JSON.parse(stdout) as StateExport).deployment?.resources?.find(
     ({ urn }) => nameIn(urn) === "Org1-ca-cert",
   );
   const serials = [new X509Certificate(user.certificate).serialNumber.toLowerCase()];
   const crl = issueCrl(
-    { certificate: String(ca?.outputs?.certPem), key: String(revealed(ca?.inputs?.privateKeyPem)) },
+    { certificate: String(ca?.outputs?.certPem), key: String(revealSecrets(ca?.inputs?.privateKeyPem)) },
     [{ identity: "Eve", key: "", date: new Date().toISOString(), serials }],
   );
-  await updateByHand(
-    bed,
+  await updateChannelManually(
+    testEnv,
     editMsp((msp) => msp.addRevocationList(Buffer.from(crl))),
   );
   return user;
 }
 
-function randomised(on: BedName): Trial {
+function randomised(on: EnvironmentName): Scenario {
   const name = `random-${on}`;
   return {
     name,
@@ -280,18 +288,18 @@ function randomised(on: BedName): Trial {
     holds:
       "nothing is lost, block hashes are equal, no command takes a quorum down, revocations stay, and up converges",
     starts: "nothing",
-    bed: on,
+    testEnv: on,
     async run(stage) {
-      const { bed, findings, chance, seed } = stage;
-      await bed.nothing();
-      await bed.change((config) => {
+      const { testEnv, findings, chance, seed } = stage;
+      await testEnv.reset();
+      await testEnv.configurePermanently((config) => {
         for (const organization of ["Org1", "Org5"])
           organizationOf(config, organization).users = ["User1", "Eve"];
       });
-      await bed.up();
-      const quorums = requiredMembers(await bed.plan());
-      const edits = validEdits(on, bed.hosts);
-      const revoked = await revokeByHand(bed);
+      await testEnv.up();
+      const quorums = requiredMembers(await testEnv.plan());
+      const edits = validEdits(on, testEnv.hosts);
+      const revoked = await revokeManually(testEnv);
       const steps = drawSteps(chance, stage.steps, {
         quorums: Object.fromEntries(quorums.map((quorum) => [quorum.name, quorum.members])),
         edits,
@@ -300,9 +308,9 @@ function randomised(on: BedName): Trial {
       });
       const rows: string[][] = [];
       await underLoad(name, stage, async (load) => {
-        const run = new Run(bed, load, { quorums, edits, revoked });
+        const run = new Run(testEnv, load, { quorums, edits, revoked });
         for (const [index, step] of steps.entries()) {
-          const outcome = await run.take(step, index).catch((error: unknown) => {
+          const outcome = await run.runStep(step, index).catch((error: unknown) => {
             const history = [...rows, [index + 1, stepText(step), "FAILED"]].map(
               (row) => `  ${row.join(" | ")}`,
             );
@@ -312,7 +320,7 @@ function randomised(on: BedName): Trial {
             );
           });
           rows.push([String(index + 1), stepText(step), outcome]);
-          findings.say(rows[index]?.join(" | ") ?? "");
+          findings.logProgress(rows[index]?.join(" | ") ?? "");
         }
       });
       findings.detail({ title: `Steps of seed ${seed}`, header: ["", "step", "outcome"], rows });
@@ -321,4 +329,4 @@ function randomised(on: BedName): Trial {
 }
 
 /** Jepsen-style randomised fault tests. */
-export const randomisedScenarios: readonly Trial[] = [randomised("raft"), randomised("kafka")];
+export const randomisedScenarios: readonly Scenario[] = [randomised("raft"), randomised("kafka")];

@@ -1,4 +1,4 @@
-import { type Chance, oneOf } from "../chance.js";
+import { pickRandom, type Random } from "../seeded-random.js";
 
 /** An interruption of `pulumi up`. */
 export interface Interruption {
@@ -36,33 +36,33 @@ export interface Choices {
  * Until the next `heal`, each quorum gets at most one persistent fault and the network loses at most one disk.
  * `lose quorum` includes its recovery.
  */
-export function drawSteps(chance: Chance, count: number, choices: Choices): Step[] {
+export function drawSteps(chance: Random, count: number, choices: Choices): Step[] {
   const { quorums, edits, mistakes, recoverable } = choices;
   const applied = new Set<string>();
   const faulty = new Map<string, string>();
   let interrupted = false;
   // Most bugs need several events on the same quorum, so most steps target the previous quorum.
-  let focus = oneOf(chance, Object.keys(quorums));
+  let focus = pickRandom(chance, Object.keys(quorums));
 
   const edit = (): Step => {
-    const name = oneOf(chance, applied.size > 0 && chance() < 0.3 ? [...applied] : Object.keys(edits));
+    const name = pickRandom(chance, applied.size > 0 && chance() < 0.3 ? [...applied] : Object.keys(edits));
     const op = applied.delete(name) ? "revert" : "apply";
     if (op === "apply") applied.add(name);
     const rolls = edits[name]?.rolls;
     focus = rolls ?? focus;
     interrupted = chance() < 0.6;
     if (!interrupted) return { op, edit: name };
-    const how = oneOf(chance, ["kill", "ctrl-c", "ctrl-c"] as const);
+    const how = pickRandom(chance, ["kill", "ctrl-c", "ctrl-c"] as const);
     const moment =
       rolls && chance() < 0.5
         ? { at: "first member" as const, delayMs: 0 }
         : { at: 1 + Math.floor(chance() * 12), delayMs: Math.floor(chance() * 1500) };
     return { op, edit: name, interruption: { how, ...moment } };
   };
-  const member = () => oneOf(chance, quorums[focus] ?? []);
+  const member = () => pickRandom(chance, quorums[focus] ?? []);
   const fault = (): Step => {
     const diskLost = [...faulty.values()].includes("lose disk");
-    const drawn = oneOf(
+    const drawn = pickRandom(
       chance,
       faults.filter((one) => one !== "lose disk" || !diskLost),
     );
@@ -70,7 +70,7 @@ export function drawSteps(chance: Chance, count: number, choices: Choices): Step
     return { op: "fault", fault: drawn, member: member() };
   };
   const command = (): Step => {
-    const drawn = oneOf(chance, commands);
+    const drawn = pickRandom(chance, commands);
     if (drawn === "stop" && !faulty.has(focus)) faulty.set(focus, drawn);
     return { op: "command", command: drawn, member: member() };
   };
@@ -81,14 +81,14 @@ export function drawSteps(chance: Chance, count: number, choices: Choices): Step
   };
 
   const next = (): Step => {
-    if (chance() < 0.25) focus = oneOf(chance, Object.keys(quorums));
+    if (chance() < 0.25) focus = pickRandom(chance, Object.keys(quorums));
     const weighted: [number, () => Step][] = [
       [faulty.size > 0 ? 2 : 6, edit],
-      [2, () => ({ op: "mistake", edit: oneOf(chance, mistakes) })],
+      [2, () => ({ op: "mistake", edit: pickRandom(chance, mistakes) })],
       [1, () => ({ op: "revoke" })],
       [
         faulty.size > 0 || interrupted ? 0 : 1,
-        () => ({ op: "bad build", edit: oneOf(chance, ["mycc", "fabric-orderer"]) }),
+        () => ({ op: "bad build", edit: pickRandom(chance, ["mycc", "fabric-orderer"]) }),
       ],
       [recoverable && faulty.size === 0 && !interrupted ? 1 : 0, () => ({ op: "lose quorum" })],
       [faulty.has(focus) ? 0 : interrupted ? 12 : 3, fault],
@@ -96,7 +96,7 @@ export function drawSteps(chance: Chance, count: number, choices: Choices): Step
       [interrupted ? 2 + 14 * faulty.size : 0, settle("resume")],
       [4 * faulty.size, settle("heal")],
     ];
-    return oneOf(
+    return pickRandom(
       chance,
       weighted.flatMap(([weight, draw]) => Array.from({ length: weight }, () => draw)),
     )();

@@ -6,38 +6,38 @@ import {
   configUpdate,
   updateEnvelope,
 } from "../../topology/fabric/blocks/index.js";
-import { applied, consenterAdded, peerAdded } from "../changes.js";
-import { type Episode, inEpisodes } from "../episodes.js";
-import { atEachOrderer, given, leadingOrderer } from "../orderers.js";
-import type { Trial } from "../trial.js";
+import { applyChange, consenterAdded, peerAdded } from "../changes.js";
+import { type Episode, episodeScenario } from "../episodes.js";
+import { findOrdererLeader, queryEachOrderer, requireBlock } from "../orderers.js";
+import type { Scenario } from "../scenario.js";
 
 const leaderStopped: Episode = {
   title: "the leader is stopped, and three of four orderers continue",
   interrupts: true,
-  run: async ({ bed }) => bed.stack.consortium("stop", await leadingOrderer(bed), "--yes"),
+  run: async ({ testEnv }) => testEnv.stack.consortium("stop", await findOrdererLeader(testEnv), "--yes"),
 };
 
 const startedAgain: Episode = {
   title: "the stopped orderer is started",
-  run: ({ bed }) => bed.stack.consortium("start", "role:orderer"),
+  run: ({ testEnv }) => testEnv.stack.consortium("start", "role:orderer"),
 };
 
 const withoutBlockValidation: Episode = {
   title: "an update that removes a consenter without changing BlockValidation is rejected",
-  async run({ bed, findings }) {
-    const answers = await atEachOrderer(bed, async (client, admins) => {
-      const update = oneConsenterLess(given(await client.configBlock("mychannel")));
+  async run({ testEnv, findings }) {
+    const responses = await queryEachOrderer(testEnv, async (client, admins) => {
+      const update = removeLastConsenter(requireBlock(await client.configBlock("mychannel")));
       const signatures = admins.map((admin) => configSignature(update, admin, randomBytes(24)));
       return (await client.update("mychannel", updateEnvelope(update, signatures)))?.info ?? "";
     });
-    for (const answer of new Set(answers.values())) {
-      findings.expectSaid(answer, "block validation policy");
-      findings.note(`orderer response: ${answer.slice(0, 200)}`);
+    for (const response of new Set(responses.values())) {
+      findings.expectOutput(response, "block validation policy");
+      findings.note(`orderer response: ${response.slice(0, 200)}`);
     }
   },
 };
 
-function oneConsenterLess(configBlock: Uint8Array): common.ConfigUpdate {
+function removeLastConsenter(configBlock: Uint8Array): common.ConfigUpdate {
   const present = configOf(configBlock).config.getChannelGroup();
   const to = present?.cloneMessage();
   const value = to?.getGroupsMap().get("Orderer")?.getValuesMap().get("Orderers");
@@ -50,12 +50,18 @@ function oneConsenterLess(configBlock: Uint8Array): common.ConfigUpdate {
 }
 
 /** Requires the Fabric 3.1 binaries. */
-export const bftChanged: Trial = inEpisodes(
+export const bftChanged: Scenario = episodeScenario(
   {
     name: "bft-changed",
     title: "the BFT leader is stopped, then a consenter and a peer are added under load",
     holds: "nothing is lost, and the new peer accepts every block from block 0",
-    bed: "bft",
+    testEnv: "bft",
   },
-  [leaderStopped, startedAgain, applied(consenterAdded(5)), applied(peerAdded), withoutBlockValidation],
+  [
+    leaderStopped,
+    startedAgain,
+    applyChange(consenterAdded(5)),
+    applyChange(peerAdded),
+    withoutBlockValidation,
+  ],
 );

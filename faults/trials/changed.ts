@@ -1,8 +1,8 @@
-import { fabricImagesWith } from "../../lab/images/build.js";
+import { buildFabricImageSet } from "../../lab/images/build.js";
 import { myccJava } from "../../lab/images/mycc-java/image.js";
-import { logins, newLogins } from "../../test/e2e/support/hosts.js";
+import { countLogins, newLogins } from "../../test/e2e/support/hosts.js";
 import {
-  applied,
+  applyChange,
   batchChanged,
   chaincodeUpgraded,
   channelAdded,
@@ -12,43 +12,46 @@ import {
   organizationRemoved,
   peerAdded,
 } from "../changes.js";
-import { otherLogLevel, redefine, useArchives } from "../edits.js";
-import { type Episode, inEpisodes } from "../episodes.js";
-import { leadingOrderer } from "../orderers.js";
-import type { Trial } from "../trial.js";
+import { changeOrdererLogLevel, redefineChaincode, useArchives } from "../edits.js";
+import { type Episode, episodeScenario } from "../episodes.js";
+import { findOrdererLeader } from "../orderers.js";
+import type { Scenario } from "../scenario.js";
 
 const batchAtOrderersOnly: Episode = {
   title: batchChanged.title,
   async run(stage) {
-    const { bed, findings } = stage;
-    const before = await logins(bed.hosts);
-    await applied(batchChanged).run(stage);
-    const reached = Object.keys(newLogins(before, await logins(bed.hosts))).join(", ");
+    const { testEnv, findings } = stage;
+    const before = await countLogins(testEnv.hosts);
+    await applyChange(batchChanged).run(stage);
+    const reached = Object.keys(newLogins(before, await countLogins(testEnv.hosts))).join(", ");
     findings.expect(!reached.includes("s4"), "the batch size change logged in to s4, which has no orderer");
     findings.note(`the batch size change logged in to ${reached}`);
   },
 };
 
-const notWhileOneIsDown: Episode = {
+const joinRefusedWhileMemberDown: Episode = {
   title: "a fourth consenter is refused while one of three is stopped",
   interrupts: true,
-  async run({ bed, findings }) {
-    await bed.stack.consortium("stop", "orderer1.example.com", "--yes");
-    await bed.configure(consenterAdded(4).edit);
-    findings.expectSaid(await bed.refusal("up", "--skip-preview"), "cannot join while a member is down");
-    await bed.configure();
-    await bed.stack.consortium("start", "orderer1.example.com");
+  async run({ testEnv, findings }) {
+    await testEnv.stack.consortium("stop", "orderer1.example.com", "--yes");
+    await testEnv.configure(consenterAdded(4).edit);
+    findings.expectOutput(
+      await testEnv.pulumiError("up", "--skip-preview"),
+      "cannot join while a member is down",
+    );
+    await testEnv.configure();
+    await testEnv.stack.consortium("start", "orderer1.example.com");
   },
 };
 
 const leaderLast: Episode = {
   title: "all orderer containers are replaced, the leader last",
   interrupts: true,
-  async run({ bed, findings }) {
-    const leader = await leadingOrderer(bed);
-    await bed.change(otherLogLevel);
-    await bed.up();
-    const order = Object.entries(await bed.containers())
+  async run({ testEnv, findings }) {
+    const leader = await findOrdererLeader(testEnv);
+    await testEnv.configurePermanently(changeOrdererLogLevel);
+    await testEnv.up();
+    const order = Object.entries(await testEnv.containers())
       .filter(([name]) => name.startsWith("orderer"))
       .sort(([, one], [, other]) => one.created - other.created)
       .map(([name]) => name);
@@ -59,40 +62,43 @@ const leaderLast: Episode = {
 
 const toJava: Episode = {
   title: "the chaincode switches to Java, and one organisation's endorsement is enough again",
-  async run({ bed, findings }) {
-    const archives = await fabricImagesWith("java", [myccJava], findings.say);
-    await bed.change((config) => {
+  async run({ testEnv, findings }) {
+    const archives = await buildFabricImageSet("java", [myccJava], findings.logProgress);
+    await testEnv.configurePermanently((config) => {
       useArchives(config, archives);
-      redefine(config, {
+      redefineChaincode(config, {
         image: myccJava.name,
         memory: "512MiB",
         policy: "OR('Org1MSP.peer','Org5MSP.peer')",
       });
     });
-    await bed.up();
+    await testEnv.up();
   },
 };
 
 /** Typical day-2 changes, each applied by one `pulumi up`. */
-export const raftChanged: Trial = inEpisodes(
+export const raftChanged: Scenario = episodeScenario(
   {
     name: "raft-changed",
     title: "organisations, consenters, peers, channels, batch size and chaincode change under load",
     holds: "nothing is lost, every orderer shows each change, and no call fails unless an orderer stops",
-    bed: "raft",
+    testEnv: "raft",
   },
   [
     batchAtOrderersOnly,
-    applied(organizationAdded),
-    applied(organizationRemoved),
-    notWhileOneIsDown,
-    applied(consenterAdded(4)),
-    applied(consenterRemoved(3)),
+    applyChange(organizationAdded),
+    applyChange(organizationRemoved),
+    joinRefusedWhileMemberDown,
+    applyChange(consenterAdded(4)),
+    applyChange(consenterRemoved(3)),
     leaderLast,
-    applied(peerAdded),
-    applied(channelAdded),
-    applied(chaincodeUpgraded),
+    applyChange(peerAdded),
+    applyChange(channelAdded),
+    applyChange(chaincodeUpgraded),
     toJava,
-    applied({ ...chaincodeUpgraded, title: "the Java chaincode is upgraded, and both organisations must endorse" }),
+    applyChange({
+      ...chaincodeUpgraded,
+      title: "the Java chaincode is upgraded, and both organisations must endorse",
+    }),
   ],
 );

@@ -1,62 +1,62 @@
 import { downHosts } from "../../lab/down.js";
 import { up as labUp } from "../../lab/hosts.js";
 import type { ReplaceReport } from "../../ops/replace.js";
-import { applied } from "../changes.js";
+import { applyChange } from "../changes.js";
 import { organizationOf } from "../edits.js";
-import { inEpisodes } from "../episodes.js";
-import type { Trial } from "../trial.js";
+import { episodeScenario } from "../episodes.js";
+import type { Scenario } from "../scenario.js";
 import { underLoad } from "../under-load.js";
 
 /** Every orderer loses its container and volume, so the leader is included. */
-export const raftDisksLost: Trial = {
+export const raftDisksLost: Scenario = {
   name: "raft-disks-lost",
   title: "each Raft orderer in turn loses its disk under load and is replaced",
   holds: "up refuses to start it with an empty volume and recommends the replace command; nothing is lost",
   starts: "network",
-  bed: "raft",
+  testEnv: "raft",
   async run(stage) {
-    const { bed, findings } = stage;
-    const orderers = (await bed.plan()).services.filter(({ role }) => role === "orderer");
+    const { testEnv, findings } = stage;
+    const orderers = (await testEnv.plan()).services.filter(({ role }) => role === "orderer");
     await underLoad("raft-disks-lost", stage, async (load) => {
       const took: string[] = [];
       for (const [index, { name }] of orderers.entries()) {
-        await bed.loseDisk(name);
+        await testEnv.loseDisk(name);
         if (index === 0)
-          findings.expectSaid(
-            await bed.refusal("up", "--skip-preview", "--refresh"),
+          findings.expectOutput(
+            await testEnv.pulumiError("up", "--skip-preview", "--refresh"),
             `./consortium replace ${name}`,
           );
         const begun = Date.now();
-        const { done } = await bed.stack.consortium<ReplaceReport>("replace", name, "--yes");
+        const { done } = await testEnv.stack.consortium<ReplaceReport>("replace", name, "--yes");
         findings.expect(done, `${name} did not recover`);
         took.push(`${name} ${Math.round((Date.now() - begun) / 1000)} s`);
-        await load.commits(2, 120);
+        await load.waitForCommits(2, 120);
       }
       findings.note(`replaced in: ${took.join(", ")}`);
     });
-    findings.rerun(await bed.rerun());
+    findings.rerun(await testEnv.rerun());
   },
 };
 
 /** Without these two brokers, no partition has enough in-sync replicas to accept messages. */
-export const brokerDisksLost: Trial = inEpisodes(
+export const brokerDisksLost: Scenario = episodeScenario(
   {
     name: "broker-disks-lost",
     title: "two of four brokers lose their disks under load",
     holds: "up recommends the commands that rebuild them; nothing is lost",
-    bed: "kafka",
+    testEnv: "kafka",
   },
   [
     {
       title: "both are replaced",
       interrupts: true,
-      async run({ bed, findings }) {
+      async run({ testEnv, findings }) {
         const brokers = ["kafka1", "kafka2"];
-        await Promise.all(brokers.map((name) => bed.loseDisk(name)));
-        const refusal = await bed.refusal("up", "--skip-preview", "--refresh");
+        await Promise.all(brokers.map((name) => testEnv.loseDisk(name)));
+        const refusal = await testEnv.pulumiError("up", "--skip-preview", "--refresh");
         for (const name of brokers) {
-          findings.expectSaid(refusal, `./consortium replace ${name}`);
-          await bed.stack.consortium("replace", name, "--yes");
+          findings.expectOutput(refusal, `./consortium replace ${name}`);
+          await testEnv.stack.consortium("replace", name, "--yes");
         }
       },
     },
@@ -64,15 +64,15 @@ export const brokerDisksLost: Trial = inEpisodes(
 );
 
 /** Uses the last orderer in the planned order: the other orderers' gates must not wait for it. */
-export const raftMachineLost: Trial = inEpisodes(
+export const raftMachineLost: Scenario = episodeScenario(
   {
     name: "raft-machine-lost",
     title: "a Raft orderer's machine is lost permanently under load, and a new machine replaces it",
     holds: "`./consortium forget` and `replace` restore the orderer; nothing is lost",
-    bed: "raft",
+    testEnv: "raft",
   },
   [
-    applied({
+    applyChange({
       title: "the peer on that machine is removed from the stack",
       edit(config) {
         organizationOf(config, "Org5").peers = { bar: "s4" };
@@ -81,15 +81,20 @@ export const raftMachineLost: Trial = inEpisodes(
     {
       title: "a new machine takes over",
       interrupts: true,
-      async run({ bed, findings }) {
-        await downHosts(bed.lab, ["s3"], findings.say);
-        await labUp(bed.lab, { names: bed.hosts, disk: undefined, promise: undefined, say: findings.say });
-        await bed.stack.consortium("forget", "s3", "--yes");
-        findings.expectSaid(
-          await bed.refusal("up", "--skip-preview"),
+      async run({ testEnv, findings }) {
+        await downHosts(testEnv.lab, ["s3"], findings.logProgress);
+        await labUp(testEnv.lab, {
+          names: testEnv.hosts,
+          disk: undefined,
+          promise: undefined,
+          logProgress: findings.logProgress,
+        });
+        await testEnv.stack.consortium("forget", "s3", "--yes");
+        findings.expectOutput(
+          await testEnv.pulumiError("up", "--skip-preview"),
           "./consortium replace orderer2.example.com",
         );
-        await bed.stack.consortium("replace", "orderer2.example.com", "--yes");
+        await testEnv.stack.consortium("replace", "orderer2.example.com", "--yes");
       },
     },
   ],

@@ -1,7 +1,7 @@
-import { healFaults, makeFault } from "../../lab/faults/index.js";
-import { changed } from "../../test/e2e/support/hosts.js";
-import { summaryText } from "../bed.js";
-import type { Trial } from "../trial.js";
+import { healFaults, injectFault } from "../../lab/faults/index.js";
+import { changedContainers } from "../../test/e2e/support/hosts.js";
+import type { Scenario } from "../scenario.js";
+import { summaryText } from "../test-environment.js";
 import { underLoad } from "../under-load.js";
 
 const name = "host-down";
@@ -9,18 +9,18 @@ const name = "host-down";
 const host = "b4";
 const peers = ["bar.org5.example.com", "foo27.org5.example.com"];
 
-export const hostDown: Trial = {
+export const hostDown: Scenario = {
   name,
   title: "a host is down during an update of two peers, one of which runs on it",
   holds: "the error names the host, the other peer is unchanged, service continues; the re-run updates both",
   starts: "network",
-  bed: "kafka",
+  testEnv: "kafka",
   async run(stage) {
-    const { bed, findings } = stage;
+    const { testEnv, findings } = stage;
     await underLoad(name, stage, async (load) => {
-      const before = await bed.containers();
-      await makeFault(bed.lab, "stop", [host], {});
-      await bed.configure((config) => {
+      const before = await testEnv.containers();
+      await injectFault(testEnv.lab, "stop", [host], {});
+      await testEnv.configure((config) => {
         const organization = config["consortium:fabric"].organizations.Org5;
         if (organization)
           organization.peers = {
@@ -28,25 +28,25 @@ export const hostDown: Trial = {
             bar: { server: host, logLevel: "warning" },
           };
       });
-      const { code, stdout, stderr } = await bed.stack.pulumi(
-        ...["up", "--yes", "--skip-preview", "--non-interactive", "--stack", bed.stack.name],
+      const { code, stdout, stderr } = await testEnv.stack.pulumi(
+        ...["up", "--yes", "--skip-preview", "--non-interactive", "--stack", testEnv.stack.name],
       );
       const text = stdout + stderr;
       findings.expect(code !== 0, "the update succeeded without the host");
-      const told = text.split("\n").find((line) => /\bb4\b.*does not answer/.test(line));
-      findings.expect(told !== undefined, `the output does not report ${host} as unreachable`);
-      findings.note(`error: ${told?.trim().replaceAll(/\s+/g, " ").slice(0, 240) ?? "-"}`);
-      await load.commits(4, 180);
-      await healFaults(bed.lab, [host]);
-      const touched = changed(before, await bed.containers());
+      const reported = text.split("\n").find((line) => /\bb4\b.*does not answer/.test(line));
+      findings.expect(reported !== undefined, `the output does not report ${host} as unreachable`);
+      findings.note(`error: ${reported?.trim().replaceAll(/\s+/g, " ").slice(0, 240) ?? "-"}`);
+      await load.waitForCommits(4, 180);
+      await healFaults(testEnv.lab, [host]);
+      const touched = changedContainers(before, await testEnv.containers());
       findings.expect(touched.length === 0, `the refused update changed ${touched.join(", ")}`);
-      const { text: after } = await bed.up();
-      const made = changed(before, await bed.containers());
-      findings.expect(made.join() === peers.join(), `the re-run recreated: ${made.join(", ")}`);
-      findings.rerun(`${summaryText(after)}; recreated: ${made.join(", ")}`);
-      await bed.whole();
+      const { text: after } = await testEnv.up();
+      const created = changedContainers(before, await testEnv.containers());
+      findings.expect(created.join() === peers.join(), `the re-run recreated: ${created.join(", ")}`);
+      findings.rerun(`${summaryText(after)}; recreated: ${created.join(", ")}`);
+      await testEnv.waitUntilHealthy();
     });
-    await bed.configure();
-    await bed.up();
+    await testEnv.configure();
+    await testEnv.up();
   },
 };

@@ -1,26 +1,27 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { healFaults, makeFault } from "../../lab/faults/index.js";
-import { recordFolder, summaryText } from "../bed.js";
-import { beginning } from "../cut-run.js";
-import type { Trial } from "../trial.js";
+import { healFaults, injectFault } from "../../lab/faults/index.js";
+import { creatingResource } from "../interrupt.js";
+import type { Scenario } from "../scenario.js";
+import { artifactDirectory, summaryText } from "../test-environment.js";
 
 const host = "b3";
 /** The host stops when this resource's creation starts: ZooKeeper is running and the brokers are bootstrapping. */
-const moment = "docker:index:Container faults-kafka";
+const triggerResource = "docker:index:Container faults-kafka";
 
-export const hostLostInFirstUp: Trial = {
+export const hostLostInFirstUp: Scenario = {
   name: "host-lost-in-first-up",
   title: "a host goes down during the initial deployment",
-  holds: "the update fails with an error that names the host; once it is back, a re-run completes the network",
+  holds:
+    "the update fails with an error that names the host; once it is back, a re-run completes the network",
   starts: "nothing",
-  bed: "kafka",
-  async run({ bed, findings }) {
-    await bed.nothing();
+  testEnv: "kafka",
+  async run({ testEnv, findings }) {
+    await testEnv.reset();
     let down: Promise<unknown> | undefined;
     const begun = Date.now();
-    const child = bed.stack.start(
-      ...["up", "--yes", "--skip-preview", "--non-interactive", "--stack", bed.stack.name],
+    const child = testEnv.stack.spawnPulumi(
+      ...["up", "--yes", "--skip-preview", "--non-interactive", "--stack", testEnv.stack.name],
     );
     let text = "";
     const read = (chunk: Buffer) => {
@@ -28,8 +29,8 @@ export const hostLostInFirstUp: Trial = {
       const there = chunk
         .toString()
         .split("\n")
-        .some((line) => beginning(line)?.startsWith(moment));
-      if (there) down ??= makeFault(bed.lab, "stop", [host], {});
+        .some((line) => creatingResource(line)?.startsWith(triggerResource));
+      if (there) down ??= injectFault(testEnv.lab, "stop", [host], {});
     };
     child.stdout.on("data", read);
     child.stderr.on("data", read);
@@ -38,16 +39,16 @@ export const hostLostInFirstUp: Trial = {
     findings.note(`the update exited after ${((Date.now() - begun) / 1000).toFixed(0)} s`);
     findings.expect(down !== undefined, "the fault was never triggered");
     findings.expect(code !== 0, "the update succeeded without the host");
-    await writeFile(join(recordFolder, "host-lost-in-first-up.log"), text);
-    const told = text.split("\n").find((line) => new RegExp(`\\b${host}\\b.*does not answer`).test(line));
-    findings.expect(told !== undefined, `the output does not report ${host} as unreachable`);
-    findings.note(`error: ${told?.trim().slice(0, 200) ?? "-"}`);
-    await healFaults(bed.lab, [host]);
-    const done = await bed.up("--refresh");
+    await writeFile(join(artifactDirectory, "host-lost-in-first-up.log"), text);
+    const reported = text.split("\n").find((line) => new RegExp(`\\b${host}\\b.*does not answer`).test(line));
+    findings.expect(reported !== undefined, `the output does not report ${host} as unreachable`);
+    findings.note(`error: ${reported?.trim().slice(0, 200) ?? "-"}`);
+    await healFaults(testEnv.lab, [host]);
+    const done = await testEnv.up("--refresh");
     findings.rerun(summaryText(done.text));
-    await bed.whole();
-    await bed.stack.consortium("verify", "--write");
-    await bed.up("--expect-no-changes");
+    await testEnv.waitUntilHealthy();
+    await testEnv.stack.consortium("verify", "--write");
+    await testEnv.up("--expect-no-changes");
     findings.note("the transfer was read on all peers; the next update had no changes");
   },
 };

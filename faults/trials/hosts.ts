@@ -1,82 +1,89 @@
 import { setTimeout as pause } from "node:timers/promises";
-import { healFaults, makeFault } from "../../lab/faults/index.js";
-import type { BedName } from "../beds.js";
-import type { Trial } from "../trial.js";
+import { healFaults, injectFault } from "../../lab/faults/index.js";
+import type { EnvironmentName } from "../environments.js";
+import type { Scenario } from "../scenario.js";
 import { underLoad } from "../under-load.js";
 
-const cutSeconds = 60;
+const partitionSeconds = 60;
 
-function cut(name: string, on: BedName, host: string, words: string): Trial {
+function partitionScenario(name: string, on: EnvironmentName, host: string, words: string): Scenario {
   return {
     name,
-    title: `a host with ${words} is partitioned for ${cutSeconds} s under load`,
+    title: `a host with ${words} is partitioned for ${partitionSeconds} s under load`,
     holds: "nothing is lost, the applications fail over to the other hosts, and a re-run has no changes",
     starts: "network",
-    bed: on,
+    testEnv: on,
     async run(stage) {
-      const { bed, findings } = stage;
+      const { testEnv, findings } = stage;
       await underLoad(name, stage, async (load) => {
-        await makeFault(bed.lab, "network-cut", [host], {});
+        await injectFault(testEnv.lab, "network-cut", [host], {});
         const begun = Date.now();
-        await load.commits(2, cutSeconds).then(
+        await load.waitForCommits(2, partitionSeconds).then(
           () => findings.note(`both applications committed again ${seconds(begun)} s after the partition`),
           () => findings.note("no commits during the partition"),
         );
-        await pause(Math.max(0, cutSeconds * 1000 - (Date.now() - begun)));
-        await healFaults(bed.lab, [host]);
-        findings.note(`healthy ${(await bed.whole()).toFixed(0)} s after connectivity was restored`);
+        await pause(Math.max(0, partitionSeconds * 1000 - (Date.now() - begun)));
+        await healFaults(testEnv.lab, [host]);
+        findings.note(
+          `healthy ${(await testEnv.waitUntilHealthy()).toFixed(0)} s after connectivity was restored`,
+        );
       });
-      findings.rerun(await bed.rerun());
+      findings.rerun(await testEnv.rerun());
     },
   };
 }
 
 /** The host has Org1's only peer. */
-export const hostCut: Trial = cut(
+export const hostPartitioned: Scenario = partitionScenario(
   "host-cut",
   "kafka",
   "b2",
   "a ZooKeeper server, a broker, an orderer and a peer",
 );
-export const raftHostCut: Trial = cut("raft-host-cut", "raft", "s2", "a Raft orderer and a peer");
+export const raftHostPartitioned: Scenario = partitionScenario(
+  "raft-host-cut",
+  "raft",
+  "s2",
+  "a Raft orderer and a peer",
+);
 
-function allHosts(name: string, on: BedName, fault: "reboot" | "power-cut", title: string): Trial {
+function allHosts(name: string, on: EnvironmentName, fault: "reboot" | "power-cut", title: string): Scenario {
   return {
     name,
     title: `${title} under load`,
     holds: "nothing is lost, all services recover automatically, and a re-run has no changes",
     starts: "network",
-    bed: on,
+    testEnv: on,
     async run(stage) {
-      const { bed, findings } = stage;
+      const { testEnv, findings } = stage;
       await underLoad(name, stage, async (load) => {
         const begun = Date.now();
-        await makeFault(bed.lab, fault, bed.hosts, {});
+        await injectFault(testEnv.lab, fault, testEnv.hosts, {});
         findings.note(`hosts accept logins again after ${seconds(begun)} s`);
-        await bed.whole();
+        await testEnv.waitUntilHealthy();
         findings.note(`network healthy after ${seconds(begun)} s`);
-        await load.commits(1, 180);
+        await load.waitForCommits(1, 180);
         findings.note(`both applications committed again after ${seconds(begun)} s`);
       });
-      findings.rerun(await bed.rerun());
+      findings.rerun(await testEnv.rerun());
     },
   };
 }
 
-export const hostsRestarted: Trial = allHosts(
+export const hostsRestarted: Scenario = allHosts(
   "all-hosts-restarted",
   "kafka",
   "reboot",
   "all hosts are restarted at the same time",
 );
-export const hostsPowerCut: Trial = allHosts(
+export const hostsPowerCut: Scenario = allHosts(
   "all-hosts-power-cut",
   "kafka",
   "power-cut",
   "all hosts lose power at the same time",
 );
 
-export const raftHostsPowerCut: Trial = allHosts(
+export const raftHostsPowerCut: Scenario = allHosts(
   "raft-all-hosts-power-cut",
   "raft",
   "power-cut",

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
-import { momentsOf } from "./kill-first-up.js";
+import { killPoints } from "./kill-first-up.js";
 
 test("the two rounds together have one kill point in each twentieth of the resources, ascending", () => {
   const middle = () => 0.5;
-  expect(momentsOf(0, 100, middle)).toEqual([2, 12, 22, 32, 42, 52, 62, 72, 82, 92]);
-  expect(momentsOf(1, 100, middle)).toEqual([7, 17, 27, 37, 47, 57, 67, 77, 87, 97]);
+  expect(killPoints(0, 100, middle)).toEqual([2, 12, 22, 32, 42, 52, 62, 72, 82, 92]);
+  expect(killPoints(1, 100, middle)).toEqual([7, 17, 27, 37, 47, 57, 67, 77, 87, 97]);
 });
 
 test("no kill point precedes the first resource", () => {
-  expect(momentsOf(0, 100, () => 0)[0]).toBe(1);
+  expect(killPoints(0, 100, () => 0)[0]).toBe(1);
 });

@@ -1,10 +1,10 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { onHosts } from "../../test/e2e/support/hosts.js";
-import { type Bed, onServers } from "../bed.js";
-import type { Chance } from "../chance.js";
-import { beginning, cutUp } from "../cut-run.js";
+import { creatingResource, interruptUp } from "../interrupt.js";
 import type { Findings } from "../result.js";
-import type { Trial } from "../trial.js";
+import type { Scenario } from "../scenario.js";
+import type { Random } from "../seeded-random.js";
+import { isServerResource, type TestEnvironment } from "../test-environment.js";
 
 const kills = 20;
 /** Number of initial deployments that the kills are spread over. Each takes every second kill point. */
@@ -18,29 +18,28 @@ const noticeMs = 1_000;
  * Repeatedly kills, repairs and resumes an initial deployment, at one random point in each twentieth of its server
  * resources.
  */
-export const killFirstUp: Trial = {
+export const killFirstUp: Scenario = {
   name: "kill-first-up",
   title: `\`kill -9\` of pulumi at ${kills} points of the initial deployment, each followed by \`./consortium repair --yes\` and a re-run`,
-  holds:
-    "every repair succeeds; the last run completes the network; no resource is duplicated or orphaned",
+  holds: "every repair succeeds; the last run completes the network; no resource is duplicated or orphaned",
   starts: "nothing",
-  bed: "kafka",
-  async run({ bed, chance, findings }) {
+  testEnv: "kafka",
+  async run({ testEnv, chance, findings }) {
     const rows: (readonly string[])[] = [];
     const lastRuns: string[] = [];
     for (let round = 0; round < rounds; round += 1) {
-      await bed.nothing();
-      const total = await bed.toBeChanged();
-      for (const moment of momentsOf(round, total, chance)) {
-        const row = await killAt(bed, moment, total, Math.floor(chance() * longestDelayMs), findings);
+      await testEnv.reset();
+      const total = await testEnv.countPendingChanges();
+      for (const moment of killPoints(round, total, chance)) {
+        const row = await killAt(testEnv, moment, total, Math.floor(chance() * longestDelayMs), findings);
         rows.push([String(rows.length + 1), String(round + 1), ...row]);
-        findings.say(row.join("; "));
+        findings.logProgress(row.join("; "));
       }
       const begun = Date.now();
-      const { text } = await bed.up();
+      const { text } = await testEnv.up();
       const seconds = ((Date.now() - begun) / 1000).toFixed(0);
       lastRuns.push(`deployment ${round + 1}: the last run created the rest in ${seconds} s`);
-      await complete(bed, text, findings);
+      await verifyComplete(testEnv, text, findings);
     }
     findings.rerun(lastRuns.join("; "));
     findings.expect(rows.length === kills, `only ${rows.length} kills`);
@@ -61,7 +60,7 @@ export const killFirstUp: Trial = {
 };
 
 /** Returns a round's kill points as counts of started resources, ascending. */
-export function momentsOf(round: number, total: number, chance: Chance): number[] {
+export function killPoints(round: number, total: number, chance: Random): number[] {
   return Array.from({ length: kills }, (_, index) => index)
     .filter((index) => index % rounds === round)
     .map((index) => Math.max(1, Math.floor((total * (index + chance())) / kills)));
@@ -69,22 +68,22 @@ export function momentsOf(round: number, total: number, chance: Chance): number[
 
 /** Kills the update once `moment` server resources have been started in total, then runs `repair`. */
 async function killAt(
-  bed: Bed,
+  testEnv: TestEnvironment,
   moment: number,
   total: number,
   delayMs: number,
   findings: Findings,
 ): Promise<readonly string[]> {
-  const before = await madeSoFar(bed);
+  const before = await countCreatedResources(testEnv);
   // A gate reprints its line with the pending condition.
   const begun = new Set<string>();
-  const run = await cutUp(
-    bed.stack,
+  const run = await interruptUp(
+    testEnv.stack,
     {
       how: "kill",
       delayMs,
       when: (line) => {
-        const resource = beginning(line);
+        const resource = creatingResource(line);
         if (resource !== undefined) begun.add(resource);
         return resource !== undefined && before + begun.size >= moment;
       },
@@ -96,18 +95,18 @@ async function killAt(
       `an update exited before it could be killed, exit status ${run.code}: ${run.text.slice(-800)}`,
     );
   await pause(noticeMs);
-  const pending = ((await bed.state()).deployment?.pending_operations ?? []).map(({ resource }) =>
+  const pending = ((await testEnv.state()).deployment?.pending_operations ?? []).map(({ resource }) =>
     resource.urn.slice(resource.urn.lastIndexOf("::") + 2),
   );
   const repairBegun = Date.now();
-  const { code, stdout, stderr } = await bed.stack.ask("repair", "--yes");
+  const { code, stdout, stderr } = await testEnv.stack.tryConsortium("repair", "--yes");
   const repairSeconds = (Date.now() - repairBegun) / 1000;
   findings.expect(code === 0, `repair: exit status ${code}: ${stderr.slice(-800)}`);
   const removed =
     code === 0 ? (JSON.parse(stdout) as { removed: { name: string }[] }).removed.map(({ name }) => name) : [];
   return [
     `${before + begun.size} of ${total}`,
-    run.at === undefined ? "-" : `${beginning(run.at)}, +${(delayMs / 1000).toFixed(1)} s`,
+    run.at === undefined ? "-" : `${creatingResource(run.at)}, +${(delayMs / 1000).toFixed(1)} s`,
     pending.join(", ") || "-",
     removed.join(", ") || "-",
     repairSeconds.toFixed(0),
@@ -115,12 +114,12 @@ async function killAt(
 }
 
 /** Checks that the network matches its plan without duplicates, and that the next update has no changes. */
-async function complete(bed: Bed, text: string, findings: Findings): Promise<void> {
+async function verifyComplete(testEnv: TestEnvironment, text: string, findings: Findings): Promise<void> {
   findings.expect(!/errored|error:/.test(text), "the last run reported an error");
-  const plan = await bed.plan();
+  const plan = await testEnv.plan();
   const everywhere = async (script: string) =>
-    Object.values(await onHosts(script, bed.hosts)).flatMap((told) =>
-      told.split("\n").filter((line) => line !== ""),
+    Object.values(await onHosts(script, testEnv.hosts)).flatMap((reported) =>
+      reported.split("\n").filter((line) => line !== ""),
     );
   const containers = await everywhere("docker ps -a --format '{{.Names}}'");
   // Anonymous volumes come from the images' VOLUME instructions and belong to their containers.
@@ -132,10 +131,7 @@ async function complete(bed: Bed, text: string, findings: Findings): Promise<voi
     const missing = planned.filter((name) => !found.includes(name));
     findings.expect(extra.length === 0, `unplanned ${what}: ${extra.join(", ")}`);
     findings.expect(missing.length === 0, `missing ${what}: ${missing.join(", ")}`);
-    findings.expect(
-      found.length === planned.length,
-      `${found.length} ${what}, expected ${planned.length}`,
-    );
+    findings.expect(found.length === planned.length, `${found.length} ${what}, expected ${planned.length}`);
   };
   same(
     containers,
@@ -147,8 +143,8 @@ async function complete(bed: Bed, text: string, findings: Findings): Promise<voi
     plan.services.flatMap((service) => service.volumes.map(({ name }) => name)),
     "volumes",
   );
-  await bed.whole();
-  const { readings } = await bed.stack.consortium<{
+  await testEnv.waitUntilHealthy();
+  const { readings } = await testEnv.stack.consortium<{
     readings: { peer: string; height: number; values: Record<string, string> }[];
   }>("verify");
   for (const { peer, values } of readings)
@@ -156,10 +152,11 @@ async function complete(bed: Bed, text: string, findings: Findings): Promise<voi
   findings.note(
     `${containers.length} containers and ${volumes.length} volumes, as planned; A=10, B=20 at ${readings.length} peers; height ${readings[0]?.height}`,
   );
-  await bed.up("--expect-no-changes");
+  await testEnv.up("--expect-no-changes");
   findings.note("the next update had no changes");
 }
 
-async function madeSoFar(bed: Bed): Promise<number> {
-  return ((await bed.state()).deployment?.resources ?? []).filter(({ type }) => onServers(type)).length;
+async function countCreatedResources(testEnv: TestEnvironment): Promise<number> {
+  return ((await testEnv.state()).deployment?.resources ?? []).filter(({ type }) => isServerResource(type))
+    .length;
 }

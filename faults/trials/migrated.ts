@@ -1,14 +1,14 @@
-import { watched } from "../../ops/site.js";
+import { quorumWithClient } from "../../ops/command-context.js";
 import { observe } from "../../steps/gates/observe.js";
 import { orderingAfter } from "../../topology/fabric/migration/stack-file.js";
 import { agreedPartitions } from "../../topology/fabric/ordering/kafka/broker-rules.js";
 import { kafkaQuorum } from "../../topology/fabric/ordering/kafka/brokers.js";
-import { oneOf } from "../chance.js";
-import { applied, type Change } from "../changes.js";
-import { cutVerb } from "../cut-run.js";
+import { applyChange, type Change } from "../changes.js";
 import { type Episode, runEpisodes } from "../episodes.js";
-import { blockHashes, quorumOf } from "../orderers.js";
-import type { Stage, Trial } from "../trial.js";
+import { interruptCommand } from "../interrupt.js";
+import { fetchBlockHashes, quorumOf } from "../orderers.js";
+import type { Scenario, ScenarioContext } from "../scenario.js";
+import { pickRandom } from "../seeded-random.js";
 
 const kills = 10;
 const migrate = ["migrate", "raft", "--yes"];
@@ -36,10 +36,10 @@ const brokerAdded: Change = {
 
 const brokerStays: Episode = {
   title: "the new broker holds a replica and cannot be removed",
-  async run({ bed, findings }) {
-    const partitions = await bed.atSite(async (site) => {
-      const quorum = watched(quorumOf(site.plan, kafkaQuorum), site);
-      return agreedPartitions(quorum, await observe(quorum, site.reach));
+  async run({ testEnv, findings }) {
+    const partitions = await testEnv.withContext(async (context) => {
+      const quorum = quorumWithClient(quorumOf(context.plan, kafkaQuorum), context);
+      return agreedPartitions(quorum, await observe(quorum, context.runtime));
     });
     findings.note(
       `in sync: ${partitions.map(({ topic, isr }) => `${topic} on ${isr.join(", ")}`).join("; ")}`,
@@ -48,28 +48,28 @@ const brokerStays: Episode = {
       partitions.some(({ isr }) => isr.includes(5)),
       "broker 5 holds no replica",
     );
-    await bed.configure((config) => delete config["consortium:fabric"].ordering.kafka?.kafka5);
-    findings.expectSaid(await bed.refusal("preview"), "keep each of them with its id");
-    findings.expectSaid(await bed.refusal("up", "--skip-preview"), "kafka5 can leave");
-    await bed.configure();
-    await bed.up();
+    await testEnv.configure((config) => delete config["consortium:fabric"].ordering.kafka?.kafka5);
+    findings.expectOutput(await testEnv.pulumiError("preview"), "keep each of them with its id");
+    findings.expectOutput(await testEnv.pulumiError("up", "--skip-preview"), "kafka5 can leave");
+    await testEnv.configure();
+    await testEnv.up();
   },
 };
 
-const takenBack = keepingBlocks(
+const migrationRolledBack = preservingBlocks(
   "a migration is killed after the consensus type change and rolled back",
-  async ({ bed, findings }) => {
+  async ({ testEnv, findings }) => {
     const when = (line: string) => line === "phase switch";
-    const { at, text } = await cutVerb(bed.stack, { how: "kill", when, delayMs: 0 }, ...migrate);
+    const { at, text } = await interruptCommand(testEnv.stack, { how: "kill", when, delayMs: 0 }, ...migrate);
     findings.expect(at !== undefined, `the migration exited before the kill: ${text.slice(-800)}`);
-    await bed.stack.consortium(...migrate, "--back");
+    await testEnv.stack.consortium(...migrate, "--back");
   },
 );
 
-const killedOnItsWay = keepingBlocks(
+const migrationKilledRepeatedly = preservingBlocks(
   `a migration is killed at ${kills} points and resumes each time`,
-  async ({ bed, chance, findings }) => {
-    const drawn = Array.from({ length: kills }, () => oneOf(chance, phases)).sort(
+  async ({ testEnv, chance, findings }) => {
+    const drawn = Array.from({ length: kills }, () => pickRandom(chance, phases)).sort(
       (one, other) => phases.indexOf(one) - phases.indexOf(other),
     );
     const hit: string[] = [];
@@ -82,17 +82,17 @@ const killedOnItsWay = keepingBlocks(
       const when = (line: string) =>
         line.startsWith("phase ") && phases.slice(0, from).every(([name]) => line !== `phase ${name}`);
       const delayMs = hit.at(-1) === "deliver" ? 0 : chance() * (phases[from]?.[1] ?? 0);
-      const { at, text } = await cutVerb(bed.stack, { how: "kill", when, delayMs }, ...migrate);
+      const { at, text } = await interruptCommand(testEnv.stack, { how: "kill", when, delayMs }, ...migrate);
       if (at === undefined)
         throw new Error(`the migration exited before kill ${hit.length + 1}: ${text.slice(-800)}`);
       hit.push([...text.matchAll(/^phase (\w+)$/gm)].at(-1)?.[1] ?? "");
     }
     findings.note(`killed in: ${hit.join(", ")}`);
-    await bed.stack.consortium(...migrate);
+    await testEnv.stack.consortium(...migrate);
   },
 );
 
-const fileSaysRaft: Change = {
+const switchStackFileToRaft: Change = {
   title: "the stack file switches to Raft, which removes Kafka, ZooKeeper and the system channel",
   interrupts: true,
   edit({ "consortium:fabric": fabric }) {
@@ -102,36 +102,35 @@ const fileSaysRaft: Change = {
 };
 
 /** Scale-out of a Kafka network, followed by its migration to Raft. */
-export const kafkaMigrated: Trial = {
+export const kafkaMigrated: Scenario = {
   name: "kafka-migrated",
   title: `a broker is added, then the network migrates to Raft under load: once with a rollback, then with ${kills} kills`,
-  holds:
-    "nothing is lost, every orderer retains its blocks (compared by hash), and purge leaves nothing",
+  holds: "nothing is lost, every orderer retains its blocks (compared by hash), and purge leaves nothing",
   starts: "network",
-  bed: "kafkaTls",
+  testEnv: "kafkaTls",
   async run(stage) {
     await runEpisodes("kafka-migrated", stage, [
-      applied(brokerAdded),
+      applyChange(brokerAdded),
       brokerStays,
-      takenBack,
-      killedOnItsWay,
-      applied(fileSaysRaft),
+      migrationRolledBack,
+      migrationKilledRepeatedly,
+      applyChange(switchStackFileToRaft),
     ]);
-    await stage.bed.nothing();
+    await stage.testEnv.reset();
     stage.findings.note("purged: nothing is left, including on the server that ran only a broker");
   },
 };
 
 /** Returns an episode after which every orderer must retain its earlier blocks and agree on the later ones. */
-function keepingBlocks(title: string, work: (stage: Stage) => Promise<void>): Episode {
+function preservingBlocks(title: string, work: (stage: ScenarioContext) => Promise<void>): Episode {
   return {
     title,
     interrupts: true,
     async run(stage) {
-      const { bed, findings } = stage;
-      const before = await blockHashes(bed, "mychannel");
+      const { testEnv, findings } = stage;
+      const before = await fetchBlockHashes(testEnv, "mychannel");
       await work(stage);
-      const after = await blockHashes(bed, "mychannel");
+      const after = await fetchBlockHashes(testEnv, "mychannel");
       for (const [orderer, had] of before) {
         const has = after.get(orderer) ?? [];
         const equal = had.filter((hash, number) => has[number] === hash).length;

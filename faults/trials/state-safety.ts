@@ -1,39 +1,42 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { changed, onHosts } from "../../test/e2e/support/hosts.js";
-import { type Bed, recordFolder } from "../bed.js";
+import { changedContainers, onHosts } from "../../test/e2e/support/hosts.js";
 import { organizationAdded, organizationRemoved } from "../changes.js";
-import { inNamespace } from "../cluster.js";
+import { kubectlInNamespace } from "../cluster.js";
 import { type Edit, mychannelOf, organizationOf } from "../edits.js";
-import { type Episode, inEpisodes } from "../episodes.js";
-import type { Stage, Trial } from "../trial.js";
+import { type Episode, episodeScenario } from "../episodes.js";
+import type { Scenario, ScenarioContext } from "../scenario.js";
+import { artifactDirectory, type TestEnvironment } from "../test-environment.js";
 
 /** Expects `work` to leave all containers and all resources in the state unchanged. */
-async function withoutChanges({ bed, findings }: Stage, work: () => Promise<void>): Promise<void> {
+async function withoutChanges(
+  { testEnv, findings }: ScenarioContext,
+  work: () => Promise<void>,
+): Promise<void> {
   const resources = async () =>
-    (await bed.state()).deployment?.resources
+    (await testEnv.state()).deployment?.resources
       ?.map(({ urn, id }) => `${urn} ${id}`)
       .sort()
       .join();
-  const [state, containers] = [await resources(), await bed.containers()];
+  const [state, containers] = [await resources(), await testEnv.containers()];
   await work();
   findings.expect(state === (await resources()), "a refused command changed the state");
   findings.expect(
-    changed(containers, await bed.containers()).length === 0,
+    changedContainers(containers, await testEnv.containers()).length === 0,
     "a refused command changed containers",
   );
 }
 
-async function pulumi(bed: Bed, ...args: string[]): Promise<void> {
-  const { code, stdout, stderr } = await bed.stack.pulumi(...args, "--stack", bed.stack.name);
+async function pulumi(testEnv: TestEnvironment, ...args: string[]): Promise<void> {
+  const { code, stdout, stderr } = await testEnv.stack.pulumi(...args, "--stack", testEnv.stack.name);
   if (code !== 0) throw new Error(`pulumi ${args.join(" ")}: ${(stdout + stderr).slice(-2000)}`);
 }
 
 /** Exports the state. @returns a function that imports it again */
-async function backup(bed: Bed, name: string): Promise<() => Promise<void>> {
-  const file = join(recordFolder, `${bed.stack.name}-${name}.json`);
-  await writeFile(file, JSON.stringify(await bed.state()), { mode: 0o600 });
-  return () => pulumi(bed, "stack", "import", "--file", file);
+async function backup(testEnv: TestEnvironment, name: string): Promise<() => Promise<void>> {
+  const file = join(artifactDirectory, `${testEnv.stack.name}-${name}.json`);
+  await writeFile(file, JSON.stringify(await testEnv.state()), { mode: 0o600 });
+  return () => pulumi(testEnv, "stack", "import", "--file", file);
 }
 
 const typos: Readonly<Record<string, Edit>> = {
@@ -51,19 +54,19 @@ const typos: Readonly<Record<string, Edit>> = {
   },
 };
 
-async function refusesTypos({ bed, findings }: Stage): Promise<void> {
+async function refusesTypos({ testEnv, findings }: ScenarioContext): Promise<void> {
   for (const [message, edit] of Object.entries(typos)) {
-    await bed.configure(edit);
-    findings.expectSaid(await bed.refusal("preview"), message);
-    findings.expectSaid(await bed.refusal("up", "--skip-preview"), message);
+    await testEnv.configure(edit);
+    findings.expectOutput(await testEnv.pulumiError("preview"), message);
+    findings.expectOutput(await testEnv.pulumiError("up", "--skip-preview"), message);
   }
-  await bed.configure();
+  await testEnv.configure();
 }
 
-async function refusesStaleState({ bed, findings }: Stage): Promise<void> {
-  findings.expectSaid(await bed.refusal("up", "--skip-preview"), "is stale");
+async function refusesStaleState({ testEnv, findings }: ScenarioContext): Promise<void> {
+  findings.expectOutput(await testEnv.pulumiError("up", "--skip-preview"), "is stale");
   const onServers =
-    bed.hosts.length > 0
+    testEnv.hosts.length > 0
       ? [
           ["forget", "s2"],
           ["migrate", "bft"],
@@ -76,12 +79,12 @@ async function refusesStaleState({ bed, findings }: Stage): Promise<void> {
     ["replace", "orderer0.example.com", "--with-data"],
     ...onServers,
   ]) {
-    const { code, stderr } = await bed.stack.verb(
+    const { code, stderr } = await testEnv.stack.consortiumRaw(
       ...command,
       "--yes",
       "--stack",
-      bed.stack.name,
-      ...bed.stack.chosen,
+      testEnv.stack.name,
+      ...testEnv.stack.stackOptions,
     );
     findings.expect(
       code === 1 && stderr.includes("is stale"),
@@ -91,11 +94,11 @@ async function refusesStaleState({ bed, findings }: Stage): Promise<void> {
 }
 
 /** With the stack file that belongs to the stale state, the plan is unchanged. */
-async function refusesReplacements({ bed, findings }: Stage): Promise<void> {
-  const member = bed.hosts.length > 0 ? [`**::${bed.stack.name}-orderer0.example.com`] : [];
+async function refusesReplacements({ testEnv, findings }: ScenarioContext): Promise<void> {
+  const member = testEnv.hosts.length > 0 ? [`**::${testEnv.stack.name}-orderer0.example.com`] : [];
   for (const urn of ["**::mychannel-config", ...member])
-    findings.expectSaid(await bed.refusal("up", "--skip-preview", "--replace", urn), "is stale");
-  const { code, stderr } = await bed.stack.ask("drift");
+    findings.expectOutput(await testEnv.pulumiError("up", "--skip-preview", "--replace", urn), "is stale");
+  const { code, stderr } = await testEnv.stack.tryConsortium("drift");
   findings.expect(code === 2 && stderr.includes("is stale"), `drift: exit status ${code}: ${stderr}`);
 }
 
@@ -104,56 +107,56 @@ const staleState: Episode = {
   // A gateway may still choose the added organisation's peer while it is being removed.
   interrupts: true,
   async run(stage) {
-    const { bed } = stage;
-    const restoreOlder = await backup(bed, "older");
-    await bed.change((config) => {
+    const { testEnv } = stage;
+    const restoreOlder = await backup(testEnv, "older");
+    await testEnv.configurePermanently((config) => {
       organizationAdded.edit(config);
       organizationOf(config, "Org7").peers = { peer0: "s2" };
     });
-    await bed.up();
-    const restoreNewest = await backup(bed, "newest");
+    await testEnv.up();
+    const restoreNewest = await backup(testEnv, "newest");
     await withoutChanges(stage, () => refusesTypos(stage));
 
     await restoreOlder();
     await withoutChanges(stage, () => refusesStaleState(stage));
-    await bed.configure(organizationRemoved.edit);
+    await testEnv.configure(organizationRemoved.edit);
     await withoutChanges(stage, () => refusesReplacements(stage));
-    await bed.configure();
+    await testEnv.configure();
     await restoreNewest();
-    await bed.up("--expect-no-changes");
+    await testEnv.up("--expect-no-changes");
 
     await restoreOlder();
-    await pulumi(bed, "refresh", "--yes", "--skip-preview");
-    await bed.stack.consortium("repair", "--accept-stale-state", "--dry-run");
-    await bed.stack.consortium("repair", "--accept-stale-state", "--yes");
-    await bed.change(organizationRemoved.edit);
-    await bed.up();
-    await bed.stack.consortium("repair", "--dry-run");
+    await pulumi(testEnv, "refresh", "--yes", "--skip-preview");
+    await testEnv.stack.consortium("repair", "--accept-stale-state", "--dry-run");
+    await testEnv.stack.consortium("repair", "--accept-stale-state", "--yes");
+    await testEnv.configurePermanently(organizationRemoved.edit);
+    await testEnv.up();
+    await testEnv.stack.consortium("repair", "--dry-run");
   },
 };
 
-const targetedDestroy = (target: string): Episode & Pick<Trial, "run"> => ({
+const targetedDestroy = (target: string): Episode & Pick<Scenario, "run"> => ({
   title: `pulumi destroy --target '${target}' --target-dependents, then pulumi up`,
   interrupts: true,
-  async run({ bed, findings }: Stage) {
+  async run({ testEnv, findings }: ScenarioContext) {
     const volumes = async () =>
-      bed.hosts.length > 0
-        ? JSON.stringify(await onHosts("docker volume ls -q --filter label=consortium.stack", bed.hosts))
-        : inNamespace("get pvc --output=jsonpath={.items[*].metadata.uid}");
-    const [before, containers] = [await volumes(), await bed.containers()];
-    const teardown = bed.hosts.length > 0 ? "**::fabric-teardown" : "**::namespace-claim";
-    findings.expectSaid(
-      await bed.refusal("up", "--yes", "--skip-preview", "--replace", teardown),
+      testEnv.hosts.length > 0
+        ? JSON.stringify(await onHosts("docker volume ls -q --filter label=consortium.stack", testEnv.hosts))
+        : kubectlInNamespace("get pvc --output=jsonpath={.items[*].metadata.uid}");
+    const [before, containers] = [await volumes(), await testEnv.containers()];
+    const teardown = testEnv.hosts.length > 0 ? "**::fabric-teardown" : "**::namespace-claim";
+    findings.expectOutput(
+      await testEnv.pulumiError("up", "--yes", "--skip-preview", "--replace", teardown),
       "would tear the network down",
     );
-    await bed.down("--target", target, "--target-dependents");
+    await testEnv.destroyUnprotected("--target", target, "--target-dependents");
     if (before !== (await volumes())) throw new Error("the targeted destroy deleted volumes");
-    const removed = changed(containers, await bed.containers());
+    const removed = changedContainers(containers, await testEnv.containers());
     findings.expect(
       removed.every((name) => containers[name]?.host === "s2"),
       `it removed ${removed.join(", ")}`,
     );
-    await bed.up();
+    await testEnv.up();
   },
 });
 
@@ -166,16 +169,18 @@ const targeted = {
   holds: "every volume is retained, and the next update restores the network",
 };
 
-export const stateScenarios: readonly Trial[] = [
-  inEpisodes({ ...targeted, name: "targeted-destroy", bed: "small" }, [targetedDestroy("**::s2-prepare")]),
-  inEpisodes({ ...stale, name: "stale-state", bed: "small" }, [staleState]),
+export const stateScenarios: readonly Scenario[] = [
+  episodeScenario({ ...targeted, name: "targeted-destroy", testEnv: "small" }, [
+    targetedDestroy("**::s2-prepare"),
+  ]),
+  episodeScenario({ ...stale, name: "stale-state", testEnv: "small" }, [staleState]),
   {
     ...targeted,
     name: "kubernetes-targeted-destroy",
-    bed: "kubernetesSmall",
+    testEnv: "kubernetesSmall",
     starts: "network",
     // Runs without load, because the recreated load balancers get new addresses.
     run: (stage) => targetedDestroy("**::cluster").run(stage),
   },
-  inEpisodes({ ...stale, name: "kubernetes-stale-state", bed: "kubernetesSmall" }, [staleState]),
+  episodeScenario({ ...stale, name: "kubernetes-stale-state", testEnv: "kubernetesSmall" }, [staleState]),
 ];

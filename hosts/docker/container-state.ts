@@ -13,20 +13,20 @@ export interface ContainerState {
   /** Result of its Docker health check, if it has one: `healthy`, `starting`, `unhealthy`. */
   readonly health?: string;
   /** The reason why a container in a pod is not running. */
-  readonly obstacle?: Obstacle;
+  readonly obstacle?: WaitingReason;
   /** Its label `consortium.spec`. */
   readonly spec?: string;
 }
 
 /** The reason why a pod's container cannot run. */
-export interface Obstacle {
+export interface WaitingReason {
   readonly kind: "scheduling" | "image-pull" | "create-failed" | "volume-emptied" | "node-down";
   /** The cluster's original message. */
   readonly says: string;
 }
 
 /** A separate container that serves one service, such as a peer's chaincode. */
-export interface Guest {
+export interface AuxiliaryContainer {
   /** Whether it runs and passes its readiness probe, if it has one. */
   readonly ready: boolean;
   /** `NAME=value`. May hold secrets. */

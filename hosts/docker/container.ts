@@ -1,7 +1,7 @@
 import { httpGet, httpPost } from "../exchange.js";
 import { limits } from "../limits.js";
-import { commandLine, type Link } from "../ssh/index.js";
-import type { ContainerState, Guest } from "./container-state.js";
+import { type Connection, commandLine } from "../ssh/index.js";
+import type { AuxiliaryContainer, ContainerState } from "./container-state.js";
 
 /** Docker's socket on every server. */
 export const dockerSocket = "/var/run/docker.sock";
@@ -40,14 +40,14 @@ interface Inspected {
  * query would cost more than the container itself.
  * @throws Error if Docker does not respond.
  */
-export async function containerState(link: Link, name: string): Promise<ContainerState> {
-  const inspected = await inspect(link, name);
+export async function containerState(connection: Connection, name: string): Promise<ContainerState> {
+  const inspected = await inspect(connection, name);
   return inspected ? describeInspected(inspected) : { status: "absent", restarts: 0 };
 }
 
-async function inspect(link: Link, name: string): Promise<Inspected | undefined> {
+async function inspect(connection: Connection, name: string): Promise<Inspected | undefined> {
   const { status, body } = await httpGet(
-    await link.connectUnix(dockerSocket),
+    await connection.connectUnix(dockerSocket),
     "docker",
     `/containers/${encodeURIComponent(name)}/json`,
   );
@@ -57,19 +57,23 @@ async function inspect(link: Link, name: string): Promise<Inspected | undefined>
 }
 
 /** Returns the containers of a role that serve this container's service. @throws Error if Docker does not respond */
-export async function guestsOf(link: Link, name: string, role: string): Promise<Guest[]> {
-  const own = (await inspect(link, name))?.Config.Labels ?? {};
+export async function listAuxiliaryContainers(
+  connection: Connection,
+  name: string,
+  role: string,
+): Promise<AuxiliaryContainer[]> {
+  const own = (await inspect(connection, name))?.Config.Labels ?? {};
   const filters = JSON.stringify({
     label: [`consortium.network=${own["consortium.network"]}`, `consortium.role=${role}`],
   });
   const path = `/containers/json?${new URLSearchParams({ all: "1", filters })}`;
-  const { status, body } = await httpGet(await link.connectUnix(dockerSocket), "docker", path);
+  const { status, body } = await httpGet(await connection.connectUnix(dockerSocket), "docker", path);
   if (status !== 200) throw new Error(`Docker returned ${status}: ${body.trim()}`);
   const listed = JSON.parse(body) as { readonly Id: string; readonly Labels: typeof own }[];
   const guests = await Promise.all(
     listed
       .filter(({ Labels }) => Labels["consortium.service"]?.endsWith(`-${own["consortium.service"]}`))
-      .map(({ Id }) => inspect(link, Id)),
+      .map(({ Id }) => inspect(connection, Id)),
   );
   return guests.flatMap((one) =>
     one ? { ready: one.State.Status === "running", env: one.Config.Env ?? [] } : [],
@@ -90,8 +94,8 @@ export function describeInspected({ State, RestartCount, Config }: Inspected): C
 }
 
 /** Returns the output of a container's last health check if it failed, otherwise undefined. */
-export async function failedHealthCheck(link: Link, name: string): Promise<string | undefined> {
-  return lastFailure((await inspect(link, name))?.State.Health?.Log ?? []);
+export async function failedHealthCheck(connection: Connection, name: string): Promise<string | undefined> {
+  return lastFailure((await inspect(connection, name))?.State.Health?.Log ?? []);
 }
 
 /**
@@ -100,20 +104,20 @@ export async function failedHealthCheck(link: Link, name: string): Promise<strin
  * to all users of the server.
  * @returns whether it passed within the gate's response timeout; false if there is no health check
  */
-export async function ownCheckPasses(link: Link, name: string): Promise<boolean> {
-  const command = checkCommand((await inspect(link, name))?.Config);
+export async function runHealthCheck(connection: Connection, name: string): Promise<boolean> {
+  const command = checkCommand((await inspect(connection, name))?.Config);
   if (command === undefined) return false;
   const post = async (path: string, body: object) =>
-    httpPost(await link.connectUnix(dockerSocket), "docker", path, JSON.stringify(body));
-  const made = await post(`/containers/${encodeURIComponent(name)}/exec`, {
+    httpPost(await connection.connectUnix(dockerSocket), "docker", path, JSON.stringify(body));
+  const created = await post(`/containers/${encodeURIComponent(name)}/exec`, {
     Cmd: command,
     AttachStdout: true,
   });
-  if (made.status !== 201) return false;
-  const { Id } = JSON.parse(made.body) as { readonly Id: string };
+  if (created.status !== 201) return false;
+  const { Id } = JSON.parse(created.body) as { readonly Id: string };
   // The response ends when the command exits.
   await post(`/exec/${Id}/start`, { Detach: false });
-  const { body } = await httpGet(await link.connectUnix(dockerSocket), "docker", `/exec/${Id}/json`);
+  const { body } = await httpGet(await connection.connectUnix(dockerSocket), "docker", `/exec/${Id}/json`);
   const { Running, ExitCode } = JSON.parse(body) as { readonly Running: boolean; readonly ExitCode: number };
   return !Running && ExitCode === 0;
 }
@@ -137,9 +141,9 @@ export function lastFailure(
 }
 
 /** Returns the last relevant lines of a container's log, or the error from reading it. */
-export async function lastLogLines(link: Link, name: string): Promise<string> {
+export async function lastLogLines(connection: Connection, name: string): Promise<string> {
   const command = commandLine(["docker", "logs", "--tail", String(readLines), name]);
-  const { stdout, stderr } = await link.exec(`${command} 2>&1`, { timeoutSeconds: limits.logSeconds });
+  const { stdout, stderr } = await connection.exec(`${command} 2>&1`, { timeoutSeconds: limits.logSeconds });
   return withoutStacks(`${stdout}${stderr}`);
 }
 

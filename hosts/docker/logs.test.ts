@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Duplex, PassThrough, Readable } from "node:stream";
 import { describe, expect, test } from "vitest";
-import type { Link } from "../ssh/index.js";
+import type { Connection } from "../ssh/index.js";
 import { useLimits } from "../testing.js";
 import { dockerLogs, LogReader, logPath } from "./logs.js";
 
@@ -23,7 +23,7 @@ const first = "2025-06-01T10:00:00.000000001Z started\n";
 const second = "2025-06-01T10:00:01.500000000Z a\u00e9b\n";
 
 describe("a container's log", () => {
-  const answer = Buffer.concat([Buffer.from(head), frame(1, first), frame(2, second)]);
+  const response = Buffer.concat([Buffer.from(head), frame(1, first), frame(2, second)]);
   const lines = [
     { time: "2025-06-01T10:00:00.000000001Z", stream: "stdout", text: "started" },
     { time: "2025-06-01T10:00:01.500000000Z", stream: "stderr", text: "a\u00e9b" },
@@ -31,23 +31,23 @@ describe("a container's log", () => {
 
   test("is parsed from a single chunk", () => {
     const reader = new LogReader();
-    expect([...reader.push(answer), ...reader.end()]).toEqual(lines);
+    expect([...reader.push(response), ...reader.end()]).toEqual(lines);
   });
 
   test.each([1, 2, 7, 50])("is parsed from chunks of %d bytes", (size) => {
     const reader = new LogReader();
-    const seen = [];
-    for (let at = 0; at < answer.length; at += size)
-      seen.push(...reader.push(answer.subarray(at, at + size)));
-    expect([...seen, ...reader.end()]).toEqual(lines);
+    const observed = [];
+    for (let at = 0; at < response.length; at += size)
+      observed.push(...reader.push(response.subarray(at, at + size)));
+    expect([...observed, ...reader.end()]).toEqual(lines);
   });
 
   test("joins a line that spans two frames, and accepts a last line without a newline", () => {
     const reader = new LogReader();
-    const seen = reader.push(
+    const observed = reader.push(
       Buffer.concat([Buffer.from(head), frame(1, "2025-06-01T10:00:00.000000000Z ha"), frame(1, "lf")]),
     );
-    expect(seen).toEqual([]);
+    expect(observed).toEqual([]);
     expect(reader.end()).toEqual([
       { time: "2025-06-01T10:00:00.000000000Z", stream: "stdout", text: "half" },
     ]);
@@ -122,21 +122,23 @@ describe("a server that misbehaves", () => {
 
 test("aborting a followed log closes the connection without an error", async () => {
   const folder = mkdtempSync(join(tmpdir(), "docker-logs-"));
-  let asked = "";
+  let requested = "";
   const server = createServer((request, response) => {
-    asked = request.url ?? "";
+    requested = request.url ?? "";
     response.write(frame(1, first));
   });
   await new Promise<void>((resolve) => server.listen(join(folder, "docker.sock"), resolve));
-  const link: Pick<Link, "connectUnix"> = { connectUnix: async () => connect(join(folder, "docker.sock")) };
+  const connection: Pick<Connection, "connectUnix"> = {
+    connectUnix: async () => connect(join(folder, "docker.sock")),
+  };
   const stop = new AbortController();
   const lines: string[] = [];
-  for await (const { text } of dockerLogs(link, "dev-kafka1", { tail: 0 }, "follow", stop.signal)) {
+  for await (const { text } of dockerLogs(connection, "dev-kafka1", { tail: 0 }, "follow", stop.signal)) {
     lines.push(text);
     stop.abort();
   }
   expect(lines).toEqual(["started"]);
-  expect(asked).toBe("/containers/dev-kafka1/logs?stdout=1&stderr=1&timestamps=1&follow=1&tail=0");
+  expect(requested).toBe("/containers/dev-kafka1/logs?stdout=1&stderr=1&timestamps=1&follow=1&tail=0");
   // Resolves only when no connection is left.
   await new Promise((resolve) => server.close(resolve));
   rmSync(folder, { recursive: true });

@@ -1,8 +1,8 @@
 import type { Duplex } from "node:stream";
-import { Bytes } from "../bytes.js";
+import { ByteQueue } from "../bytes.js";
 import { limits, noLimit } from "../limits.js";
 import { Lines } from "../lines.js";
-import { type Link, onAbort } from "../ssh/index.js";
+import { type Connection, onAbort } from "../ssh/index.js";
 import { dockerSocket } from "./container.js";
 
 /** One line that a container wrote. */
@@ -27,18 +27,18 @@ export interface LogRange {
  * @throws SshError if the connection is lost, Error if Docker rejects the request.
  */
 export async function* dockerLogs(
-  link: Pick<Link, "connectUnix">,
+  connection: Pick<Connection, "connectUnix">,
   container: string,
   range: LogRange,
   mode: "read" | "follow",
   signal?: AbortSignal,
 ): AsyncGenerator<LogLine> {
   if (signal?.aborted) return;
-  const socket = await link.connectUnix(dockerSocket);
+  const socket = await connection.connectUnix(dockerSocket);
   const unwatch = onAbort(signal, () => socket.destroy());
   try {
     socket.write(`GET ${logPath(container, range, mode)} HTTP/1.0\r\nHost: docker\r\n\r\n`);
-    yield* linesOf(socket, mode);
+    yield* readLogLines(socket, mode);
   } catch (error) {
     if (!signal?.aborted) throw error;
   } finally {
@@ -65,7 +65,7 @@ function secondsOf(time: string): string {
   return `${Math.floor(Date.parse(time) / 1000)}.${fraction.padEnd(9, "0")}`;
 }
 
-async function* linesOf(socket: Duplex, mode: "read" | "follow"): AsyncGenerator<LogLine> {
+async function* readLogLines(socket: Duplex, mode: "read" | "follow"): AsyncGenerator<LogLine> {
   const reader = new LogReader();
   const seconds = limits.lookSeconds;
   const silent = () => socket.destroy(new Error(`Docker sent no data for ${seconds} s`));
@@ -94,14 +94,14 @@ const streams = { 1: "stdout", 2: "stderr" } as const;
 const headBytes = 16 * 1024;
 
 /** Maximum size of an error response or frame. Docker's frames are at most 32 KiB. */
-const mostBytes = 1024 * 1024;
+const maxFrameBytes = 1024 * 1024;
 
 /**
  * Parses Docker's response incrementally: the HTTP header, then frames. Each frame has an 8-byte header (stream, three
  * zeros, length) followed by output, with a timestamp before each line.
  */
 export class LogReader {
-  readonly #bytes = new Bytes();
+  readonly #bytes = new ByteQueue();
   #status: number | undefined;
   readonly #open = { stdout: new Lines(), stderr: new Lines() };
 
@@ -110,7 +110,7 @@ export class LogReader {
     this.#bytes.push(chunk);
     if (this.#status === undefined) this.#readHead();
     const lines = this.#status === 200 ? this.#frames() : [];
-    if (this.#bytes.length > mostBytes) throw new Error("Docker's response is not a log stream");
+    if (this.#bytes.length > maxFrameBytes) throw new Error("Docker's response is not a log stream");
     return lines;
   }
 
@@ -121,7 +121,7 @@ export class LogReader {
   end(): LogLine[] {
     if (this.#status === undefined) throw new Error("Docker closed the connection without a response");
     if (this.#status !== 200)
-      throw new Error(refusalIn(this.#status, this.#bytes.first(mostBytes).toString()));
+      throw new Error(errorMessageOf(this.#status, this.#bytes.first(maxFrameBytes).toString()));
     return (["stdout", "stderr"] as const).flatMap((stream) => {
       const rest = this.#open[stream].rest();
       return rest === "" ? [] : [lineOf(stream, rest)];
@@ -160,7 +160,7 @@ function lineOf(stream: "stdout" | "stderr", text: string): LogLine {
   };
 }
 
-function refusalIn(status: number, body: string): string {
-  const said = /"message":\s*"((?:[^"\\]|\\.)*)"/.exec(body)?.[1] ?? body.trim();
-  return `Docker returned ${status}: ${said}`;
+function errorMessageOf(status: number, body: string): string {
+  const output = /"message":\s*"((?:[^"\\]|\\.)*)"/.exec(body)?.[1] ?? body.trim();
+  return `Docker returned ${status}: ${output}`;
 }

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, expect, test, vi } from "vitest";
-import { apiOf } from "./api.js";
+import { connectApi } from "./api.js";
 
 const folder = mkdtempSync(join(tmpdir(), "kubeconfig-"));
 afterEach(() => vi.unstubAllEnvs());
@@ -22,14 +22,16 @@ const withUser = (name: string, user: object) =>
 
 test("a missing context never falls back to the current one", async () => {
   useKubeconfig(withUser("prod", {}));
-  await expect(apiOf({ context: "staging" })).rejects.toThrow(/no context staging in .*, which has prod/);
+  await expect(connectApi({ context: "staging" })).rejects.toThrow(
+    /no context staging in .*, which has prod/,
+  );
 });
 
 test("the error for an invalid kubeconfig does not quote its content", async () => {
   useKubeconfig("users:\n- token: s3cret\n bad: [");
-  const said = await apiOf({ context: "damaged" }).then(String, String);
-  expect(said).toContain("cannot be read");
-  expect(said).not.toContain("s3cret");
+  const output = await connectApi({ context: "damaged" }).then(String, String);
+  expect(output).toContain("cannot be read");
+  expect(output).not.toContain("s3cret");
 });
 
 test("concurrent requests start one credential plugin, and their errors name the unreachable server", async () => {
@@ -39,7 +41,7 @@ test("concurrent requests start one credential plugin, and their errors name the
       exec: { command: "sh", args: ["-c", `echo started >> ${folder}/starts; echo '${credential}'`] },
     }),
   );
-  const api = await apiOf({ context: "cloud" });
+  const api = await connectApi({ context: "cloud" });
   await Promise.all(
     [1, 2, 3].map(() =>
       expect(api.get("/version")).rejects.toThrow("cloud: https://127.0.0.1:1 is unreachable"),

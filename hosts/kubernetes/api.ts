@@ -18,7 +18,7 @@ const contentTypes = {
 const connected = new Map<string, Promise<Api>>();
 
 /** Returns the API client for a kubeconfig context. @throws ClusterError if the context does not exist */
-export function apiOf({ context }: Pick<ClusterTarget, "context">): Promise<Api> {
+export function connectApi({ context }: Pick<ClusterTarget, "context">): Promise<Api> {
   const api = connected.get(context) ?? loadConfig(context).then((config) => new Api(config));
   connected.set(context, api);
   return api;
@@ -70,10 +70,10 @@ export class Api {
   }
 
   /** Sends a write request. `PATCH` is a merge patch; `APPLY` is server-side apply. */
-  send<T>(verb: keyof typeof contentTypes, path: string, body: object): Promise<T> {
+  send<T>(command: keyof typeof contentTypes, path: string, body: object): Promise<T> {
     const sent = JSON.stringify(body);
-    const headers = { "content-type": contentTypes[verb], "content-length": Buffer.byteLength(sent) };
-    return this.#json(path, { method: verb === "APPLY" ? "PATCH" : verb, headers }, sent);
+    const headers = { "content-type": contentTypes[command], "content-length": Buffer.byteLength(sent) };
+    return this.#json(path, { method: command === "APPLY" ? "PATCH" : command, headers }, sent);
   }
 
   /** Requests foreground deletion of an object. A missing object is not an error. */
@@ -97,7 +97,10 @@ export class Api {
       });
       const { statusCode = 0 } = response;
       if (statusCode < 300) return response;
-      throw new ClusterError(`${this.config.currentContext}: ${refusalIn(await text(response))}`, statusCode);
+      throw new ClusterError(
+        `${this.config.currentContext}: ${errorMessageOf(await text(response))}`,
+        statusCode,
+      );
     } catch (error) {
       if (error instanceof ClusterError) throw error;
       const reason = given.signal?.aborted ? "timed out" : messageOf(error);
@@ -111,7 +114,7 @@ export class Api {
   }
 }
 
-function refusalIn(body: string): string {
+function errorMessageOf(body: string): string {
   try {
     return (JSON.parse(body) as { readonly message: string }).message;
   } catch {

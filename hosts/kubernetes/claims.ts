@@ -1,7 +1,7 @@
 import type { V1PersistentVolumeClaim } from "@kubernetes/client-node";
 import { type ClusterTarget, kubectlOf } from "../pod.js";
 import { commandLine } from "../ssh/quote.js";
-import { apiOf } from "./api.js";
+import { connectApi } from "./api.js";
 import { ClusterError } from "./errors.js";
 import { label } from "./names.js";
 import { pathOf } from "./paths.js";
@@ -46,7 +46,7 @@ export async function terminatingClaims(
   cluster: ClusterTarget,
   pods: readonly string[],
 ): Promise<TerminatingClaim[]> {
-  const api = await apiOf(cluster);
+  const api = await connectApi(cluster);
   return terminatingAmong(await api.list(pathOf(cluster.namespace, "PersistentVolumeClaim")), cluster, pods);
 }
 

@@ -1,6 +1,6 @@
 import type { CoreV1Event } from "@kubernetes/client-node";
 import type { ClusterTarget } from "../pod.js";
-import { apiOf } from "./api.js";
+import { connectApi } from "./api.js";
 import { pathOf } from "./paths.js";
 import type { FoundPod } from "./pod-state.js";
 
@@ -8,7 +8,7 @@ import type { FoundPod } from "./pod-state.js";
  * Returns the cluster's last message about a pod that does not start. Rejected pods and volumes that fail to provision
  * or mount are reported only in events.
  */
-export async function lastComplaint(
+export async function lastFailureEvent(
   cluster: ClusterTarget,
   { workload, pod }: FoundPod,
 ): Promise<string | undefined> {
@@ -17,7 +17,7 @@ export async function lastComplaint(
   const unbound = pod?.spec?.nodeName
     ? []
     : (pod?.spec?.volumes ?? []).flatMap((one) => one.persistentVolumeClaim?.claimName ?? []);
-  const events = await (await apiOf(cluster)).list<CoreV1Event>(pathOf(cluster.namespace, "Event"));
+  const events = await (await connectApi(cluster)).list<CoreV1Event>(pathOf(cluster.namespace, "Event"));
   const timeOf = ({ lastTimestamp, eventTime }: CoreV1Event) =>
     new Date(lastTimestamp ?? eventTime ?? 0).getTime();
   return events

@@ -2,7 +2,7 @@ import type { LogLine, LogRange } from "../docker/logs.js";
 import { limits } from "../limits.js";
 import { Lines } from "../lines.js";
 import type { Pod } from "../pod.js";
-import { apiOf } from "./api.js";
+import { connectApi } from "./api.js";
 import { pathOf } from "./paths.js";
 import { liveName } from "./pods.js";
 
@@ -25,9 +25,9 @@ export async function* podLogs(
     ...(tail === undefined ? {} : { tailLines: String(tail) }),
   });
   const path = `${pathOf(pod.cluster.namespace, "Pod", await liveName(pod))}/log?${query}`;
-  const answer = await (await apiOf(pod.cluster)).open(path, { signal });
+  const response = await (await connectApi(pod.cluster)).open(path, { signal });
   const lines = new Lines();
-  for await (const chunk of answer.setEncoding("utf8")) yield* lines.push(chunk).map(lineOf);
+  for await (const chunk of response.setEncoding("utf8")) yield* lines.push(chunk).map(lineOf);
   const rest = lines.rest();
   if (rest !== "") yield lineOf(rest);
 }

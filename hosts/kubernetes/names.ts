@@ -23,7 +23,7 @@ export const recordsName = "consortium-records";
 export const filledKey = (claim: string): string => `filled.${claim}`;
 
 /** Returns the name of the init container that prepares a container's directories. */
-export const preparerOf = (container: string): string => `prepare-${container}`;
+export const initContainerName = (container: string): string => `prepare-${container}`;
 
 /** Its exit status when a volume that has held data is empty. */
 export const emptiedStatus = 3;

@@ -1,6 +1,6 @@
 import type { V1ContainerStatus, V1Deployment, V1Pod, V1StatefulSet } from "@kubernetes/client-node";
-import type { ContainerState, Obstacle } from "../docker/container-state.js";
-import { emptiedStatus, preparerOf, specAnnotation } from "./names.js";
+import type { ContainerState, WaitingReason } from "../docker/container-state.js";
+import { emptiedStatus, initContainerName, specAnnotation } from "./names.js";
 
 /** A workload and its pod, if they exist. */
 export interface FoundPod {
@@ -28,7 +28,7 @@ export function stateIn({ workload, pod }: FoundPod, container: string): Contain
   const ended = own?.state?.terminated ?? own?.lastState?.terminated;
   const known = { restarts: own?.restartCount ?? 0, ...(spec === undefined ? {} : { spec }) };
   if (workload.spec?.replicas === 0) return { ...known, status: "exited" };
-  const obstacle = pod && obstacleOf(pod);
+  const obstacle = pod && waitingReasonOf(pod);
   if (obstacle) return { ...known, status: obstacle.kind === "node-down" ? "unknown" : "waiting", obstacle };
   // A Deployment's old pod runs until the new one is ready. Gates wait for the new one.
   const outdated =
@@ -43,8 +43,8 @@ export function stateIn({ workload, pod }: FoundPod, container: string): Contain
 }
 
 /** Returns the reason why a pod cannot run, if the cluster reports one. */
-export function obstacleOf(pod: V1Pod): Obstacle | undefined {
-  const condition = (wanted: string) => pod.status?.conditions?.find(({ type }) => type === wanted);
+export function waitingReasonOf(pod: V1Pod): WaitingReason | undefined {
+  const condition = (desired: string) => pod.status?.conditions?.find(({ type }) => type === desired);
   const scheduled = condition("PodScheduled");
   if (scheduled?.status === "False")
     return { kind: "scheduling", says: scheduled.message?.split(" preemption:")[0] ?? "" };
@@ -56,20 +56,23 @@ export function obstacleOf(pod: V1Pod): Obstacle | undefined {
   )
     return { kind: "node-down", says: `node ${pod.spec?.nodeName} is not ready` };
   return statusesOf(pod)
-    .map(obstacleOfContainer)
+    .map(containerWaitingReason)
     .find((one) => one !== undefined);
 }
 
-function obstacleOfContainer({ name, state, lastState }: V1ContainerStatus): Obstacle | undefined {
+function containerWaitingReason({ name, state, lastState }: V1ContainerStatus): WaitingReason | undefined {
   const { reason = "", message } = state?.waiting ?? {};
   const says = `${reason}: ${message}`;
   if (reason.includes("Image")) return { kind: "image-pull", says };
   if (/^(Create|Run)Container.*Error$/.test(reason)) return { kind: "create-failed", says };
   const ended = state?.terminated ?? (state?.waiting && lastState?.terminated);
   if (ended?.reason === "StartError") return { kind: "create-failed", says: `${name}: ${ended.message}` };
-  if (!name.startsWith(preparerOf("")) || !ended?.exitCode) return undefined;
+  if (!name.startsWith(initContainerName("")) || !ended?.exitCode) return undefined;
   return ended.exitCode === emptiedStatus
-    ? { kind: "volume-emptied", says: "its volume previously held data and is now empty; see ./consortium replace" }
+    ? {
+        kind: "volume-emptied",
+        says: "its volume previously held data and is now empty; see ./consortium replace",
+      }
     : { kind: "create-failed", says: `${name} exited with status ${ended.exitCode}` };
 }
 

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { KubernetesObject, V1Pod } from "@kubernetes/client-node";
 import { limits } from "../limits.js";
 import type { Pod } from "../pod.js";
-import { type Api, apiOf } from "./api.js";
+import { type Api, connectApi } from "./api.js";
 import { refuseTerminatingClaims } from "./claims.js";
 import { ClusterError, ignoring } from "./errors.js";
 import { label } from "./names.js";
@@ -17,7 +17,7 @@ export function workloadPath({ name, workload, cluster }: Pod): string {
 /** Returns a workload's current pod. */
 export async function livePod({ name, cluster }: Pick<Pod, "name" | "cluster">): Promise<V1Pod | undefined> {
   return newestOf(
-    await (await apiOf(cluster)).list<V1Pod>(pathOf(cluster.namespace, "Pod"), { [label.pod]: name }),
+    await (await connectApi(cluster)).list<V1Pod>(pathOf(cluster.namespace, "Pod"), { [label.pod]: name }),
   );
 }
 
@@ -30,7 +30,7 @@ export async function liveName(of: Pick<Pod, "name" | "cluster">): Promise<strin
 
 /** Fetches a workload and its pod. */
 export async function findPod(of: Pod): Promise<FoundPod> {
-  const api = await apiOf(of.cluster);
+  const api = await connectApi(of.cluster);
   const [workload, pod] = await Promise.all([api.get<FoundPod["workload"]>(workloadPath(of)), livePod(of)]);
   return { workload, pod };
 }
@@ -38,26 +38,29 @@ export async function findPod(of: Pod): Promise<FoundPod> {
 /** Scales a workload to one replica or none. Its volumes are retained. */
 export async function scale(of: Pod, replicas: 0 | 1): Promise<void> {
   if (replicas === 0) await refuseTerminatingClaims(of.cluster, [of.name]);
-  await (await apiOf(of.cluster)).send("PATCH", `${workloadPath(of)}/scale`, { spec: { replicas } });
+  await (await connectApi(of.cluster)).send("PATCH", `${workloadPath(of)}/scale`, { spec: { replicas } });
 }
 
 /** Deletes exactly this pod (by UID) with its grace period, and waits for the deletion. */
-export async function endPod({ name, cluster }: Pod, { metadata = {}, spec }: V1Pod): Promise<void> {
+export async function deletePodAndWait(
+  { name, cluster }: Pod,
+  { metadata = {}, spec }: V1Pod,
+): Promise<void> {
   await refuseTerminatingClaims(cluster, [name]);
-  const api = await apiOf(cluster);
+  const api = await connectApi(cluster);
   const path = pathOf(cluster.namespace, "Pod", metadata.name);
   await api.send("DELETE", path, { preconditions: { uid: metadata.uid } }).catch(ignoring(404, 409));
-  await untilGone(api, path, (spec?.terminationGracePeriodSeconds ?? 0) + limits.programSeconds);
+  await waitForDeletion(api, path, (spec?.terminationGracePeriodSeconds ?? 0) + limits.programSeconds);
 }
 
 /** Deletes an object and its dependents, and waits for the deletion. */
-export async function removeWholly(api: Api, path: string): Promise<void> {
+export async function deleteAndWait(api: Api, path: string): Promise<void> {
   await api.remove(path);
-  await untilGone(api, path, limits.dockerSeconds);
+  await waitForDeletion(api, path, limits.dockerSeconds);
 }
 
 /** Waits for an object's deletion. A new object with the same name ends the wait. */
-async function untilGone(api: Api, path: string, seconds: number): Promise<void> {
+async function waitForDeletion(api: Api, path: string, seconds: number): Promise<void> {
   const deadline = Date.now() + seconds * 1000;
   while ((await api.get<KubernetesObject>(path))?.metadata?.deletionTimestamp) {
     if (Date.now() > deadline)

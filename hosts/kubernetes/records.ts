@@ -1,6 +1,6 @@
 import type { V1ConfigMap } from "@kubernetes/client-node";
 import type { ClusterTarget } from "../pod.js";
-import { apiOf } from "./api.js";
+import { connectApi } from "./api.js";
 import { ClusterError, ignoring } from "./errors.js";
 import { recordsName } from "./names.js";
 import { pathOf } from "./paths.js";
@@ -15,8 +15,9 @@ export function noRecords({ namespace, context }: ClusterTarget): string {
 
 /** Returns the records, or undefined if no network has claimed the namespace. @throws ClusterError */
 export async function readRecords(cluster: ClusterTarget): Promise<Records | undefined> {
-  return (await (await apiOf(cluster)).get<V1ConfigMap>(pathOf(cluster.namespace, "ConfigMap", recordsName)))
-    ?.data;
+  return (
+    await (await connectApi(cluster)).get<V1ConfigMap>(pathOf(cluster.namespace, "ConfigMap", recordsName))
+  )?.data;
 }
 
 /**
@@ -28,7 +29,7 @@ export async function changeRecords(
   cluster: ClusterTarget,
   change: (records: Records) => Records,
 ): Promise<void> {
-  const api = await apiOf(cluster);
+  const api = await connectApi(cluster);
   const path = pathOf(cluster.namespace, "ConfigMap", recordsName);
   for (;;) {
     const found = await api.get<V1ConfigMap>(path);

@@ -3,9 +3,9 @@ import { Duplex, PassThrough, Readable, Writable } from "node:stream";
 import type { V1Status } from "@kubernetes/client-node";
 import { limits } from "../limits.js";
 import type { Pod } from "../pod.js";
-import type { ExecOptions, ExecResult } from "../ssh/link.js";
 import { onAbort } from "../ssh/on-abort.js";
-import { apiOf } from "./api.js";
+import type { ExecOptions, ExecResult } from "../ssh/types.js";
+import { connectApi } from "./api.js";
 import { ClusterError } from "./errors.js";
 import { liveName } from "./pods.js";
 
@@ -18,7 +18,7 @@ type WebSocket = EventEmitter & { terminate(): void };
 export async function forwardPort(to: Pick<Pod, "name" | "cluster">, port: number): Promise<Duplex> {
   const [{ PortForward }, { config }, name] = await Promise.all([
     import("./client.js"),
-    apiOf(to.cluster),
+    connectApi(to.cluster),
     liveName(to),
   ]);
   const sent = new PassThrough();
@@ -26,10 +26,10 @@ export async function forwardPort(to: Pick<Pod, "name" | "cluster">, port: numbe
   // It may fail before the caller adds a listener.
   stream.on("error", () => {});
   const received = sink((chunk) => stream.push(chunk));
-  const failed = sink((said) =>
-    stream.destroy(new Error(/connection (refused|reset)/.exec(String(said))?.[0] ?? String(said))),
+  const failed = sink((output) =>
+    stream.destroy(new Error(/connection (refused|reset)/.exec(String(output))?.[0] ?? String(output))),
   );
-  const socket = await opened(
+  const socket = await openWithTimeout(
     name,
     new PortForward(config).portForward(to.cluster.namespace, name, [port], received, failed, sent),
   );
@@ -53,7 +53,7 @@ export async function runInPod(
 ): Promise<ExecResult> {
   const [{ Exec }, { config }, name] = await Promise.all([
     import("./client.js"),
-    apiOf(pod.cluster),
+    connectApi(pod.cluster),
     liveName(pod),
   ]);
   const stop = new AbortController();
@@ -68,7 +68,7 @@ export async function runInPod(
     stdin === undefined ? null : stdin instanceof Readable ? stdin : Readable.from(Buffer.from(stdin));
   const [out, err] = [sink(onStdout ?? into(stdout)), sink(onStderr ?? into(stderr))];
   let status: V1Status | undefined;
-  const socket = await opened(
+  const socket = await openWithTimeout(
     name,
     new Exec(config).exec(
       pod.cluster.namespace,
@@ -79,9 +79,9 @@ export async function runInPod(
       err,
       input,
       false,
-      (told) => {
-        status = told;
-        stop.abort(told.message);
+      (reported) => {
+        status = reported;
+        stop.abort(reported.message);
       },
     ),
   );
@@ -116,7 +116,7 @@ function sink(take: (chunk: Buffer) => unknown): Writable {
 }
 
 /** Adds a timeout to opening a WebSocket, because the API server waits a long time for a node that is down. */
-function opened(pod: string, opening: Promise<WebSocket>): Promise<WebSocket> {
+function openWithTimeout(pod: string, opening: Promise<WebSocket>): Promise<WebSocket> {
   return new Promise((resolve, reject) => {
     const timer = setTimeout(() => {
       reject(new ClusterError(`the node of ${pod} does not respond`));

@@ -6,13 +6,13 @@ import type {
   V1StatefulSet,
 } from "@kubernetes/client-node";
 import type { Pod } from "../pod.js";
-import type { ExecOptions, ExecResult } from "../ssh/link.js";
-import { apiOf } from "./api.js";
+import type { ExecOptions, ExecResult } from "../ssh/types.js";
+import { connectApi } from "./api.js";
 import { ClusterError } from "./errors.js";
 import { label } from "./names.js";
 import { pathOf } from "./paths.js";
-import { obstacleOf, statusIn } from "./pod-state.js";
-import { findPod, removeWholly } from "./pods.js";
+import { statusIn, waitingReasonOf } from "./pod-state.js";
+import { deleteAndWait, findPod } from "./pods.js";
 import { runInPod } from "./streams.js";
 
 /** The pod template of a workload. */
@@ -46,7 +46,7 @@ export async function openClaim(
 ): Promise<((script: string, options: ExecOptions) => Promise<ExecResult>) | undefined> {
   const { server, container, volume } = target;
   const { namespace } = server.cluster;
-  const api = await apiOf(server.cluster);
+  const api = await connectApi(server.cluster);
   const execIn = (pod: Pod) => (script: string, options: ExecOptions) =>
     runInPod(pod, container, ["sh", "-c", script], options);
   const claim = await api.get<V1PersistentVolumeClaim>(pathOf(namespace, "PersistentVolumeClaim", volume));
@@ -62,8 +62,8 @@ export async function openClaim(
   const { image, imagePullPolicy, securityContext } = spec?.containers[0] ?? {};
   const name = `${server.name}-data`;
   const path = pathOf(namespace, "Pod", name);
-  await removeWholly(api, path);
-  defer(() => removeWholly(api, path));
+  await deleteAndWait(api, path);
+  defer(() => deleteAndWait(api, path));
   // A new volume is provisioned where its first pod runs, so the helper must spread as the member does.
   const spreads = access === "write" || !claim.spec?.volumeName;
   const quorum = spreads ? metadata?.labels?.[label.quorum] : undefined;
@@ -97,7 +97,7 @@ export async function openClaim(
   for (const begun = Date.now(); ; await sleep(500)) {
     const helper = await api.get<V1Pod>(path);
     if (statusIn(helper, container)?.state?.running) return execIn({ ...server, name });
-    const obstacle = helper && obstacleOf(helper);
+    const obstacle = helper && waitingReasonOf(helper);
     if (Date.now() - begun > (obstacle ? obstacleSeconds : startSeconds) * 1000)
       throw new ClusterError(`helper pod ${name} does not start: ${obstacle?.says ?? helper?.status?.phase}`);
   }
@@ -105,7 +105,7 @@ export async function openClaim(
 
 /** Returns another StatefulSet's template, preferably of the same role, for a claim whose own one is missing. */
 async function siblingTemplate({ server, container }: MountedClaim): Promise<PodTemplate> {
-  const api = await apiOf(server.cluster);
+  const api = await connectApi(server.cluster);
   const ours = (await api.list<V1StatefulSet>(pathOf(server.cluster.namespace, "StatefulSet"))).flatMap(
     ({ spec }) => (spec?.template.metadata?.labels?.[label.stack] ? spec.template : []),
   );

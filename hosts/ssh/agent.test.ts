@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { run } from "../process.js";
-import { passedOver } from "./agent.js";
+import { describeSkippedKeys } from "./agent.js";
 import { connect } from "./connect.js";
 import { newKey } from "./test-server.js";
 import { startSshAgent } from "./test-sshd.js";
@@ -18,13 +18,13 @@ afterEach(() => {
 });
 
 test("a certificate in the agent is reported as unsupported", async () => {
-  const [authority, key] = [join(folder, "authority"), join(folder, "key")];
-  for (const file of [authority, key]) await run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", file]);
+  const [ca, key] = [join(folder, "authority"), join(folder, "key")];
+  for (const file of [ca, key]) await run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", file]);
   const agent = await startSshAgent(readFileSync(key, "utf8"));
-  expect(await passedOver(agent.socket)).toBe("");
-  await run(["ssh-keygen", "-q", "-s", authority, "-I", "ann", "-n", "root", `${key}.pub`]);
+  expect(await describeSkippedKeys(agent.socket)).toBe("");
+  await run(["ssh-keygen", "-q", "-s", ca, "-I", "ann", "-n", "root", `${key}.pub`]);
   await run(["ssh-add", "-q", key], { env: { SSH_AUTH_SOCK: agent.socket } });
-  expect(await passedOver(agent.socket)).toBe(
+  expect(await describeSkippedKeys(agent.socket)).toBe(
     " (not ssh-ed25519-cert-v01@openssh.com: certificates and security keys are not supported yet)",
   );
   await agent.close();

@@ -1,5 +1,5 @@
 import type { ParsedKey } from "ssh2";
-import { attempt } from "../process.js";
+import { tryRun } from "../process.js";
 
 /** Returns the SSH agent's public keys that the client can log in with. */
 export async function agentKeys(socket: string): Promise<ParsedKey[]> {
@@ -16,8 +16,8 @@ export async function agentKeys(socket: string): Promise<ParsedKey[]> {
  * Describes the agent's keys that the client silently skips, for error messages: ` (not …)`. Returns an empty string if
  * there are none, or if `ssh-add` is unavailable.
  */
-export async function passedOver(socket: string): Promise<string> {
-  const { stdout } = await attempt(["ssh-add", "-L"], { env: { SSH_AUTH_SOCK: socket }, timeoutSeconds: 5 });
+export async function describeSkippedKeys(socket: string): Promise<string> {
+  const { stdout } = await tryRun(["ssh-add", "-L"], { env: { SSH_AUTH_SOCK: socket }, timeoutSeconds: 5 });
   const types = stdout.split("\n").map((line) => line.split(" ", 1)[0] ?? "");
   const others = [...new Set(types.filter((type) => /^sk-|-cert-/.test(type)))];
   if (others.length === 0) return "";

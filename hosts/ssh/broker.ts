@@ -24,7 +24,7 @@ export type BrokerRequest = { readonly target: SshTarget } & (
 );
 
 /** The response line. `ok` is followed by frames (exec) or the raw stream (tcp, unix). */
-export type BrokerAnswer =
+export type BrokerResponse =
   | { readonly ok: true }
   | { readonly ok: false; readonly failure: SshFailure; readonly message: string };
 
@@ -48,7 +48,7 @@ export async function serveBroker(pool: SshPool): Promise<BrokerServer> {
     socket.once("close", () => sockets.delete(socket));
     socket.on("error", () => socket.destroy());
     serve(pool, socket).catch((error: unknown) => {
-      if (!socket.destroyed) socket.end(`${JSON.stringify(refusal(error))}\n`);
+      if (!socket.destroyed) socket.end(`${JSON.stringify(errorResponse(error))}\n`);
     });
   });
   await new Promise<void>((resolve, reject) => {
@@ -72,7 +72,7 @@ async function serve(pool: SshPool, socket: Socket): Promise<void> {
   const connection = await pool.connection(request.target);
   switch (request.kind) {
     case "connect":
-      socket.end(answer({ ok: true }));
+      socket.end(responseLine({ ok: true }));
       return;
     case "tcp":
       splice(socket, await connection.connectTcp(request.host, request.port));
@@ -85,7 +85,7 @@ async function serve(pool: SshPool, socket: Socket): Promise<void> {
     default:
       throw new SshError("target", `the broker does not support the request ${JSON.stringify(request)}`);
   }
-  socket.write(answer({ ok: true }));
+  socket.write(responseLine({ ok: true }));
   const stdin = new PassThrough();
   const abort = new AbortController();
   const reader = new FrameReader();
@@ -113,7 +113,7 @@ async function serve(pool: SshPool, socket: Socket): Promise<void> {
     });
     writeFrame(socket, frame.exit, Buffer.from(JSON.stringify({ code })));
   } catch (error) {
-    if (!socket.destroyed) writeFrame(socket, frame.exit, Buffer.from(JSON.stringify(refusal(error))));
+    if (!socket.destroyed) writeFrame(socket, frame.exit, Buffer.from(JSON.stringify(errorResponse(error))));
   }
   stdin.destroy();
   socket.end();
@@ -135,17 +135,17 @@ function sendFrame(socket: Socket, kind: number, chunk: Buffer): Promise<void> |
 
 /** Pipes the client and a forwarded socket in both directions, with backpressure and without dropping sent data. */
 function splice(socket: Socket, channel: Duplex): void {
-  socket.write(answer({ ok: true }));
+  socket.write(responseLine({ ok: true }));
   const ended = () => {};
   pipeline(socket, channel, ended);
   pipeline(channel, socket, ended);
 }
 
-function answer(line: BrokerAnswer): string {
+function responseLine(line: BrokerResponse): string {
   return `${JSON.stringify(line)}\n`;
 }
 
-function refusal(error: unknown): BrokerAnswer & { ok: false } {
+function errorResponse(error: unknown): BrokerResponse & { ok: false } {
   return {
     ok: false,
     failure: error instanceof SshError ? error.failure : "target",

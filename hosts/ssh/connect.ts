@@ -1,10 +1,10 @@
 import type { Duplex } from "node:stream";
 import type { Client, ConnectConfig } from "ssh2";
 import { limits } from "../limits.js";
-import { agentKeys, passedOver } from "./agent.js";
+import { agentKeys, describeSkippedKeys } from "./agent.js";
 import { messageOf, SshError } from "./errors.js";
 import { explain, loginRefused } from "./explain.js";
-import { algorithmsFor, fingerprint, mismatch, pinnedKey } from "./host-key.js";
+import { algorithmsFor, fingerprint, hostKeyMismatch, pinnedKey } from "./host-key.js";
 import { onAbort } from "./on-abort.js";
 import { describeTarget, type SshCredentials, type SshTarget } from "./target.js";
 
@@ -32,7 +32,7 @@ export async function connect(target: SshTarget, options: ConnectOptions = {}): 
   // Loaded on demand: a step that goes through a broker never needs it.
   const { default: ssh2 } = await import("ssh2");
   const client = new ssh2.Client();
-  let seen: Buffer | undefined;
+  let observed: Buffer | undefined;
   let unwatch = () => {};
   const attempt = new Promise<void>((resolve, reject) => {
     client.once("ready", resolve);
@@ -48,8 +48,8 @@ export async function connect(target: SshTarget, options: ConnectOptions = {}): 
       readyTimeout: timeoutSeconds * 1000,
       algorithms: { serverHostKey: algorithmsFor(expected) as never },
       hostVerifier: (key: Buffer) => {
-        seen = Buffer.from(key);
-        return seen.equals(expected.blob);
+        observed = Buffer.from(key);
+        return observed.equals(expected.blob);
       },
     });
   });
@@ -59,8 +59,10 @@ export async function connect(target: SshTarget, options: ConnectOptions = {}): 
     client.destroy();
     if (options.signal?.aborted)
       throw new SshError("aborted", `${describeTarget(target)}: connecting was cancelled`);
-    if (seen !== undefined && !seen.equals(expected.blob)) throw mismatch(target, expected, seen);
-    if (/no matching host key format/i.test(messageOf(error))) throw mismatch(target, expected, undefined);
+    if (observed !== undefined && !observed.equals(expected.blob))
+      throw hostKeyMismatch(target, expected, observed);
+    if (/no matching host key format/i.test(messageOf(error)))
+      throw hostKeyMismatch(target, expected, undefined);
     const tried = loginRefused(error) ? await triedLogins(credentials) : "";
     throw explain(target, error, { timeoutSeconds, tried });
   } finally {
@@ -98,7 +100,7 @@ async function loginMethods(target: SshTarget, credentials: SshCredentials): Pro
   if (keys.length === 0)
     throw new SshError(
       "authentication",
-      `${describeTarget(target)}: the ssh agent at ${agent} holds no usable key${await passedOver(agent)}. ` +
+      `${describeTarget(target)}: the ssh agent at ${agent} holds no usable key${await describeSkippedKeys(agent)}. ` +
         "Add one: ssh-add <key file>",
     );
   return { agent };
@@ -111,5 +113,5 @@ async function triedLogins(credentials: SshCredentials): Promise<string> {
   const agent = credentials.agentSocket ?? process.env.SSH_AUTH_SOCK ?? "";
   const keys = await agentKeys(agent).catch(() => []);
   const prints = keys.map((key) => fingerprint(key.getPublicSSH())).join(", ");
-  return `agent key ${prints}${await passedOver(agent)}`;
+  return `agent key ${prints}${await describeSkippedKeys(agent)}`;
 }

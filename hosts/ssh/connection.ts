@@ -6,11 +6,11 @@ import type { Client, ClientChannel } from "ssh2";
 import { limits, noLimit } from "../limits.js";
 import { ChannelStream } from "./channel-stream.js";
 import { messageOf, SshError } from "./errors.js";
-import type { ExecOptions, ExecResult } from "./link.js";
 import { onAbort } from "./on-abort.js";
 import { quote } from "./quote.js";
-import { Slots } from "./slots.js";
+import { Semaphore } from "./semaphore.js";
 import { attach, type Streams } from "./streams.js";
+import type { ExecOptions, ExecResult } from "./types.js";
 
 /** Concurrent sessions per connection. sshd allows 10 (MaxSessions) and frees them with a short delay. */
 export const execChannels = 8;
@@ -25,11 +25,11 @@ type Open = (done: (error: Error | undefined, channel: ClientChannel) => void) =
  * One live SSH connection to one server. A call always fails at its deadline, and any processes that it leaves on the
  * server are killed afterwards.
  */
-export class Connection {
+export class SshConnection {
   readonly server: string;
   readonly #client: Client;
-  readonly #slots = new Slots(execChannels);
-  readonly #killers = new Slots(killChannels);
+  readonly #slots = new Semaphore(execChannels);
+  readonly #killers = new Semaphore(killChannels);
   /** Aborted when the connection closes for any reason. */
   readonly #lost = new AbortController();
   /** Failed commands that are still being killed on the server. */
@@ -53,7 +53,8 @@ export class Connection {
   async exec(command: string, options: ExecOptions = {}): Promise<ExecResult> {
     const seconds = options.timeoutSeconds ?? limits.commandSeconds;
     const stop = new AbortController();
-    const late = () => stop.abort(this.#late(`the command did not finish within ${seconds} s and was stopped`));
+    const late = () =>
+      stop.abort(this.#late(`the command did not finish within ${seconds} s and was stopped`));
     const timer = seconds === noLimit ? undefined : setTimeout(late, seconds * 1000);
     const unwatch = onAbort(options.signal, () =>
       stop.abort(new SshError("aborted", `${this.server}: the command was cancelled`)),
@@ -226,12 +227,12 @@ export class Connection {
    * by a marker in their environment. If that times out, the server is considered hung and the connection is dropped.
    */
   async #terminate(mark: string, ended: Promise<unknown>): Promise<void> {
-    const gone = ended.then(() => true);
+    const removed = ended.then(() => true);
     for (const signal of ["TERM", "KILL"]) {
       if (!this.open) return;
       const kill = `for p in $(grep -lasF ${mark} /proc/[0-9]*/environ); do p=\${p%/environ}; kill -${signal} "\${p#/proc/}"; done`;
       const waited = this.#kill(kill).then(() => sleep(limits.graceSeconds * 1000, false, { ref: false }));
-      if (await Promise.race([gone, waited])) return;
+      if (await Promise.race([removed, waited])) return;
     }
   }
 

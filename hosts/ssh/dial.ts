@@ -1,8 +1,8 @@
-import { brokerLink } from "./broker-link.js";
-import type { Link } from "./link.js";
+import { connectViaBroker } from "./broker-client.js";
 import { onAbort } from "./on-abort.js";
 import { type DialPolicy, SshPool } from "./pool.js";
 import type { SshTarget } from "./target.js";
+import type { Connection } from "./types.js";
 
 /** The environment variable that names a broker's socket. */
 export const brokerVariable = "CONSORTIUM_SSH_BROKER";
@@ -14,9 +14,13 @@ export const brokerVariable = "CONSORTIUM_SSH_BROKER";
  * @param signal closes the connection, or cancels the attempt
  * @throws SshError that names the server and the remedy.
  */
-export async function dial(target: SshTarget, policy: DialPolicy = {}, signal?: AbortSignal): Promise<Link> {
+export async function dial(
+  target: SshTarget,
+  policy: DialPolicy = {},
+  signal?: AbortSignal,
+): Promise<Connection> {
   const broker = process.env[brokerVariable];
-  if (broker !== undefined && broker !== "") return brokerLink(broker, target);
+  if (broker !== undefined && broker !== "") return connectViaBroker(broker, target);
   const pool = new SshPool();
   onAbort(signal, () => void pool.close());
   try {

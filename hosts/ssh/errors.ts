@@ -32,7 +32,7 @@ export class SshError extends Error {
 }
 
 /** Checks whether a retry can succeed. A wrong host key or a rejected login is never transient. */
-export function worthRetrying(error: unknown): boolean {
+export function isRetryable(error: unknown): boolean {
   return error instanceof SshError && (error.failure === "unreachable" || error.failure === "handshake");
 }
 

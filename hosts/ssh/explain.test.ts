@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { worthRetrying } from "./errors.js";
+import { isRetryable } from "./errors.js";
 import { explain } from "./explain.js";
 
 const target = { host: "k1", port: 2222, user: "ops", hostKey: "ssh-ed25519 AAAA" };
@@ -43,5 +43,5 @@ test.each([
   });
   expect(explained).toMatchObject({ failure, message: expect.stringMatching(says) });
   // A rejected login is never transient, and retries incur sshd's per-source penalties.
-  expect(worthRetrying(explained)).toBe(failure !== "authentication");
+  expect(isRetryable(explained)).toBe(failure !== "authentication");
 });

@@ -24,13 +24,13 @@ export function explain(
     return because(
       "authentication",
       `the server disconnected after the first few keys (MaxAuthTries, 6 by default; available: ${tried}). ` +
-      `Use an agent that holds only this login's key: eval "$(ssh-agent)" && ssh-add <key file>`,
+        `Use an agent that holds only this login's key: eval "$(ssh-agent)" && ssh-add <key file>`,
     );
   if (loginRefused(error))
     return because(
       "authentication",
       `the server rejected all credentials (tried ${tried}). ` +
-      `Add the public key to ~${target.user}/.ssh/authorized_keys on the server`,
+        `Add the public key to ~${target.user}/.ssh/authorized_keys on the server`,
     );
   if (level === "client-timeout" || /timed out while waiting for handshake/i.test(text))
     return because(

@@ -1,7 +1,7 @@
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from "vitest";
 import { useLimits } from "../testing.js";
 import { serveBroker } from "./broker.js";
-import { brokerLink } from "./broker-link.js";
+import { connectViaBroker } from "./broker-client.js";
 import { SshPool } from "./pool.js";
 import { type Fault, startAgent, startServer, type TestAgent, type TestServer } from "./test-server.js";
 
@@ -41,13 +41,15 @@ describe.each<{ fault: Fault }>([{ fault: "frozen" }, { fault: "no-channel" }, {
   "a server that is $fault",
   ({ fault }) => {
     test("fails a command at its timeout, although the command cannot be killed", async () => {
-      const link = newPool().link((await serverWith(fault)).target);
-      await expect(link.exec("true", { timeoutSeconds: 0.2 })).rejects.toMatchObject({ failure: "timeout" });
+      const connection = newPool().link((await serverWith(fault)).target);
+      await expect(connection.exec("true", { timeoutSeconds: 0.2 })).rejects.toMatchObject({
+        failure: "timeout",
+      });
     });
 
     test("fails the commands that wait for a session behind the stuck ones", async () => {
-      const link = newPool().link((await serverWith(fault)).target);
-      const all = Array.from({ length: 20 }, () => link.exec("true", { timeoutSeconds: 0.2 }));
+      const connection = newPool().link((await serverWith(fault)).target);
+      const all = Array.from({ length: 20 }, () => connection.exec("true", { timeoutSeconds: 0.2 }));
       const failures = (await Promise.allSettled(all)).map((end) => end.status);
       expect(new Set(failures)).toEqual(new Set(["rejected"]));
     });
@@ -63,9 +65,9 @@ describe.each<{ fault: Fault }>([{ fault: "frozen" }, { fault: "no-channel" }, {
     });
 
     test("fails a cancelled command immediately", async () => {
-      const link = newPool().link((await serverWith(fault)).target);
+      const connection = newPool().link((await serverWith(fault)).target);
       const stop = new AbortController();
-      const running = link.exec("true", { signal: stop.signal, timeoutSeconds: 3600 });
+      const running = connection.exec("true", { signal: stop.signal, timeoutSeconds: 3600 });
       stop.abort();
       await expect(running).rejects.toMatchObject({ failure: "aborted" });
     });
@@ -78,9 +80,9 @@ describe("connections to sockets behind a server", () => {
   test.each<{ fault: Fault }>([{ fault: "frozen" }, { fault: "no-channel" }])(
     "fail when it is $fault",
     async ({ fault }) => {
-      const link = newPool().link((await serverWith(fault)).target);
-      await expect(link.connectTcp("127.0.0.1", 2181)).rejects.toMatchObject({ failure: "timeout" });
-      await expect(link.connectUnix("/var/run/docker.sock")).rejects.toThrow(
+      const connection = newPool().link((await serverWith(fault)).target);
+      await expect(connection.connectTcp("127.0.0.1", 2181)).rejects.toMatchObject({ failure: "timeout" });
+      await expect(connection.connectUnix("/var/run/docker.sock")).rejects.toThrow(
         /cannot open the socket \/var\/run\/docker\.sock: no response within/,
       );
     },
@@ -88,8 +90,8 @@ describe("connections to sockets behind a server", () => {
 });
 
 test("a connection to an unresponsive socket closes as soon as it is destroyed", async () => {
-  const link = newPool().link((await serverWith("stuck")).target);
-  const socket = await link.connectUnix("/var/run/docker.sock");
+  const connection = newPool().link((await serverWith("stuck")).target);
+  const socket = await connection.connectUnix("/var/run/docker.sock");
   const reading = socket.toArray();
   socket.destroy();
   await expect(reading).rejects.toThrow();
@@ -98,8 +100,8 @@ test("a connection to an unresponsive socket closes as soon as it is destroyed",
 
 describe("a server that floods", () => {
   test("fails the command that collects its output", async () => {
-    const link = newPool().link((await serverWith("flood")).target);
-    await expect(link.exec("true")).rejects.toMatchObject({
+    const connection = newPool().link((await serverWith("flood")).target);
+    await expect(connection.exec("true")).rejects.toMatchObject({
       failure: "output",
       message: expect.stringContaining("wrote more than 1 MiB and was stopped"),
     });
@@ -109,7 +111,7 @@ describe("a server that floods", () => {
     const { target } = await serverWith("flood");
     const broker = await serveBroker(newPool());
     ends.push(() => broker.close());
-    await expect((await brokerLink(broker.path, target)).exec("true")).rejects.toMatchObject({
+    await expect((await connectViaBroker(broker.path, target)).exec("true")).rejects.toMatchObject({
       failure: "output",
     });
   });
@@ -120,7 +122,7 @@ describe("a server that floods", () => {
     ends.push(() => broker.close());
     const stop = new AbortController();
     let taken = 0;
-    const running = (await brokerLink(broker.path, target)).exec("true", {
+    const running = (await connectViaBroker(broker.path, target)).exec("true", {
       signal: stop.signal,
       onStdout: (chunk) => {
         taken += chunk.length;
@@ -137,9 +139,9 @@ describe("a server that floods", () => {
 
 test("a connection through a stuck jump host times out", async () => {
   const jump = await serverWith("stuck");
-  const link = newPool().link(
+  const connection = newPool().link(
     { ...(await serverWith()).target, jump: jump.target },
     { attempts: 1, perDialSeconds: 0.5 },
   );
-  await expect(link.exec("true")).rejects.toMatchObject({ failure: "unreachable" });
+  await expect(connection.exec("true")).rejects.toMatchObject({ failure: "unreachable" });
 });

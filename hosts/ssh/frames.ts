@@ -1,5 +1,5 @@
 import type { Writable } from "node:stream";
-import { Bytes } from "../bytes.js";
+import { ByteQueue } from "../bytes.js";
 
 /** Kind and length before each frame. */
 const headBytes = 5;
@@ -37,7 +37,7 @@ export function writeFrame(to: Writable, kind: number, payload: Uint8Array = new
 
 /** Splits a byte stream into frames, regardless of chunk boundaries. */
 export class FrameReader {
-  readonly #bytes = new Bytes();
+  readonly #bytes = new ByteQueue();
 
   /** Returns the frames that this chunk completes. */
   push(piece: Buffer): Frame[] {
@@ -61,7 +61,7 @@ export class FrameReader {
  */
 export function readLine(from: import("node:net").Socket): Promise<string> {
   return new Promise((resolve, reject) => {
-    let seen = Buffer.alloc(0);
+    let observed = Buffer.alloc(0);
     const stop = () => {
       from.off("readable", readable);
       from.off("error", failed);
@@ -75,17 +75,17 @@ export function readLine(from: import("node:net").Socket): Promise<string> {
     const ended = () => failed(new Error("the connection ended before its first line"));
     const readable = () => {
       for (let piece: Buffer | null = from.read(); piece !== null; piece = from.read()) {
-        seen = Buffer.concat([seen, piece]);
-        const newline = seen.indexOf(10);
+        observed = Buffer.concat([observed, piece]);
+        const newline = observed.indexOf(10);
         if (newline >= 0) {
           stop();
-          const rest = seen.subarray(newline + 1);
+          const rest = observed.subarray(newline + 1);
           if (rest.length > 0) from.unshift(rest);
           // Node removes the listener at the end of this tick.
-          setImmediate(() => resolve(seen.subarray(0, newline).toString()));
+          setImmediate(() => resolve(observed.subarray(0, newline).toString()));
           return;
         }
-        if (seen.length > 1 << 20) failed(new Error("the first line is longer than 1 MiB"));
+        if (observed.length > 1 << 20) failed(new Error("the first line is longer than 1 MiB"));
       }
     };
     from.on("readable", readable);

@@ -55,8 +55,7 @@ export function readPastedKey(text: string): string {
   const type = types.find((one) => [...keys].some((key) => key.startsWith(`${one} `)));
   const [key, ...others] = [...keys].filter((one) => one.startsWith(`${type} `));
   if (key === undefined) throw new Error(withoutKey(text));
-  if (others.length > 0)
-    throw new Error(`the key of one server; found ${others.length + 1} of type ${type}`);
+  if (others.length > 0) throw new Error(`the key of one server; found ${others.length + 1} of type ${type}`);
   return key;
 }
 
@@ -114,12 +113,17 @@ export function pinnedKey(target: SshTarget): HostKey {
 }
 
 /** Returns the error for a host key that differs from the pinned one. */
-export function mismatch(target: SshTarget, expected: HostKey, seen: Buffer | undefined): SshError {
-  const shown = seen === undefined ? "no key of that type" : `${typeOf(seen)} ${fingerprint(seen)}`;
+export function hostKeyMismatch(
+  target: SshTarget,
+  expected: HostKey,
+  observed: Buffer | undefined,
+): SshError {
+  const shown =
+    observed === undefined ? "no key of that type" : `${typeOf(observed)} ${fingerprint(observed)}`;
   return new SshError(
     "host-key",
     `${describeTarget(target)}: host key mismatch: expected ${expected.type} ${fingerprint(expected.blob)}, received ${shown}. ` +
-    `Either the server was reinstalled (read its new key on the server's console and update hostKey in the stack file) ` +
-    `or another host is impersonating it. No data was sent.`,
+      `Either the server was reinstalled (read its new key on the server's console and update hostKey in the stack file) ` +
+      `or another host is impersonating it. No data was sent.`,
   );
 }

@@ -1,6 +1,6 @@
 import { limits } from "../limits.js";
 import { SshError } from "./errors.js";
-import type { ExecOptions, ExecResult } from "./link.js";
+import type { ExecOptions, ExecResult } from "./types.js";
 
 /** The output of one command, collected up to the limit of {@link limits}. */
 export class CollectedOutput {

@@ -2,10 +2,10 @@ import { createHash } from "node:crypto";
 import type { Duplex } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
 import { connect } from "./connect.js";
-import { Connection } from "./connection.js";
-import { SshError, worthRetrying } from "./errors.js";
-import type { ExecOptions, ExecResult, Link } from "./link.js";
+import { SshConnection } from "./connection.js";
+import { isRetryable, SshError } from "./errors.js";
 import { describeTarget, type SshCredentials, type SshTarget } from "./target.js";
+import type { Connection, ExecOptions, ExecResult } from "./types.js";
 
 /** The retry policy for connecting to a server. */
 export interface DialPolicy {
@@ -18,7 +18,7 @@ export interface DialPolicy {
 }
 
 /** Options of a pool for one login. */
-export interface LinkOptions extends DialPolicy {
+export interface ConnectionOptions extends DialPolicy {
   readonly credentials?: SshCredentials;
   /** Login on the jump host, if it differs from the login on the server. */
   readonly jumpCredentials?: SshCredentials;
@@ -29,7 +29,7 @@ export interface LinkOptions extends DialPolicy {
  * Commands are never retried.
  */
 export class SshPool {
-  readonly #connections = new Map<string, Promise<Connection>>();
+  readonly #connections = new Map<string, Promise<SshConnection>>();
   readonly #handshakes = new Map<string, number>();
   readonly #stop = new AbortController();
 
@@ -39,7 +39,7 @@ export class SshPool {
   }
 
   /** Returns a handle that connects on first use. It lasts as long as the pool, so closing it has no effect. */
-  link(target: SshTarget, options: LinkOptions = {}): Link {
+  link(target: SshTarget, options: ConnectionOptions = {}): Connection {
     const now = () => this.connection(target, options);
     return {
       exec: async (command: string, exec?: ExecOptions): Promise<ExecResult> =>
@@ -51,7 +51,7 @@ export class SshPool {
   }
 
   /** Returns the live connection to a server, opening it if needed. @throws SshError */
-  async connection(target: SshTarget, options: LinkOptions = {}): Promise<Connection> {
+  async connection(target: SshTarget, options: ConnectionOptions = {}): Promise<SshConnection> {
     const key = keyOf(target, options);
     const known = this.#connections.get(key);
     if (known !== undefined) {
@@ -60,14 +60,14 @@ export class SshPool {
       if (this.#connections.get(key) === known) this.#connections.delete(key);
       return this.connection(target, options);
     }
-    const made = this.#dial(target, options, () => {
-      if (this.#connections.get(key) === made) this.#connections.delete(key);
+    const created = this.#dial(target, options, () => {
+      if (this.#connections.get(key) === created) this.#connections.delete(key);
     });
-    this.#connections.set(key, made);
-    made.catch(() => {
-      if (this.#connections.get(key) === made) this.#connections.delete(key);
+    this.#connections.set(key, created);
+    created.catch(() => {
+      if (this.#connections.get(key) === created) this.#connections.delete(key);
     });
-    return made;
+    return created;
   }
 
   /** Closes every connection. Pending attempts fail with "aborted". */
@@ -75,10 +75,10 @@ export class SshPool {
     this.#stop.abort();
     const all = [...this.#connections.values()];
     this.#connections.clear();
-    await Promise.all(all.map((made) => made.then((connection) => connection.close()).catch(() => {})));
+    await Promise.all(all.map((created) => created.then((connection) => connection.close()).catch(() => {})));
   }
 
-  async #dial(target: SshTarget, options: LinkOptions, closed: () => void): Promise<Connection> {
+  async #dial(target: SshTarget, options: ConnectionOptions, closed: () => void): Promise<SshConnection> {
     const attempts = options.attempts ?? 10;
     const deadline = Date.now() + (options.deadlineSeconds ?? 60) * 1000;
     // Connect to the jump host first, or every attempt here would repeat all of its attempts.
@@ -90,7 +90,7 @@ export class SshPool {
         return await this.#dialOnce(target, options, closed);
       } catch (error) {
         const last = (attempts >= 0 && attempt >= attempts) || Date.now() + waitMs > deadline;
-        if (!worthRetrying(error) || last) {
+        if (!isRetryable(error) || last) {
           if (attempt > 1 && error instanceof SshError)
             throw new SshError(error.failure, `${error.message} (tried ${attempt} times)`, { cause: error });
           throw error;
@@ -100,12 +100,12 @@ export class SshPool {
     }
   }
 
-  async #through(jump: SshTarget, target: SshTarget, options: LinkOptions): Promise<Duplex> {
+  async #through(jump: SshTarget, target: SshTarget, options: ConnectionOptions): Promise<Duplex> {
     const connection = await this.connection(jump, jumpOptions(options));
     return connection.connectTcp(target.host, target.port).catch(viaJump(target));
   }
 
-  async #dialOnce(target: SshTarget, options: LinkOptions, closed: () => void): Promise<Connection> {
+  async #dialOnce(target: SshTarget, options: ConnectionOptions, closed: () => void): Promise<SshConnection> {
     const sock = target.jump === undefined ? undefined : await this.#through(target.jump, target, options);
     const client = await connect(target, {
       signal: this.#stop.signal,
@@ -115,12 +115,12 @@ export class SshPool {
     });
     const server = describeTarget(target);
     this.#handshakes.set(server, (this.#handshakes.get(server) ?? 0) + 1);
-    return new Connection(client, server, closed);
+    return new SshConnection(client, server, closed);
   }
 }
 
 /** Returns the options that apply to a jump host. */
-function jumpOptions({ credentials, jumpCredentials, ...policy }: LinkOptions): LinkOptions {
+function jumpOptions({ credentials, jumpCredentials, ...policy }: ConnectionOptions): ConnectionOptions {
   const login = jumpCredentials ?? credentials;
   return login === undefined ? policy : { ...policy, credentials: login };
 }
@@ -140,7 +140,7 @@ function viaJump(target: SshTarget): (error: unknown) => never {
  * Returns a connection's cache key: the same server, user, host key and credentials share a connection. The host key's
  * comment is ignored.
  */
-function keyOf(target: SshTarget, { credentials, jumpCredentials }: LinkOptions): string {
+function keyOf(target: SshTarget, { credentials, jumpCredentials }: ConnectionOptions): string {
   const logins = [credentials ?? {}, target.jump === undefined ? {} : (jumpCredentials ?? {})];
   const hops: unknown[] = [];
   for (let hop: SshTarget | undefined = target; hop !== undefined; hop = hop.jump)

@@ -6,13 +6,13 @@ import type { Duplex } from "node:stream";
 import { Readable } from "node:stream";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import { type BrokerServer, serveBroker } from "./broker.js";
-import { brokerLink } from "./broker-link.js";
+import { connectViaBroker } from "./broker-client.js";
 import { dial } from "./dial.js";
-import type { Link } from "./link.js";
 import { SshPool } from "./pool.js";
 import type { SshTarget } from "./target.js";
 import { newKey, startAgent, startServer, type TestAgent, type TestServer } from "./test-server.js";
 import { haveSshd, startSshd } from "./test-sshd.js";
+import type { Connection } from "./types.js";
 
 let agent: TestAgent;
 const savedAgent = process.env.SSH_AUTH_SOCK;
@@ -49,23 +49,23 @@ describe.each(servers)("on $server", ({ start }) => {
     await server.close();
   });
 
-  const links: { way: string; open: () => Promise<Link> }[] = [
+  const connections: { way: string; open: () => Promise<Connection> }[] = [
     {
       way: "direct",
       open: async () => pool.link(server.target, { credentials: { agentSocket: agent.socket } }),
     },
-    { way: "broker", open: () => brokerLink(broker.path, server.target) },
+    { way: "broker", open: () => connectViaBroker(broker.path, server.target) },
   ];
 
-  describe.each(links)("through a $way connection", ({ open }) => {
-    let link: Link;
+  describe.each(connections)("through a $way connection", ({ open }) => {
+    let connection: Connection;
     beforeAll(async () => {
       process.env.SSH_AUTH_SOCK = agent.socket;
-      link = await open();
+      connection = await open();
     });
 
     test("standard output, standard error and exit status are returned separately", async () => {
-      expect(await link.exec("echo out; echo err >&2; exit 7")).toEqual({
+      expect(await connection.exec("echo out; echo err >&2; exit 7")).toEqual({
         code: 7,
         stdout: "out\n",
         stderr: "err\n",
@@ -73,57 +73,57 @@ describe.each(servers)("on $server", ({ start }) => {
     });
 
     test("standard input arrives and ends", async () => {
-      expect((await link.exec("cat; echo END", { stdin: "grüße\n" })).stdout).toBe("grüße\nEND\n");
-      expect((await link.exec("wc -c", { stdin: new Uint8Array(3) })).stdout.trim()).toBe("3");
-      expect((await link.exec("cat", { stdin: Readable.from(["a", "b"]) })).stdout).toBe("ab");
-      expect((await link.exec("cat")).stdout).toBe("");
+      expect((await connection.exec("cat; echo END", { stdin: "grüße\n" })).stdout).toBe("grüße\nEND\n");
+      expect((await connection.exec("wc -c", { stdin: new Uint8Array(3) })).stdout.trim()).toBe("3");
+      expect((await connection.exec("cat", { stdin: Readable.from(["a", "b"]) })).stdout).toBe("ab");
+      expect((await connection.exec("cat")).stdout).toBe("");
     });
 
     test("4 MiB go in and come out unchanged", async () => {
-      const { code, stdout } = await link.exec("cat", { stdin: "0123456789abcdef".repeat(256 * 1024) });
+      const { code, stdout } = await connection.exec("cat", { stdin: "0123456789abcdef".repeat(256 * 1024) });
       expect(code).toBe(0);
       expect(stdout.length).toBe(4 * 1024 * 1024);
       expect(stdout.slice(-16)).toBe("0123456789abcdef");
     });
 
     test("a command killed by a signal has status 128 + signal", async () => {
-      expect((await link.exec("kill -9 $$")).code).toBe(137);
+      expect((await connection.exec("kill -9 $$")).code).toBe(137);
     });
 
     test("a command that times out is stopped on the server, and the error names the server and timeout", async () => {
-      const pids = (await link.exec("echo $$")).stdout;
+      const pids = (await connection.exec("echo $$")).stdout;
       expect(pids.trim()).toMatch(/^\d+$/);
-      await expect(link.exec("sleep 61", { timeoutSeconds: 0.3 })).rejects.toThrow(
+      await expect(connection.exec("sleep 61", { timeoutSeconds: 0.3 })).rejects.toThrow(
         `${server.target.user}@127.0.0.1:${server.target.port}: the command did not finish within 0.3 s and was stopped`,
       );
-      await nothingRuns(link, "slee[p] 61");
+      await nothingRuns(connection, "slee[p] 61");
     });
 
     test("an aborted command is stopped, whether it is requested, starting or running", async () => {
       const ends = [0, 1, 2, 4, 8, 16, 200].map(async (milliseconds) => {
         const abort = new AbortController();
         setTimeout(() => abort.abort(), milliseconds);
-        await expect(link.exec("sleep 62", { signal: abort.signal })).rejects.toThrow(
+        await expect(connection.exec("sleep 62", { signal: abort.signal })).rejects.toThrow(
           /the command was cancelled/,
         );
       });
       await Promise.all(ends);
-      await nothingRuns(link, "slee[p] 62");
+      await nothingRuns(connection, "slee[p] 62");
     });
 
     test("a TCP port on the server can be reached", async () => {
       const echo = createServer((socket) => socket.pipe(socket));
       const port = await listening(echo, { host: "127.0.0.1", port: 0 });
-      const stream = await link.connectTcp("127.0.0.1", port);
+      const stream = await connection.connectTcp("127.0.0.1", port);
       expect(await roundTrip(stream, "hello")).toBe("hello");
       echo.close();
     });
 
     test("a closed TCP port is an error that names it", async () => {
-      const gone = createServer();
-      const port = await listening(gone, { host: "127.0.0.1", port: 0 });
-      await new Promise((resolve) => gone.close(resolve));
-      await expect(link.connectTcp("127.0.0.1", port)).rejects.toThrow(
+      const removed = createServer();
+      const port = await listening(removed, { host: "127.0.0.1", port: 0 });
+      await new Promise((resolve) => removed.close(resolve));
+      await expect(connection.connectTcp("127.0.0.1", port)).rejects.toThrow(
         `cannot open a TCP connection to 127.0.0.1:${port}`,
       );
     });
@@ -132,14 +132,16 @@ describe.each(servers)("on $server", ({ start }) => {
       const directory = await mkdtemp(join(tmpdir(), "consortium-echo-"));
       const echo = createServer((socket) => socket.pipe(socket));
       await listening(echo, join(directory, "s"));
-      const stream = await link.connectUnix(join(directory, "s"));
+      const stream = await connection.connectUnix(join(directory, "s"));
       expect(await roundTrip(stream, "docker")).toBe("docker");
       echo.close();
       await rm(directory, { recursive: true });
     });
 
     test("30 concurrent commands all run, although the server allows 10 sessions", async () => {
-      const all = await Promise.all(Array.from({ length: 30 }, (_, i) => link.exec(`sleep 0.05; echo ${i}`)));
+      const all = await Promise.all(
+        Array.from({ length: 30 }, (_, i) => connection.exec(`sleep 0.05; echo ${i}`)),
+      );
       expect(all.map((result) => Number(result.stdout))).toEqual(Array.from({ length: 30 }, (_, i) => i));
     });
   });
@@ -149,22 +151,22 @@ describe.each(servers)("on $server", ({ start }) => {
   });
 
   test("a lost connection fails the running command and is reopened on the next use", async () => {
-    const link = pool.link(server.target, { credentials: { agentSocket: agent.socket } });
-    const running = link.exec("sleep 3");
-    await link.exec("true");
+    const connection = pool.link(server.target, { credentials: { agentSocket: agent.socket } });
+    const running = connection.exec("sleep 3");
+    await connection.exec("true");
     const failed = expect(running).rejects.toThrow(/the connection was lost/);
     server.breakConnections();
     await failed;
-    expect((await link.exec("echo again")).stdout).toBe("again\n");
+    expect((await connection.exec("echo again")).stdout).toBe("again\n");
   });
 
   test("through a jump host, both host keys are verified", async () => {
     const jump = await startServer({ authorized: agent.publicKey });
-    const link = pool.link(
+    const connection = pool.link(
       { ...server.target, jump: jump.target },
       { credentials: { agentSocket: agent.socket } },
     );
-    expect((await link.exec("echo behind")).stdout).toBe("behind\n");
+    expect((await connection.exec("echo behind")).stdout).toBe("behind\n");
     expect(jump.logins()).toBe(1);
     await expect(
       pool
@@ -231,8 +233,8 @@ describe("a server that allows only 3 sessions", () => {
   test("refused sessions are retried until they succeed", async () => {
     const server = await startServer({ authorized: agent.publicKey, maxSessions: 3 });
     const pool = new SshPool();
-    const link = pool.link(server.target, { credentials: { agentSocket: agent.socket } });
-    const all = await Promise.all(Array.from({ length: 12 }, (_, i) => link.exec(`echo ${i}`)));
+    const connection = pool.link(server.target, { credentials: { agentSocket: agent.socket } });
+    const all = await Promise.all(Array.from({ length: 12 }, (_, i) => connection.exec(`echo ${i}`)));
     expect(all.map((result) => Number(result.stdout))).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11]);
     await pool.close();
     await server.close();
@@ -289,8 +291,8 @@ describe("the error explains the cause", () => {
 });
 
 /** Waits until no process matches. A stopped command fails immediately, but exits on the server a moment later. */
-async function nothingRuns(link: Link, pattern: string): Promise<void> {
-  const count = async () => (await link.exec(`ps ax -o args= | grep -c '^${pattern}$'`)).stdout.trim();
+async function nothingRuns(connection: Connection, pattern: string): Promise<void> {
+  const count = async () => (await connection.exec(`ps ax -o args= | grep -c '^${pattern}$'`)).stdout.trim();
   await expect.poll(count, { timeout: 20_000 }).toBe("0");
 }
 
@@ -301,12 +303,12 @@ async function listening(server: Server, at: string | { host: string; port: numb
 }
 
 async function roundTrip(stream: Duplex, text: string): Promise<string> {
-  const answer = new Promise<string>((resolve) =>
+  const response = new Promise<string>((resolve) =>
     stream.once("data", (chunk: Buffer) => resolve(chunk.toString())),
   );
   stream.resume();
   stream.write(text);
-  const seen = await answer;
+  const observed = await response;
   stream.destroy();
-  return seen;
+  return observed;
 }

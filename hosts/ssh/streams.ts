@@ -1,8 +1,8 @@
 import { constants } from "node:os";
 import { Readable } from "node:stream";
 import type { ClientChannel } from "ssh2";
-import type { ExecOptions, ExecResult } from "./link.js";
 import { CollectedOutput, sinksOf } from "./output.js";
+import type { ExecOptions, ExecResult } from "./types.js";
 
 /** The output and status of a started command. */
 export interface Streams {

@@ -68,7 +68,7 @@ export async function startAgent(): Promise<TestAgent> {
 }
 
 /** An in-process SSH server that records more about its clients. */
-export interface WatchingServer extends TestServer {
+export interface RecordingServer extends TestServer {
   /** Sessions so far that offered the client's ssh agent. */
   readonly agentsOffered: () => number;
 }
@@ -100,7 +100,7 @@ export interface TestServerOptions {
 }
 
 /** Starts an SSH server on loopback that runs commands with `sh -c` and forwards TCP and Unix sockets. */
-export async function startServer(options: TestServerOptions): Promise<WatchingServer> {
+export async function startServer(options: TestServerOptions): Promise<RecordingServer> {
   const hostKey = newKey();
   const pinned = options.secondHostKey ?? hostKey;
   const authorized = parse(options.authorized);
@@ -200,11 +200,11 @@ function misbehave(client: Connection, fault: Fault): void {
 }
 
 /** One chunk of the flood. It stands for both Docker log frames and text without a line break. */
-const wave = Buffer.alloc(64 * 1024, "x");
+const floodChunk = Buffer.alloc(64 * 1024, "x");
 
 function flood(channel: Duplex): void {
   const more = () => {
-    while (channel.writable && channel.write(wave));
+    while (channel.writable && channel.write(floodChunk));
   };
   channel.on("drain", more);
   more();

@@ -58,7 +58,7 @@ export async function startSshd(options: { readonly authorized: string }): Promi
   child.stderr.on("data", (chunk: Buffer) => {
     log += chunk.toString();
   });
-  for (let tries = 0; !(await answers(port)); tries += 1) {
+  for (let tries = 0; !(await acceptsConnections(port)); tries += 1) {
     if (tries > 100 || child.exitCode !== null) throw new Error(`sshd did not start:\n${log}`);
     await sleep(100);
   }
@@ -128,7 +128,7 @@ export function freePort(): Promise<number> {
   });
 }
 
-function answers(port: number): Promise<boolean> {
+function acceptsConnections(port: number): Promise<boolean> {
   return new Promise((resolve) => {
     const socket = connect(port, "127.0.0.1");
     socket.once("error", () => resolve(false));

@@ -1,9 +1,9 @@
-import { inside } from "../docker.js";
+import { execInHost } from "../docker.js";
 import { containerOf } from "../lab.js";
 import type { Fault } from "./fault.js";
 
 /** Removes only the clock offset lines from the login environment. */
-const withoutShift = "sed -i '/^\\(LD_PRELOAD\\|FAKETIME\\|DONT_FAKE_MONOTONIC\\)=/d' /etc/environment";
+const removeClockOffset = "sed -i '/^\\(LD_PRELOAD\\|FAKETIME\\|DONT_FAKE_MONOTONIC\\)=/d' /etc/environment";
 
 /**
  * Hosts share this machine's clock, so the fault offsets the time in SSH sessions only (libfaketime in the login
@@ -17,11 +17,11 @@ export const clock: Fault = {
     const script = `
 library=$(ls /usr/lib/*/faketime/libfaketime.so.1)
 touch /etc/environment
-${withoutShift}
+${removeClockOffset}
 printf 'LD_PRELOAD=%s\\nFAKETIME=%s\\nDONT_FAKE_MONOTONIC=1\\n' "$library" '${offset}' >> /etc/environment`;
-    await Promise.all(hosts.map((host) => inside(containerOf(lab, host), script)));
+    await Promise.all(hosts.map((host) => execInHost(containerOf(lab, host), script)));
   },
   async heal(lab, host) {
-    await inside(containerOf(lab, host), `[ ! -e /etc/environment ] || ${withoutShift}`);
+    await execInHost(containerOf(lab, host), `[ ! -e /etc/environment ] || ${removeClockOffset}`);
   },
 };

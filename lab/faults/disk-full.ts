@@ -1,4 +1,4 @@
-import { inside } from "../docker.js";
+import { execInHost } from "../docker.js";
 import { containerOf } from "../lab.js";
 import type { Fault } from "./fault.js";
 
@@ -13,9 +13,9 @@ export const diskFull: Fault = {
   name: "disk-full",
   summary: "fill Docker's data disk (hosts created with --disk)",
   async apply(lab, hosts) {
-    await Promise.all(hosts.map((host) => inside(containerOf(lab, host), fill)));
+    await Promise.all(hosts.map((host) => execInHost(containerOf(lab, host), fill)));
   },
   async heal(lab, host) {
-    await inside(containerOf(lab, host), "rm -f /var/lib/docker/lab-disk-full");
+    await execInHost(containerOf(lab, host), "rm -f /var/lib/docker/lab-disk-full");
   },
 };

@@ -1,4 +1,4 @@
-import { inside } from "../docker.js";
+import { execInHost } from "../docker.js";
 import { waitReady } from "../hosts.js";
 import { containerOf } from "../lab.js";
 import type { Fault } from "./fault.js";
@@ -15,10 +15,10 @@ export const engineStop: Fault = {
   name: "engine-stop",
   summary: "stop the hosts' Docker engine",
   async apply(lab, hosts) {
-    await Promise.all(hosts.map((host) => inside(containerOf(lab, host), stop)));
+    await Promise.all(hosts.map((host) => execInHost(containerOf(lab, host), stop)));
   },
   async heal(lab, host) {
-    await inside(containerOf(lab, host), "rm -f /run/lab/dockerd.off");
+    await execInHost(containerOf(lab, host), "rm -f /run/lab/dockerd.off");
     await waitReady(lab, host);
   },
 };

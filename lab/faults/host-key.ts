@@ -1,4 +1,4 @@
-import { inside } from "../docker.js";
+import { execInHost } from "../docker.js";
 import { containerOf } from "../lab.js";
 import type { Fault } from "./fault.js";
 
@@ -22,9 +22,9 @@ export const hostKey: Fault = {
   name: "host-key",
   summary: "present an ed25519 host key that differs from the inventory",
   async apply(lab, hosts) {
-    await Promise.all(hosts.map((host) => inside(containerOf(lab, host), change)));
+    await Promise.all(hosts.map((host) => execInHost(containerOf(lab, host), change)));
   },
   async heal(lab, host) {
-    await inside(containerOf(lab, host), restore);
+    await execInHost(containerOf(lab, host), restore);
   },
 };

@@ -26,7 +26,7 @@ export const faults: readonly Fault[] = [
 ];
 
 /** Injects a fault into the named hosts, or into all. Rejects unknown names before changing anything. */
-export async function makeFault(
+export async function injectFault(
   lab: Lab,
   name: string,
   hosts: readonly string[],
@@ -49,10 +49,10 @@ export async function healFaults(lab: Lab, hosts: readonly string[]): Promise<re
   return chosen;
 }
 
-async function chooseHosts(lab: Lab, wanted: readonly string[]): Promise<readonly string[]> {
+async function chooseHosts(lab: Lab, desired: readonly string[]): Promise<readonly string[]> {
   const present = (await presentHosts(lab)).map((host) => host.name);
   if (present.length === 0) throw new Error("the lab has no hosts. Run: npm run lab -- up --hosts 4");
-  const unknown = wanted.find((name) => !present.includes(name));
+  const unknown = desired.find((name) => !present.includes(name));
   if (unknown !== undefined) throw new Error(`no host ${unknown}: the lab has ${present.join(", ")}`);
-  return wanted.length === 0 ? present : wanted;
+  return desired.length === 0 ? present : desired;
 }

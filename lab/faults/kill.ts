@@ -1,4 +1,4 @@
-import { inside } from "../docker.js";
+import { execInHost } from "../docker.js";
 import { containerOf } from "../lab.js";
 import type { Fault } from "./fault.js";
 
@@ -16,7 +16,7 @@ export const kill: Fault = {
     await Promise.all(
       hosts.map(async (host) => {
         const script = `pkill -KILL -x '${name}' || { echo 'no process ${name} on ${host}' >&2; exit 1; }`;
-        await inside(containerOf(lab, host), script);
+        await execInHost(containerOf(lab, host), script);
       }),
     );
   },

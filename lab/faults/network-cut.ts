@@ -1,4 +1,4 @@
-import { inside } from "../docker.js";
+import { execInHost } from "../docker.js";
 import { containerOf } from "../lab.js";
 import type { Fault } from "./fault.js";
 
@@ -9,7 +9,7 @@ for way in INPUT OUTPUT; do
   iptables -I $way -m comment --comment lab-network-cut ! $device lo -j DROP
 done`;
 
-const join = `
+const restore = `
 iptables -D INPUT -m comment --comment lab-network-cut ! -i lo -j DROP 2> /dev/null || true
 iptables -D OUTPUT -m comment --comment lab-network-cut ! -o lo -j DROP 2> /dev/null || true`;
 
@@ -18,9 +18,9 @@ export const networkCut: Fault = {
   name: "network-cut",
   summary: "drop all incoming and outgoing packets; the host keeps running",
   async apply(lab, hosts) {
-    await Promise.all(hosts.map((host) => inside(containerOf(lab, host), cut)));
+    await Promise.all(hosts.map((host) => execInHost(containerOf(lab, host), cut)));
   },
   async heal(lab, host) {
-    await inside(containerOf(lab, host), join);
+    await execInHost(containerOf(lab, host), restore);
   },
 };

@@ -1,13 +1,14 @@
-import { inside } from "../docker.js";
+import { execInHost } from "../docker.js";
 import { containerOf } from "../lab.js";
 import type { Fault, FaultOptions } from "./fault.js";
 
-const word = /^[0-9]+(\.[0-9]+)?[a-z]{1,5}$/;
+const tcValuePattern = /^[0-9]+(\.[0-9]+)?[a-z]{1,5}$/;
 
 /** Returns the tc command for a slow link. Throws on invalid values. */
 export function slowLinkCommand({ rate, delay }: FaultOptions): string {
   for (const setting of [rate, delay]) {
-    if (setting !== undefined && !word.test(setting)) throw new Error(`${setting}: use e.g. 1mbit or 100ms`);
+    if (setting !== undefined && !tcValuePattern.test(setting))
+      throw new Error(`${setting}: use e.g. 1mbit or 100ms`);
   }
   if (delay !== undefined) {
     return `tc qdisc replace dev eth0 root netem delay ${delay}${rate === undefined ? "" : ` rate ${rate}`}`;
@@ -23,7 +24,7 @@ export const slowLink: Fault = {
     const command = slowLinkCommand(options);
     await Promise.all(
       hosts.map((host) =>
-        inside(containerOf(lab, host), command).catch((error: unknown) => {
+        execInHost(containerOf(lab, host), command).catch((error: unknown) => {
           if (options.delay === undefined) throw error;
           throw new Error("this machine's kernel has no netem (sch_netem): use --rate instead of --delay", {
             cause: error,
@@ -33,6 +34,6 @@ export const slowLink: Fault = {
     );
   },
   async heal(lab, host) {
-    await inside(containerOf(lab, host), "tc qdisc del dev eth0 root 2> /dev/null || true");
+    await execInHost(containerOf(lab, host), "tc qdisc del dev eth0 root 2> /dev/null || true");
   },
 };

@@ -1,9 +1,9 @@
 import { link, mkdir, readFile, rename, rm, stat, writeFile } from "node:fs/promises";
 import { join, relative } from "node:path";
 import { z } from "zod";
-import { cached, root, source } from "../../ops/checkout.js";
-import { checksumOf } from "../../tools/checksum.js";
-import { readStamp, writeStamp } from "../../tools/stamp.js";
+import { cachePath, checkoutPath, root } from "../../ops/checkout.js";
+import { readCacheKey, writeCacheKey } from "../../tools/cache-key.js";
+import { computeChecksum } from "../../tools/checksum.js";
 import { archOf } from "../inventory.js";
 import { imageArchive } from "./archive.js";
 import { type ImageGroup, imageGroups, images } from "./catalog.js";
@@ -24,7 +24,7 @@ const indexed = z.strictObject({
 /** One entry of `.cache/images/index.json`. */
 export type IndexedImage = z.infer<typeof indexed>;
 
-const indexFile = cached("images", "index.json");
+const indexFile = cachePath("images", "index.json");
 
 /** Lists the images built so far. */
 export async function imageIndex(): Promise<IndexedImage[]> {
@@ -36,18 +36,18 @@ export async function imageIndex(): Promise<IndexedImage[]> {
  * Builds the images of a group whose inputs changed, and returns their names. Does not require a Docker engine.
  */
 export async function ensureImages(group: ImageGroup, onLine: (line: string) => void): Promise<string[]> {
-  await mkdir(cached("images"), { recursive: true });
+  await mkdir(cachePath("images"), { recursive: true });
   const before = new Map((await imageIndex()).map((image) => [image.name, image]));
   const built: string[] = [];
   for (const image of imageGroups[group]) {
-    const inputs = await inputsOf(image);
+    const inputs = await computeInputChecksum(image);
     const there =
-      before.has(image.name) && (await stat(cached("images", `${image.name}.tar`)).catch(() => undefined));
-    if (there && (await readStamp(`image-${image.name}`)) === inputs) continue;
+      before.has(image.name) && (await stat(cachePath("images", `${image.name}.tar`)).catch(() => undefined));
+    if (there && (await readCacheKey(`image-${image.name}`)) === inputs) continue;
     onLine(`${image.name}:${image.version}`);
-    before.set(image.name, await writeImage(cached("images"), image, onLine));
+    before.set(image.name, await writeImage(cachePath("images"), image, onLine));
     await writeIndex(images.flatMap((known) => before.get(known.name) ?? []));
-    await writeStamp(`image-${image.name}`, inputs);
+    await writeCacheKey(`image-${image.name}`, inputs);
     built.push(image.name);
   }
   return built;
@@ -58,13 +58,13 @@ export async function ensureImages(group: ImageGroup, onLine: (line: string) => 
  * archives from one directory.
  * @returns the directory relative to the checkout, for use as `images.archives`
  */
-export async function fabricImagesWith(
+export async function buildFabricImageSet(
   folderName: string,
   own: readonly LabImage[],
   onLine: (line: string) => void,
 ): Promise<string> {
   await ensureImages("fabric", onLine);
-  const folder = cached("images", folderName);
+  const folder = cachePath("images", folderName);
   await mkdir(folder, { recursive: true });
   for (const image of own) {
     onLine(`${image.name}:${image.version}`);
@@ -72,14 +72,14 @@ export async function fabricImagesWith(
   }
   for (const { name } of imageGroups.fabric.filter((image) => !own.some((one) => one.name === image.name))) {
     await rm(join(folder, `${name}.tar`), { force: true });
-    await link(cached("images", `${name}.tar`), join(folder, `${name}.tar`));
+    await link(cachePath("images", `${name}.tar`), join(folder, `${name}.tar`));
   }
   return relative(root, folder);
 }
 
-async function inputsOf(image: LabImage): Promise<string> {
-  const common = ["archive.ts", "image.ts", "layer.ts"].map((file) => source("lab", "images", file));
-  return checksumOf([...image.inputs, ...common], [image.version, process.arch]);
+async function computeInputChecksum(image: LabImage): Promise<string> {
+  const common = ["archive.ts", "image.ts", "layer.ts"].map((file) => checkoutPath("lab", "images", file));
+  return computeChecksum([...image.inputs, ...common], [image.version, process.arch]);
 }
 
 /** Writes an image archive into a directory atomically. */

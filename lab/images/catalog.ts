@@ -12,7 +12,7 @@ import { nginx } from "./nginx/image.js";
 import { pause } from "./pause/image.js";
 import { redis } from "./redis/image.js";
 import { registry } from "./registry/image.js";
-import { wefeStandIn } from "./wefe-stand-in/image.js";
+import { wefeStub } from "./wefe-stand-in/image.js";
 
 /**
  * Image groups, built on demand; setup builds only `fabric`. Each network's group includes the registry, which all
@@ -24,7 +24,7 @@ export const imageGroups = {
   /** FISCO BCOS stubs. */
   fisco: [registry, fiscoBcos, fiscoConsole],
   /** Images of the WeFe package fixture and its chain. */
-  wefe: [registry, mariadb, redis, nginx, wefeStandIn, fiscoBcos, fiscoConsole],
+  wefe: [registry, mariadb, redis, nginx, wefeStub, fiscoBcos, fiscoConsole],
   /** Images preloaded on the lab's Kubernetes nodes: Fabric and the pod sandbox. */
   kubernetes: [pause, mycc, fabricZookeeper, fabricKafka, fabricOrderer, fabricPeer],
 } as const satisfies Readonly<Record<string, readonly LabImage[]>>;

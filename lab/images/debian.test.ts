@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { closure, type Package, parsePackages, requireLine } from "./debian.js";
+import { type Package, parsePackages, requireReleaseSeries, resolveDependencies } from "./debian.js";
 
-const answer = `Package: redis-tools
+const response = `Package: redis-tools
 Version: 5:7.0.15-1
 Pre-Depends: libc6 (>= 2.36)
 Depends: libssl3 (>= 3.0.0), adduser, debconf | debconf-2.0, libgcc-s1:any
@@ -13,7 +13,7 @@ Version: 2.36-9
 `;
 
 test("packages, versions and the first of each set of alternatives are parsed", () => {
-  expect(parsePackages(answer)).toEqual([
+  expect(parsePackages(response)).toEqual([
     {
       name: "redis-tools",
       version: "5:7.0.15-1",
@@ -28,15 +28,15 @@ const show = async (names: readonly string[]): Promise<Package[]> =>
   names.flatMap((name) => (offered[name] ? [{ name, version: "1", depends: offered[name] }] : []));
 
 test("dependencies are resolved, including cycles, and system packages are omitted", async () => {
-  expect((await closure(["a"], show)).map(({ name }) => name)).toEqual(["a", "b", "c"]);
+  expect((await resolveDependencies(["a"], show)).map(({ name }) => name)).toEqual(["a", "b", "c"]);
 });
 
 test("the error names an unavailable package", async () => {
-  await expect(closure(["x"], show)).rejects.toThrow("apt has no package x");
+  await expect(resolveDependencies(["x"], show)).rejects.toThrow("apt has no package x");
 });
 
 test("a different release series is rejected, and the epoch is ignored", () => {
   const versions = new Map([["redis-tools", "5:7.0.15-1"]]);
-  expect(() => requireLine(versions, "redis-tools", "7.0")).not.toThrow();
-  expect(() => requireLine(versions, "redis-tools", "7.2")).toThrow("the lab image requires 7.2");
+  expect(() => requireReleaseSeries(versions, "redis-tools", "7.0")).not.toThrow();
+  expect(() => requireReleaseSeries(versions, "redis-tools", "7.2")).toThrow("the lab image requires 7.2");
 });

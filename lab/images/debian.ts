@@ -1,7 +1,7 @@
 import { mkdir, readdir, rename, rm, stat } from "node:fs/promises";
 import { join } from "node:path";
-import { attempt, run } from "../../hosts/process.js";
-import { cached } from "../../ops/checkout.js";
+import { run, tryRun } from "../../hosts/process.js";
+import { cachePath } from "../../ops/checkout.js";
 import { sha256 } from "../../topology/sha256.js";
 import { type Entry, folderEntries } from "./layer.js";
 
@@ -52,12 +52,12 @@ export function parsePackages(text: string): Package[] {
 }
 
 /** Returns the packages and their transitive dependencies, except `unneeded` ones, sorted by name. */
-export async function closure(
-  wanted: readonly string[],
+export async function resolveDependencies(
+  desired: readonly string[],
   show: (names: readonly string[]) => Promise<readonly Package[]>,
 ): Promise<Package[]> {
   const found = new Map<string, Package>();
-  for (let next = [...wanted]; next.length > 0; ) {
+  for (let next = [...desired]; next.length > 0; ) {
     const packages = await show(next);
     for (const entry of packages) found.set(entry.name, entry);
     const missing = next.find((name) => !found.has(name));
@@ -81,13 +81,13 @@ export interface DebianParts {
  * @param alone packages to unpack without their dependencies
  */
 export async function debianParts(
-  wanted: readonly string[],
+  desired: readonly string[],
   onLine: (line: string) => void,
   alone: readonly string[] = [],
 ): Promise<DebianParts> {
-  return withLists(onLine, async () => {
-    const packages = [...(await closure(wanted, show)), ...(await offered(alone))];
-    const folder = await unpacked(packages, onLine);
+  return withAptUpdateRetry(onLine, async () => {
+    const packages = [...(await resolveDependencies(desired, show)), ...(await requirePackages(alone))];
+    const folder = await ensureUnpacked(packages, onLine);
     const entries = (await folderEntries("", folder)).filter(({ path }) => !dropped.test(path));
     return { entries, versions: new Map(packages.map(({ name, version }) => [name, version])) };
   });
@@ -98,11 +98,11 @@ export async function debianFolder(
   names: readonly string[],
   onLine: (line: string) => void,
 ): Promise<string> {
-  return withLists(onLine, async () => unpacked(await offered(names), onLine));
+  return withAptUpdateRetry(onLine, async () => ensureUnpacked(await requirePackages(names), onLine));
 }
 
 /** Retries once after `apt-get update`, in case the package lists are stale or missing. */
-async function withLists<T>(onLine: (line: string) => void, work: () => Promise<T>): Promise<T> {
+async function withAptUpdateRetry<T>(onLine: (line: string) => void, work: () => Promise<T>): Promise<T> {
   try {
     return await work();
   } catch (error) {
@@ -116,7 +116,11 @@ async function withLists<T>(onLine: (line: string) => void, work: () => Promise<
  * Checks that a package belongs to the release series that the image requires.
  * @throws Error unless the upstream version starts with `line`
  */
-export function requireLine(versions: ReadonlyMap<string, string>, name: string, line: string): void {
+export function requireReleaseSeries(
+  versions: ReadonlyMap<string, string>,
+  name: string,
+  line: string,
+): void {
   const version = versions.get(name) ?? "none";
   if (!version.replace(/^\d+:/, "").startsWith(`${line}.`))
     throw new Error(
@@ -125,11 +129,11 @@ export function requireLine(versions: ReadonlyMap<string, string>, name: string,
 }
 
 async function show(names: readonly string[]): Promise<Package[]> {
-  const answer = await attempt(["apt-cache", "show", "--no-all-versions", ...names]);
-  return parsePackages(answer.stdout);
+  const response = await tryRun(["apt-cache", "show", "--no-all-versions", ...names]);
+  return parsePackages(response.stdout);
 }
 
-async function offered(names: readonly string[]): Promise<Package[]> {
+async function requirePackages(names: readonly string[]): Promise<Package[]> {
   const packages = names.length === 0 ? [] : await show(names);
   const missing = names.find((name) => !packages.some((one) => one.name === name));
   if (missing !== undefined) throw new Error(`apt has no package ${missing}`);
@@ -137,9 +141,9 @@ async function offered(names: readonly string[]): Promise<Package[]> {
 }
 
 /** Returns the directory with the unpacked packages. apt verifies the downloads. */
-async function unpacked(packages: readonly Package[], onLine: (line: string) => void): Promise<string> {
+async function ensureUnpacked(packages: readonly Package[], onLine: (line: string) => void): Promise<string> {
   const ids = packages.map(({ name, version }) => `${name}=${version}`);
-  const folder = cached("images", "parts", `debian-${sha256(ids.join("\n")).slice(0, 12)}`);
+  const folder = cachePath("images", "parts", `debian-${sha256(ids.join("\n")).slice(0, 12)}`);
   if (!(await stat(folder).catch(() => undefined))) await unpack(ids, folder, onLine);
   return folder;
 }

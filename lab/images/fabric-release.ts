@@ -1,8 +1,8 @@
 import { stat } from "node:fs/promises";
 import { join } from "node:path";
-import { attempt } from "../../hosts/process.js";
+import { tryRun } from "../../hosts/process.js";
 import { compareVersions } from "../../topology/engine-range.js";
-import { fabricImagesWith } from "./build.js";
+import { buildFabricImageSet } from "./build.js";
 import { type FabricRelease, minorOf } from "./fabric.js";
 import { ordererImage } from "./fabric-orderer/image.js";
 import { peerImage } from "./fabric-peer/image.js";
@@ -32,7 +32,10 @@ export async function readRelease(folder: string): Promise<FabricRelease> {
     throw new Error(
       `${folder} has no ${missing.join(", ")}. Specify the directory of an unpacked Fabric release archive`,
     );
-  const [orderer, peer] = await Promise.all([versionOf(folder, "orderer"), versionOf(folder, "peer")]);
+  const [orderer, peer] = await Promise.all([
+    readBinaryVersion(folder, "orderer"),
+    readBinaryVersion(folder, "peer"),
+  ]);
   if (orderer !== peer)
     throw new Error(`${folder}: orderer is ${orderer}, but peer is ${peer}. Use both from the same release`);
   if (compareVersions(orderer, oldest) < 0)
@@ -46,16 +49,20 @@ export async function readRelease(folder: string): Promise<FabricRelease> {
   };
 }
 
-async function versionOf(folder: string, program: string): Promise<string> {
+async function readBinaryVersion(folder: string, program: string): Promise<string> {
   const path = join(folder, "bin", program);
-  const { code, stdout, stderr } = await attempt([path, "version"], { timeoutSeconds: 20 });
+  const { code, stdout, stderr } = await tryRun([path, "version"], { timeoutSeconds: 20 });
   const version = /^ *Version: v?(\d+\.\d+\.\d+)/m.exec(stdout)?.[1];
   if (code === 0 && version) return version;
-  const said = (stderr || stdout).trim().split("\n")[0];
-  throw new Error(`${path} version did not print a version (${said || `exit status ${code}`})`);
+  const output = (stderr || stdout).trim().split("\n")[0];
+  throw new Error(`${path} version did not print a version (${output || `exit status ${code}`})`);
 }
 
-/** Builds the orderer and peer images of a release. @returns their directory, see {@link fabricImagesWith} */
-export function releaseImages(release: FabricRelease, onLine: (line: string) => void): Promise<string> {
-  return fabricImagesWith(`fabric-${minorOf(release)}`, [ordererImage(release), peerImage(release)], onLine);
+/** Builds the orderer and peer images of a release. @returns their directory, see {@link buildFabricImageSet} */
+export function buildReleaseImages(release: FabricRelease, onLine: (line: string) => void): Promise<string> {
+  return buildFabricImageSet(
+    `fabric-${minorOf(release)}`,
+    [ordererImage(release), peerImage(release)],
+    onLine,
+  );
 }

@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { run } from "../../hosts/process.js";
-import { cached, source } from "../../ops/checkout.js";
+import { cachePath, checkoutPath } from "../../ops/checkout.js";
 import { fabricVersion } from "../../tools/go-tools.js";
 import { baseEntries } from "./base.js";
 import { originLabels, searchPath } from "./image.js";
@@ -28,23 +28,23 @@ export interface FabricRelease {
 export const pinnedRelease: FabricRelease = {
   version: fabricVersion,
   origin: "Go module github.com/hyperledger/fabric (release-2.5 after 2.5.0)",
-  programs: cached("tools", "bin"),
+  programs: cachePath("tools", "bin"),
   async config() {
     const module = await run(["go", "list", "-m", "-f", "{{.Dir}}", "github.com/hyperledger/fabric"], {
-      cwd: source("tools", "fabric"),
+      cwd: checkoutPath("tools", "fabric"),
     });
     return join(module.trim(), "sampleconfig");
   },
-  chaincodeBuilder: source("lab", "images", "fabric-peer", "builder"),
+  chaincodeBuilder: checkoutPath("lab", "images", "fabric-peer", "builder"),
 };
 
 /** `inputs` of every Fabric image. The pinned module determines the binaries and the sample configuration. */
 export const fabricInputs: readonly string[] = [
-  source("tools", "fabric", "go.mod"),
+  checkoutPath("tools", "fabric", "go.mod"),
   // Contains the patches to the module.
-  source("tools", "go-tools.ts"),
-  source("lab", "images", "base.ts"),
-  source("lab", "images", "fabric.ts"),
+  checkoutPath("tools", "go-tools.ts"),
+  checkoutPath("lab", "images", "base.ts"),
+  checkoutPath("lab", "images", "fabric.ts"),
 ];
 
 /** Returns the minor version, as in the official images' short tags: `2.5`. */

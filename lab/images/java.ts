@@ -1,13 +1,13 @@
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
-import { cached } from "../../ops/checkout.js";
-import { checksumOf } from "../../tools/checksum.js";
+import { cachePath } from "../../ops/checkout.js";
+import { computeChecksum } from "../../tools/checksum.js";
 import { fetchJars } from "../../tools/jars.js";
 import { type Entry, fileEntry } from "./layer.js";
 
 /** Returns a directory with the runtime jars of a pom.xml. Downloads them once per pom checksum. */
 export async function jarFolder(pom: string, onLine: (line: string) => void): Promise<string> {
-  const folder = cached("images", "parts", `jars-${(await checksumOf([pom])).slice(0, 12)}`);
+  const folder = cachePath("images", "parts", `jars-${(await computeChecksum([pom])).slice(0, 12)}`);
   await fetchJars(pom, folder, onLine);
   return folder;
 }

@@ -1,7 +1,7 @@
 import { readFile, realpath, rm, stat } from "node:fs/promises";
 import { join } from "node:path";
-import { attempt, run } from "../../hosts/process.js";
-import { cached } from "../../ops/checkout.js";
+import { run, tryRun } from "../../hosts/process.js";
+import { cachePath } from "../../ops/checkout.js";
 import { filesUnder } from "../../tools/checksum.js";
 import { sha256 } from "../../topology/sha256.js";
 import { type Entry, folderEntries } from "./layer.js";
@@ -29,9 +29,9 @@ const modules = [
 
 /** Returns a minimal Java runtime in /opt/java with its C libraries. Runs jlink once per JDK version. */
 export async function jreEntries(onLine: (line: string) => void): Promise<Entry[]> {
-  const version = await attempt(["jlink", "--version"]);
+  const version = await tryRun(["jlink", "--version"]);
   if (version.code !== 0) throw new Error("no jlink. Run: apt-get install openjdk-17-jdk-headless");
-  const folder = cached("images", "parts", `jre-${sha256(version.stdout + modules.join()).slice(0, 12)}`);
+  const folder = cachePath("images", "parts", `jre-${sha256(version.stdout + modules.join()).slice(0, 12)}`);
   if (!(await stat(join(folder, "bin", "java")).catch(() => undefined))) {
     await rm(folder, { recursive: true, force: true });
     onLine("jlink");

@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { readFile, rename, rm, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { run } from "../../hosts/process.js";
-import { cached, source } from "../../ops/checkout.js";
+import { cachePath, checkoutPath } from "../../ops/checkout.js";
 import { archOf } from "../inventory.js";
 import { debianParts } from "./debian.js";
 import { type Entry, fileEntry } from "./layer.js";
@@ -24,13 +24,13 @@ const packages = {
 
 /** `inputs` of every image with Node. */
 export const nodeInputs: readonly string[] = ["base.ts", "debian.ts", "node.ts", "program.ts"].map((file) =>
-  source("lab", "images", file),
+  checkoutPath("lab", "images", file),
 );
 
 /** Returns a layer with Node in /usr/local/bin and its C libraries. */
 export async function nodeEntries(onLine: (line: string) => void): Promise<Entry[]> {
   const { name, sha512 } = packages[archOf(process.arch)];
-  const folder = cached("images", "parts", `node-${nodeVersion}`);
+  const folder = cachePath("images", "parts", `node-${nodeVersion}`);
   if (!(await stat(folder).catch(() => undefined))) {
     onLine(`${name}@${nodeVersion}`);
     await download(`${name}@${nodeVersion}`, sha512, folder);

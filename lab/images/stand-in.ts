@@ -1,9 +1,5 @@
 /** Returns labels that mark an image as a stub for software that is unavailable in the lab. */
-export function standInLabels(
-  name: string,
-  plays: string,
-  version: string,
-): Readonly<Record<string, string>> {
+export function stubLabels(name: string, plays: string, version: string): Readonly<Record<string, string>> {
   return {
     "consortium.lab.origin": "stand-in, written for the lab; not the software of that name",
     "consortium.lab.stand-in": plays,

@@ -8,11 +8,11 @@ import { kubectlLine } from "./kubectl.js";
 import { controlPlane, type Machine, nodeCount } from "./machines.js";
 import { cutPower } from "./power.js";
 import { ensurePrograms } from "./programs.js";
-import { type MachineStatus, machinesOf, status } from "./status.js";
+import { listMachines, type MachineStatus, status } from "./status.js";
 import { powerOn, up } from "./up.js";
 
 /** `npm run lab -- kubernetes …` */
-export function kubernetesCommand(say: (line: string) => void): Command {
+export function kubernetesCommand(logProgress: (line: string) => void): Command {
   const command = new Command("kubernetes")
     .description("manage a local Kubernetes cluster with a real control plane and nodes")
     // Options after `kubectl` are passed to kubectl.
@@ -25,7 +25,7 @@ export function kubernetesCommand(say: (line: string) => void): Command {
     .option("--json", "print the machines and the kubeconfig path as JSON")
     .action(async (options: { nodes: string; json?: true }) => {
       const begun = Date.now();
-      await up(nodeCount(options.nodes), say);
+      await up(nodeCount(options.nodes), logProgress);
       const machines = await status();
       if (options.json)
         return console.log(JSON.stringify({ kubeconfig: kubeconfigFile, machines }, undefined, 2));
@@ -52,19 +52,21 @@ export KUBECONFIG=${kubeconfigFile}`);
     .description("power off machines: kills all their processes at once and keeps their disks")
     .argument("<machines...>", `n1 … nN, or ${controlPlane}`)
     .action(async (names: string[]) => {
-      for (const { name } of await chosen(names)) await cutPower(name);
+      for (const { name } of await selectMachines(names)) await cutPower(name);
     });
 
   command
     .command("power-on")
     .description("start machines that are off, and wait until they are ready")
     .argument("<machines...>", `n1 … nN, or ${controlPlane}`)
-    .action(async (names: string[]) => powerOn(await chosen(names), await ensurePrograms(say), say));
+    .action(async (names: string[]) =>
+      powerOn(await selectMachines(names), await ensurePrograms(logProgress), logProgress),
+    );
 
   command
     .command("gateway")
     .description("add the Gateway default/front for TLSRoutes, on port 443 of the control plane")
-    .action(() => startGateway(say));
+    .action(() => startGateway(logProgress));
 
   command
     .command("kubectl")
@@ -82,7 +84,7 @@ export KUBECONFIG=${kubeconfigFile}`);
   command
     .command("down")
     .description("remove the cluster and all its data")
-    .action(() => down(say));
+    .action(() => down(logProgress));
 
   return command;
 }
@@ -94,8 +96,8 @@ function show(machines: readonly MachineStatus[]): void {
     );
 }
 
-async function chosen(names: readonly string[]): Promise<Machine[]> {
-  const machines = await machinesOf();
+async function selectMachines(names: readonly string[]): Promise<Machine[]> {
+  const machines = await listMachines();
   const unknown = names.find((name) => !machines.some((machine) => machine.name === name));
   if (unknown !== undefined)
     throw new Error(

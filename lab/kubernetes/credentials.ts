@@ -39,13 +39,11 @@ export async function ensureCredentials(address: string): Promise<void> {
 /** Renders a self-contained kubeconfig. */
 export function kubeconfig(address: string, certificate: string, token: string): string {
   const name = "consortium-lab";
-  const authority = Buffer.from(certificate).toString("base64");
+  const ca = Buffer.from(certificate).toString("base64");
   return stringify({
     apiVersion: "v1",
     kind: "Config",
-    clusters: [
-      { name, cluster: { server: `https://${address}:6443`, "certificate-authority-data": authority } },
-    ],
+    clusters: [{ name, cluster: { server: `https://${address}:6443`, "certificate-authority-data": ca } }],
     users: [{ name, user: { token } }],
     contexts: [{ name, context: { cluster: name, user: name } }],
     "current-context": name,

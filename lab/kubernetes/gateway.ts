@@ -2,11 +2,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { run } from "../../hosts/process.js";
 import { quote } from "../../hosts/ssh/quote.js";
-import { source } from "../../ops/checkout.js";
+import { checkoutPath } from "../../ops/checkout.js";
 import { ensureCondaPackages } from "../../tools/conda.js";
 import { kubectl } from "./kubectl.js";
 import { controlPlane } from "./machines.js";
-import { onMachine } from "./on-machine.js";
+import { runOnMachine } from "./on-machine.js";
 
 /** The Go module that contains the Gateway API CRDs. */
 const gatewayApi = {
@@ -15,18 +15,22 @@ const gatewayApi = {
 };
 
 /** Starts Traefik as the Gateway `default/front` on port 443 of the control plane. It runs until power-off. */
-export async function startGateway(say: (line: string) => void): Promise<void> {
-  const traefik = join(await ensureCondaPackages("traefik", ["traefik=3.7.1"], say), "bin", "traefik");
+export async function startGateway(logProgress: (line: string) => void): Promise<void> {
+  const traefik = join(
+    await ensureCondaPackages("traefik", ["traefik=3.7.1"], logProgress),
+    "bin",
+    "traefik",
+  );
   const downloaded = await run(["go", "mod", "download", "-json", gatewayApi.module], { cwd: tmpdir() });
   const { Dir, Sum } = JSON.parse(downloaded) as { readonly Dir: string; readonly Sum: string };
   if (Sum !== gatewayApi.sum)
     throw new Error(`${gatewayApi.module} has the checksum ${Sum}, not ${gatewayApi.sum}`);
   await kubectl(["apply", "--server-side", `--filename=${join(Dir, "config", "crd", "standard")}`]);
   await kubectl(["wait", "--for=condition=Established", "crd", "--all", "--timeout=60s"]);
-  await kubectl(["apply", `--filename=${source("lab", "kubernetes", "gateway.yaml")}`]);
+  await kubectl(["apply", `--filename=${checkoutPath("lab", "kubernetes", "gateway.yaml")}`]);
   const options =
     "--providers.kubernetesgateway --entrypoints.tls.address=:443 --global.checknewversion=false";
-  await onMachine(
+  await runOnMachine(
     controlPlane,
     `setsid env -i KUBECONFIG=/run/cluster/kubeconfig ${quote(traefik)} ${options} < /dev/null >> /var/log/traefik.log 2>&1 &`,
   );

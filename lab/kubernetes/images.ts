@@ -1,12 +1,12 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { z } from "zod";
-import { attempt } from "../../hosts/process.js";
-import { cached } from "../../ops/checkout.js";
-import { Deadline, until } from "../../steps/fabric/wait.js";
+import { tryRun } from "../../hosts/process.js";
+import { cachePath } from "../../ops/checkout.js";
+import { Deadline, pollUntil } from "../../steps/fabric/wait.js";
 import { imageIndex } from "../images/build.js";
 import { imageGroups } from "../images/catalog.js";
 import { diskOf } from "./folder.js";
-import { processesOf } from "./power.js";
+import { findMachineProcesses } from "./power.js";
 
 /** Imports the lab's Kubernetes images that a node is missing. */
 export async function importImages(node: string): Promise<void> {
@@ -16,7 +16,7 @@ export async function importImages(node: string): Promise<void> {
     .parse(JSON.parse(await readFile(record, "utf8").catch(() => "{}")));
   for (const { name, file, tag, id } of await imageIndex()) {
     if (there[tag] === id || !imageGroups.kubernetes.some((image) => image.name === name)) continue;
-    await importArchive(node, cached("images", file));
+    await importArchive(node, cachePath("images", file));
     there[tag] = id;
     await writeFile(record, JSON.stringify(there));
   }
@@ -24,14 +24,14 @@ export async function importImages(node: string): Promise<void> {
 
 /** Imports an image archive into a node. Retries until its containerd responds. */
 export async function importArchive(node: string, archive: string): Promise<void> {
-  await until(new Deadline(120), `${archive} on ${node}`, async () => {
-    const [process] = await processesOf(node);
+  await pollUntil(new Deadline(120), `${archive} on ${node}`, async () => {
+    const [process] = await findMachineProcesses(node);
     if (process === undefined) return { instead: "the node is off" };
     // The containerd socket is in the node's mount namespace.
     const socket = `--address=/proc/${process}/root/run/containerd/containerd.sock`;
     // Unpack on first use, because most nodes run only a few of the images.
     const line = ["ctr", socket, "--namespace=k8s.io", "images", "import", "--no-unpack", archive] as const;
-    const { code, stderr } = await attempt(line, { timeoutSeconds: 120 });
+    const { code, stderr } = await tryRun(line, { timeoutSeconds: 120 });
     return code === 0 ? { done: undefined } : { instead: stderr.trim() };
   });
 }

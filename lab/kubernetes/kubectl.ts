@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { attempt, type Finished, type RunOptions, run } from "../../hosts/process.js";
+import { type ProcessResult, type RunOptions, run, tryRun } from "../../hosts/process.js";
 import { condaFolder } from "../../tools/conda.js";
 import { kubeconfigFile } from "./folder.js";
 
@@ -15,6 +15,6 @@ export function kubectl(args: readonly string[], options: RunOptions = {}): Prom
 }
 
 /** Like {@link kubectl}, but returns the exit status instead of throwing. */
-export function tryKubectl(args: readonly string[], options: RunOptions = {}): Promise<Finished> {
-  return attempt(kubectlLine(args), options);
+export function tryKubectl(args: readonly string[], options: RunOptions = {}): Promise<ProcessResult> {
+  return tryRun(kubectlLine(args), options);
 }

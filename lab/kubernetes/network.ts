@@ -1,16 +1,16 @@
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { Deadline, until } from "../../steps/fabric/wait.js";
+import { Deadline, pollUntil } from "../../steps/fabric/wait.js";
 import { overlaps, parseNetwork } from "../../topology/ipv4.js";
 import { routedNetworks } from "../network.js";
 import { chooseSubnet } from "../subnet.js";
 import { cluster, clusterFolder, diskOf } from "./folder.js";
-import { cutPower, processesOf, start } from "./power.js";
+import { cutPower, findMachineProcesses, start } from "./power.js";
 
 const subnetFile = join(clusterFolder, "subnet");
 
 /** Machine name of the switch. */
-export const theSwitch = "switch";
+export const switchName = "switch";
 
 /** The running switch that machines connect to. */
 export interface Switch {
@@ -20,34 +20,34 @@ export interface Switch {
 }
 
 /** Reads the /24 assigned at the cluster's first start. Returns undefined if there is no cluster. */
-export async function subnetOf(): Promise<string | undefined> {
+export async function readSubnet(): Promise<string | undefined> {
   return readFile(subnetFile, "utf8").catch(() => undefined);
 }
 
 /** Returns the switch if it is running. */
 export async function findSwitch(): Promise<Switch | undefined> {
-  const [process] = await processesOf(theSwitch);
-  const subnet = await subnetOf();
+  const [process] = await findMachineProcesses(switchName);
+  const subnet = await readSubnet();
   if (process === undefined || subnet === undefined) return undefined;
   // The process takes this name once its setup is complete.
   const line = await readFile(`/proc/${process}/cmdline`, "utf8").catch(() => "");
-  return line.startsWith(diskOf(theSwitch)) ? { subnet, process } : undefined;
+  return line.startsWith(diskOf(switchName)) ? { subnet, process } : undefined;
 }
 
 /** Starts the switch and connects this machine. All cluster machines must be off. */
 export async function startSwitch(): Promise<Switch> {
-  await cutPower(theSwitch);
+  await cutPower(switchName);
   const subnet = await ensureSubnet();
-  await start("switch.sh", theSwitch, [subnet.replace(/\.0\/24$/, ""), cluster.name], {});
-  return until(new Deadline(30), "the cluster's switch", async () => {
+  await start("switch.sh", switchName, [subnet.replace(/\.0\/24$/, ""), cluster.name], {});
+  return pollUntil(new Deadline(30), "the cluster's switch", async () => {
     const found = await findSwitch();
-    return found ? { done: found } : { instead: `not started yet, see ${diskOf(theSwitch)}.log` };
+    return found ? { done: found } : { instead: `not started yet, see ${diskOf(switchName)}.log` };
   });
 }
 
 async function ensureSubnet(): Promise<string> {
   const taken = await routedNetworks();
-  const before = await subnetOf();
+  const before = await readSubnet();
   if (before === undefined) {
     const subnet = chooseSubnet(taken);
     await mkdir(clusterFolder, { recursive: true, mode: 0o700 });

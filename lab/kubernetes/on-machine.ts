@@ -1,10 +1,10 @@
 import { readFile } from "node:fs/promises";
 import { run } from "../../hosts/process.js";
-import { processesOf } from "./power.js";
+import { findMachineProcesses } from "./power.js";
 
 /** Returns the nsenter prefix that runs a command on a cluster machine. @throws Error if the machine is off */
-async function entering(name: string): Promise<[string, ...string[]]> {
-  for (const pid of await processesOf(name)) {
+async function nsenterPrefix(name: string): Promise<[string, ...string[]]> {
+  for (const pid of await findMachineProcesses(name)) {
     const status = await readFile(`/proc/${pid}/status`, "utf8").catch(() => "");
     // The machine's init process.
     if (/^NSpid:.*\t1$/m.test(status)) return ["nsenter", `--target=${pid}`, "--net", "--mount", "--pid"];
@@ -13,6 +13,6 @@ async function entering(name: string): Promise<[string, ...string[]]> {
 }
 
 /** Runs a shell script on a machine of the cluster. @returns its output @throws Error when it fails */
-export async function onMachine(name: string, script: string): Promise<string> {
-  return run([...(await entering(name)), "sh", "-ec", script], { timeoutSeconds: 120 });
+export async function runOnMachine(name: string, script: string): Promise<string> {
+  return run([...(await nsenterPrefix(name)), "sh", "-ec", script], { timeoutSeconds: 120 });
 }

@@ -3,13 +3,13 @@ import { once } from "node:events";
 import { mkdir, open, readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { source } from "../../ops/checkout.js";
+import { checkoutPath } from "../../ops/checkout.js";
 import { diskOf } from "./folder.js";
 
-const scripts = source("lab", "kubernetes", "machine");
+const scripts = checkoutPath("lab", "kubernetes", "machine");
 
 /** Finds the root processes of a machine or the switch. Killing them kills everything that runs there. */
-export async function processesOf(name: string): Promise<number[]> {
+export async function findMachineProcesses(name: string): Promise<number[]> {
   const disk = diskOf(name);
   const pids = (await readdir("/proc")).filter((entry) => /^\d+$/.test(entry));
   const lines = await Promise.all(
@@ -42,7 +42,11 @@ export async function start(
 
 /** Kills all processes of a machine at once, simulating a power cut. Keeps its disk. */
 export async function cutPower(name: string): Promise<void> {
-  for (let pids = await processesOf(name); pids.length > 0; pids = await processesOf(name)) {
+  for (
+    let pids = await findMachineProcesses(name);
+    pids.length > 0;
+    pids = await findMachineProcesses(name)
+  ) {
     for (const pid of pids) {
       try {
         process.kill(pid, "SIGKILL");

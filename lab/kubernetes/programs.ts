@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { attempt } from "../../hosts/process.js";
+import { tryRun } from "../../hosts/process.js";
 import { ensureCondaPackages } from "../../tools/conda.js";
 import { debianFolder } from "../images/debian.js";
 
@@ -17,12 +17,12 @@ const packages = [
 ];
 
 /** Finds or downloads all programs that the cluster runs. */
-export async function ensurePrograms(say: (line: string) => void): Promise<Programs> {
+export async function ensurePrograms(logProgress: (line: string) => void): Promise<Programs> {
   for (const name of installed) {
-    if ((await attempt(["sh", "-c", 'command -v "$0"', name])).code !== 0)
+    if ((await tryRun(["sh", "-c", 'command -v "$0"', name])).code !== 0)
       throw new Error(`no program ${name} on this machine. Run: npm run setup`);
   }
-  const PROGRAMS = join(await ensureCondaPackages("kubernetes", packages, say), "bin");
-  const PACKAGES = await debianFolder(["etcd-server", "containernetworking-plugins"], say);
+  const PROGRAMS = join(await ensureCondaPackages("kubernetes", packages, logProgress), "bin");
+  const PACKAGES = await debianFolder(["etcd-server", "containernetworking-plugins"], logProgress);
   return { PROGRAMS, PACKAGES };
 }

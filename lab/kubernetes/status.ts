@@ -3,8 +3,8 @@ import { z } from "zod";
 import { clusterFolder } from "./folder.js";
 import { tryKubectl } from "./kubectl.js";
 import { controlMachine, controlPlane, type Machine, node } from "./machines.js";
-import { subnetOf } from "./network.js";
-import { processesOf } from "./power.js";
+import { readSubnet } from "./network.js";
+import { findMachineProcesses } from "./power.js";
 
 /** The current state of a cluster machine. */
 export interface MachineStatus {
@@ -27,8 +27,8 @@ const nodeList = z.object({
 });
 
 /** Lists the existing machines, including stopped ones, with the control plane first. */
-export async function machinesOf(): Promise<Machine[]> {
-  const subnet = await subnetOf();
+export async function listMachines(): Promise<Machine[]> {
+  const subnet = await readSubnet();
   if (subnet === undefined) return [];
   const folders = await readdir(clusterFolder, { withFileTypes: true });
   const numbers = folders.flatMap((entry) => (entry.isDirectory() && /^n(\d+)$/.exec(entry.name)?.[1]) || []);
@@ -39,20 +39,25 @@ export async function machinesOf(): Promise<Machine[]> {
 
 /** Returns the state of every machine, or an empty list if there is no cluster. */
 export async function status(): Promise<MachineStatus[]> {
-  const machines = await machinesOf();
+  const machines = await listMachines();
   if (machines.length === 0) return [];
-  const answer = await tryKubectl(["get", "nodes", "--output=json", "--request-timeout=5s"]);
-  const { items } = answer.code === 0 ? nodeList.parse(JSON.parse(answer.stdout)) : { items: [] };
+  const response = await tryKubectl(["get", "nodes", "--output=json", "--request-timeout=5s"]);
+  const { items } = response.code === 0 ? nodeList.parse(JSON.parse(response.stdout)) : { items: [] };
   const ready = items
     .filter(({ status }) => status.conditions.some((one) => one.type === "Ready" && one.status === "True"))
     .map(({ metadata }) => metadata.name);
-  if (answer.code === 0) ready.push(controlPlane);
+  if (response.code === 0) ready.push(controlPlane);
   return Promise.all(
     machines.map(async ({ name, address, environment: { ZONE: zone } }) => ({
       name,
       address,
       ...(zone === undefined ? {} : { zone }),
-      state: (await processesOf(name)).length === 0 ? "off" : ready.includes(name) ? "ready" : "not ready",
+      state:
+        (await findMachineProcesses(name)).length === 0
+          ? "off"
+          : ready.includes(name)
+            ? "ready"
+            : "not ready",
     })),
   );
 }

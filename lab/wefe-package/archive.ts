@@ -19,7 +19,7 @@ export interface Part {
 export async function writeImages(target: string, parts: readonly Part[]): Promise<void> {
   const archive = pack();
   const written = pipeline(archive, createWriteStream(target));
-  const seen = new Set<string>();
+  const observed = new Set<string>();
   const add = (name: string, content: Buffer) =>
     new Promise<void>((resolve, reject) => {
       const header = { name, mtime: new Date(0), mode: 0o644, uid: 0, gid: 0 };
@@ -27,7 +27,7 @@ export async function writeImages(target: string, parts: readonly Part[]): Promi
     });
   const images: z.infer<typeof manifest> = [];
   for (const { file, tags } of parts) {
-    const entries = await entriesOf(file);
+    const entries = await readTarEntries(file);
     const [image, ...more] = manifest.parse(
       JSON.parse(entries.get("manifest.json")?.toString("utf8") ?? "[]"),
     );
@@ -36,8 +36,8 @@ export async function writeImages(target: string, parts: readonly Part[]): Promi
     for (const name of [...image.Layers, image.Config]) {
       const content = entries.get(name);
       if (!content) throw new Error(`${file}: ${name} is missing from the archive`);
-      if (seen.has(name)) continue;
-      seen.add(name);
+      if (observed.has(name)) continue;
+      observed.add(name);
       await add(name, content);
     }
   }
@@ -46,7 +46,7 @@ export async function writeImages(target: string, parts: readonly Part[]): Promi
   await written;
 }
 
-async function entriesOf(file: string): Promise<ReadonlyMap<string, Buffer>> {
+async function readTarEntries(file: string): Promise<ReadonlyMap<string, Buffer>> {
   const entries = new Map<string, Buffer>();
   const reader = extract();
   reader.on("entry", (header, stream, next) => {

@@ -1,9 +1,9 @@
 import { createHash } from "node:crypto";
 import { mkdir, readFile, rename, stat, writeFile } from "node:fs/promises";
 import { dirname, relative } from "node:path";
-import { cached, source } from "../../ops/checkout.js";
-import { checksumOf, sha256OfFile } from "../../tools/checksum.js";
-import { readStamp, writeStamp } from "../../tools/stamp.js";
+import { cachePath, checkoutPath } from "../../ops/checkout.js";
+import { readCacheKey, writeCacheKey } from "../../tools/cache-key.js";
+import { computeChecksum, sha256OfFile } from "../../tools/checksum.js";
 import { ensureImages, imageIndex } from "../images/build.js";
 import { folderEntries, layerTar } from "../images/layer.js";
 import { archOf } from "../inventory.js";
@@ -30,12 +30,12 @@ export interface WefePackage {
 
 /** Packs the deployment tar. The vendor's equivalent is unpacked into /opt/wefe. */
 export async function deployTar(): Promise<Buffer> {
-  const files = await folderEntries("", source("lab", "wefe-package", "files"));
+  const files = await folderEntries("", checkoutPath("lab", "wefe-package", "files"));
   return layerTar([...files, ...contractEntries()]);
 }
 
-const deploy = cached("wefe-package", "wefe-deploy-v3.8.6-fixture.tar");
-const checksums = cached("wefe-package", "SHA256SUMS");
+const deploy = cachePath("wefe-package", "wefe-deploy-v3.8.6-fixture.tar");
+const checksums = cachePath("wefe-package", "SHA256SUMS");
 
 /**
  * Builds the deployment tar and its checksum file, which is enough for planning. {@link ensureWefePackage} also builds
@@ -67,26 +67,30 @@ async function replaceFile(file: string, content: string | Buffer): Promise<void
 export async function ensureWefePackage(onLine: (line: string) => void): Promise<WefePackage> {
   await ensureImages("wefe", onLine);
   const arch = archOf(process.arch);
-  const images = cached("wefe-package", arch === "amd64" ? "x86_64" : "aarch64", "allImages.tar");
+  const images = cachePath("wefe-package", arch === "amd64" ? "x86_64" : "aarch64", "allImages.tar");
   const ids = (await imageIndex())
     .filter(({ name }) => name in packageTags)
     .map(({ name, id }) => `${name} ${id}`);
-  const inputs = await checksumOf(
-    [source("lab", "wefe-package"), source("lab", "stand-ins", "wefe"), source("lab", "images", "layer.ts")],
+  const inputs = await computeChecksum(
+    [
+      checkoutPath("lab", "wefe-package"),
+      checkoutPath("lab", "stand-ins", "wefe"),
+      checkoutPath("lab", "images", "layer.ts"),
+    ],
     ids,
   );
   const there = await Promise.all([deploy, images].map((file) => stat(file).catch(() => undefined)));
-  if (there.some((file) => !file) || (await readStamp("wefe-package")) !== inputs) {
+  if (there.some((file) => !file) || (await readCacheKey("wefe-package")) !== inputs) {
     onLine("wefe-package");
     await mkdir(dirname(images), { recursive: true });
     await replaceFile(deploy, await deployTar());
     const parts = Object.entries(packageTags).map(([name, tags]) => ({
-      file: cached("images", `${name}.tar`),
+      file: cachePath("images", `${name}.tar`),
       tags,
     }));
     await writeImages(`${images}.partial`, parts);
     await rename(`${images}.partial`, images);
-    await writeStamp("wefe-package", inputs);
+    await writeCacheKey("wefe-package", inputs);
   }
   const files = await Promise.all(
     [deploy, images].map(async (path): Promise<PackageFile> => ({ path, sha256: await sha256OfFile(path) })),

@@ -5,7 +5,7 @@ import { extract } from "tar-stream";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { z } from "zod";
-import { source } from "../../ops/checkout.js";
+import { checkoutPath } from "../../ops/checkout.js";
 import { filesUnder } from "../../tools/checksum.js";
 import { imageArchive } from "../images/archive.js";
 import { layerTar } from "../images/layer.js";
@@ -16,7 +16,7 @@ import { writeImages } from "./archive.js";
 import { checksumLines, deployTar } from "./build.js";
 import { packageTags } from "./tags.js";
 
-const folder = source("lab", "wefe-package", "files");
+const folder = checkoutPath("lab", "wefe-package", "files");
 const compose = z.looseObject({
   services: z
     .record(z.string(), z.looseObject({ image: z.string(), ports: z.array(z.unknown()) }))

@@ -1,14 +1,14 @@
 import { expect, test } from "vitest";
 import { planNetwork } from "../../topology/plan.js";
-import { manualStack, settingsOf } from "../../topology/testing/stack.js";
-import { calledChaincodes, callThrough } from "./call-chaincodes.js";
+import { referenceStack, settingsOf } from "../../topology/testing/stack.js";
+import { chaincodesToCall, probeChaincodes } from "./call-chaincodes.js";
 
-const plan = planNetwork(settingsOf(manualStack()), { stack: "test" });
+const plan = planNetwork(settingsOf(referenceStack()), { stack: "test" });
 const place = { stack: "test", label: "test", folder: "/nowhere", file: "/nowhere/Pulumi.test.yaml" };
 
 test("each chaincode's check is called on each peer of its channel", () => {
   const check = { function: "query", args: ["A"] };
-  expect(calledChaincodes(plan)).toEqual(
+  expect(chaincodesToCall(plan)).toEqual(
     ["bar.org5.example.com", "foo27.org5.example.com", "peer0.org1.example.com"].map((peer) => ({
       ...{ service: `mycc-mychannel-${peer}`, peer, channel: "mychannel", name: "mycc", check },
     })),
@@ -24,7 +24,7 @@ test.each([
 ])(
   "without the stack outputs the report lists the skipped checks: $notShown",
   async ({ running, notShown }) => {
-    const called = await callThrough(plan, place, calledChaincodes(plan), Promise.resolve(running));
+    const called = await probeChaincodes(plan, place, chaincodesToCall(plan), Promise.resolve(running));
     expect(called).toEqual({ answered: [], unanswered: {}, notShown });
   },
 );

@@ -12,11 +12,11 @@ import {
 } from "../../topology/fabric/pki/issued.js";
 import { organizationOf } from "../../topology/fabric/pki/revocation.js";
 import type { FabricPlan } from "../../topology/fabric/types.js";
-import { planOf, type StackPlace } from "../place.js";
+import { UsageError } from "../cli-command.js";
 import { runPulumi } from "../pulumi.js";
-import { revealed } from "../revealed.js";
+import { loadPlan, type StackRef } from "../stack-ref.js";
 import { nameIn, type StateExport } from "../state.js";
-import { UsageError } from "../verb.js";
+import { revealSecrets } from "../state-secrets.js";
 
 /** The certificates of a stack. */
 export interface CertificateInventory {
@@ -36,11 +36,8 @@ export interface CertificateInventory {
  * @param from additional files or directories to search
  * @throws UsageError when the state or a path cannot be read, or the stack has no Fabric network
  */
-export async function readInventory(
-  place: StackPlace,
-  from: readonly string[],
-): Promise<CertificateInventory> {
-  const { fabric } = (await planOf(place)).networks;
+export async function readInventory(place: StackRef, from: readonly string[]): Promise<CertificateInventory> {
+  const { fabric } = (await loadPlan(place)).networks;
   if (!fabric)
     throw new UsageError(
       `stack ${place.stack} has no Fabric network. For expiry dates run: pulumi stack output certificates. For a stolen key see docs/guides/revocation.md`,
@@ -54,7 +51,7 @@ export async function readInventory(
     .map((one) => ({
       ...one,
       name: nameIn(one.urn),
-      outputs: revealed(one.outputs ?? {}) as Record<string, unknown>,
+      outputs: revealSecrets(one.outputs ?? {}) as Record<string, unknown>,
     }));
   const issued = issuedIn(state);
   const current = new Map(
@@ -65,7 +62,7 @@ export async function readInventory(
       ),
   );
   const search = (path: string) =>
-    certificatesAt(path).filter((certificate) => {
+    findCertificates(path).filter((certificate) => {
       const ca = current.get(
         `${organizationOf(fabric, summarize(certificate.toString()).name)?.name}-ca-cert`,
       );
@@ -77,7 +74,7 @@ export async function readInventory(
       throw new UsageError(`--from ${path}: contains no certificate issued by this stack's identity CAs`);
     return found;
   });
-  const history = (await historyFolders(place, state[0]?.urn.split("::")[1] ?? "")).flatMap(search);
+  const history = (await findHistoryDirectories(place, state[0]?.urn.split("::")[1] ?? "")).flatMap(search);
   const identities = [...issued.certificates, ...[...given, ...history].map(String)].map(summarize);
   return {
     fabric,
@@ -90,7 +87,7 @@ export async function readInventory(
   };
 }
 
-async function historyFolders({ folder, label }: StackPlace, project: string): Promise<string[]> {
+async function findHistoryDirectories({ folder, label }: StackRef, project: string): Promise<string[]> {
   const { url } = JSON.parse(await runPulumi(["whoami", "--json"], { folder, timeoutSeconds: 120 })) as {
     readonly url: string;
   };
@@ -102,7 +99,7 @@ async function historyFolders({ folder, label }: StackPlace, project: string): P
 }
 
 /** Finds PEM certificates in a file or directory tree, including inside JSON strings and gzip files. */
-function certificatesAt(path: string): X509Certificate[] {
+function findCertificates(path: string): X509Certificate[] {
   const files = statSync(path).isDirectory()
     ? readdirSync(path, { recursive: true, encoding: "utf8" }).map((name) => join(path, name))
     : [path];

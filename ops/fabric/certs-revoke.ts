@@ -11,10 +11,10 @@ import {
   mergeRevocations,
   organizationOf,
 } from "../../topology/fabric/pki/revocation.js";
+import { type ExitStatus, UsageError } from "../cli-command.js";
 import { confirm } from "../confirm.js";
-import { placeOf, planOf } from "../place.js";
 import { recordEvent } from "../record-event.js";
-import { type ExitStatus, UsageError } from "../verb.js";
+import { loadPlan, resolveStack } from "../stack-ref.js";
 import { type CertificateInventory, readInventory } from "./certs-inventory.js";
 
 /** Options of `certs revoke`. */
@@ -40,27 +40,28 @@ export interface RevocationPlan {
 
 /** Records a revocation in the stack file. Contacts no server, so no lease is needed. */
 export async function revoke(identity: string, options: RevokeOptions): Promise<ExitStatus> {
-  const place = await placeOf(options);
+  const place = await resolveStack(options);
   const inventory = await readInventory(place, options.from ?? []);
   const planned = planRevocation(inventory, identity, options.key ?? "", new Date());
-  const say = (line: string) => process.stderr.write(`${line}\n`);
+  const logProgress = (line: string) => process.stderr.write(`${line}\n`);
   const end = (status: ExitStatus, result = { written: false }) => {
     if (options.json)
       process.stdout.write(`${JSON.stringify({ identity, ...planned, ...result }, null, 2)}\n`);
     return status;
   };
   if (planned.refused !== undefined) {
-    say(`${identity} was not revoked: ${planned.refused}`);
+    logProgress(`${identity} was not revoked: ${planned.refused}`);
     return end(1);
   }
   const serials = planned.revoked.flatMap((one) => one.serials);
-  say(`stack ${place.stack}: revoke ${identity}`);
+  logProgress(`stack ${place.stack}: revoke ${identity}`);
   for (const { serial, notAfter } of inventory.identities)
-    if (serials.includes(serial)) say(`  certificate ${serial}, valid until ${notAfter.slice(0, 10)}`);
-  say(
+    if (serials.includes(serial))
+      logProgress(`  certificate ${serial}, valid until ${notAfter.slice(0, 10)}`);
+  logProgress(
     `  pulumi up restarts the nodes of ${planned.organization} one at a time and updates the channels; its preview warns of any outage`,
   );
-  for (const warning of planned.warnings) say(`warning: ${warning}`);
+  for (const warning of planned.warnings) logProgress(`warning: ${warning}`);
   if (options.dryRun) return end(0);
 
   const entries = mergeRevocations([...inventory.fabric.revoked, ...planned.revoked], []);
@@ -73,7 +74,7 @@ export async function revoke(identity: string, options: RevokeOptions): Promise<
       return 1;
     await recordEvent(place, { verb: "certs revoke", arguments: { identity, serials } }, async () => {
       // Read again: another revocation may have been recorded while this one waited for confirmation.
-      const present = (await planOf(place)).networks.fabric?.revoked ?? [];
+      const present = (await loadPlan(place)).networks.fabric?.revoked ?? [];
       const file = realpathSync(place.file);
       const text = withRevoked(
         readFileSync(file, "utf8"),
@@ -84,7 +85,7 @@ export async function revoke(identity: string, options: RevokeOptions): Promise<
       return 0;
     });
   }
-  say(
+  logProgress(
     `${written ? "Recorded" : "Already recorded"} in ${place.file}. To apply it: pulumi up --stack ${place.stack}`,
   );
   return end(0, { written });

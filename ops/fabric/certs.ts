@@ -2,9 +2,9 @@ import type { Command } from "commander";
 import { type CertificateSummary, summarize } from "../../topology/fabric/pki/issued.js";
 import { mergeRevocations } from "../../topology/fabric/pki/revocation.js";
 import { byName } from "../../topology/names.js";
-import { placeOf } from "../place.js";
+import type { CliCommand, SetExitStatus } from "../cli-command.js";
+import { resolveStack } from "../stack-ref.js";
 import { table } from "../table.js";
-import type { Finish, Verb } from "../verb.js";
 import { type CertificateInventory, readInventory } from "./certs-inventory.js";
 import { type RevokeOptions, revoke } from "./certs-revoke.js";
 
@@ -37,8 +37,8 @@ Examples:
 
 Exit status: 0 recorded, 1 refused, 2 the state or a file could not be read.`;
 
-export const certs: Verb = {
-  register(program: Command, finish: Finish): void {
+export const certs: CliCommand = {
+  register(program: Command, finish: SetExitStatus): void {
     const parent = program
       .command("certs")
       .summary("List and revoke certificates")
@@ -62,7 +62,10 @@ export const certs: Verb = {
         .addHelpText("after", details);
     subcommand("list", "List certificates with their expiry and status.", listDetails).action(
       async (options: Pick<RevokeOptions, "stack" | "file" | "from" | "json">) => {
-        const rows = listed(await readInventory(await placeOf(options), options.from ?? []), new Date());
+        const rows = listCertificates(
+          await readInventory(await resolveStack(options), options.from ?? []),
+          new Date(),
+        );
         const lines = table([
           ["NAME", "ISSUER", "SERIAL", "KEY", "EXPIRES", "STATUS"],
           ...rows.map((one) => [
@@ -90,7 +93,7 @@ export const certs: Verb = {
 };
 
 /** Returns every certificate with its status, sorted by issuer and name. */
-export function listed({ fabric, issued, current, identities }: CertificateInventory, now: Date) {
+export function listCertificates({ fabric, issued, current, identities }: CertificateInventory, now: Date) {
   const pending = mergeRevocations(
     [...issued.revoked, ...fabric.revoked],
     issued.certificates.map(summarize),

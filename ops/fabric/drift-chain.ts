@@ -1,12 +1,16 @@
 import type { Operations } from "../../steps/fabric/specs.js";
 import type { Drift } from "../../topology/drift/types.js";
-import { channelDrift, type DesiredChannel, type SeenChannel } from "../../topology/fabric/drift/channel.js";
-import { type NotAsked, reasonOf } from "../drift-read.js";
+import {
+  channelDrift,
+  type DesiredChannel,
+  type ObservedChannel,
+} from "../../topology/fabric/drift/channel.js";
+import { type FailedQuery, reasonOf } from "../drift-read.js";
 
 /** Channel drift, and the organisations that could not be queried. */
 export interface ChainDrift {
   readonly drift: readonly Drift[];
-  readonly notAsked: readonly NotAsked[];
+  readonly notAsked: readonly FailedQuery[];
 }
 
 /**
@@ -20,8 +24,8 @@ export async function chainDrift(
 ): Promise<ChainDrift> {
   // Loaded on demand: a stack without channels does not load Fabric's protocol.
   const { readChannels } = await import("../../steps/fabric/read-channels.js");
-  const notAsked: NotAsked[] = [];
-  const byOrganization: Record<string, Readonly<Record<string, SeenChannel>>> = {};
+  const notAsked: FailedQuery[] = [];
+  const byOrganization: Record<string, Readonly<Record<string, ObservedChannel>>> = {};
   await Promise.all(
     operations.organizations.map(async (organization) => {
       const own = channels.filter(({ members }) => members[organization.name]);
@@ -43,8 +47,8 @@ export async function chainDrift(
     channelDrift(
       channel,
       Object.fromEntries(
-        Object.entries(byOrganization).flatMap(([organization, told]) => {
-          const one = told[channel.name];
+        Object.entries(byOrganization).flatMap(([organization, reported]) => {
+          const one = reported[channel.name];
           return one ? [[organization, one]] : [];
         }),
       ),

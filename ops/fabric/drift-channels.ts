@@ -1,5 +1,5 @@
 import type { AnchorsSpec, ApproveSpec, CommitSpec, JoinSpec } from "../../steps/fabric/specs.js";
-import { wantedDefinition } from "../../topology/fabric/definition.js";
+import { desiredDefinition } from "../../topology/fabric/definition.js";
 import type { DesiredChannel } from "../../topology/fabric/drift/channel.js";
 import { type StateExport, stepsOf } from "../state.js";
 
@@ -35,7 +35,7 @@ export function desiredChannels(state: StateExport): DesiredChannel[] {
         name: chaincode.name,
         // Every organisation installs the same package.
         packageId: approvals.find((one) => one.chaincode.name === chaincode.name)?.packageId ?? "",
-        ...wantedDefinition(chaincode),
+        ...desiredDefinition(chaincode),
       })),
     };
   });

@@ -1,5 +1,5 @@
-import { Links } from "../../hosts/links.js";
-import { reachOver } from "../../hosts/reach-over.js";
+import { ConnectionPool } from "../../hosts/connection-pool.js";
+import { createRuntime } from "../../hosts/create-runtime.js";
 import { ChannelReader } from "../../steps/fabric/channel-reader.js";
 import { OrdererClient } from "../../steps/fabric/orderer-client.js";
 import type { ConfigureChannelSpec, Operations } from "../../steps/fabric/specs.js";
@@ -18,14 +18,14 @@ export function configurationDrift(
   const specs = stepsOf(state).flatMap(({ step, spec }) =>
     step === "configure-channel" ? [spec as unknown as ConfigureChannelSpec] : [],
   );
-  return Links.during((links) =>
+  return ConnectionPool.during((connections) =>
     Promise.all(
       specs.map(async (spec): Promise<ChainDrift> => {
         const { channel, kind, wanted, managed, orderers } = spec;
         try {
           if (!administrators) throw new Error("the stack outputs contain no orderer admin; run pulumi up");
           const clients = orderers.map(
-            (one) => new OrdererClient(one, administrators.sender, reachOver(links)),
+            (one) => new OrdererClient(one, administrators.sender, createRuntime(connections)),
           );
           const block = await new ChannelReader(spec, clients, new Deadline(60)).configBlock();
           // A missing application channel is reported with its peers.

@@ -1,4 +1,4 @@
-import type { Reach } from "../../hosts/reach.js";
+import type { Runtime } from "../../hosts/runtime.js";
 import type { OpenVolume, ServiceVolume } from "../../hosts/volume.js";
 import type { LedgerVolumes } from "../../steps/fabric/ledger-volumes.js";
 import { readNodes } from "../../steps/fabric/stored-nodes.js";
@@ -9,7 +9,7 @@ import { findForks } from "../forks.js";
 export async function examineLedgers(
   volumes: LedgerVolumes,
   selected: readonly string[],
-  { reach, open }: { readonly reach: Reach; readonly open: OpenVolume },
+  { runtime, open }: { readonly runtime: Runtime; readonly open: OpenVolume },
 ): Promise<StatusFinding[]> {
   const chosen = (all: readonly ServiceVolume[]) => all.filter(({ name }) => selected.includes(name));
   const peers = await readNodes("peer", chosen(volumes.peers), open);
@@ -30,7 +30,7 @@ export async function examineLedgers(
   const unread = [...volumes.orderers, ...volumes.peers].map((volume) => {
     const problem = nodes.find(({ name }) => name === volume.name)?.problem;
     // An unreachable node already has a finding.
-    return problem ? examineUnread(volume, problem, reach).catch(() => []) : [];
+    return problem ? examineUnreadableLedger(volume, problem, runtime).catch(() => []) : [];
   });
   const found = (await Promise.all([...forks, ...unread])).flat();
   // Kafka-based orderers catch up from the topic. Other orderers can only replicate from each other.
@@ -46,8 +46,12 @@ export async function examineLedgers(
   );
 }
 
-async function examineUnread(volume: ServiceVolume, problem: string, reach: Reach): Promise<StatusFinding[]> {
-  const service = await reach.to(volume);
+async function examineUnreadableLedger(
+  volume: ServiceVolume,
+  problem: string,
+  runtime: Runtime,
+): Promise<StatusFinding[]> {
+  const service = await runtime.to(volume);
   const { status } = await service.state();
   const finding = { level: "bad", subject: volume.name } as const;
   if (status === "running") return [{ ...finding, says: `its block hashes could not be read: ${problem}` }];

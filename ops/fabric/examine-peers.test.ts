@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { databaseFailureIn, dialledPorts } from "./examine-peers.js";
+import { connectedPorts, databaseFailureIn } from "./examine-peers.js";
 
 test("only the process's own established connections count, because the host network is shared", () => {
   const socket = (port: string, state: string, inode: number) =>
@@ -11,7 +11,7 @@ test("only the process's own established connections count, because the host net
     socket("1B8A", "02", 12),
     socket("1B8A", "01", 1),
   ];
-  expect(dialledPorts(printed.join("\n"))).toEqual([7051]);
+  expect(connectedPorts(printed.join("\n"))).toEqual([7051]);
 });
 
 test.each([

@@ -11,8 +11,8 @@ import {
   parseServers,
   type StarterServers,
 } from "../../topology/fabric/starter/answers.js";
-import { dialogue } from "../dialogue.js";
-import { UsageError } from "../verb.js";
+import { UsageError } from "../cli-command.js";
+import { createPrompt } from "../prompt.js";
 
 /** Options of `init`. Missing values are prompted for on a terminal. */
 export interface InitOptions {
@@ -30,7 +30,7 @@ export interface InitOptions {
 }
 
 /** Prompts the user and returns the input; empty selects the default. */
-export type Ask = (question: string) => Promise<string>;
+export type Prompt = (question: string) => Promise<string>;
 
 /** One question of `init`. */
 interface Question<T> {
@@ -39,15 +39,15 @@ interface Question<T> {
   readonly given: string | undefined;
   /** The default for empty input and non-interactive use. Undefined if the answer is required. */
   readonly assumed: string | undefined;
-  /** @throws AnswerError when the answer is invalid */
-  read(answer: string): T;
+  /** @throws RpcResponseError when the answer is invalid */
+  read(response: string): T;
 }
 
 const tiers = ["trial", "economy", "production"] as const;
 const dataPolicies = ["keep", "delete"] as const;
 
 /** The answers from options and questions, and the file to write. */
-export interface Told {
+export interface InitAnswers {
   readonly answers: Answers;
   readonly out: string;
 }
@@ -56,14 +56,14 @@ export interface Told {
  * Takes the answers from the options and prompts for the rest if there is a terminal.
  * @throws UsageError for an invalid option, or for a missing one without a terminal
  */
-export async function tell(options: InitOptions, ask: Ask | undefined): Promise<Told> {
-  const settle = <T>(question: Question<T>) => settled(question, ask);
+export async function collectAnswers(options: InitOptions, query: Prompt | undefined): Promise<InitAnswers> {
+  const settle = <T>(question: Question<T>) => resolveAnswer(question, query);
   const out = await settle({
     text: "Output file (Pulumi.<stack>.yaml)",
     option: "--out",
     given: options.out,
     assumed: undefined,
-    read: (answer) => newFile(stackFile(answer), options.force ? "replace" : "keep"),
+    read: (response) => requireNewFile(stackFile(response), options.force ? "replace" : "keep"),
   });
   const tier = await settle({
     text: `Tier (${tiers.join(", ")})`,
@@ -91,27 +91,27 @@ export async function tell(options: InitOptions, ask: Ask | undefined): Promise<
     option: "--organizations",
     given: options.organizations,
     assumed: "Org1,Org2",
-    read: (answer) => parseOrganizations(answer, domain),
+    read: (response) => parseOrganizations(response, domain),
   });
   const servers = await settle({
     text: "Servers (a count, comma-separated addresses or an inventory file)",
     option: "--servers",
     given: options.servers,
     assumed: undefined,
-    read: (answer) => serversOf(answer, out),
+    read: (response) => readStarterServers(response, out),
   });
   const { topology = "raft", user } = options;
-  const answers = { topology, tier, data, domain, organizations, servers };
-  return { out, answers: user === undefined || user === "root" ? answers : { ...answers, user } };
+  const responses = { topology, tier, data, domain, organizations, servers };
+  return { out, answers: user === undefined || user === "root" ? responses : { ...responses, user } };
 }
 
 /** Opens a prompt on the terminal that writes to stderr. The caller must close it. */
-export function terminal(): { readonly ask: Ask; close(): void } {
-  const lines = dialogue();
+export function openTerminalPrompt(): { readonly query: Prompt; close(): void } {
+  const lines = createPrompt();
   const ended = new AbortController();
   lines.on("close", () => ended.abort());
   return {
-    ask: (question) =>
+    query: (question) =>
       lines.question(question, { signal: ended.signal }).catch(() => {
         throw new UsageError("no answer; nothing was written");
       }),
@@ -119,20 +119,18 @@ export function terminal(): { readonly ask: Ask; close(): void } {
   };
 }
 
-async function settled<T>(question: Question<T>, ask: Ask | undefined): Promise<T> {
+async function resolveAnswer<T>(question: Question<T>, query: Prompt | undefined): Promise<T> {
   const { text, option, given, assumed, read } = question;
-  if (given !== undefined) return understood(() => read(given), option);
-  if (!ask) {
+  if (given !== undefined) return parseOption(() => read(given), option);
+  if (!query) {
     if (assumed === undefined)
-      throw new UsageError(
-        `${option} is required in non-interactive mode; see ./consortium init --help`,
-      );
+      throw new UsageError(`${option} is required in non-interactive mode; see ./consortium init --help`);
     return read(assumed);
   }
   for (;;) {
-    const answer = (await ask(`${text}${assumed === undefined ? "" : ` [${assumed}]`}: `)).trim();
+    const response = (await query(`${text}${assumed === undefined ? "" : ` [${assumed}]`}: `)).trim();
     try {
-      if (answer !== "" || assumed !== undefined) return read(answer === "" ? (assumed ?? "") : answer);
+      if (response !== "" || assumed !== undefined) return read(response === "" ? (assumed ?? "") : response);
     } catch (error) {
       if (!(error instanceof AnswerError)) throw error;
       process.stderr.write(`  ${error.message}\n`);
@@ -140,7 +138,7 @@ async function settled<T>(question: Question<T>, ask: Ask | undefined): Promise<
   }
 }
 
-function understood<T>(work: () => T, option: string): T {
+function parseOption<T>(work: () => T, option: string): T {
   try {
     return work();
   } catch (error) {
@@ -148,39 +146,39 @@ function understood<T>(work: () => T, option: string): T {
   }
 }
 
-function stackFile(answer: string): string {
-  if (!/(^|\/)Pulumi\.[A-Za-z0-9][A-Za-z0-9_.-]*\.yaml$/.test(answer))
-    throw new AnswerError(`${answer}: the file name must be Pulumi.<stack>.yaml, e.g. Pulumi.demo.yaml`);
-  const folder = dirname(resolve(answer));
+function stackFile(response: string): string {
+  if (!/(^|\/)Pulumi\.[A-Za-z0-9][A-Za-z0-9_.-]*\.yaml$/.test(response))
+    throw new AnswerError(`${response}: the file name must be Pulumi.<stack>.yaml, e.g. Pulumi.demo.yaml`);
+  const folder = dirname(resolve(response));
   if (!existsSync(folder) || !statSync(folder).isDirectory())
     throw new AnswerError(`${folder}: no such directory`);
-  return answer;
+  return response;
 }
 
 /** Rejects an existing file before any other prompt. The file is checked again when it is written. */
-function newFile(file: string, existing: "keep" | "replace"): string {
+function requireNewFile(file: string, existing: "keep" | "replace"): string {
   if (existing === "keep" && existsSync(file))
     throw new AnswerError(`${file} already exists; choose another file or overwrite it with --force`);
   return file;
 }
 
-function oneOf<const T extends string>(allowed: readonly T[]): (answer: string) => T {
-  return (answer) => {
-    const found = allowed.find((one) => one === answer);
-    if (found === undefined) throw new AnswerError(`${answer}: choose from ${allowed.join(", ")}`);
+function oneOf<const T extends string>(allowed: readonly T[]): (response: string) => T {
+  return (response) => {
+    const found = allowed.find((one) => one === response);
+    if (found === undefined) throw new AnswerError(`${response}: choose from ${allowed.join(", ")}`);
     return found;
   };
 }
 
 /** Reads the servers from a count, a list of addresses or an inventory file, which must be valid by itself. */
-function serversOf(answer: string, out: string): StarterServers {
-  const listed = parseServers(answer);
+function readStarterServers(response: string, out: string): StarterServers {
+  const listed = parseServers(response);
   if (listed) return { kind: "listed", servers: listed };
-  if (!existsSync(answer))
-    throw new AnswerError(`${answer}: not a number, a list of addresses or an existing file`);
-    // The Pulumi program resolves the path against the project directory.
+  if (!existsSync(response))
+    throw new AnswerError(`${response}: not a number, a list of addresses or an existing file`);
+  // The Pulumi program resolves the path against the project directory.
   const { directory } = readStackFile(out);
-  const path = relative(directory, resolve(answer));
+  const path = relative(directory, resolve(response));
   const { value, findings } = readServers({ inventory: path }, directory);
   if (findings.length > 0) throw new AnswerError(`the inventory has errors\n${renderFindings(findings)}`);
   const memory = Object.entries(value ?? {}).map(([name, server]) => [

@@ -7,8 +7,8 @@ import type { Finding } from "../../config/findings.js";
 import { newKey } from "../../hosts/ssh/test-server.js";
 import { thirteenServers } from "../../topology/testing/stack.js";
 import { validateFile } from "../validate.js";
-import { reportOf, withHostKeys, writeStarter } from "./init.js";
-import { type InitOptions, tell } from "./init-answers.js";
+import { buildInitReport, withHostKeys, writeStarter } from "./init.js";
+import { collectAnswers, type InitOptions } from "./init-answers.js";
 
 let directory = "";
 let out = "";
@@ -19,7 +19,7 @@ beforeEach(() => {
 afterEach(async () => rmSync(directory, { recursive: true }));
 
 async function written(options: InitOptions): Promise<string> {
-  const { answers } = await tell({ out, ...options }, undefined);
+  const { answers } = await collectAnswers({ out, ...options }, undefined);
   writeStarter(answers, out, "keep");
   return readFileSync(out, "utf8");
 }
@@ -67,25 +67,28 @@ test.each([
 });
 
 test("the file is valid once it has the host keys", async () => {
-  const { answers } = await tell({ out, servers: "10.0.1.11,10.0.1.12,10.0.1.13,10.0.1.14" }, undefined);
-  const seen = ["11", "12", "13", "14"].map((last) => ({
+  const { answers } = await collectAnswers(
+    { out, servers: "10.0.1.11,10.0.1.12,10.0.1.13,10.0.1.14" },
+    undefined,
+  );
+  const observed = ["11", "12", "13", "14"].map((last) => ({
     address: `10.0.1.${last}`,
     hostKey: newKey().public.trim(),
     fingerprint: `SHA256:of-${last}`,
   }));
-  writeStarter(withHostKeys(answers, seen), out, "keep");
+  writeStarter(withHostKeys(answers, observed), out, "keep");
   expect(await errorsOf(out)).toEqual([]);
-  const { text, complete } = reportOf(out, answers, seen, "asked");
+  const { text, complete } = buildInitReport(out, answers, observed, "asked");
   expect(complete).toBe(true);
   expect(text).toContain("Compare each fingerprint with the server's console");
   expect(text).toContain("  10.0.1.12  SHA256:of-12\n");
 });
 
 test("a server that returned no host key is reported, and the file is incomplete", async () => {
-  const { answers } = await tell({ out, servers: "10.0.1.11,10.0.1.12" }, undefined);
-  const seen = [{ address: "10.0.1.11", hostKey: newKey().public.trim(), fingerprint: "SHA256:x" }];
-  writeStarter(withHostKeys(answers, seen), out, "keep");
-  const { text, complete } = reportOf(out, answers, seen, "asked");
+  const { answers } = await collectAnswers({ out, servers: "10.0.1.11,10.0.1.12" }, undefined);
+  const observed = [{ address: "10.0.1.11", hostKey: newKey().public.trim(), fingerprint: "SHA256:x" }];
+  writeStarter(withHostKeys(answers, observed), out, "keep");
+  const { text, complete } = buildInitReport(out, answers, observed, "asked");
   expect(complete).toBe(false);
   expect(text).toContain("10.0.1.12 returned no host key; add it to the stack file manually");
   expect(await errorsOf(out)).toEqual(["servers.s2.hostKey missing"]);
@@ -114,8 +117,8 @@ test("an inventory is referenced, not copied, and gives a valid file", async () 
 test("an existing file is overwritten only with --force", async () => {
   writeFileSync(out, "mine");
   const servers = "4";
-  await expect(tell({ out, servers }, undefined)).rejects.toThrow(`--out: ${out} already exists`);
-  const { answers } = await tell({ out, servers, force: true }, undefined);
+  await expect(collectAnswers({ out, servers }, undefined)).rejects.toThrow(`--out: ${out} already exists`);
+  const { answers } = await collectAnswers({ out, servers, force: true }, undefined);
   expect(() => writeStarter(answers, out, "keep")).toThrow("overwrite it with --force");
   expect(readFileSync(out, "utf8")).toBe("mine");
   writeStarter(answers, out, "replace");
@@ -136,17 +139,17 @@ test.each([
     says: "--servers: the inventory has errors",
   },
 ] as const)("without a terminal, init fails with: $says", async ({ options, says }) => {
-  await expect(tell(options, undefined)).rejects.toThrow(says);
+  await expect(collectAnswers(options, undefined)).rejects.toThrow(says);
 });
 
 test("missing options are prompted for; empty input selects the default, invalid input repeats the prompt", async () => {
-  const asked: string[] = [];
+  const requested: string[] = [];
   const replies = ["production", "", "dlt.example", "Org1:two", "Org1:2", "4"];
-  const { answers } = await tell({ out }, async (question) => {
-    asked.push(question);
+  const { answers } = await collectAnswers({ out }, async (question) => {
+    requested.push(question);
     return replies.shift() ?? "";
   });
-  expect(asked).toEqual([
+  expect(requested).toEqual([
     "Tier (trial, economy, production) [trial]: ",
     "Data on pulumi destroy (keep, delete) [keep]: ",
     "Domain of the ordering service [example.com]: ",

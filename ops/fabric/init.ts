@@ -8,10 +8,10 @@ import { AnswerError, type Answers, starterTopologies } from "../../topology/fab
 import { placeStarter } from "../../topology/fabric/starter/placement.js";
 import { starterText } from "../../topology/fabric/starter/text.js";
 import { root } from "../checkout.js";
-import { type SeenHostKey, scanHostKeys } from "../scan.js";
+import { type CliCommand, type SetExitStatus, UsageError } from "../cli-command.js";
+import { type ScannedHostKey, scanHostKeys } from "../scan.js";
 import { table } from "../table.js";
-import { type Finish, UsageError, type Verb } from "../verb.js";
-import { type InitOptions, tell, terminal } from "./init-answers.js";
+import { collectAnswers, type InitOptions, openTerminalPrompt } from "./init-answers.js";
 
 const details = `
 Distributes the services of a Fabric network over the servers and states each server's minimum size. The default is
@@ -35,35 +35,39 @@ Examples:
 Exit status: 0 written, 1 written with errors (inventory too small, or --scan got no host key from a server),
 2 nothing was written.`;
 
-export const init: Verb = {
-  register(program: Command, finish: Finish): void {
+export const init: CliCommand = {
+  register(program: Command, finish: SetExitStatus): void {
     program
       .command("init")
       .summary("Create a stack file")
       .description("Create a commented stack file for a Fabric network.")
       .addOption(
-        new Option("--topology <kind>", "consensus type of the ordering service").choices(starterTopologies).default("raft"),
+        new Option("--topology <kind>", "consensus type of the ordering service")
+          .choices(starterTopologies)
+          .default("raft"),
       )
       .option("--out <file>", "output file, named Pulumi.<stack>.yaml")
       .option("--tier <tier>", "trial, economy or production [trial]")
       .option("--data <policy>", "keep or delete the data on destroy [delete in trial, else keep]")
       .option("--domain <domain>", "domain of the ordering service [example.com]")
-      .option(
-        "--organizations <list>",
-        "comma-separated NAME, NAME:PEERS or NAME=DOMAIN:PEERS [Org1,Org2]",
-      )
+      .option("--organizations <list>", "comma-separated NAME, NAME:PEERS or NAME=DOMAIN:PEERS [Org1,Org2]")
       .option("--servers <servers>", "a count, comma-separated addresses or an inventory file")
       .option("--user <name>", "login user [root]")
       .option("--scan", "fetch the servers' host keys and print their fingerprints")
       .option("--force", "overwrite an existing file")
       .addHelpText("after", details)
       .action(async (options: InitOptions) => {
-        const input = process.stdin.isTTY ? terminal() : undefined;
+        const input = process.stdin.isTTY ? openTerminalPrompt() : undefined;
         try {
-          const { answers, out } = await tell(options, input?.ask);
-          const seen = options.scan ? await scanHostKeys(addressesOf(answers)) : [];
-          writeStarter(withHostKeys(answers, seen), out, options.force ? "replace" : "keep");
-          const { text, complete } = reportOf(out, answers, seen, options.scan ? "asked" : "not asked");
+          const { answers, out } = await collectAnswers(options, input?.query);
+          const observed = options.scan ? await scanHostKeys(addressesOf(answers)) : [];
+          writeStarter(withHostKeys(answers, observed), out, options.force ? "replace" : "keep");
+          const { text, complete } = buildInitReport(
+            out,
+            answers,
+            observed,
+            options.scan ? "asked" : "not asked",
+          );
           process.stdout.write(text);
           if (!complete) finish(1);
         } finally {
@@ -78,9 +82,9 @@ export const init: Verb = {
  * @param existing whether an existing file is kept or replaced
  * @throws UsageError when an existing file must be kept, or when there are more servers than services
  */
-export function writeStarter(answers: Answers, out: string, existing: "keep" | "replace"): void {
+export function writeStarter(responses: Answers, out: string, existing: "keep" | "replace"): void {
   const schema = relative(dirname(resolve(out)), join(root, "consortium.schema.json"));
-  const text = starterText(answers, placed(answers), {
+  const text = starterText(responses, scheduleStarterServices(responses), {
     file: basename(out),
     schema: schema.startsWith(".") ? schema : `./${schema}`,
   });
@@ -92,22 +96,22 @@ export function writeStarter(answers: Answers, out: string, existing: "keep" | "
   }
 }
 
-function placed(answers: Answers) {
+function scheduleStarterServices(responses: Answers) {
   try {
-    return placeStarter(answers);
+    return placeStarter(responses);
   } catch (error) {
     throw error instanceof AnswerError ? new UsageError(error.message) : error;
   }
 }
 
 /** Adds the scanned host keys to the answers. */
-export function withHostKeys(answers: Answers, seen: readonly SeenHostKey[]): Answers {
-  if (answers.servers.kind !== "listed") return answers;
-  const servers = answers.servers.servers.map((server) => {
-    const found = seen.find(({ address }) => address === server.address);
+export function withHostKeys(responses: Answers, observed: readonly ScannedHostKey[]): Answers {
+  if (responses.servers.kind !== "listed") return responses;
+  const servers = responses.servers.servers.map((server) => {
+    const found = observed.find(({ address }) => address === server.address);
     return found ? { ...server, hostKey: found.hostKey } : server;
   });
-  return { ...answers, servers: { kind: "listed", servers } };
+  return { ...responses, servers: { kind: "listed", servers } };
 }
 
 /** Returns the addresses to scan for host keys. @throws UsageError when there are none */
@@ -120,10 +124,10 @@ function addressesOf({ servers }: Answers): string[] {
 }
 
 /** Builds the report: the written file, its validation result and the next steps. `complete` is false on errors. */
-export function reportOf(
+export function buildInitReport(
   out: string,
   { servers }: Answers,
-  seen: readonly SeenHostKey[],
+  observed: readonly ScannedHostKey[],
   keys: "asked" | "not asked",
 ): { readonly text: string; readonly complete: boolean } {
   const { stack, directory, raw } = readStackFile(out);
@@ -132,17 +136,17 @@ export function reportOf(
   const others = findings.filter((finding) => !missing.includes(finding));
   const silent =
     keys === "asked" && servers.kind === "listed"
-      ? servers.servers.filter(({ address }) => !seen.some((one) => one.address === address))
+      ? servers.servers.filter(({ address }) => !observed.some((one) => one.address === address))
       : [];
   const lines = [
     `Created ${out}`,
     "",
-    ...(seen.length === 0
+    ...(observed.length === 0
       ? []
       : [
           "Compare each fingerprint with the server's console (ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub):",
           ...table(
-            seen.map(({ address, fingerprint }) => [address, fingerprint]),
+            observed.map(({ address, fingerprint }) => [address, fingerprint]),
             { indent: "  " },
           ),
           "",

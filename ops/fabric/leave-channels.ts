@@ -1,8 +1,8 @@
 import { ChannelOrderers } from "../../steps/fabric/channel-orderers.js";
 import { configOf, withoutOrderer } from "../../topology/fabric/blocks/index.js";
-import type { LeavingMember } from "../kind.js";
-import { dialledOrderers } from "./dialled-orderers.js";
+import type { LeavingMember } from "../command-hooks.js";
 import { readOperations } from "./operations.js";
+import { ordererConnections } from "./orderer-connections.js";
 
 /** Timeout for a channel update to be committed. */
 const deadlineSeconds = 120;
@@ -16,20 +16,20 @@ export async function leaveChannels({
   quorum,
   ledgers,
   plan,
-  reach,
+  runtime,
   place,
 }: LeavingMember): Promise<void> {
   const { administrators, channels, orderers: known } = await readOperations(place);
   // Outputs of earlier releases have no admin identities. The orderer is then removed after it has started.
   if (!administrators) return;
-  const all = dialledOrderers(quorum, plan, known.tlsCaCertificate);
+  const all = ordererConnections(quorum, plan, known.tlsCaCertificate);
   const orderers = all.filter((orderer) => orderer.name !== name);
   const leaving = all.find((orderer) => orderer.name === name);
   if (!leaving) throw new Error(`${name} is not an orderer`);
   const secrets = { ...administrators, clients: {} };
   for (const channel of ledgers) {
     const { genesisHash } = channels.find((one) => one.name === channel) ?? {};
-    const others = new ChannelOrderers({ channel, genesisHash, orderers, deadlineSeconds }, secrets, reach);
+    const others = new ChannelOrderers({ channel, genesisHash, orderers, deadlineSeconds }, secrets, runtime);
     const { config, root: present } = configOf(await others.configBlock());
     const change = withoutOrderer(present, `${leaving.host}:${leaving.port}`);
     if (!change) continue;

@@ -5,32 +5,37 @@ import { caller } from "../../hosts/caller.js";
 import { messageOf } from "../../hosts/ssh/errors.js";
 import {
   agreedRecord,
+  type ForwardDirection,
+  type MigrationDirection,
   type Phase,
-  phasesLeft,
-  type Way,
-  type WayThere,
+  remainingPhases,
 } from "../../topology/fabric/migration/phases.js";
 import { linesToChange, orderingAfter } from "../../topology/fabric/migration/stack-file.js";
 import { type Target, targets } from "../../topology/fabric/migration/targets.js";
 import { hasFabric } from "../../topology/fabric/with-fabric.js";
 import { wavesOf } from "../../topology/waves.js";
+import { type ExitStatus, type SetExitStatus, UsageError } from "../cli-command.js";
+import {
+  type CommandContext,
+  type ContextCommand,
+  type WithCommandContext,
+  withQuorumLock,
+} from "../command-context.js";
 import { confirm } from "../confirm.js";
-import { currentState } from "../current-state.js";
+import { readCurrentState } from "../current-state.js";
+import { recordEvent } from "../record-event.js";
 import {
   exportState,
   importState,
-  needingServers,
-  placeOf,
-  planAfter,
-  type StackPlace,
-  type WrittenStack,
-} from "../place.js";
-import { recordEvent } from "../record-event.js";
-import { type AtSite, alone, type Site, type SiteVerb } from "../site.js";
-import { type ExitStatus, type Finish, UsageError } from "../verb.js";
-import { goThrough } from "./migration/go-through.js";
+  loadEditedPlan,
+  type RawStackConfig,
+  requireServerTarget,
+  resolveStack,
+  type StackRef,
+} from "../stack-ref.js";
 import type { Migration } from "./migration/migration.js";
-import { released } from "./migration/released.js";
+import { runPhases } from "./migration/run-phases.js";
+import { unprotectKafka } from "./migration/unprotect-kafka.js";
 
 const details = `
 Migrates from Kafka to Raft or, with Fabric 3.1, from Raft to BFT. Channels, blocks, certificates and addresses are
@@ -62,7 +67,7 @@ interface MigrateOptions {
 /** The remaining phases, obstacles and completed phases of a migration. */
 export interface MigrateReport {
   readonly stack: string;
-  readonly way: Way;
+  readonly way: MigrationDirection;
   readonly phases: readonly Phase[];
   readonly obstacles: readonly string[];
   readonly done: readonly Phase[];
@@ -71,8 +76,8 @@ export interface MigrateReport {
   readonly next: readonly string[];
 }
 
-export const migrate: SiteVerb = {
-  register(program: Command, finish: Finish, atSite: AtSite): void {
+export const migrate: ContextCommand = {
+  register(program: Command, finish: SetExitStatus, atSite: WithCommandContext): void {
     program
       .command("migrate")
       .summary("Migrate a Fabric network from Kafka to Raft, or from Raft to BFT")
@@ -86,38 +91,42 @@ export const migrate: SiteVerb = {
       .option("--json", "print the report as JSON; progress goes to stderr")
       .addHelpText("after", details)
       .action(async (consensus: "raft" | "bft", options: MigrateOptions) => {
-        const place = await placeOf(options);
-        await atSite(place, async (site) => {
-          needingServers(
-            site.plan,
+        const place = await resolveStack(options);
+        await atSite(place, async (context) => {
+          requireServerTarget(
+            context.plan,
             "Rollback requires backups of the orderers' volumes, which are not implemented for PersistentVolumeClaims",
           );
-          await currentState(place, site.plan);
-          finish(await migrateSite(`to ${consensus}`, place, site, options));
+          await readCurrentState(place, context.plan);
+          finish(await runMigration(`to ${consensus}`, place, context, options));
         });
       });
   },
 };
 
-async function migrateSite(
-  there: WayThere,
-  place: StackPlace,
-  site: Site,
+async function runMigration(
+  there: ForwardDirection,
+  place: StackRef,
+  context: CommandContext,
   options: MigrateOptions,
 ): Promise<ExitStatus> {
   const target = targets[there];
   const way = options.back ? "back" : there;
   const shown = options.json ? process.stderr : process.stdout;
   // Loaded on demand, so that other commands do not load Fabric's protocol.
-  const { forgetProgress, readProgress, writeProgress } = await import("./migration/record.js");
-  const { obstacles, work } = await import("./migration/run.js");
-  const { next, ...known } = await migrationOf(there, place, site);
+  const {
+    deleteProgress: forgetProgress,
+    readProgress,
+    writeProgress,
+  } = await import("./migration/record.js");
+  const { findMigrationObstacles: obstacles, phaseHandlers: work } = await import("./migration/run.js");
+  const { next, ...known } = await loadMigration(there, place, context);
   const { restoreObstacles } = await import("./migration/channels.js");
-  const { network, records } = await readProgress(site);
+  const { network, records } = await readProgress(context);
   const agreed = agreedRecord(there, way, records);
   const record = "record" in agreed ? agreed.record : undefined;
   const migration: Migration = { ...known, network };
-  const left = "refused" in agreed ? agreed : phasesLeft(way, record);
+  const left = "refused" in agreed ? agreed : remainingPhases(way, record);
   const phases = "phases" in left ? left.phases : [];
   const inTheWay = "refused" in left ? [left.refused] : record ? [] : await obstacles(migration);
   if (phases.includes("restore")) inTheWay.push(...(await restoreObstacles(migration)));
@@ -132,12 +141,12 @@ async function migrateSite(
   const print = (more: Pick<MigrateReport, "done" | "failed">) => {
     if (options.json) process.stdout.write(`${JSON.stringify({ ...report, ...more }, null, 2)}\n`);
     else if (inTheWay.length === 0 && more.failed === undefined && more.done.length === phases.length)
-      shown.write(endText(target, report));
+      shown.write(resultText(target, report));
   };
-  shown.write(intentOf(target, report));
+  shown.write(intentText(target, report));
   if (inTheWay.length > 0 || options.dryRun || phases.length === 0) {
     // An earlier run may have been interrupted just before the cleanup.
-    if (inTheWay.length === 0 && !options.dryRun) await tidy(place, migration, way);
+    if (inTheWay.length === 0 && !options.dryRun) await cleanUpMigration(place, migration, way);
     print({ done: [] });
     return inTheWay.length > 0 ? 1 : 0;
   }
@@ -152,23 +161,23 @@ async function migrateSite(
   return recordEvent(place, { verb: target.verb, arguments: { way, phases } }, async () => {
     const done: Phase[] = [];
     try {
-      await alone(target.verb, wavesOf(site.plan, site.plan.services), site, async () => {
+      await withQuorumLock(target.verb, wavesOf(context.plan, context.plan.services), context, async () => {
         // Another operator may have advanced the migration while this command waited for confirmation.
-        if (!isDeepStrictEqual((await readProgress(site)).records, records))
+        if (!isDeepStrictEqual((await readProgress(context)).records, records))
           throw new Error("the migration records on the servers were changed concurrently");
-          // A second interruption must not leave three different records.
-        if (record) await writeProgress(site, record);
-        await goThrough(phases, way, {
-          record: (phase) => writeProgress(site, { ...begun, way, phase }),
-          forget: () => forgetProgress(site),
+        // A second interruption must not leave three different records.
+        if (record) await writeProgress(context, record);
+        await runPhases(phases, way, {
+          record: (phase) => writeProgress(context, { ...begun, way, phase }),
+          forget: () => forgetProgress(context),
           async run(phase) {
-            migration.say(`phase ${phase}`);
+            migration.logProgress(`phase ${phase}`);
             await work[phase](migration);
             done.push(phase);
           },
         });
       });
-      await tidy(place, migration, way);
+      await cleanUpMigration(place, migration, way);
       print({ done });
       return 0;
     } catch (error) {
@@ -183,10 +192,14 @@ async function migrateSite(
  * Unprotects ZooKeeper and Kafka in the state, so that `pulumi up` can delete them. Also removes the backups if the
  * stack's data policy is `delete`.
  */
-async function tidy(place: StackPlace, migration: Migration, way: Way): Promise<void> {
-  const { removeCopies } = await import("./migration/run.js");
-  if (migration.site.plan.data === "delete") await removeCopies(migration);
-  const state = way !== "back" ? released(await exportState(place)) : undefined;
+async function cleanUpMigration(
+  place: StackRef,
+  migration: Migration,
+  way: MigrationDirection,
+): Promise<void> {
+  const { removeBackups: removeCopies } = await import("./migration/run.js");
+  if (migration.context.plan.data === "delete") await removeCopies(migration);
+  const state = way !== "back" ? unprotectKafka(await exportState(place)) : undefined;
   if (state) await importState(place, state);
 }
 
@@ -195,18 +208,18 @@ async function tidy(place: StackPlace, migration: Migration, way: Way): Promise<
  * @throws UsageError when it does not use the source consensus type, or its outputs have no orderer admins.
  * ConfigurationError when the migrated network would violate a rule
  */
-async function migrationOf(
-  way: WayThere,
-  place: StackPlace,
-  site: Site,
+async function loadMigration(
+  way: ForwardDirection,
+  place: StackRef,
+  context: CommandContext,
 ): Promise<Omit<Migration, "network"> & { readonly next: readonly string[] }> {
   const { from, type } = targets[way];
-  const consensus = site.plan.networks.fabric?.ordering.consensus;
+  const consensus = context.plan.networks.fabric?.ordering.consensus;
   if (consensus?.type !== type)
     throw new UsageError(
       `the stack file of ${place.stack} has no Fabric network on ${from}. To resume a migration, use the stack file that it started with`,
     );
-  const target = await planAfter((written) => movedOn(way, written), place);
+  const target = await loadEditedPlan((written) => migratedStack(way, written), place);
   if (!hasFabric(target)) throw new Error("the target plan has no Fabric network");
   const { readOperations } = await import("./operations.js");
   const { administrators, channels, orderers } = await readOperations(place);
@@ -216,20 +229,30 @@ async function migrationOf(
     );
   const systemChannel = consensus.type === "kafka" ? consensus.systemChannel : undefined;
   const { tlsCaCertificate } = orderers;
-  const say = (line: string) => process.stderr.write(`${line}\n`);
+  const logProgress = (line: string) => process.stderr.write(`${line}\n`);
   const next = linesToChange(way, readFileSync(place.file, "utf8"));
   const genesisHashes = new Map(channels.map(({ name, genesisHash }) => [name, genesisHash]));
-  return { way, site, target, genesisHashes, systemChannel, administrators, tlsCaCertificate, say, next };
+  return {
+    way,
+    context,
+    target,
+    genesisHashes,
+    systemChannel,
+    administrators,
+    tlsCaCertificate,
+    logProgress,
+    next,
+  };
 }
 
 /** Returns the stack configuration after the migration. */
-function movedOn(way: WayThere, written: WrittenStack): WrittenStack {
+function migratedStack(way: ForwardDirection, written: RawStackConfig): RawStackConfig {
   const { ordering, ...fabric } = written.fabric as { readonly ordering: Readonly<Record<string, unknown>> };
   return { ...written, fabric: { ...fabric, ordering: orderingAfter(way, ordering) } };
 }
 
 /** Formats the planned phases, or the reasons for a refusal. */
-function intentOf({ from, to }: Target, { stack, way, phases, obstacles }: MigrateReport): string {
+function intentText({ from, to }: Target, { stack, way, phases, obstacles }: MigrateReport): string {
   const where = way === "back" ? `back to ${from}` : `from ${from} to ${to}`;
   if (obstacles.length > 0)
     return [`stack ${stack} cannot migrate ${where}:`, ...obstacles.map((one) => `  ${one}`), ""].join("\n");
@@ -239,7 +262,7 @@ function intentOf({ from, to }: Target, { stack, way, phases, obstacles }: Migra
 }
 
 /** Formats the result and the remaining manual steps. */
-function endText({ from, to }: Target, { stack, way, next }: MigrateReport): string {
+function resultText({ from, to }: Target, { stack, way, next }: MigrateReport): string {
   if (way === "back") return `stack ${stack} was rolled back to ${from}\n`;
   return `${[`stack ${stack} now uses ${to}. Edit the stack file as follows and run pulumi up:`, ...next].join("\n  ")}\n`;
 }

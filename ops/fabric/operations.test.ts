@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Operations } from "../../steps/fabric/specs.js";
-import { fabricIn } from "./operations.js";
+import { requireFabricOperations } from "./operations.js";
 
 const operations: Operations = {
   stack: "dev",
@@ -11,11 +11,11 @@ const operations: Operations = {
 };
 
 test("the output of a stack with a Fabric network is returned unchanged", () => {
-  expect(fabricIn(operations)).toBe(operations);
+  expect(requireFabricOperations(operations)).toBe(operations);
 });
 
 test("a stack without a Fabric network is rejected", () => {
-  expect(() => fabricIn({ stack: "wefe" })).toThrow(
+  expect(() => requireFabricOperations({ stack: "wefe" })).toThrow(
     "stack wefe has no Fabric network, which this command requires",
   );
 });

@@ -1,15 +1,15 @@
 import { lastLines } from "../../hosts/process.js";
 import type { Operations } from "../../steps/fabric/specs.js";
-import type { StackPlace } from "../place.js";
+import { UsageError } from "../cli-command.js";
 import { attemptPulumi } from "../pulumi.js";
-import { UsageError } from "../verb.js";
+import type { StackRef } from "../stack-ref.js";
 
 /**
  * Reads the secret stack output `operations`, which day-2 commands need to operate a Fabric network.
  * @throws UsageError when the stack cannot be read, was never deployed, or has no Fabric network.
  */
 export async function readOperations(
-  { stack, folder }: Pick<StackPlace, "stack" | "folder">,
+  { stack, folder }: Pick<StackRef, "stack" | "folder">,
   timeoutSeconds = 120,
 ): Promise<Operations> {
   const done = await attemptPulumi(
@@ -20,19 +20,19 @@ export async function readOperations(
     throw new UsageError(
       `cannot read the output "operations" of stack ${stack}; run pulumi up first\n${lastLines(done.stderr, 5)}`,
     );
-  return fabricIn(JSON.parse(done.stdout) as ToldByStack);
+  return requireFabricOperations(JSON.parse(done.stdout) as StackOperations);
 }
 
 /** The `operations` output of any stack. The Fabric fields are present only if it has a Fabric network. */
-export type ToldByStack = Pick<Operations, "stack"> & Partial<Operations>;
+export type StackOperations = Pick<Operations, "stack"> & Partial<Operations>;
 
 /** Narrows the output to that of a Fabric network. @throws UsageError when the stack has none */
-export function fabricIn(told: ToldByStack): Operations {
-  if (tellsOfFabric(told)) return told;
-  throw new UsageError(`stack ${told.stack} has no Fabric network, which this command requires`);
+export function requireFabricOperations(reported: StackOperations): Operations {
+  if (hasFabricOperations(reported)) return reported;
+  throw new UsageError(`stack ${reported.stack} has no Fabric network, which this command requires`);
 }
 
 /** Checks whether the output describes a Fabric network. */
-export function tellsOfFabric(told: ToldByStack): told is Operations {
-  return told.organizations !== undefined;
+export function hasFabricOperations(reported: StackOperations): reported is Operations {
+  return reported.organizations !== undefined;
 }

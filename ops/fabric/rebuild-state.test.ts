@@ -1,10 +1,10 @@
 import { spawnSync } from "node:child_process";
 import { expect, test } from "vitest";
 import { planNetwork } from "../../topology/plan.js";
-import { manualStack, settingsOf, withCouchdb } from "../../topology/testing/stack.js";
+import { referenceStack, settingsOf, withCouchdb } from "../../topology/testing/stack.js";
 import { dropDatabases } from "./rebuild-state.js";
 
-const { services } = planNetwork(settingsOf(withCouchdb(manualStack())), { stack: "dev" });
+const { services } = planNetwork(settingsOf(withCouchdb(referenceStack())), { stack: "dev" });
 
 /** A Docker stub that prints its arguments. `inspect` returns the peer's image and environment. */
 const docker = `

@@ -3,11 +3,11 @@ import { ledgerVolumes } from "../../steps/fabric/ledger-volumes.js";
 import { raftRules } from "../../topology/fabric/ordering/raft/quorum-rules.js";
 import { hasFabric } from "../../topology/fabric/with-fabric.js";
 import type { Heights } from "../../topology/quorum/rules.js";
+import { type ExitStatus, UsageError } from "../cli-command.js";
+import type { CommandContext, ContextCommand } from "../command-context.js";
 import { confirm } from "../confirm.js";
-import { placeOf, type StackPlace } from "../place.js";
 import { recordEvent } from "../record-event.js";
-import type { Site, SiteVerb } from "../site.js";
-import { type ExitStatus, UsageError } from "../verb.js";
+import { resolveStack, type StackRef } from "../stack-ref.js";
 
 const details = `
 Use this when a majority of Raft orderers have lost their data. It compares the surviving orderer with every peer and
@@ -45,7 +45,7 @@ export interface RecoveryReport {
   readonly done: boolean;
 }
 
-export const recoverQuorum: SiteVerb = {
+export const recoverQuorum: ContextCommand = {
   register(program, finish, atSite) {
     program
       .command("recover-quorum")
@@ -63,22 +63,22 @@ export const recoverQuorum: SiteVerb = {
       .option("--json", "print the result as JSON; progress goes to stderr")
       .addHelpText("after", details)
       .action(async (options: Options) => {
-        const place = await placeOf(options);
-        const status = await atSite(place, (site) => execute(options, site, place));
+        const place = await resolveStack(options);
+        const status = await atSite(place, (context) => execute(options, context, place));
         if (status !== 0) finish(status);
       });
   },
 };
 
-async function execute(options: Options, site: Site, place: StackPlace): Promise<ExitStatus> {
+async function execute(options: Options, context: CommandContext, place: StackRef): Promise<ExitStatus> {
   const { from, ignorePeer = [] } = options;
-  const { plan } = site;
+  const { plan } = context;
   const { stack } = place;
-  const say = (...lines: string[]) => process.stderr.write(`${lines.join("\n  ")}\n`);
+  const logProgress = (...lines: string[]) => process.stderr.write(`${lines.join("\n  ")}\n`);
   const end = (status: ExitStatus, found: Partial<RecoveryReport>) => {
     const { heights = {}, rebuilt = [], refused = [], done = false } = found;
     const report: RecoveryReport = { stack, from, heights, rebuilt, refused, done };
-    if (refused.length > 0) say(`stack ${stack}: recovery refused, nothing was changed`, ...refused);
+    if (refused.length > 0) logProgress(`stack ${stack}: recovery refused, nothing was changed`, ...refused);
     if (options.json) process.stdout.write(`${JSON.stringify(report, null, 2)}\n`);
     return status;
   };
@@ -92,13 +92,13 @@ async function execute(options: Options, site: Site, place: StackPlace): Promise
   for (const peer of ignorePeer) requireOneOf("--ignore-peer", peer, volumes.peers);
   const peers = volumes.peers.filter(({ name }) => !ignorePeer.includes(name));
   const channels = plan.networks.fabric.channels.map(({ name }) => name);
-  const run = { recovery: { ...volumes, peers, from, channels }, quorum, site, place };
+  const run = { recovery: { ...volumes, peers, from, channels }, quorum, context, place };
 
   // Loaded on demand, so that other commands do not load Fabric's protocol.
   const { planRecovery, recover } = await import("./recovery/run.js");
   const found = await planRecovery(run);
   if (found.refused.length > 0) return end(1, found);
-  say(
+  logProgress(
     `stack ${stack}: recover the quorum from ${from}`,
     ...Object.entries(found.heights).map(([channel, height]) => `channel ${channel}: height ${height}`),
     ...(found.rebuilt.length > 0
@@ -107,7 +107,10 @@ async function execute(options: Options, site: Site, place: StackPlace): Promise
     "run pulumi up --refresh",
   );
   if (options.dryRun) return end(0, found);
-  if (!options.yes && !(await confirm("Replaced machines must never start again. Continue? Type yes:", "yes")))
+  if (
+    !options.yes &&
+    !(await confirm("Replaced machines must never start again. Continue? Type yes:", "yes"))
+  )
     return 1;
   await recordEvent(place, { verb: "recover-quorum", arguments: { from, ignorePeer } }, async () => {
     await recover(run, found).catch((error: unknown) => {
@@ -117,7 +120,7 @@ async function execute(options: Options, site: Site, place: StackPlace): Promise
     });
     return 0;
   });
-  say("the orderer quorum is restored");
+  logProgress("the orderer quorum is restored");
   return end(0, { ...found, done: true });
 }
 

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import type { OperatedOrganization } from "../../steps/fabric/specs.js";
-import { connectionProfile, fromOutside } from "../../topology/fabric/profile.js";
+import { connectionProfile, withExternalEndpoints } from "../../topology/fabric/profile.js";
 import { sdkBundle } from "../../topology/fabric/sdk-bundle.js";
 import { hasFabric } from "../../topology/fabric/with-fabric.js";
 import { clusterPlan } from "../../topology/kubernetes/testing.js";
@@ -13,7 +13,7 @@ const plan = clusterPlan();
 const [org1] = plan.networks.fabric?.organizations ?? [];
 if (!hasFabric(plan) || !org1) throw new Error("no Org1");
 const peer = "peer0.org1.example.com";
-const profile = fromOutside(connectionProfile(plan, org1, "PEERS' CA", "ORDERERS' CA"), {
+const profile = withExternalEndpoints(connectionProfile(plan, org1, "PEERS' CA", "ORDERERS' CA"), {
   [peer]: "a.example:443",
 });
 
@@ -45,8 +45,8 @@ test.each([
   ["Org9", undefined, "the stack has Org1"],
   ["Org1", "Shop", "Add Shop to fabric.organizations.Org1.users"],
   ["Org1", undefined, "Org1 has only Admin"],
-])("%s, %s is refused", (organization, user, said) => {
-  expect(() => bundleOf(["Admin"], organization, user)).toThrow(said);
+])("%s, %s is refused", (organization, user, output) => {
+  expect(() => bundleOf(["Admin"], organization, user)).toThrow(output);
 });
 
 test("only the owner can read the key, and nothing is overwritten", async () => {

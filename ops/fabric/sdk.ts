@@ -5,10 +5,10 @@ import { messageOf } from "../../hosts/ssh/errors.js";
 import type { Operations } from "../../steps/fabric/specs.js";
 import type { ConnectionProfile } from "../../topology/fabric/profile.js";
 import { type Application, keyFile, sdkBundle } from "../../topology/fabric/sdk-bundle.js";
-import { placeOf } from "../place.js";
+import { type CliCommand, UsageError } from "../cli-command.js";
 import { runPulumi } from "../pulumi.js";
 import { recordEvent } from "../record-event.js";
-import { UsageError, type Verb } from "../verb.js";
+import { resolveStack } from "../stack-ref.js";
 import { readOperations } from "./operations.js";
 
 const details = `
@@ -31,12 +31,14 @@ interface SdkOptions {
 }
 
 /** `./consortium sdk` */
-export const sdk: Verb = {
+export const sdk: CliCommand = {
   register(program: Command): void {
     program
       .command("sdk")
       .summary("Export a connection profile and credentials for an application")
-      .description("Export the connection profile and credentials that an application needs for a Fabric network.")
+      .description(
+        "Export the connection profile and credentials that an application needs for a Fabric network.",
+      )
       .argument("<organization>", "the application's organisation")
       .requiredOption("--out <folder>", "output directory; must be new or empty")
       .option("--user <name>", "user of the organisation (default: the first other than Admin)")
@@ -45,7 +47,7 @@ export const sdk: Verb = {
       .option("--json", "print the result as JSON {folder, organization, user, files}")
       .addHelpText("after", details)
       .action(async (organization: string, options: SdkOptions) => {
-        const place = await placeOf(options);
+        const place = await resolveStack(options);
         const operations = await readOperations(place);
         const profiles = await runPulumi(
           ["stack", "output", "connectionProfiles", "--json", "--show-secrets"],
@@ -73,7 +75,7 @@ export function applicationOf(
   { organizations, channels }: Pick<Operations, "organizations" | "channels">,
   profiles: Readonly<Record<string, ConnectionProfile>>,
   name: string,
-  wanted: string | undefined,
+  desired: string | undefined,
 ): Application {
   const organization = organizations.find((one) => one.name === name);
   const profile = profiles[name];
@@ -83,11 +85,11 @@ export function applicationOf(
     );
   const { identities, caCertificate } = organization;
   const found = Object.entries(identities).find(([user]) =>
-    wanted === undefined ? user !== "Admin" : user === wanted,
+    desired === undefined ? user !== "Admin" : user === desired,
   );
   if (!found)
     throw new UsageError(
-      `${name} has only ${Object.keys(identities).join(", ")}. Add ${wanted ?? "a user"} to fabric.organizations.${name}.users and run pulumi up`,
+      `${name} has only ${Object.keys(identities).join(", ")}. Add ${desired ?? "a user"} to fabric.organizations.${name}.users and run pulumi up`,
     );
   const chaincodes = Object.fromEntries(
     channels.map((channel) => [channel.name, channel.chaincodes.map((one) => one.name)]),

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Operations } from "../../steps/fabric/specs.js";
-import { afterTransfer, agreement, verificationOf, verificationText } from "./verify.js";
+import { afterTransfer, peersAgree, verificationOf, verificationText } from "./verify.js";
 
 const options = { from: "A", to: "B", amount: 1, deadline: 60 };
 const operations: Operations = {
@@ -51,7 +51,7 @@ test.each([
   { readings: [reading("p", "10", "20")], expected: { A: "9", B: "21" }, agree: false },
   { readings: [], expected: undefined, agree: false },
 ])("readings $readings, expected $expected: agree $agree", ({ readings, expected, agree }) => {
-  expect(agreement(readings, expected)).toBe(agree);
+  expect(peersAgree(readings, expected)).toBe(agree);
 });
 
 test("the report shows the transfer, each peer's values and the result", () => {

@@ -1,10 +1,10 @@
 import { type Command, InvalidArgumentError } from "commander";
 import type { Operations } from "../../steps/fabric/specs.js";
 import type { PeerReading, Verification } from "../../steps/fabric/verification.js";
-import { placeOf } from "../place.js";
+import { type CliCommand, type ExitStatus, type SetExitStatus, UsageError } from "../cli-command.js";
 import { recordEvent } from "../record-event.js";
+import { resolveStack } from "../stack-ref.js";
 import { table } from "../table.js";
-import { type ExitStatus, type Finish, UsageError, type Verb } from "../verb.js";
 
 const details = `
 Queries two accounts of the classic example chaincode on each of the stack's peers in the channel and compares them.
@@ -43,12 +43,14 @@ export interface VerifyReport {
   readonly agree: boolean;
 }
 
-export const verify: Verb = {
-  register(program: Command, finish: Finish): void {
+export const verify: CliCommand = {
+  register(program: Command, finish: SetExitStatus): void {
     program
       .command("verify")
       .summary("Verify that all Fabric peers return the same values")
-      .description("Verify that all Fabric peers return the same values, optionally after a test transaction.")
+      .description(
+        "Verify that all Fabric peers return the same values, optionally after a test transaction.",
+      )
       .option("--stack <name>", "stack name (default: the selected stack)")
       .option(
         "--file <file>",
@@ -60,27 +62,27 @@ export const verify: Verb = {
       .option("--chaincode <name>", "chaincode (default: the channel's first)")
       .option("--from <account>", "source account", "A")
       .option("--to <account>", "destination account", "B")
-      .option("--amount <number>", "amount to transfer", wholeNumber, 1)
-      .option("--deadline <seconds>", "timeout per organisation", wholeNumber, 300)
+      .option("--amount <number>", "amount to transfer", parsePositiveInteger, 1)
+      .option("--deadline <seconds>", "timeout per organisation", parsePositiveInteger, 300)
       .addHelpText("after", details)
       .action(async (options: VerifyOptions) => {
         // Loaded on demand, so that other commands do not load Fabric's protocol.
         const { readOperations } = await import("./operations.js");
-        const place = await placeOf(options);
+        const place = await resolveStack(options);
         const operations = await readOperations(place);
         const run = async () => {
           const report = await runVerify(operations, options).catch(asUsageError);
           process.stdout.write(
             options.json ? `${JSON.stringify(report, null, 2)}\n` : verificationText(report),
           );
-          return statusOf(report);
+          return verifyExitStatus(report);
         };
-        finish(options.write ? await recordEvent(place, actOf(options), run) : await run());
+        finish(options.write ? await recordEvent(place, auditEntry(options), run) : await run());
       });
   },
 };
 
-function actOf({ channel, chaincode, from, to, amount }: VerifyOptions) {
+function auditEntry({ channel, chaincode, from, to, amount }: VerifyOptions) {
   const subject = {
     ...(channel === undefined ? {} : { channel }),
     ...(chaincode === undefined ? {} : { chaincode }),
@@ -93,7 +95,7 @@ function asUsageError(error: unknown): never {
   throw error instanceof Error ? new UsageError(error.message) : error;
 }
 
-function wholeNumber(text: string): number {
+function parsePositiveInteger(text: string): number {
   if (!/^[1-9]\d{0,8}$/.test(text)) throw new InvalidArgumentError("Expected a positive integer.");
   return Number(text);
 }
@@ -109,7 +111,7 @@ export async function runVerify(operations: Operations, options: VerifyOptions):
     chaincode: verification.chaincode.name,
   };
   const before = await readEverywhere(verification);
-  if (!options.write) return { ...subject, readings: before, agree: agreement(before) };
+  if (!options.write) return { ...subject, readings: before, agree: peersAgree(before) };
   const expected = afterTransfer(before[0]?.values ?? {}, options);
   await transfer(verification, amount);
   const readings = await readEverywhere(verification, expected);
@@ -118,7 +120,7 @@ export async function runVerify(operations: Operations, options: VerifyOptions):
     transfer: { from, to, amount },
     expected,
     readings,
-    agree: agreement(readings, expected),
+    agree: peersAgree(readings, expected),
   };
 }
 
@@ -162,18 +164,18 @@ export function afterTransfer(
 }
 
 /** Checks that all peers return the same values and, if given, the expected ones. */
-export function agreement(
+export function peersAgree(
   readings: readonly PeerReading[],
   expected?: Readonly<Record<string, string>>,
 ): boolean {
-  const wanted = expected ?? readings[0]?.values;
-  if (!wanted) return false;
+  const desired = expected ?? readings[0]?.values;
+  if (!desired) return false;
   return readings.every(({ values }) =>
-    Object.entries(wanted).every(([account, value]) => values[account] === value),
+    Object.entries(desired).every(([account, value]) => values[account] === value),
   );
 }
 
-function statusOf({ agree }: VerifyReport): ExitStatus {
+function verifyExitStatus({ agree }: VerifyReport): ExitStatus {
   return agree ? 0 : 1;
 }
 
@@ -188,10 +190,10 @@ export function verificationText(report: VerifyReport): string {
     ]),
   ];
   const { transfer: sent, expected } = report;
-  const wanted = expected && Object.entries(expected).map(([account, value]) => `${account}=${value}`);
+  const desired = expected && Object.entries(expected).map(([account, value]) => `${account}=${value}`);
   const verdict = report.agree
     ? `all ${report.readings.length} peers agree`
-    : `the peers do not agree${wanted ? `, expected ${wanted.join(" ")}` : ""}. On their servers, run: docker logs --tail 50 ${report.stack}-<peer>`;
+    : `the peers do not agree${desired ? `, expected ${desired.join(" ")}` : ""}. On their servers, run: docker logs --tail 50 ${report.stack}-<peer>`;
   return [
     `${report.channel} / ${report.chaincode} of stack ${report.stack}`,
     ...(sent ? [`sent ${sent.amount} from ${sent.from} to ${sent.to}`] : []),

@@ -1,5 +1,5 @@
 import type { V1StatefulSet } from "@kubernetes/client-node";
-import { apiOf } from "../../hosts/kubernetes/api.js";
+import { connectApi } from "../../hosts/kubernetes/api.js";
 import { terminatingClaims } from "../../hosts/kubernetes/claims.js";
 import { recordsName } from "../../hosts/kubernetes/names.js";
 import { type ObjectHead, pathOfObject } from "../../hosts/kubernetes/paths.js";
@@ -10,22 +10,22 @@ import type { Drift } from "../../topology/drift/types.js";
 import { changedPaths } from "../../topology/kubernetes/as-applied.js";
 import { podsOf } from "../../topology/kubernetes/pods.js";
 import type { ClusterPlan } from "../../topology/model/plan.js";
-import type { GroundDrift } from "../kind.js";
-import { revealed } from "../revealed.js";
+import type { TargetDrift } from "../command-hooks.js";
 import type { StateExport } from "../state.js";
-import { objectsOf } from "./labelled.js";
+import { revealSecrets } from "../state-secrets.js";
+import { listStackObjects } from "./labelled.js";
 
 /** Compares a cluster with the objects in a state. @param state with its secrets in plain text @throws ClusterError */
-export async function clusterDrift(plan: ClusterPlan, { deployment }: StateExport): Promise<GroundDrift> {
+export async function clusterDrift(plan: ClusterPlan, { deployment }: StateExport): Promise<TargetDrift> {
   const { target } = plan.cluster;
-  const api = await apiOf(target);
+  const api = await connectApi(target);
   const drift: Drift[] = [];
   const running: string[] = [];
   const differs = (name: string, expected: string, found: string, remedy: string) =>
     drift.push({ server: target.context, kind: "object", name, expected, found, remedy });
   const applied = (deployment?.resources ?? [])
     .filter(({ type }) => type.startsWith("kubernetes:"))
-    .map(({ inputs }) => revealed(inputs) as ObjectHead);
+    .map(({ inputs }) => revealSecrets(inputs) as ObjectHead);
   const records = await readRecords(target);
   if (!records)
     differs(
@@ -70,7 +70,7 @@ export async function clusterDrift(plan: ClusterPlan, { deployment }: StateExpor
         );
     }),
   ]);
-  for (const { name } of await objectsOf(plan, "StatefulSet", "Deployment"))
+  for (const { name } of await listStackObjects(plan, "StatefulSet", "Deployment"))
     if (
       !applied.some(
         ({ kind, metadata }) => metadata.name === name && (kind === "StatefulSet" || kind === "Deployment"),

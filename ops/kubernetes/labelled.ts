@@ -1,5 +1,5 @@
 import type { KubernetesObject } from "@kubernetes/client-node";
-import { apiOf } from "../../hosts/kubernetes/api.js";
+import { connectApi } from "../../hosts/kubernetes/api.js";
 import { label } from "../../hosts/kubernetes/names.js";
 import { type ObjectKind, pathOf } from "../../hosts/kubernetes/paths.js";
 import { labelValue } from "../../topology/kubernetes/pods.js";
@@ -7,11 +7,11 @@ import type { ClusterPlan } from "../../topology/model/plan.js";
 import type { Labelled } from "../labelled.js";
 
 /** Lists the objects of these kinds that have the stack's label. @throws ClusterError */
-export async function objectsOf(
+export async function listStackObjects(
   { stack, cluster: { target } }: ClusterPlan,
   ...kinds: readonly ObjectKind[]
 ): Promise<Labelled[]> {
-  const api = await apiOf(target);
+  const api = await connectApi(target);
   const found = await Promise.all(
     kinds.map((kind) =>
       api.list<KubernetesObject>(pathOf(target.namespace, kind), { [label.stack]: labelValue(stack) }),

@@ -13,7 +13,7 @@ show; echo later; sleep 1; show`;
 
 /** Measures resource usage inside the pods, because not every cluster has a metrics API. */
 export async function measurePods(plan: ClusterPlan, services: readonly PlannedService[]) {
-  const away: Record<string, string> = {};
+  const unreachable: Record<string, string> = {};
   const measured = services.map(async ({ name: service, server, container, limits }) => {
     const pod = podOf(plan, server);
     try {
@@ -33,11 +33,11 @@ export async function measurePods(plan: ClusterPlan, services: readonly PlannedS
       // An image may have no shell, as is usual for chaincodes.
       if (messageOf(error).includes("executable file not found"))
         process.stderr.write(`skipped ${service}: its image has no shell\n`);
-      else away[server] = messageOf(error);
+      else unreachable[server] = messageOf(error);
       return [];
     }
   });
-  return { services: (await Promise.all(measured)).flat(), away };
+  return { services: (await Promise.all(measured)).flat(), away: unreachable };
 }
 
 /** Parses the script's output. As in Docker, memory usage excludes the inactive page cache. */

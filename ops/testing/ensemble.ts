@@ -1,16 +1,16 @@
 import { Duplex, Readable } from "node:stream";
 import { text } from "node:stream/consumers";
 import type { StackInput } from "../../config/schema.js";
-import { dockerReach } from "../../hosts/docker/reach.js";
-import { Links } from "../../hosts/links.js";
+import { ConnectionPool } from "../../hosts/connection-pool.js";
+import { dockerRuntime } from "../../hosts/docker/runtime.js";
 import { type BrokerServer, serveBroker } from "../../hosts/ssh/broker.js";
-import type { ExecOptions, ExecResult, Link } from "../../hosts/ssh/index.js";
+import type { Connection, ExecOptions, ExecResult } from "../../hosts/ssh/index.js";
 import type { SshPool } from "../../hosts/ssh/pool.js";
 import type { SshTarget } from "../../hosts/ssh/target.js";
 import { forgetHibernation, readHibernation } from "../../steps/gates/hibernation.js";
 import { planNetwork } from "../../topology/plan.js";
-import { manualStack, settingsOf } from "../../topology/testing/stack.js";
-import type { Site } from "../site.js";
+import { referenceStack, settingsOf } from "../../topology/testing/stack.js";
+import type { CommandContext } from "../command-context.js";
 
 /** The state of a container and, for a ZooKeeper server, its mode. */
 export interface Container {
@@ -19,7 +19,7 @@ export interface Container {
 }
 
 /** Fake servers of the reference network, with minimal Docker, ZooKeeper and HTTP responses. */
-export class Servers {
+export class FakeServers {
   /** Containers by service. A service without an entry has no container. */
   readonly containers = new Map<string, Container>();
   /** The commands that Docker received, in order, e.g. `restart zookeeper2`. */
@@ -30,13 +30,13 @@ export class Servers {
   readonly refused = new Set<string>();
   /** The hibernation record, identical on every server. */
   record: string | undefined;
-  readonly site: Site;
+  readonly context: CommandContext;
 
-  constructor(stack: StackInput = manualStack()) {
+  constructor(stack: StackInput = referenceStack()) {
     const plan = planNetwork(settingsOf(stack), { stack: "dev" });
-    const links = new Links();
-    links.to = async ({ name }) => this.#link(name);
-    this.site = { plan, links, reach: dockerReach(links), clients: {} };
+    const connections = new ConnectionPool();
+    connections.to = async ({ name }) => this.#link(name);
+    this.context = { plan, connections, runtime: dockerRuntime(connections), clients: {} };
     for (const { name } of plan.services) this.containers.set(name, { status: "running" });
   }
 
@@ -51,30 +51,30 @@ export class Servers {
   /** Exposes these servers to CLI processes through a broker socket. */
   serve(): Promise<BrokerServer> {
     const connection = async ({ host }: SshTarget) => {
-      const server = this.site.plan.servers.find(({ ssh }) => ssh.host === host);
-      const link = this.#link(server?.name ?? "");
-      const exec: Link["exec"] = async (command, options = {}) => {
-        const result = await link.exec(command, options);
+      const server = this.context.plan.servers.find(({ ssh }) => ssh.host === host);
+      const connection = this.#link(server?.name ?? "");
+      const exec: Connection["exec"] = async (command, options = {}) => {
+        const result = await connection.exec(command, options);
         options.onStdout?.(Buffer.from(result.stdout));
         options.onStderr?.(Buffer.from(result.stderr));
         return result;
       };
-      return { ...link, exec };
+      return { ...connection, exec };
     };
     // The broker uses no other member of the pool.
     return serveBroker({ connection } as unknown as SshPool);
   }
 
-  #link(server: string): Link {
+  #link(server: string): Connection {
     return {
       exec: async (command, { stdin }: ExecOptions = {}) =>
         command === "sh -s" && stdin instanceof Readable
           ? this.#kept(await text(stdin))
           : this.#docker(command),
-      connectUnix: async () => answering((request) => this.#inspect(request)),
+      connectUnix: async () => respondingSocket((request) => this.#inspect(request)),
       connectTcp: async () => {
-        const own = this.site.plan.services.find((service) => service.server === server);
-        return answering((word) =>
+        const own = this.context.plan.services.find((service) => service.server === server);
+        return respondingSocket((word) =>
           word.startsWith("GET ") ? "HTTP/1.0 200 OK\r\n\r\n" : this.#zookeeper(own?.name ?? "", word),
         );
       },
@@ -99,7 +99,7 @@ export class Servers {
 
   /** Simulates the hibernation scripts. */
   #kept(script: string): ExecResult {
-    const { stack } = this.site.plan;
+    const { stack } = this.context.plan;
     const ok = { code: 0, stdout: "", stderr: "" };
     if (script.includes("lease-")) return ok;
     if (script === readHibernation(stack)) {
@@ -136,11 +136,11 @@ export class Servers {
 }
 
 /** Creates a socket that responds to a request and closes. */
-function answering(answer: (request: string) => string): Duplex {
+function respondingSocket(response: (request: string) => string): Duplex {
   const socket: Duplex = new Duplex({
     read() {},
     write(chunk: Buffer, _encoding, done) {
-      socket.push(answer(chunk.toString()));
+      socket.push(response(chunk.toString()));
       socket.push(null);
       done();
     },

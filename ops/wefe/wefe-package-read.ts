@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import type { Finding } from "../../config/findings.js";
-import { DigestCache, digestCacheFile, type KnownDigests } from "../../packages/wefe/digest-cache.js";
+import { DigestCache, type DigestSource, digestCacheFile } from "../../packages/wefe/digest-cache.js";
 import { type ReadArchive, readVendorArchive } from "../../packages/wefe/load-archive.js";
 import { readPackage } from "../../packages/wefe/read-package.js";
 import { sameImage } from "../../topology/images/reference.js";
@@ -50,7 +50,7 @@ export interface Pins {
 }
 
 /** The project directory, and functions that format file paths. */
-export interface PackagePlace {
+export interface PackagePaths {
   readonly project: string;
   /** Returns a file's path as written in a stack file. */
   readonly inStack: (file: string) => string;
@@ -62,9 +62,9 @@ export interface PackagePlace {
 export function readWefePackage(
   path: string,
   archives: readonly string[],
-  place: PackagePlace,
+  place: PackagePaths,
 ): Promise<PackageReport> {
-  return DigestCache.during(join(place.project, digestCacheFile), (known) =>
+  return DigestCache.withCache(join(place.project, digestCacheFile), (known) =>
     read(path, archives, place, known),
   );
 }
@@ -72,8 +72,8 @@ export function readWefePackage(
 async function read(
   path: string,
   archivePaths: readonly string[],
-  place: PackagePlace,
-  known: KnownDigests,
+  place: PackagePaths,
+  known: DigestSource,
 ): Promise<PackageReport> {
   const reading = await readPackage(path, known);
   if (!reading.ok) {
@@ -125,7 +125,7 @@ function archiveRow({ path, sha256, images }: ReadArchive): ReadArchiveRow {
 function pinsOf(
   main: { readonly path: string; readonly sha256: string },
   archives: readonly ReadArchive[],
-  { inStack, inChecksums }: PackagePlace,
+  { inStack, inChecksums }: PackagePaths,
 ): Pins {
   const inFile = ({ path, sha256 }: typeof main) => ({ path: inStack(path), sha256 });
   const images = Object.fromEntries(

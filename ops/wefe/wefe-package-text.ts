@@ -1,6 +1,6 @@
 import { stringify } from "yaml";
 import { countFindings, renderFindings } from "../../config/findings.js";
-import { shown } from "../../hosts/shown.js";
+import { sanitize } from "../../hosts/sanitize.js";
 import type { VendorPort } from "../../topology/wefe/package/types.js";
 import { type Cell, type Paint, plain, table } from "../table.js";
 import type { PackageReport } from "./wefe-package-read.js";
@@ -8,7 +8,7 @@ import type { PackageReport } from "./wefe-package-read.js";
 /** Formats the package report as text. */
 export function packageText(report: PackageReport, paint: Paint = plain): string {
   const { kind, sha256, services, networks, archives, findings, pins } = report;
-  const path = shown(report.path);
+  const path = sanitize(report.path);
   const blocks = [
     kind === undefined ? [] : [`${path}: ${kind}, sha256 ${sha256}`],
     rows(

@@ -7,7 +7,7 @@ import { parse } from "yaml";
 import { deployTar } from "../../lab/wefe-package/build.js";
 import { writeManyImages } from "../../packages/images/testing/archives.js";
 import { sha256 } from "../../topology/sha256.js";
-import { callVerb } from "../testing.js";
+import { spawnCli } from "../testing.js";
 import { readWefePackage } from "./wefe-package-read.js";
 import { packageText } from "./wefe-package-text.js";
 
@@ -100,7 +100,7 @@ test("the lab's fixture has no errors, and its checksum matches sha256sum", asyn
 
 describe("the wefe-package command", () => {
   const call = async (...args: string[]) => {
-    const { ended, printed } = callVerb(["wefe-package", ...args], {});
+    const { ended, printed } = spawnCli(["wefe-package", ...args], {});
     return { code: await ended, ...printed };
   };
 

@@ -2,8 +2,8 @@ import { dirname, relative, resolve } from "node:path";
 import type { Command } from "commander";
 import { hasErrors } from "../../config/findings.js";
 import { root } from "../checkout.js";
+import type { CliCommand, ExitStatus, SetExitStatus } from "../cli-command.js";
 import { paintFor } from "../table.js";
-import type { ExitStatus, Finish, Verb } from "../verb.js";
 import { readWefePackage } from "./wefe-package-read.js";
 import { packageText } from "./wefe-package-text.js";
 
@@ -25,8 +25,8 @@ interface WefePackageOptions {
   readonly json?: true;
 }
 
-export const wefePackage: Verb = {
-  register(program: Command, finish: Finish): void {
+export const wefePackage: CliCommand = {
+  register(program: Command, finish: SetExitStatus): void {
     program
       .command("wefe-package")
       .summary("Inspect a WeFe vendor package and print its checksums")

@@ -26,7 +26,10 @@ beforeAll(async () => {
 });
 afterAll(() => rm(directory, { recursive: true }));
 
-async function contentOf(path: string, { offset, size }: { offset: number; size: number }): Promise<Buffer> {
+async function readContent(
+  path: string,
+  { offset, size }: { offset: number; size: number },
+): Promise<Buffer> {
   return (await readFile(path)).subarray(offset, offset + size);
 }
 
@@ -43,13 +46,13 @@ describe.each([
     await write(at("peer.tar"), sample);
     const image = await readArchive(at("peer.tar"));
     expect(image).toMatchObject({ name: "peer", id, architecture: "amd64" });
-    expect((await contentOf(at("peer.tar"), image.config)).toString()).toBe(sampleConfig(sample));
+    expect((await readContent(at("peer.tar"), image.config)).toString()).toBe(sampleConfig(sample));
     expect(image.layers.map(({ diffId, digest, size }) => ({ diffId, digest, size }))).toEqual([
       { diffId: sha256(base), digest: sha256(base), size: 3000 },
       { diffId: sha256(top), digest: sha256(top), size: 1024 },
     ]);
     for (const layer of image.layers)
-      expect(sha256(await contentOf(at("peer.tar"), layer))).toBe(layer.digest);
+      expect(sha256(await readContent(at("peer.tar"), layer))).toBe(layer.digest);
     expect(image.bytes).toBe(3000 + 1024 + sampleConfig(sample).length);
   });
 

@@ -3,7 +3,7 @@ import { basename } from "node:path";
 import type { ArchiveLayer, TaggedImage } from "../../topology/images/archive-image.js";
 import { imageConfig } from "../../topology/images/image-config.js";
 import { digestOf, imageManifest, mediaTypes } from "../../topology/images/manifest.js";
-import { type NamedImage, namedImages, onlyImage } from "./layout.js";
+import { findSingleImage, listNamedImages, type NamedImage } from "./layout.js";
 import { listTar, readRange } from "./tar.js";
 
 /** An archive that cannot be delivered. The message contains the path, the problem and the remedy. */
@@ -19,7 +19,7 @@ export class ArchiveError extends Error {
 }
 
 /** Maximum size of an image configuration. The largest on Docker Hub are below 1 MiB. */
-const largestConfigBytes = 8 * 1024 ** 2;
+const maxConfigBytes = 8 * 1024 ** 2;
 
 /** Magic bytes and decompression command of each compression format. */
 const compressions = [
@@ -34,8 +34,8 @@ const compressions = [
  * @throws ArchiveError when the archive is missing, compressed, damaged, or not exactly one Linux image.
  */
 export function readArchive(path: string): Promise<TaggedImage> {
-  return opened(path, async (file) =>
-    readImage(file, archiveName(path), await onlyImage(file, await listTar(file))),
+  return withArchive(path, async (file) =>
+    readImage(file, archiveName(path), await findSingleImage(file, await listTar(file))),
   );
 }
 
@@ -44,8 +44,8 @@ export function readArchive(path: string): Promise<TaggedImage> {
  * @throws ArchiveError when the archive is missing, compressed, damaged, or contains no Linux image.
  */
 export function readImages(path: string): Promise<TaggedImage[]> {
-  return opened(path, async (file) => {
-    const named = await namedImages(file, await listTar(file));
+  return withArchive(path, async (file) => {
+    const named = await listNamedImages(file, await listTar(file));
     if (named.length === 0) throw new Error("holds no image");
     const images: TaggedImage[] = [];
     for (const one of named) images.push(await readImage(file, one.tags[0] ?? archiveName(path), one));
@@ -55,8 +55,8 @@ export function readImages(path: string): Promise<TaggedImage[]> {
 
 /** Reads one image of an archive by ID. Returns undefined if the archive does not contain it. */
 export function readImageById(path: string, id: string): Promise<TaggedImage | undefined> {
-  return opened(path, async (file) => {
-    for (const one of await namedImages(file, await listTar(file))) {
+  return withArchive(path, async (file) => {
+    for (const one of await listNamedImages(file, await listTar(file))) {
       const located = await one.locate();
       // Every supported layout names the configuration by its checksum, so the other images need not be read.
       if (located.config.digest !== undefined && located.config.digest !== id) continue;
@@ -70,14 +70,14 @@ export function readImageById(path: string, id: string): Promise<TaggedImage | u
 const archiveName = (path: string) => basename(path).replace(/\.tar$/, "");
 
 /** Runs `read` on an uncompressed tar archive and closes the file. @throws ArchiveError with a remedy. */
-async function opened<T>(path: string, read: (file: FileHandle) => Promise<T>): Promise<T> {
+async function withArchive<T>(path: string, read: (file: FileHandle) => Promise<T>): Promise<T> {
   const save = `Recreate it: docker save -o ${basename(path)} IMAGE`;
   const file = await open(path, "r").catch((error: NodeJS.ErrnoException) => {
     const problem = error.code === "ENOENT" ? "there is no such file" : `cannot be read (${error.code})`;
     throw new ArchiveError(path, problem, `Create it: docker save -o ${basename(path)} IMAGE`);
   });
   try {
-    const outer = await compressionAt(file, 0);
+    const outer = await detectCompression(file, 0);
     if (outer) {
       const remedy = `Run: ${outer.undo} < ${basename(path)} > image.tmp && mv image.tmp ${basename(path)}`;
       throw new ArchiveError(path, `is compressed with ${outer.name}`, remedy);
@@ -93,7 +93,7 @@ async function opened<T>(path: string, read: (file: FileHandle) => Promise<T>): 
 
 async function readImage(file: FileHandle, name: string, { tags, locate }: NamedImage): Promise<TaggedImage> {
   const located = await locate();
-  if (located.config.size > largestConfigBytes) throw new Error("the image's configuration is too large");
+  if (located.config.size > maxConfigBytes) throw new Error("the image's configuration is too large");
   const text = await readRange(file, located.config.offset, located.config.size);
   const id = digestOf(text);
   if (located.config.digest !== undefined && located.config.digest !== id)
@@ -106,7 +106,7 @@ async function readImage(file: FileHandle, name: string, { tags, locate }: Named
   const layers: ArchiveLayer[] = [];
   for (const [at, { offset, size, digest }] of located.layers.entries()) {
     const diffId = diffIds[at] ?? "";
-    const compression = await compressionAt(file, offset);
+    const compression = await detectCompression(file, offset);
     if (!compression) layers.push({ diffId, digest: diffId, mediaType: mediaTypes.plainLayer, offset, size });
     else if (compression.name === "gzip" && digest !== undefined)
       layers.push({ diffId, digest, mediaType: mediaTypes.gzipLayer, offset, size });
@@ -127,7 +127,7 @@ async function readImage(file: FileHandle, name: string, { tags, locate }: Named
   };
 }
 
-async function compressionAt(file: FileHandle, offset: number) {
+async function detectCompression(file: FileHandle, offset: number) {
   const start = Buffer.alloc(6);
   await file.read(start, 0, start.length, offset);
   return compressions.find(({ magic }) => start.subarray(0, magic.length).equals(magic));

@@ -1,7 +1,7 @@
 import { resolve } from "node:path";
 import type { LoadedStack } from "../../config/load.js";
 import { shortId } from "../../topology/images/catalogue.js";
-import { kinds } from "../../topology/networks.js";
+import { networkTypes } from "../../topology/networks.js";
 import { findArchives } from "./find.js";
 
 /**
@@ -15,7 +15,7 @@ export async function readImageIds(
 ): Promise<{ readonly ids: Record<string, string>; readonly unreadable: readonly string[] }> {
   if (settings?.images.archives === undefined) return { ids: {}, unreadable: [] };
   const { archives, references } = settings.images;
-  const names = kinds
+  const names = networkTypes
     .flatMap((kind) => kind.images(settings))
     .filter(({ name, byContent }) => byContent && references[name] === undefined)
     .map(({ name }) => name);

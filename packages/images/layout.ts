@@ -39,17 +39,16 @@ interface DockerImage {
 const nameAnnotation = "io.containerd.image.name";
 
 /** Maximum size of an index or manifest. The distribution registry rejects larger ones. */
-const largestJsonBytes = 4 * 1024 ** 2;
+const maxJsonBytes = 4 * 1024 ** 2;
 
 /**
  * Returns the only image of an archive.
  * @throws Error when there is none, or more than one.
  */
-export async function onlyImage(file: FileHandle, members: readonly TarMember[]): Promise<NamedImage> {
-  const images = await namedImages(file, members);
+export async function findSingleImage(file: FileHandle, members: readonly TarMember[]): Promise<NamedImage> {
+  const images = await listNamedImages(file, members);
   const [image] = images;
-  if (!image || images.length !== 1)
-    throw new Error(`holds ${images.length} images; expected exactly one`);
+  if (!image || images.length !== 1) throw new Error(`holds ${images.length} images; expected exactly one`);
   return image;
 }
 
@@ -58,7 +57,10 @@ export async function onlyImage(file: FileHandle, members: readonly TarMember[])
  * from `index.json` (OCI layout of other tools).
  * @throws Error when the file is not an image archive.
  */
-export async function namedImages(file: FileHandle, members: readonly TarMember[]): Promise<NamedImage[]> {
+export async function listNamedImages(
+  file: FileHandle,
+  members: readonly TarMember[],
+): Promise<NamedImage[]> {
   const byPath = new Map(members.map((member) => [member.path, member]));
   const blobAt = (path: string): LocatedBlob => {
     let member = byPath.get(path);
@@ -75,7 +77,7 @@ export async function namedImages(file: FileHandle, members: readonly TarMember[
   };
   const json = async (path: string): Promise<unknown> => {
     const { offset, size } = blobAt(path);
-    if (size > largestJsonBytes) throw new Error(`${path} is too large`);
+    if (size > maxJsonBytes) throw new Error(`${path} is too large`);
     return JSON.parse((await readRange(file, offset, size)).toString());
   };
 
@@ -90,7 +92,7 @@ export async function namedImages(file: FileHandle, members: readonly TarMember[
     throw new Error("is not an image archive (it has neither manifest.json nor index.json)");
 
   const blobPath = (digest: string) => `blobs/${digest.replace(":", "/")}`;
-  const manifestsOf = async (path: string, above: readonly string[]): Promise<Named[]> => {
+  const manifestsOf = async (path: string, above: readonly string[]): Promise<TaggedDescriptor[]> => {
     const { manifests } = (await json(path)) as { manifests: readonly OciDescriptor[] };
     const nested = await Promise.all(
       manifests.map((m) => {
@@ -120,4 +122,4 @@ export async function namedImages(file: FileHandle, members: readonly TarMember[
 }
 
 /** A manifest in an index, with its tags from the index. */
-type Named = OciDescriptor & { readonly tags: readonly string[] };
+type TaggedDescriptor = OciDescriptor & { readonly tags: readonly string[] };

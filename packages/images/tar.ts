@@ -53,7 +53,7 @@ export async function readTarHeaders(file: FileHandle): Promise<TarHeader[]> {
   for (let at = 0; at + blockBytes <= end; ) {
     const header = await readRange(file, at, blockBytes);
     if (header.every((byte) => byte === 0)) return headers;
-    if (!checksumFits(header)) throw new Error(`no tar header at byte ${at}`);
+    if (!hasValidChecksum(header)) throw new Error(`no tar header at byte ${at}`);
     const size = next.size === undefined ? numberAt(header, 124, 12) : Number(next.size);
     // A negative size would lead back to a header that was read before.
     if (!Number.isSafeInteger(size) || size < 0)
@@ -90,9 +90,9 @@ export async function readTarHeaders(file: FileHandle): Promise<TarHeader[]> {
  */
 export async function listTar(file: FileHandle): Promise<TarMember[]> {
   return (await readTarHeaders(file)).map(({ path: written, kind, link, offset, size }) => {
-    const path = plain(written);
-    if (kind === "hard link") return { path, offset, size, linksTo: plain(link) };
-    if (kind === "symbolic link") return { path, offset, size, linksTo: besides(path, link) };
+    const path = stripDotSlash(written);
+    if (kind === "hard link") return { path, offset, size, linksTo: stripDotSlash(link) };
+    if (kind === "symbolic link") return { path, offset, size, linksTo: resolveSymlink(path, link) };
     return { path, offset, size };
   });
 }
@@ -114,7 +114,7 @@ function numberAt(header: Buffer, offset: number, length: number): number {
   return Number.parseInt(textAt(header, offset, length).trim() || "0", 8);
 }
 
-function checksumFits(header: Buffer): boolean {
+function hasValidChecksum(header: Buffer): boolean {
   const sum = header.reduce((total, byte, at) => total + (at >= 148 && at < 156 ? 32 : byte), 0);
   return sum === numberAt(header, 148, 8);
 }
@@ -149,12 +149,12 @@ function paxRecords(text: string): Record<string, string> {
   return records;
 }
 
-function plain(path: string): string {
+function stripDotSlash(path: string): string {
   return path.replace(/^(\.\/)+/, "");
 }
 
 /** Resolves the target of the symbolic link at `path` to a path in the archive. */
-function besides(path: string, target: string): string {
+function resolveSymlink(path: string, target: string): string {
   const parts = path.split("/").slice(0, -1);
   for (const part of target.split("/")) {
     if (part === "..") parts.pop();

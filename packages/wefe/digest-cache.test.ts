@@ -13,7 +13,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { beforeEach, expect, test, vi } from "vitest";
 import { sha256 } from "../../topology/sha256.js";
-import { DigestCache, type Hashed, nothingKnown } from "./digest-cache.js";
+import { DigestCache, type HashMode, noDigestCache } from "./digest-cache.js";
 
 let folder = "";
 let file = "";
@@ -35,15 +35,15 @@ function write(text: string): void {
 }
 
 /** Returns a file's checksum from a separate run, and the number of times the file was read. */
-async function ask(path = file, { what = "file" as Hashed, now = later } = {}) {
+async function readDigest(path = file, { what = "file" as HashMode, now = later } = {}) {
   const hash = vi.fn(async () => [sha256(readFileSync(path, "utf8"))]);
-  const [digest] = await DigestCache.during(cacheFile(), (known) => known.of(path, what, hash), now);
+  const [digest] = await DigestCache.withCache(cacheFile(), (known) => known.of(path, what, hash), now);
   return { digest, reads: hash.mock.calls.length };
 }
 
 test("a file that was read before is not read again", async () => {
-  expect(await ask()).toEqual({ digest: sha256("one"), reads: 1 });
-  expect(await ask()).toEqual({ digest: sha256("one"), reads: 0 });
+  expect(await readDigest()).toEqual({ digest: sha256("one"), reads: 1 });
+  expect(await readDigest()).toEqual({ digest: sha256("one"), reads: 0 });
 });
 
 test.each([
@@ -58,30 +58,30 @@ test.each([
     },
   },
 ])("a changed file is read again: $how", async ({ change }) => {
-  await ask();
+  await readDigest();
   change();
-  expect(await ask()).toEqual({ digest: sha256(readFileSync(file, "utf8")), reads: 1 });
+  expect(await readDigest()).toEqual({ digest: sha256(readFileSync(file, "utf8")), reads: 1 });
 });
 
 test("a symlink shares its target's cache entry, and is read again when retargeted", async () => {
-  await ask();
+  await readDigest();
   symlinkSync(file, at("link"));
-  expect(await ask(at("link"))).toEqual({ digest: sha256("one"), reads: 0 });
+  expect(await readDigest(at("link"))).toEqual({ digest: sha256("one"), reads: 0 });
   writeFileSync(at("elsewhere"), "two");
   symlinkSync(at("elsewhere"), at("link2"));
   renameSync(at("link2"), at("link"));
-  expect(await ask(at("link"))).toEqual({ digest: sha256("two"), reads: 1 });
+  expect(await readDigest(at("link"))).toEqual({ digest: sha256("two"), reads: 1 });
 });
 
 test("file and tar checksums are cached separately", async () => {
-  await ask();
-  expect((await ask(file, { what: "tar" })).reads).toBe(1);
+  await readDigest();
+  expect((await readDigest(file, { what: "tar" })).reads).toBe(1);
 });
 
 test("a recently changed file is not cached, because another change could go undetected", async () => {
-  await ask(file, { now: Date.now });
+  await readDigest(file, { now: Date.now });
   expect(existsSync(cacheFile())).toBe(false);
-  expect((await ask()).reads).toBe(1);
+  expect((await readDigest()).reads).toBe(1);
 });
 
 test("a file that changes while it is read is not cached", async () => {
@@ -89,8 +89,8 @@ test("a file that changes while it is read is not cached", async () => {
     writeFileSync(file, "meanwhile");
     return [sha256("neither")];
   };
-  await DigestCache.during(cacheFile(), (known) => known.of(file, "file", hash), later);
-  expect(await ask()).toEqual({ digest: sha256("meanwhile"), reads: 1 });
+  await DigestCache.withCache(cacheFile(), (known) => known.of(file, "file", hash), later);
+  expect(await readDigest()).toEqual({ digest: sha256("meanwhile"), reads: 1 });
 });
 
 test.each([
@@ -100,37 +100,37 @@ test.each([
 ])("a cache with $broken is ignored and rebuilt", async ({ text }) => {
   mkdirSync(at(".cache"));
   writeFileSync(cacheFile(), text);
-  expect((await ask()).reads).toBe(1);
-  expect((await ask()).reads).toBe(0);
+  expect((await readDigest()).reads).toBe(1);
+  expect((await readDigest()).reads).toBe(0);
 });
 
 test("an unreadable and unwritable cache causes no error", async () => {
   mkdirSync(cacheFile(), { recursive: true });
-  expect(await ask()).toEqual({ digest: sha256("one"), reads: 1 });
-  expect(await ask()).toEqual({ digest: sha256("one"), reads: 1 });
+  expect(await readDigest()).toEqual({ digest: sha256("one"), reads: 1 });
+  expect(await readDigest()).toEqual({ digest: sha256("one"), reads: 1 });
 });
 
 test("concurrent runs preserve each other's entries", async () => {
   writeFileSync(at("second"), "two");
-  await DigestCache.during(
+  await DigestCache.withCache(
     cacheFile(),
     async (known) => {
       await known.of(at("second"), "file", async () => [sha256("two")]);
-      await ask();
+      await readDigest();
     },
     later,
   );
-  expect([(await ask()).reads, (await ask(at("second"))).reads]).toEqual([0, 0]);
+  expect([(await readDigest()).reads, (await readDigest(at("second"))).reads]).toEqual([0, 0]);
 });
 
 test("the entry of a deleted file is removed", async () => {
-  await ask();
+  await readDigest();
   rmSync(file);
   writeFileSync(at("second"), "two");
-  await ask(at("second"));
+  await readDigest(at("second"));
   expect(readFileSync(cacheFile(), "utf8")).not.toContain("package.tar");
 });
 
 test("without a cache every file is read", async () => {
-  expect(await nothingKnown.of(file, "file", async () => ["x"])).toEqual(["x"]);
+  expect(await noDigestCache.of(file, "file", async () => ["x"])).toEqual(["x"]);
 });

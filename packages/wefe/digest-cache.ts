@@ -6,16 +6,16 @@ import { z } from "zod";
 export const digestCacheFile = join(".cache", "digests.json");
 
 /** `file`: the content is hashed. `tar`: the content, then the content of each member. */
-export type Hashed = "file" | "tar";
+export type HashMode = "file" | "tar";
 
 /** A source of file checksums that may be cached. */
-export interface KnownDigests {
+export interface DigestSource {
   /** Returns the current hexadecimal checksums of a file: from the cache, otherwise from `hash`. */
-  of(path: string, what: Hashed, hash: () => Promise<readonly string[]>): Promise<readonly string[]>;
+  of(path: string, what: HashMode, hash: () => Promise<readonly string[]>): Promise<readonly string[]>;
 }
 
 /** A disabled cache: every file is read. */
-export const nothingKnown: KnownDigests = { of: (_path, _what, hash) => hash() };
+export const noDigestCache: DigestSource = { of: (_path, _what, hash) => hash() };
 
 /** A cached file. Size and times show whether it was changed or replaced since it was read. */
 const entry = z.strictObject({
@@ -36,14 +36,14 @@ const content = z.strictObject({ version: z.literal(1), files: z.record(z.string
  * Minimum age of a file for caching. A newer file could change again within one file system timestamp tick.
  * 2 s is the coarsest resolution (FAT).
  */
-const settledMs = 2000;
+const minFileAgeMs = 2000;
 
 /**
  * On-disk cache of file checksums. Packages are gigabytes in size, and every preview needs their checksums.
  * A changed or replaced file is read again. Losing the cache only costs time: an unreadable cache counts as empty,
  * and write errors are ignored.
  */
-export class DigestCache implements KnownDigests {
+export class DigestCache implements DigestSource {
   readonly #file: string;
   readonly #now: () => number;
   readonly #entries: Readonly<Record<string, Entry>>;
@@ -59,12 +59,12 @@ export class DigestCache implements KnownDigests {
    * Loads the cache from a file, runs `work`, and writes back the new entries.
    * @param now the time in ms since 1970
    */
-  static async during<T>(
+  static async withCache<T>(
     file: string,
-    work: (known: KnownDigests) => Promise<T>,
+    work: (known: DigestSource) => Promise<T>,
     now: () => number = Date.now,
   ): Promise<T> {
-    const cache = new DigestCache(file, await entriesIn(file), now);
+    const cache = new DigestCache(file, await readEntries(file), now);
     try {
       return await work(cache);
     } finally {
@@ -72,15 +72,16 @@ export class DigestCache implements KnownDigests {
     }
   }
 
-  async of(path: string, what: Hashed, hash: () => Promise<readonly string[]>): Promise<readonly string[]> {
+  async of(path: string, what: HashMode, hash: () => Promise<readonly string[]>): Promise<readonly string[]> {
     const key = `${what} ${await realpath(path)}`;
-    const before = await stateOf(path);
+    const before = await readFileState(path);
     const known = this.#read[key] ?? this.#entries[key];
-    if (known && same(known, before)) return known.digests;
+    if (known && sameFileState(known, before)) return known.digests;
     const begunMs = this.#now();
     const digests = await hash();
-    const settled = begunMs - Number(BigInt(before.ctimeNs) / 1_000_000n) > settledMs;
-    if (settled && same(before, await stateOf(path))) this.#read[key] = { ...before, digests: [...digests] };
+    const settled = begunMs - Number(BigInt(before.ctimeNs) / 1_000_000n) > minFileAgeMs;
+    if (settled && sameFileState(before, await readFileState(path)))
+      this.#read[key] = { ...before, digests: [...digests] };
     return digests;
   }
 
@@ -88,7 +89,7 @@ export class DigestCache implements KnownDigests {
     if (Object.keys(this.#read).length === 0) return;
     try {
       // Another run may have written the file meanwhile.
-      const files = await onlyThere({ ...(await entriesIn(this.#file)), ...this.#read });
+      const files = await dropDeletedFiles({ ...(await readEntries(this.#file)), ...this.#read });
       await mkdir(dirname(this.#file), { recursive: true });
       const partial = `${this.#file}.${process.pid}.partial`;
       await writeFile(partial, JSON.stringify({ version: 1, files } satisfies z.infer<typeof content>));
@@ -100,7 +101,7 @@ export class DigestCache implements KnownDigests {
 }
 
 /** Returns the entries whose files still exist. */
-async function onlyThere(entries: Readonly<Record<string, Entry>>): Promise<Record<string, Entry>> {
+async function dropDeletedFiles(entries: Readonly<Record<string, Entry>>): Promise<Record<string, Entry>> {
   const there = await Promise.all(
     Object.entries(entries).map(async (one) => {
       const path = one[0].slice(one[0].indexOf(" ") + 1);
@@ -115,7 +116,7 @@ async function onlyThere(entries: Readonly<Record<string, Entry>>): Promise<Reco
   return Object.fromEntries(there.flat());
 }
 
-async function entriesIn(file: string): Promise<Record<string, Entry>> {
+async function readEntries(file: string): Promise<Record<string, Entry>> {
   try {
     return content.parse(JSON.parse(await readFile(file, "utf8"))).files;
   } catch {
@@ -123,11 +124,11 @@ async function entriesIn(file: string): Promise<Record<string, Entry>> {
   }
 }
 
-async function stateOf(path: string): Promise<Omit<Entry, "digests">> {
+async function readFileState(path: string): Promise<Omit<Entry, "digests">> {
   const { size, mtimeNs, ctimeNs, ino } = await stat(path, { bigint: true });
   return { size: `${size}`, mtimeNs: `${mtimeNs}`, ctimeNs: `${ctimeNs}`, inode: `${ino}` };
 }
 
-function same(one: Omit<Entry, "digests">, other: Omit<Entry, "digests">): boolean {
+function sameFileState(one: Omit<Entry, "digests">, other: Omit<Entry, "digests">): boolean {
   return (["size", "mtimeNs", "ctimeNs", "inode"] as const).every((key) => one[key] === other[key]);
 }

@@ -2,7 +2,7 @@ import type { Finding } from "../../config/findings.js";
 import type { TaggedImage } from "../../topology/images/archive-image.js";
 import { packageFinding } from "../../topology/wefe/package/findings.js";
 import { ArchiveError, readImages } from "../images/archive.js";
-import type { KnownDigests } from "./digest-cache.js";
+import type { DigestSource } from "./digest-cache.js";
 import { fileDigest } from "./read-package.js";
 
 /** A vendor's image archive, read from the local machine. */
@@ -22,7 +22,7 @@ export interface ReadArchive {
 export async function readVendorArchive(
   path: string,
   file: string,
-  known: KnownDigests,
+  known: DigestSource,
 ): Promise<{
   readonly archive?: ReadArchive;
   readonly sha256?: string;

@@ -3,10 +3,10 @@ import type { Finding } from "../../config/findings.js";
 import type { WefeSettings } from "../../config/wefe/schema.js";
 import type { PackageDepth } from "../../topology/context.js";
 import type { VendorArchive } from "../../topology/images/vendor-archive.js";
-import { wrongArchive } from "../../topology/wefe/package/images.js";
+import { archiveArchitectureFindings } from "../../topology/wefe/package/images.js";
 import { pinFindings } from "../../topology/wefe/package/pin.js";
 import { type PackageLoad, type StackWithWefe, vendorPackageOf } from "../../topology/wefe/vendor-package.js";
-import { DigestCache, digestCacheFile, type KnownDigests } from "./digest-cache.js";
+import { DigestCache, type DigestSource, digestCacheFile } from "./digest-cache.js";
 import { readVendorArchive } from "./load-archive.js";
 import { readPackage } from "./read-package.js";
 import { readPins } from "./read-pins.js";
@@ -21,7 +21,7 @@ export function loadVendorPackage(
   directory: string,
   depth: PackageDepth,
 ): Promise<PackageLoad> {
-  return DigestCache.during(join(directory, digestCacheFile), (known) =>
+  return DigestCache.withCache(join(directory, digestCacheFile), (known) =>
     load(stack, directory, depth, known),
   );
 }
@@ -30,7 +30,7 @@ async function load(
   stack: StackWithWefe,
   directory: string,
   depth: PackageDepth,
-  known: KnownDigests,
+  known: DigestSource,
 ): Promise<PackageLoad> {
   const { path, images: listed } = stack.wefe.package;
   const pins = await readPins(stack.wefe.package, directory, depth);
@@ -42,16 +42,16 @@ async function load(
   return vendorPackageOf(stack, { kind: files.kind, files, pins, ...(images ? { images } : {}) });
 }
 
-interface ArchivePlace {
+interface ArchiveOptions {
   /** Checksums by path. A missing one was already reported. */
   readonly pins: ReadonlyMap<string, string>;
   readonly directory: string;
-  readonly known: KnownDigests;
+  readonly known: DigestSource;
 }
 
 async function loadArchives(
   images: WefeSettings["package"]["images"],
-  { pins, directory, known }: ArchivePlace,
+  { pins, directory, known }: ArchiveOptions,
 ) {
   const listed = [
     ...images.amd64.map((one) => ({ ...one, arch: "amd64" as const })),
@@ -66,7 +66,7 @@ async function loadArchives(
       findings.push(...pinFindings({ path, kind: "tar", expected: pins.get(path), found: sha256 }));
     if (archive === undefined) continue;
     const listedFor: VendorArchive = { path, arch, images: archive.images };
-    findings.push(...wrongArchive(listedFor));
+    findings.push(...archiveArchitectureFindings(listedFor));
     archives.push(listedFor);
   }
   return { archives, findings };

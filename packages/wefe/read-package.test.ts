@@ -157,8 +157,8 @@ test("a file deleted during reading is not reported as a missing package", async
   const path = at("vanishing");
   await mkdir(path);
   await writeFile(join(path, "a"), "");
-  const gone = Object.assign(new Error("ENOENT: no such file"), { code: "ENOENT" });
-  const known = { of: () => Promise.reject(gone) };
+  const removed = Object.assign(new Error("ENOENT: no such file"), { code: "ENOENT" });
+  const known = { of: () => Promise.reject(removed) };
   expect(await readPackage(path, known)).toMatchObject({
     ok: false,
     findings: [{ message: "the package cannot be read" }],

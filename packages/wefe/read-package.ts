@@ -7,13 +7,13 @@ import type { Finding } from "../../config/findings.js";
 import {
   entryAt,
   type FoundEntry,
-  judgeEntries,
   listingDigest,
+  validateEntries,
 } from "../../topology/wefe/package/entries.js";
 import { packageFinding } from "../../topology/wefe/package/findings.js";
 import type { PackageEntry, PackageFiles } from "../../topology/wefe/package/types.js";
 import { readTarHeaders, type TarHeader } from "../images/tar.js";
-import { type KnownDigests, nothingKnown } from "./digest-cache.js";
+import { type DigestSource, noDigestCache } from "./digest-cache.js";
 
 /** A local package: its file list, and file contents as streams. */
 export interface ReadPackage extends PackageFiles {
@@ -28,13 +28,13 @@ export type PackageReading =
   | { readonly ok: false; readonly findings: readonly Finding[] };
 
 /** Maximum size of a configuration file. */
-const largestTextBytes = 4 * 1024 ** 2;
+const maxTextBytes = 4 * 1024 ** 2;
 
 /** Size of the read buffer. */
-const pieceBytes = 1024 ** 2;
+const chunkBytes = 1024 ** 2;
 
 /** The local location of a file's content. */
-interface Stored {
+interface ContentLocation {
   readonly file: string;
   readonly offset: number;
   readonly size: number;
@@ -44,7 +44,10 @@ interface Stored {
  * Lists a directory or a tar, with the checksum of every file. Contents are streamed.
  * @param known cached checksums
  */
-export async function readPackage(path: string, known: KnownDigests = nothingKnown): Promise<PackageReading> {
+export async function readPackage(
+  path: string,
+  known: DigestSource = noDigestCache,
+): Promise<PackageReading> {
   try {
     const found = await stat(path).catch((error: unknown) => {
       if (isMissing(error)) return undefined;
@@ -57,7 +60,7 @@ export async function readPackage(path: string, known: KnownDigests = nothingKno
   }
 }
 
-async function readTar(path: string, known: KnownDigests): Promise<PackageReading> {
+async function readTar(path: string, known: DigestSource): Promise<PackageReading> {
   const file = await open(path, "r");
   let headers: readonly TarHeader[];
   try {
@@ -70,15 +73,16 @@ async function readTar(path: string, known: KnownDigests): Promise<PackageReadin
     await file.close();
   }
   const [digest = "", ...members] = await known.of(path, "tar", () => hashTar(path, headers));
-  const byPath = new Map(headers.map((header, at) => [normal(header.path), at]));
-  const stored = new Map<string, Stored>();
+  const byPath = new Map(headers.map((header, at) => [normalizePath(header.path), at]));
+  const stored = new Map<string, ContentLocation>();
   const found = headers.map((header, at): FoundEntry => {
     // A hard link is treated as the file whose content it shares.
-    const first = header.kind === "hard link" ? byPath.get(normal(header.link)) : at;
+    const first = header.kind === "hard link" ? byPath.get(normalizePath(header.link)) : at;
     const content = first === undefined ? undefined : headers[first];
     const kind = kindOf(header, content);
     const size = kind === "file" ? (content?.size ?? 0) : 0;
-    if (kind === "file") stored.set(normal(header.path), { file: path, offset: content?.offset ?? 0, size });
+    if (kind === "file")
+      stored.set(normalizePath(header.path), { file: path, offset: content?.offset ?? 0, size });
     return {
       path: header.path,
       kind,
@@ -88,7 +92,7 @@ async function readTar(path: string, known: KnownDigests): Promise<PackageReadin
       target: header.link,
     };
   });
-  return judged(found, stored, "tar", () => digest);
+  return toPackageReading(found, stored, "tar", () => digest);
 }
 
 function kindOf({ kind }: TarHeader, content: TarHeader | undefined): FoundEntry["kind"] {
@@ -107,7 +111,7 @@ async function hashTar(path: string, headers: readonly TarHeader[]): Promise<str
     members.push(current.digest("hex"));
     current = createHash("sha256");
   };
-  for await (const piece of createReadStream(path, { highWaterMark: pieceBytes }) as AsyncIterable<Buffer>) {
+  for await (const piece of createReadStream(path, { highWaterMark: chunkBytes }) as AsyncIterable<Buffer>) {
     whole.update(piece);
     for (;;) {
       const member = headers[members.length];
@@ -124,9 +128,9 @@ async function hashTar(path: string, headers: readonly TarHeader[]): Promise<str
   return [whole.digest("hex"), ...members];
 }
 
-async function readDirectory(path: string, known: KnownDigests): Promise<PackageReading> {
+async function readDirectory(path: string, known: DigestSource): Promise<PackageReading> {
   const found: FoundEntry[] = [];
-  const stored = new Map<string, Stored>();
+  const stored = new Map<string, ContentLocation>();
   const walk = async (folder: string): Promise<void> => {
     for (const name of (await readdir(join(path, folder))).sort()) {
       const at = folder === "" ? name : `${folder}/${name}`;
@@ -151,7 +155,7 @@ async function readDirectory(path: string, known: KnownDigests): Promise<Package
     }
   };
   await walk("");
-  return judged(found, stored, "directory", listingDigest);
+  return toPackageReading(found, stored, "directory", listingDigest);
 }
 
 function statKind(s: Awaited<ReturnType<typeof lstat>>): FoundEntry["kind"] {
@@ -163,24 +167,24 @@ function statKind(s: Awaited<ReturnType<typeof lstat>>): FoundEntry["kind"] {
 }
 
 /** Returns the hexadecimal checksum of a file. Streams the file unless its checksum is cached. */
-export async function fileDigest(path: string, known: KnownDigests = nothingKnown): Promise<string> {
+export async function fileDigest(path: string, known: DigestSource = noDigestCache): Promise<string> {
   const [digest = ""] = await known.of(path, "file", async () => {
     const hash = createHash("sha256");
-    for await (const piece of createReadStream(path, { highWaterMark: pieceBytes })) hash.update(piece);
+    for await (const piece of createReadStream(path, { highWaterMark: chunkBytes })) hash.update(piece);
     return [hash.digest("hex")];
   });
   return digest;
 }
 
-function judged(
+function toPackageReading(
   given: readonly FoundEntry[],
-  stored: ReadonlyMap<string, Stored>,
+  stored: ReadonlyMap<string, ContentLocation>,
   kind: ReadPackage["kind"],
   digestOf: (found: readonly PackageEntry[]) => string,
 ): PackageReading {
-  const { root, entries, found, findings } = judgeEntries(given);
+  const { root, entries, found, findings } = validateEntries(given);
   if (findings.length > 0) return { ok: false, findings };
-  const at = (path: string): Stored | undefined => {
+  const at = (path: string): ContentLocation | undefined => {
     const entry = entryAt({ entries }, path);
     return entry?.kind === "file" ? stored.get(posix.join(root, entry.path)) : undefined;
   };
@@ -192,7 +196,7 @@ function judged(
       digest: digestOf(found),
       text(path) {
         const part = at(path);
-        if (!part || part.size > largestTextBytes) return undefined;
+        if (!part || part.size > maxTextBytes) return undefined;
         return readPart(part).toString("utf8");
       },
       content(path) {
@@ -205,7 +209,7 @@ function judged(
   };
 }
 
-function readPart({ file, offset, size }: Stored): Buffer {
+function readPart({ file, offset, size }: ContentLocation): Buffer {
   const bytes = Buffer.alloc(size);
   const handle = openSync(file, "r");
   try {
@@ -221,7 +225,7 @@ function readPart({ file, offset, size }: Stored): Buffer {
   }
 }
 
-const normal = (path: string) => posix.normalize(path).replace(/\/$/, "");
+const normalizePath = (path: string) => posix.normalize(path).replace(/\/$/, "");
 
 function isMissing(error: unknown): boolean {
   return error instanceof Error && "code" in error && error.code === "ENOENT";

@@ -20,10 +20,10 @@ export async function readPins(
   depth: PackageDepth,
 ): Promise<Pins> {
   const { checksums: file } = settings;
-  const asked = depth === "package" ? { ...settings, images: { amd64: [], arm64: [] } } : settings;
-  if (file === undefined) return pinsOf(asked, directory, { lines: [], unreadable: [] });
+  const requested = depth === "package" ? { ...settings, images: { amd64: [], arm64: [] } } : settings;
+  if (file === undefined) return pinsOf(requested, directory, { lines: [], unreadable: [] });
   try {
-    return pinsOf(asked, directory, parseChecksums(await readFile(join(directory, file), "utf8")));
+    return pinsOf(requested, directory, parseChecksums(await readFile(join(directory, file), "utf8")));
   } catch (error) {
     const found = error instanceof Error ? error.message : String(error);
     return {

@@ -1,4 +1,4 @@
-import type { PackageReader } from "../kind.js";
+import type { PackageReader } from "../reader.js";
 import { loadVendorPackage } from "./load-package.js";
 
 /** Reads WeFe's package. */

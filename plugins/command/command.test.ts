@@ -5,7 +5,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { SshPool } from "../../hosts/ssh/pool.js";
 import { startAgent, startServer, type TestAgent, type TestServer } from "../../hosts/ssh/test-server.js";
-import { type EngineSide, engineSide } from "../rpc/harness.js";
+import { type EngineClient, serveAndConnect } from "../rpc/harness.js";
 import {
   archiveSignature,
   assetSignature,
@@ -26,7 +26,7 @@ let agent: TestAgent;
 let server: TestServer;
 let pool: SshPool;
 let pkg: ReturnType<typeof commandPackage>;
-let engine: EngineSide;
+let engine: EngineClient;
 let connection: Props;
 beforeAll(async () => {
   work = mkdtempSync(join(tmpdir(), "consortium-command-"));
@@ -34,7 +34,7 @@ beforeAll(async () => {
   server = await startServer({ authorized: agent.publicKey });
   pool = new SshPool();
   pkg = commandPackage("1.2.1", pool);
-  engine = await engineSide(pkg);
+  engine = await serveAndConnect(pkg);
   const { host, port, user, hostKey } = server.target;
   connection = { host, port, user, hostKey, agentSocketPath: agent.socket };
 });
@@ -128,7 +128,7 @@ describe("local.Command", () => {
   });
 
   test("cancellation terminates the command and its children", async () => {
-    const other = await engineSide(pkg);
+    const other = await serveAndConnect(pkg);
     const file = join(work, "started");
     const running = other.create(local, { create: `touch ${file}; sleep 63 & wait` });
     const failed = expect(running).rejects.toEqual({ message: "the command was cancelled" });
@@ -219,8 +219,8 @@ describe("remote.Command", () => {
   });
 
   test("an unreachable server fails after `dialErrorLimit` attempts", async () => {
-    const gone = { ...connection, port: 1, dialErrorLimit: 2 };
-    await expect(engine.create(remote, { connection: gone, create: "true" })).rejects.toMatchObject({
+    const removed = { ...connection, port: 1, dialErrorLimit: 2 };
+    await expect(engine.create(remote, { connection: removed, create: "true" })).rejects.toMatchObject({
       message: expect.stringMatching(/127\.0\.0\.1:1: cannot be reached \(ECONNREFUSED\).*\(tried 2 times\)/),
     });
   });

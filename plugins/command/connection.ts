@@ -1,15 +1,15 @@
 import { parseHostKey } from "../../hosts/ssh/host-key.js";
-import type { Link } from "../../hosts/ssh/link.js";
-import type { LinkOptions, SshPool } from "../../hosts/ssh/pool.js";
+import type { ConnectionOptions, SshPool } from "../../hosts/ssh/pool.js";
 import type { SshCredentials, SshTarget } from "../../hosts/ssh/target.js";
+import type { Connection } from "../../hosts/ssh/types.js";
 import type { Fields } from "../rpc/fields.js";
-import type { Refusal } from "../rpc/kind.js";
+import type { InputFailure } from "../rpc/kind.js";
 
 /** Returns the pooled SSH connection for a `connection` input. */
-export function linkOf(pool: SshPool, connection: Fields): Link {
+export function getPooledConnection(pool: SshPool, connection: Fields): Connection {
   const proxy = connection.object("proxy");
   const jumpLogin = proxy === undefined ? undefined : credentials(proxy);
-  const options: LinkOptions = {
+  const options: ConnectionOptions = {
     attempts: connection.number("dialErrorLimit") ?? 10,
     perDialSeconds: connection.number("perDialTimeout") ?? 15,
     deadlineSeconds: Number.POSITIVE_INFINITY,
@@ -23,7 +23,7 @@ export function linkOf(pool: SshPool, connection: Fields): Link {
 }
 
 /** Validates a `connection` input. Every server needs a pinned host key. */
-export function checkConnection(connection: Fields | undefined): Refusal[] {
+export function checkConnection(connection: Fields | undefined): InputFailure[] {
   if (connection === undefined) return [];
   const proxy = connection.object("proxy");
   return [
@@ -32,7 +32,7 @@ export function checkConnection(connection: Fields | undefined): Refusal[] {
   ];
 }
 
-function checkKey(connection: Fields, at: string): Refusal[] {
+function checkKey(connection: Fields, at: string): InputFailure[] {
   const property = `${at}.hostKey`;
   const key = connection.text("hostKey");
   if (key === undefined)
@@ -52,10 +52,10 @@ function checkKey(connection: Fields, at: string): Refusal[] {
 
 function target(connection: Fields): SshTarget {
   return {
-    host: connection.need("host"),
+    host: connection.requiredText("host"),
     port: connection.number("port") ?? 22,
     user: connection.text("user") ?? "root",
-    hostKey: connection.need("hostKey"),
+    hostKey: connection.requiredText("hostKey"),
   };
 }
 

@@ -3,13 +3,13 @@ import { basename, dirname, join, relative } from "node:path";
 import { Readable } from "node:stream";
 import { pack } from "tar-stream";
 import { limits } from "../../hosts/limits.js";
-import type { Link } from "../../hosts/ssh/link.js";
 import type { SshPool } from "../../hosts/ssh/pool.js";
 import { quote } from "../../hosts/ssh/quote.js";
+import type { Connection } from "../../hosts/ssh/types.js";
 import { Fields } from "../rpc/fields.js";
 import type { Kind, Operation } from "../rpc/kind.js";
 import { archiveSignature, assetSignature, isObject, signatureKey } from "../rpc/values.js";
-import { checkConnection, linkOf } from "./connection.js";
+import { checkConnection, getPooledConnection } from "./connection.js";
 
 /** Implements command.remote.CopyToRemote for files, directories and text assets. Never deletes remote files. */
 export function copyKind(pool: SshPool): Kind {
@@ -39,18 +39,19 @@ function sourceKey(inputs: Fields): string {
 }
 
 async function copy(pool: SshPool, operation: Operation, inputs: Fields): Promise<void> {
-  const link = linkOf(pool, inputs.object("connection") ?? new Fields({}));
+  const connection = getPooledConnection(pool, inputs.object("connection") ?? new Fields({}));
   const source = inputs.raw("source");
-  const remotePath = inputs.need("remotePath");
+  const remotePath = inputs.requiredText("remotePath");
   if (!isObject(source)) throw new Error("source must be an asset or an archive");
   const fields = new Fields(source);
   const path = fields.text("path");
   if (source[signatureKey] === assetSignature) {
     const content = fields.has("text") ? Readable.from([Buffer.from(fields.text("text") ?? "")]) : undefined;
     const stream = content ?? (path === undefined ? undefined : createReadStream(path));
-    if (stream === undefined) throw new Error("remote assets (URI) are not supported by the fallback provider");
+    if (stream === undefined)
+      throw new Error("remote assets (URI) are not supported by the fallback provider");
     await put(
-      link,
+      connection,
       operation,
       stream,
       `mkdir -p ${quote(dirname(remotePath))} && cat > ${quote(remotePath)}`,
@@ -63,7 +64,7 @@ async function copy(pool: SshPool, operation: Operation, inputs: Fields): Promis
   ) {
     const target = path.endsWith("/") ? remotePath : join(remotePath, basename(path));
     await put(
-      link,
+      connection,
       operation,
       directoryTar(path),
       `mkdir -p ${quote(target)} && tar -xof - -C ${quote(target)}`,
@@ -74,13 +75,13 @@ async function copy(pool: SshPool, operation: Operation, inputs: Fields): Promis
 }
 
 async function put(
-  link: Link,
+  connection: Connection,
   operation: Operation,
   stdin: Readable,
   command: string,
   path: string,
 ): Promise<void> {
-  const { code, stderr } = await link.exec(command, {
+  const { code, stderr } = await connection.exec(command, {
     stdin,
     signal: operation.signal,
     timeoutSeconds: limits.transferSeconds,

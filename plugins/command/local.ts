@@ -1,7 +1,7 @@
 import { spawn } from "node:child_process";
 import { constants } from "node:os";
 import type { Kind } from "../rpc/kind.js";
-import { commandKind, type Ended, type Run } from "./run.js";
+import { type CommandOutcome, commandKind, type Run } from "./run.js";
 
 /** Time between TERM and KILL for a cancelled command. */
 const graceMs = 5000;
@@ -30,7 +30,7 @@ export function localKind(environment: () => Promise<Readonly<Record<string, str
   };
 }
 
-function runLocally(run: Run, environment: Readonly<Record<string, string>>): Promise<Ended> {
+function runLocally(run: Run, environment: Readonly<Record<string, string>>): Promise<CommandOutcome> {
   const { inputs, operation } = run;
   const [program = "/bin/sh", ...words] = inputs.texts("interpreter") ?? ["/bin/sh", "-c"];
   const directory = inputs.text("dir");

@@ -1,12 +1,12 @@
 import { limits } from "../../hosts/limits.js";
-import type { Link } from "../../hosts/ssh/link.js";
 import { CollectedOutput } from "../../hosts/ssh/output.js";
 import type { SshPool } from "../../hosts/ssh/pool.js";
 import { describeTarget } from "../../hosts/ssh/target.js";
+import type { Connection } from "../../hosts/ssh/types.js";
 import { Fields } from "../rpc/fields.js";
 import type { Kind } from "../rpc/kind.js";
-import { checkConnection, linkOf } from "./connection.js";
-import { commandKind, type Ended, type Run } from "./run.js";
+import { checkConnection, getPooledConnection } from "./connection.js";
+import { type CommandOutcome, commandKind, type Run } from "./run.js";
 
 /** Implements command.remote.Command over the shared SSH connections. */
 export function remoteKind(pool: SshPool): Kind {
@@ -27,14 +27,14 @@ export function remoteKind(pool: SshPool): Kind {
   };
 }
 
-async function runRemotely(pool: SshPool, run: Run): Promise<Ended> {
+async function runRemotely(pool: SshPool, run: Run): Promise<CommandOutcome> {
   const connection = run.inputs.object("connection") ?? new Fields({});
-  const link = linkOf(pool, connection);
+  const conn = getPooledConnection(pool, connection);
   const environment = run.inputs.textMap("environment") ?? {};
-  await checkEnvironment(link, server(connection), environment);
+  await checkEnvironment(conn, server(connection), environment);
   const stdin = run.inputs.text("stdin");
   const collected = new CollectedOutput(server(connection));
-  const { code } = await link.exec(run.command, {
+  const { code } = await conn.exec(run.command, {
     env: { ...run.previous, ...environment },
     signal: run.operation.signal,
     timeoutSeconds: limits.installSeconds,
@@ -55,14 +55,14 @@ async function runRemotely(pool: SshPool, run: Run): Promise<Ended> {
 
 /** Fails, like the official provider, if sshd silently dropped variables that its AcceptEnv does not list. */
 async function checkEnvironment(
-  link: Link,
+  connection: Connection,
   at: string,
   environment: Readonly<Record<string, string>>,
 ): Promise<void> {
   const names = Object.keys(environment);
   if (names.length === 0) return;
   const probe = names.map((name) => `[ "\${${name}+x}" ] || echo ${name}`).join("; ");
-  const { stdout } = await link.exec(probe, { env: environment });
+  const { stdout } = await connection.exec(probe, { env: environment });
   const missing = stdout.split("\n").filter((line) => line !== "");
   if (missing.length > 0)
     throw new Error(

@@ -4,7 +4,7 @@ import type { Kind, Operation, Recorded } from "../rpc/kind.js";
 import type { Props } from "../rpc/values.js";
 
 /** The exit status and output of a command. */
-export interface Ended {
+export interface CommandOutcome {
   readonly code: number;
   readonly stdout: string;
   readonly stderr: string;
@@ -23,7 +23,7 @@ export interface Run {
 }
 
 /** Runs a command to completion. Throws if it cannot be started. */
-export type Runner = (run: Run) => Promise<Ended>;
+export type Runner = (run: Run) => Promise<CommandOutcome>;
 
 /** Lines of output that an error quotes. */
 const quotedLines = 20;
@@ -69,7 +69,7 @@ async function execute(
   });
   stdout.end();
   stderr.end();
-  if (ended.code !== 0) throw new Error(failed(command, ended));
+  if (ended.code !== 0) throw new Error(formatFailure(command, ended));
   return { stdout: ended.stdout.replace(/\n$/, ""), stderr: ended.stderr.replace(/\n$/, "") };
 }
 
@@ -82,7 +82,7 @@ function previousOutput(before: Props): Record<string, string> {
 }
 
 /** Formats the command's first line, exit status and last output lines. Never includes standard input. */
-function failed(command: string, { code, stdout, stderr }: Ended): string {
+function formatFailure(command: string, { code, stdout, stderr }: CommandOutcome): string {
   const first = command.trim().split("\n")[0] ?? "";
   const shown = first.length > 200 || first !== command.trim() ? `${first.slice(0, 200)} …` : first;
   const output = [...stdout.trimEnd().split("\n"), ...stderr.trimEnd().split("\n")].filter(

@@ -1,10 +1,10 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { createInterface } from "node:readline";
-import { connectEngine, type EngineSide } from "../rpc/harness.js";
+import { connectEngine, type EngineClient } from "../rpc/harness.js";
 
 /** A running plugin process. */
 export interface RunningPlugin {
-  readonly engine: EngineSide;
+  readonly engine: EngineClient;
   close(): void;
 }
 
@@ -30,12 +30,12 @@ export async function startPlugin(
 
 function firstLine(child: ChildProcess, program: string): Promise<string> {
   return new Promise((resolve, reject) => {
-    let said = "";
+    let output = "";
     child.stderr?.on("data", (chunk: Buffer) => {
-      said += chunk.toString();
+      output += chunk.toString();
     });
     child.once("error", reject);
-    child.once("close", (code) => reject(new Error(`${program} exited with ${code}: ${said}`)));
+    child.once("close", (code) => reject(new Error(`${program} exited with ${code}: ${output}`)));
     if (child.stdout) createInterface(child.stdout).once("line", resolve);
   });
 }

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { dockerHost, dockerSshOptions } from "../../components/server/connection.js";
-import { attempt } from "../../hosts/process.js";
+import { tryRun } from "../../hosts/process.js";
 import type { SshTarget } from "../../hosts/ssh/target.js";
 import { ensureAgent } from "../../lab/agent.js";
 import { docker } from "../../lab/docker.js";
@@ -12,7 +12,7 @@ import { ensureIdentity } from "../../lab/identity.js";
 import { type MachineServer, startMachineServer } from "../../test/e2e/support/sshd.js";
 import type { RunningPlugin } from "./binary.js";
 import { prefix } from "./docker-cases.js";
-import { kinds, pluginsOf, startPackage } from "./kinds.js";
+import { kinds, preparePlugins, startPackage } from "./kinds.js";
 
 const type = "docker:index/volume:Volume";
 const names = Array.from({ length: 40 }, (_, nth) => `${prefix}-burst-${nth}`);
@@ -36,7 +36,7 @@ describe("ssh with the Docker client's options", () => {
   const login = async (target: SshTarget) => {
     const { socket } = await ensureAgent();
     const to = ["-p", String(target.port), `${target.user}@${target.host}`];
-    return attempt(["ssh", ...dockerSshOptions(target), ...to, "true"], { env: { SSH_AUTH_SOCK: socket } });
+    return tryRun(["ssh", ...dockerSshOptions(target), ...to, "true"], { env: { SSH_AUTH_SOCK: socket } });
   };
 
   test("20 concurrent logins succeed and leave no open connection", async () => {
@@ -64,7 +64,7 @@ describe.each(kinds)("%s plugins", (kind) => {
   beforeAll(async () => {
     // Use OpenSSH's agent: the unit test agent is too slow for 40 concurrent logins.
     const { socket } = await ensureAgent();
-    plugin = await startPackage(await pluginsOf(kind, work), "docker", {
+    plugin = await startPackage(await preparePlugins(kind, work), "docker", {
       SSH_AUTH_SOCK: socket,
       TMPDIR: work,
     });
@@ -78,14 +78,14 @@ describe.each(kinds)("%s plugins", (kind) => {
 
   test("40 volumes are created, read and removed concurrently without a failed login", async () => {
     const { engine } = plugin;
-    const made = await Promise.all(
+    const created = await Promise.all(
       names.map(async (name) => ({ name, ...(await engine.create(type, inputs(name))) })),
     );
     const found = await Promise.all(
-      made.map(({ name, id, outputs }) => engine.read(type, id, inputs(name), outputs)),
+      created.map(({ name, id, outputs }) => engine.read(type, id, inputs(name), outputs)),
     );
     expect(found.filter((one) => one === undefined)).toEqual([]);
-    await Promise.all(made.map(({ name, id, outputs }) => engine.remove(type, id, inputs(name), outputs)));
+    await Promise.all(created.map(({ name, id, outputs }) => engine.remove(type, id, inputs(name), outputs)));
     expect(await docker(["volume", "ls", "--quiet", "--filter", `name=${prefix}-burst`])).toBe("");
   });
 });

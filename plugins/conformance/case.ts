@@ -17,23 +17,32 @@ export interface Case {
   /** Named shell commands that change the live resource. Each is followed by a refresh and a plan. */
   readonly meddling?: Readonly<Record<string, string>>;
   /** Expected results of `observe`. Unlisted keys default to `untroubled`. */
-  readonly expected?: Seen;
+  readonly expected?: ObservedResults;
   /** Results that differ for the fallback provider. */
-  readonly standIn?: { readonly seen: Seen; readonly why: string };
+  readonly standIn?: { readonly seen: ObservedResults; readonly why: string };
 }
 
 /**
  * Observed results. `check` and `create` are `good` or a failure. `again` is the plan of a second run, `refreshed` the
  * plan after a refresh, and other keys the plan after that change. A plan is `same`, `update a, b` or `replace a, b`.
  */
-export type Seen = Readonly<Record<string, string>>;
+export type ObservedResults = Readonly<Record<string, string>>;
 
 /** Results for a resource that is created and has no diff afterwards. */
-export const untroubled: Seen = { check: "good", create: "good", again: "same", refreshed: "same" };
+export const defaultResults: ObservedResults = {
+  check: "good",
+  create: "good",
+  again: "same",
+  refreshed: "same",
+};
 
 /** Returns a case's expected results for a plugin kind. A failed check or create ends the lifecycle. */
-export function expectedOf({ expected = {}, standIn }: Case, kind: PluginKind): Seen {
-  const whole: Seen = { ...untroubled, ...expected, ...(kind === "stand-in" ? standIn?.seen : {}) };
+export function expectedOf({ expected = {}, standIn }: Case, kind: PluginKind): ObservedResults {
+  const whole: ObservedResults = {
+    ...defaultResults,
+    ...expected,
+    ...(kind === "stand-in" ? standIn?.seen : {}),
+  };
   const { check = "good", create = "good" } = whole;
   if (check !== "good") return { check };
   return create === "good" ? whole : { check, create };

@@ -11,14 +11,14 @@ import { docker } from "../../lab/docker.js";
 import { importBusybox } from "../../test/e2e/support/busybox.js";
 import { type MachineServer, startMachineServer } from "../../test/e2e/support/sshd.js";
 import { packageNames } from "../build.js";
-import type { EngineSide } from "../rpc/harness.js";
+import type { EngineClient } from "../rpc/harness.js";
 import { type Props, revealProps } from "../rpc/values.js";
 import type { RunningPlugin } from "./binary.js";
 import { type Case, expectedOf } from "./case.js";
 import { commandCases } from "./command-cases.js";
 import { dockerCases, prefix } from "./docker-cases.js";
 import { material, randomCases, tlsCases } from "./key-cases.js";
-import { kinds, pluginsOf, startPackage } from "./kinds.js";
+import { kinds, preparePlugins, startPackage } from "./kinds.js";
 import { observe } from "./observe.js";
 
 type PackageName = (typeof packageNames)[number];
@@ -34,20 +34,20 @@ beforeAll(async () => {
   mkdirSync(join(work, "copied"));
   agent = await startAgent();
   server = await startMachineServer(work, agent.publicKey);
-  await removeThings();
+  await removeSuiteResources();
   importBusybox(image);
   await docker(["network", "create", `${prefix}-net`]);
 });
 
 afterAll(async () => {
-  await removeThings();
+  await removeSuiteResources();
   await server.close();
   await agent.close();
   rmSync(work, { recursive: true });
 });
 
 /** Docker commands that list and remove each resource type. Containers come first, because they use the others. */
-const sorts = [
+const resourceTypes = [
   { list: "ps --all --format {{.Names}}", remove: "rm --force" },
   { list: "volume ls --format {{.Name}}", remove: "volume rm" },
   { list: "network ls --format {{.Name}}", remove: "network rm" },
@@ -55,26 +55,26 @@ const sorts = [
 ];
 
 /** Lists the Docker resources that belong to the suite. */
-async function ours(list: string): Promise<string[]> {
+async function listSuiteResources(list: string): Promise<string[]> {
   const names = await docker(list.split(" "));
   return names.split("\n").filter((name) => name.startsWith(prefix));
 }
 
 /** Removes the suite's Docker resources, including leftovers of an interrupted run or of burst.test.ts. */
-async function removeThings(): Promise<void> {
-  for (const { list, remove } of sorts)
-    for (const name of await ours(list)) await docker([...remove.split(" "), name]);
+async function removeSuiteResources(): Promise<void> {
+  for (const { list, remove } of resourceTypes)
+    for (const name of await listSuiteResources(list)) await docker([...remove.split(" "), name]);
 }
 
 /** The kubernetes package needs a cluster: see test/e2e/kubernetes.test.ts. */
 type Compared = Exclude<PackageName, "kubernetes">;
 
-const cases: Readonly<Record<Compared, (engine: EngineSide) => Promise<readonly Case[]>>> = {
+const cases: Readonly<Record<Compared, (engine: EngineClient) => Promise<readonly Case[]>>> = {
   docker: async () => {
     const imageId = (await docker(["image", "inspect", "--format", "{{.Id}}", image])).trim();
     return dockerCases({ image, imageId });
   },
-  command: async () => commandCases(await commandThings()),
+  command: async () => commandCases(await commandFixtures()),
   random: async () => randomCases,
   tls: async (engine) => {
     const make = async (
@@ -88,7 +88,7 @@ const cases: Readonly<Record<Compared, (engine: EngineSide) => Promise<readonly 
   },
 };
 
-async function commandThings() {
+async function commandFixtures() {
   const { host, port, user, hostKey } = server.target;
   return { connection: { host, port, user, hostKey }, folder: join(work, "copied") };
 }
@@ -104,7 +104,7 @@ const titles: Readonly<Record<Compared, readonly string[]>> = {
 describe.each(kinds)("%s plugins", (kind) => {
   let folder: string;
   beforeAll(async () => {
-    folder = await pluginsOf(kind, work);
+    folder = await preparePlugins(kind, work);
   });
 
   describe.each(packageNames.filter((name) => name !== "kubernetes"))("%s", (name) => {
@@ -129,7 +129,7 @@ describe.each(kinds)("%s plugins", (kind) => {
 test("leftovers of an interrupted run are removed", async () => {
   await docker(["volume", "create", `${prefix}-burst-0`]);
   await docker(["network", "create", `${prefix}-network`]);
-  await removeThings();
-  const left = await Promise.all(sorts.map(({ list }) => ours(list)));
+  await removeSuiteResources();
+  const left = await Promise.all(resourceTypes.map(({ list }) => listSuiteResources(list)));
   expect(left.flat()).toEqual([]);
 });

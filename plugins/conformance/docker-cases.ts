@@ -5,7 +5,7 @@ import type { Case } from "./case.js";
 export const prefix = "consortium-lab-conformance";
 
 /** Fixtures that must exist before the cases run. */
-export interface DockerThings {
+export interface DockerFixtures {
   /** Name of an image with busybox. */
   readonly image: string;
   /** Its id. */
@@ -16,11 +16,11 @@ const name = `${prefix}-container`;
 const container = "docker:index/container:Container";
 
 /** Returns the cases for the docker provider. */
-export function dockerCases(things: DockerThings): Case[] {
+export function dockerCases(things: DockerFixtures): Case[] {
   return [...containerCases(things), ...otherCases(things)];
 }
 
-function containerCases({ imageId }: DockerThings): Case[] {
+function containerCases({ imageId }: DockerFixtures): Case[] {
   /** The inputs that all of this project's containers have; see components/service/service.ts. */
   const base: Props = {
     name,
@@ -259,7 +259,7 @@ function containerCases({ imageId }: DockerThings): Case[] {
   ];
 }
 
-function otherCases({ image }: DockerThings): Case[] {
+function otherCases({ image }: DockerFixtures): Case[] {
   return [
     {
       title: "an existing image",

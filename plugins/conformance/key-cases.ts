@@ -44,12 +44,12 @@ export const material = {
   key: { type: "tls:index/privateKey:PrivateKey", inputs: { algorithm: "ECDSA", ecdsaCurve: "P256" } },
   authority: (keyPem: string) => ({
     type: "tls:index/selfSignedCert:SelfSignedCert",
-    inputs: authority(keyPem),
+    inputs: caInputs(keyPem),
   }),
   request: (keyPem: string) => ({ type: "tls:index/certRequest:CertRequest", inputs: request(keyPem) }),
 } as const;
 
-function authority(privateKeyPem: string): Props {
+function caInputs(privateKeyPem: string): Props {
   return {
     privateKeyPem,
     subject: { commonName: "ca.example.com", organization: "example.com" },

@@ -9,7 +9,7 @@ const official = process.env.CONSORTIUM_OFFICIAL_PLUGINS;
 export const kinds: readonly PluginKind[] = official === undefined ? ["stand-in"] : ["stand-in", "official"];
 
 /** Returns a directory laid out like `$PULUMI_HOME/plugins`. Builds the fallback providers into `work`. */
-export async function pluginsOf(kind: PluginKind, work: string): Promise<string> {
+export async function preparePlugins(kind: PluginKind, work: string): Promise<string> {
   if (kind === "official") return official ?? "";
   const folder = join(work, "plugins");
   await buildPlugins(folder);

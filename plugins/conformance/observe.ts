@@ -1,7 +1,7 @@
 import { execFileSync } from "node:child_process";
-import type { EngineSide, Failed } from "../rpc/harness.js";
+import type { EngineClient, Failed } from "../rpc/harness.js";
 import type { Props } from "../rpc/values.js";
-import type { Case, Seen } from "./case.js";
+import type { Case, ObservedResults } from "./case.js";
 
 /** A resource's recorded id, inputs and outputs. */
 interface Recorded {
@@ -11,43 +11,43 @@ interface Recorded {
 }
 
 /** Runs a case: check, create, plan, refresh, input changes, out-of-band changes and delete. */
-export async function observe(engine: EngineSide, one: Case): Promise<Seen> {
+export async function observe(engine: EngineClient, one: Case): Promise<ObservedResults> {
   const { type, changes = {}, meddling = {} } = one;
   const { inputs, failures } = await engine.check(type, one.inputs);
   if (failures.length > 0) return { check: `refused: ${failures.length}` };
-  let made: Recorded;
+  let created: Recorded;
   try {
-    made = { inputs, ...(await engine.create(type, inputs)) };
+    created = { inputs, ...(await engine.create(type, inputs)) };
   } catch (error) {
     const { init } = error as Failed;
     if (init) await engine.remove(type, init.id, inputs, init.properties);
     return { check: "good", create: init ? "failed to initialise" : "failed" };
   }
   try {
-    const seen: Record<string, string> = { check: "good", create: "good" };
-    seen.again = await plan(engine, type, made, one.inputs);
-    const fresh = await read(engine, type, made);
-    seen.refreshed = fresh ? await plan(engine, type, fresh, one.inputs) : "gone";
+    const observed: Record<string, string> = { check: "good", create: "good" };
+    observed.again = await plan(engine, type, created, one.inputs);
+    const fresh = await read(engine, type, created);
+    observed.refreshed = fresh ? await plan(engine, type, fresh, one.inputs) : "gone";
     for (const [name, change] of Object.entries(changes))
-      seen[name] = await plan(engine, type, fresh ?? made, { ...one.inputs, ...change });
+      observed[name] = await plan(engine, type, fresh ?? created, { ...one.inputs, ...change });
     for (const [name, command] of Object.entries(meddling)) {
       execFileSync("sh", ["-c", command], { stdio: "ignore" });
-      const found = await read(engine, type, made);
-      seen[name] = found ? await plan(engine, type, found, one.inputs) : "gone";
+      const found = await read(engine, type, created);
+      observed[name] = found ? await plan(engine, type, found, one.inputs) : "gone";
     }
-    return seen;
+    return observed;
   } finally {
-    await engine.remove(type, made.id, made.inputs, made.outputs);
+    await engine.remove(type, created.id, created.inputs, created.outputs);
   }
 }
 
 async function plan(
-  engine: EngineSide,
+  engine: EngineClient,
   type: string,
   { id, inputs, outputs }: Recorded,
-  wanted: Props,
+  desired: Props,
 ): Promise<string> {
-  const news = await engine.check(type, withoutNulls(wanted), inputs);
+  const news = await engine.check(type, withoutNulls(desired), inputs);
   if (news.failures.length > 0) return `refused: ${news.failures.length}`;
   const { changes, replaces } = await engine.diff(type, inputs, news.inputs, outputs, id);
   const listed = (keys: readonly string[]) =>
@@ -57,7 +57,7 @@ async function plan(
 }
 
 async function read(
-  engine: EngineSide,
+  engine: EngineClient,
   type: string,
   { id, inputs, outputs }: Recorded,
 ): Promise<Recorded | undefined> {

@@ -27,15 +27,15 @@ export async function createNamed(
     return (await engine.json<{ Id: string }>(call)).body.Id;
   } catch (error) {
     if (!(error instanceof DockerError)) throw error;
-    if (error.status === 409) throw await taken(engine, name, error);
-    const image = inputs.need("image");
+    if (error.status === 409) throw await nameConflictError(engine, name, error);
+    const image = inputs.requiredText("image");
     if (error.status !== 404 || image.startsWith("sha256:")) throw error;
     await pullImage(engine, registry, operation, image, inputs.text("platform"));
     return (await engine.json<{ Id: string }>(call)).body.Id;
   }
 }
 
-async function taken(engine: Engine, name: string, cause: DockerError): Promise<Error> {
+async function nameConflictError(engine: Engine, name: string, cause: DockerError): Promise<Error> {
   const other = await inspect(engine, name).catch(() => undefined);
   if (other === undefined) return cause;
   return new Error(
@@ -46,7 +46,7 @@ async function taken(engine: Engine, name: string, cause: DockerError): Promise<
 }
 
 /** Uploads files into a created container and connects it to its networks. */
-export async function fill(
+export async function prepareContainer(
   engine: Engine,
   operation: Operation,
   inputs: Fields,
@@ -75,9 +75,9 @@ export async function fill(
     });
   for (const network of networks)
     await engine.json({
-      what: `connect container ${name} to network ${network.need("name")}`,
+      what: `connect container ${name} to network ${network.requiredText("name")}`,
       method: "POST",
-      path: `/networks/${encodeURIComponent(network.need("name"))}/connect`,
+      path: `/networks/${encodeURIComponent(network.requiredText("name"))}/connect`,
       body: { Container: id, EndpointConfig: endpoint(network) },
       signal,
     });

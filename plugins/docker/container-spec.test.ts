@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { Fields } from "../rpc/fields.js";
 import type { Props } from "../rpc/values.js";
-import { changeable, containerSpec } from "./container-spec.js";
+import { containerSpec, updateSpec } from "./container-spec.js";
 import { parseImageName, RegistryLogins } from "./registry.js";
 import { nanoseconds } from "./units.js";
 import { checkUploads, uploadsTar } from "./uploads.js";
@@ -95,7 +95,7 @@ describe("mapping docker.Container inputs to the Docker API", () => {
   });
 
   test("an in-place update omits unset limits", () => {
-    expect(changeable(new Fields({ memory: 1 }))).toEqual({
+    expect(updateSpec(new Fields({ memory: 1 }))).toEqual({
       CpuShares: 0,
       CpusetCpus: "",
       Memory: 1048576,

@@ -4,7 +4,7 @@ import { mebibytes, nanoseconds } from "./units.js";
 /** Builds the body of `POST /containers/create` from docker.Container inputs. Unset inputs are omitted. */
 export function containerSpec(inputs: Fields): object {
   return present({
-    Image: inputs.need("image"),
+    Image: inputs.requiredText("image"),
     Cmd: inputs.texts("command"),
     Entrypoint: inputs.texts("entrypoints"),
     Env: inputs.texts("envs"),
@@ -23,14 +23,14 @@ export function containerSpec(inputs: Fields): object {
       inputs
         .objects("volumes")
         .filter((volume) => !volume.has("fromContainer") && source(volume) === undefined)
-        .map((volume) => [volume.need("containerPath"), {}]),
+        .map((volume) => [volume.requiredText("containerPath"), {}]),
     ),
     HostConfig: hostConfig(inputs),
   });
 }
 
 /** Builds the body of `POST /containers/x/update`: the settings that Docker can change in place. */
-export function changeable(inputs: Fields): object {
+export function updateSpec(inputs: Fields): object {
   return present({
     CpuShares: inputs.number("cpuShares") ?? 0,
     CpusetCpus: inputs.text("cpuSet") ?? "",
@@ -61,15 +61,17 @@ function hostConfig(inputs: Fields): object {
     VolumesFrom: inputs.objects("volumes").flatMap((volume) => volume.text("fromContainer") ?? []),
     Mounts: inputs.objects("mounts").map(mount),
     PortBindings: portBindings(ports),
-    ExtraHosts: inputs.objects("hosts").map((host) => `${host.need("host")}:${host.need("ip")}`),
+    ExtraHosts: inputs
+      .objects("hosts")
+      .map((host) => `${host.requiredText("host")}:${host.requiredText("ip")}`),
     Dns: inputs.texts("dns"),
     DnsOptions: inputs.texts("dnsOpts"),
     DnsSearch: inputs.texts("dnsSearches"),
     CapAdd: capabilities?.texts("adds"),
     CapDrop: capabilities?.texts("drops"),
     Devices: inputs.objects("devices").map((device) => ({
-      PathOnHost: device.need("hostPath"),
-      PathInContainer: device.text("containerPath") ?? device.need("hostPath"),
+      PathOnHost: device.requiredText("hostPath"),
+      PathInContainer: device.text("containerPath") ?? device.requiredText("hostPath"),
       CgroupPermissions: device.text("permissions") ?? "rwm",
     })),
     DeviceCgroupRules: inputs.texts("deviceCgroupRules"),
@@ -93,7 +95,7 @@ function hostConfig(inputs: Fields): object {
     Sysctls: inputs.textMap("sysctls"),
     Tmpfs: inputs.textMap("tmpfs"),
     Ulimits: inputs.objects("ulimits").map((limit) => ({
-      Name: limit.need("name"),
+      Name: limit.requiredText("name"),
       Soft: limit.number("soft"),
       Hard: limit.number("hard"),
     })),
@@ -148,7 +150,7 @@ function bind(volume: Fields): string[] {
   const modes = [volume.flag("readOnly") === true ? "ro" : "rw", volume.text("selinuxRelabel")].filter(
     Boolean,
   );
-  return [`${from}:${volume.need("containerPath")}:${modes.join(",")}`];
+  return [`${from}:${volume.requiredText("containerPath")}:${modes.join(",")}`];
 }
 
 function mount(given: Fields): object {
@@ -156,9 +158,9 @@ function mount(given: Fields): object {
   const volume = given.object("volumeOptions");
   const tmpfs = given.object("tmpfsOptions");
   return present({
-    Type: given.need("type"),
+    Type: given.requiredText("type"),
     Source: given.text("source"),
-    Target: given.need("target"),
+    Target: given.requiredText("target"),
     ReadOnly: given.flag("readOnly"),
     BindOptions: bindOptions && { Propagation: bindOptions.text("propagation") },
     TmpfsOptions: tmpfs && present({ SizeBytes: tmpfs.number("sizeBytes"), Mode: tmpfs.number("mode") }),
@@ -176,7 +178,7 @@ function mount(given: Fields): object {
 }
 
 function portKey(port: Fields): string {
-  return `${port.need("internal")}/${port.text("protocol") ?? "tcp"}`;
+  return `${port.requiredText("internal")}/${port.text("protocol") ?? "tcp"}`;
 }
 
 function portBindings(ports: readonly Fields[]): object {
@@ -207,12 +209,14 @@ function deviceRequests(inputs: Fields): object[] | undefined {
 
 function rates(inputs: Fields, key: string): object[] | undefined {
   if (!inputs.has(key)) return undefined;
-  return inputs.objects(key).map((given) => ({ Path: given.need("path"), Rate: given.number("rate") }));
+  return inputs
+    .objects(key)
+    .map((given) => ({ Path: given.requiredText("path"), Rate: given.number("rate") }));
 }
 
 /** Converts a label list to Docker's map. */
 export function labelMap(labels: readonly Fields[]): Record<string, string> {
-  return Object.fromEntries(labels.map((label) => [label.need("label"), label.text("value") ?? ""]));
+  return Object.fromEntries(labels.map((label) => [label.requiredText("label"), label.text("value") ?? ""]));
 }
 
 function present(values: Readonly<Record<string, unknown>>): Record<string, unknown> {

@@ -5,16 +5,16 @@ import { Fields as FieldsOf } from "../rpc/fields.js";
 import {
   type Created,
   InitError,
+  type InputFailure,
   type Kind,
   type Operation,
   type Recorded,
-  type Refusal,
 } from "../rpc/kind.js";
 import type { Props } from "../rpc/values.js";
-import { createNamed, fill } from "./container-create.js";
+import { createNamed, prepareContainer } from "./container-create.js";
 import { changedInputs } from "./container-drift.js";
 import { containerFields } from "./container-fields.js";
-import { changeable, healthcheck } from "./container-spec.js";
+import { healthcheck, updateSpec } from "./container-spec.js";
 import { type Engine, query } from "./engine.js";
 import { type Inspected, inspect, lastLines, logs, waitHealthy } from "./health.js";
 import type { RegistryLogins } from "./registry.js";
@@ -35,7 +35,7 @@ export function containerKind(engine: () => Engine, registry: () => RegistryLogi
   };
 }
 
-function check(inputs: Fields): Refusal[] {
+function check(inputs: Fields): InputFailure[] {
   const refusals = checkUploads(inputs.objects("uploads"));
   const name = inputs.text("name");
   if (name !== undefined && !/^\/?[a-zA-Z0-9][a-zA-Z0-9_.-]+$/.test(name))
@@ -53,10 +53,10 @@ async function create(
   operation: Operation,
   inputs: Fields,
 ): Promise<Created> {
-  const name = inputs.need("name");
+  const name = inputs.requiredText("name");
   const id = await createNamed(engine, registry, operation, inputs, name);
   try {
-    await fill(engine, operation, inputs, id, name);
+    await prepareContainer(engine, operation, inputs, id, name);
     if (inputs.flag("start") !== false) await start(engine, operation, inputs, id, name);
   } catch (error) {
     // Remove the container, because the Pulumi engine will not record it.
@@ -92,10 +92,10 @@ async function start(
     allowed: [304],
   });
   if (inputs.flag("mustRun") === false || inputs.flag("attach") === true) return;
-  const seen = await inspect(engine, id);
-  if (seen === undefined || seen.State.Running || seen.State.Status === "restarting") return;
+  const observed = await inspect(engine, id);
+  if (observed === undefined || observed.State.Running || observed.State.Status === "restarting") return;
   throw new Error(
-    `${engine.server}: container ${name} exited immediately with status ${seen.State.ExitCode}${seen.State.Error === "" ? "" : ` (${seen.State.Error})`} and was removed.` +
+    `${engine.server}: container ${name} exited immediately with status ${observed.State.ExitCode}${observed.State.Error === "" ? "" : ` (${observed.State.Error})`} and was removed.` +
       (await lastLines(engine, id)),
   );
 }
@@ -104,9 +104,9 @@ async function healthy(engine: Engine, operation: Operation, inputs: Fields, id:
   try {
     await waitHealthy(engine, id, operation, inputs.number("waitTimeout") ?? defaultWaitSeconds);
   } catch (error) {
-    const seen = await inspect(engine, id).catch(() => undefined);
+    const observed = await inspect(engine, id).catch(() => undefined);
     throw new InitError(
-      { id, outputs: outputsOf(seen) },
+      { id, outputs: outputsOf(observed) },
       error instanceof Error ? error.message : String(error),
     );
   }
@@ -127,10 +127,10 @@ async function attached(engine: Engine, operation: Operation, inputs: Fields, id
 }
 
 async function read(engine: Engine, operation: Operation, { id, inputs }: Recorded) {
-  const seen = await inspect(engine, id, operation.signal);
-  if (seen === undefined) return undefined;
-  const found = changedInputs(new FieldsOf(inputs), seen);
-  return { inputs: found, outputs: { ...outputsOf(seen), ...found } };
+  const observed = await inspect(engine, id, operation.signal);
+  if (observed === undefined) return undefined;
+  const found = changedInputs(new FieldsOf(inputs), observed);
+  return { inputs: found, outputs: { ...outputsOf(observed), ...found } };
 }
 
 /** Updates limits and the restart policy in place, and starts a stopped container that must run. */
@@ -140,24 +140,24 @@ async function update(
   { id, inputs }: Recorded,
   news: Fields,
 ): Promise<Props> {
-  const name = news.need("name");
+  const name = news.requiredText("name");
   const { signal } = operation;
   const before = new FieldsOf(inputs);
-  if (JSON.stringify(changeable(before)) !== JSON.stringify(changeable(news)))
+  if (JSON.stringify(updateSpec(before)) !== JSON.stringify(updateSpec(news)))
     await engine.json({
       what: `update container ${name}`,
       method: "POST",
       path: `/containers/${id}/update`,
-      body: changeable(news),
+      body: updateSpec(news),
       signal,
     });
-  const seen = await inspect(engine, id, signal);
-  if (seen === undefined)
+  const observed = await inspect(engine, id, signal);
+  if (observed === undefined)
     throw new Error(
       `${engine.server}: container ${name} no longer exists. Run pulumi up --refresh to recreate it`,
     );
   const started = news.flag("mustRun") !== false && news.flag("start") !== false;
-  if (started && !seen.State.Running)
+  if (started && !observed.State.Running)
     await engine.json({
       what: `start container ${name}`,
       method: "POST",
@@ -170,9 +170,9 @@ async function update(
 }
 
 async function remove(engine: Engine, operation: Operation, { id, inputs }: Recorded): Promise<void> {
-  const wanted = new FieldsOf(inputs);
-  const name = wanted.text("name") ?? id;
-  const grace = wanted.number("destroyGraceSeconds") ?? 0;
+  const desired = new FieldsOf(inputs);
+  const name = desired.text("name") ?? id;
+  const grace = desired.number("destroyGraceSeconds") ?? 0;
   if (grace > 0)
     await engine.json({
       what: `stop container ${name}`,
@@ -185,7 +185,7 @@ async function remove(engine: Engine, operation: Operation, { id, inputs }: Reco
   await engine.json({
     what: `remove container ${name}`,
     method: "DELETE",
-    path: `/containers/${id}${query({ v: wanted.flag("removeVolumes") !== false, force: true })}`,
+    path: `/containers/${id}${query({ v: desired.flag("removeVolumes") !== false, force: true })}`,
     allowed: [404, 409],
     signal: operation.signal,
   });
@@ -197,16 +197,16 @@ async function remove(engine: Engine, operation: Operation, { id, inputs }: Reco
   }
 }
 
-function outputsOf(seen: Inspected | undefined): Props {
-  if (seen === undefined) return {};
-  const { LogConfig, Ulimits } = seen.HostConfig;
+function outputsOf(observed: Inspected | undefined): Props {
+  if (observed === undefined) return {};
+  const { LogConfig, Ulimits } = observed.HostConfig;
   return {
     // With the daemon's defaults merged in, as the official provider records them.
     logOpts: LogConfig.Config ?? {},
     ulimits: (Ulimits ?? []).map(({ Name, Soft, Hard }) => ({ name: Name, soft: Soft, hard: Hard })),
     bridge: "",
-    exitCode: seen.State.Running ? 0 : seen.State.ExitCode,
-    networkDatas: Object.entries(seen.NetworkSettings.Networks ?? {}).map(([networkName, at]) => ({
+    exitCode: observed.State.Running ? 0 : observed.State.ExitCode,
+    networkDatas: Object.entries(observed.NetworkSettings.Networks ?? {}).map(([networkName, at]) => ({
       networkName,
       gateway: at.Gateway,
       ipAddress: at.IPAddress,

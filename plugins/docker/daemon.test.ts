@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { SshPool } from "../../hosts/ssh/pool.js";
 import { Fields } from "../rpc/fields.js";
-import { engineSide } from "../rpc/harness.js";
+import { serveAndConnect } from "../rpc/harness.js";
 import type { Operation, ProviderInstance } from "../rpc/kind.js";
 import type { Props } from "../rpc/values.js";
 import { dockerPackage } from "./package.js";
@@ -14,7 +14,7 @@ import { dockerPackage } from "./package.js";
 const hostKey = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIOMqqnkVzrm0SdG6UOoqKLsabgH5C9okWi0dh2l9GKJl";
 
 /** Scripted responses of a fake daemon, which records every request. */
-let answers: Record<string, (request: IncomingMessage, response: ServerResponse) => void>;
+let responses: Record<string, (request: IncomingMessage, response: ServerResponse) => void>;
 let requests: { at: string; auth: string | undefined }[];
 let apiVersion: string;
 let daemon: Server;
@@ -34,7 +34,7 @@ const json = (status: number, body: unknown) => (_: IncomingMessage, response: S
 
 beforeEach(async () => {
   work = mkdtempSync(join(tmpdir(), "consortium-daemon-"));
-  answers = {};
+  responses = {};
   requests = [];
   apiVersion = "1.41";
   daemon = createServer((request, response) => {
@@ -44,10 +44,10 @@ beforeEach(async () => {
       return;
     }
     requests.push({ at, auth: request.headers["x-registry-auth"]?.toString() });
-    const answer = answers[at.replace(/\/v[\d.]+/, "")];
+    const reply = responses[at.replace(/\/v[\d.]+/, "")];
     request.resume();
-    if (answer === undefined) json(404, { message: `no answer for ${at}` })(request, response);
-    else answer(request, response);
+    if (reply === undefined) json(404, { message: `no answer for ${at}` })(request, response);
+    else reply(request, response);
   });
   const host = `unix://${join(work, "docker.sock")}`;
   await new Promise<void>((resolve) => daemon.listen(join(work, "docker.sock"), resolve));
@@ -76,7 +76,7 @@ const pullPath = "POST /images/create?fromImage=10.0.0.1%3A5000%2Ffabric-peer&ta
 
 describe("RemoteImage", () => {
   test("an existing image is not pulled", async () => {
-    answers[inspectPath] = json(200, { Id: "sha256:1", RepoDigests: [name] });
+    responses[inspectPath] = json(200, { Id: "sha256:1", RepoDigests: [name] });
     expect(await create(image, { name })).toEqual({
       id: `sha256:1${name}`,
       outputs: { imageId: "sha256:1", repoDigest: name },
@@ -86,12 +86,12 @@ describe("RemoteImage", () => {
 
   test("a missing image is pulled by digest with the registry's credentials", async () => {
     let pulled = false;
-    answers[inspectPath] = (request, response) =>
+    responses[inspectPath] = (request, response) =>
       json(pulled ? 200 : 404, pulled ? { Id: "sha256:1", RepoDigests: null } : { message: "no such image" })(
         request,
         response,
       );
-    answers[pullPath] = (_, response) => {
+    responses[pullPath] = (_, response) => {
       pulled = true;
       response
         .writeHead(200, { "content-type": "application/json" })
@@ -107,7 +107,7 @@ describe("RemoteImage", () => {
   });
 
   test("a failed pull reports the server, image and remedy, but not the password", async () => {
-    answers[pullPath] = (_, response) => {
+    responses[pullPath] = (_, response) => {
       response
         .writeHead(200, { "content-type": "application/json" })
         .end('{"status":"Pulling"}\n{"error":"manifest unknown"}\n');
@@ -123,7 +123,7 @@ describe("RemoteImage", () => {
     const recorded = { id: "x", outputs: {} };
     await kind(image).delete?.(operation, { ...recorded, inputs: { name, keepLocally: true } });
     expect(requests).toEqual([]);
-    answers[`DELETE /images/${encodeURIComponent(name)}`] = json(409, { message: "image is in use" });
+    responses[`DELETE /images/${encodeURIComponent(name)}`] = json(409, { message: "image is in use" });
     await expect(kind(image).delete?.(operation, { ...recorded, inputs: { name } })).rejects.toThrow(
       /image is in use \(Docker returned 409\)\. Set keepLocally: true/,
     );
@@ -132,8 +132,8 @@ describe("RemoteImage", () => {
 
 describe("Container", () => {
   test("a name conflict changes nothing and reports the existing container and a remedy", async () => {
-    answers["POST /containers/create?name=k1"] = json(409, { message: "Conflict" });
-    answers["GET /containers/k1/json"] = json(200, {
+    responses["POST /containers/create?name=k1"] = json(409, { message: "Conflict" });
+    responses["GET /containers/k1/json"] = json(200, {
       Id: "0123456789abcdef",
       Config: { Image: "kafka" },
       Created: "2026-01-02T03:04:05.6Z",
@@ -146,9 +146,9 @@ describe("Container", () => {
   });
 
   test("a container that fails to start is removed", async () => {
-    answers["POST /containers/create?name=k1"] = json(201, { Id: "c1" });
-    answers["POST /containers/c1/start"] = json(500, { message: "port is already allocated" });
-    answers["DELETE /containers/c1?force=1&v=1"] = json(204, {});
+    responses["POST /containers/create?name=k1"] = json(201, { Id: "c1" });
+    responses["POST /containers/c1/start"] = json(500, { message: "port is already allocated" });
+    responses["DELETE /containers/c1?force=1&v=1"] = json(204, {});
     await expect(create(container, { name: "k1", image: "sha256:1" })).rejects.toThrow(
       "start container k1: port is already allocated (Docker returned 500)",
     );
@@ -209,9 +209,9 @@ describe("Container", () => {
     NetworkSettings: { Networks: null },
   };
   /** Returns the drifted inputs that a refresh reports. */
-  const readInputs = async (seen: object, wanted: Props = inputs) => {
-    answers["GET /containers/c1/json"] = json(200, seen);
-    return (await kind(container).read?.(operation, { id: "c1", inputs: wanted, outputs: {} }))?.inputs;
+  const readInputs = async (observed: object, desired: Props = inputs) => {
+    responses["GET /containers/c1/json"] = json(200, observed);
+    return (await kind(container).read?.(operation, { id: "c1", inputs: desired, outputs: {} }))?.inputs;
   };
 
   test.each<{ type: string; wanted: Props; replaces: string[] }>([
@@ -226,8 +226,8 @@ describe("Container", () => {
   ])(
     "daemon defaults that Docker merged into a given input force a replacement: $replaces",
     async ({ type, wanted, replaces }) => {
-      answers["GET /containers/c1/json"] = json(200, living);
-      answers["GET /networks/c1"] = json(200, {
+      responses["GET /containers/c1/json"] = json(200, living);
+      responses["GET /networks/c1"] = json(200, {
         Driver: "bridge",
         Scope: "local",
         Internal: false,
@@ -235,7 +235,7 @@ describe("Container", () => {
         Options: { icc: "false", mtu: "1450" },
       });
       const found = await kind(type).read?.(operation, { id: "c1", inputs: wanted, outputs: {} });
-      const engine = await engineSide(dockerPackage("5.2.0", new SshPool()));
+      const engine = await serveAndConnect(dockerPackage("5.2.0", new SshPool()));
       const diff = await engine.diff(type, wanted, wanted, found?.outputs).finally(() => engine.close());
       expect(diff.replaces).toEqual(replaces);
     },
@@ -298,8 +298,8 @@ describe("Container", () => {
   });
 
   test("a stopped container shows no drift if mustRun is false", async () => {
-    const seen = { ...living, State: { ...living.State, Status: "exited", Running: false } };
-    expect(await readInputs(seen, { ...inputs, mustRun: false })).toEqual({});
+    const observed = { ...living, State: { ...living.State, Status: "exited", Running: false } };
+    expect(await readInputs(observed, { ...inputs, mustRun: false })).toEqual({});
   });
 });
 
@@ -313,7 +313,7 @@ describe("a refresh reads missing resources as deleted", () => {
   });
 
   test("a new image id under the same name appears in the outputs", async () => {
-    answers[inspectPath] = json(200, { Id: "sha256:2", RepoDigests: [name] });
+    responses[inspectPath] = json(200, { Id: "sha256:2", RepoDigests: [name] });
     const found = await kind(image).read?.(operation, {
       id: "x",
       inputs: { name },
@@ -326,13 +326,13 @@ describe("a refresh reads missing resources as deleted", () => {
 test("the API version is capped at 1.47", async () => {
   apiVersion = "1.52";
   provider.configure?.(new Fields({ host: `unix://${join(work, "docker.sock")}` }));
-  answers[inspectPath] = json(200, { Id: "sha256:1", RepoDigests: null });
+  responses[inspectPath] = json(200, { Id: "sha256:1", RepoDigests: null });
   await create(image, { name });
   expect(requests[0]?.at).toMatch(/^GET \/v1\.47\//);
 });
 
 test("a connection that the daemon closed is reopened", async () => {
-  answers[inspectPath] = (request, response) => {
+  responses[inspectPath] = (request, response) => {
     json(200, { Id: "sha256:1", RepoDigests: null })(request, response);
     response.once("finish", () => request.socket.destroySoon());
   };
@@ -349,7 +349,10 @@ test("an unreachable daemon is reported with a remedy", async () => {
 test.each([
   { config: { host: "ssh://root@h" }, says: /no host key is pinned/ },
   { config: { host: "npipe:////./pipe/docker" }, says: /use ssh:\/\/user@host:port, unix:/ },
-  { config: { host: "unix:///x", certPath: "/c" }, says: /certPath is not supported by the fallback provider/ },
+  {
+    config: { host: "unix:///x", certPath: "/c" },
+    says: /certPath is not supported by the fallback provider/,
+  },
 ])("invalid provider inputs are rejected before any operation: $config", ({ config, says }) => {
   expect(provider.checkConfig?.(new Fields(config)).map(({ reason }) => reason)[0]).toMatch(says);
 });
@@ -365,7 +368,7 @@ test.each([
   },
   { what: "removing the pin", sshOpts: ["KnownHostsCommand=/bin/true"], differs: ["sshOpts"] },
 ])("$what causes the provider diff $differs", async ({ sshOpts, differs }) => {
-  const engine = await engineSide(dockerPackage("5.2.0", new SshPool()));
+  const engine = await serveAndConnect(dockerPackage("5.2.0", new SshPool()));
   const config = (words: readonly string[]) => ({
     host: "ssh://h",
     sshOpts: JSON.stringify(words.flatMap((word) => ["-o", word])),
@@ -379,7 +382,7 @@ describe("Ctrl-C during a create request", () => {
   /** Cancels the operation when this request has reached the daemon. */
   function cancelledDuring(request: string): Operation {
     const cancel = new AbortController();
-    answers[request] = (...exchange) => {
+    responses[request] = (...exchange) => {
       cancel.abort();
       json(201, { Id: "made" })(...exchange);
     };
@@ -387,20 +390,20 @@ describe("Ctrl-C during a create request", () => {
   }
 
   test("a network is still created and recorded in the state", async () => {
-    answers[`GET /networks?filters=${encodeURIComponent('{"name":["net"]}')}`] = json(200, []);
-    const made = kind("docker:index/network:Network").create(
+    responses[`GET /networks?filters=${encodeURIComponent('{"name":["net"]}')}`] = json(200, []);
+    const created = kind("docker:index/network:Network").create(
       cancelledDuring("POST /networks/create"),
       new Fields({ name: "net" }),
     );
-    expect(await made).toMatchObject({ id: "made" });
+    expect(await created).toMatchObject({ id: "made" });
   });
 
   test("a container is removed", async () => {
-    const made = kind(container).create(
+    const created = kind(container).create(
       cancelledDuring("POST /containers/create?name=one"),
       new Fields({ name: "one", image: "sha256:abc" }),
     );
-    await expect(made).rejects.toThrow();
+    await expect(created).rejects.toThrow();
     expect(requests.at(-1)?.at).toBe("DELETE /v1.41/containers/made?force=1&v=1");
   });
 });

@@ -30,7 +30,7 @@ export interface Call extends Omit<Exchange, "body"> {
 }
 
 /** A JSON response and its status. */
-export interface Answer<T> {
+export interface JsonResponse<T> {
   readonly status: number;
   readonly body: T;
 }
@@ -50,7 +50,7 @@ export class Engine {
   }
 
   /** Sends a call and parses its JSON response, if any. @throws DockerError */
-  async json<T>(call: Call): Promise<Answer<T>> {
+  async json<T>(call: Call): Promise<JsonResponse<T>> {
     const response = await this.raw(call);
     const text = (await read(response)).toString();
     const isJson = response.headers["content-type"]?.includes("json") === true && text !== "";
@@ -84,7 +84,7 @@ export class Engine {
     const status = response.statusCode ?? 0;
     if ((status >= 200 && status < 300) || call.allowed?.includes(status) === true) return response;
     const text = (await read(response)).toString();
-    throw new DockerError(this.server, call.what, status, messageIn(text));
+    throw new DockerError(this.server, call.what, status, parseErrorMessage(text));
   }
 
   async #negotiate(): Promise<string> {
@@ -110,7 +110,7 @@ function minor(version: string): number {
   return Number(version.split(".")[1] ?? 0);
 }
 
-function messageIn(text: string): string {
+function parseErrorMessage(text: string): string {
   try {
     return String((JSON.parse(text) as { message?: unknown }).message ?? text).trim();
   } catch {

@@ -48,10 +48,10 @@ async function engineBehind(server: Omit<TestServerOptions, "authorized">): Prom
 }
 
 /** Starts a daemon that handles the version ping and passes all other requests to `answer`. */
-async function daemon(answer: RequestListener): Promise<string> {
+async function daemon(reply: RequestListener): Promise<string> {
   const folder = mkdtempSync(join(tmpdir(), "daemon-"));
   const server = createServer((request, response) =>
-    request.url === "/_ping" ? response.end("OK") : answer(request, response),
+    request.url === "/_ping" ? response.end("OK") : reply(request, response),
   );
   const socket = join(folder, "docker.sock");
   await new Promise<void>((resolve) => server.listen(socket, resolve));
@@ -63,7 +63,7 @@ async function daemon(answer: RequestListener): Promise<string> {
   return socket;
 }
 
-const look = { what: "look", method: "GET", path: "/info" } as const;
+const probe = { what: "look", method: "GET", path: "/info" } as const;
 
 test("Docker API calls go through SSH and reuse connections", async () => {
   const socket = await daemon((_, response) =>
@@ -71,12 +71,12 @@ test("Docker API calls go through SSH and reuse connections", async () => {
   );
   const engine = await engineBehind({ socket });
   for (let turn = 0; turn < 12; turn++)
-    expect(await engine.json(look)).toEqual({ status: 200, body: { ID: "x" } });
+    expect(await engine.json(probe)).toEqual({ status: 200, body: { ID: "x" } });
 });
 
 test("every concurrent call to an unresponsive daemon times out", async () => {
   const engine = await engineBehind({ fault: "stuck" });
-  const calls = Array.from({ length: 20 }, () => engine.json(look));
+  const calls = Array.from({ length: 20 }, () => engine.json(probe));
   for (const call of await Promise.allSettled(calls))
     expect(call).toMatchObject({
       status: "rejected",
@@ -86,7 +86,9 @@ test("every concurrent call to an unresponsive daemon times out", async () => {
 
 test("a call fails if the daemon stalls mid-response", async () => {
   const socket = await daemon((_, response) => response.writeHead(200).write('{"ID":'));
-  await expect((await engineBehind({ socket })).json(look)).rejects.toThrow("the Docker daemon sent no data");
+  await expect((await engineBehind({ socket })).json(probe)).rejects.toThrow(
+    "the Docker daemon sent no data",
+  );
 });
 
 test("a call fails if the response is unbounded", async () => {
@@ -98,6 +100,6 @@ test("a call fails if the response is unbounded", async () => {
     more();
   });
   const engine = await engineBehind({ socket });
-  await expect(engine.json(look)).rejects.toThrow("response exceeds 1 MiB");
-  await expect(engine.lines(look, () => {})).rejects.toThrow();
+  await expect(engine.json(probe)).rejects.toThrow("response exceeds 1 MiB");
+  await expect(engine.lines(probe, () => {})).rejects.toThrow();
 });

@@ -93,25 +93,25 @@ export async function waitHealthy(
   for (;;) {
     if (operation.signal.aborted)
       throw new Error(`${engine.server}: cancelled while waiting for the container to be healthy`);
-    const seen = await inspect(engine, id, operation.signal).catch((error: unknown) => {
+    const observed = await inspect(engine, id, operation.signal).catch((error: unknown) => {
       if (operation.signal.aborted) return undefined;
       throw error;
     });
     if (operation.signal.aborted) continue;
-    if (seen === undefined)
+    if (observed === undefined)
       throw new Error(`${engine.server}: the container was removed during the health wait`);
-    const name = seen.Name.replace(/^\//, "");
-    const health = seen.State.Health;
+    const name = observed.Name.replace(/^\//, "");
+    const health = observed.State.Health;
     if (health?.Status === "healthy") return;
     if (health === undefined)
       throw new Error(
         `${engine.server}: container ${name}: wait needs a healthcheck, and the container has none`,
       );
-    const exited = !seen.State.Running && seen.State.Status === "exited";
+    const exited = !observed.State.Running && observed.State.Status === "exited";
     if (exited || Date.now() > deadline)
       throw new Error(
-        `${engine.server}: container ${name} is not healthy ${exited ? `and exited with status ${seen.State.ExitCode}` : `after ${timeoutSeconds} s`}` +
-          ` (${health.Status}${seen.RestartCount > 0 ? `, restarted ${seen.RestartCount} times` : ""}).` +
+        `${engine.server}: container ${name} is not healthy ${exited ? `and exited with status ${observed.State.ExitCode}` : `after ${timeoutSeconds} s`}` +
+          ` (${health.Status}${observed.RestartCount > 0 ? `, restarted ${observed.RestartCount} times` : ""}).` +
           lastCheck(health.Log ?? []) +
           (await lastLines(engine, id)) +
           `\nThe next run waits for it again.`,

@@ -33,7 +33,7 @@ async function create(
   operation: Operation,
   inputs: Fields,
 ): Promise<Created> {
-  const name = inputs.need("name");
+  const name = inputs.requiredText("name");
   let image = await inspectImage(engine, name, operation.signal);
   if (image === undefined) {
     await pullImage(engine, registry, operation, name, inputs.text("platform"));
@@ -44,20 +44,20 @@ async function create(
 }
 
 async function read(engine: Engine, operation: Operation, { inputs }: Recorded) {
-  const name = new FieldsOf(inputs).need("name");
+  const name = new FieldsOf(inputs).requiredText("name");
   const image = await inspectImage(engine, name, operation.signal);
   return image === undefined ? undefined : { inputs: {}, outputs: outputsOf(image, name) };
 }
 
 async function remove(engine: Engine, operation: Operation, { inputs }: Recorded): Promise<void> {
-  const wanted = new FieldsOf(inputs);
-  if (wanted.flag("keepLocally") === true) return;
-  const name = wanted.need("name");
+  const desired = new FieldsOf(inputs);
+  if (desired.flag("keepLocally") === true) return;
+  const name = desired.requiredText("name");
   try {
     await engine.json({
       what: `remove image ${name}`,
       method: "DELETE",
-      path: `/images/${encodeURIComponent(name)}${query({ force: wanted.flag("forceRemove") })}`,
+      path: `/images/${encodeURIComponent(name)}${query({ force: desired.flag("forceRemove") })}`,
       allowed: [404],
       signal: operation.signal,
     });

@@ -52,7 +52,7 @@ export function networkKind(engine: () => Engine): Kind {
 }
 
 async function create(engine: Engine, operation: Operation, inputs: Fields): Promise<Created> {
-  const name = inputs.need("name");
+  const name = inputs.requiredText("name");
   const { signal } = operation;
   const other = (await list(engine, name, signal)).find((network) => network.Name === name);
   if (other !== undefined)
@@ -87,13 +87,13 @@ async function create(engine: Engine, operation: Operation, inputs: Fields): Pro
       },
     },
   });
-  const made = await inspectNetwork(engine, body.Id);
-  return { id: body.Id, outputs: made === undefined ? {} : outputsOf(made) };
+  const created = await inspectNetwork(engine, body.Id);
+  return { id: body.Id, outputs: created === undefined ? {} : outputsOf(created) };
 }
 
 async function read(engine: Engine, operation: Operation, { id }: Recorded) {
-  const seen = await inspectNetwork(engine, id, operation.signal);
-  return seen === undefined ? undefined : { inputs: {}, outputs: outputsOf(seen) };
+  const observed = await inspectNetwork(engine, id, operation.signal);
+  return observed === undefined ? undefined : { inputs: {}, outputs: outputsOf(observed) };
 }
 
 async function remove(engine: Engine, operation: Operation, { id }: Recorded): Promise<void> {

@@ -40,7 +40,7 @@ export class RegistryLogins {
 
   constructor(registryAuth: readonly Fields[]) {
     for (const auth of registryAuth) {
-      const registry = hostOf(auth.need("address"));
+      const registry = hostOf(auth.requiredText("address"));
       if (auth.flag("authDisabled") === true) continue;
       const username = auth.text("username");
       if (username !== undefined) {

@@ -1,13 +1,13 @@
 import { readFileSync } from "node:fs";
 import { homedir, userInfo } from "node:os";
 import { parseHostKey } from "../../hosts/ssh/host-key.js";
-import type { LinkOptions } from "../../hosts/ssh/pool.js";
+import type { ConnectionOptions } from "../../hosts/ssh/pool.js";
 import type { SshTarget } from "../../hosts/ssh/target.js";
 
 /** The SSH target and options of a docker.Provider with an ssh:// host. */
 export interface SshLogin {
   readonly target: SshTarget;
-  readonly options: LinkOptions;
+  readonly options: ConnectionOptions;
 }
 
 /**
@@ -163,7 +163,7 @@ function parseProxyCommand(at: string, command: string): { target: SshTarget; gi
   };
 }
 
-function login(key: "credentials" | "jumpCredentials", given: Options): LinkOptions {
+function login(key: "credentials" | "jumpCredentials", given: Options): ConnectionOptions {
   if (given.identityFile !== undefined)
     return { [key]: { privateKey: readFileSync(given.identityFile.replace(/^~(?=\/)/, homedir()), "utf8") } };
   if (given.identityAgent !== undefined && given.identityAgent !== "SSH_AUTH_SOCK")

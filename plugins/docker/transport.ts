@@ -26,10 +26,10 @@ export function daemonAddress(host: string, sshOpts: readonly string[], pool: Ss
   switch (url.protocol) {
     case "ssh:": {
       const { target, options } = parseSshHost(host, sshOpts);
-      const link = pool.link(target, options);
+      const connection = pool.link(target, options);
       return {
         server: describeTarget(target),
-        connect: async () => asSocket(await link.connectUnix(remoteSocket)),
+        connect: async () => asSocket(await connection.connectUnix(remoteSocket)),
       };
     }
     case "unix:":
@@ -103,7 +103,7 @@ export class Transport {
         return await this.#once(exchange);
       } catch (error) {
         // Retry if the daemon closed a keep-alive connection just as it was reused, before any response.
-        if (!(error instanceof Stale) || stale > connectionsPerDaemon) throw error;
+        if (!(error instanceof StaleConnectionError) || stale > connectionsPerDaemon) throw error;
       }
     }
   }
@@ -127,9 +127,9 @@ export class Transport {
         },
         ...(seconds === noLimit ? {} : { timeout: seconds * 1000 }),
       };
-      let answer: IncomingMessage | undefined;
+      let reply: IncomingMessage | undefined;
       const sent = request(signal === undefined ? options : { ...options, signal }, (response) => {
-        answer = response;
+        reply = response;
         resolve(response);
       });
       sent.once("timeout", () => {
@@ -137,14 +137,14 @@ export class Transport {
           "timeout",
           `${this.server}: the Docker daemon sent no data for ${seconds} s (${method} ${path.split("?")[0]}). Check on the server: docker info; systemctl status docker`,
         );
-        answer?.destroy(silent);
+        reply?.destroy(silent);
         sent.destroy(silent);
       });
       sent.once("error", (error: NodeJS.ErrnoException) => {
         if (signal?.aborted) reject(new SshError("aborted", `${this.server}: cancelled`));
         else if (error instanceof SshError) reject(error);
         else if (sent.reusedSocket && /^(ECONNRESET|EPIPE)$/.test(error.code ?? ""))
-          reject(new Stale(error.message));
+          reject(new StaleConnectionError(error.message));
         else
           reject(
             new Error(
@@ -157,4 +157,4 @@ export class Transport {
   }
 }
 
-class Stale extends Error {}
+class StaleConnectionError extends Error {}

@@ -1,13 +1,13 @@
 import { readFileSync } from "node:fs";
 import { pack } from "tar-stream";
 import type { Fields } from "../rpc/fields.js";
-import type { Refusal } from "../rpc/kind.js";
+import type { InputFailure } from "../rpc/kind.js";
 
 /** The inputs that can provide a file's content. */
 const sources = ["content", "contentBase64", "source"] as const;
 
 /** Validates a container's uploads. Unknown values are skipped. */
-export function checkUploads(uploads: readonly Fields[]): Refusal[] {
+export function checkUploads(uploads: readonly Fields[]): InputFailure[] {
   return uploads.flatMap((upload, i) => {
     const property = `uploads[${i}]`;
     const given = sources.filter((key) => upload.has(key));
@@ -39,7 +39,7 @@ export async function uploadsTar(uploads: readonly Fields[]): Promise<Buffer> {
         : Number.parseInt(permissions, 8);
     tar.entry(
       {
-        name: upload.need("file").replace(/^\/+/, ""),
+        name: upload.requiredText("file").replace(/^\/+/, ""),
         mode,
         uid: upload.number("owner") ?? 0,
         gid: upload.number("group") ?? 0,
@@ -58,5 +58,5 @@ function contentOf(upload: Fields): Buffer {
   const content = upload.text("content");
   if (content !== undefined) return Buffer.from(content);
   const base64 = upload.text("contentBase64");
-  return base64 === undefined ? readFileSync(upload.need("source")) : Buffer.from(base64, "base64");
+  return base64 === undefined ? readFileSync(upload.requiredText("source")) : Buffer.from(base64, "base64");
 }

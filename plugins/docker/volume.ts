@@ -31,7 +31,7 @@ export function volumeKind(engine: () => Engine): Kind {
 
 /** Reuses an existing volume of the same name, like the official provider, and warns if its labels differ. */
 async function create(engine: Engine, operation: Operation, inputs: Fields): Promise<Created> {
-  const name = inputs.need("name");
+  const name = inputs.requiredText("name");
   const labels = labelMap(inputs.objects("labels"));
   const { body } = await engine.json<InspectedVolume>({
     what: `create volume ${name}`,

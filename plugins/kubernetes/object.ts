@@ -3,13 +3,13 @@ import type { V1PersistentVolumeClaim, V1StorageClass } from "@kubernetes/client
 import type { Api } from "../../hosts/kubernetes/api.js";
 import { ClusterError } from "../../hosts/kubernetes/errors.js";
 import { type ObjectHead, pathOfObject } from "../../hosts/kubernetes/paths.js";
-import { removeWholly } from "../../hosts/kubernetes/pods.js";
+import { deleteAndWait } from "../../hosts/kubernetes/pods.js";
 import { messageOf } from "../../hosts/ssh/errors.js";
 import { asApplied } from "../../topology/kubernetes/as-applied.js";
 import { Fields } from "../rpc/fields.js";
 import { type Created, InitError, type Kind, type Operation } from "../rpc/kind.js";
 import type { Props } from "../rpc/values.js";
-import { awaited } from "./readiness.js";
+import { pendingCondition } from "./readiness.js";
 
 const required = ["apiVersion", "kind", "metadata"];
 const optional = ["spec", "data", "type"];
@@ -58,7 +58,8 @@ export function objectKind(connect: () => Promise<Api>): Kind {
         }
       );
     },
-    delete: async (_operation, { inputs }) => removeWholly(await connect(), pathOfObject(inputs as Manifest)),
+    delete: async (_operation, { inputs }) =>
+      deleteAndWait(await connect(), pathOfObject(inputs as Manifest)),
   };
 }
 
@@ -92,8 +93,12 @@ async function untilReady(api: Api, { signal, log }: Operation, first: Manifest)
   const deadline = Date.now() + readySeconds * 1000;
   let live = first;
   try {
-    const binding = awaited(live) === undefined ? undefined : await bindingOf(api, live);
-    for (let open = awaited(live, binding); open !== undefined; open = awaited(live, binding)) {
+    const binding = pendingCondition(live) === undefined ? undefined : await readBindingMode(api, live);
+    for (
+      let open = pendingCondition(live, binding);
+      open !== undefined;
+      open = pendingCondition(live, binding)
+    ) {
       if (live === first) log("info", `waiting for ${open}`);
       if (Date.now() > deadline) throw new Error(`timed out after ${readySeconds} s waiting for ${open}`);
       await sleep(500, undefined, { signal });
@@ -107,7 +112,7 @@ async function untilReady(api: Api, { signal, log }: Operation, first: Manifest)
   }
 }
 
-async function bindingOf(api: Api, { spec }: V1PersistentVolumeClaim): Promise<string | undefined> {
+async function readBindingMode(api: Api, { spec }: V1PersistentVolumeClaim): Promise<string | undefined> {
   const name = spec?.storageClassName;
   return (
     name &&

@@ -1,4 +1,4 @@
-import { apiOf } from "../../hosts/kubernetes/api.js";
+import { connectApi } from "../../hosts/kubernetes/api.js";
 import { ClusterError } from "../../hosts/kubernetes/errors.js";
 import { resources } from "../../hosts/kubernetes/paths.js";
 import type { ProviderInstance, ProviderPackage } from "../rpc/kind.js";
@@ -16,7 +16,7 @@ function instance(): ProviderInstance {
   let context: string | undefined;
   const kind = objectKind(async () => {
     if (context === undefined) throw new ClusterError("the provider's context is not known yet");
-    return apiOf({ context });
+    return connectApi({ context });
   });
   const types = Object.entries({ ...resources, Namespace: ["v1"] }).map(
     ([name, [version]]) => `kubernetes:${version === "v1" ? "core/v1" : version}:${name}`,

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { awaited } from "./readiness.js";
+import { pendingCondition } from "./readiness.js";
 
 const workload = (kind: string, status: object, spec: object = {}) => ({
   kind,
@@ -30,11 +30,11 @@ test.each<[object, string | undefined]>([
   [annotated("waitFor", "jsonpath={.status.a.b}"), "status.a.b"],
   [annotated("waitFor", "jsonpath={.status.a.b}", { a: { b: 0 } }), undefined],
 ])("%j waits for %s", (object, open) => {
-  expect(awaited(object)).toBe(open);
+  expect(pendingCondition(object)).toBe(open);
 });
 
 test("a WaitForFirstConsumer claim is not awaited", () => {
-  expect(awaited({ kind: "PersistentVolumeClaim" }, "WaitForFirstConsumer")).toBeUndefined();
+  expect(pendingCondition({ kind: "PersistentVolumeClaim" }, "WaitForFirstConsumer")).toBeUndefined();
 });
 
 test.each<[object, string]>([
@@ -43,6 +43,6 @@ test.each<[object, string]>([
     "backoff limit",
   ],
   [annotated("waitFor", "condition=Ready"), "not supported by the fallback provider"],
-])("%j fails the wait", (object, said) => {
-  expect(() => awaited(object)).toThrow(said);
+])("%j fails the wait", (object, output) => {
+  expect(() => pendingCondition(object)).toThrow(output);
 });

@@ -8,7 +8,7 @@ type Live = k8s.V1StatefulSet & k8s.V1Deployment & k8s.V1Job & k8s.V1PersistentV
  * @param binding the `volumeBindingMode` of a claim's storage class
  * @throws Error if the object can never become ready
  */
-export function awaited(object: k8s.KubernetesObject, binding?: string): string | undefined {
+export function pendingCondition(object: k8s.KubernetesObject, binding?: string): string | undefined {
   const { kind, metadata, spec, status } = object as Live;
   const { "pulumi.com/skipAwait": skip, "pulumi.com/waitFor": waitFor } = metadata?.annotations ?? {};
   if (skip === "true") return undefined;

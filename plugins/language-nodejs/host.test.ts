@@ -37,10 +37,10 @@ beforeEach(() => {
 });
 
 async function run(code: string, options: Props = {}): Promise<language.RunResponse> {
-  const seen = JSON.stringify(join(directory, "seen.json"));
+  const observed = JSON.stringify(join(directory, "seen.json"));
   writeFileSync(
     join(directory, "node_modules/@pulumi/pulumi/cmd/run/index.js"),
-    `require("fs").writeFileSync(${seen}, JSON.stringify({ argv: process.argv.slice(2), exec: process.execArgv, cwd: process.cwd(),
+    `require("fs").writeFileSync(${observed}, JSON.stringify({ argv: process.argv.slice(2), exec: process.execArgv, cwd: process.cwd(),
       config: process.env.PULUMI_CONFIG, keys: process.env.PULUMI_CONFIG_SECRET_KEYS, ts: process.env.PULUMI_NODEJS_TYPESCRIPT }));\n${code}`,
   );
   const info = new language.ProgramInfo();
@@ -64,13 +64,13 @@ async function run(code: string, options: Props = {}): Promise<language.RunRespo
   );
 }
 
-const seen = () => JSON.parse(readFileSync(join(directory, "seen.json"), "utf8"));
+const observed = () => JSON.parse(readFileSync(join(directory, "seen.json"), "utf8"));
 
 test("the program gets the engine's own monitor, the configuration and the runtime options", async () => {
   const response = await run("", { nodeargs: "--no-warnings --stack-size=900", typescript: false });
   expect(response.getError()).toBe("");
   expect(response.getBail()).toBe(false);
-  expect(seen()).toEqual({
+  expect(observed()).toEqual({
     argv: [
       "--monitor=monitor:2",
       "--engine=engine:1",
@@ -93,7 +93,7 @@ test("the program gets the engine's own monitor, the configuration and the runti
 
 test("without options Pulumi's own TypeScript loader is used", async () => {
   await run("");
-  expect(seen().ts).toBe("true");
+  expect(observed().ts).toBe("true");
 });
 
 test.each([

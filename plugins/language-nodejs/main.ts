@@ -1,5 +1,5 @@
 /** Entry point of `pulumi-language-nodejs`. The engine passes its address as the last argument and reads the port. */
-import { endWithParent } from "../../steps/parent.js";
+import { exitWithParent } from "../../steps/parent.js";
 import { serveLanguageHost } from "./host.js";
 
 /** Replaced by the bundler with the version of @pulumi/pulumi. */
@@ -18,5 +18,5 @@ const stop = () => {
 process.on("SIGINT", stop);
 process.on("SIGTERM", stop);
 // A killed engine sends no signal. Detect it by a changed parent process, or by a failure of the write below.
-endWithParent(parent);
+exitWithParent(parent);
 process.stdout.write(`${host.port}\n`);

@@ -1,7 +1,7 @@
 import { randomBytes, randomInt, randomUUID } from "node:crypto";
 import { hash } from "bcryptjs";
 import type { Fields } from "../rpc/fields.js";
-import type { Kind, ProviderPackage, Refusal } from "../rpc/kind.js";
+import type { InputFailure, Kind, ProviderPackage } from "../rpc/kind.js";
 
 const letters = "abcdefghijklmnopqrstuvwxyz";
 /** Default special characters (terraform-provider-random, string.go). */
@@ -121,7 +121,7 @@ const uuidKind: Kind = {
   },
 };
 
-function atLeastOne(inputs: Fields, property: string): Refusal[] {
+function atLeastOne(inputs: Fields, property: string): InputFailure[] {
   return (inputs.number(property) ?? 1) >= 1 ? [] : [{ property, reason: `${property} must be at least 1` }];
 }
 
@@ -143,16 +143,14 @@ function classes(inputs: Fields): { readonly set: string; readonly least: number
   ];
 }
 
-function checkCharacters(inputs: Fields): Refusal[] {
+function checkCharacters(inputs: Fields): InputFailure[] {
   const length = inputs.number("length");
   if (length === undefined) return [];
   const used = classes(inputs);
   const least = used.reduce((sum, each) => sum + each.least, 0);
   if (length < 1) return [{ property: "length", reason: "length must be at least 1" }];
   if (least > length)
-    return [
-      { property: "length", reason: `length ${length} is less than the ${least} required characters` },
-    ];
+    return [{ property: "length", reason: `length ${length} is less than the ${least} required characters` }];
   if (used.every(({ set }) => set === ""))
     return [{ property: "length", reason: "all character classes are disabled" }];
   return [];

@@ -1,6 +1,6 @@
 import { compareSync } from "bcryptjs";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { type EngineSide, engineSide } from "../rpc/harness.js";
+import { type EngineClient, serveAndConnect } from "../rpc/harness.js";
 import { isSecret, type Props, revealProps, unknown } from "../rpc/values.js";
 import { randomPackage } from "./package.js";
 
@@ -10,17 +10,18 @@ const id = "random:index/randomId:RandomId";
 const bytes = "random:index/randomBytes:RandomBytes";
 const uuid = "random:index/randomUuid:RandomUuid";
 
-let engine: EngineSide;
+let engine: EngineClient;
 beforeAll(async () => {
-  engine = await engineSide(randomPackage("4.21.2"));
+  engine = await serveAndConnect(randomPackage("4.21.2"));
 });
 afterAll(() => engine.close());
 
-const make = async (type: string, inputs: Props) => revealProps((await engine.create(type, inputs)).outputs);
+const createRevealed = async (type: string, inputs: Props) =>
+  revealProps((await engine.create(type, inputs)).outputs);
 
 test("a password and its matching hash are secret", async () => {
-  const { id: made, outputs } = await engine.create(password, { length: 20 });
-  expect(made).toBe("none");
+  const { id: created, outputs } = await engine.create(password, { length: 20 });
+  expect(created).toBe("none");
   expect(isSecret(outputs.result)).toBe(true);
   expect(isSecret(outputs.bcryptHash)).toBe(true);
   const { result, bcryptHash } = revealProps(outputs);
@@ -43,11 +44,11 @@ test.each([
     pattern: /^[_-]{200}$/,
   },
 ])("characters come from the enabled classes: $inputs", async ({ inputs, pattern }) => {
-  expect(String((await make(string, inputs)).result)).toMatch(pattern);
+  expect(String((await createRevealed(string, inputs)).result)).toMatch(pattern);
 });
 
 test("each class has its minimum count", async () => {
-  const { result } = await make(string, {
+  const { result } = await createRevealed(string, {
     length: 8,
     minUpper: 2,
     minNumeric: 2,
@@ -60,8 +61,8 @@ test("each class has its minimum count", async () => {
 });
 
 test("an id encodes the same bytes in four formats, after its prefix", async () => {
-  const { id: made, outputs } = await engine.create(id, { byteLength: 8, prefix: "net-" });
-  const raw = Buffer.from(made, "base64url");
+  const { id: created, outputs } = await engine.create(id, { byteLength: 8, prefix: "net-" });
+  const raw = Buffer.from(created, "base64url");
   expect(raw).toHaveLength(8);
   expect(outputs.hex).toBe(`net-${raw.toString("hex")}`);
   expect(outputs.b64Std).toBe(`net-${raw.toString("base64")}`);
@@ -77,7 +78,7 @@ test("bytes are secret", async () => {
 });
 
 test("a UUID has the version 4 format", async () => {
-  expect(String((await make(uuid, {})).result)).toMatch(
+  expect(String((await createRevealed(uuid, {})).result)).toMatch(
     /^[0-9a-f]{8}-[0-9a-f]{4}-4[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}$/,
   );
 });

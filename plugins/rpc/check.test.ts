@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { checkInputs, decodeConfig } from "./check.js";
-import { engineSide } from "./harness.js";
+import { serveAndConnect } from "./harness.js";
 import { InitError, type Kind, type ProviderPackage } from "./kind.js";
 import { type Props, secret, unknown } from "./values.js";
 
@@ -52,14 +52,16 @@ describe("names", () => {
   });
 
   test("only an unchanged explicit name forces delete-before-replace", async () => {
-    const engine = await engineSide(pkg);
+    const engine = await serveAndConnect(pkg);
     const diff = (olds: Props, news: Props) => engine.diff(type, olds, news);
     expect((await diff({ image: "a", name: "n" }, { image: "b", name: "n" })).deleteBeforeReplace).toBe(true);
     expect((await diff({ image: "a", name: "n" }, { image: "b", name: "m" })).deleteBeforeReplace).toBe(
       false,
     );
-    const made = { name: "web-0", __defaults: ["name"] };
-    expect((await diff({ image: "a", ...made }, { image: "b", ...made })).deleteBeforeReplace).toBe(false);
+    const created = { name: "web-0", __defaults: ["name"] };
+    expect((await diff({ image: "a", ...created }, { image: "b", ...created })).deleteBeforeReplace).toBe(
+      false,
+    );
     engine.close();
   });
 });
@@ -97,14 +99,14 @@ test("provider inputs are decoded from JSON, and plain strings are unchanged", (
 
 describe("over gRPC", () => {
   test("a secret input and a secret output stay wrapped", async () => {
-    const engine = await engineSide(pkg);
+    const engine = await serveAndConnect(pkg);
     const { outputs } = await engine.create(type, { image: "i", size: secret("large-one") });
     expect(outputs).toEqual({ image: "i", size: secret("large-one"), made: secret("yes") });
     engine.close();
   });
 
   test("an initialisation error reports the id, outputs and reason, with secrets masked", async () => {
-    const engine = await engineSide(pkg);
+    const engine = await serveAndConnect(pkg);
     await expect(engine.create(type, { image: "sick", size: secret("large-one") })).rejects.toEqual({
       message: "not healthy, though [secret]",
       init: {

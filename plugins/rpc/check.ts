@@ -1,12 +1,12 @@
 import { createHash } from "node:crypto";
 import { Fields } from "./fields.js";
-import type { Kind, Refusal } from "./kind.js";
+import type { InputFailure, Kind } from "./kind.js";
 import { hasUnknown, isObject, type Props, reveal, revealProps } from "./values.js";
 
 /** Checked inputs and validation failures. */
 export interface Checked {
   readonly inputs: Props;
-  readonly refusals: readonly Refusal[];
+  readonly refusals: readonly InputFailure[];
 }
 
 /** Generated names are `<logical name>-<7 hex digits>`, as in Pulumi's bridged providers. */
@@ -22,7 +22,7 @@ export function checkInputs(
   news: Props,
 ): Checked {
   const known = new Set([...kind.required, ...kind.optional]);
-  const refusals: Refusal[] = [];
+  const refusals: InputFailure[] = [];
   for (const [property, value] of Object.entries(news)) {
     if (property.startsWith("__") || value === null) continue;
     const reason = kind.refused?.[property];

@@ -26,7 +26,7 @@ export class Fields {
   }
 
   /** Reads a required string. */
-  need(key: string): string {
+  requiredText(key: string): string {
     const value = this.text(key);
     if (value === undefined || value === "") throw new Error(`${this.#path}${key} is missing`);
     return value;
@@ -86,7 +86,7 @@ export class Fields {
     });
   }
 
-  #wrong(key: string, wanted: string): Error {
-    return new Error(`${this.#path}${key} must be ${wanted}`);
+  #wrong(key: string, desired: string): Error {
+    return new Error(`${this.#path}${key} must be ${desired}`);
   }
 }

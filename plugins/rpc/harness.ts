@@ -15,7 +15,7 @@ export interface Failed {
 }
 
 /** A test client that calls a provider as the engine does. */
-export interface EngineSide {
+export interface EngineClient {
   /** Performs the handshake and configures the provider. */
   configure(config: Props): Promise<void>;
   /** The top-level keys that differ between two configurations. */
@@ -43,7 +43,7 @@ export interface EngineSide {
 }
 
 /** Serves a provider and connects to it over gRPC. */
-export async function engineSide(pkg: ProviderPackage): Promise<EngineSide> {
+export async function serveAndConnect(pkg: ProviderPackage): Promise<EngineClient> {
   const served = await serveProvider(pkg, "");
   const engine = connectEngine(served.port);
   return {
@@ -56,7 +56,7 @@ export async function engineSide(pkg: ProviderPackage): Promise<EngineSide> {
 }
 
 /** Connects to a plugin on a local port. A failed call rejects with a `Failed`. */
-export function connectEngine(port: number): EngineSide {
+export function connectEngine(port: number): EngineClient {
   const client = new providerService.ResourceProviderClient(
     `127.0.0.1:${port}`,
     grpc.credentials.createInsecure(),

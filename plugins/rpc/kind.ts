@@ -23,7 +23,7 @@ export interface Created {
 }
 
 /** An input validation failure. */
-export interface Refusal {
+export interface InputFailure {
   readonly property: string;
   readonly reason: string;
 }
@@ -66,7 +66,7 @@ export interface Kind {
   /** Output values for unset inputs. */
   readonly defaults?: Props;
   /** Performs validation beyond missing and unsupported inputs. Values may be unknown. */
-  check?(inputs: Fields): Refusal[];
+  check?(inputs: Fields): InputFailure[];
   /** Returns changes that the inputs do not show, e.g. a certificate that is due for renewal. */
   drift?(recorded: Recorded, news: Props, now: Date): Change[];
   /** Throws in a preview what the creation or update would throw. Called only when all inputs are known. */
@@ -85,7 +85,7 @@ export interface ProviderInstance {
   /** Resource types by token, e.g. `docker:index/container:Container`. */
   readonly kinds: Readonly<Record<string, Kind>>;
   /** Validates the configuration before any operation. */
-  checkConfig?(config: Fields): Refusal[];
+  checkConfig?(config: Fields): InputFailure[];
   /** Whether a change to this key selects a different target, which replaces all resources. */
   replacesConfig?: (key: string) => boolean;
   /** Returns the part of the configuration that can cause a diff. Default: all of it. */

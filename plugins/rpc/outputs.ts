@@ -2,7 +2,7 @@ import type { Kind, Recorded } from "./kind.js";
 import { hasSecret, type Props, revealProps, secret, unknown } from "./values.js";
 
 /** Returns the recorded state with secrets unwrapped. */
-export function clear(id: string, inputs: Props, outputs: Props): Recorded {
+export function revealRecorded(id: string, inputs: Props, outputs: Props): Recorded {
   return { id, inputs: revealProps(inputs), outputs: revealProps(outputs) };
 }
 

@@ -1,11 +1,11 @@
 import rpc from "@pulumi/pulumi/proto/provider_pb.js";
 import type { Change } from "./diff.js";
-import type { Refusal } from "./kind.js";
+import type { InputFailure } from "./kind.js";
 import { toStruct } from "./struct.js";
 import type { Props } from "./values.js";
 
 /** Builds the response to Check. */
-export function checkResponse(inputs: Props, refusals: readonly Refusal[]): rpc.CheckResponse {
+export function checkResponse(inputs: Props, refusals: readonly InputFailure[]): rpc.CheckResponse {
   const response = new rpc.CheckResponse();
   response.setInputs(toStruct(inputs));
   for (const { property, reason } of refusals) {

@@ -50,7 +50,9 @@ export async function serveProvider(pkg: ProviderPackage, engine: string): Promi
       return new emptyMessage.Empty();
     }),
     invoke: unary(async (request: rpc.InvokeRequest) => {
-      throw new Error(`function ${request.getTok()} is not supported by the fallback provider for ${pkg.name}`);
+      throw new Error(
+        `function ${request.getTok()} is not supported by the fallback provider for ${pkg.name}`,
+      );
     }),
   });
   const port = await new Promise<number>((resolve, reject) => {

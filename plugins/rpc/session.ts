@@ -6,13 +6,13 @@ import { connectEngineLog, type EngineLog } from "./engine-log.js";
 import { initFailure, RpcFailure } from "./failures.js";
 import { Fields } from "./fields.js";
 import { InitError, type Kind, type Operation, type ProviderInstance, type ProviderPackage } from "./kind.js";
-import { clear, keepsItsName, merge, outputsOf, pick, unknowns } from "./outputs.js";
+import { keepsItsName, merge, outputsOf, pick, revealRecorded, unknowns } from "./outputs.js";
 import { checkResponse, diffResponse } from "./responses.js";
 import { fromStruct, toStruct } from "./struct.js";
 import { mask, type Props, revealProps, secretTexts } from "./values.js";
 
 /** The fields of a request that identify its resource. */
-interface About {
+interface ResourceRequest {
   getUrn(): string;
   getType(): string;
 }
@@ -92,7 +92,7 @@ export class Session {
     const olds = fromStruct(request.getOldInputs());
     const news = fromStruct(request.getNews());
     const ignored = [...(kind.ignored ?? []), ...request.getIgnorechangesList()];
-    const recorded = clear(request.getId(), olds, fromStruct(request.getOlds()));
+    const recorded = revealRecorded(request.getId(), olds, fromStruct(request.getOlds()));
     const readBack = pick(recorded.outputs, kind.readBack?.filter((key) => key in olds) ?? []);
     const changes = diffInputs({ ...olds, ...readBack }, news, { ...kind, ignored });
     const drift = kind.drift?.(recorded, revealProps(news), new Date()) ?? [];
@@ -134,7 +134,7 @@ export class Session {
       );
     if (kind.read === undefined) return response;
     const operation = this.#operation(request, inputs, 0);
-    const recorded = clear(request.getId(), inputs, outputs);
+    const recorded = revealRecorded(request.getId(), inputs, outputs);
     const read = kind.read.bind(kind);
     const found = await this.#run(kind, operation, inputs, () => read(operation, recorded));
     if (found === undefined) return new rpc.ReadResponse();
@@ -161,7 +161,7 @@ export class Session {
     if (kind.update !== undefined) {
       const operation = this.#operation(request, news, request.getTimeout());
       const update = kind.update.bind(kind);
-      const recorded = clear(request.getId(), oldInputs, olds);
+      const recorded = revealRecorded(request.getId(), oldInputs, olds);
       computed = await this.#run(kind, operation, news, () =>
         update(operation, recorded, new Fields(revealProps(news))),
       );
@@ -176,13 +176,13 @@ export class Session {
       const inputs = fromStruct(request.getOldInputs());
       const operation = this.#operation(request, inputs, request.getTimeout());
       const remove = kind.delete.bind(kind);
-      const recorded = clear(request.getId(), inputs, fromStruct(request.getProperties()));
+      const recorded = revealRecorded(request.getId(), inputs, fromStruct(request.getProperties()));
       await this.#run(kind, operation, inputs, () => remove(operation, recorded));
     }
     return new emptyMessage.Empty();
   }
 
-  async #preview(kind: Kind, request: About, inputs: Props): Promise<void> {
+  async #preview(kind: Kind, request: ResourceRequest, inputs: Props): Promise<void> {
     const { preview } = kind;
     if (preview && isComplete(inputs))
       await this.#run(kind, this.#operation(request, inputs, 0), inputs, () =>
@@ -199,7 +199,7 @@ export class Session {
     );
   }
 
-  #operation(request: About, inputs: Props, timeoutSeconds: number): Operation {
+  #operation(request: ResourceRequest, inputs: Props, timeoutSeconds: number): Operation {
     const urn = request.getUrn();
     const secrets = secretTexts(inputs);
     const signals = [this.#stop.signal];
@@ -228,6 +228,6 @@ export class Session {
   }
 }
 
-function typeOf(request: About): string {
+function typeOf(request: ResourceRequest): string {
   return request.getType() || (request.getUrn().split("::")[2]?.split("$").at(-1) ?? "");
 }

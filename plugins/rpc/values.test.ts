@@ -38,15 +38,30 @@ describe("secrets", () => {
 
 describe("masking", () => {
   test.each([
-    { rule: "a secret is masked", text: "say hunter22 now", secrets: ["hunter22"], masked: "say [secret] now" },
+    {
+      rule: "a secret is masked",
+      text: "say hunter22 now",
+      secrets: ["hunter22"],
+      masked: "say [secret] now",
+    },
     {
       rule: "each line of a secret is masked",
       text: "got line-two!",
       secrets: ["line-one\nline-two"],
       masked: "got [secret]!",
     },
-    { rule: "the longest match wins", text: "hunter2222", secrets: ["hunter", "hunter2222"], masked: "[secret]" },
-    { rule: "short secrets are not masked", text: "the yes of it", secrets: ["yes"], masked: "the yes of it" },
+    {
+      rule: "the longest match wins",
+      text: "hunter2222",
+      secrets: ["hunter", "hunter2222"],
+      masked: "[secret]",
+    },
+    {
+      rule: "short secrets are not masked",
+      text: "the yes of it",
+      secrets: ["yes"],
+      masked: "the yes of it",
+    },
   ])("$rule", ({ text, secrets, masked }) => {
     expect(mask(text, secrets)).toBe(masked);
   });

@@ -30,7 +30,7 @@ export interface SubjectNames {
 }
 
 /** An issued certificate. */
-export interface MadeCertificate {
+export interface IssuedCertificate {
   readonly pem: string;
   /** The serial number in decimal, the provider's id. */
   readonly serial: string;
@@ -104,7 +104,11 @@ async function publicCryptoKey(privateKey: KeyObject): Promise<webcrypto.CryptoK
 }
 
 /** Creates a certificate signing request. */
-export async function makeRequest(key: KeyObject, subject: x509.Name, names: SubjectNames): Promise<string> {
+export async function createRequest(
+  key: KeyObject,
+  subject: x509.Name,
+  names: SubjectNames,
+): Promise<string> {
   const request = await x509.Pkcs10CertificateRequestGenerator.create({
     name: subject,
     keys: { privateKey: await signingKey(key), publicKey: await publicCryptoKey(key) },
@@ -115,25 +119,25 @@ export async function makeRequest(key: KeyObject, subject: x509.Name, names: Sub
 }
 
 /** Creates a self-signed certificate. */
-export async function makeSelfSigned(
+export async function createSelfSigned(
   key: KeyObject,
   subject: x509.Name,
   names: SubjectNames,
   terms: CertificateTerms,
   setAuthorityKeyId: boolean,
-): Promise<MadeCertificate> {
+): Promise<IssuedCertificate> {
   const publicKey = await publicCryptoKey(key);
-  const authority = setAuthorityKeyId ? keyId(new x509.PublicKey(await spki(publicKey))) : undefined;
-  return make(key, subject, subject, publicKey, alternativeNames(names), terms, authority);
+  const ca = setAuthorityKeyId ? keyId(new x509.PublicKey(await spki(publicKey))) : undefined;
+  return issueCertificate(key, subject, subject, publicKey, alternativeNames(names), terms, ca);
 }
 
 /** Signs a request. @throws Error if the request's signature is invalid or the CA key does not match */
-export async function makeSigned(
+export async function createSigned(
   requestPem: string,
   caPem: string,
   caKey: KeyObject,
   terms: CertificateTerms,
-): Promise<MadeCertificate> {
+): Promise<IssuedCertificate> {
   const request = new x509.Pkcs10CertificateRequest(requestPem);
   if (!(await request.verify())) throw new Error("certRequestPem: the signature does not match its key");
   const ca = new x509.X509Certificate(caPem);
@@ -141,10 +145,18 @@ export async function makeSigned(
     throw new Error("caPrivateKeyPem is not the key of caCertPem");
   const names = request.extensions.filter((extension) => extension.type === "2.5.29.17");
   const authority = ca.getExtension(x509.SubjectKeyIdentifierExtension)?.keyId;
-  return make(caKey, request.subjectName, ca.subjectName, request.publicKey, names, terms, authority);
+  return issueCertificate(
+    caKey,
+    request.subjectName,
+    ca.subjectName,
+    request.publicKey,
+    names,
+    terms,
+    authority,
+  );
 }
 
-async function make(
+async function issueCertificate(
   signer: KeyObject,
   subject: x509.Name,
   issuer: x509.Name,
@@ -152,7 +164,7 @@ async function make(
   names: readonly x509.Extension[],
   terms: CertificateTerms,
   authorityKeyId: string | undefined,
-): Promise<MadeCertificate> {
+): Promise<IssuedCertificate> {
   const notBefore = new Date(Math.floor(Date.now() / 1000) * 1000);
   const notAfter = new Date(notBefore.getTime() + terms.validityPeriodHours * 3_600_000);
   const key = publicKey instanceof x509.PublicKey ? publicKey : new x509.PublicKey(await spki(publicKey));

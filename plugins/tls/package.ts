@@ -1,14 +1,14 @@
 import type { Change } from "../rpc/diff.js";
 import { Fields } from "../rpc/fields.js";
-import type { Kind, ProviderPackage, Recorded, Refusal } from "../rpc/kind.js";
+import type { InputFailure, Kind, ProviderPackage, Recorded } from "../rpc/kind.js";
 import type { Props } from "../rpc/values.js";
 import {
   type CertificateTerms,
+  createRequest,
+  createSelfSigned,
+  createSigned,
   distinguishedName,
-  type MadeCertificate,
-  makeRequest,
-  makeSelfSigned,
-  makeSigned,
+  type IssuedCertificate,
   type SubjectNames,
 } from "./certificate.js";
 import { type Algorithm, algorithmOf, curves, keyTexts, newPrivateKey, readPrivateKey } from "./keys.js";
@@ -48,7 +48,7 @@ const privateKeyKind: Kind = {
   secretOutputs: ["privateKeyOpenssh", "privateKeyPem", "privateKeyPemPkcs8"],
   replaces: () => true,
   defaults: { ecdsaCurve: "P224", rsaBits: 2048 },
-  check(inputs): Refusal[] {
+  check(inputs): InputFailure[] {
     const algorithm = inputs.text("algorithm");
     if (algorithm !== undefined && !["RSA", "ECDSA", "ED25519"].includes(algorithm))
       return [{ property: "algorithm", reason: `algorithm ${algorithm} is not one of RSA, ECDSA, ED25519` }];
@@ -64,7 +64,7 @@ const privateKeyKind: Kind = {
   },
   async create(_, inputs) {
     const key = newPrivateKey(
-      inputs.need("algorithm") as Algorithm,
+      inputs.requiredText("algorithm") as Algorithm,
       inputs.text("ecdsaCurve") ?? "P224",
       inputs.number("rsaBits") ?? 2048,
     );
@@ -81,8 +81,12 @@ const certRequestKind: Kind = {
   secretOutputs: ["privateKeyPem"],
   replaces: () => true,
   async create(operation, inputs) {
-    const key = readPrivateKey(inputs.need("privateKeyPem"), "privateKeyPem");
-    const certRequestPem = await makeRequest(key, distinguishedName(inputs.object("subject")), names(inputs));
+    const key = readPrivateKey(inputs.requiredText("privateKeyPem"), "privateKeyPem");
+    const certRequestPem = await createRequest(
+      key,
+      distinguishedName(inputs.object("subject")),
+      names(inputs),
+    );
     return { id: operation.name, outputs: { certRequestPem, keyAlgorithm: algorithmOf(key) } };
   },
 };
@@ -123,15 +127,15 @@ const selfSignedKind: Kind = {
   secretOutputs: ["privateKeyPem"],
   defaults: { ...certificate.defaults, setAuthorityKeyId: false },
   async create(_, inputs) {
-    const key = readPrivateKey(inputs.need("privateKeyPem"), "privateKeyPem");
-    const made = await makeSelfSigned(
+    const key = readPrivateKey(inputs.requiredText("privateKeyPem"), "privateKeyPem");
+    const created = await createSelfSigned(
       key,
       distinguishedName(inputs.object("subject")),
       names(inputs),
       terms(inputs),
       inputs.flag("setAuthorityKeyId") === true,
     );
-    return { id: made.serial, outputs: { ...outputsOf(made, inputs), keyAlgorithm: algorithmOf(key) } };
+    return { id: created.serial, outputs: { ...outputsOf(created, inputs), keyAlgorithm: algorithmOf(key) } };
   },
 };
 
@@ -143,14 +147,17 @@ const locallySignedKind: Kind = {
   computed: [...certificate.computed, "caKeyAlgorithm"],
   secretOutputs: ["caPrivateKeyPem"],
   async create(_, inputs) {
-    const caKey = readPrivateKey(inputs.need("caPrivateKeyPem"), "caPrivateKeyPem");
-    const made = await makeSigned(
-      inputs.need("certRequestPem"),
-      inputs.need("caCertPem"),
+    const caKey = readPrivateKey(inputs.requiredText("caPrivateKeyPem"), "caPrivateKeyPem");
+    const created = await createSigned(
+      inputs.requiredText("certRequestPem"),
+      inputs.requiredText("caCertPem"),
       caKey,
       terms(inputs),
     );
-    return { id: made.serial, outputs: { ...outputsOf(made, inputs), caKeyAlgorithm: algorithmOf(caKey) } };
+    return {
+      id: created.serial,
+      outputs: { ...outputsOf(created, inputs), caKeyAlgorithm: algorithmOf(caKey) },
+    };
   },
 };
 
@@ -172,7 +179,7 @@ function terms(inputs: Fields): CertificateTerms {
   };
 }
 
-function checkUses(inputs: Fields): Refusal[] {
+function checkUses(inputs: Fields): InputFailure[] {
   const wrong = (inputs.texts("allowedUses") ?? []).filter(
     (use) => !Object.hasOwn(keyUsageBits, use) && !Object.hasOwn(extendedUses, use),
   );
@@ -182,10 +189,13 @@ function checkUses(inputs: Fields): Refusal[] {
   }));
 }
 
-function outputsOf(made: MadeCertificate, inputs: Fields): Props {
-  const validity = { validityStartTime: rfc3339(made.notBefore), validityEndTime: rfc3339(made.notAfter) };
+function outputsOf(created: IssuedCertificate, inputs: Fields): Props {
+  const validity = {
+    validityStartTime: rfc3339(created.notBefore),
+    validityEndTime: rfc3339(created.notAfter),
+  };
   const hours = inputs.number("earlyRenewalHours") ?? 0;
-  return { certPem: made.pem, ...validity, readyForRenewal: isDue(validity, hours, new Date()) };
+  return { certPem: created.pem, ...validity, readyForRenewal: isDue(validity, hours, new Date()) };
 }
 
 /** Forces a replacement if the certificate has expired or expires within `earlyRenewalHours`. */

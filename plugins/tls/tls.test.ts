@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import ssh2 from "ssh2";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { type EngineSide, engineSide } from "../rpc/harness.js";
+import { type EngineClient, serveAndConnect } from "../rpc/harness.js";
 import { isSecret, type Props, revealProps } from "../rpc/values.js";
 import { tlsPackage } from "./package.js";
 
@@ -14,10 +14,10 @@ const selfSigned = "tls:index/selfSignedCert:SelfSignedCert";
 const certRequest = "tls:index/certRequest:CertRequest";
 const locallySigned = "tls:index/locallySignedCert:LocallySignedCert";
 
-let engine: EngineSide;
+let engine: EngineClient;
 let work: string;
 beforeAll(async () => {
-  engine = await engineSide(tlsPackage("5.6.1"));
+  engine = await serveAndConnect(tlsPackage("5.6.1"));
   work = mkdtempSync(join(tmpdir(), "consortium-tls-"));
 });
 afterAll(() => {
@@ -25,7 +25,7 @@ afterAll(() => {
   rmSync(work, { recursive: true });
 });
 
-const make = async (type: string, inputs: Props): Promise<Record<string, string>> =>
+const createRevealed = async (type: string, inputs: Props): Promise<Record<string, string>> =>
   revealProps((await engine.create(type, inputs)).outputs) as Record<string, string>;
 
 /** Runs openssl on a PEM text and returns its output. */
@@ -102,18 +102,18 @@ describe.each(keys)("a $kind key", ({ inputs, head, ssh }) => {
 
   test("a chain signed with it verifies in openssl", async () => {
     const pem = texts.privateKeyPem ?? "";
-    const ca = await make(selfSigned, {
+    const ca = await createRevealed(selfSigned, {
       allowedUses: ["cert_signing", "crl_signing"],
       isCaCertificate: true,
       privateKeyPem: pem,
       validityPeriodHours: 100,
       subject: { commonName: "ca", organization: "Org" },
     });
-    const { certRequestPem = "" } = await make(certRequest, {
+    const { certRequestPem = "" } = await createRevealed(certRequest, {
       privateKeyPem: pem,
       subject: { commonName: "leaf" },
     });
-    const leaf = await make(locallySigned, {
+    const leaf = await createRevealed(locallySigned, {
       allowedUses: ["digital_signature", "client_auth"],
       caCertPem: ca.certPem ?? "",
       caPrivateKeyPem: pem,
@@ -155,9 +155,10 @@ describe("certificates", () => {
     serialNumber: "17",
   };
   beforeAll(async () => {
-    key = (await make(privateKey, { algorithm: "ECDSA", ecdsaCurve: "P256" })).privateKeyPem ?? "";
-    other = (await make(privateKey, { algorithm: "ECDSA", ecdsaCurve: "P256" })).privateKeyPem ?? "";
-    ca = await make(selfSigned, {
+    key = (await createRevealed(privateKey, { algorithm: "ECDSA", ecdsaCurve: "P256" })).privateKeyPem ?? "";
+    other =
+      (await createRevealed(privateKey, { algorithm: "ECDSA", ecdsaCurve: "P256" })).privateKeyPem ?? "";
+    ca = await createRevealed(selfSigned, {
       allowedUses: ["cert_signing", "crl_signing", "digital_signature"],
       isCaCertificate: true,
       maxPathLength: 0,
@@ -169,7 +170,7 @@ describe("certificates", () => {
     });
     request =
       (
-        await make(certRequest, {
+        await createRevealed(certRequest, {
           privateKeyPem: other,
           subject,
           dnsNames: ["peer0.org1.example.com", "localhost"],
@@ -200,7 +201,7 @@ describe("certificates", () => {
   });
 
   test("a signed certificate has the request's names, the CA's key id and only the allowed usages", async () => {
-    const { certPem = "" } = await make(locallySigned, leafInputs());
+    const { certPem = "" } = await createRevealed(locallySigned, leafInputs());
     const leaf = new X509Certificate(certPem);
     const authority = new X509Certificate(ca.certPem ?? "");
     expect(leaf.verify(authority.publicKey)).toBe(true);
@@ -223,7 +224,7 @@ describe("certificates", () => {
   });
 
   test("subject attributes are ordered as in the official provider", async () => {
-    const { certPem } = await make(locallySigned, leafInputs());
+    const { certPem } = await createRevealed(locallySigned, leafInputs());
     expect(openssl(["x509", "-noout", "-subject", "-nameopt", "RFC2253,-dn_rev"], certPem).trim()).toBe(
       "subject=C=DE,O=Org1,OU=peer,L=Bonn,ST=NRW,street=Main Street 1,postalCode=53111,CN=peer0.org1.example.com,serialNumber=17",
     );
@@ -235,7 +236,7 @@ describe("certificates", () => {
       certPem = "",
       validityStartTime = "",
       validityEndTime = "",
-    } = await make(locallySigned, leafInputs());
+    } = await createRevealed(locallySigned, leafInputs());
     const start = Date.parse(validityStartTime);
     expect(start).toBeGreaterThanOrEqual(before);
     expect(start).toBeLessThan(before + 5000);
@@ -318,7 +319,11 @@ describe("certificates", () => {
       inputs: { algorithm: "ECDSA" },
       says: "ecdsaCurve P224 is not supported by the fallback provider; use P256, P384, P521",
     },
-    { type: privateKey, inputs: { algorithm: "DSA" }, says: "algorithm DSA is not one of RSA, ECDSA, ED25519" },
+    {
+      type: privateKey,
+      inputs: { algorithm: "DSA" },
+      says: "algorithm DSA is not one of RSA, ECDSA, ED25519",
+    },
     {
       type: selfSigned,
       inputs: { allowedUses: ["flying"], privateKeyPem: "x", validityPeriodHours: 1 },

@@ -16,7 +16,7 @@ const marker = "<!-- consortium preview prod -->";
 let server: Server;
 let repository: Repository;
 let entries: Entry[] = [];
-let asked: string[] = [];
+let requested: string[] = [];
 
 const entry = (id: number, body: string, type: string): Entry => ({
   id,
@@ -28,10 +28,10 @@ const entry = (id: number, body: string, type: string): Entry => ({
 
 beforeEach(async () => {
   entries = [];
-  asked = [];
+  requested = [];
   server = createServer((request, response) => {
     const url = new URL(request.url ?? "", "http://github.test");
-    asked.push(`${request.method} ${url.pathname}`);
+    requested.push(`${request.method} ${url.pathname}`);
     if (request.headers.authorization !== "Bearer t0ken") {
       response.writeHead(403).end('{"message":"Resource not accessible by integration"}');
       return;
@@ -66,7 +66,7 @@ test("the first run writes a comment, the next one edits it", async () => {
   expect(await writeComment(repository, 7, marker, `${marker}\none`)).toBe("created");
   expect(await writeComment(repository, 7, marker, `${marker}\ntwo`)).toBe("edited");
   expect(entries.map(({ body }) => body)).toEqual([`${marker}\ntwo`]);
-  expect(asked).toEqual([
+  expect(requested).toEqual([
     "GET /repos/o/r/issues/7/comments",
     "POST /repos/o/r/issues/7/comments",
     "GET /repos/o/r/issues/7/comments",

@@ -15,7 +15,7 @@ const issues = z.array(z.object({ number: z.number(), body: z.string().nullish()
 
 /** GitHub's maximum page size. */
 const pageSize = 100;
-const mostPages = 30;
+const maxPages = 30;
 
 /**
  * Writes a comment, or edits the comment from an earlier run that starts with the same marker.
@@ -27,7 +27,7 @@ export async function writeComment(
   marker: string,
   body: string,
 ): Promise<"created" | "edited"> {
-  const found = (await all(repository, `issues/${issue}/comments`, comments)).find(isOurs(marker));
+  const found = (await all(repository, `issues/${issue}/comments`, comments)).find(isWorkflowEntry(marker));
   if (found) await request(repository, "PATCH", `issues/comments/${found.id}`, { body });
   else await request(repository, "POST", `issues/${issue}/comments`, { body });
   return found ? "edited" : "created";
@@ -59,18 +59,18 @@ export async function closeIssue(
 }
 
 async function openIssue(repository: Repository, marker: string) {
-  return (await all(repository, "issues?state=open", issues)).find(isOurs(marker));
+  return (await all(repository, "issues?state=open", issues)).find(isWorkflowEntry(marker));
 }
 
 /** Matches only entries written by a workflow, because a user may quote the marker. */
-function isOurs(marker: string) {
+function isWorkflowEntry(marker: string) {
   return ({ body, user }: z.infer<typeof comments>[number] | z.infer<typeof issues>[number]) =>
     user?.type === "Bot" && (body ?? "").startsWith(marker);
 }
 
 async function all<T>(repository: Repository, path: string, schema: z.ZodType<T[]>): Promise<T[]> {
   const found: T[] = [];
-  for (let page = 1; page <= mostPages; page += 1) {
+  for (let page = 1; page <= maxPages; page += 1) {
     const query = `${path.includes("?") ? "&" : "?"}per_page=${pageSize}&page=${page}`;
     const entries = schema.parse(await request(repository, "GET", `${path}${query}`));
     found.push(...entries);

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { source } from "../../ops/checkout.js";
+import { checkoutPath } from "../../ops/checkout.js";
 
 let directory = "";
 beforeAll(() => {
@@ -14,10 +14,10 @@ afterAll(() => rmSync(directory, { recursive: true }));
 function run(args: readonly string[], env: Readonly<Record<string, string>> = {}) {
   const { status, stdout, stderr } = spawnSync(
     process.execPath,
-    ["--import", "tsx", source("scripts/github/main.ts"), ...args],
+    ["--import", "tsx", checkoutPath("scripts/github/main.ts"), ...args],
     {
       encoding: "utf8",
-      cwd: source(),
+      cwd: checkoutPath(),
       env: {
         PATH: process.env.PATH ?? "",
         // Nothing listens on this port, so any write to GitHub fails the run.

@@ -1,8 +1,8 @@
 import { appendFileSync, readFileSync } from "node:fs";
 import { Command, InvalidArgumentError } from "commander";
 import { z } from "zod";
-import { shownLines } from "../../hosts/shown.js";
-import { source } from "../../ops/checkout.js";
+import { sanitizeLines } from "../../hosts/sanitize.js";
+import { checkoutPath } from "../../ops/checkout.js";
 import { closeIssue, type Repository, writeComment, writeIssue } from "./api.js";
 import { teardownRefusal } from "./may-tear-down.js";
 import { redact, secretsOf } from "./redact.js";
@@ -41,7 +41,7 @@ program
       readonly file: string;
       readonly pullRequest?: number;
     }) => {
-      const text = readable(options.file);
+      const text = readRedacted(options.file);
       process.stdout.write(text);
       const report = previewReport(options.stack, options.status, text, run());
       if (options.pullRequest === undefined) appendFileSync(variable("GITHUB_STEP_SUMMARY"), `${report}\n`);
@@ -60,7 +60,7 @@ program
   .requiredOption("--file <file>", "file with its output")
   .action(async (options: { readonly stack: string; readonly status: number; readonly file: string }) => {
     const { stack, status } = options;
-    const text = readable(options.file);
+    const text = readRedacted(options.file);
     process.stdout.write(text);
     if (status > 1)
       throw new Error(
@@ -87,7 +87,7 @@ program
   .description("Exit with 1 unless the stack file sets data: delete")
   .requiredOption("--stack <name>", "the stack", stackName)
   .action(({ stack }: { readonly stack: string }) => {
-    const refusal = teardownRefusal(source(`Pulumi.${stack}.yaml`));
+    const refusal = teardownRefusal(checkoutPath(`Pulumi.${stack}.yaml`));
     if (refusal !== undefined) throw new Error(refusal);
     console.log(`${stack} may be torn down: its stack file sets data: delete`);
   });
@@ -95,7 +95,7 @@ program
 try {
   await program.parseAsync();
 } catch (error) {
-  console.error(`::error::${shownLines(error instanceof Error ? error.message : String(error))}`);
+  console.error(`::error::${sanitizeLines(error instanceof Error ? error.message : String(error))}`);
   process.exitCode = 1;
 }
 
@@ -112,8 +112,8 @@ function wholeNumber(text: string): number {
 }
 
 /** Reads captured output, with secrets redacted and runner commands escaped. */
-function readable(file: string): string {
-  return shownLines(redact(readFileSync(file, "utf8"), secretsOf(process.env)));
+function readRedacted(file: string): string {
+  return sanitizeLines(redact(readFileSync(file, "utf8"), secretsOf(process.env)));
 }
 
 function repository(): Repository {

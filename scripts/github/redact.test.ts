@@ -19,8 +19,9 @@ test("a secret that contains a shorter one is redacted completely", () => {
   expect(redact("token pul-abcd-1", secrets)).toBe("token [redacted]");
 });
 
-test.each(["a".repeat(1e6), "a.".repeat(5e5), "a://".repeat(2e5)])("a long text is processed quickly", (text) =>
-  expect(redact(text, [])).toBe(text),
+test.each(["a".repeat(1e6), "a.".repeat(5e5), "a://".repeat(2e5)])(
+  "a long text is processed quickly",
+  (text) => expect(redact(text, [])).toBe(text),
 );
 
 test.each([

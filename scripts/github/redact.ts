@@ -13,14 +13,14 @@ const secretVariables = [
 ] as const;
 
 /** Shorter values are not real secrets, and would redact much of the text. */
-const shortest = 4;
+const minSecretLength = 4;
 const blank = "[redacted]";
 
 /** Returns an environment's secret values line by line, longest first because one may contain another. */
 export function secretsOf(environment: Readonly<Record<string, string | undefined>>): string[] {
   const lines = secretVariables.flatMap((name) => (environment[name] ?? "").split("\n"));
   return [...new Set(lines.map((line) => line.trim()))]
-    .filter((line) => line.length >= shortest)
+    .filter((line) => line.length >= minSecretLength)
     .sort((a, b) => b.length - a.length);
 }
 

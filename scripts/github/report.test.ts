@@ -48,9 +48,7 @@ test("output over GitHub's limit is truncated in the middle, at line boundaries"
   expect(report.length).toBeGreaterThan(59_000);
   expect(report).toContain("line 0\nline 1\n");
   expect(report).toContain("line 19998\nline 19999\n```");
-  expect(report).toMatch(
-    /line \d+\n\n… \d+ characters omitted; see the log of this run …\n\nline \d+\n/,
-  );
+  expect(report).toMatch(/line \d+\n\n… \d+ characters omitted; see the log of this run …\n\nline \d+\n/);
 });
 
 test("the issue names each difference with its remedy, and what was not compared", () => {

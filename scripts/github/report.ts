@@ -1,5 +1,5 @@
 /** GitHub limits comments and issues to 65536 characters. The remainder is reserved for the surrounding text. */
-const mostCharacters = 60_000;
+const maxCharacters = 60_000;
 
 /** The workflow run that a report links to. */
 export interface Run {
@@ -92,8 +92,8 @@ function fenced(text: string, language: string): string {
 
 /** Removes whole lines from the middle. The start has the first changes, and the end has the counts. */
 function shortened(text: string): string {
-  if (text.length <= mostCharacters) return text;
-  const half = mostCharacters / 2;
+  if (text.length <= maxCharacters) return text;
+  const half = maxCharacters / 2;
   const head = text.slice(0, half).replace(/\n[^\n]*$/, "");
   const tail = text.slice(-half).replace(/^[^\n]*\n/, "");
   const missing = text.length - head.length - tail.length;

@@ -3,18 +3,18 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { z } from "zod";
-import { attempt } from "../../hosts/process.js";
-import { source } from "../../ops/checkout.js";
+import { tryRun } from "../../hosts/process.js";
+import { checkoutPath } from "../../ops/checkout.js";
 import { toolFolder } from "../../tools/go-tools.js";
 
-const folder = source(".github", "workflows");
+const folder = checkoutPath(".github", "workflows");
 const workflows = readdirSync(folder).filter((name) => name.endsWith(".yml"));
-const actions = readdirSync(source(".github", "actions"));
+const actions = readdirSync(checkoutPath(".github", "actions"));
 const files = [
   ...workflows.map((name) => join(".github/workflows", name)),
   ...actions.map((name) => join(".github/actions", name, "action.yml")),
 ];
-const textOf = (file: string) => readFileSync(source(file), "utf8");
+const textOf = (file: string) => readFileSync(checkoutPath(file), "utf8");
 
 const job = z.looseObject({
   uses: z.string().optional(),
@@ -35,8 +35,8 @@ test("actionlint finds nothing in the workflows", async () => {
   const actionlint = join(toolFolder, "actionlint");
   if (!existsSync(actionlint))
     throw new Error(`${actionlint} is missing; build it with: npm run setup -- --only tools`);
-  const { code, stdout, stderr } = await attempt([actionlint, "-no-color", "-shellcheck=", "-pyflakes="], {
-    cwd: source(),
+  const { code, stdout, stderr } = await tryRun([actionlint, "-no-color", "-shellcheck=", "-pyflakes="], {
+    cwd: checkoutPath(),
   });
   expect(`${stdout}${stderr}`).toBe("");
   expect(code).toBe(0);
@@ -45,7 +45,7 @@ test("actionlint finds nothing in the workflows", async () => {
 test("actionlint detects an invalid workflow", async () => {
   const broken =
     "on: push\njobs:\n  a:\n    runs-on: ubuntu-24.04\n    steps:\n      - run: echo ${{ githb.sha }}\n";
-  const { code, stdout } = await attempt([join(toolFolder, "actionlint"), "-no-color", "-"], {
+  const { code, stdout } = await tryRun([join(toolFolder, "actionlint"), "-no-color", "-"], {
     stdin: broken,
   });
   expect(code).toBe(1);

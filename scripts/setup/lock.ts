@@ -1,14 +1,17 @@
 import { mkdir, readFile, rm, writeFile } from "node:fs/promises";
-import { cache, cached } from "../../ops/checkout.js";
+import { cache, cachePath } from "../../ops/checkout.js";
 
-const lockFile = cached("setup.lock");
+const lockFile = cachePath("setup.lock");
 
 /** Runs `work` under this checkout's set-up lock, waiting for it if necessary. */
-export async function alone<T>(say: (line: string) => void, work: () => Promise<T>): Promise<T> {
+export async function withSetupLock<T>(
+  logProgress: (line: string) => void,
+  work: () => Promise<T>,
+): Promise<T> {
   await mkdir(cache, { recursive: true });
   let waiting = false;
-  while (!(await take())) {
-    if (!waiting) say("waiting for another set-up of this checkout to finish");
+  while (!(await tryLock())) {
+    if (!waiting) logProgress("waiting for another set-up of this checkout to finish");
     waiting = true;
     await new Promise((resolve) => setTimeout(resolve, 500));
   }
@@ -19,7 +22,7 @@ export async function alone<T>(say: (line: string) => void, work: () => Promise<
   }
 }
 
-async function take(): Promise<boolean> {
+async function tryLock(): Promise<boolean> {
   try {
     await writeFile(lockFile, String(process.pid), { flag: "wx" });
     return true;

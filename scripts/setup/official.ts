@@ -1,7 +1,7 @@
 import { mkdir, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { attempt, run } from "../../hosts/process.js";
-import { cached } from "../../ops/checkout.js";
+import { run, tryRun } from "../../hosts/process.js";
+import { cachePath } from "../../ops/checkout.js";
 import { pulumiVersion, toolFolder } from "../../tools/go-tools.js";
 import { sha256 } from "../../topology/sha256.js";
 
@@ -19,7 +19,7 @@ export async function downloadOfficialCli(): Promise<boolean> {
   if (expected === undefined) return false;
   const archive = await download(`${release}/${name}`, 600);
   if (!archive || sha256(archive) !== expected) return false;
-  const partial = cached("tools", "partial");
+  const partial = cachePath("tools", "partial");
   await rm(partial, { recursive: true, force: true });
   await mkdir(partial, { recursive: true });
   await mkdir(toolFolder, { recursive: true });
@@ -40,7 +40,7 @@ export async function installOfficialPlugins(
   // The CLI retries five times with pauses, so first check that the host is reachable.
   if (!(await reachable("https://get.pulumi.com/releases/plugins/"))) return false;
   for (const [name, version] of Object.entries(plugins)) {
-    const installed = await attempt(["pulumi", "plugin", "install", "resource", name, version], {
+    const installed = await tryRun(["pulumi", "plugin", "install", "resource", name, version], {
       env,
       timeoutSeconds: 300,
     });

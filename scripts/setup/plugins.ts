@@ -1,11 +1,11 @@
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { z } from "zod";
-import { cached, source } from "../../ops/checkout.js";
+import { cachePath, checkoutPath } from "../../ops/checkout.js";
 import { pulumiHome, toolEnvironment } from "../../ops/tool-environment.js";
 import { buildPlugins, installPlugins, packageNames } from "../../plugins/build.js";
-import { checksumOf } from "../../tools/checksum.js";
+import { readCacheKey, writeCacheKey } from "../../tools/cache-key.js";
+import { computeChecksum } from "../../tools/checksum.js";
 import { toolFolder } from "../../tools/go-tools.js";
-import { readStamp, writeStamp } from "../../tools/stamp.js";
 import { installOfficialPlugins } from "./official.js";
 import { hasLanguageHost } from "./pulumi-cli.js";
 
@@ -14,13 +14,13 @@ const record = z.strictObject({ kind: z.enum(["official", "stand-in"]) });
 export type PluginKind = z.infer<typeof record>["kind"];
 
 /** The requested source. `any` prefers the official plugins if they are available. */
-export type PluginWish = PluginKind | "any";
+export type PluginChoice = PluginKind | "any";
 
-const recordFile = cached("plugins", "kind.json");
+const recordFile = cachePath("plugins", "kind.json");
 
 /** Installs provider plugins that match the SDK versions into the checkout's PULUMI_HOME. */
 export async function ensurePlugins(
-  wish: PluginWish,
+  wish: PluginChoice,
 ): Promise<{ readonly outcome: "found" | "made"; readonly detail: string }> {
   const sources = [
     "plugins",
@@ -29,19 +29,23 @@ export async function ensurePlugins(
     "topology/kubernetes/as-applied.ts",
     "package-lock.json",
   ];
-  const inputs = await checksumOf(sources.map((name) => source(name)));
+  const inputs = await computeChecksum(sources.map((name) => checkoutPath(name)));
   const there = await installedKind();
-  if (there && (wish === "any" || wish === there) && (await readStamp("plugins")) === `${there} ${inputs}`) {
+  if (
+    there &&
+    (wish === "any" || wish === there) &&
+    (await readCacheKey("plugins")) === `${there} ${inputs}`
+  ) {
     return { outcome: "found", detail: there };
   }
   const kind = await install(wish === "any" && there ? there : wish);
-  await mkdir(cached("plugins"), { recursive: true });
+  await mkdir(cachePath("plugins"), { recursive: true });
   await writeFile(recordFile, `${JSON.stringify({ kind })}\n`);
-  await writeStamp("plugins", `${kind} ${inputs}`);
+  await writeCacheKey("plugins", `${kind} ${inputs}`);
   return { outcome: "made", detail: kind };
 }
 
-async function install(wish: PluginWish): Promise<PluginKind> {
+async function install(wish: PluginChoice): Promise<PluginKind> {
   const official =
     wish !== "stand-in" && (await installOfficialPlugins(await pluginVersions(), toolEnvironment()));
   if (!official && wish === "official") {
@@ -52,8 +56,8 @@ async function install(wish: PluginWish): Promise<PluginKind> {
   // An official CLI includes its language host. The fallback host is installed only beside a CLI built from source.
   const ownHost = !(await hasLanguageHost());
   if (!official || ownHost) {
-    const built = await buildPlugins(cached("plugins"));
-    const pulumiDirectory = ownHost ? toolFolder : cached("plugins", "unused");
+    const built = await buildPlugins(cachePath("plugins"));
+    const pulumiDirectory = ownHost ? toolFolder : cachePath("plugins", "unused");
     await installPlugins(
       { ...built, providers: official ? [] : built.providers },
       { pulumiHome, pulumiDirectory },
@@ -64,7 +68,7 @@ async function install(wish: PluginWish): Promise<PluginKind> {
 
 /** Returns the plugin versions that the SDKs require, from package.json. */
 async function pluginVersions(): Promise<Record<string, string>> {
-  const text = await readFile(source("package.json"), "utf8");
+  const text = await readFile(checkoutPath("package.json"), "utf8");
   const { dependencies } = z
     .object({ dependencies: z.record(z.string(), z.string()) })
     .parse(JSON.parse(text));

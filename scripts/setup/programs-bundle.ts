@@ -2,14 +2,14 @@ import { mkdir, readFile, rm, stat, writeFile } from "node:fs/promises";
 import { relative } from "node:path";
 import { build, type Plugin } from "esbuild";
 import { z } from "zod";
-import { cached, root, source } from "../../ops/checkout.js";
+import { cachePath, checkoutPath, root } from "../../ops/checkout.js";
 import { nodeBundle } from "../../tools/bundle.js";
-import { checksumOf } from "../../tools/checksum.js";
-import { readStamp, writeStamp } from "../../tools/stamp.js";
+import { readCacheKey, writeCacheKey } from "../../tools/cache-key.js";
+import { computeChecksum } from "../../tools/checksum.js";
 
-const folder = cached("bundle");
+const folder = cachePath("bundle");
 /** Read by bundle.mjs. */
-const inputsFile = cached("bundle", "inputs.json");
+const inputsFile = cachePath("bundle", "inputs.json");
 const inputs = z.array(z.object({ path: z.string() }));
 
 /** Sources that locate neighbouring files with `import.meta.url`, which in a bundle is the bundle's URL. */
@@ -57,8 +57,8 @@ export async function ensureProgramsBundle(): Promise<{
     "tools/bundle.ts",
     "package-lock.json",
   ];
-  const checksum = await checksumOf(sources.map((name) => source(name)));
-  if ((await readStamp("bundle")) === checksum) {
+  const checksum = await computeChecksum(sources.map((name) => checkoutPath(name)));
+  if ((await readCacheKey("bundle")) === checksum) {
     // Files may have been rewritten with the same content, e.g. by a git checkout.
     await recordInputs(inputs.parse(JSON.parse(await readFile(inputsFile, "utf8"))).map(({ path }) => path));
     return { outcome: "found", detail: "" };
@@ -80,17 +80,17 @@ export async function ensureProgramsBundle(): Promise<{
   });
   const own = Object.keys(metafile.inputs).filter((path) => !path.startsWith("node_modules/"));
   await recordInputs([...own, "package-lock.json"]);
-  await writeStamp("bundle", checksum);
+  await writeCacheKey("bundle", checksum);
   return { outcome: "made", detail: "" };
 }
 
 /** Records the current size and modification time of the bundle's inputs. */
 async function recordInputs(paths: readonly string[]): Promise<void> {
-  const seen = await Promise.all(
+  const observed = await Promise.all(
     paths.map(async (path) => {
-      const { size, mtimeMs } = await stat(source(path));
+      const { size, mtimeMs } = await stat(checkoutPath(path));
       return { path, size, modified: mtimeMs };
     }),
   );
-  await writeFile(inputsFile, `${JSON.stringify(seen)}\n`);
+  await writeFile(inputsFile, `${JSON.stringify(observed)}\n`);
 }

@@ -3,14 +3,14 @@ import { runSteps, textReporter } from "./run-steps.js";
 import type { Step } from "./step.js";
 
 const silent = { begin: () => undefined, line: () => undefined, end: () => undefined };
-const good: Step["run"] = async () => ({ outcome: "made", detail: "1.0" });
+const valid: Step["run"] = async () => ({ outcome: "made", detail: "1.0" });
 
 test("direct and indirect dependents of a failed step are skipped, and the other steps run", async () => {
   const steps: Step[] = [
     { id: "a", title: "A", group: "tools", run: () => Promise.reject(new Error("no A. Run: get-a")) },
-    { id: "b", title: "B", group: "tools", needs: ["a"], run: good },
-    { id: "c", title: "C", group: "tools", needs: ["b"], run: good },
-    { id: "d", title: "D", group: "tools", run: good },
+    { id: "b", title: "B", group: "tools", needs: ["a"], run: valid },
+    { id: "c", title: "C", group: "tools", needs: ["b"], run: valid },
+    { id: "d", title: "D", group: "tools", run: valid },
   ];
   const results = await runSteps(steps, silent);
   expect(results.map(({ id, outcome, detail }) => [id, outcome, detail])).toEqual([

@@ -12,7 +12,7 @@ export async function runSteps(steps: readonly Step[], reporter: Reporter): Prom
   const results: StepResult[] = [];
   for (const step of steps) {
     const begun = Date.now();
-    const broken = results.find((result) => bad(result) && step.needs?.includes(result.id));
+    const broken = results.find((result) => isUnsuccessful(result) && step.needs?.includes(result.id));
     const settle = (outcome: StepResult["outcome"], detail: string) => {
       const seconds = Math.round((Date.now() - begun) / 100) / 10;
       const result = { id: step.id, title: step.title, outcome, seconds, detail };
@@ -35,23 +35,23 @@ export async function runSteps(steps: readonly Step[], reporter: Reporter): Prom
 }
 
 /** Checks whether a step failed or was skipped. */
-export function bad(result: StepResult): boolean {
+export function isUnsuccessful(result: StepResult): boolean {
   return result.outcome === "failed" || result.outcome === "skipped";
 }
 
 /** Prints one line per result, and progress every 15 s for long steps. */
 export function textReporter(write: (line: string) => void): Reporter {
   let begun = Date.now();
-  let said = 0;
+  let output = 0;
   return {
     begin() {
       begun = Date.now();
-      said = begun;
+      output = begun;
     },
     line(step, line) {
-      if (Date.now() - said < 15_000) return;
-      said = Date.now();
-      write(`  …      ${step.title}: ${Math.round((said - begun) / 1000)} s, ${line.slice(0, 80)}`);
+      if (Date.now() - output < 15_000) return;
+      output = Date.now();
+      write(`  …      ${step.title}: ${Math.round((output - begun) / 1000)} s, ${line.slice(0, 80)}`);
     },
     end(result) {
       const [first = "", ...rest] = result.detail.split("\n");

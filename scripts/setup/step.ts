@@ -32,18 +32,18 @@ export interface StepResult {
 /** Reads `--only tools,images`; throws on an unknown name. */
 export function parseGroups(text: string | undefined): readonly Group[] {
   if (text === undefined) return groups;
-  const wanted = text.split(",").map((name) => name.trim());
-  const unknown = wanted.find((name) => !groups.some((group) => group === name));
+  const desired = text.split(",").map((name) => name.trim());
+  const unknown = desired.find((name) => !groups.some((group) => group === name));
   if (unknown !== undefined) {
     throw new RangeError(`--only ${unknown}: choose from ${groups.join(", ")}`);
   }
-  return groups.filter((group) => wanted.includes(group));
+  return groups.filter((group) => desired.includes(group));
 }
 
 /** Returns the steps of the selected groups and of `any`, with their dependencies, in the original order. */
-export function selectSteps(all: readonly Step[], wanted: readonly Group[]): Step[] {
-  const asked = all.filter(({ group }) => group === "any" || wanted.includes(group));
-  const chosen = new Set(asked.map((step) => step.id));
+export function selectSteps(all: readonly Step[], desired: readonly Group[]): Step[] {
+  const requested = all.filter(({ group }) => group === "any" || desired.includes(group));
+  const chosen = new Set(requested.map((step) => step.id));
   for (const step of [...all].reverse()) {
     if (chosen.has(step.id)) for (const need of step.needs ?? []) chosen.add(need);
   }

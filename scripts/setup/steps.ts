@@ -11,7 +11,7 @@ import {
   registryVersion,
 } from "../../tools/go-tools.js";
 import { ensurePassphrase } from "./passphrase.js";
-import { ensurePlugins, type PluginWish } from "./plugins.js";
+import { ensurePlugins, type PluginChoice } from "./plugins.js";
 import { ensureProgramsBundle } from "./programs-bundle.js";
 import { ensurePulumi } from "./pulumi-cli.js";
 import type { Group, Step } from "./step.js";
@@ -19,7 +19,7 @@ import type { Group, Step } from "./step.js";
 import { ensurePackages } from "./system-packages.js";
 
 /** Returns all set-up steps in order. `packagesFor` lists the groups whose system packages are checked. */
-export function allSteps(packagesFor: readonly Group[], plugins: PluginWish): Step[] {
+export function allSteps(packagesFor: readonly Group[], plugins: PluginChoice): Step[] {
   return [
     {
       id: "packages",

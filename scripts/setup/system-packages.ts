@@ -1,6 +1,6 @@
 import { readFile } from "node:fs/promises";
-import { attempt, run } from "../../hosts/process.js";
-import { engineAnswers } from "../../tools/engine.js";
+import { run, tryRun } from "../../hosts/process.js";
+import { engineResponds } from "../../tools/engine.js";
 import type { Group } from "./step.js";
 
 /** A system command, the package that provides it, and the groups that need it. */
@@ -28,24 +28,24 @@ export const requirements: readonly Requirement[] = [
 ];
 
 /** Returns the packages to install for the selected groups, without duplicates, in table order. */
-export function missingPackages(wanted: readonly Group[], isThere: (command: string) => boolean): string[] {
+export function missingPackages(desired: readonly Group[], isThere: (command: string) => boolean): string[] {
   const needed = requirements.filter(
     (requirement) =>
-      requirement.groups.some((group) => wanted.includes(group)) && !isThere(requirement.command),
+      requirement.groups.some((group) => desired.includes(group)) && !isThere(requirement.command),
   );
   return [...new Set(needed.map((requirement) => requirement.package))];
 }
 
 /** Installs missing packages as root on Debian or Ubuntu. Otherwise, throws an error that explains how to. */
 export async function ensurePackages(
-  wanted: readonly Group[],
+  desired: readonly Group[],
   onLine: (line: string) => void,
 ): Promise<{ readonly outcome: "found" | "made"; readonly detail: string }> {
   const present = new Set<string>();
-  for (const { command } of requirements) if (await isThere(command)) present.add(command);
+  for (const { command } of requirements) if (await isInstalled(command)) present.add(command);
   // An older Go cannot fetch the toolchain that the modules require. The build step then reports the remedy.
   if (!present.has("go") && !(await offersGo())) present.add("go");
-  const missing = missingPackages(wanted, (command) => present.has(command));
+  const missing = missingPackages(desired, (command) => present.has(command));
   if (missing.length === 0) return { outcome: "found", detail: "" };
   const install = `apt-get install -y --no-install-recommends ${missing.join(" ")}`;
   const release = await readFile("/etc/os-release", "utf8").catch(() => "");
@@ -65,18 +65,18 @@ export async function ensurePackages(
   return { outcome: "made", detail: missing.join(" ") };
 }
 
-async function isThere(command: string): Promise<boolean> {
+async function isInstalled(command: string): Promise<boolean> {
   // If an engine responds, including a rootless or remote one, no local dockerd is needed.
-  if (command === "dockerd" && (await engineAnswers())) return true;
-  const found = await attempt(["sh", "-c", 'command -v "$0"', command]);
+  if (command === "dockerd" && (await engineResponds())) return true;
+  const found = await tryRun(["sh", "-c", 'command -v "$0"', command]);
   if (found.code !== 0) return false;
   // Debian's other busybox package is linked dynamically and does not run in an empty image.
-  return command !== "busybox" || (await attempt(["ldd", found.stdout.trim()])).code !== 0;
+  return command !== "busybox" || (await tryRun(["ldd", found.stdout.trim()])).code !== 0;
 }
 
 /** Checks whether the distribution has Go 1.21 or later, which can switch to the toolchain that a module requires. */
 async function offersGo(): Promise<boolean> {
-  const policy = await attempt(["apt-cache", "policy", "golang-go"]);
+  const policy = await tryRun(["apt-cache", "policy", "golang-go"]);
   const minor = Number(/Candidate: \d+:1\.(\d+)/.exec(policy.stdout)?.[1] ?? 0);
   return minor >= 21;
 }

@@ -1,5 +1,5 @@
 import { bindText } from "../../topology/drift/bind-text.js";
-import { rightsText } from "../../topology/drift/rights.js";
+import { formatPrivileges } from "../../topology/drift/privileges.js";
 import type { ActualContainer, ContainerSettings } from "../../topology/drift/types.js";
 
 interface PortBinding {
@@ -55,7 +55,7 @@ export interface InspectedContainer {
 }
 
 /** Converts Docker's description of a container to the form used for comparison. */
-export function seenContainer(inspected: InspectedContainer): ActualContainer {
+export function toActualContainer(inspected: InspectedContainer): ActualContainer {
   const { State, Config } = inspected;
   const role = Config.Labels?.["consortium.role"];
   return {
@@ -81,7 +81,7 @@ function settingsOf({
     entrypoint: Config.Entrypoint ?? [],
     command: Config.Cmd ?? [],
     user: Config.User ?? "",
-    rights: rightsText({
+    rights: formatPrivileges({
       privileged: HostConfig.Privileged,
       added: HostConfig.CapAdd,
       dropped: HostConfig.CapDrop,
@@ -93,8 +93,8 @@ function settingsOf({
       securityOptions: HostConfig.SecurityOpt,
       pidMode: HostConfig.PidMode,
     }),
-    env: keyed(Config.Env ?? [], "="),
-    hosts: keyed(HostConfig.ExtraHosts ?? [], ":"),
+    env: parseKeyValuePairs(Config.Env ?? [], "="),
+    hosts: parseKeyValuePairs(HostConfig.ExtraHosts ?? [], ":"),
     volumes: Object.fromEntries(
       Mounts.filter(({ Type }) => Type === "volume").map(({ Name, Destination }) => [
         Destination,
@@ -138,7 +138,7 @@ function bindsOf(mounts: InspectedContainer["Mounts"]): Pick<ContainerSettings, 
 }
 
 /** Parses `key<separator>value` pairs into a map. The value may contain the separator. */
-export function keyed(pairs: readonly string[], separator: string): Record<string, string> {
+export function parseKeyValuePairs(pairs: readonly string[], separator: string): Record<string, string> {
   return Object.fromEntries(
     pairs.map((pair) => {
       const at = pair.indexOf(separator);

@@ -87,9 +87,9 @@ function withDocker(): void {
   }
 }
 
-function run(wanted = desired): { code: number | null; out: string; error: string } {
+function run(expected = desired): { code: number | null; out: string; error: string } {
   const { status, stdout, stderr } = spawnSync("/bin/sh", ["-s"], {
-    input: probeScript(wanted, "k1", root),
+    input: probeScript(expected, "k1", root),
     encoding: "utf8",
     env: { PATH: `${join(root, "bin")}:/usr/bin:/bin` },
   });

@@ -1,12 +1,12 @@
 import { quote } from "../../hosts/ssh/quote.js";
-import { stampFolder } from "../../topology/drift/stamp.js";
+import { markerDirectory } from "../../topology/drift/marker.js";
 import type { ActualServer, Desired } from "../../topology/drift/types.js";
 import { hibernationFile } from "../gates/hibernation.js";
 import { isMigrating } from "../gates/migration.js";
-import { type InspectedContainer, seenContainer } from "./inspected.js";
+import { type InspectedContainer, toActualContainer } from "./inspected.js";
 
 /** sha256 of empty input, which is the hash of a file that cannot be read. Uploaded files are never empty. */
-const ofNothing = "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855";
+const emptyInputHash = "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855";
 
 /**
  * Returns a read-only POSIX script, run as root with `sh -s`, that prints a server's state, one fact per line.
@@ -17,7 +17,7 @@ export function probeScript(desired: Desired, server: string, root = ""): string
   const own = <T extends { readonly server: string }>(things: readonly T[]) =>
     things.filter((thing) => thing.server === server);
   const containers = own(desired.containers);
-  const folder = stampFolder(desired.stack, root);
+  const folder = markerDirectory(desired.stack, root);
   const state = folder.replace(/\/stamps$/, "");
   return [
     "set -eu",
@@ -78,16 +78,16 @@ export function parseProbe(printed: string): ActualServer {
   const scripts: Record<string, string> = {};
   const stamped: ActualServer["stamped"][number][] = [];
   const holds: Record<string, boolean> = {};
-  const formed: Record<string, string> = {};
+  const bootstrapped: Record<string, string> = {};
   let owner: string | undefined;
   let power: ActualServer["power"] = "awake";
   for (const line of printed.split("\n").filter((one) => one !== "")) {
     const [word = "", first = "", second = "", third = ""] = words(line);
     if (word === "container") {
       const inspected = JSON.parse(line.slice("container ".length)) as InspectedContainer;
-      containers[inspected.Name.replace(/^\//, "")] = seenContainer(inspected);
+      containers[inspected.Name.replace(/^\//, "")] = toActualContainer(inspected);
     } else if (word === "upload") {
-      if (second !== ofNothing) files[first] = { ...files[first], [third]: second };
+      if (second !== emptyInputHash) files[first] = { ...files[first], [third]: second };
     } else if (word === "image") images[`${second}${third && ` ${third}`}`] = first;
     else if (word === "volume") volumes[first] = second === "<no" ? "" : second;
     else if (word === "bridge")
@@ -103,13 +103,13 @@ export function parseProbe(printed: string): ActualServer {
       });
     } else if (word === "held" || word === "free") holds[first] = word === "held";
     else if (word === "formed")
-      formed[first] = String(
+      bootstrapped[first] = String(
         (JSON.parse(line.slice(`formed ${first} `.length)) as { network?: unknown }).network ?? "",
       );
     else throw new Error(`unexpected probe output: ${line.slice(0, 80)}`);
   }
   return {
-    ...{ containers, files, images, volumes, bridges, scripts, stamped, holds, formed, power },
+    ...{ containers, files, images, volumes, bridges, scripts, stamped, holds, formed: bootstrapped, power },
     ...(owner === undefined ? {} : { owner }),
   };
 }

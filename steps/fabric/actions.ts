@@ -36,34 +36,34 @@ export interface ObservedChaincode {
   readonly approved: (Definition & { readonly packageId: string }) | undefined;
 }
 
-function refusal(wanted: Definition, committed: Definition | undefined): Refusal | undefined {
-  const reason = cannotFollow(wanted, committed);
+function refusal(desired: Definition, committed: Definition | undefined): Refusal | undefined {
+  const reason = cannotFollow(desired, committed);
   return reason === undefined ? undefined : { action: "refuse", reason };
 }
 
 /** Decides whether the organisation must approve. Re-approving a committed definition changes only its package. */
 export function approveAction(
-  wanted: Definition & { readonly packageId: string },
+  desired: Definition & { readonly packageId: string },
   { committed, approved }: ObservedChaincode,
 ): { readonly action: "approve" | "nothing" } | Refusal {
-  const refused = refusal(wanted, committed);
+  const refused = refusal(desired, committed);
   if (refused) return refused;
-  const same = approved?.content === wanted.content && approved.packageId === wanted.packageId;
+  const same = approved?.content === desired.content && approved.packageId === desired.packageId;
   return { action: same ? "nothing" : "approve" };
 }
 
 /** Decides whether to commit. `waiting` lists the organisations that have not approved this definition yet. */
 export function commitAction(
-  wanted: Definition,
+  desired: Definition,
   committed: Definition | undefined,
   approvals: Readonly<Record<string, boolean>>,
 ):
   | { readonly action: "commit" | "nothing" }
   | { readonly action: "wait"; readonly waiting: readonly string[] }
   | Refusal {
-  const refused = refusal(wanted, committed);
+  const refused = refusal(desired, committed);
   if (refused) return refused;
-  if (committed?.sequence === wanted.sequence) return { action: "nothing" };
+  if (committed?.sequence === desired.sequence) return { action: "nothing" };
   const waiting = Object.keys(approvals)
     .filter((mspId) => approvals[mspId] !== true)
     .sort();

@@ -2,7 +2,7 @@ import { anchorUpdate } from "../../topology/fabric/blocks/index.js";
 import type { Step } from "../step.js";
 import { OrganizationClient } from "./organization-client.js";
 import type { AnchorsSpec, Secrets } from "./specs.js";
-import { until } from "./wait.js";
+import { pollUntil } from "./wait.js";
 
 /** Sets the organisation's anchor peers in the channel configuration, unless they already match the plan. */
 export const anchors: Step<AnchorsSpec, Secrets> = {
@@ -14,7 +14,7 @@ export const anchors: Step<AnchorsSpec, Secrets> = {
     return OrganizationClient.use(place, secrets, async (client) => {
       const reader = client.reader({ channel, genesisHash });
       let changed = false;
-      await until(client.deadline, `the anchor peers in channel ${channel}`, async () => {
+      await pollUntil(client.deadline, `the anchor peers in channel ${channel}`, async () => {
         const block = await reader.configBlock();
         if (!block) throw client.error(`channel ${channel} does not exist on the orderers`);
         const update = anchorUpdate(block, place.organization.mspId, anchors);
@@ -24,7 +24,9 @@ export const anchors: Step<AnchorsSpec, Secrets> = {
         if (refused && refused.failure !== "outdated")
           throw client.error(`the anchor peers in channel ${channel}`, refused.reason);
         changed ||= refused === undefined;
-        return { instead: refused ? "the channel was updated concurrently" : "the update is not ordered yet" };
+        return {
+          instead: refused ? "the channel was updated concurrently" : "the update is not ordered yet",
+        };
       });
       return { changed, revision };
     });

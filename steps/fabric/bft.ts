@@ -1,13 +1,13 @@
-import type { ReachedService } from "../../hosts/reach.js";
-import { type BftAnswer, type BftView, bftRules } from "../../topology/fabric/ordering/bft/quorum-rules.js";
-import type { OwnAnswer, QuorumAsker } from "../gates/asker.js";
+import type { ServiceHandle } from "../../hosts/runtime.js";
+import { type BftResponse, type BftView, bftRules } from "../../topology/fabric/ordering/bft/quorum-rules.js";
 import { tlsExpiry } from "../gates/client-port.js";
+import type { MemberResponse, QuorumProbe } from "../gates/quorum-probe.js";
 import type { GateMember } from "../specs.js";
-import { askNode, byLabel, readHeights, silent } from "./ledger.js";
+import { byLabel, queryFabricNode, readHeights, unreachableResponse } from "./ledger.js";
 
 /** Queries a BFT orderer for its heights and the channels in which it is a consenter. Never throws. */
-function askBftConsenter(service: ReachedService, member: GateMember): Promise<OwnAnswer<BftAnswer>> {
-  return askNode(service, member, async (metrics) => ({
+function queryBftConsenter(service: ServiceHandle, member: GateMember): Promise<MemberResponse<BftResponse>> {
+  return queryFabricNode(service, member, async (metrics) => ({
     heights: readHeights(metrics),
     consents: readBftConsents(metrics),
   }));
@@ -35,9 +35,9 @@ export function readBftConsents(metrics: string): Record<string, BftView> {
 }
 
 /** Probes BFT orderers through their operations endpoint. */
-export const bftAsker: QuorumAsker<BftAnswer> = {
+export const bftProbe: QuorumProbe<BftResponse> = {
   rules: bftRules,
-  silent,
-  ask: askBftConsenter,
+  silent: unreachableResponse,
+  query: queryBftConsenter,
   expiry: tlsExpiry,
 };

@@ -1,10 +1,10 @@
 import type { ChaincodeCall } from "../../topology/fabric/blocks/index.js";
-import { logsOf } from "./errors.js";
+import { logsHint } from "./errors.js";
 import type { Failure } from "./failures.js";
 import type { OrganizationClient } from "./organization-client.js";
 import type { Call } from "./specs.js";
 import type { Target } from "./targets.js";
-import { type Attempt, until } from "./wait.js";
+import { type Attempt, pollUntil } from "./wait.js";
 
 /** Builds a call to a chaincode in a channel. */
 export const callOf = (channel: string, chaincode: string, call: Call): ChaincodeCall => ({
@@ -14,7 +14,11 @@ export const callOf = (channel: string, chaincode: string, call: Call): Chaincod
 });
 
 /** Queries a chaincode. Retries while the peer or the chaincode server is unavailable. */
-export function answerOf(client: OrganizationClient, target: Target, call: ChaincodeCall): Promise<string> {
+export function queryChaincodeWithRetry(
+  client: OrganizationClient,
+  target: Target,
+  call: ChaincodeCall,
+): Promise<string> {
   const waitFor: readonly Failure[] = [
     "unreachable",
     "chaincode-away",
@@ -23,11 +27,11 @@ export function answerOf(client: OrganizationClient, target: Target, call: Chain
     "no-definition",
   ];
   const { name } = target.node;
-  return until(client.deadline, `${call.chaincode} on ${name}`, async (): Promise<Attempt<string>> => {
-    const answer = await client.ask(target, call);
-    if ("payload" in answer) return { done: answer.payload.toString().trimEnd() };
-    if (waitFor.includes(answer.failure))
-      return { instead: `${answer.reason} (${logsOf(client.place, target.node)})` };
-    throw client.error(`calling ${call.function} of ${call.chaincode} on ${name}`, answer.reason);
+  return pollUntil(client.deadline, `${call.chaincode} on ${name}`, async (): Promise<Attempt<string>> => {
+    const response = await client.query(target, call);
+    if ("payload" in response) return { done: response.payload.toString().trimEnd() };
+    if (waitFor.includes(response.failure))
+      return { instead: `${response.reason} (${logsHint(client.place, target.node)})` };
+    throw client.error(`calling ${call.function} of ${call.chaincode} on ${name}`, response.reason);
   });
 }

@@ -1,7 +1,7 @@
 import { generateKeyPairSync } from "node:crypto";
 import { common } from "@hyperledger/fabric-protos";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import type { Reach } from "../../hosts/reach.js";
+import type { Runtime } from "../../hosts/runtime.js";
 import { issue } from "../../lab/stand-ins/testing/certificates.js";
 import { channelRoot, type Genesis, genesisBlock, nextChange } from "../../topology/fabric/blocks/index.js";
 import { forged } from "../../topology/fabric/blocks/testing/edits.js";
@@ -81,16 +81,16 @@ test("an update fails once every orderer has rejected it", async () => {
 });
 
 test("join does not wait for a new orderer, which gets no blocks until its organisation is a member", async () => {
-  let asked = 0;
+  let requested = 0;
   vi.spyOn(Participation.prototype, "channel").mockImplementation(async () => {
-    asked += 1;
-    const told = { name: "mychannel", height: 9 };
-    return asked % 3 === 0
-      ? { ...told, consensusRelation: "follower", status: "onboarding" }
-      : { ...told, consensusRelation: "consenter", status: "active" };
+    requested += 1;
+    const reported = { name: "mychannel", height: 9 };
+    return requested % 3 === 0
+      ? { ...reported, consensusRelation: "follower", status: "onboarding" }
+      : { ...reported, consensusRelation: "consenter", status: "active" };
   });
   await orderersOf().join("", channelRoot(bftChannel), "founded");
-  expect(asked).toBe(3);
+  expect(requested).toBe(3);
 });
 
 /** Submits an update of the channel's batch settings. */
@@ -104,13 +104,13 @@ async function changeBatch(given: Genesis): Promise<void> {
   block = genesisBlock(channel, origin);
   const root = channelRoot(channel);
   const { ordering } = channel;
-  const wanted = { ...channel, ordering: { ...ordering, batch: { ...ordering.batch, maxMessageCount: 7 } } };
-  const change = nextChange(root, channelRoot(wanted), () => true);
+  const desired = { ...channel, ordering: { ...ordering, batch: { ...ordering.batch, maxMessageCount: 7 } } };
+  const change = nextChange(root, channelRoot(desired), () => true);
   if (!change) throw new Error("no change was planned");
-  const asked = orderersOf();
+  const requested = orderersOf();
   const config = new common.Config();
   config.setChannelGroup(root);
-  await asked.change(config, change);
+  await requested.change(config, change);
 }
 
 /** Returns a client for three orderers, with all required signers. */
@@ -128,7 +128,7 @@ function orderersOf(): ChannelOrderers {
   return new ChannelOrderers(
     { channel: "mychannel", orderers, deadlineSeconds: 15 },
     { sender, admins: [sender, ...others], clients: { OrdererOrg: {} as TlsClient } },
-    {} as Reach,
+    {} as Runtime,
   );
 }
 

@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto";
 import type { common } from "@hyperledger/fabric-protos";
 import { shortReason } from "../../hosts/exchange.js";
-import type { Reach } from "../../hosts/reach.js";
+import type { Runtime } from "../../hosts/runtime.js";
 import {
   authorizeUpdate,
   type ChannelChange,
@@ -20,8 +20,8 @@ import { type MissingOrderer, ordererJoin } from "./join-action.js";
 import { OrdererClient } from "./orderer-client.js";
 import { adminPortOf, type ChannelAtOrderer, type Participation } from "./participation.js";
 import type { ChannelOrderer, ConfigureChannelSecrets, ConfigureChannelSpec } from "./specs.js";
-import { passes } from "./through-orderers.js";
-import { Deadline, until } from "./wait.js";
+import { isTransientRejection } from "./through-orderers.js";
+import { Deadline, pollUntil } from "./wait.js";
 
 /** Time allowed for an accepted update to reach a block before it is sent to the next orderer. */
 const resendMs = 5000;
@@ -31,7 +31,7 @@ export class ChannelOrderers {
   readonly #channel: string;
   readonly #orderers: readonly ChannelOrderer[];
   readonly #secrets: ConfigureChannelSecrets;
-  readonly #reach: Reach;
+  readonly #runtime: Runtime;
   readonly #deadline: Deadline;
   readonly #reader: ChannelReader;
   /** `host:port` of the orderers that this instance added as consenters. */
@@ -47,13 +47,13 @@ export class ChannelOrderers {
       deadlineSeconds,
     }: Pick<ConfigureChannelSpec, "channel" | "genesisHash" | "orderers" | "deadlineSeconds">,
     secrets: ConfigureChannelSecrets,
-    reach: Reach,
+    runtime: Runtime,
   ) {
     this.#channel = channel;
     this.#orderers = orderers;
     this.#consenters = orderers;
     this.#secrets = secrets;
-    this.#reach = reach;
+    this.#runtime = runtime;
     this.#deadline = new Deadline(deadlineSeconds);
     const clients = orderers.map((orderer) => this.#clientOf(orderer));
     this.#reader = new ChannelReader({ channel, genesisHash }, clients, this.#deadline);
@@ -68,24 +68,24 @@ export class ChannelOrderers {
    */
   async join(
     firstBlock: string | undefined,
-    wanted: common.ConfigGroup,
+    desired: common.ConfigGroup,
     channel: MissingOrderer["channel"],
   ): Promise<void> {
     if (firstBlock === undefined) return;
-    await until(this.#deadline, `the orderers to serve ${this.#channel}`, async () => {
-      const seen = await Promise.all(this.#orderers.map((orderer) => this.#stateAt(orderer)));
-      const silent = seen.flatMap(({ problem }) => problem ?? []);
-      const canSpare = channel === "founded" && silent.length < seen.length / 2;
-      if (silent.length > 0 && !(canSpare && (await this.#hasConsentersOf(wanted))))
+    await pollUntil(this.#deadline, `the orderers to serve ${this.#channel}`, async () => {
+      const observed = await Promise.all(this.#orderers.map((orderer) => this.#stateAt(orderer)));
+      const silent = observed.flatMap(({ problem }) => problem ?? []);
+      const canSpare = channel === "founded" && silent.length < observed.length / 2;
+      if (silent.length > 0 && !(canSpare && (await this.#hasConsentersOf(desired))))
         return { instead: silent.join("; ") };
-      const missing = seen.filter(({ state, problem }) => state === undefined && problem === undefined);
-      const heights = seen.map(({ state }) => state?.height ?? 0);
-      const consenters = seen.filter(({ state }) => state?.consensusRelation === "consenter");
+      const missing = observed.filter(({ state, problem }) => state === undefined && problem === undefined);
+      const heights = observed.map(({ state }) => state?.height ?? 0);
+      const consenters = observed.filter(({ state }) => state?.consensusRelation === "consenter");
       if (consenters.length > 0) this.#consenters = consenters.map(({ orderer }) => orderer);
       if (missing.length > 0) {
         const newest =
           Math.max(...heights) > 1 ? await this.configBlock() : Buffer.from(firstBlock, "base64");
-        const known = consentersOf(newest, wanted);
+        const known = consentersOf(newest, desired);
         for (const { orderer } of missing) {
           const listed = known.includes(`${orderer.host}:${orderer.port}`);
           const next = ordererJoin({ name: orderer.name, listed, heights, channel });
@@ -95,7 +95,7 @@ export class ChannelOrderers {
       }
       if (missing.length > 0) return { instead: "they are joining" };
       // A new orderer gets no blocks until its organisation is a member. It is awaited when it becomes a consenter.
-      const behind = seen.filter(
+      const behind = observed.filter(
         ({ state }) => state?.consensusRelation === "consenter" && state.status !== "active",
       );
       return behind.length === 0
@@ -105,10 +105,10 @@ export class ChannelOrderers {
   }
 
   /** Checks that no consenter has to change. Only then may an update proceed while an orderer is down. */
-  async #hasConsentersOf(wanted: common.ConfigGroup): Promise<boolean> {
-    const planned = membershipIn(wanted)?.of(wanted) ?? [];
+  async #hasConsentersOf(desired: common.ConfigGroup): Promise<boolean> {
+    const planned = membershipIn(desired)?.of(desired) ?? [];
     return (
-      consentersOf(await this.configBlock(), wanted)
+      consentersOf(await this.configBlock(), desired)
         .sort()
         .join() === planned.sort().join()
     );
@@ -122,7 +122,7 @@ export class ChannelOrderers {
   }
 
   /** Restores the previous CRLs of organisations that rejoin the channel, including manually added ones. */
-  async withFormerCrls(wanted: Genesis): Promise<Genesis> {
+  async withFormerCrls(desired: Genesis): Promise<Genesis> {
     const { root, number } = configOf(await this.configBlock());
     const members = mspsOf(root);
     const completed = <O extends PublicOrganization>(all: readonly O[]) =>
@@ -135,9 +135,9 @@ export class ChannelOrderers {
           };
         }),
       );
-    const { ordering, organizations } = wanted;
+    const { ordering, organizations } = desired;
     return {
-      ...wanted,
+      ...desired,
       organizations: await completed(organizations),
       ordering: { ...ordering, organizations: await completed(ordering.organizations) },
     };
@@ -171,12 +171,12 @@ export class ChannelOrderers {
     const clients = this.#consenters.map((orderer) => this.#clientOf(orderer));
     const send = (client: OrdererClient) => client.update(this.#channel, envelope);
     const root = config.getChannelGroup();
-    const answers = new Map<OrdererClient, string>();
+    const responses = new Map<OrdererClient, string>();
     const refusing = new Set<OrdererClient>();
-    const summary = () => [...answers].map(([{ orderer }, text]) => `${orderer.name}: ${text}`).join("; ");
+    const summary = () => [...responses].map(([{ orderer }, text]) => `${orderer.name}: ${text}`).join("; ");
     let turn = 0;
     let acceptedAt: number | undefined;
-    await until(this.#deadline, `${this.#channel}: ${what}`, async () => {
+    await pollUntil(this.#deadline, `${this.#channel}: ${what}`, async () => {
       if (acceptedAt !== undefined) {
         if (configOf(await this.configBlock()).config.getSequence() > config.getSequence())
           return { done: true };
@@ -190,13 +190,13 @@ export class ChannelOrderers {
       }));
       // "Currently at version": a concurrent update came first, and the caller rereads the configuration.
       if (!refusal || /currently at version/.test(refusal.info)) {
-        answers.set(client, "accepted, but not in a block yet");
+        responses.set(client, "accepted, but not in a block yet");
         // On BFT even a correct orderer that has just restarted may not forward it.
         if (root && consensusTypeIn(root).getType() === "BFT") await Promise.allSettled(clients.map(send));
         acceptedAt = Date.now();
       } else {
-        answers.set(client, refusal.info || refusal.status);
-        if (!passes(refusal)) refusing.add(client);
+        responses.set(client, refusal.info || refusal.status);
+        if (!isTransientRejection(refusal)) refusing.add(client);
         if (refusing.size === clients.length && acceptedAt === undefined)
           throw new Error(`${this.#channel}: ${what}. The orderers rejected the update: ${summary()}`);
       }
@@ -208,9 +208,9 @@ export class ChannelOrderers {
   async #untilFollowing(address: string): Promise<void> {
     const orderer = this.#ordererAt(address);
     const others = this.#orderers.filter((one) => one !== orderer);
-    const seen = await Promise.all(others.map((one) => this.#stateAt(one)));
-    const goal = Math.max(...seen.map(({ state }) => state?.height ?? 0));
-    await until(this.#deadline, `${orderer.name} to catch up with the other orderers`, async () => {
+    const observed = await Promise.all(others.map((one) => this.#stateAt(one)));
+    const goal = Math.max(...observed.map(({ state }) => state?.height ?? 0));
+    await pollUntil(this.#deadline, `${orderer.name} to catch up with the other orderers`, async () => {
       const { state, problem } = await this.#stateAt(orderer);
       if (state && state.height >= goal && state.consensusRelation === "consenter") return { done: true };
       // The orderer can deadlock here: hyperledger/fabric#4201.
@@ -226,12 +226,12 @@ export class ChannelOrderers {
   }
 
   #clientOf(orderer: ChannelOrderer): OrdererClient {
-    return new OrdererClient(orderer, this.#secrets.sender, this.#reach);
+    return new OrdererClient(orderer, this.#secrets.sender, this.#runtime);
   }
 
   async #untilCaughtUp(address: string): Promise<void> {
     const orderer = this.#ordererAt(address);
-    await until(this.#deadline, `${orderer.name} to replicate ${this.#channel}`, async () => {
+    await pollUntil(this.#deadline, `${orderer.name} to replicate ${this.#channel}`, async () => {
       const { state, problem } = await this.#stateAt(orderer);
       return state?.status === "active"
         ? { done: true }
@@ -250,6 +250,6 @@ export class ChannelOrderers {
   }
 
   #adminPortOf(orderer: ChannelOrderer): Participation {
-    return adminPortOf(orderer, this.#secrets.clients, this.#reach);
+    return adminPortOf(orderer, this.#secrets.clients, this.#runtime);
   }
 }

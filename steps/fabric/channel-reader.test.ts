@@ -10,7 +10,7 @@ const real = genesisBlock(bftChannel, origin);
 const other = forged(real, (content) => content.getConfig()?.getChannelGroup()?.setModPolicy("Writers"));
 const tampered = Buffer.from(real);
 tampered.write("Bdmins", tampered.indexOf("Admins"));
-const answers: Record<string, () => Promise<unknown>> = {
+const responses: Record<string, () => Promise<unknown>> = {
   real: async () => real,
   other: async () => other,
   tampered: async () => tampered,
@@ -22,10 +22,10 @@ const answers: Record<string, () => Promise<unknown>> = {
 /** @param orderers the response of each orderer; `+` joins orderers on the same server */
 function readerOf(orderers: string, genesisHash?: string): ChannelReader {
   const clients = orderers.split(" ").flatMap((server, index) =>
-    server.split("+").map((answer) => ({
+    server.split("+").map((response) => ({
       orderer: { name: `orderer${index}`, host: `10.0.1.${31 + index}`, port: 7050 },
-      block: answers[answer],
-      configBlock: answers[answer],
+      block: responses[response],
+      configBlock: responses[response],
     })),
   );
   return new ChannelReader(

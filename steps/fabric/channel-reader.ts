@@ -11,10 +11,10 @@ import {
   verifySuccessor,
 } from "../../topology/fabric/blocks/index.js";
 import type { OrdererClient, OrdererRefusal } from "./orderer-client.js";
-import { type Attempt, type Deadline, until } from "./wait.js";
+import { type Attempt, type Deadline, pollUntil } from "./wait.js";
 
 /** An orderer's configuration block, whose data matches its hash. */
-interface Delivered {
+interface DeliveredBlock {
   readonly client: OrdererClient;
   readonly block: Uint8Array;
   readonly number: number;
@@ -22,11 +22,11 @@ interface Delivered {
 }
 
 /** The orderers' responses to one request. */
-interface Answers {
+interface OrdererResponses {
   /** Highest block first. */
-  readonly delivered: readonly Delivered[];
+  readonly delivered: readonly DeliveredBlock[];
   /** The highest block that enough orderers delivered. */
-  readonly agreed: Delivered | undefined;
+  readonly agreed: DeliveredBlock | undefined;
   readonly notFound: number;
   readonly summary: string;
 }
@@ -49,7 +49,7 @@ export class ChannelReader {
   readonly #genesisHash: string | undefined;
   readonly #witnesses: number;
   /** The latest verified configuration. An older one is never returned afterwards. */
-  #newest: Delivered | undefined;
+  #newest: DeliveredBlock | undefined;
 
   /** @param genesisHash hash of block 0, from the state. Without it, a sole orderer is trusted on first use */
   constructor(
@@ -67,31 +67,31 @@ export class ChannelReader {
   /**
    * Returns block 0, or undefined when the orderers do not have the channel.
    * @param expected a block with this hash is accepted from a single orderer. Default: the hash in the state
-   * @throws WaitedInVain
+   * @throws TimeoutError
    */
   genesisBlock(expected = this.#genesisHash): Promise<Uint8Array | undefined> {
     return this.#until("genesis block", async () => {
-      const answers = await this.#askAll((client) => client.block(this.#channel, 0));
-      const { delivered, agreed, notFound } = answers;
+      const responses = await this.#askAll((client) => client.block(this.#channel, 0));
+      const { delivered, agreed, notFound } = responses;
       const sole = this.#clients.length <= 2 && delivered.length === 1 && notFound === 0;
       const known = delivered.find(({ hash }) => hash === expected);
       const found =
         this.#genesisHash === undefined ? (agreed ?? known ?? (sole ? delivered[0] : undefined)) : known;
       if (found?.number === 0) return { done: found.block };
       if (delivered.length === this.#clients.length && this.#genesisHash !== undefined)
-        throw new Error(`${answers.summary}: ${this.#otherGenesis()}`);
+        throw new Error(`${responses.summary}: ${this.#otherGenesis()}`);
       const absent = delivered.length === 0 && notFound >= (this.#clients.length <= 2 ? 1 : this.#witnesses);
-      return absent ? { done: undefined } : { instead: answers.summary };
+      return absent ? { done: undefined } : { instead: responses.summary };
     });
   }
 
   /**
    * Returns the hash of block 0 that independent orderers agree on, or undefined when they run on too few servers.
-   * @throws WaitedInVain
+   * @throws TimeoutError
    */
   async witnessedGenesisHash(): Promise<string | undefined> {
     if (serverCount(this.#clients) < this.#witnesses) return undefined;
-    return until(
+    return pollUntil(
       this.#deadline,
       `the orderers to agree on the genesis block of ${this.#channel}`,
       async () => {
@@ -103,18 +103,18 @@ export class ChannelReader {
 
   /**
    * Returns the latest configuration block, or undefined when the orderers do not have the channel.
-   * @throws WaitedInVain, or Error when a sole orderer delivers a forged block
+   * @throws TimeoutError, or Error when a sole orderer delivers a forged block
    */
   configBlock(): Promise<Uint8Array | undefined> {
     return this.#until("configuration", async () => {
-      const answers = await this.#askAll((client) => client.configBlock(this.#channel));
-      const found = answers.agreed ?? this.#withoutWitnesses(answers.delivered);
-      if (answers.notFound === this.#clients.length) return { done: undefined };
-      if (!found || found.number < (this.#newest?.number ?? 0)) return { instead: answers.summary };
-      const independent = answers.agreed && serverCount(this.#clients) >= this.#witnesses;
+      const responses = await this.#askAll((client) => client.configBlock(this.#channel));
+      const found = responses.agreed ?? this.#withoutWitnesses(responses.delivered);
+      if (responses.notFound === this.#clients.length) return { done: undefined };
+      if (!found || found.number < (this.#newest?.number ?? 0)) return { instead: responses.summary };
+      const independent = responses.agreed && serverCount(this.#clients) >= this.#witnesses;
       const unverified = independent ? undefined : await this.#verifyHistory(found);
       if (unverified !== undefined) return { instead: unverified };
-      for (const { client, number, hash } of answers.delivered)
+      for (const { client, number, hash } of responses.delivered)
         if (number === found.number && hash !== found.hash)
           process.stderr.write(
             `warning: ${client.orderer.name} delivers a block ${number} of ${this.#channel} that differs from the other orderers'. It is forked or compromised\n`,
@@ -126,7 +126,7 @@ export class ChannelReader {
 
   /**
    * Returns the CRLs that an organisation had when it was last in the channel, before block `number`. They are signed
-   * by its CA, so the responses of all orderers can be combined. @throws WaitedInVain
+   * by its CA, so the responses of all orderers can be combined. @throws TimeoutError
    */
   formerCrls({ mspId, caCertificate }: PublicOrganization, number: number): Promise<string[]> {
     const search = async (client: OrdererClient, below: number): Promise<string[]> => {
@@ -135,20 +135,20 @@ export class ChannelReader {
       const msp = mspsOf(configOf(before.block).root).get(mspId);
       return msp ? crlsSignedBy(msp, caCertificate) : search(client, before.number);
     };
-    return until(this.#deadline, `the earlier configurations of ${this.#channel}`, async () => {
-      const answers = await Promise.allSettled(this.#clients.map((client) => search(client, number)));
-      const found = answers.flatMap((one) => (one.status === "fulfilled" ? [one.value] : []));
-      const failed = answers.flatMap((one) => (one.status === "rejected" ? [shortReason(one.reason)] : []));
+    return pollUntil(this.#deadline, `the earlier configurations of ${this.#channel}`, async () => {
+      const responses = await Promise.allSettled(this.#clients.map((client) => search(client, number)));
+      const found = responses.flatMap((one) => (one.status === "fulfilled" ? [one.value] : []));
+      const failed = responses.flatMap((one) => (one.status === "rejected" ? [shortReason(one.reason)] : []));
       return found.length > 0 ? { done: [...new Set(found.flat())] } : { instead: failed.join("; ") };
     });
   }
 
   #until(what: string, attempt: () => Promise<Attempt<Uint8Array | undefined>>) {
-    return until(this.#deadline, `the orderers to agree on the ${what} of ${this.#channel}`, attempt);
+    return pollUntil(this.#deadline, `the orderers to agree on the ${what} of ${this.#channel}`, attempt);
   }
 
   /** Returns an undisputed block from enough orderers, or all but one consenter. New orderers serve no blocks yet. */
-  #withoutWitnesses(delivered: readonly Delivered[]): Delivered | undefined {
+  #withoutWitnesses(delivered: readonly DeliveredBlock[]): DeliveredBlock | undefined {
     const [first] = delivered;
     if (!first || delivered.some(({ hash }) => hash !== first.hash)) return undefined;
     if (this.#genesisHash === undefined && this.#clients.length > 2) return undefined;
@@ -160,7 +160,7 @@ export class ChannelReader {
   }
 
   /** Verifies the updates back to a trusted block. @returns the reason for a failure that a retry may resolve */
-  async #verifyHistory(newest: Delivered): Promise<string | undefined> {
+  async #verifyHistory(newest: DeliveredBlock): Promise<string | undefined> {
     const { client } = newest;
     const forged = (why: string) => {
       const message = `${client.orderer.name} delivers a configuration of ${this.#channel} that cannot be verified, so nothing is signed: ${why}`;
@@ -172,7 +172,7 @@ export class ChannelReader {
       if (at.number === 0)
         return (this.#genesisHash ?? at.hash) === at.hash ? undefined : forged(this.#otherGenesis());
       if (this.#deadline.left === 0) return `${client.orderer.name}: verified back to block ${at.number}`;
-      let before: Delivered;
+      let before: DeliveredBlock;
       try {
         before = await this.#configBefore(client, at.number);
       } catch (error) {
@@ -188,11 +188,11 @@ export class ChannelReader {
     return undefined;
   }
 
-  async #configBefore(client: OrdererClient, number: number): Promise<Delivered> {
-    const fetch = async (wanted: number) => {
-      const answer = await client.block(this.#channel, wanted);
-      if (answer instanceof Uint8Array) return answer;
-      throw new Error(`block ${wanted}: ${answer.status}`);
+  async #configBefore(client: OrdererClient, number: number): Promise<DeliveredBlock> {
+    const fetch = async (desired: number) => {
+      const response = await client.block(this.#channel, desired);
+      if (response instanceof Uint8Array) return response;
+      throw new Error(`block ${desired}: ${response.status}`);
     };
     const before = this.#delivered(client, await fetch(lastConfigIn(await fetch(number - 1))));
     if (before.number >= number) throw new Error(`block ${before.number} does not precede block ${number}`);
@@ -207,15 +207,17 @@ export class ChannelReader {
   }
 
   /** @throws Error when the block is not a configuration block of this channel */
-  #delivered(client: OrdererClient, block: Uint8Array): Delivered {
+  #delivered(client: OrdererClient, block: Uint8Array): DeliveredBlock {
     if (configOf(block).channel !== this.#channel) throw new Error("a block of another channel");
     if (!hasValidDataHash(block)) throw new Error("a block whose data does not match its hash");
     return { client, block, ...readBlock(block) };
   }
 
-  async #askAll(ask: (client: OrdererClient) => Promise<Uint8Array | OrdererRefusal>): Promise<Answers> {
-    const delivered: Delivered[] = [];
-    const said = new Map(this.#clients.map((client) => [client, "no response"]));
+  async #askAll(
+    query: (client: OrdererClient) => Promise<Uint8Array | OrdererRefusal>,
+  ): Promise<OrdererResponses> {
+    const delivered: DeliveredBlock[] = [];
+    const output = new Map(this.#clients.map((client) => [client, "no response"]));
     const agreed = () =>
       delivered.find(({ hash }) => {
         const from = delivered.filter((one) => one.hash === hash).map(({ client }) => client);
@@ -226,27 +228,27 @@ export class ChannelReader {
       });
     let timer: NodeJS.Timeout | undefined;
     await new Promise((done) => {
-      const asked = this.#clients.map(async (client) => {
+      const requested = this.#clients.map(async (client) => {
         try {
-          const answer = await ask(client);
-          if (!(answer instanceof Uint8Array)) return void said.set(client, answer.status);
-          const one = this.#delivered(client, answer);
+          const response = await query(client);
+          if (!(response instanceof Uint8Array)) return void output.set(client, response.status);
+          const one = this.#delivered(client, response);
           delivered.push(one);
-          said.set(client, `block ${one.number} with hash ${one.hash.slice(0, 12)}`);
+          output.set(client, `block ${one.number} with hash ${one.hash.slice(0, 12)}`);
           if (agreed()) timer ??= setTimeout(done, graceMs);
         } catch (error) {
-          said.set(client, shortReason(error));
+          output.set(client, shortReason(error));
         }
       });
-      void Promise.all(asked).then(done);
+      void Promise.all(requested).then(done);
     });
     clearTimeout(timer);
     delivered.sort((one, other) => other.number - one.number);
     return {
       delivered: [...delivered],
       agreed: agreed(),
-      notFound: [...said.values()].filter((status) => status === "NOT_FOUND").length,
-      summary: [...said].map(([{ orderer }, text]) => `${orderer.name}: ${text}`).join("; "),
+      notFound: [...output.values()].filter((status) => status === "NOT_FOUND").length,
+      summary: [...output].map(([{ orderer }, text]) => `${orderer.name}: ${text}`).join("; "),
     };
   }
 }

@@ -2,7 +2,7 @@ import { channelCreation, readBlock } from "../../topology/fabric/blocks/index.j
 import type { Step } from "../step.js";
 import { OrganizationClient } from "./organization-client.js";
 import type { ChannelSpec, Secrets } from "./specs.js";
-import { until } from "./wait.js";
+import { pollUntil } from "./wait.js";
 
 /**
  * Creates the channel if it does not exist. Concurrent runs create it only once. A separate step updates its
@@ -11,7 +11,7 @@ import { until } from "./wait.js";
 export const channel: Step<ChannelSpec, Secrets> = {
   run({ place, channel, version, mspIds }, secrets) {
     return OrganizationClient.use(place, secrets, async (client) => {
-      const hash = await until(client.deadline, `channel ${channel} on the orderers`, async () => {
+      const hash = await pollUntil(client.deadline, `channel ${channel} on the orderers`, async () => {
         const block = await client.reader({ channel }).genesisBlock();
         if (block) return { done: readBlock(block).hash };
         const refused = await client.change(channel, channelCreation({ version, channel, mspIds }));

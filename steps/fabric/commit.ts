@@ -1,13 +1,13 @@
-import { type Definition, wantedDefinition } from "../../topology/fabric/definition.js";
+import { type Definition, desiredDefinition } from "../../topology/fabric/definition.js";
 import type { Step } from "../step.js";
 import { commitAction } from "./actions.js";
-import { lookAgain } from "./failures.js";
+import { retryableFailures } from "./failures.js";
 import { initializeOnce } from "./init.js";
-import { approvalsOn, commit, committedOn } from "./lifecycle.js";
+import { commit, queryCommitReadiness, queryCommitted } from "./lifecycle.js";
 import { OrganizationClient } from "./organization-client.js";
 import type { CommitSpec, Secrets } from "./specs.js";
 import { firstPeers, type Target } from "./targets.js";
-import { type Attempt, until } from "./wait.js";
+import { type Attempt, pollUntil } from "./wait.js";
 
 /** Commits the definition once all organisations have approved it, then calls `init` if it was never called. */
 export const commitChaincode: Step<CommitSpec, Secrets> = {
@@ -18,7 +18,7 @@ export const commitChaincode: Step<CommitSpec, Secrets> = {
       const own = endorsers.find((one) => one.mspId === mspId);
       if (!own) throw client.error(`no peer of ${mspId} in the channel`);
       const committed = await commitOnce(client, spec, own, endorsers);
-      await Promise.all(endorsers.map((one) => untilKnown(client, spec, one)));
+      await Promise.all(endorsers.map((one) => waitForCommittedSequence(client, spec, one)));
       const initialized = await initializeOnce(client, spec, own, endorsers);
       return { committed, initialized };
     });
@@ -31,19 +31,21 @@ async function commitOnce(
   own: Target,
   endorsers: readonly Target[],
 ): Promise<"now" | "before"> {
-  const wanted = wantedDefinition(chaincode);
+  const desired = desiredDefinition(chaincode);
   let sent = false;
-  await until(client.deadline, `the commit of ${chaincode.name}`, async (): Promise<Attempt<true>> => {
-    const before = await committedOn(client, own, channel, chaincode.name);
-    const approvals = mayFollow(wanted, before) ? await approvalsOn(client, own, channel, chaincode) : {};
+  await pollUntil(client.deadline, `the commit of ${chaincode.name}`, async (): Promise<Attempt<true>> => {
+    const before = await queryCommitted(client, own, channel, chaincode.name);
+    const approvals = isNextSequence(desired, before)
+      ? await queryCommitReadiness(client, own, channel, chaincode)
+      : {};
     if (approvals === "outdated") return { instead: "this sequence is being committed" };
-    const action = commitAction(wanted, before, approvals);
+    const action = commitAction(desired, before, approvals);
     if (action.action === "nothing") return { done: true };
     if (action.action === "refuse") throw client.error(`chaincode ${chaincode.name}`, action.reason);
     if (action.action === "wait") return { instead: `not approved by ${action.waiting.join(", ")}` };
     sent = true;
     const refused = await commit(client, endorsers, channel, chaincode);
-    if (refused && !lookAgain.includes(refused.failure))
+    if (refused && !retryableFailures.includes(refused.failure))
       throw client.error(`committing ${chaincode.name}`, refused.reason);
     return { instead: refused?.reason ?? "the commit is not visible yet" };
   });
@@ -51,20 +53,24 @@ async function commitOnce(
 }
 
 /** Checks whether approvals can be queried: Fabric rejects the query for a committed sequence. */
-function mayFollow(wanted: Definition, committed: Definition | undefined): boolean {
-  return wanted.sequence === (committed?.sequence ?? 0) + 1;
+function isNextSequence(desired: Definition, committed: Definition | undefined): boolean {
+  return desired.sequence === (committed?.sequence ?? 0) + 1;
 }
 
 /** Waits until a peer reports the committed sequence. */
-async function untilKnown(
+async function waitForCommittedSequence(
   client: OrganizationClient,
   { channel, chaincode: { name, sequence } }: CommitSpec,
   target: Target,
 ): Promise<void> {
-  await until(client.deadline, `${target.node.name} to report ${name} at sequence ${sequence}`, async () => {
-    const known = await committedOn(client, target, channel, name);
-    return known && known.sequence >= sequence
-      ? { done: true }
-      : { instead: `sequence ${known?.sequence ?? "none"}` };
-  });
+  await pollUntil(
+    client.deadline,
+    `${target.node.name} to report ${name} at sequence ${sequence}`,
+    async () => {
+      const known = await queryCommitted(client, target, channel, name);
+      return known && known.sequence >= sequence
+        ? { done: true }
+        : { instead: `sequence ${known?.sequence ?? "none"}` };
+    },
+  );
 }

@@ -8,7 +8,7 @@ import {
   authorizeUpdate,
   proposalOf,
   settingsOf,
-  signed,
+  signContent,
   signedUpdate,
 } from "../../topology/fabric/blocks/index.js";
 import { policyOf } from "../../topology/fabric/blocks/policies.js";
@@ -56,7 +56,7 @@ describe.runIf(wantFabricTools)("against real orderers", () => {
   test("revocations survive unrelated updates, further CRLs, a revert, a reset, and leaving the channel", async () => {
     const channel = await created();
     const readers = () => Promise.all(["User1", "User2"].map((name) => channel.canRead(org1(name))));
-    await channel.byHand(addCrl(network.crl("User1")));
+    await channel.updateManually(addCrl(network.crl("User1")));
     await channel.up(channel.batch({ timeoutMs: 500 }));
     expect(await readers()).toEqual([false, true]);
     await channel.up(revoking("User2"));
@@ -96,7 +96,7 @@ describe.runIf(wantFabricTools)("against real orderers", () => {
 
   test("a manually changed value is retained, with a warning, until the step is replaced", async () => {
     const channel = await created();
-    await channel.byHand((root) => {
+    await channel.updateManually((root) => {
       for (const [name, value] of Object.entries(
         batchValues({ ...channel.genesis.ordering.batch, maxMessageCount: 77 }),
       ))
@@ -167,18 +167,21 @@ describe.runIf(wantFabricTools)("against real orderers", () => {
         groupAt(root, "Application").getPoliciesMap().get("Admins")?.setPolicy(policyOf(text)),
       reason: "admins could not satisfy",
     })),
-  ])("$title is rejected, because Fabric would accept it and then reject the undo", async ({ edit, reason }) => {
-    const channel = await created();
-    const { root } = await channel.config();
-    const [to, change] = [root.cloneMessage(), edit()];
-    change(to);
-    expect(authorizeUpdate(channel.name, root, to, network.secrets)).toEqual({
-      refused: expect.stringContaining(reason),
-    });
-    await channel.byHand(change);
-    const undo: Edit = (now) => now.getGroupsMap().set("Application", groupAt(root, "Application"));
-    await expect(channel.byHand(undo)).rejects.toThrow("not satisfied");
-  });
+  ])(
+    "$title is rejected, because Fabric would accept it and then reject the undo",
+    async ({ edit, reason }) => {
+      const channel = await created();
+      const { root } = await channel.config();
+      const [to, change] = [root.cloneMessage(), edit()];
+      change(to);
+      expect(authorizeUpdate(channel.name, root, to, network.secrets)).toEqual({
+        refused: expect.stringContaining(reason),
+      });
+      await channel.updateManually(change);
+      const undo: Edit = (now) => now.getGroupsMap().set("Application", groupAt(root, "Application"));
+      await expect(channel.updateManually(undo)).rejects.toThrow("not satisfied");
+    },
+  );
 
   test("no part of a stack file is applied when one part would cause a lockout", async () => {
     const channel = await created();
@@ -202,9 +205,9 @@ describe.runIf(wantFabricTools)("against real orderers", () => {
       this: OrdererClient,
       ...args
     ) {
-      const answer = await honest.apply(this, args);
-      if (this.orderer !== network.orderers[0] || !(answer instanceof Uint8Array)) return answer;
-      return forged(answer, (content, number) =>
+      const response = await honest.apply(this, args);
+      if (this.orderer !== network.orderers[0] || !(response instanceof Uint8Array)) return response;
+      return forged(response, (content, number) =>
         change(content.getConfig()?.getChannelGroup() ?? new common.ConfigGroup(), number, content),
       );
     });
@@ -224,11 +227,11 @@ describe.runIf(wantFabricTools)("against real orderers", () => {
       .mockResolvedValue({ status: "BAD_REQUEST", info: "it was signed" });
     const ownUpdate: Parameters<typeof lie>[0] = (_root, number, content) => {
       if (number === 0) return;
-      const made = channel.signed(first, takeOver, [network.identity("Orderer", "orderer0")]);
-      const update = common.ConfigUpdate.deserializeBinary(made.getConfigUpdate_asU8());
+      const created = channel.signed(first, takeOver, [network.identity("Orderer", "orderer0")]);
+      const update = common.ConfigUpdate.deserializeBinary(created.getConfigUpdate_asU8());
       content.setLastUpdate(
         common.Envelope.deserializeBinary(
-          signedUpdate(update, made.getSignaturesList(), { timestamp: new Date() }),
+          signedUpdate(update, created.getSignaturesList(), { timestamp: new Date() }),
         ),
       );
       const root = first.cloneMessage();
@@ -255,9 +258,9 @@ describe.runIf(wantFabricTools)("against real orderers", () => {
     liar.mockRestore();
     expect(mspValue((await channel.config(1)).root)?.getModPolicy()).toBe("Admins");
     expect(await channel.canRead(org1("User1"))).toBe(false);
-    await expect(channel.byHand(addForeignCa, [network.identity("Orderer", "orderer0")])).rejects.toThrow(
-      "not satisfied",
-    );
+    await expect(
+      channel.updateManually(addForeignCa, [network.identity("Orderer", "orderer0")]),
+    ).rejects.toThrow("not satisfied");
   });
 
   test("the history verifies after the certificates that signed it have expired", async () => {
@@ -270,7 +273,7 @@ describe.runIf(wantFabricTools)("against real orderers", () => {
       `ca -in csr -extensions aki -enddate ${enddate}`,
     );
     const shortLived = { ...org1("Admin"), certificate };
-    await channel.byHand(addForeignCa, [shortLived]);
+    await channel.updateManually(addForeignCa, [shortLived]);
     await sleep(Math.max(0, end + 1000 - Date.now()));
     expect(await channel.canRead(shortLived)).toBe(false);
     await channel.up(revoking("User1"));
@@ -287,7 +290,7 @@ describe.runIf(wantFabricTools)("against real orderers", () => {
     payload.setData(new Uint8Array(45 * 1024 ** 2));
     const envelope = new common.Envelope();
     envelope.setPayload(payload.serializeBinary());
-    envelope.setSignature(signed(envelope.getPayload_asU8(), org1("User1")));
+    envelope.setSignature(signContent(envelope.getPayload_asU8(), org1("User1")));
     expect(await channel.client().broadcast(envelope.serializeBinary())).toBeUndefined();
     await vi.waitUntil(async () => (await channel.client().block(channel.name, 1)) instanceof Uint8Array, {
       timeout: 30_000,

@@ -1,6 +1,6 @@
-import { Links } from "../../hosts/links.js";
-import type { Reach } from "../../hosts/reach.js";
-import { reachOver } from "../../hosts/reach-over.js";
+import { ConnectionPool } from "../../hosts/connection-pool.js";
+import { createRuntime } from "../../hosts/create-runtime.js";
+import type { Runtime } from "../../hosts/runtime.js";
 import { channelRoot, configOf, planChanges } from "../../topology/fabric/blocks/index.js";
 import { configDrift } from "../../topology/fabric/drift/configuration.js";
 import { type Applied, updateScope } from "../../topology/fabric/managed.js";
@@ -16,7 +16,9 @@ export const configureChannel: Step<ConfigureChannelSpec, ConfigureChannelSecret
   run(spec, secrets) {
     const last = process.env.PULUMI_COMMAND_STDOUT;
     const applied = last ? (JSON.parse(last) as Applied) : undefined;
-    return Links.during((links) => updateChannel(spec, secrets, applied, reachOver(links)));
+    return ConnectionPool.during((connections) =>
+      updateChannel(spec, secrets, applied, createRuntime(connections)),
+    );
   },
 };
 
@@ -25,21 +27,21 @@ export async function updateChannel(
   spec: ConfigureChannelSpec,
   secrets: ConfigureChannelSecrets,
   applied: Applied | undefined,
-  reach: Reach,
+  runtime: Runtime,
 ): Promise<Applied & { readonly channel: string }> {
   const { channel, kind, managed } = spec;
-  const orderers = new ChannelOrderers(spec, secrets, reach);
+  const orderers = new ChannelOrderers(spec, secrets, runtime);
   const inScope = updateScope(managed, applied);
   await orderers.join(secrets.firstBlock, channelRoot(spec.wanted, kind), applied ? "founded" : "new");
-  const wanted = channelRoot(await orderers.withFormerCrls(spec.wanted), kind);
+  const desired = channelRoot(await orderers.withFormerCrls(spec.wanted), kind);
   for (;;) {
     const { config, root } = configOf(await orderers.configBlock());
-    const changes = planChanges(root, wanted, inScope);
+    const changes = planChanges(root, desired, inScope);
     // Authorise the whole sequence before submitting any update.
     for (const change of changes) orderers.authorize(change.from, change);
     const [next] = changes;
     if (!next) {
-      for (const { name, found, expected, remedy } of configDrift(channel, root, wanted, managed))
+      for (const { name, found, expected, remedy } of configDrift(channel, root, desired, managed))
         process.stderr.write(
           `warning: ${name} is left unchanged: ${found} (stack file: ${expected}). Remedy: ${remedy}\n`,
         );

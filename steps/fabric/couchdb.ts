@@ -1,30 +1,30 @@
+import { ConnectionPool } from "../../hosts/connection-pool.js";
+import { createRuntime } from "../../hosts/create-runtime.js";
 import { httpGet, shortReason } from "../../hosts/exchange.js";
-import { Links } from "../../hosts/links.js";
-import { reachOver } from "../../hosts/reach-over.js";
 import { removalCommand } from "../gates/failure.js";
-import { untilServing } from "../gates/until-serving.js";
+import { waitForService } from "../gates/wait-for-service.js";
 import type { Step } from "../step.js";
 import { couchdbCheck } from "./couchdb-checks.js";
-import { unfitForPeer } from "./foreign-databases.js";
+import { findCouchDBProblem } from "./foreign-databases.js";
 import type { CouchDBReadySpec, CouchDBSecrets } from "./specs.js";
-import { Deadline, until } from "./wait.js";
+import { Deadline, pollUntil } from "./wait.js";
 
 /** Waits until CouchDB responds, and checks that its peer can start on it. See {@link CouchDBReadySpec}. */
 export const couchdbReady: Step<CouchDBReadySpec, CouchDBSecrets> = {
   run: ({ port, user, volume, ...spec }, { password }) =>
-    Links.during(async (links) => {
-      const reach = reachOver(links);
-      await untilServing(
+    ConnectionPool.during(async (connections) => {
+      const runtime = createRuntime(connections);
+      await waitForService(
         { ...spec, checks: [couchdbCheck(port)], says: ["is ready", "is not ready"] },
-        reach,
+        runtime,
       );
-      const service = await reach.to(spec);
+      const service = await runtime.to(spec);
       const login = { user, password };
       const get = async (path: string) =>
         httpGet(await service.dial("127.0.0.1", port), "127.0.0.1", path, login);
       // On a busy server, CouchDB may be slow to list its databases just after startup.
-      const unfit = await until(new Deadline(spec.deadlineSeconds), `the databases of ${spec.name}`, () =>
-        unfitForPeer(get).then(
+      const unfit = await pollUntil(new Deadline(spec.deadlineSeconds), `the databases of ${spec.name}`, () =>
+        findCouchDBProblem(get).then(
           (done) => ({ done }),
           (error: unknown) => ({ instead: shortReason(error) }),
         ),

@@ -1,6 +1,6 @@
 import { peer } from "@hyperledger/fabric-protos";
 import { expect, test } from "vitest";
-import { initRequired, wantedDefinition } from "../../topology/fabric/definition.js";
+import { desiredDefinition, initRequired } from "../../topology/fabric/definition.js";
 import { readDefinition, writeDefinition } from "./definition.js";
 
 const chaincode = {
@@ -55,7 +55,7 @@ function given(definition: typeof chaincode): peer.lifecycle.QueryChaincodeDefin
 }
 
 test("the definition that a peer reports equals the requested one", () => {
-  expect(readDefinition(given(chaincode))).toEqual(wantedDefinition(chaincode));
+  expect(readDefinition(given(chaincode))).toEqual(desiredDefinition(chaincode));
 });
 
 test.each([
@@ -66,7 +66,7 @@ test.each([
   { change: { collections: chaincode.collections.map((one) => ({ ...one, blockToLive: 7 })) } },
 ])("a changed definition is detected: $change", ({ change }) => {
   expect(readDefinition(given(chaincode)).content).not.toBe(
-    wantedDefinition({ ...chaincode, ...change }).content,
+    desiredDefinition({ ...chaincode, ...change }).content,
   );
 });
 
@@ -89,5 +89,5 @@ test("a definition without a policy uses the channel's endorsement policy", () =
   const result = new peer.lifecycle.QueryChaincodeDefinitionResult();
   result.setSequence(1);
   result.setVersion("1");
-  expect(readDefinition(result)).toEqual(wantedDefinition(plain));
+  expect(readDefinition(result)).toEqual(desiredDefinition(plain));
 });

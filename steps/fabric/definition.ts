@@ -42,25 +42,25 @@ function collectionOf(written: Readonly<Record<string, unknown>>): peer.Collecti
   const collection = normalCollection(written);
   const members = new peer.CollectionPolicyConfig();
   members.setSignaturePolicy(signatureEnvelope(collection.policy));
-  const made = new peer.StaticCollectionConfig();
-  made.setName(collection.name);
-  made.setMemberOrgsPolicy(members);
-  made.setRequiredPeerCount(collection.requiredPeerCount);
-  made.setMaximumPeerCount(collection.maxPeerCount);
-  made.setBlockToLive(collection.blockToLive);
-  made.setMemberOnlyRead(collection.memberOnlyRead);
-  made.setMemberOnlyWrite(collection.memberOnlyWrite);
-  if (collection.endorsementPolicy) made.setEndorsementPolicy(policyOf(collection.endorsementPolicy));
+  const created = new peer.StaticCollectionConfig();
+  created.setName(collection.name);
+  created.setMemberOrgsPolicy(members);
+  created.setRequiredPeerCount(collection.requiredPeerCount);
+  created.setMaximumPeerCount(collection.maxPeerCount);
+  created.setBlockToLive(collection.blockToLive);
+  created.setMemberOnlyRead(collection.memberOnlyRead);
+  created.setMemberOnlyWrite(collection.memberOnlyWrite);
+  if (collection.endorsementPolicy) created.setEndorsementPolicy(policyOf(collection.endorsementPolicy));
   const config = new peer.CollectionConfig();
-  config.setStaticCollectionConfig(made);
+  config.setStaticCollectionConfig(created);
   return config;
 }
 
-function policyOf(wanted: NormalPolicy): peer.ApplicationPolicy {
+function policyOf(desired: NormalPolicy): peer.ApplicationPolicy {
   const policy = new peer.ApplicationPolicy();
-  if (typeof wanted === "object" && "channel" in wanted)
-    policy.setChannelConfigPolicyReference(wanted.channel);
-  else policy.setSignaturePolicy(signatureEnvelope(wanted));
+  if (typeof desired === "object" && "channel" in desired)
+    policy.setChannelConfigPolicyReference(desired.channel);
+  else policy.setSignaturePolicy(signatureEnvelope(desired));
   return policy;
 }
 

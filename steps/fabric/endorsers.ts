@@ -1,9 +1,9 @@
 import {
   implicitGate,
   isSatisfied,
+  parseImplicitMeta,
   parseSignaturePolicy,
   type Rule,
-  readCounted,
   type SignatureTree,
   signerInRole,
 } from "../../topology/fabric/blocks/index.js";
@@ -29,7 +29,7 @@ export function endorsingOrganizations(policy: string, mspIds: readonly string[]
 }
 
 function treeOf(policy: string, mspIds: readonly string[]): SignatureTree {
-  const counted = readCounted(policy);
+  const counted = parseImplicitMeta(policy);
   return counted ? counting(counted.rule, mspIds) : parseSignaturePolicy(policy);
 }
 

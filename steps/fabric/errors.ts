@@ -1,9 +1,13 @@
 import { isPod } from "../../hosts/pod.js";
-import type { AdminPlace, FabricNode } from "./specs.js";
+import type { AdminContext, FabricNode } from "./specs.js";
 
 /** A failed admin operation: the organisation, server, operation, observed state and remedy. */
 export class AdminError extends Error {
-  constructor(place: Pick<AdminPlace, "organization" | "server">, what: string, details: readonly string[]) {
+  constructor(
+    place: Pick<AdminContext, "organization" | "server">,
+    what: string,
+    details: readonly string[],
+  ) {
     const lines = [
       `${place.organization.name} on ${isPod(place.server) ? "pod" : "server"} ${place.server.name}: ${what}`,
       ...details,
@@ -14,7 +18,10 @@ export class AdminError extends Error {
 }
 
 /** Returns a hint with the command that shows a node's log. */
-export function logsOf({ stack, server }: Pick<AdminPlace, "stack" | "server">, node: FabricNode): string {
+export function logsHint(
+  { stack, server }: Pick<AdminContext, "stack" | "server">,
+  node: FabricNode,
+): string {
   if (isPod(server)) return `see: ./consortium logs --stack ${stack} ${node.name}`;
   return `see on server ${node.server}: docker logs --tail 50 ${stack}-${node.name}`;
 }

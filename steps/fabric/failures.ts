@@ -28,7 +28,7 @@ export type Failure =
 /**
  * Error messages of Fabric 2.4 and 2.5 (core/chaincode, core/chaincode/lifecycle, orderer). The first match wins.
  */
-const texts: readonly (readonly [Failure, RegExp])[] = [
+const failurePatterns: readonly (readonly [Failure, RegExp])[] = [
   ["not-initialized", /has not been initialized for this version, must call as init first/],
   ["initialized", /is already initialized but called as init/],
   ["already", /chaincode already successfully installed/],
@@ -53,7 +53,7 @@ const texts: readonly (readonly [Failure, RegExp])[] = [
 ];
 
 /** Failures after which the state is queried again to decide whether to resend the request. */
-export const lookAgain: readonly Failure[] = [
+export const retryableFailures: readonly Failure[] = [
   "already",
   "outdated",
   "unknown-outcome",
@@ -63,5 +63,5 @@ export const lookAgain: readonly Failure[] = [
 
 /** Classifies an error message from a peer or an orderer. */
 export function classify(text: string): Failure {
-  return texts.find(([, pattern]) => pattern.test(text))?.[0] ?? "other";
+  return failurePatterns.find(([, pattern]) => pattern.test(text))?.[0] ?? "other";
 }

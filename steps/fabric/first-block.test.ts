@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { firstOf } from "./first-block.js";
+import { firstDeliveredBlock } from "./first-block.js";
 
 const block = Uint8Array.of(1);
 const unknown = { status: "NOT_FOUND", info: "" };
@@ -14,5 +14,5 @@ test.each([
     attempt: { instead: "SERVICE_UNAVAILABLE" },
   },
 ])("$title", ({ answers, attempt }) => {
-  expect(firstOf(answers)).toEqual(attempt);
+  expect(firstDeliveredBlock(answers)).toEqual(attempt);
 });

@@ -1,29 +1,33 @@
+import { ConnectionPool } from "../../hosts/connection-pool.js";
+import { createRuntime } from "../../hosts/create-runtime.js";
 import { shortReason } from "../../hosts/exchange.js";
-import { Links } from "../../hosts/links.js";
-import { reachOver } from "../../hosts/reach-over.js";
 import { readBlock } from "../../topology/fabric/blocks/index.js";
 import type { Step } from "../step.js";
 import { ChannelReader } from "./channel-reader.js";
 import { genesis } from "./genesis.js";
 import { OrdererClient, type OrdererRefusal } from "./orderer-client.js";
 import type { ConfigureChannelSecrets, FirstBlockSpec } from "./specs.js";
-import { type Attempt, Deadline, until } from "./wait.js";
+import { type Attempt, Deadline, pollUntil } from "./wait.js";
 
 /** Fetches a channel's genesis block from the orderers, or creates it when none of them has the channel. */
 export const firstBlock: Step<FirstBlockSpec, Pick<ConfigureChannelSecrets, "sender">> = {
   run: (spec, { sender }) =>
-    Links.during(async (links) => {
-      const reach = reachOver(links);
+    ConnectionPool.during(async (connections) => {
+      const runtime = createRuntime(connections);
       const { channel } = spec.genesis;
       const deadline = new Deadline(spec.deadlineSeconds);
-      const clients = spec.orderers.map((orderer) => new OrdererClient(orderer, sender, reach));
-      const found = await until(deadline, `the orderers to report whether ${channel} exists`, async () => {
-        try {
-          return firstOf(await Promise.all(clients.map((client) => client.block(channel, 0))));
-        } catch (error) {
-          return { instead: shortReason(error) };
-        }
-      });
+      const clients = spec.orderers.map((orderer) => new OrdererClient(orderer, sender, runtime));
+      const found = await pollUntil(
+        deadline,
+        `the orderers to report whether ${channel} exists`,
+        async () => {
+          try {
+            return firstDeliveredBlock(await Promise.all(clients.map((client) => client.block(channel, 0))));
+          } catch (error) {
+            return { instead: shortReason(error) };
+          }
+        },
+      );
       if (found === "none") return genesis.run(spec, {});
       const block = await new ChannelReader({ channel }, clients, deadline).genesisBlock();
       if (!block) throw new Error(`channel ${channel} no longer exists on the orderers`);
@@ -42,8 +46,10 @@ export interface GenesisHashSpec extends Omit<FirstBlockSpec, "genesis"> {
 
 export const genesisHash: Step<GenesisHashSpec, Pick<ConfigureChannelSecrets, "sender">> = {
   run: ({ channel, created, recorded, orderers, deadlineSeconds }, { sender }) =>
-    Links.during(async (links) => {
-      const clients = orderers.map((orderer) => new OrdererClient(orderer, sender, reachOver(links)));
+    ConnectionPool.during(async (connections) => {
+      const clients = orderers.map(
+        (orderer) => new OrdererClient(orderer, sender, createRuntime(connections)),
+      );
       const reader = new ChannelReader({ channel }, clients, new Deadline(deadlineSeconds));
       const block = await reader.genesisBlock(recorded ?? created);
       const hash = block ? readBlock(block).hash : created;
@@ -61,11 +67,13 @@ export const genesisHash: Step<GenesisHashSpec, Pick<ConfigureChannelSecrets, "s
 };
 
 /** Returns the first block delivered, or `none` when every orderer reports that the channel does not exist. */
-export function firstOf(answers: readonly (Uint8Array | OrdererRefusal)[]): Attempt<Uint8Array | "none"> {
+export function firstDeliveredBlock(
+  responses: readonly (Uint8Array | OrdererRefusal)[],
+): Attempt<Uint8Array | "none"> {
   const refused: OrdererRefusal[] = [];
-  for (const answer of answers) {
-    if (answer instanceof Uint8Array) return { done: answer };
-    refused.push(answer);
+  for (const response of responses) {
+    if (response instanceof Uint8Array) return { done: response };
+    refused.push(response);
   }
   const other = refused.find(({ status }) => status !== "NOT_FOUND");
   return other ? { instead: other.info || other.status } : { done: "none" };

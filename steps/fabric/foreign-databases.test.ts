@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { unfitForPeer } from "./foreign-databases.js";
+import { findCouchDBProblem } from "./foreign-databases.js";
 
 const listed = (...names: string[]) => ({ "/_all_dbs": { status: 200, body: JSON.stringify(names) } });
 const note = { "/fabric__internal/dataformatVersion": { status: 200, body: '{"Version":"2.0"}' } };
@@ -35,5 +35,5 @@ test.each([
   },
 ])("a peer can start only on an empty CouchDB or its own: $what", async ({ answers, unfit }) => {
   const known: Readonly<Record<string, { status: number; body: string }>> = answers;
-  expect(await unfitForPeer(async (path) => known[path] ?? { status: 404, body: "{}" })).toBe(unfit);
+  expect(await findCouchDBProblem(async (path) => known[path] ?? { status: 404, body: "{}" })).toBe(unfit);
 });

@@ -1,15 +1,15 @@
 import { hasFabric } from "../../topology/fabric/with-fabric.js";
-import type { KindSteps } from "../kind.js";
+import type { NetworkSteps } from "../network-type.js";
 import { couchdbChecks } from "./couchdb-checks.js";
 import { ledgerVolumes } from "./ledger-volumes.js";
 
 /** The steps of a Fabric network. */
-export const fabricSteps: KindSteps = {
+export const fabricSteps: NetworkSteps = {
   steps: {
     "couchdb-ready": async () => (await import("./couchdb.js")).couchdbReady,
-    "kafka-rights": async () => (await import("./kafka-rights.js")).kafkaRights,
+    "kafka-rights": async () => (await import("./kafka-acls.js")).kafkaAcls,
     "kafka-partitions": async () => (await import("./kafka-partitions.js")).kafkaPartitions,
-    founding: async () => (await import("./founding.js")).founding,
+    founding: async () => (await import("./genesis-settings.js")).genesisSettingsStep,
     migrated: async () => (await import("./migrated.js")).migrated,
     "no-system-channel": async () => (await import("./no-system-channel.js")).noSystemChannel,
     genesis: async () => (await import("./genesis.js")).genesis,
@@ -29,12 +29,12 @@ export const fabricSteps: KindSteps = {
     smoke: async () => (await import("./smoke.js")).smoke,
   },
   quorums: {
-    zookeeper: async () => (await import("./zookeeper.js")).zookeeperAsker,
-    kafka: async () => (await import("./kafka.js")).kafkaAsker,
-    orderer: async () => (await import("./ledger.js")).ordererAsker,
-    etcdraft: async () => (await import("./raft.js")).raftAsker,
-    BFT: async () => (await import("./bft.js")).bftAsker,
-    peer: async () => (await import("./ledger.js")).peerAsker,
+    zookeeper: async () => (await import("./zookeeper.js")).zookeeperProbe,
+    kafka: async () => (await import("./kafka.js")).kafkaProbe,
+    orderer: async () => (await import("./ledger.js")).ordererProbe,
+    etcdraft: async () => (await import("./raft.js")).raftProbe,
+    BFT: async () => (await import("./bft.js")).bftProbe,
+    peer: async () => (await import("./ledger.js")).peerProbe,
   },
   async checkStart(plan, services, recorded) {
     const starting = services.filter(({ role }) => role === "orderer").map(({ name }) => name);

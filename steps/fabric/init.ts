@@ -4,7 +4,7 @@ import type { Failure } from "./failures.js";
 import type { OrganizationClient } from "./organization-client.js";
 import type { CommitSpec } from "./specs.js";
 import type { Target } from "./targets.js";
-import { type Attempt, until } from "./wait.js";
+import { type Attempt, pollUntil } from "./wait.js";
 
 /**
  * Derives the state of `init` from a query's failure. Fabric checks that `init` was called before it forwards any
@@ -33,11 +33,11 @@ export async function initializeOnce(
   const { name, init } = chaincode;
   if (!init || !initRequired(chaincode)) return "not wanted";
   let called = false;
-  await until(client.deadline, `init of ${name}`, async (): Promise<Attempt<true>> => {
-    const seen = await client.ask(own, callOf(channel, name, { function: "isInitialized", args: [] }));
-    const state = initState("failure" in seen ? seen.failure : undefined);
+  await pollUntil(client.deadline, `init of ${name}`, async (): Promise<Attempt<true>> => {
+    const observed = await client.query(own, callOf(channel, name, { function: "isInitialized", args: [] }));
+    const state = initState("failure" in observed ? observed.failure : undefined);
     if (state === "done") return { done: true };
-    if (state === "unknown") return { instead: "reason" in seen ? seen.reason : "no response" };
+    if (state === "unknown") return { instead: "reason" in observed ? observed.reason : "no response" };
     const refused = await client.order(endorsers, { ...callOf(channel, name, init), isInit: true });
     if (!refused) {
       called = true;

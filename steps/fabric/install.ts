@@ -11,9 +11,9 @@ export const installChaincode: Step<InstallSpec, Secrets> = {
     return OrganizationClient.use(place, secrets, async (client) => {
       const installed = targetsIn({ ...place.organization, peers }).map(async (target) => {
         const { name } = target.node;
-        if ((await packagesOf(client, target)).includes(packageId)) return [];
+        if ((await listInstalledPackages(client, target)).includes(packageId)) return [];
         await installOn(client, target, Buffer.from(packageBase64, "base64"));
-        if (!(await packagesOf(client, target)).includes(packageId))
+        if (!(await listInstalledPackages(client, target)).includes(packageId))
           throw client.error(
             `${name} installed the package under an ID other than ${packageId}`,
             "the package does not match the plan; run npm run setup and pulumi up again",
@@ -26,14 +26,14 @@ export const installChaincode: Step<InstallSpec, Secrets> = {
 };
 
 /** Returns the IDs of the packages installed on a peer. */
-export async function packagesOf(client: OrganizationClient, target: Target): Promise<string[]> {
+export async function listInstalledPackages(client: OrganizationClient, target: Target): Promise<string[]> {
   const args = new peer.lifecycle.QueryInstalledChaincodesArgs().serializeBinary();
   const call = systemCall("_lifecycle", "QueryInstalledChaincodes", [args]);
   const payload = payloadOf(
     client,
     target,
     "the list of installed packages",
-    await client.askPatiently(target, call),
+    await client.queryWithRetry(target, call),
   );
   return peer.lifecycle.QueryInstalledChaincodesResult.deserializeBinary(payload)
     .getInstalledChaincodesList()
@@ -44,7 +44,7 @@ async function installOn(client: OrganizationClient, target: Target, bytes: Uint
   const args = new peer.lifecycle.InstallChaincodeArgs();
   args.setChaincodeInstallPackage(bytes);
   const call = systemCall("_lifecycle", "InstallChaincode", [args.serializeBinary()]);
-  const answer = await client.askPatiently(target, call);
-  if ("failure" in answer && answer.failure === "already") return;
-  payloadOf(client, target, "installing the package", answer);
+  const response = await client.queryWithRetry(target, call);
+  if ("failure" in response && response.failure === "already") return;
+  payloadOf(client, target, "installing the package", response);
 }

@@ -2,9 +2,9 @@ import { expect, test } from "vitest";
 import { type MissingOrderer, ordererJoin } from "./join-action.js";
 
 /** Returns the action, or the start of the reason for a rejection. */
-function answerTo(seen: Omit<MissingOrderer, "name">): string {
-  const answer = ordererJoin({ name: "orderer2", ...seen });
-  return answer.action === "refuse" ? answer.reason.slice(0, 25) : answer.action;
+function joinDecision(observed: Omit<MissingOrderer, "name">): string {
+  const response = ordererJoin({ name: "orderer2", ...observed });
+  return response.action === "refuse" ? response.reason.slice(0, 25) : response.action;
 }
 
 test.each([
@@ -40,5 +40,5 @@ test.each([
     says: "no orderer has the channe",
   },
 ] as const)("$title: $says", ({ says, channel, listed, heights }) => {
-  expect(answerTo({ channel, listed, heights })).toBe(says);
+  expect(joinDecision({ channel, listed, heights })).toBe(says);
 });

@@ -15,7 +15,7 @@ test("join waits for a sole peer to reach the orderers' height, past the deadlin
     deadline: new Deadline(1),
     reader: () => ({ genesisBlock: async () => genesisBlock(raftChannel, origin) }),
     orderedHeight: async () => 777,
-    async askPatiently(_target: unknown, call: ChaincodeCall) {
+    async queryWithRetry(_target: unknown, call: ChaincodeCall) {
       if (call.function !== "GetChainInfo")
         return { payload: new peer.ChannelQueryResponse().serializeBinary() };
       const info = new common.BlockchainInfo();

@@ -3,10 +3,10 @@ import { readBlock } from "../../topology/fabric/blocks/index.js";
 import type { Step } from "../step.js";
 import { joinAction } from "./actions.js";
 import { OrganizationClient } from "./organization-client.js";
-import { heightOf, joinedChannels, payloadOf, systemCall } from "./peers.js";
+import { joinedChannels, payloadOf, queryPeerHeight, systemCall } from "./peers.js";
 import type { JoinSpec, Secrets } from "./specs.js";
 import { type Target, targetsIn } from "./targets.js";
-import { Deadline, until } from "./wait.js";
+import { Deadline, pollUntil } from "./wait.js";
 
 /** Joins the organisation's peers to the channel. Rejects a peer that holds another network's ledger. */
 export const join: Step<JoinSpec, Secrets> = {
@@ -17,7 +17,7 @@ export const join: Step<JoinSpec, Secrets> = {
       const goal = await client.orderedHeight(channel);
       const joined = targetsIn({ ...place.organization, peers }).map(async (target) => {
         const { name } = target.node;
-        const ledger = await ledgerOf(client, target, channel);
+        const ledger = await readPeerGenesisHash(client, target, channel);
         const action = joinAction({ ledger, orderers: readBlock(block).hash });
         if (action.action === "refuse") throw client.error(`peer ${name}, channel ${channel}`, action.reason);
         if (action.action === "join") await joinPeer(client, target, block);
@@ -37,8 +37,8 @@ async function catchUp(
 ): Promise<number> {
   const what = `${target.node.name} to reach height ${goal} of ${channel}`;
   for (let reached = 0; ; await sleep(1000)) {
-    reached = await until(new Deadline(client.deadline.seconds), what, async () => {
-      const height = (await heightOf(client, target, channel)) ?? 0;
+    reached = await pollUntil(new Deadline(client.deadline.seconds), what, async () => {
+      const height = (await queryPeerHeight(client, target, channel)) ?? 0;
       return height > reached ? { done: height } : { instead: `height ${height}` };
     });
     if (reached >= goal) return reached;
@@ -47,19 +47,19 @@ async function catchUp(
 }
 
 /** Returns the hash of the peer's block 0, or undefined when it has not joined. */
-async function ledgerOf(
+async function readPeerGenesisHash(
   client: OrganizationClient,
   target: Target,
   channel: string,
 ): Promise<string | undefined> {
   if (!(await joinedChannels(client, target)).includes(channel)) return undefined;
   const call = systemCall("qscc", "GetBlockByNumber", [channel, "0"], channel);
-  const answer = await client.askPatiently(target, call);
-  return readBlock(payloadOf(client, target, `the genesis block of ${channel}`, answer)).hash;
+  const response = await client.queryWithRetry(target, call);
+  return readBlock(payloadOf(client, target, `the genesis block of ${channel}`, response)).hash;
 }
 
 async function joinPeer(client: OrganizationClient, target: Target, block: Uint8Array): Promise<void> {
-  const answer = await client.askPatiently(target, systemCall("cscc", "JoinChain", [block]));
-  if ("failure" in answer && answer.failure === "already") return;
-  payloadOf(client, target, "joining", answer);
+  const response = await client.queryWithRetry(target, systemCall("cscc", "JoinChain", [block]));
+  if ("failure" in response && response.failure === "already") return;
+  payloadOf(client, target, "joining", response);
 }

@@ -1,5 +1,5 @@
 import type { BrokerView } from "../../topology/fabric/ordering/kafka/broker-rules.js";
-import { arrayOf, int32, requestOf, responseTo, textOf } from "./kafka-wire.js";
+import { encodeArray, encodeRequest, encodeString, int32, responseTo } from "./kafka-wire.js";
 
 /** DescribeLogDirs, version 0: the sizes of a broker's replicas. */
 const describeLogDirs = { key: 35, version: 0 };
@@ -10,7 +10,7 @@ export interface TopicPartition {
 }
 
 /** Returns the replicas on this broker that it reports as out of sync. */
-export function copiesBehind({ partitions }: BrokerView, broker: number): TopicPartition[] {
+export function outOfSyncReplicas({ partitions }: BrokerView, broker: number): TopicPartition[] {
   return partitions
     .filter(({ replicas, isr }) => replicas.includes(broker) && !isr.includes(broker))
     .map(({ topic, partition }) => ({ topic, partition }));
@@ -20,11 +20,11 @@ export function copiesBehind({ partitions }: BrokerView, broker: number): TopicP
 export function logDirsRequest(correlation: number, copies: readonly TopicPartition[]): Buffer {
   const topics = [...new Set(copies.map(({ topic }) => topic))].map((topic) =>
     Buffer.concat([
-      textOf(topic),
-      arrayOf(copies.filter((copy) => copy.topic === topic).map(({ partition }) => int32(partition))),
+      encodeString(topic),
+      encodeArray(copies.filter((copy) => copy.topic === topic).map(({ partition }) => int32(partition))),
     ]),
   );
-  return requestOf(describeLogDirs, correlation, arrayOf(topics));
+  return encodeRequest(describeLogDirs, correlation, encodeArray(topics));
 }
 
 /**

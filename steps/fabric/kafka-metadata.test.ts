@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
-import { copiesBehind, logDirsRequest, readLogDirs } from "./kafka-log-dirs.js";
+import { logDirsRequest, outOfSyncReplicas, readLogDirs } from "./kafka-log-dirs.js";
 import { metadataRequest, readMetadata } from "./kafka-metadata.js";
 import { responseLength } from "./kafka-wire.js";
 
 /** A Kafka 3.9.1 broker's response to request 7: four brokers, two topics with three replicas each. */
-const answer = Buffer.from(
+const response = Buffer.from(
   "000000ca00000007000000040000000100066b61666b613100002384ffff0000000400066b61666b613400002384ffff0000000200066b61666b613200002384ffff0000000300066b61666b613300002384ffff0000000300000002000000037379730000000001000000000000000000020000000300000004000000020000000300000003000000020000000300000004000000096d796368616e6e656c0000000001000000000000000000010000000300000001000000030000000400000003000000030000000100000004",
   "hex",
 );
@@ -17,7 +17,7 @@ test("the request covers all topics and uses version 1", () => {
 
 describe("a broker's response", () => {
   test("lists the advertised brokers, the controller, and replicas with their ISR", () => {
-    expect(readMetadata(answer, 7)).toEqual({
+    expect(readMetadata(response, 7)).toEqual({
       controller: 3,
       brokers: [
         { id: 1, host: "kafka1", port: 9092 },
@@ -33,18 +33,18 @@ describe("a broker's response", () => {
   });
 
   test("is complete only with its last byte", () => {
-    expect(responseLength(answer)).toBe(answer.length);
-    expect(responseLength(answer.subarray(0, 4))).toBe(answer.length);
-    expect(responseLength(answer.subarray(0, 3))).toBeUndefined();
+    expect(responseLength(response)).toBe(response.length);
+    expect(responseLength(response.subarray(0, 4))).toBe(response.length);
+    expect(responseLength(response.subarray(0, 3))).toBeUndefined();
   });
 
   test("is an error when truncated, not an empty cluster", () => {
-    expect(() => readMetadata(answer.subarray(0, 100), 7)).toThrow("before its response was complete");
+    expect(() => readMetadata(response.subarray(0, 100), 7)).toThrow("before its response was complete");
     expect(() => readMetadata(Buffer.alloc(0), 7)).toThrow("before its response was complete");
   });
 
   test("is an error when it belongs to another request", () => {
-    expect(() => readMetadata(answer, 8)).toThrow("responded to a different request");
+    expect(() => readMetadata(response, 8)).toThrow("responded to a different request");
   });
 });
 
@@ -64,9 +64,9 @@ describe("replication progress", () => {
   };
 
   test("is requested for a broker's out-of-sync replicas, with version 0", () => {
-    expect(copiesBehind(view, 2)).toEqual([{ topic: "syschannel", partition: 0 }]);
-    expect(copiesBehind(view, 1)).toEqual([]);
-    expect(logDirsRequest(2, copiesBehind(view, 2)).toString("hex")).toBe(
+    expect(outOfSyncReplicas(view, 2)).toEqual([{ topic: "syschannel", partition: 0 }]);
+    expect(outOfSyncReplicas(view, 1)).toEqual([]);
+    expect(logDirsRequest(2, outOfSyncReplicas(view, 2)).toString("hex")).toBe(
       "000000310023000000000002000f636f6e736f727469756d2d6761746500000001000a7379736368616e6e656c0000000100000000",
     );
   });

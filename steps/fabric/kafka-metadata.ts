@@ -1,5 +1,5 @@
 import type { BrokerView, Partition } from "../../topology/fabric/ordering/kafka/broker-rules.js";
-import { int32, requestOf, responseTo } from "./kafka-wire.js";
+import { encodeRequest, int32, responseTo } from "./kafka-wire.js";
 
 /** Metadata, version 1: brokers, controller, partitions and their replicas. */
 const metadata = { key: 3, version: 1 };
@@ -7,7 +7,7 @@ const metadata = { key: 3, version: 1 };
 /** Builds a length-prefixed Metadata request for all topics. */
 export function metadataRequest(correlation: number): Buffer {
   // A null array of topics means all of them.
-  return requestOf(metadata, correlation, int32(-1));
+  return encodeRequest(metadata, correlation, int32(-1));
 }
 
 /**

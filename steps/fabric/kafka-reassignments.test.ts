@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { readMoving, readReassigned, reassignRequest } from "./kafka-reassignments.js";
+import { readReassigned, readReassignmentCount, reassignRequest } from "./kafka-reassignments.js";
 import { compactLength, int32, Reader } from "./kafka-wire.js";
 
 const bytesOf = (hex: string) => Buffer.from(hex.replaceAll(" ", ""), "hex");
@@ -34,6 +34,6 @@ test("both request-level and partition-level errors are reported", () => {
 });
 
 test("topics with an ongoing reassignment are counted", () => {
-  expect(readMoving(response("0000 00 01 00"), 1)).toBe(0);
-  expect(readMoving(response("0000 00 02 036162 01 00 00"), 1)).toBe(1);
+  expect(readReassignmentCount(response("0000 00 01 00"), 1)).toBe(0);
+  expect(readReassignmentCount(response("0000 00 02 036162 01 00 00"), 1)).toBe(1);
 });

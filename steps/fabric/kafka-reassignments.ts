@@ -1,5 +1,5 @@
 import type { Reassignment } from "../../topology/fabric/ordering/kafka/reassignment.js";
-import { compactLength, int32, type Reader, requestOf, responseTo } from "./kafka-wire.js";
+import { compactLength, encodeRequest, int32, type Reader, responseTo } from "./kafka-wire.js";
 
 /** Both requests must be sent to the controller, and need Kafka 2.4 or later (KIP-455). */
 const alterPartitionReassignments = { key: 45, version: 0 };
@@ -19,7 +19,11 @@ export function reassignRequest(correlation: number, { topic, partition, replica
     end,
   ];
   const topics = [compactLength(1), compactLength(topic.length), Buffer.from(topic), ...partitions, end];
-  return requestOf(alterPartitionReassignments, correlation, Buffer.concat([end, timeoutMs, ...topics, end]));
+  return encodeRequest(
+    alterPartitionReassignments,
+    correlation,
+    Buffer.concat([end, timeoutMs, ...topics, end]),
+  );
 }
 
 /** @throws Error when the reassignment was rejected, or the response is incomplete or belongs to another request */
@@ -33,8 +37,8 @@ export function readReassigned(bytes: Buffer, correlation: number): void {
 }
 
 /** Builds a length-prefixed request that lists all ongoing reassignments. */
-export function movingRequest(correlation: number): Buffer {
-  return requestOf(
+export function listReassignmentsRequest(correlation: number): Buffer {
+  return encodeRequest(
     listPartitionReassignments,
     correlation,
     Buffer.concat([end, timeoutMs, compactLength(-1), end]),
@@ -42,7 +46,7 @@ export function movingRequest(correlation: number): Buffer {
 }
 
 /** Returns the number of topics with an ongoing reassignment. @throws Error as {@link readReassigned} */
-export function readMoving(bytes: Buffer, correlation: number): number {
+export function readReassignmentCount(bytes: Buffer, correlation: number): number {
   return topicsIn(bytes, correlation).compactLength();
 }
 

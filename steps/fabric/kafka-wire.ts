@@ -6,7 +6,7 @@
 const clientId = "consortium-gate";
 
 /** Builds a length-prefixed request. */
-export function requestOf(
+export function encodeRequest(
   { key, version }: { readonly key: number; readonly version: number },
   correlation: number,
   body: Buffer,
@@ -22,12 +22,12 @@ export function requestOf(
 }
 
 /** Encodes a length-prefixed array. */
-export function arrayOf(elements: readonly Buffer[]): Buffer {
+export function encodeArray(elements: readonly Buffer[]): Buffer {
   return Buffer.concat([int32(elements.length), ...elements]);
 }
 
 /** Encodes a length-prefixed string. */
-export function textOf(text: string): Buffer {
+export function encodeString(text: string): Buffer {
   const bytes = Buffer.from(text);
   const length = Buffer.alloc(2);
   length.writeInt16BE(bytes.length);

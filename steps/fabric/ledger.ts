@@ -1,16 +1,16 @@
 import { httpGet, shortReason } from "../../hosts/exchange.js";
-import type { ReachedService } from "../../hosts/reach.js";
+import type { ServiceHandle } from "../../hosts/runtime.js";
 import {
-  type LedgerAnswer,
-  type OrdererAnswer,
+  type LedgerResponse,
+  type OrdererResponse,
   ordererRules,
-  type PeerAnswer,
+  type PeerResponse,
   peerRules,
 } from "../../topology/fabric/quorums/ledgers.js";
-import type { OwnAnswer, QuorumAsker } from "../gates/asker.js";
 import { tlsExpiry } from "../gates/client-port.js";
+import type { MemberResponse, QuorumProbe } from "../gates/quorum-probe.js";
 import type { GateMember } from "../specs.js";
-import { answersTls } from "../tls-over.js";
+import { probeTls } from "../tls-over.js";
 
 /**
  * Queries an orderer: whether its client port accepts connections, its heights, and the channels for which it has not
@@ -18,11 +18,14 @@ import { answersTls } from "../tls-over.js";
  * until then. Avoids `/healthz`, because on Kafka each such call writes to the topic. Never throws: an unresponsive
  * orderer is reported as a finding.
  */
-export function askOrderer(service: ReachedService, member: GateMember): Promise<OwnAnswer<OrdererAnswer>> {
-  return askNode(service, member, async (metrics) => {
-    const waiting = notPosted(metrics);
+export function queryOrderer(
+  service: ServiceHandle,
+  member: GateMember,
+): Promise<MemberResponse<OrdererResponse>> {
+  return queryFabricNode(service, member, async (metrics) => {
+    const waiting = channelsNotConnected(metrics);
     // These metrics are updated only once a minute, so also check the log since the last start.
-    const done = waiting.length === 0 ? [] : readStarted(await service.logged(started));
+    const done = waiting.length === 0 ? [] : readStarted(await service.searchLog(started));
     return {
       heights: readHeights(metrics),
       starting: waiting.filter((channel) => !done.includes(channel)),
@@ -34,24 +37,27 @@ export function askOrderer(service: ReachedService, member: GateMember): Promise
  * Queries a peer: whether it serves, its heights, and its gossip membership count. A peer listens, reports heights and
  * responds to `/healthz` while it is still rebuilding its state database. It completes TLS handshakes only afterwards.
  */
-export async function askPeer(service: ReachedService, member: GateMember): Promise<OwnAnswer<PeerAnswer>> {
+export async function queryPeer(
+  service: ServiceHandle,
+  member: GateMember,
+): Promise<MemberResponse<PeerResponse>> {
   try {
-    await answersTls(await service.dial(member.server.address, member.port), "h2");
+    await probeTls(await service.dial(member.server.address, member.port), "h2");
   } catch (error) {
-    return { ...silent, problem: shortReason(error) };
+    return { ...unreachableResponse, problem: shortReason(error) };
   }
-  return askNode(service, member, async (metrics) => ({
+  return queryFabricNode(service, member, async (metrics) => ({
     heights: readHeights(metrics),
     peersKnown: byLabel(metrics, "gossip_membership_total_peers_known", "channel"),
   }));
 }
 
 /** Checks that a node's client port accepts connections, and parses its metrics with `read`. Never throws. */
-export async function askNode<Read extends Pick<LedgerAnswer, "heights">>(
-  service: ReachedService,
+export async function queryFabricNode<Read extends Pick<LedgerResponse, "heights">>(
+  service: ServiceHandle,
   member: GateMember,
   read: (metrics: string) => Promise<Read>,
-): Promise<OwnAnswer<LedgerAnswer> | (Read & Pick<LedgerAnswer, "serves">)> {
+): Promise<MemberResponse<LedgerResponse> | (Read & Pick<LedgerResponse, "serves">)> {
   if (!member.operations) throw new Error(`${member.name}: its gate needs the operations endpoint`);
   const { host, port } = member.operations;
   try {
@@ -79,7 +85,7 @@ export function readHeights(metrics: string): Record<string, number> {
  * message. The Kafka client counts messages by topic, and the topic has the channel's name. The result is empty for
  * other consensus types.
  */
-export function notPosted(metrics: string): string[] {
+export function channelsNotConnected(metrics: string): string[] {
   const posted = byLabel(metrics, "consensus_kafka_records_per_request", "topic");
   return Object.keys(byLabel(metrics, "consensus_kafka_last_offset_persisted", "channel")).filter(
     // In metric names the client writes the dots of a topic as underscores.
@@ -106,33 +112,33 @@ export function byLabel(metrics: string, name: string, label: string): Record<st
 }
 
 /** The probe result of an unreachable node. */
-export const silent: OwnAnswer<LedgerAnswer> = { serves: false, heights: {} };
+export const unreachableResponse: MemberResponse<LedgerResponse> = { serves: false, heights: {} };
 
 /** Probes orderers through their operations endpoint. */
-export const ordererAsker: QuorumAsker<OrdererAnswer> = {
+export const ordererProbe: QuorumProbe<OrdererResponse> = {
   rules: ordererRules,
-  silent,
-  ask: askOrderer,
+  silent: unreachableResponse,
+  query: queryOrderer,
   expiry: tlsExpiry,
 };
 
 /** Probes peers through their operations endpoint. */
-export const peerAsker: QuorumAsker<PeerAnswer> = {
+export const peerProbe: QuorumProbe<PeerResponse> = {
   rules: peerRules,
-  silent,
+  silent: unreachableResponse,
   expiry: tlsExpiry,
   // If the chaincodes cannot be listed, the peer's state is unknown. Reporting it as down would allow stopping it.
-  async ask(service, member) {
-    const answer = await askPeer(service, member);
-    if (!answer.serves) return answer;
+  async query(service, member) {
+    const response = await queryPeer(service, member);
+    if (!response.serves) return response;
     const [containers, databases] = await Promise.all([
-      service.guests("chaincode"),
-      service.guests("couchdb"),
+      service.auxiliaryContainers("chaincode"),
+      service.auxiliaryContainers("couchdb"),
     ]);
     const chaincodes = containers.map(({ ready, env }) => ({
       packageId: env.find((entry) => entry.startsWith("CHAINCODE_ID="))?.split("=")[1] ?? "",
       ready: ready && databases.every((database) => database.ready),
     }));
-    return { ...answer, chaincodes };
+    return { ...response, chaincodes };
   },
 };

@@ -1,7 +1,7 @@
 import { peer } from "@hyperledger/fabric-protos";
 import type { Definition } from "../../topology/fabric/definition.js";
 import { readDefinition, writeDefinition } from "./definition.js";
-import type { Answer, OrganizationClient, Refused } from "./organization-client.js";
+import type { ChaincodeResponse, OrganizationClient, RequestFailure } from "./organization-client.js";
 import { payloadOf, systemCall } from "./peers.js";
 import type { ChaincodeDefinition } from "./specs.js";
 import type { Target } from "./targets.js";
@@ -21,7 +21,7 @@ const {
 } = peer.lifecycle;
 
 /** Queries a peer for the channel's committed definition. */
-export async function committedOn(
+export async function queryCommitted(
   client: OrganizationClient,
   target: Target,
   channel: string,
@@ -30,8 +30,8 @@ export async function committedOn(
   const args = new QueryChaincodeDefinitionArgs();
   args.setName(name);
   const what = "QueryChaincodeDefinition";
-  const answer = await client.askPatiently(target, lifecycleCall(channel, what, args));
-  const payload = definitionIn(client, target, what, answer);
+  const response = await client.queryWithRetry(target, lifecycleCall(channel, what, args));
+  const payload = definitionIn(client, target, what, response);
   return payload && readDefinition(QueryChaincodeDefinitionResult.deserializeBinary(payload));
 }
 
@@ -39,7 +39,7 @@ export async function committedOn(
  * Queries the approval of the peer's organisation at a sequence. The package ID is empty if none was approved.
  * `lost`: an approval is private data, which a rebuilt peer recovers only from another peer of its organisation.
  */
-export async function approvedOn(
+export async function queryApproved(
   client: OrganizationClient,
   target: Target,
   channel: string,
@@ -49,16 +49,16 @@ export async function approvedOn(
   args.setName(name);
   args.setSequence(sequence);
   const what = "QueryApprovedChaincodeDefinition";
-  const answer = await client.askPatiently(target, lifecycleCall(channel, what, args));
-  if ("failure" in answer && answer.failure === "no-private-data") return "lost";
-  const payload = definitionIn(client, target, what, answer);
+  const response = await client.queryWithRetry(target, lifecycleCall(channel, what, args));
+  if ("failure" in response && response.failure === "no-private-data") return "lost";
+  const payload = definitionIn(client, target, what, response);
   const found = payload && QueryApprovedChaincodeDefinitionResult.deserializeBinary(payload);
   const packageId = found?.getSource()?.getLocalPackage()?.getPackageId() ?? "";
   return found && { ...readDefinition(found), packageId };
 }
 
 /** Queries which organisations approved exactly this definition, by MSP ID. */
-export async function approvalsOn(
+export async function queryCommitReadiness(
   client: OrganizationClient,
   target: Target,
   channel: string,
@@ -66,9 +66,9 @@ export async function approvalsOn(
 ): Promise<Readonly<Record<string, boolean>> | "outdated"> {
   const args = writeDefinition(new CheckCommitReadinessArgs(), chaincode);
   const call = lifecycleCall(channel, "CheckCommitReadiness", args);
-  const answer = await client.askPatiently(target, call);
-  if ("failure" in answer && answer.failure === "outdated") return "outdated";
-  const payload = payloadOf(client, target, `the approvals of ${chaincode.name}`, answer);
+  const response = await client.queryWithRetry(target, call);
+  if ("failure" in response && response.failure === "outdated") return "outdated";
+  const payload = payloadOf(client, target, `the approvals of ${chaincode.name}`, response);
   return Object.fromEntries([
     ...CheckCommitReadinessResult.deserializeBinary(payload).getApprovalsMap().entries(),
   ]);
@@ -81,7 +81,7 @@ export function approve(
   channel: string,
   chaincode: ChaincodeDefinition,
   packageId: string,
-): Promise<Refused | undefined> {
+): Promise<RequestFailure | undefined> {
   const local = new ChaincodeSource.Local();
   local.setPackageId(packageId);
   const source = new ChaincodeSource();
@@ -97,7 +97,7 @@ export function commit(
   endorsers: readonly Target[],
   channel: string,
   chaincode: ChaincodeDefinition,
-): Promise<Refused | undefined> {
+): Promise<RequestFailure | undefined> {
   const args = writeDefinition(new CommitChaincodeDefinitionArgs(), chaincode);
   return client.order(endorsers, lifecycleCall(channel, "CommitChaincodeDefinition", args));
 }
@@ -110,11 +110,11 @@ export async function usesPackage(
   { name, packageId }: { readonly name: string; readonly packageId: string },
 ): Promise<boolean> {
   const what = "QueryInstalledChaincodes";
-  const answer = await client.askPatiently(
+  const response = await client.queryWithRetry(
     target,
     lifecycleCall("", what, new QueryInstalledChaincodesArgs()),
   );
-  return QueryInstalledChaincodesResult.deserializeBinary(payloadOf(client, target, what, answer))
+  return QueryInstalledChaincodesResult.deserializeBinary(payloadOf(client, target, what, response))
     .getInstalledChaincodesList()
     .filter((installed) => installed.getPackageId() === packageId)
     .flatMap((installed) => installed.getReferencesMap().get(channel)?.getChaincodesList() ?? [])
@@ -125,10 +125,10 @@ function definitionIn(
   client: OrganizationClient,
   target: Target,
   what: string,
-  answer: Answer,
+  response: ChaincodeResponse,
 ): Uint8Array | undefined {
-  if ("failure" in answer && answer.failure === "no-definition") return undefined;
-  return payloadOf(client, target, what, answer);
+  if ("failure" in response && response.failure === "no-definition") return undefined;
+  return payloadOf(client, target, what, response);
 }
 
 interface Arguments {

@@ -2,30 +2,33 @@ import { expect, test } from "vitest";
 import { channelRoot, settingsOf } from "../../topology/fabric/blocks/index.js";
 import { raftChannel } from "../../topology/fabric/blocks/testing/network.js";
 import { baselineRevisions, nextAnchorRevisions, pendingSettings } from "../../topology/fabric/managed.js";
-import { alsoManaged } from "./managed.js";
+import { mergeManaged } from "./managed.js";
 
 const spec = { kind: "application", wanted: raftChannel } as const;
 const earlier = JSON.stringify({ organizations: ["Org7MSP"], consenters: ["10.0.0.1:7050"] });
 
 test("everything that the stack ever added to a channel stays recorded as managed", () => {
-  const managed = alsoManaged(earlier, spec);
+  const managed = mergeManaged(earlier, spec);
   expect(managed).toMatchObject({
     organizations: ["Org7MSP", "Org1MSP", "Org5MSP", "OrdererMSP"],
     consenters: ["10.0.0.1:7050", "10.0.1.31:7050", "10.0.1.32:7050", "10.0.1.41:7050"],
   });
-  expect(alsoManaged(JSON.stringify(managed), spec)).toEqual(managed);
+  expect(mergeManaged(JSON.stringify(managed), spec)).toEqual(managed);
 });
 
 test("an upgrade from a release without revisions applies only the settings edited at the same time", () => {
   const baseline = baselineRevisions(settingsOf(channelRoot(raftChannel)));
-  const wanted = { ...raftChannel, agreement: { policies: { Admins: "ANY Admins" } } };
-  const { revisions } = alsoManaged(earlier, { ...spec, wanted, baseline });
+  const desired = { ...raftChannel, agreement: { policies: { Admins: "ANY Admins" } } };
+  const { revisions } = mergeManaged(earlier, { ...spec, wanted: desired, baseline });
   expect(pendingSettings(revisions, {})).toEqual(["Application/Policies/Admins"]);
 });
 
-test.each([{ Org1: "b:7051" }, {}])("reverting the anchor peers %j counts as exactly one change", (failed) => {
-  const file = { Org1: "a:7051" };
-  expect([file, failed, file, file].reduce(nextAnchorRevisions, {})).toEqual({
-    Org1: { peers: "a:7051", revision: 3 },
-  });
-});
+test.each([{ Org1: "b:7051" }, {}])(
+  "reverting the anchor peers %j counts as exactly one change",
+  (failed) => {
+    const file = { Org1: "a:7051" };
+    expect([file, failed, file, file].reduce(nextAnchorRevisions, {})).toEqual({
+      Org1: { peers: "a:7051", revision: 3 },
+    });
+  },
+);

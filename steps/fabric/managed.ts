@@ -8,11 +8,11 @@ import type { ManagedSpec } from "./specs.js";
  * distinguish them from manual changes.
  */
 export const managed: Step<ManagedSpec> = {
-  run: async (spec) => alsoManaged(process.env.PULUMI_COMMAND_STDOUT, spec),
+  run: async (spec) => mergeManaged(process.env.PULUMI_COMMAND_STDOUT, spec),
 };
 
 /** @param lastResult the result of this step's previous run */
-export function alsoManaged(
+export function mergeManaged(
   lastResult: string | undefined,
   { wanted, kind, baseline }: ManagedSpec,
 ): Managed {

@@ -1,4 +1,4 @@
-import { Links } from "../../hosts/links.js";
+import { ConnectionPool } from "../../hosts/connection-pool.js";
 import { outputOf, rootShell } from "../../hosts/shell.js";
 import { agreedRecord } from "../../topology/fabric/migration/phases.js";
 import { targets } from "../../topology/fabric/migration/targets.js";
@@ -9,12 +9,12 @@ import type { MigratedSpec } from "./specs.js";
 /** Verifies from the servers' records that the consensus was migrated, and prints the genesis settings' transition. */
 export const migrated: Step<MigratedSpec> = {
   run: ({ stack, servers, way, transition }) =>
-    Links.during(async (links) => {
+    ConnectionPool.during(async (connections) => {
       const found = await Promise.all(
         servers.map(async (server) => {
-          const link = await links.to(server);
+          const connection = await connections.to(server);
           const script = { stdin: migrationRecord.read(stack) };
-          const result = await link.exec(rootShell(server.ssh.user), script);
+          const result = await connection.exec(rootShell(server.ssh.user), script);
           return migrationRecord.parse(outputOf(server.name, "reading the migration record", result));
         }),
       );
@@ -30,7 +30,7 @@ export const migrated: Step<MigratedSpec> = {
       if (record?.way === way && record.phase === "done") return { ...transition, at: record.since };
       throw new Error(
         `${stack} has not been migrated ${way} yet${record ? `, its migration is in phase ${record.phase}` : ""}; nothing was changed.\n` +
-        `Next: revert the stack file, run ./consortium ${targets[way].verb}, then edit the stack file as instructed.`,
+          `Next: revert the stack file, run ./consortium ${targets[way].verb}, then edit the stack file as instructed.`,
       );
     }),
 };

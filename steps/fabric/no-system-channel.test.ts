@@ -1,18 +1,18 @@
 import { expect, test, vi } from "vitest";
-import type { ReachedService } from "../../hosts/reach.js";
+import type { ServiceHandle } from "../../hosts/runtime.js";
 import type { GateMember } from "../specs.js";
-import { raftAskerWithout } from "./no-system-channel.js";
-import { raftAsker } from "./raft.js";
+import { raftProbeWithout } from "./no-system-channel.js";
+import { raftProbe } from "./raft.js";
 
 test("stale metrics of the system channel do not prevent the next orderer from leaving it", async () => {
   const view = { leads: true, hasSeenLeader: true, active: 2, size: 3 };
-  const asked = vi.spyOn(raftAsker, "ask");
-  asked.mockResolvedValue({
+  const requested = vi.spyOn(raftProbe, "query");
+  requested.mockResolvedValue({
     serves: true,
     heights: {},
     consents: { "system-channel": view, mychannel: view },
   });
-  const answer = await raftAskerWithout("system-channel").ask({} as ReachedService, {} as GateMember);
-  asked.mockRestore();
-  expect(answer.consents).toEqual({ mychannel: view });
+  const response = await raftProbeWithout("system-channel").query({} as ServiceHandle, {} as GateMember);
+  requested.mockRestore();
+  expect(response.consents).toEqual({ mychannel: view });
 });

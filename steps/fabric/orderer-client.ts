@@ -2,7 +2,7 @@ import { randomBytes } from "node:crypto";
 import { common, orderer } from "@hyperledger/fabric-protos";
 import { grpcCall } from "../../hosts/grpc.js";
 import { limits } from "../../hosts/limits.js";
-import type { Reach } from "../../hosts/reach.js";
+import type { Runtime } from "../../hosts/runtime.js";
 import { lastConfigIn, type SigningIdentity, signedEnvelope } from "../../topology/fabric/blocks/index.js";
 import { tlsOver } from "../tls-over.js";
 import type { DialledOrderer } from "./specs.js";
@@ -18,12 +18,12 @@ export interface OrdererRefusal {
 export class OrdererClient {
   readonly orderer: DialledOrderer;
   readonly #identity: SigningIdentity;
-  readonly #reach: Reach;
+  readonly #runtime: Runtime;
 
-  constructor(dialled: DialledOrderer, identity: SigningIdentity, reach: Reach) {
+  constructor(dialled: DialledOrderer, identity: SigningIdentity, runtime: Runtime) {
     this.orderer = dialled;
     this.#identity = identity;
-    this.#reach = reach;
+    this.#runtime = runtime;
   }
 
   /** Fetches a channel's latest configuration block, unverified. Use `ChannelReader` as the basis for an update. */
@@ -45,11 +45,11 @@ export class OrdererClient {
     seek.setStart(at);
     seek.setStop(at);
     seek.setBehavior(orderer.SeekInfo.SeekBehavior.FAIL_IF_NOT_READY);
-    const answers = await this.#call(
+    const responses = await this.#call(
       "Deliver",
       signedEnvelope("DELIVER_SEEK_INFO", channel, origin(), this.#identity, seek),
     );
-    const [first] = answers.map((answer) => orderer.DeliverResponse.deserializeBinary(answer));
+    const [first] = responses.map((response) => orderer.DeliverResponse.deserializeBinary(response));
     const block = first?.getBlock();
     return block ? block.serializeBinary() : refusal(first?.getStatus(), "");
   }
@@ -61,9 +61,9 @@ export class OrdererClient {
 
   /** Submits a signed envelope for ordering. @returns undefined when accepted; it is in a block shortly afterwards */
   async broadcast(envelope: Uint8Array): Promise<OrdererRefusal | undefined> {
-    const [answer] = await this.#call("Broadcast", envelope);
-    if (!answer) return refusal(undefined, "no response");
-    const response = orderer.BroadcastResponse.deserializeBinary(answer);
+    const [reply] = await this.#call("Broadcast", envelope);
+    if (!reply) return refusal(undefined, "no response");
+    const response = orderer.BroadcastResponse.deserializeBinary(reply);
     return response.getStatus() === common.Status.SUCCESS
       ? undefined
       : refusal(response.getStatus(), response.getInfo());
@@ -71,7 +71,7 @@ export class OrdererClient {
 
   async #call(method: "Broadcast" | "Deliver", message: Uint8Array): Promise<Uint8Array[]> {
     const { name, host, port, tlsCaCertificate } = this.orderer;
-    const service = await this.#reach.to(this.orderer);
+    const service = await this.#runtime.to(this.orderer);
     const socket = await tlsOver(await service.dial(host, port), name, { ca: tlsCaCertificate }, "h2");
     const seconds = method === "Deliver" ? limits.blockSeconds : limits.answerSeconds;
     return grpcCall(socket, `/orderer.AtomicBroadcast/${method}`, message, () => true, seconds);

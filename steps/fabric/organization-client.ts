@@ -1,39 +1,39 @@
 import { randomBytes } from "node:crypto";
 import type { common, peer } from "@hyperledger/fabric-protos";
+import { ConnectionPool } from "../../hosts/connection-pool.js";
+import { createRuntime } from "../../hosts/create-runtime.js";
 import { shortReason } from "../../hosts/exchange.js";
 import { GrpcError } from "../../hosts/grpc.js";
-import { Links } from "../../hosts/links.js";
-import type { Reach } from "../../hosts/reach.js";
-import { reachOver } from "../../hosts/reach-over.js";
+import type { Runtime } from "../../hosts/runtime.js";
 import { readBlock } from "../../topology/fabric/blocks/block.js";
 import {
   type ChaincodeCall,
   configSignature,
-  foreignEndorsement,
   proposalOf,
   type SigningIdentity,
   transactionOf,
+  unexpectedLifecycleWrites,
   updateEnvelope,
 } from "../../topology/fabric/blocks/index.js";
 import { ChannelReader } from "./channel-reader.js";
-import { AdminError, logsOf } from "./errors.js";
+import { AdminError, logsHint } from "./errors.js";
 import { classify, type Failure } from "./failures.js";
 import { OrdererClient, type OrdererRefusal } from "./orderer-client.js";
 import { PeerClient } from "./peer-client.js";
-import type { AdminPlace, FabricNode, PinnedChannel, Secrets } from "./specs.js";
+import type { AdminContext, FabricNode, PinnedChannel, Secrets } from "./specs.js";
 import type { Target } from "./targets.js";
-import { throughOrderers } from "./through-orderers.js";
-import { Deadline, until, WaitedInVain } from "./wait.js";
+import { sendToAnyOrderer } from "./through-orderers.js";
+import { Deadline, pollUntil, TimeoutError } from "./wait.js";
 
 /** A failed request. */
-export interface Refused {
+export interface RequestFailure {
   readonly failure: Failure;
   /** The message from the peer or the orderer. */
   readonly reason: string;
 }
 
 /** A chaincode response. */
-export type Answer = { readonly payload: Buffer } | Refused;
+export type ChaincodeResponse = { readonly payload: Buffer } | RequestFailure;
 
 /** Timeout for a call to a peer. The slowest case is installing a package on a machine that is starting. */
 const callSeconds = 60;
@@ -45,32 +45,32 @@ const blockSeconds = 60;
  * organisation's own server; the private key stays in this process.
  */
 export class OrganizationClient {
-  readonly place: AdminPlace;
+  readonly place: AdminContext;
   readonly deadline: Deadline;
   readonly #identity: SigningIdentity;
-  readonly #reach: Reach;
+  readonly #runtime: Runtime;
   /** Number of messages sent. Each starts at the next orderer, because a BFT orderer may not forward a message. */
   #turn = 0;
 
-  private constructor(place: AdminPlace, { adminCert, adminKey }: Secrets, reach: Reach) {
+  private constructor(place: AdminContext, { adminCert, adminKey }: Secrets, runtime: Runtime) {
     this.place = place;
     this.deadline = new Deadline(place.deadlineSeconds);
     this.#identity = { mspId: place.organization.mspId, certificate: adminCert, privateKey: adminKey };
-    this.#reach = reach;
+    this.#runtime = runtime;
   }
 
   /** Runs `work` as an identity, then closes all connections. @throws AdminError, SshError */
   static use<T>(
-    place: AdminPlace,
+    place: AdminContext,
     identity: Secrets,
     work: (client: OrganizationClient) => Promise<T>,
   ): Promise<T> {
-    return Links.during(async (links) => {
-      const client = new OrganizationClient(place, identity, reachOver(links));
+    return ConnectionPool.during(async (connections) => {
+      const client = new OrganizationClient(place, identity, createRuntime(connections));
       try {
         return await work(client);
       } catch (error) {
-        throw error instanceof WaitedInVain ? client.error(error.message) : error;
+        throw error instanceof TimeoutError ? client.error(error.message) : error;
       }
     });
   }
@@ -81,18 +81,22 @@ export class OrganizationClient {
   }
 
   /** Evaluates a chaincode call once on this peer. Submits no transaction. */
-  async ask(target: Target, call: ChaincodeCall, seconds: number = callSeconds): Promise<Answer> {
+  async query(
+    target: Target,
+    call: ChaincodeCall,
+    seconds: number = callSeconds,
+  ): Promise<ChaincodeResponse> {
     const { response, refused } = await this.#endorse(target, this.#propose(call), seconds);
     return refused ?? { payload: Buffer.from(response.getResponse()?.getPayload_asU8() ?? []) };
   }
 
   /** Evaluates a chaincode call, retrying while the peer is unreachable. */
-  askPatiently(target: Target, call: ChaincodeCall): Promise<Answer> {
-    return until(this.deadline, `peer ${target.node.name}`, async () => {
-      const answer = await this.ask(target, call);
-      return "payload" in answer || answer.failure !== "unreachable"
-        ? { done: answer }
-        : { instead: `${answer.reason} (${logsOf(this.place, target.node)})` };
+  queryWithRetry(target: Target, call: ChaincodeCall): Promise<ChaincodeResponse> {
+    return pollUntil(this.deadline, `peer ${target.node.name}`, async () => {
+      const response = await this.query(target, call);
+      return "payload" in response || response.failure !== "unreachable"
+        ? { done: response }
+        : { instead: `${response.reason} (${logsHint(this.place, target.node)})` };
     });
   }
 
@@ -100,13 +104,13 @@ export class OrganizationClient {
    * Collects endorsements from these peers, submits the transaction, and waits until all of them have committed it.
    * @returns the failure, if any
    */
-  async order(endorsers: readonly Target[], call: ChaincodeCall): Promise<Refused | undefined> {
+  async order(endorsers: readonly Target[], call: ChaincodeCall): Promise<RequestFailure | undefined> {
     const proposal = this.#propose(call);
     const endorsed = await Promise.all(endorsers.map((one) => this.#endorse(one, proposal, callSeconds)));
     const responses: peer.ProposalResponse[] = [];
     for (const [index, { response, refused }] of endorsed.entries()) {
       if (refused) return refused;
-      const foreign = foreignEndorsement(call, this.#identity.mspId, response);
+      const foreign = unexpectedLifecycleWrites(call, this.#identity.mspId, response);
       if (foreign)
         throw this.error(
           `peer ${endorsers[index]?.node.name} may be compromised; the transaction is not signed`,
@@ -120,14 +124,14 @@ export class OrganizationClient {
       orderer.broadcast(transaction),
     );
     if (sent) return sent;
-    const judged = await Promise.all(
+    const evaluated = await Promise.all(
       endorsers.map((one) =>
         this.#clientOf(one)
-          .judgement(call.channel, proposal.transactionId, blockSeconds)
+          .commitStatus(call.channel, proposal.transactionId, blockSeconds)
           .catch((error: unknown) => ({ unseen: `${one.node.name}: ${shortReason(error)}` })),
       ),
     );
-    for (const one of judged) {
+    for (const one of evaluated) {
       if (typeof one === "object")
         return { failure: "unknown-outcome", reason: `submitted, but not in a block yet (${one.unseen})` };
       if (one !== "VALID") return { failure: classify(one), reason: `the peers marked it invalid: ${one}` };
@@ -136,7 +140,7 @@ export class OrganizationClient {
   }
 
   /** Signs and sends a channel update. @returns the orderers' rejection, or undefined when one accepted it */
-  async change(channel: string, update: common.ConfigUpdate): Promise<Refused | undefined> {
+  async change(channel: string, update: common.ConfigUpdate): Promise<RequestFailure | undefined> {
     const envelope = updateEnvelope(update, [configSignature(update, this.#identity, randomBytes(24))]);
     return this.#send(`change channel ${channel}`, (orderer) => orderer.update(channel, envelope));
   }
@@ -148,9 +152,9 @@ export class OrganizationClient {
 
   /** Returns a channel's height: the median of the responding orderers, so that one of three cannot inflate it. */
   orderedHeight(channel: string): Promise<number> {
-    return until(this.deadline, `an orderer to report the height of ${channel}`, async () => {
-      const answers = await Promise.allSettled(this.#orderers().map((one) => one.block(channel, "newest")));
-      const heights = answers
+    return pollUntil(this.deadline, `an orderer to report the height of ${channel}`, async () => {
+      const responses = await Promise.allSettled(this.#orderers().map((one) => one.block(channel, "newest")));
+      const heights = responses
         .flatMap((one) =>
           one.status === "fulfilled" && one.value instanceof Uint8Array
             ? readBlock(one.value).number + 1
@@ -186,19 +190,23 @@ export class OrganizationClient {
   async #send(
     what: string,
     send: (orderer: OrdererClient) => Promise<OrdererRefusal | undefined>,
-  ): Promise<Refused | undefined> {
+  ): Promise<RequestFailure | undefined> {
     const how = { deadline: this.deadline, what, first: this.#turn };
     this.#turn += 1;
-    const answer = await throughOrderers(this.#orderers(), how, async (one) => (await send(one)) ?? "taken");
-    if (answer === "taken" || answer instanceof Uint8Array) return undefined;
-    const reason = `${answer.status} ${answer.info}`.trim();
+    const response = await sendToAnyOrderer(
+      this.#orderers(),
+      how,
+      async (one) => (await send(one)) ?? "taken",
+    );
+    if (response === "taken" || response instanceof Uint8Array) return undefined;
+    const reason = `${response.status} ${response.info}`.trim();
     return { failure: classify(reason), reason };
   }
 
   #clientOf(target: Target): PeerClient {
     return new PeerClient(target, this.#identity, async () => {
       const { address, port } = target.node;
-      return (await this.#reach.to(this.#located(target.node))).dial(address, port);
+      return (await this.#runtime.to(this.#located(target.node))).dial(address, port);
     });
   }
 
@@ -209,7 +217,7 @@ export class OrganizationClient {
       return new OrdererClient(
         { name, host, port, tlsCaCertificate, ...this.#located(node) },
         this.#identity,
-        this.#reach,
+        this.#runtime,
       );
     });
   }
@@ -226,4 +234,4 @@ const unavailable = 14;
 
 type Endorsed =
   | { readonly response: peer.ProposalResponse; readonly refused?: undefined }
-  | { readonly refused: Refused; readonly response?: undefined };
+  | { readonly refused: RequestFailure; readonly response?: undefined };

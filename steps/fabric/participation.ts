@@ -1,7 +1,7 @@
 import type { Duplex } from "node:stream";
 import { z } from "zod";
-import { type HttpAnswer, httpDelete, httpGet, httpPost } from "../../hosts/exchange.js";
-import type { Reach } from "../../hosts/reach.js";
+import { type HttpResponse, httpDelete, httpGet, httpPost } from "../../hosts/exchange.js";
+import type { Runtime } from "../../hosts/runtime.js";
 import { type TlsClient, tlsOver } from "../tls-over.js";
 import type { ChannelOrderer, ConfigureChannelSecrets, DialledOrderer } from "./specs.js";
 
@@ -32,11 +32,11 @@ const channelList = z.object({
 export function adminPortOf(
   orderer: ChannelOrderer,
   clients: ConfigureChannelSecrets["clients"],
-  reach: Reach,
+  runtime: Runtime,
 ): Participation {
   const client = clients[orderer.organization];
   if (!client || !orderer.admin) throw new Error(`${orderer.name} has no admin port`);
-  return new Participation({ ...orderer, ...orderer.admin }, client, reach);
+  return new Participation({ ...orderer, ...orderer.admin }, client, runtime);
 }
 
 const base = "/participation/v1/channels";
@@ -48,27 +48,27 @@ const base = "/participation/v1/channels";
 export class Participation {
   readonly #orderer: Omit<DialledOrderer, "tlsCaCertificate">;
   readonly #client: TlsClient;
-  readonly #reach: Reach;
+  readonly #runtime: Runtime;
 
   /** @param orderer with the host and port of its admin endpoint */
-  constructor(orderer: Omit<DialledOrderer, "tlsCaCertificate">, client: TlsClient, reach: Reach) {
+  constructor(orderer: Omit<DialledOrderer, "tlsCaCertificate">, client: TlsClient, runtime: Runtime) {
     this.#orderer = orderer;
     this.#client = client;
-    this.#reach = reach;
+    this.#runtime = runtime;
   }
 
   /** Lists the orderer's channels. Only a network that was created on Kafka has a system channel. */
   async channels(): Promise<{ readonly system: string | undefined; readonly others: readonly string[] }> {
-    const answer = await this.#ask((socket) => httpGet(socket, this.#orderer.name, base));
-    const found = channelList.parse(JSON.parse(this.#good(answer, [200], "list its channels").body));
+    const response = await this.#query((socket) => httpGet(socket, this.#orderer.name, base));
+    const found = channelList.parse(JSON.parse(this.#good(response, [200], "list its channels").body));
     return { system: found.systemChannel?.name, others: (found.channels ?? []).map(({ name }) => name) };
   }
 
   /** Returns the channel's state on the orderer, or undefined when it has not joined. */
   async channel(name: string): Promise<ChannelAtOrderer | undefined> {
-    const answer = await this.#ask((socket) => httpGet(socket, this.#orderer.name, `${base}/${name}`));
-    if (answer.status === 404) return undefined;
-    return channelInfo.parse(JSON.parse(this.#good(answer, [200], `describe channel ${name}`).body));
+    const response = await this.#query((socket) => httpGet(socket, this.#orderer.name, `${base}/${name}`));
+    if (response.status === 404) return undefined;
+    return channelInfo.parse(JSON.parse(this.#good(response, [200], `describe channel ${name}`).body));
   }
 
   /**
@@ -85,27 +85,27 @@ export class Participation {
       block,
       Buffer.from(`\r\n--${boundary}--\r\n`),
     ]);
-    const answer = await this.#ask((socket) =>
+    const response = await this.#query((socket) =>
       httpPost(socket, this.#orderer.name, base, body, `multipart/form-data; boundary=${boundary}`),
     );
     // 405: already joined.
-    this.#good(answer, [201, 405], "join the channel");
+    this.#good(response, [201, 405], "join the channel");
   }
 
   /** Leaves a channel and deletes the orderer's ledger of it. */
   async leave(name: string): Promise<void> {
-    const answer = await this.#ask((socket) => httpDelete(socket, this.#orderer.name, `${base}/${name}`));
-    this.#good(answer, [204, 404], `leave channel ${name}`);
+    const response = await this.#query((socket) => httpDelete(socket, this.#orderer.name, `${base}/${name}`));
+    this.#good(response, [204, 404], `leave channel ${name}`);
   }
 
-  async #ask(request: (socket: Duplex) => Promise<HttpAnswer>): Promise<HttpAnswer> {
+  async #query(request: (socket: Duplex) => Promise<HttpResponse>): Promise<HttpResponse> {
     const { name, host, port } = this.#orderer;
-    const service = await this.#reach.to(this.#orderer);
+    const service = await this.#runtime.to(this.#orderer);
     return request(await tlsOver(await service.dial(host, port), name, this.#client));
   }
 
-  #good(answer: HttpAnswer, expected: readonly number[], what: string): HttpAnswer {
-    if (expected.includes(answer.status)) return answer;
-    throw new Error(`${this.#orderer.name} failed to ${what}: ${answer.status} ${answer.body.trim()}`);
+  #good(response: HttpResponse, expected: readonly number[], what: string): HttpResponse {
+    if (expected.includes(response.status)) return response;
+    throw new Error(`${this.#orderer.name} failed to ${what}: ${response.status} ${response.body.trim()}`);
   }
 }

@@ -5,7 +5,7 @@ import {
   creatorOf,
   type Proposal,
   type SigningIdentity,
-  signed,
+  signContent,
 } from "../../topology/fabric/blocks/index.js";
 import { tlsOver } from "../tls-over.js";
 import type { Target } from "./targets.js";
@@ -25,12 +25,12 @@ export class PeerClient {
 
   /** Returns the peer's signed proposal response. @throws GrpcError, or Error on a timeout */
   async endorse({ signed }: Proposal, seconds: number): Promise<peer.ProposalResponse> {
-    const answer = await this.#call("/protos.Endorser/ProcessProposal", signed, seconds);
-    return peer.ProposalResponse.deserializeBinary(answer);
+    const response = await this.#call("/protos.Endorser/ProcessProposal", signed, seconds);
+    return peer.ProposalResponse.deserializeBinary(response);
   }
 
   /** Waits until the peer has committed a transaction. @returns Fabric's validation code, e.g. `VALID` */
-  async judgement(channel: string, transactionId: string, seconds: number): Promise<string> {
+  async commitStatus(channel: string, transactionId: string, seconds: number): Promise<string> {
     const request = new gateway.CommitStatusRequest();
     request.setChannelId(channel);
     request.setTransactionId(transactionId);
@@ -38,17 +38,17 @@ export class PeerClient {
     const bytes = request.serializeBinary();
     const envelope = new gateway.SignedCommitStatusRequest();
     envelope.setRequest(bytes);
-    envelope.setSignature(signed(bytes, this.#identity));
-    const answer = await this.#call("/gateway.Gateway/CommitStatus", envelope.serializeBinary(), seconds);
-    const code = gateway.CommitStatusResponse.deserializeBinary(answer).getResult();
+    envelope.setSignature(signContent(bytes, this.#identity));
+    const response = await this.#call("/gateway.Gateway/CommitStatus", envelope.serializeBinary(), seconds);
+    const code = gateway.CommitStatusResponse.deserializeBinary(response).getResult();
     return Object.entries(peer.TxValidationCode).find(([, value]) => value === code)?.[0] ?? String(code);
   }
 
   async #call(method: string, message: Uint8Array, seconds: number): Promise<Uint8Array> {
     const { node, tlsCaCertificate } = this.#target;
     const socket = await tlsOver(await this.#dial(), node.name, { ca: tlsCaCertificate }, "h2");
-    const [answer] = await grpcCall(socket, method, message, () => true, seconds);
-    if (!answer) throw new Error("empty response");
-    return answer;
+    const [response] = await grpcCall(socket, method, message, () => true, seconds);
+    if (!response) throw new Error("empty response");
+    return response;
   }
 }

@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from "vitest";
-import type { Reach } from "../../hosts/reach.js";
+import type { Runtime } from "../../hosts/runtime.js";
 import { testCa } from "../../test/test-ca.js";
 import { genesisBlock, readBlock } from "../../topology/fabric/blocks/index.js";
 import { editMsp, forged } from "../../topology/fabric/blocks/testing/edits.js";
@@ -25,9 +25,9 @@ const secrets = {} as ConfigureChannelSecrets;
 afterEach(() => vi.restoreAllMocks());
 
 /** Returns orderers on separate servers. @param answers the block that each delivers */
-function orderersWith(answers: string): ChannelOrderer[] {
+function orderersWith(responses: string): ChannelOrderer[] {
   const blocks: Record<string, Uint8Array> = { real, other };
-  const names = answers.split(" ");
+  const names = responses.split(" ");
   async function deliver(this: OrdererClient) {
     return blocks[this.orderer.name] ?? { status: "NOT_FOUND", info: "" };
   }
@@ -54,7 +54,7 @@ test.each([
     organizations: [{ ...org1, crls }],
     deadlineSeconds: 0,
   };
-  const result = await publishTo(["mychannel"], spec, secrets, {} as Reach).then(() => "skipped", String);
+  const result = await publishTo(["mychannel"], spec, secrets, {} as Runtime).then(() => "skipped", String);
   expect(result).toMatch(outcome === "signed" ? /certificates: signed/ : outcome);
 });
 

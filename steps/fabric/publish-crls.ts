@@ -1,6 +1,6 @@
-import { Links } from "../../hosts/links.js";
-import type { Reach } from "../../hosts/reach.js";
-import { reachOver } from "../../hosts/reach-over.js";
+import { ConnectionPool } from "../../hosts/connection-pool.js";
+import { createRuntime } from "../../hosts/create-runtime.js";
+import type { Runtime } from "../../hosts/runtime.js";
 import { messageOf } from "../../hosts/ssh/errors.js";
 import { configOf } from "../../topology/fabric/blocks/index.js";
 import { type PublicOrganization, withCrls } from "../../topology/fabric/blocks/msp.js";
@@ -11,7 +11,7 @@ import type { WatchedQuorum } from "../specs.js";
 import type { Step } from "../step.js";
 import { ChannelOrderers } from "./channel-orderers.js";
 import { ChannelReader } from "./channel-reader.js";
-import { ordererAsker } from "./ledger.js";
+import { ordererProbe } from "./ledger.js";
 import { OrdererClient } from "./orderer-client.js";
 import type { ConfigureChannelSecrets, ConfigureChannelSpec } from "./specs.js";
 import { Deadline } from "./wait.js";
@@ -31,24 +31,24 @@ export interface PublishCrlsSpec extends Pick<ConfigureChannelSpec, "orderers" |
 /** The last step of a revocation: adds the CRLs to every channel on the orderers that lacks them. */
 export const publishCrls: Step<PublishCrlsSpec, ConfigureChannelSecrets> = {
   run: (spec, secrets) =>
-    Links.during(async (links) => {
+    ConnectionPool.during(async (connections) => {
       const { quorum } = spec;
-      const reach = reachOver(links);
+      const runtime = createRuntime(connections);
       let reported: string[] = [];
       await waitForHealth(
         {
           title: "cannot list the orderers' channels",
           goal: "the orderers list their channels",
           quorum,
-          judge(health) {
+          evaluate(health) {
             reported = Object.values(health.members).flatMap(({ heights = {} }) => Object.keys(heights));
             return downMembers(quorum, health);
           },
         },
-        () => observeMembers(ordererAsker, quorum.members, reach),
-        reach,
+        () => observeMembers(ordererProbe, quorum.members, runtime),
+        runtime,
       );
-      await publishTo(reported, spec, secrets, reach);
+      await publishTo(reported, spec, secrets, runtime);
     }),
 };
 
@@ -57,9 +57,9 @@ export async function publishTo(
   reported: readonly string[],
   spec: Omit<PublishCrlsSpec, "quorum" | "serials">,
   secrets: ConfigureChannelSecrets,
-  reach: Reach,
+  runtime: Runtime,
 ): Promise<void> {
-  const clients = spec.orderers.map((orderer) => new OrdererClient(orderer, secrets.sender, reach));
+  const clients = spec.orderers.map((orderer) => new OrdererClient(orderer, secrets.sender, runtime));
   const failures: string[] = [];
   for (const channel of new Set([...spec.managed, ...reported])) {
     try {
@@ -73,7 +73,7 @@ export async function publishTo(
           "its genesis block is not in the state, and too few servers run an orderer to verify it",
         );
       await addCrls(
-        new ChannelOrderers({ ...spec, channel, genesisHash }, secrets, reach),
+        new ChannelOrderers({ ...spec, channel, genesisHash }, secrets, runtime),
         spec.organizations,
       );
       process.stderr.write(`${channel}: its CRLs are up to date\n`);
@@ -89,8 +89,10 @@ export async function publishTo(
 
 /** Checks whether a channel was removed. An orderer's metrics list a removed channel until it restarts. */
 async function isRemoved(channel: string, clients: readonly OrdererClient[]): Promise<boolean> {
-  const answers = await Promise.all(clients.map((client) => client.block(channel, 0).catch(() => undefined)));
-  return answers.every((answer) => !(answer instanceof Uint8Array) && answer?.status === "NOT_FOUND");
+  const responses = await Promise.all(
+    clients.map((client) => client.block(channel, 0).catch(() => undefined)),
+  );
+  return responses.every((response) => !(response instanceof Uint8Array) && response?.status === "NOT_FOUND");
 }
 
 /** Adds these organisations' CRLs to a channel, and changes nothing else. */

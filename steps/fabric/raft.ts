@@ -1,17 +1,20 @@
-import type { ReachedService } from "../../hosts/reach.js";
+import type { ServiceHandle } from "../../hosts/runtime.js";
 import {
   type ConsenterView,
-  type RaftAnswer,
+  type RaftResponse,
   raftRules,
 } from "../../topology/fabric/ordering/raft/quorum-rules.js";
-import type { OwnAnswer, QuorumAsker } from "../gates/asker.js";
 import { tlsExpiry } from "../gates/client-port.js";
+import type { MemberResponse, QuorumProbe } from "../gates/quorum-probe.js";
 import type { GateMember } from "../specs.js";
-import { askNode, byLabel, readHeights, silent } from "./ledger.js";
+import { byLabel, queryFabricNode, readHeights, unreachableResponse } from "./ledger.js";
 
 /** Queries a Raft orderer for its heights and the channels in which it is a consenter. Never throws. */
-export function askConsenter(service: ReachedService, member: GateMember): Promise<OwnAnswer<RaftAnswer>> {
-  return askNode(service, member, async (metrics) => ({
+export function queryRaftConsenter(
+  service: ServiceHandle,
+  member: GateMember,
+): Promise<MemberResponse<RaftResponse>> {
+  return queryFabricNode(service, member, async (metrics) => ({
     heights: readHeights(metrics),
     consents: readConsents(metrics),
   }));
@@ -39,9 +42,9 @@ export function readConsents(metrics: string): Record<string, ConsenterView> {
 }
 
 /** Probes Raft orderers through their operations endpoint. */
-export const raftAsker: QuorumAsker<RaftAnswer> = {
+export const raftProbe: QuorumProbe<RaftResponse> = {
   rules: raftRules,
-  silent,
-  ask: askConsenter,
+  silent: unreachableResponse,
+  query: queryRaftConsenter,
   expiry: tlsExpiry,
 };

@@ -1,20 +1,20 @@
 import { readChannelConfig } from "../../topology/fabric/blocks/index.js";
-import type { SeenChannel, SeenPeer } from "../../topology/fabric/drift/channel.js";
-import { packagesOf } from "./install.js";
-import { committedOn } from "./lifecycle.js";
+import type { ObservedChannel, ObservedPeer } from "../../topology/fabric/drift/channel.js";
+import { listInstalledPackages } from "./install.js";
+import { queryCommitted } from "./lifecycle.js";
 import { OrganizationClient } from "./organization-client.js";
-import { atEach, joinedChannels } from "./peers.js";
+import { joinedChannels, queryEachPeer } from "./peers.js";
 import type { OperatedOrganization, Operations } from "./specs.js";
 import { targetsIn } from "./targets.js";
 
 /** A channel and the chaincodes to query in it. */
-export interface ChannelQuestion {
+export interface ChannelQuery {
   readonly name: string;
   readonly chaincodes: readonly string[];
 }
 
 /** The channel state observed by an organisation, by channel. */
-export type SeenByOrganization = Readonly<Record<string, SeenChannel>>;
+export type ObservedByOrganization = Readonly<Record<string, ObservedChannel>>;
 
 /**
  * Queries one organisation's peers and the orderers about its channels, as the organisation's admin. Read-only.
@@ -24,9 +24,9 @@ export type SeenByOrganization = Readonly<Record<string, SeenChannel>>;
 export function readChannels(
   operations: Operations,
   organization: OperatedOrganization,
-  channels: readonly ChannelQuestion[],
+  channels: readonly ChannelQuery[],
   peers: readonly string[],
-): Promise<SeenByOrganization> {
+): Promise<ObservedByOrganization> {
   const admin = organization.identities.Admin;
   if (!admin) throw new Error(`the stack has no admin for ${organization.name}`);
   const { stack, image, orderers } = operations;
@@ -34,30 +34,30 @@ export function readChannels(
   const secrets = { adminCert: admin.certificate, adminKey: admin.key };
   const targets = targetsIn(organization).filter(({ node }) => peers.includes(node.name));
   return OrganizationClient.use(place, secrets, async (client) => {
-    const facts = await atEach(targets, async (target) => ({
+    const facts = await queryEachPeer(targets, async (target) => ({
       joined: await joinedChannels(client, target),
-      packages: await packagesOf(client, target),
+      packages: await listInstalledPackages(client, target),
     }));
-    const seen = channels.map(async ({ name, chaincodes }) => {
+    const observed = channels.map(async ({ name, chaincodes }) => {
       const { genesisHash } = operations.channels.find((one) => one.name === name) ?? {};
       const block = await client.reader({ channel: name, genesisHash }).configBlock();
-      const told = await atEach(targets, async (target): Promise<SeenPeer> => {
+      const reported = await queryEachPeer(targets, async (target): Promise<ObservedPeer> => {
         const { joined = [], packages = [] } = facts[target.node.name] ?? {};
         const there = joined.includes(name);
-        const definitions: Record<string, SeenPeer["definitions"][string]> = {};
+        const definitions: Record<string, ObservedPeer["definitions"][string]> = {};
         for (const chaincode of there ? chaincodes : []) {
-          const committed = await committedOn(client, target, name, chaincode);
+          const committed = await queryCommitted(client, target, name, chaincode);
           if (committed) definitions[chaincode] = committed;
         }
         return { joined: there, packages, definitions };
       });
-      return [name, { ...(block ? { config: configOf(block) } : {}), peers: told }] as const;
+      return [name, { ...(block ? { config: configOf(block) } : {}), peers: reported }] as const;
     });
-    return Object.fromEntries(await Promise.all(seen));
+    return Object.fromEntries(await Promise.all(observed));
   });
 }
 
-function configOf(block: Uint8Array): NonNullable<SeenChannel["config"]> {
+function configOf(block: Uint8Array): NonNullable<ObservedChannel["config"]> {
   return {
     organizations: readChannelConfig(block).organizations.map(({ mspId, anchors }) => ({
       mspId,

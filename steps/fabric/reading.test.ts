@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { endorsingOrganizations } from "./endorsers.js";
-import { differing } from "./smoke.js";
-import { Deadline, until, WaitedInVain } from "./wait.js";
+import { responsesDiffer } from "./smoke.js";
+import { Deadline, pollUntil, TimeoutError } from "./wait.js";
 
 test.each([
   { policy: "OR('A.peer','B.peer')", organizations: ["A"] },
@@ -25,11 +25,13 @@ test.each([
   { answers: { a: "10", b: "10" }, differ: false },
   { answers: { a: "10", b: "11" }, differ: true },
   { answers: {}, differ: false },
-])("responses $answers differ: $differ", ({ answers, differ }) => expect(differing(answers)).toBe(differ));
+])("responses $answers differ: $differ", ({ answers, differ }) =>
+  expect(responsesDiffer(answers)).toBe(differ),
+);
 
 test("a timeout reports the last observed state", async () => {
-  const look = async () => ({ instead: "orderer0 down" });
-  await expect(until(new Deadline(0), "an orderer", look)).rejects.toThrow(
-    new WaitedInVain("timed out after 0 s waiting for an orderer; last observed: orderer0 down"),
+  const probe = async () => ({ instead: "orderer0 down" });
+  await expect(pollUntil(new Deadline(0), "an orderer", probe)).rejects.toThrow(
+    new TimeoutError("timed out after 0 s waiting for an orderer; last observed: orderer0 down"),
   );
 });

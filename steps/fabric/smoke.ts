@@ -1,11 +1,11 @@
 import type { Step } from "../step.js";
-import { answerOf, callOf } from "./calls.js";
-import { committedOn } from "./lifecycle.js";
+import { callOf, queryChaincodeWithRetry } from "./calls.js";
+import { queryCommitted } from "./lifecycle.js";
 import { OrganizationClient } from "./organization-client.js";
-import { atEach, heightOf } from "./peers.js";
+import { queryEachPeer, queryPeerHeight } from "./peers.js";
 import type { Secrets, SmokeSpec } from "./specs.js";
 import { type Target, targetsIn } from "./targets.js";
-import { until } from "./wait.js";
+import { pollUntil } from "./wait.js";
 
 /**
  * Runs a read-only end-to-end check: all peers have the same height and chaincode definitions, and return the same
@@ -15,31 +15,34 @@ export const smoke: Step<SmokeSpec, Secrets> = {
   run(spec, secrets) {
     return OrganizationClient.use(spec.place, secrets, async (client) => {
       const targets = spec.organizations.flatMap(targetsIn);
-      const height = await sameHeight(client, targets, spec.channel);
-      const answers: Record<string, Record<string, string>> = {};
+      const height = await waitForSameHeight(client, targets, spec.channel);
+      const responses: Record<string, Record<string, string>> = {};
       for (const { name, sequence, check } of spec.chaincodes) {
-        await definitionKnown(client, targets, spec.channel, name, sequence);
+        await requireDefinition(client, targets, spec.channel, name, sequence);
         if (!check) continue;
-        const given = await atEach(targets, (target) =>
-          answerOf(client, target, callOf(spec.channel, name, check)),
+        const given = await queryEachPeer(targets, (target) =>
+          queryChaincodeWithRetry(client, target, callOf(spec.channel, name, check)),
         );
-        refuseDifference(client, name, given);
-        answers[name] = given;
+        requireSameResponses(client, name, given);
+        responses[name] = given;
       }
-      return { height, answers };
+      return { height, answers: responses };
     });
   },
 };
 
 /** Waits until every peer reaches the greatest height observed in the first query. */
-async function sameHeight(
+async function waitForSameHeight(
   client: OrganizationClient,
   targets: readonly Target[],
   channel: string,
 ): Promise<number> {
   let goal = 0;
-  return until(client.deadline, `all peers of ${channel} to have the same blocks`, async () => {
-    const heights = await atEach(targets, async (one) => (await heightOf(client, one, channel)) ?? 0);
+  return pollUntil(client.deadline, `all peers of ${channel} to have the same blocks`, async () => {
+    const heights = await queryEachPeer(
+      targets,
+      async (one) => (await queryPeerHeight(client, one, channel)) ?? 0,
+    );
     goal ||= Math.max(...Object.values(heights));
     const behind = Object.entries(heights).filter(([, height]) => height < goal);
     if (behind.length === 0 && goal > 0) return { done: goal };
@@ -47,14 +50,14 @@ async function sameHeight(
   });
 }
 
-async function definitionKnown(
+async function requireDefinition(
   client: OrganizationClient,
   targets: readonly Target[],
   channel: string,
   name: string,
   sequence: number,
 ): Promise<void> {
-  const definitions = await atEach(targets, (target) => committedOn(client, target, channel, name));
+  const definitions = await queryEachPeer(targets, (target) => queryCommitted(client, target, channel, name));
   for (const [peer, known] of Object.entries(definitions))
     if (known?.sequence !== sequence)
       throw client.error(
@@ -64,16 +67,16 @@ async function definitionKnown(
 }
 
 /** Checks whether the responses to the same query differ. */
-export function differing(answers: Readonly<Record<string, string>>): boolean {
-  return new Set(Object.values(answers)).size > 1;
+export function responsesDiffer(responses: Readonly<Record<string, string>>): boolean {
+  return new Set(Object.values(responses)).size > 1;
 }
 
-function refuseDifference(
+function requireSameResponses(
   client: OrganizationClient,
   name: string,
-  answers: Readonly<Record<string, string>>,
+  responses: Readonly<Record<string, string>>,
 ): void {
-  if (!differing(answers)) return;
-  const lines = Object.entries(answers).map(([peer, answer]) => `${peer}: ${answer}`);
+  if (!responsesDiffer(responses)) return;
+  const lines = Object.entries(responses).map(([peer, response]) => `${peer}: ${response}`);
   throw client.error(`peers return different responses for ${name}`, ...lines);
 }

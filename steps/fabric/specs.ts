@@ -5,7 +5,7 @@
 
 import type { Host } from "../../hosts/host.js";
 import type { HostOrPod } from "../../hosts/pod.js";
-import type { Located } from "../../hosts/reach.js";
+import type { ServiceLocation } from "../../hosts/runtime.js";
 import type {
   Anchor,
   FabricVersion,
@@ -13,12 +13,12 @@ import type {
   Identity,
   SigningIdentity,
 } from "../../topology/fabric/blocks/index.js";
-import type { FabricFounding } from "../../topology/fabric/founding-record.js";
+import type { FabricGenesisSettings } from "../../topology/fabric/genesis-record.js";
 import type { AnchorRevisions, Managed, Revisions } from "../../topology/fabric/managed.js";
-import type { WayThere } from "../../topology/fabric/migration/phases.js";
+import type { ForwardDirection } from "../../topology/fabric/migration/phases.js";
 import type { PlacedBroker } from "../../topology/fabric/ordering/kafka/reassignment.js";
 import type { MessagingCluster } from "../../topology/fabric/types.js";
-import type { Transition } from "../../topology/founding.js";
+import type { Transition } from "../../topology/genesis-settings.js";
 import type { GateMember, WatchedQuorum } from "../specs.js";
 import type { TlsClient } from "../tls-over.js";
 
@@ -40,7 +40,7 @@ export interface Secrets {
 }
 
 /** The organisation for which an operation runs, and the server through which it connects to peers and orderers. */
-export interface AdminPlace {
+export interface AdminContext {
   readonly stack: string;
   readonly organization: {
     readonly name: string;
@@ -90,7 +90,7 @@ export interface ChaincodeDefinition {
 }
 
 /** `kafka-rights`: creates the Kafka ACLs for orderers. Needs the operator's certificate. Idempotent. */
-export interface KafkaRightsSpec {
+export interface KafkaAclsSpec {
   readonly step: "kafka-rights";
   /** The brokers. At least one must respond. */
   readonly members: readonly GateMember[];
@@ -103,7 +103,7 @@ export interface KafkaPartitionsSpec {
 }
 
 /** An orderer's client port, with its connection details. */
-export interface DialledOrderer extends Located {
+export interface DialledOrderer extends ServiceLocation {
   /** Name in its certificate. */
   readonly name: string;
   readonly host: string;
@@ -164,9 +164,9 @@ export interface ConfigureChannelSecrets {
 export interface MigratedSpec {
   readonly stack: string;
   readonly servers: readonly Host[];
-  readonly way: WayThere;
+  readonly way: ForwardDirection;
   /** The expected transition, without a timestamp. */
-  readonly transition: Transition<FabricFounding>;
+  readonly transition: Transition<FabricGenesisSettings>;
 }
 
 /** `no-system-channel`: removes the system channel from Raft orderers, one at a time. Result `{ orderers }`. */
@@ -197,7 +197,7 @@ export interface FirstBlockSpec extends GenesisSpec {
 
 /** `channel`: creates the channel if it does not exist. Result `{ channel, hash }` of block 0. */
 export interface ChannelSpec {
-  readonly place: AdminPlace;
+  readonly place: AdminContext;
   readonly channel: string;
   readonly version: FabricVersion;
   /** MSP IDs of its organisations. */
@@ -208,18 +208,18 @@ export interface ChannelSpec {
  * Peers that lost their ledger, with the date on which they served again. Steps do not read it: a change makes them
  * run again and restore what the peer lacks.
  */
-type Refilled = Readonly<Record<string, string>>;
+type RebuiltPeers = Readonly<Record<string, string>>;
 
 /** `join`: the organisation's peers join the channel. Result `{ heights }` by peer. */
 export interface JoinSpec extends PinnedChannel {
-  readonly place: AdminPlace;
+  readonly place: AdminContext;
   readonly peers: readonly FabricNode[];
-  readonly refilled?: Refilled;
+  readonly refilled?: RebuiltPeers;
 }
 
 /** `anchors`: the organisation's anchor peers in the channel. Result `{ changed, revision }`. */
 export interface AnchorsSpec extends PinnedChannel {
-  readonly place: AdminPlace;
+  readonly place: AdminContext;
   readonly anchors: readonly Anchor[];
   /** Number of times that they were changed in the stack file. Default: 0. */
   readonly revision?: number;
@@ -227,16 +227,16 @@ export interface AnchorsSpec extends PinnedChannel {
 
 /** `install-chaincode`: installs on the organisation's peers that lack it. Result `{ packageId, installed }`. */
 export interface InstallSpec {
-  readonly place: AdminPlace;
+  readonly place: AdminContext;
   readonly peers: readonly FabricNode[];
   readonly packageId: string;
   readonly packageBase64: string;
-  readonly refilled?: Refilled;
+  readonly refilled?: RebuiltPeers;
 }
 
 /** `approve-chaincode`: approves a definition for the organisation. Result `{ approved }`: `now` or `before`. */
 export interface ApproveSpec {
-  readonly place: AdminPlace;
+  readonly place: AdminContext;
   readonly channel: string;
   readonly chaincode: ChaincodeDefinition;
   readonly packageId: string;
@@ -249,7 +249,7 @@ export interface ApproveSpec {
  * initialized }`.
  */
 export interface CommitSpec {
-  readonly place: AdminPlace;
+  readonly place: AdminContext;
   readonly channel: string;
   readonly chaincode: ChaincodeDefinition;
   /**
@@ -261,7 +261,7 @@ export interface CommitSpec {
 
 /** `smoke`: read-only check. Result `{ height, answers }`: chaincode → peer → response. */
 export interface SmokeSpec {
-  readonly place: AdminPlace;
+  readonly place: AdminContext;
   readonly channel: string;
   readonly organizations: readonly OrganizationPeers[];
   readonly chaincodes: readonly {
@@ -271,7 +271,7 @@ export interface SmokeSpec {
     readonly packageId: string;
     readonly check?: Call;
   }[];
-  readonly refilled?: Refilled;
+  readonly refilled?: RebuiltPeers;
 }
 
 /** The stack's secret output `operations`: the data that day-2 commands need to operate the network. */
@@ -281,7 +281,7 @@ export interface Operations {
   readonly messaging?: Readonly<Record<MessagingCluster, TlsClient>>;
   /** No longer used. */
   readonly image: string;
-  readonly orderers: AdminPlace["orderers"];
+  readonly orderers: AdminContext["orderers"];
   /** The identities that read, sign and submit channel updates. Absent in outputs of earlier releases. */
   readonly administrators?: Pick<ConfigureChannelSecrets, "sender" | "admins">;
   readonly organizations: readonly OperatedOrganization[];

@@ -1,6 +1,6 @@
-import { Links } from "../../hosts/links.js";
-import { reachOver } from "../../hosts/reach-over.js";
-import { impatient } from "../../hosts/round.js";
+import { ConnectionPool } from "../../hosts/connection-pool.js";
+import { createRuntime } from "../../hosts/create-runtime.js";
+import { interactiveDialPolicy } from "../../hosts/fail-fast-pool.js";
 import { messageOf } from "../../hosts/ssh/errors.js";
 import { type OpenVolume, withVolumes } from "../../hosts/volume.js";
 import { isSignedByOrderer } from "../../topology/fabric/blocks/block-signature.js";
@@ -26,17 +26,19 @@ export const startCheck: Step<StartCheckSpec> = { run: checkStart };
 
 /** See {@link startCheck}. @throws Error that names the blocks and the remedy */
 export function checkStart(spec: StartCheckSpec): Promise<void> {
-  return Links.during(async (links) => {
-    const reach = reachOver(links);
-    const states = await Promise.allSettled(spec.orderers.map(async (one) => (await reach.to(one)).state()));
+  return ConnectionPool.during(async (connections) => {
+    const runtime = createRuntime(connections);
+    const states = await Promise.allSettled(
+      spec.orderers.map(async (one) => (await runtime.to(one)).state()),
+    );
     const running = states.filter(
       (state) => state.status === "fulfilled" && state.value.status === "running",
     );
     // An orderer that rejoins a live quorum does not wait for helper pods.
     const access = running.length >= raftQuorum(states.length) ? "inspect" : "read";
-    const refusal = await withVolumes(links, access, (open) => startRefusal(spec, open));
+    const refusal = await withVolumes(connections, access, (open) => startRefusal(spec, open));
     if (refusal !== undefined) throw new Error(refusal);
-  }, impatient);
+  }, interactiveDialPolicy);
 }
 
 /** Returns the reason why the orderers must not start, with a remedy, or undefined when they may. */
@@ -119,10 +121,12 @@ export async function staleQuorums(
   // A peer that cannot be read may have every block that an orderer has.
   const witnesses = peers.some(({ problem }) => problem) ? [...peers, ...orderers] : peers;
   for (const channel of new Set(witnesses.flatMap(({ ledgers }) => [...ledgers.keys()]))) {
-    const stale = (await Promise.all(orderers.map((one) => staleIn(channel, one, witnesses)))).flat();
+    const stale = (
+      await Promise.all(orderers.map((one) => findStaleOrderer(channel, one, witnesses)))
+    ).flat();
     if (brokers.length > 0) stale.push(...(await emptyOnKafka(channel, orderers, peers)));
     const canOrder = async ({ orderer, gap, type, consenters }: StaleOrderer) => {
-      if (type === "kafka") return gap.forked || !(await inKafka(brokers, channel, gap, open));
+      if (type === "kafka") return gap.forked || !(await isGapInKafka(brokers, channel, gap, open));
       const votes = ({ name }: StoredNode) => consenters.includes(endpoints[name] ?? "");
       const quorum = (type === "BFT" ? bftQuorum : raftQuorum)(consenters.length);
       const voters = orderers.filter(votes);
@@ -142,7 +146,7 @@ export async function staleQuorums(
   return found;
 }
 
-async function staleIn(
+async function findStaleOrderer(
   channel: string,
   orderer: StoredNode,
   peers: readonly StoredNode[],
@@ -192,7 +196,7 @@ async function emptyOnKafka(
  * Checks that the topic still has the missing transactions, from which an orderer cuts identical blocks. One replica
  * does not prove this: if the other replicas were restored, it is truncated to their leader's log.
  */
-async function inKafka(
+async function isGapInKafka(
   brokers: LedgerVolumes["brokers"],
   channel: string,
   { last }: Gap,

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { OrdererClient } from "./orderer-client.js";
-import { throughOrderers } from "./through-orderers.js";
+import { sendToAnyOrderer } from "./through-orderers.js";
 import { Deadline } from "./wait.js";
 
 const refusal = { status: "BAD_REQUEST", info: "channel does not exist" };
@@ -13,7 +13,7 @@ test.each([
 ])("a rejection is final only after every orderer was tried: $answers", async ({ answers, result, sent }) => {
   const orderers = answers.map((name) => ({ orderer: { name } }) as OrdererClient);
   let count = 0;
-  const answer = await throughOrderers(
+  const response = await sendToAnyOrderer(
     orderers,
     { deadline: new Deadline(30), what: "create the channel" },
     async ({ orderer }) => {
@@ -22,5 +22,5 @@ test.each([
       return orderer.name === "accepts" ? "taken" : refusal;
     },
   );
-  expect([answer, count]).toEqual([result, sent]);
+  expect([response, count]).toEqual([result, sent]);
 });

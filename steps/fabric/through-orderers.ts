@@ -1,6 +1,6 @@
 import { shortReason } from "../../hosts/exchange.js";
 import type { OrdererClient, OrdererRefusal } from "./orderer-client.js";
-import { type Attempt, type Deadline, until } from "./wait.js";
+import { type Attempt, type Deadline, pollUntil } from "./wait.js";
 
 /**
  * Sends a request to each orderer in turn until one accepts it. A rejection is returned only after all were tried,
@@ -8,31 +8,32 @@ import { type Attempt, type Deadline, until } from "./wait.js";
  * @param what the action, for messages, e.g. `create the channel`
  * @param first index of the first orderer to try. Default: 0
  */
-export function throughOrderers<T extends Uint8Array | "taken">(
+export function sendToAnyOrderer<T extends Uint8Array | "taken">(
   orderers: readonly OrdererClient[],
   {
     deadline,
     what,
     first = 0,
   }: { readonly deadline: Deadline; readonly what: string; readonly first?: number },
-  ask: (client: OrdererClient) => Promise<T | OrdererRefusal>,
+  query: (client: OrdererClient) => Promise<T | OrdererRefusal>,
 ): Promise<T | OrdererRefusal> {
   let turn = first;
   let refused: { readonly refusal: OrdererRefusal; readonly lastTurn: number } | undefined;
-  return until(deadline, `an orderer to ${what}`, async (): Promise<Attempt<T | OrdererRefusal>> => {
+  return pollUntil(deadline, `an orderer to ${what}`, async (): Promise<Attempt<T | OrdererRefusal>> => {
     const client = orderers[turn % orderers.length];
     if (!client) throw new Error(`there is no orderer to ${what}`);
     turn += 1;
     const { name } = client.orderer;
-    const answer = await ask(client).catch((error: unknown) => ({
+    const response = await query(client).catch((error: unknown) => ({
       status: "SERVICE_UNAVAILABLE",
       info: shortReason(error),
     }));
-    if (answer === "taken" || answer instanceof Uint8Array) return { done: answer };
-    if (!passes(answer)) refused ??= { refusal: answer, lastTurn: turn + orderers.length - 1 };
+    if (response === "taken" || response instanceof Uint8Array) return { done: response };
+    if (!isTransientRejection(response))
+      refused ??= { refusal: response, lastTurn: turn + orderers.length - 1 };
     return turn === refused?.lastTurn
       ? { done: refused.refusal }
-      : { instead: `${name}: ${answer.info || answer.status}` };
+      : { instead: `${name}: ${response.info || response.status}` };
   });
 }
 
@@ -40,6 +41,6 @@ export function throughOrderers<T extends Uint8Array | "taken">(
  * Checks whether a rejection is transient. An orderer that has just lost its leader counts no consenter as alive, and
  * rejects consenter changes until a new leader reports the count.
  */
-export function passes({ status, info }: OrdererRefusal): boolean {
+export function isTransientRejection({ status, info }: OrdererRefusal): boolean {
   return status === "SERVICE_UNAVAILABLE" || info.includes("configuration will result in quorum loss");
 }

@@ -1,11 +1,11 @@
 import { asUser } from "./as-user.js";
-import { answerOf, callOf } from "./calls.js";
+import { callOf, queryChaincodeWithRetry } from "./calls.js";
 import { endorsingOrganizations } from "./endorsers.js";
 import type { OrganizationClient } from "./organization-client.js";
-import { heightOf } from "./peers.js";
+import { queryPeerHeight } from "./peers.js";
 import type { OperatedChaincode, OperatedOrganization, Operations } from "./specs.js";
 import { firstPeers, type Target, targetsIn } from "./targets.js";
-import { until } from "./wait.js";
+import { pollUntil } from "./wait.js";
 
 /** The target of a verification: one chaincode in one channel, with the two accounts of Fabric's classic example. */
 export interface Verification {
@@ -88,8 +88,9 @@ async function readPeer(
     callOf(channel, chaincode.name, { function: chaincode.check?.function ?? "query", args: [account] });
   if (expected) await expectValues(client, target, query, expected);
   const values: Record<string, string> = {};
-  for (const account of accounts) values[account] = await answerOf(client, target, query(account));
-  const height = (await heightOf(client, target, channel)) ?? 0;
+  for (const account of accounts)
+    values[account] = await queryChaincodeWithRetry(client, target, query(account));
+  const height = (await queryPeerHeight(client, target, channel)) ?? 0;
   return { organization: client.place.organization.name, peer: target.node.name, height, values };
 }
 
@@ -103,15 +104,15 @@ async function expectValues(
   query: (account: string) => ReturnType<typeof callOf>,
   expected: Readonly<Record<string, string>>,
 ): Promise<void> {
-  const patience = Math.min(60_000, client.deadline.left / 2);
+  const timeout = Math.min(60_000, client.deadline.left / 2);
   const start = Date.now();
   for (const [account, value] of Object.entries(expected)) {
-    await until(client.deadline, `${account} = ${value} on ${target.node.name}`, async () => {
-      const answer = await client.ask(target, query(account));
-      const seen = "payload" in answer ? answer.payload.toString().trimEnd() : answer.reason;
-      return seen === value || Date.now() - start > patience
+    await pollUntil(client.deadline, `${account} = ${value} on ${target.node.name}`, async () => {
+      const response = await client.query(target, query(account));
+      const observed = "payload" in response ? response.payload.toString().trimEnd() : response.reason;
+      return observed === value || Date.now() - start > timeout
         ? { done: true }
-        : { instead: `${account} = ${seen}` };
+        : { instead: `${account} = ${observed}` };
     });
   }
 }

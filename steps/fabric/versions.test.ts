@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { tooOld } from "./versions.js";
+import { findOutdatedNodes } from "./versions.js";
 
 test.each([
   { version: "2.5", peer: "2.5.0", ok: true },
@@ -11,7 +11,7 @@ test.each([
     { name: "orderer0.example.com", runs: `${version}.1` },
     { name: "peer0.org1.example.com", runs: peer },
   ];
-  const problem = tooOld(version, nodes);
+  const problem = findOutdatedNodes(version, nodes);
   if (ok) expect(problem).toBeUndefined();
   else expect(problem).toMatch(`peer0.org1.example.com runs ${peer}. A node exits`);
 });

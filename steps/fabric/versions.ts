@@ -1,7 +1,7 @@
+import { ConnectionPool } from "../../hosts/connection-pool.js";
+import { createRuntime } from "../../hosts/create-runtime.js";
 import { httpGet } from "../../hosts/exchange.js";
-import { Links } from "../../hosts/links.js";
-import type { Reach } from "../../hosts/reach.js";
-import { reachOver } from "../../hosts/reach-over.js";
+import type { Runtime } from "../../hosts/runtime.js";
 import { compareVersions } from "../../topology/engine-range.js";
 import type { GateMember } from "../specs.js";
 import type { Step } from "../step.js";
@@ -10,19 +10,19 @@ import type { VersionsSpec } from "./specs.js";
 /** Fails unless every node runs at least the given version. Read-only. */
 export const versions: Step<VersionsSpec> = {
   run: ({ version, nodes }) =>
-    Links.during(async (links) => {
-      const reach = reachOver(links);
-      const seen = await Promise.all(
-        nodes.map(async (node) => ({ name: node.name, runs: await versionOf(node, reach) })),
+    ConnectionPool.during(async (connections) => {
+      const runtime = createRuntime(connections);
+      const observed = await Promise.all(
+        nodes.map(async (node) => ({ name: node.name, runs: await queryNodeVersion(node, runtime) })),
       );
-      const problem = tooOld(version, seen);
+      const problem = findOutdatedNodes(version, observed);
       if (problem !== undefined) throw new Error(problem);
       return { version };
     }),
 };
 
 /** Returns the reason why a channel's capabilities cannot be raised yet, or undefined if all nodes run the version. */
-export function tooOld(
+export function findOutdatedNodes(
   version: string,
   nodes: readonly { readonly name: string; readonly runs: string }[],
 ): string | undefined {
@@ -32,9 +32,12 @@ export function tooOld(
   return `${found}. A node exits when its channel requires an unsupported capability, so capabilities stay unchanged until all nodes run Fabric ${version}: configure images of that version, and run pulumi up again`;
 }
 
-async function versionOf({ name, operations, ...located }: GateMember, reach: Reach): Promise<string> {
+async function queryNodeVersion(
+  { name, operations, ...located }: GateMember,
+  runtime: Runtime,
+): Promise<string> {
   if (!operations) throw new Error(`${name} has no operations endpoint`);
-  const service = await reach.to(located);
+  const service = await runtime.to(located);
   const { host, port } = operations;
   const { status, body } = await httpGet(await service.dial(host, port), host, "/version");
   const version = /"Version":"v?([\d.]+)/.exec(body)?.[1];

@@ -17,23 +17,23 @@ export class Deadline {
 }
 
 /** A wait timed out. The message names the awaited condition and the last observed state. */
-export class WaitedInVain extends Error {}
+export class TimeoutError extends Error {}
 
 /** The result of one attempt: the value, or the state observed instead. */
 export type Attempt<T> = { readonly done: T } | { readonly instead: string };
 
-/** Polls with backoff (250 ms to 2 s) until an attempt succeeds. @throws WaitedInVain */
-export async function until<T>(
+/** Polls with backoff (250 ms to 2 s) until an attempt succeeds. @throws TimeoutError */
+export async function pollUntil<T>(
   deadline: Deadline,
   what: string,
-  look: () => Promise<Attempt<T>>,
+  probe: () => Promise<Attempt<T>>,
 ): Promise<T> {
   for (let pause = 250; ; pause = Math.min(2000, pause * 1.5)) {
-    const seen = await look();
-    if ("done" in seen) return seen.done;
+    const observed = await probe();
+    if ("done" in observed) return observed.done;
     if (deadline.left < pause)
-      throw new WaitedInVain(
-        `timed out after ${deadline.seconds} s waiting for ${what}; last observed: ${seen.instead}`,
+      throw new TimeoutError(
+        `timed out after ${deadline.seconds} s waiting for ${what}; last observed: ${observed.instead}`,
       );
     await sleep(pause);
   }

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { answerOf, type ConsoleCommand, deployMissing, readNames } from "./contracts.js";
+import { type ConsoleCommand, consoleOutput, deployMissing, readNames } from "./contracts.js";
 
 const address = (digit: string) => `0x${digit.repeat(40)}`;
 const line = "-".repeat(93);
@@ -28,9 +28,9 @@ test.each([
 
 /** Simulates a chain's name service, given the registered contracts and the output of a deployment. */
 function chain(registered: Record<string, string>, says = "contract address: 0xâ€¦") {
-  const asked: string[] = [];
+  const requested: string[] = [];
   const console: ConsoleCommand = async (command, name = "", version = "") => {
-    asked.push([command, name, version].join(" ").trim());
+    requested.push([command, name, version].join(" ").trim());
     if (command === "getBlockNumber") return "\n37\n\n";
     if (command === "deployByCNS") {
       if (says.startsWith("contract address"))
@@ -40,7 +40,7 @@ function chain(registered: Record<string, string>, says = "contract address: 0xâ
     const found = registered[name];
     return found ? table(["1.0", found]) : "The contract does not exist.";
   };
-  return { asked, console };
+  return { asked: requested, console };
 }
 
 const contracts = ["MemberContract", "DataSetContract"];
@@ -107,12 +107,12 @@ test.each([
   { code: 0, stdout: "\n", stderr: "no class\n", gives: "u1: exit status 0: no class" },
   { code: 0, stdout: "", stderr: "", gives: "u1: exit status 0: the console printed nothing" },
 ])("exit status $code with $stdout and $stderr: $gives", ({ gives, ...ended }) => {
-  const said = () => {
+  const output = () => {
     try {
-      return answerOf("u1", ended);
+      return consoleOutput("u1", ended);
     } catch (error) {
       return (error as Error).message;
     }
   };
-  expect(said()).toBe(gives);
+  expect(output()).toBe(gives);
 });

@@ -1,7 +1,7 @@
-import { dockerReach } from "../../hosts/docker/reach.js";
+import { ConnectionPool } from "../../hosts/connection-pool.js";
+import { dockerRuntime } from "../../hosts/docker/runtime.js";
 import type { Host } from "../../hosts/host.js";
-import { Links } from "../../hosts/links.js";
-import type { ReachedService } from "../../hosts/reach.js";
+import type { ServiceHandle } from "../../hosts/runtime.js";
 import { progress } from "../images/progress.js";
 import type { Step } from "../step.js";
 
@@ -30,8 +30,8 @@ export interface NamedContract {
  */
 export const fiscoContracts: Step<FiscoContractsSpec> = {
   run: (spec) =>
-    Links.during(async (links) => {
-      const service = await dockerReach(links).to(spec);
+    ConnectionPool.during(async (connections) => {
+      const service = await dockerRuntime(connections).to(spec);
       return deployMissing(spec, (...words) => runConsole(service, spec, words));
     }),
 };
@@ -57,9 +57,10 @@ export async function deployMissing(
       found = readNames(await console("queryCNS", contract));
     }
     if (found.length === 0) {
-      const said = await console("deployByCNS", contract, version);
+      const output = await console("deployByCNS", contract, version);
       found = readNames(await console("queryCNS", contract));
-      if (found.length === 0) throw new Error(`contract ${contract} was not deployed: ${whyNot(said)}`);
+      if (found.length === 0)
+        throw new Error(`contract ${contract} was not deployed: ${deploymentFailureReason(output)}`);
       progress(`${contract} ${version} deployed`);
       deployed.push(contract);
     }
@@ -71,11 +72,11 @@ export async function deployMissing(
 
 /** Verifies that the console can reach the chain. @throws Error with the console's output */
 async function requireChain(contract: string, console: ConsoleCommand): Promise<void> {
-  const said = await console("getBlockNumber");
-  if (/^\s*\d+\s*$/m.test(said)) return;
+  const output = await console("getBlockNumber");
+  if (/^\s*\d+\s*$/m.test(output)) return;
   throw new Error(
     `contract ${contract}: cannot determine whether it exists, so nothing was deployed; the console cannot reach ` +
-      `the chain: ${lastLines(said)}\nSee: ./consortium status. Then run pulumi up again.`,
+      `the chain: ${lastLines(output)}\nSee: ./consortium status. Then run pulumi up again.`,
   );
 }
 
@@ -86,8 +87,8 @@ export function readNames(output: string): NamedContract[] {
   );
 }
 
-function whyNot(said: string): string {
-  const text = said.trim();
+function deploymentFailureReason(output: string): string {
+  const text = output.trim();
   if (/receipt timeout/i.test(text))
     return "Transaction receipt timeout. Too few sealers take part in consensus; see: ./consortium status";
   return lastLines(text);
@@ -98,12 +99,12 @@ function lastLines(text: string): string {
 }
 
 async function runConsole(
-  service: ReachedService,
+  service: ServiceHandle,
   { server, container }: FiscoContractsSpec,
   words: readonly string[],
 ) {
   const result = await service.run(["./console.sh", ...words], { timeoutSeconds: 300 });
-  return answerOf(`${server.name}: ${container}: ${words.join(" ")}`, result);
+  return consoleOutput(`${server.name}: ${container}: ${words.join(" ")}`, result);
 }
 
 /**
@@ -111,11 +112,11 @@ async function runConsole(
  * a missing container.
  * @throws Error with the status and the last lines of both outputs, also when the console printed nothing
  */
-export function answerOf(
+export function consoleOutput(
   what: string,
   { code, stdout, stderr }: { readonly code: number; readonly stdout: string; readonly stderr: string },
 ): string {
   if (code === 0 && stdout.trim() !== "") return stdout;
-  const said = [stdout, stderr].map(lastLines).filter((lines) => lines !== "");
-  throw new Error(`${what}: exit status ${code}: ${said.join("; ") || "the console printed nothing"}`);
+  const output = [stdout, stderr].map(lastLines).filter((lines) => lines !== "");
+  throw new Error(`${what}: exit status ${code}: ${output.join("; ") || "the console printed nothing"}`);
 }

@@ -1,10 +1,10 @@
 import { watchedQuorum } from "../gates/member.js";
-import type { KindSteps } from "../kind.js";
+import type { NetworkSteps } from "../network-type.js";
 
 /** The steps of a FISCO BCOS network. */
-export const fiscoSteps: KindSteps = {
+export const fiscoSteps: NetworkSteps = {
   steps: {
-    "fisco-founding": async () => (await import("./founding.js")).fiscoFounding,
+    "fisco-founding": async () => (await import("./genesis-settings.js")).fiscoGenesisStep,
     "fisco-contracts": async () => (await import("./contracts.js")).fiscoContracts,
     "fisco-start-check": async () => (await import("./start-check.js")).fiscoStartCheck,
   },
@@ -17,5 +17,5 @@ export const fiscoSteps: KindSteps = {
     const { prepareStart } = await import("./start-check.js");
     await prepareStart({ chain, quorum: { ...watchedQuorum(plan, quorum), stack: plan.stack }, recorded });
   },
-  quorums: { sealer: async () => (await import("./sealer.js")).sealerAsker },
+  quorums: { sealer: async () => (await import("./sealer.js")).sealerProbe },
 };

@@ -1,8 +1,8 @@
 import { Duplex } from "node:stream";
 import { expect, test } from "vitest";
 import { dockerSocket } from "../../hosts/docker/container.js";
-import { dockerReach } from "../../hosts/docker/reach.js";
-import type { Link } from "../../hosts/ssh/index.js";
+import { dockerRuntime } from "../../hosts/docker/runtime.js";
+import type { Connection } from "../../hosts/ssh/index.js";
 import type { SealerHealth } from "../../topology/fisco/quorum/consensus.js";
 import { observe } from "../gates/observe.js";
 import type { GateMember } from "../specs.js";
@@ -11,12 +11,12 @@ const idOf = (letter: string) => letter.repeat(128);
 const sealers = ["a", "b", "c", "d"].map(idOf);
 
 /** The state of node `a` at one probe: its container status, and its JSON-RPC values if it responds. */
-interface Look {
+interface NodeState {
   readonly status?: "running" | "exited";
   readonly says?: { readonly height: number; readonly view: number; readonly peers?: readonly string[] };
 }
 
-function result(method: string, { height, view, peers = sealers.slice(1) }: Look["says"] & {}): unknown {
+function result(method: string, { height, view, peers = sealers.slice(1) }: NodeState["says"] & {}): unknown {
   const hex = (value: number) => `0x${value.toString(16)}`;
   switch (method) {
     case "getClientVersion":
@@ -35,11 +35,11 @@ function result(method: string, { height, view, peers = sealers.slice(1) }: Look
 }
 
 /** Returns a connection that serves one HTTP request. */
-function answering(answer: (request: string) => unknown): Duplex {
+function httpConnection(response: (request: string) => unknown): Duplex {
   return new Duplex({
     read() {},
     write(chunk: Buffer, _encoding, done) {
-      this.push(`HTTP/1.0 200 OK\r\n\r\n${JSON.stringify(answer(chunk.toString()))}`);
+      this.push(`HTTP/1.0 200 OK\r\n\r\n${JSON.stringify(response(chunk.toString()))}`);
       this.push(null);
       done();
     },
@@ -47,21 +47,21 @@ function answering(answer: (request: string) => unknown): Duplex {
 }
 
 /** Returns a connection to a server whose Docker and node report the given state. */
-function linkOf({ status = "running", says }: Look): Link {
+function fakeConnection({ status = "running", says }: NodeState): Connection {
   const state = { Status: status, ExitCode: 0, Running: status === "running" };
   return {
     connectUnix: async (path: string) => {
       expect(path).toBe(dockerSocket);
-      return answering(() => ({ State: state, RestartCount: 0, Config: { Labels: null } }));
+      return httpConnection(() => ({ State: state, RestartCount: 0, Config: { Labels: null } }));
     },
     connectTcp: async () => {
       if (!says) throw new Error("connection refused");
-      return answering((request) => {
+      return httpConnection((request) => {
         const { method } = JSON.parse(request.slice(request.indexOf("\r\n\r\n"))) as { method: string };
         return { id: 1, jsonrpc: "2.0", result: result(method, says) };
       });
     },
-  } as unknown as Link;
+  } as unknown as Connection;
 }
 
 let nodes = 0;
@@ -85,19 +85,19 @@ function node(): GateMember {
   };
 }
 
-async function look(member: GateMember, seen: Look) {
+async function probe(member: GateMember, observed: NodeState) {
   const health = await observe(
     { kind: "sealer", members: [member] },
-    dockerReach({ to: async () => linkOf(seen) }),
+    dockerRuntime({ to: async () => fakeConnection(observed) }),
   );
   return (health as SealerHealth).members.node0;
 }
 
-const at = (height: number, view: number): Look => ({ says: { height, view } });
-const silent: Look = {};
-const stopped: Look = { status: "exited" };
+const at = (height: number, view: number): NodeState => ({ says: { height, view } });
+const silent: NodeState = {};
+const stopped: NodeState = { status: "exited" };
 
-test.each<{ what: string; looks: readonly Look[]; moving: boolean | undefined }>([
+test.each<{ what: string; looks: readonly NodeState[]; moving: boolean | undefined }>([
   { what: "a single probe", looks: [at(5, 340)], moving: false },
   { what: "unchanged height and view", looks: [at(5, 340), at(5, 340)], moving: false },
   { what: "a higher view", looks: [at(5, 340), at(5, 341)], moving: true },
@@ -110,8 +110,8 @@ test.each<{ what: string; looks: readonly Look[]; moving: boolean | undefined }>
   { what: "a failed last probe", looks: [at(5, 340), silent], moving: undefined },
 ])("a sealer's progress after $what is $moving", async ({ looks, moving }) => {
   const member = node();
-  let last: Awaited<ReturnType<typeof look>>;
-  for (const one of looks) last = await look(member, one);
+  let last: Awaited<ReturnType<typeof probe>>;
+  for (const one of looks) last = await probe(member, one);
   expect(last?.moving).toBe(moving);
 });
 
@@ -121,6 +121,6 @@ test.each([
   { peers: ["b", "e"], connected: 1 },
   { peers: [], connected: 0 },
 ])("only the sealers b, c and d count among peers $peers: $connected", async ({ peers, connected }) => {
-  const answer = await look(node(), { says: { height: 5, view: 1, peers: peers.map(idOf) } });
-  expect(answer).toMatchObject({ connected, heights: { "group 1": 5 } });
+  const response = await probe(node(), { says: { height: 5, view: 1, peers: peers.map(idOf) } });
+  expect(response).toMatchObject({ connected, heights: { "group 1": 5 } });
 });

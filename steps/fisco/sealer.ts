@@ -1,39 +1,39 @@
 import { X509Certificate } from "node:crypto";
 import { httpPost, shortReason } from "../../hosts/exchange.js";
-import type { ReachedService } from "../../hosts/reach.js";
-import type { NodeAnswers } from "../../topology/fisco/health/readings.js";
+import type { ServiceHandle } from "../../hosts/runtime.js";
+import type { FiscoNodeState } from "../../topology/fisco/health/readings.js";
 import {
   type AnyMethod,
-  answersOf,
   type Method,
   methods,
+  parseNodeState,
+  parseRpcResult,
   requestBody,
-  resultOf,
 } from "../../topology/fisco/health/rpc.js";
-import { nodeFolder } from "../../topology/fisco/node.js";
-import type { SealerAnswer } from "../../topology/fisco/quorum/consensus.js";
+import { nodeDirectory } from "../../topology/fisco/node.js";
+import type { SealerResponse } from "../../topology/fisco/quorum/consensus.js";
 import { sealerRules } from "../../topology/fisco/quorum/sealer.js";
-import type { OwnAnswer, QuorumAsker } from "../gates/asker.js";
+import type { MemberResponse, QuorumProbe } from "../gates/quorum-probe.js";
 import type { GateMember } from "../specs.js";
 
 /** Each node's first responses since it last became responsive. Progress is measured against them. */
-const first = new Map<string, NodeAnswers>();
+const baselineResponses = new Map<string, FiscoNodeState>();
 
 /**
  * Queries a FISCO BCOS node through its JSON-RPC port, from its own server. A node makes progress when its height or
  * view differs from the first probe, so detecting it takes two probes. Never throws: an unresponsive node is reported
  * as a finding.
  */
-export async function askSealer(
-  service: ReachedService,
+export async function querySealer(
+  service: ServiceHandle,
   member: GateMember,
-): Promise<OwnAnswer<SealerAnswer>> {
+): Promise<MemberResponse<SealerResponse>> {
   const key = keyOf(member);
   try {
-    const last = await askNode(service, member);
-    const known = first.get(key);
-    const before = known === undefined || beganAnew(known, last) ? last : known;
-    first.set(key, before);
+    const last = await queryFiscoNode(service, member);
+    const known = baselineResponses.get(key);
+    const before = known === undefined || wasRestarted(known, last) ? last : known;
+    baselineResponses.set(key, before);
     return {
       heights: { [`group ${groupOf(member)}`]: last.height },
       connected: last.peers.filter((id) => last.sealers.includes(id)).length,
@@ -48,11 +48,11 @@ export async function askSealer(
 
 /** Discards a stopped node's first responses, which are not a valid baseline after its next start. */
 export function forgetSealer(member: GateMember): void {
-  first.delete(keyOf(member));
+  baselineResponses.delete(keyOf(member));
 }
 
 /** Detects a restart. The view only increases while a node runs, and is reset by a restart. */
-function beganAnew(before: NodeAnswers, last: NodeAnswers): boolean {
+function wasRestarted(before: FiscoNodeState, last: FiscoNodeState): boolean {
   return last.height === before.height && last.view < before.view;
 }
 
@@ -61,25 +61,25 @@ function keyOf({ server, container }: GateMember): string {
 }
 
 /** Queries a node. @throws Error when it does not respond, AnswerError when its response is malformed */
-export async function askNode(service: ReachedService, member: GateMember): Promise<NodeAnswers> {
-  const answers = await Promise.all(
+export async function queryFiscoNode(service: ServiceHandle, member: GateMember): Promise<FiscoNodeState> {
+  const responses = await Promise.all(
     methods.map(async (method) => [method, await call(service, member, method)]),
   );
-  return answersOf(Object.fromEntries(answers) as Record<Method, string>);
+  return parseNodeState(Object.fromEntries(responses) as Record<Method, string>);
 }
 
-/** Queries the hash of a node's block, in hex. @throws like {@link askNode} */
-export async function askBlockHash(
-  service: ReachedService,
+/** Queries the hash of a node's block, in hex. @throws like {@link queryFiscoNode} */
+export async function queryBlockHash(
+  service: ServiceHandle,
   member: GateMember,
   number: number,
 ): Promise<string> {
   const method = "getBlockHashByNumber";
-  return resultOf(method, await call(service, member, method, `0x${number.toString(16)}`));
+  return parseRpcResult(method, await call(service, member, method, `0x${number.toString(16)}`));
 }
 
 async function call(
-  service: ReachedService,
+  service: ServiceHandle,
   member: GateMember,
   method: AnyMethod,
   ...more: string[]
@@ -99,13 +99,13 @@ function groupOf({ name, id }: GateMember): number {
 }
 
 /** Probes FISCO BCOS sealers over JSON-RPC. */
-export const sealerAsker: QuorumAsker<SealerAnswer> = {
+export const sealerProbe: QuorumProbe<SealerResponse> = {
   rules: sealerRules,
   silent: { heights: {} },
-  ask: askSealer,
+  query: querySealer,
   // Read from the file, because a TLS handshake requires a client certificate of the chain.
   async expiry(service) {
-    const { stdout } = await service.run(["cat", `${nodeFolder}/conf/node.crt`]);
+    const { stdout } = await service.run(["cat", `${nodeDirectory}/conf/node.crt`]);
     return new Date(new X509Certificate(stdout).validTo);
   },
   stopped: forgetSealer,

@@ -1,26 +1,26 @@
 import { dirname } from "node:path/posix";
+import { ConnectionPool } from "../../hosts/connection-pool.js";
+import { createRuntime } from "../../hosts/create-runtime.js";
+import { interactiveDialPolicy } from "../../hosts/fail-fast-pool.js";
 import type { Host } from "../../hosts/host.js";
-import { Links } from "../../hosts/links.js";
-import { reachOver } from "../../hosts/reach-over.js";
-import { impatient } from "../../hosts/round.js";
 import { outputOf, rootShell } from "../../hosts/shell.js";
 import { messageOf } from "../../hosts/ssh/errors.js";
 import { quote } from "../../hosts/ssh/quote.js";
 import { faultTolerance } from "../../topology/fisco/fault-tolerance.js";
-import { nodeFolder, nodeProgram } from "../../topology/fisco/node.js";
+import { nodeDirectory, nodeProgram } from "../../topology/fisco/node.js";
 import { nodeConfigFile } from "../../topology/fisco/node-config.js";
 import { planStart, type StoredHeight } from "../../topology/fisco/quorum/start.js";
 import type { FiscoPlan } from "../../topology/fisco/types.js";
 import type { HeightsByService } from "../../topology/heights.js";
 import { isBroken } from "../../topology/quorum/health.js";
-import { readKept, refuseHibernated } from "../gates/kept.js";
-import { leaseOfUp, withLease } from "../gates/lease.js";
+import { volumeState } from "../gates/bootstrap-marker.js";
+import { createUpLease, withLease } from "../gates/lease.js";
 import { observeMembers } from "../gates/observe-members.js";
-import { volumeState } from "../gates/stamp.js";
+import { readStoredState, refuseHibernated } from "../gates/stored-state.js";
 import { waitUntil } from "../gates/wait.js";
 import type { GateMember, GateQuorum } from "../specs.js";
 import type { Step } from "../step.js";
-import { askNode, sealerAsker } from "./sealer.js";
+import { queryFiscoNode, sealerProbe } from "./sealer.js";
 
 /** The nodes of a chain, some of which are about to start. */
 export interface ChainStart {
@@ -38,13 +38,15 @@ export type NodeSources = Readonly<
 /** Runs {@link prepareStart} during `pulumi up`. */
 export const fiscoStartCheck: Step<ChainStart & { readonly quorum: GateQuorum }, NodeSources> = {
   run: (spec, sources) =>
-    Links.during(async (links) => {
-      const found = await readKept(spec.quorum, links);
+    ConnectionPool.during(async (connections) => {
+      const found = await readStoredState(spec.quorum, connections);
       // The bootstrap marker is unreliable here: servers that were rebuilt and restored have none.
       const hasData = [...found.kept.values()].some(({ volumes }) => Object.values(volumes).includes("data"));
-      if ((!hasData && found.away.size === 0) || (await isRunning(spec, links))) return;
+      if ((!hasData && found.away.size === 0) || (await isRunning(spec, connections))) return;
       refuseHibernated(spec.quorum, found);
-      await withLease(leaseOfUp(spec.quorum), links, "give back", () => prepareStart(spec, sources));
+      await withLease(createUpLease(spec.quorum), connections, "give back", () =>
+        prepareStart(spec, sources),
+      );
     }),
 };
 
@@ -55,10 +57,10 @@ export const fiscoStartCheck: Step<ChainStart & { readonly quorum: GateQuorum },
  * @throws Error with the remedy when the nodes must not start
  */
 export function prepareStart(spec: ChainStart, sources: NodeSources = {}): Promise<void> {
-  return Links.during(async (links) => {
-    if (await isRunning(spec, links)) return;
+  return ConnectionPool.during(async (connections) => {
+    if (await isRunning(spec, connections)) return;
     const { members, stack } = spec.quorum;
-    const nodes = members.map((one) => new ProbedNode(spec, one, sources[one.name], links));
+    const nodes = members.map((one) => new ProbedNode(spec, one, sources[one.name], connections));
     try {
       // A single node cannot fork. Two can: a transaction may have made one of them an observer.
       if (members.length === 1 && Object.keys(spec.recorded ?? {}).length === 0) return;
@@ -73,12 +75,12 @@ export function prepareStart(spec: ChainStart, sources: NodeSources = {}): Promi
     } finally {
       await Promise.allSettled(nodes.map((node) => node.release()));
     }
-  }, impatient);
+  }, interactiveDialPolicy);
 }
 
 /** Checks that all nodes are running, or that a quorum of nodes is connected and in sync. */
-async function isRunning({ quorum }: ChainStart, links: Links): Promise<boolean> {
-  const health = await observeMembers(sealerAsker, quorum.members, reachOver(links));
+async function isRunning({ quorum }: ChainStart, connections: ConnectionPool): Promise<boolean> {
+  const health = await observeMembers(sealerProbe, quorum.members, createRuntime(connections));
   const working = quorum.members.filter(({ name }) => !isBroken(quorum, name, health));
   return (
     Object.values(health.members).every(({ container }) => container.status === "running") ||
@@ -98,8 +100,8 @@ async function synchronize(
   await Promise.all(nodes.map((node) => node.connect()));
   await waitUntil({
     deadlineSeconds: responseSeconds,
-    say: (line) => process.stderr.write(`waiting ${line}\n`),
-    look: async () => {
+    logProgress: (line) => process.stderr.write(`waiting ${line}\n`),
+    probe: async () => {
       const unmet = await Promise.all(
         nodes.map(async (node) => {
           const now = await node.query().catch(() => undefined);
@@ -131,18 +133,23 @@ class ProbedNode {
   readonly #spec: ChainStart;
   readonly #member: GateMember;
   readonly #source: NodeSources[string] | undefined;
-  readonly #links: Links;
+  readonly #connections: ConnectionPool;
   readonly #probe: string;
   #status = "unknown";
   #probing = false;
   #crashLooping = false;
 
-  constructor(spec: ChainStart, member: GateMember, source: NodeSources[string] | undefined, links: Links) {
+  constructor(
+    spec: ChainStart,
+    member: GateMember,
+    source: NodeSources[string] | undefined,
+    connections: ConnectionPool,
+  ) {
     this.name = member.name;
     this.#spec = spec;
     this.#member = member;
     this.#source = source;
-    this.#links = links;
+    this.#connections = connections;
     this.#probe = `${member.container}-start-check`;
   }
 
@@ -150,7 +157,7 @@ class ProbedNode {
     const { name, container, server, volumes } = this.#member;
     const node = () => ({ name, container, server: server.name, running: this.#status === "running" });
     try {
-      const service = await reachOver(this.#links).to(this.#member);
+      const service = await createRuntime(this.#connections).to(this.#member);
       // A leftover container from an interrupted run locks the database and puts the node in a crash loop.
       await this.#exec("removing a temporary container", this.#removal());
       this.#status = (await service.state()).status;
@@ -174,7 +181,10 @@ class ProbedNode {
   }
 
   async query(): Promise<{ readonly height: number; readonly sealers: number }> {
-    const { height, sealers } = await askNode(await reachOver(this.#links).to(this.#member), this.#member);
+    const { height, sealers } = await queryFiscoNode(
+      await createRuntime(this.#connections).to(this.#member),
+      this.#member,
+    );
     return { height, sealers: sealers.length };
   }
 
@@ -191,11 +201,11 @@ class ProbedNode {
 
   async #firstResponse(): ReturnType<ProbedNode["query"]> {
     const container = this.#probing ? this.#probe : this.#member.container;
-    const service = await reachOver(this.#links).to({ ...this.#member, container });
+    const service = await createRuntime(this.#connections).to({ ...this.#member, container });
     await waitUntil({
       deadlineSeconds: responseSeconds,
-      say: (line) => process.stderr.write(`waiting ${line}\n`),
-      look: async () => {
+      logProgress: (line) => process.stderr.write(`waiting ${line}\n`),
+      probe: async () => {
         if ((await service.state()).status !== "running") throw new Error("the node exits on start");
         const silent = [{ member: this.name, condition: "has not reported its height" }];
         const unmet = await this.query().then(
@@ -216,7 +226,7 @@ class ProbedNode {
     const peers = chain.nodes.filter(({ name }) => node.dials.includes(name));
     const files = {
       ...this.#source?.files,
-      [`${nodeFolder}/config.ini`]:
+      [`${nodeDirectory}/config.ini`]:
         mode === "isolated"
           ? nodeConfigFile(chain, { ...node, address: isolatedAddress }, [], log)
           : nodeConfigFile(chain, node, peers, log),
@@ -237,13 +247,13 @@ class ProbedNode {
           ([path, content]) =>
             `mkdir -p "$root"${quote(dirname(path))}; printf %s ${quote(content)} >"$root"${quote(path)}`,
         ),
-        ...(this.#source ? [] : [`docker cp ${container}:${nodeFolder}/conf "$root"${nodeFolder}`]),
+        ...(this.#source ? [] : [`docker cp ${container}:${nodeDirectory}/conf "$root"${nodeDirectory}`]),
         // The teardown finds containers by these labels.
         `network=$(docker volume inspect -f '{{index .Labels "consortium.network"}}' ${volume})`,
-        `docker create --rm --name ${probe} --network host -w ${nodeFolder} --entrypoint timeout \\
+        `docker create --rm --name ${probe} --network host -w ${nodeDirectory} --entrypoint timeout \\
           --label ${quote(`consortium.stack=${quorum.stack}`)} --label "consortium.network=$network" \\
-          -v ${volume}:${nodeFolder}/data ${image} ${lifetimeSeconds} ${nodeProgram.join(" ")}`,
-        `docker cp "$root"${nodeFolder} ${probe}:/`,
+          -v ${volume}:${nodeDirectory}/data ${image} ${lifetimeSeconds} ${nodeProgram.join(" ")}`,
+        `docker cp "$root"${nodeDirectory} ${probe}:/`,
         `docker start ${probe}`,
       ].join("\n"),
     );
@@ -259,12 +269,12 @@ while docker container inspect ${probe} >/dev/null 2>&1; do docker rm ${probe} >
   async #exec(action: string, script: string): Promise<string> {
     // A chain runs on servers only.
     const server = this.#member.server as Host;
-    const link = await this.#links.to(server);
+    const connection = await this.#connections.to(server);
     const stdin = `set -eu\n${script}\n`;
     return outputOf(
       server.name,
       action,
-      await link.exec(rootShell(server.ssh.user), { stdin, timeoutSeconds: 120 }),
+      await connection.exec(rootShell(server.ssh.user), { stdin, timeoutSeconds: 120 }),
     );
   }
 }

@@ -3,11 +3,16 @@ import type { Duplex } from "node:stream";
 import { createServer } from "node:tls";
 import { afterEach, beforeAll, describe, expect, test } from "vitest";
 import { exchange, shortReason } from "../../hosts/exchange.js";
-import type { ReachedService } from "../../hosts/reach.js";
+import type { ServiceHandle } from "../../hosts/runtime.js";
 import { Fields } from "../../plugins/rpc/fields.js";
-import { distinguishedName, makeRequest, makeSelfSigned, makeSigned } from "../../plugins/tls/certificate.js";
+import {
+  createRequest,
+  createSelfSigned,
+  createSigned,
+  distinguishedName,
+} from "../../plugins/tls/certificate.js";
 import { keyTexts, newPrivateKey } from "../../plugins/tls/keys.js";
-import { askZooKeeper } from "../fabric/zookeeper.js";
+import { queryZooKeeper } from "../fabric/zookeeper.js";
 import type { GateMember } from "../specs.js";
 import type { TlsClient } from "../tls-over.js";
 import { openClientPort, withClient } from "./client-port.js";
@@ -24,12 +29,12 @@ type Issue = (
 ) => Promise<Required<TlsClient>>;
 
 /** Creates a test CA. */
-async function authority(name: string): Promise<Issue> {
+async function createTestCa(name: string): Promise<Issue> {
   const subject = (commonName: string) => distinguishedName(new Fields({ commonName }));
   const terms = { validityPeriodHours: 1, maxPathLength: undefined, setSubjectKeyId: false };
   const names = (dnsNames: readonly string[]) => ({ dnsNames, ipAddresses: [], uris: [] });
   const caKey = newPrivateKey("ECDSA", "P256", 0);
-  const ca = await makeSelfSigned(
+  const ca = await createSelfSigned(
     caKey,
     subject(name),
     names([]),
@@ -38,17 +43,17 @@ async function authority(name: string): Promise<Issue> {
   );
   return async (holder, uses, dnsNames) => {
     const key = newPrivateKey("ECDSA", "P256", 0);
-    const request = await makeRequest(key, subject(holder), names(dnsNames));
-    const made = await makeSigned(request, ca.pem, caKey, { ...terms, isCa: false, allowedUses: uses });
-    return { ca: ca.pem, certificate: made.pem, key: keyTexts(key).privateKeyPemPkcs8 };
+    const request = await createRequest(key, subject(holder), names(dnsNames));
+    const created = await createSigned(request, ca.pem, caKey, { ...terms, isCa: false, allowedUses: uses });
+    return { ca: ca.pem, certificate: created.pem, key: keyTexts(key).privateKeyPemPkcs8 };
   };
 }
 
 let kafka: Issue;
 let zookeeper: Issue;
 beforeAll(async () => {
-  kafka = await authority("kafka-ca");
-  zookeeper = await authority("zookeeper-ca");
+  kafka = await createTestCa("kafka-ca");
+  zookeeper = await createTestCa("zookeeper-ca");
 });
 
 let server: Server | undefined;
@@ -57,7 +62,7 @@ afterEach(() => {
 });
 
 /** Starts a server. The returned handle dials it for any address, like an SSH tunnel. */
-async function serviceAt(started: Server): Promise<ReachedService> {
+async function serviceAt(started: Server): Promise<ServiceHandle> {
   server = started;
   await new Promise<void>((resolve) => started.listen(0, "127.0.0.1", resolve));
   const { port } = started.address() as AddressInfo;
@@ -66,7 +71,7 @@ async function serviceAt(started: Server): Promise<ReachedService> {
       const socket = connect(port, "127.0.0.1", () => resolve(socket));
       socket.once("error", reject);
     });
-  return { dial } as unknown as ReachedService;
+  return { dial } as unknown as ServiceHandle;
 }
 
 /** Starts an echo service that requires client certificates. */
@@ -88,15 +93,17 @@ function kafka1(shown?: TlsClient): GateMember {
   return { ...first, authority: "kafka" };
 }
 
-const ask = async (service: ReachedService, asked: GateMember) =>
-  exchange(await openClientPort(service, asked), "srvr").then(String, (error: unknown) => shortReason(error));
-const refusal = (service: ReachedService, asked: GateMember) =>
-  ask(service, asked).catch((error: unknown) => shortReason(error));
+const query = async (service: ServiceHandle, requested: GateMember) =>
+  exchange(await openClientPort(service, requested), "srvr").then(String, (error: unknown) =>
+    shortReason(error),
+  );
+const refusal = (service: ServiceHandle, requested: GateMember) =>
+  query(service, requested).catch((error: unknown) => shortReason(error));
 
 describe("a port that requires client certificates", () => {
   test("responds to a client with a certificate from its CA", async () => {
     const service = await secured(await kafka("kafka1", member, ["kafka1"]));
-    expect(await ask(service, kafka1(await kafka("operator", client, [])))).toBe("you sent srvr");
+    expect(await query(service, kafka1(await kafka("operator", client, [])))).toBe("you sent srvr");
   });
 
   test.each<{ who: string; shown: () => Promise<TlsClient>; says: RegExp }>([
@@ -160,5 +167,5 @@ test("a member without TLS is dialled in plain text, even if a certificate was p
     createPlain((socket) => socket.once("data", () => socket.end("Mode: leader\n"))),
   );
   const { authority: _none, ...plain } = kafka1(await kafka("operator", client, []));
-  expect(await askZooKeeper(service, plain)).toEqual({ mode: "leader" });
+  expect(await queryZooKeeper(service, plain)).toEqual({ mode: "leader" });
 });

@@ -1,5 +1,5 @@
 import type { Duplex } from "node:stream";
-import type { ReachedService } from "../../hosts/reach.js";
+import type { ServiceHandle } from "../../hosts/runtime.js";
 import type { GateMember, WatchedQuorum } from "../specs.js";
 import { presentedExpiry, type TlsClient, tlsOver } from "../tls-over.js";
 
@@ -22,7 +22,7 @@ export function withClient<Quorum extends Pick<WatchedQuorum, "members">>(
  * Opens a connection to a member's client port, from the member's own server. TLS runs from this process to the member.
  * @throws Error when it fails, or when the member requires a certificate and there is none
  */
-export async function openClientPort(service: ReachedService, member: GateMember): Promise<Duplex> {
+export async function openClientPort(service: ServiceHandle, member: GateMember): Promise<Duplex> {
   const { authority, client } = member;
   if (authority === undefined) return service.dial(member.server.address, member.port);
   if (client === undefined)
@@ -31,14 +31,11 @@ export async function openClientPort(service: ReachedService, member: GateMember
 }
 
 /** Returns the expiry of the TLS certificate on a member's client port. @throws Error when the handshake fails */
-export async function tlsExpiry(service: ReachedService, member: GateMember): Promise<Date> {
+export async function tlsExpiry(service: ServiceHandle, member: GateMember): Promise<Date> {
   return presentedExpiry(await service.dial(member.server.address, member.port), member.client);
 }
 
 /** {@link tlsExpiry} for a port that uses either mutual TLS or plain text. Undefined for plain text. */
-export async function mutualTlsExpiry(
-  service: ReachedService,
-  member: GateMember,
-): Promise<Date | undefined> {
+export async function mutualTlsExpiry(service: ServiceHandle, member: GateMember): Promise<Date | undefined> {
   return member.authority === undefined ? undefined : tlsExpiry(service, member);
 }

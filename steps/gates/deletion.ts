@@ -28,7 +28,7 @@ export function programFile(network: string): string {
   return `${deletionSocket(network)}.pid`;
 }
 
-/** Returns the Pulumi program's process, in the format of `ownProcess`, or undefined if unknown. */
+/** Returns the Pulumi program's process, in the format of `currentProcessId`, or undefined if unknown. */
 export function runningProgram(network: string): string | undefined {
   try {
     return readFileSync(programFile(network), "utf8") || undefined;

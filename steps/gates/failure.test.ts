@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Reach, ReachedService } from "../../hosts/reach.js";
+import type { Runtime, ServiceHandle } from "../../hosts/runtime.js";
 import { failureText, logCommand } from "./failure.js";
 import { quorum } from "./testing.js";
 
@@ -24,14 +24,14 @@ test("the suggested command uses the stack's login, including the jump host", ()
 });
 
 test("a failure names reason, member, server and condition, even if logs are unavailable", async () => {
-  const reach: Reach = { to: () => Promise.reject(new Error("does not respond")) };
+  const runtime: Runtime = { to: () => Promise.reject(new Error("does not respond")) };
   const failure = {
     title: "kafka is not healthy",
     reason: "timed out: no progress for 60 s",
     unmet: [{ member: "kafka2", condition: "its container is restarting" }],
     watched: quorum.members,
   };
-  const text = await failureText(failure, reach);
+  const text = await failureText(failure, runtime);
   expect(text.split("\n")).toEqual([
     "kafka is not healthy: timed out: no progress for 60 s",
     "  kafka2 on k2: its container is restarting",
@@ -39,7 +39,7 @@ test("a failure names reason, member, server and condition, even if logs are una
     "    (cannot be read: does not respond)",
     "Next: ssh -p 22 root@10.0.1.22 docker logs --tail 200 prod-kafka2   then run pulumi up again to resume.",
   ]);
-  const stopped = await failureText({ ...failure, again: "restart the rest" }, reach);
+  const stopped = await failureText({ ...failure, again: "restart the rest" }, runtime);
   expect(stopped.split("\n").at(-1)).toBe(
     "Next: ssh -p 22 root@10.0.1.22 docker logs --tail 200 prod-kafka2   then restart the rest.",
   );
@@ -55,7 +55,7 @@ test("a known error is explained above the log", async () => {
       unmet: [{ member: "kafka2", condition: "its container is restarting" }],
       watched: quorum.members,
     },
-    { to: async () => service as unknown as ReachedService },
+    { to: async () => service as unknown as ServiceHandle },
   );
   expect(text.split("\n").slice(2, 5)).toEqual([
     expect.stringMatching(/^ {2}kafka2: its CouchDB contains databases that it did not create\./),

@@ -1,12 +1,12 @@
 import { shortReason } from "../../hosts/exchange.js";
 import { isPod, kubectlOf } from "../../hosts/pod.js";
-import type { Located, Reach } from "../../hosts/reach.js";
+import type { Runtime, ServiceLocation } from "../../hosts/runtime.js";
 import { commandLine, describeTarget } from "../../hosts/ssh/index.js";
 import { objectName } from "../../topology/placement/kubernetes.js";
-import type { Unmet } from "../../topology/quorum/rules.js";
+import type { UnmetCondition } from "../../topology/quorum/rules.js";
 
 /** A container whose logs a message may show. */
-export interface Watched extends Located {
+export interface Watched extends ServiceLocation {
   readonly name: string;
 }
 
@@ -19,7 +19,7 @@ export interface Failure {
   readonly title: string;
   /** The reason why the wait ended. */
   readonly reason: string;
-  readonly unmet: readonly Unmet[];
+  readonly unmet: readonly UnmetCondition[];
   /** Containers whose logs may be shown. */
   readonly watched: readonly Watched[];
   /** The action to take after the cause is fixed. Default: {@link upAgain}. */
@@ -32,14 +32,14 @@ const upAgain = "run pulumi up again to resume";
 /** Formats a failed gate: its goal, the unmet conditions by server, the last log lines and the next command. */
 export async function failureText(
   { title, reason, unmet, watched, again = upAgain }: Failure,
-  reach: Reach,
+  runtime: Runtime,
 ): Promise<string> {
   // Loaded lazily: a gate that passes does not need the network types.
-  const { meaningOf } = await import("../../topology/networks.js");
+  const { explainExitLog: meaningOf } = await import("../../topology/networks.js");
   const concerned = watched.filter(({ name }) => unmet.some(({ member }) => member === name));
   const logs = await Promise.all(
     concerned.slice(0, shownLogs).map(async ({ name, container, server }) => {
-      const [lines, check] = await reach
+      const [lines, check] = await runtime
         .to({ container, server })
         .then((service) => Promise.all([service.lastLines(), service.failedCheck()]))
         .catch((error: unknown) => [`(cannot be read: ${shortReason(error)})`, undefined] as const);
@@ -86,7 +86,7 @@ export function logCommand({ server, container }: Watched): string {
 }
 
 /** Returns instructions for removing a container and one of its volumes. */
-export function removalCommand({ server, container }: Located, volume: string): string {
+export function removalCommand({ server, container }: ServiceLocation, volume: string): string {
   if (!isPod(server)) return `on ${server.name}: docker rm -f ${container} && docker volume rm ${volume}`;
   return `run: ${commandLine([...kubectlOf(server.cluster), "delete", `statefulset/${server.name}`, `pvc/${objectName(volume)}`])}`;
 }

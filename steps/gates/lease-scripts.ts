@@ -16,19 +16,19 @@ export interface Holder {
 }
 
 /** The location of a server's leases and event log. */
-interface Place {
+interface LeaseLocation {
   readonly stack: string;
   /** Prefix of the path: "" on a server, a temporary directory in tests. */
   readonly root?: string;
 }
 
 /** Returns the path of the event log of quorum changes: one JSON object per line, readable only by root. */
-export function eventsFile({ stack, root = "" }: Place): string {
+export function eventsFile({ stack, root = "" }: LeaseLocation): string {
   return `${root}/var/lib/consortium/${stack}/events.jsonl`;
 }
 
 /** Returns a script prelude that takes an exclusive file lock. On an unprepared server the script exits early. */
-function alone({ stack, root = "" }: Place, quorums: readonly string[]): string[] {
+function lockPrelude({ stack, root = "" }: LeaseLocation, quorums: readonly string[]): string[] {
   return [
     "set -eu",
     "umask 077",
@@ -44,15 +44,15 @@ function alone({ stack, root = "" }: Place, quorums: readonly string[]): string[
  * It prints `held SECONDS HOLDER` for another operator's lease, and `left HOLDER` for one that expired unreleased.
  * @param seconds lease duration without a renewal, by the server's clock
  */
-export function takeScript(
-  place: Place,
+export function acquireScript(
+  place: LeaseLocation,
   quorums: readonly string[],
   holder: Holder,
   seconds: number,
 ): string {
   const { id, process, ...event } = holder;
   return [
-    ...alone(place, quorums),
+    ...lockPrelude(place, quorums),
     "now=$(date +%s)",
     `store() { printf '%s %s\\n%s\\n' "$((now + ${seconds}))" "$1" "$2" >.lease.new; mv .lease.new "lease-$quorum"; }`,
     "new=",
@@ -74,9 +74,9 @@ export function takeScript(
 }
 
 /** Returns a script that releases the lease of these quorums, unless another operator holds it. */
-export function giveBackScript(place: Place, quorums: readonly string[], { id }: Holder): string {
+export function releaseScript(place: LeaseLocation, quorums: readonly string[], { id }: Holder): string {
   return [
-    ...alone(place, quorums),
+    ...lockPrelude(place, quorums),
     "for quorum; do",
     '  [ -f "lease-$quorum" ] || continue',
     '  read -r until holder <"lease-$quorum" || continue',
@@ -86,26 +86,26 @@ export function giveBackScript(place: Place, quorums: readonly string[], { id }:
   ].join("\n");
 }
 
-/** The result of {@link takeScript}. */
-export interface Taken {
+/** The result of {@link acquireScript}. */
+export interface AcquireResult {
   /** Set if another operator holds the lease of one of the quorums; nothing was acquired. */
   readonly held?: { readonly seconds: number; readonly holder: Holder };
   /** Operators whose leases expired without being released. */
   readonly left: readonly Holder[];
 }
 
-/** Parses the output of {@link takeScript}. */
-export function parseTaken(printed: string): Taken {
+/** Parses the output of {@link acquireScript}. */
+export function parseAcquireResult(printed: string): AcquireResult {
   const held = /^held (\d+) (.*)$/m.exec(printed);
   return {
-    ...(held ? { held: { seconds: Number(held[1]), holder: holderIn(held[2] ?? "") } } : {}),
-    left: [...printed.matchAll(/^left (.*)$/gm)].map(([, holder = ""]) => holderIn(holder)),
+    ...(held ? { held: { seconds: Number(held[1]), holder: parseHolder(held[2] ?? "") } } : {}),
+    left: [...printed.matchAll(/^left (.*)$/gm)].map(([, holder = ""]) => parseHolder(holder)),
   };
 }
 
 /** Parses a holder from an untrusted record. A missing or invalid field becomes `unknown`. */
-export function holderIn(json: string): Holder {
-  const fields = fieldsIn(json);
+export function parseHolder(json: string): Holder {
+  const fields = parseJsonFields(json);
   const field = (name: string) => (typeof fields[name] === "string" ? fields[name] : "unknown");
   return {
     ...{
@@ -120,7 +120,7 @@ export function holderIn(json: string): Holder {
 }
 
 /** Returns the fields of a JSON object, or none for any other text. */
-export function fieldsIn(json: string): Readonly<Record<string, unknown>> {
+export function parseJsonFields(json: string): Readonly<Record<string, unknown>> {
   try {
     return Object(JSON.parse(json));
   } catch {

@@ -2,17 +2,23 @@ import { AsyncLocalStorage } from "node:async_hooks";
 import { randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { caller } from "../../hosts/caller.js";
+import { type ConnectionPool, distinctServers, isUnreachable } from "../../hosts/connection-pool.js";
 import { changeRecords } from "../../hosts/kubernetes/records.js";
 import { limits } from "../../hosts/limits.js";
-import { distinctServers, isAway, type Links } from "../../hosts/links.js";
-import { hasEnded, ownProcess } from "../../hosts/own-process.js";
 import { clusterOf } from "../../hosts/pod.js";
+import { currentProcessId, hasExited } from "../../hosts/process-id.js";
 import { outputOf, rootShell } from "../../hosts/shell.js";
 import { messageOf } from "../../hosts/ssh/errors.js";
-import { givingBack, taking } from "../kubernetes/lease.js";
+import { planAcquire, planRelease } from "../kubernetes/lease.js";
 import type { GateQuorum, WatchedQuorum } from "../specs.js";
 import { runningProgram } from "./deletion.js";
-import { giveBackScript, type Holder, parseTaken, type Taken, takeScript } from "./lease-scripts.js";
+import {
+  type AcquireResult,
+  acquireScript,
+  type Holder,
+  parseAcquireResult,
+  releaseScript,
+} from "./lease-scripts.js";
 
 /**
  * An exclusive lock on changing the members of some quorums: two operators who each stop one member could together
@@ -50,21 +56,21 @@ export function requireLease(): void {
 }
 
 /** Creates the lease for one run of a command. */
-export function leaseOf(verb: string, { stack, quorums }: Omit<Lease, "holder">): Lease {
-  const known = ownProcess();
-  const holder = { ...holderOf(verb, randomUUID()), ...(known === undefined ? {} : { process: known }) };
+export function createCommandLease(command: string, { stack, quorums }: Omit<Lease, "holder">): Lease {
+  const known = currentProcessId();
+  const holder = { ...holderOf(command, randomUUID()), ...(known === undefined ? {} : { process: known }) };
   return { stack, quorums, holder };
 }
 
 /** Creates the lease of `pulumi up`, shared by its gates. Pulumi's own lock allows only one `up` per stack. */
-export function leaseOfUp(quorum: GateQuorum): Lease {
+export function createUpLease(quorum: GateQuorum): Lease {
   const program = runningProgram(quorum.network);
   const holder = { ...holderOf("pulumi up", "pulumi-up"), ...(program ? { process: program } : {}) };
   return { stack: quorum.stack, quorums: [quorum], holder };
 }
 
-function holderOf(verb: string, id: string): Holder {
-  return { id, verb, ...caller(), time: new Date().toISOString() };
+function holderOf(command: string, id: string): Holder {
+  return { id, verb: command, ...caller(), time: new Date().toISOString() };
 }
 
 /**
@@ -74,14 +80,14 @@ function holderOf(verb: string, id: string): Holder {
  */
 export async function withLease<T>(
   lease: Lease,
-  links: Links,
+  connections: ConnectionPool,
   after: "give back" | "pass on",
   work: () => Promise<T>,
 ): Promise<T> {
   const term = { until: 0 };
   const extend = async () => {
     const requested = Date.now();
-    await take(lease, links);
+    await acquireLease(lease, connections);
     term.until = requested + (leaseSeconds - renewalSeconds) * 1000;
   };
   let renewed = Promise.resolve();
@@ -110,19 +116,23 @@ export async function withLease<T>(
     clearInterval(renewal);
     // A renewal in flight would reacquire the lease after its release.
     await renewed;
-    if (!passOn) await giveBack(lease, links);
+    if (!passOn) await releaseLease(lease, connections);
   }
 }
 
-async function take(lease: Lease, links: Links, evicted: readonly string[] = []): Promise<void> {
-  const taken = await tryToTake(lease, links);
+async function acquireLease(
+  lease: Lease,
+  connections: ConnectionPool,
+  evicted: readonly string[] = [],
+): Promise<void> {
+  const taken = await tryAcquireLease(lease, connections);
   const refusal = taken.find(({ held }) => held !== undefined);
   if (refusal?.held) {
     const { seconds, holder } = refusal.held;
-    if (holder.process !== undefined && hasEnded(holder.process) && !evicted.includes(holder.id)) {
+    if (holder.process !== undefined && hasExited(holder.process) && !evicted.includes(holder.id)) {
       process.stderr.write(`took over the lease from ${nameOf(holder)}, which has exited\n`);
-      await giveBack({ ...lease, holder }, links);
-      return take(lease, links, [...evicted, holder.id]);
+      await releaseLease({ ...lease, holder }, connections);
+      return acquireLease(lease, connections, [...evicted, holder.id]);
     }
     throw new LeaseHeld(
       `${nameOf(holder)} is changing this network (lease on ${refusal.server}). Nothing was changed.\n` +
@@ -130,22 +140,28 @@ async function take(lease: Lease, links: Links, evicted: readonly string[] = [])
     );
   }
   const left = new Set(taken.flatMap((one) => one.left.map(nameOf)));
-  for (const name of left) process.stderr.write(`took over the lease from ${name}, which did not release it\n`);
+  for (const name of left)
+    process.stderr.write(`took over the lease from ${name}, which did not release it\n`);
 }
 
-async function tryToTake(lease: Lease, links: Links): Promise<(Taken & { readonly server: string })[]> {
+async function tryAcquireLease(
+  lease: Lease,
+  connections: ConnectionPool,
+): Promise<(AcquireResult & { readonly server: string })[]> {
   const { holder, quorums } = lease;
   const cluster = clusterOf(quorums.flatMap(({ members }) => members));
   if (!cluster) {
-    const answers = await onServers(lease, links, (names) => takeScript(lease, names, holder, leaseSeconds));
-    const taken = answers.map(({ server, printed = "" }) => ({ server, ...parseTaken(printed) }));
-    if (!taken.some(({ held }) => held)) requireMajority(lease, answers);
+    const responses = await onServers(lease, connections, (names) =>
+      acquireScript(lease, names, holder, leaseSeconds),
+    );
+    const taken = responses.map(({ server, printed = "" }) => ({ server, ...parseAcquireResult(printed) }));
+    if (!taken.some(({ held }) => held)) requireMajority(lease, responses);
     return taken;
   }
   const names = quorums.map(({ name }) => name);
-  let found: Taken = { left: [] };
+  let found: AcquireResult = { left: [] };
   await changeRecords(cluster, (records) => {
-    const { taken, set } = taking(records, names, { holder, seconds: leaseSeconds, now: Date.now() });
+    const { taken, set } = planAcquire(records, names, { holder, seconds: leaseSeconds, now: Date.now() });
     found = taken;
     return set;
   });
@@ -183,13 +199,13 @@ function requireMajority({ quorums, holder }: Lease, replies: readonly Reply[]):
     if (failure && !failure.unreachable) process.stderr.write(`${failure.reason}\n`);
 }
 
-async function giveBack(lease: Lease, links: Links): Promise<void> {
+async function releaseLease(lease: Lease, connections: ConnectionPool): Promise<void> {
   const { holder, quorums } = lease;
   const cluster = clusterOf(quorums.flatMap(({ members }) => members));
   const all = quorums.map(({ name }) => name);
   const given = cluster
-    ? changeRecords(cluster, (records) => givingBack(records, all, holder))
-    : onServers(lease, links, (names) => giveBackScript(lease, names, holder));
+    ? changeRecords(cluster, (records) => planRelease(records, all, holder))
+    : onServers(lease, connections, (names) => releaseScript(lease, names, holder));
   // A lease that cannot be released expires.
   await given.catch(() => {});
 }
@@ -201,7 +217,7 @@ function nameOf({ verb, user, host, time }: Holder): string {
 /** Runs a script on each server with members of the quorums, in parallel. */
 async function onServers(
   { quorums }: Lease,
-  links: Links,
+  connections: ConnectionPool,
   script: (quorums: readonly string[]) => string,
 ): Promise<Reply[]> {
   const servers = distinctServers(quorums.flatMap(({ members }) => members));
@@ -210,9 +226,9 @@ async function onServers(
       const names = quorums
         .filter(({ members }) => members.some((member) => member.server.name === server.name))
         .map(({ name }) => name);
-      const ask = async () => {
-        const link = await links.to(server);
-        const result = await link.exec(rootShell(server.ssh.user), { stdin: script(names) });
+      const query = async () => {
+        const connection = await connections.to(server);
+        const result = await connection.exec(rootShell(server.ssh.user), { stdin: script(names) });
         return { server: server.name, printed: outputOf(server.name, "acquiring the lease", result) };
       };
       const seconds = limits.leaseAnswerSeconds;
@@ -221,9 +237,12 @@ async function onServers(
         failure: { reason: `${server.name}: no response within ${seconds} s`, unreachable: true },
       };
       try {
-        return await Promise.race([ask(), sleep(seconds * 1000, late, { ref: false })]);
+        return await Promise.race([query(), sleep(seconds * 1000, late, { ref: false })]);
       } catch (error) {
-        return { server: server.name, failure: { reason: messageOf(error), unreachable: isAway(error) } };
+        return {
+          server: server.name,
+          failure: { reason: messageOf(error), unreachable: isUnreachable(error) },
+        };
       }
     }),
   );

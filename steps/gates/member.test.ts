@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import { settingsOf as fiscoSettingsOf, fourNodes, planOf } from "../../topology/fisco/testing/chain.js";
 import { planNetwork } from "../../topology/plan.js";
-import { manualStack, settingsOf } from "../../topology/testing/stack.js";
+import { referenceStack, settingsOf } from "../../topology/testing/stack.js";
 import { gateMember, watchedQuorum } from "./member.js";
 
-const plan = planNetwork(settingsOf(manualStack()), { stack: "dev" });
+const plan = planNetwork(settingsOf(referenceStack()), { stack: "dev" });
 
 function watched(name: string) {
   const quorum = plan.quorums.find((one) => one.name === name);

@@ -4,7 +4,7 @@ import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedQuorum } from "../../topology/model/quorum.js";
 import type { PlannedServer } from "../../topology/model/server.js";
 import type { PlannedService } from "../../topology/model/service.js";
-import { keptVolumes } from "../../topology/rules/data-volume.js";
+import { persistentVolumes } from "../../topology/rules/data-volume.js";
 import type { GateMember, WatchedQuorum } from "../specs.js";
 
 /** Timeout of a gate without progress. A slow broker start takes 2 minutes on a loaded machine (measured). */
@@ -25,7 +25,7 @@ export function gateMember(service: PlannedService, server: HostOrPod): GateMemb
     ...(operations ? { operations: { host: operations.address, port: operations.port } } : {}),
     ...(service.memberId === undefined ? {} : { id: service.memberId }),
     ...(service.rekeyed ? { rekeyed: true } : {}),
-    volumes: keptVolumes(service).map(({ name }) => name),
+    volumes: persistentVolumes(service).map(({ name }) => name),
   };
 }
 

@@ -44,7 +44,7 @@ test.each([
         title: "the quorum check failed",
         goal: "2 can stop",
         quorum: { ...quorum, deadlineSeconds: 300 },
-        judge: () => [{ member: "1", condition: status }],
+        evaluate: () => [{ member: "1", condition: status }],
         ...(stopping && { stopping }),
       },
       async () => ({ ...health, members }) as typeof health,

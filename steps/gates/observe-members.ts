@@ -1,51 +1,51 @@
+import { isUnreachable } from "../../hosts/connection-pool.js";
 import type { ContainerState } from "../../hosts/docker/container-state.js";
 import { shortReason } from "../../hosts/exchange.js";
-import { isAway } from "../../hosts/links.js";
 import { isPod } from "../../hosts/pod.js";
-import type { Reach, ReachedService } from "../../hosts/reach.js";
-import type { Answer, Health } from "../../topology/quorum/rules.js";
+import type { Runtime, ServiceHandle } from "../../hosts/runtime.js";
+import type { Health, MemberProbeResult } from "../../topology/quorum/rules.js";
 import type { GateMember } from "../specs.js";
-import type { QuorumAsker } from "./asker.js";
+import type { QuorumProbe } from "./quorum-probe.js";
 
 /**
  * Probes all members once, concurrently, each from its own server.
  * @throws SshError for a permanent failure: a wrong host key or a rejected login.
  */
 export async function observeMembers(
-  asker: QuorumAsker,
+  probe: QuorumProbe,
   members: readonly GateMember[],
-  reach: Reach,
+  runtime: Runtime,
 ): Promise<Health> {
-  const answers = await Promise.all(
-    members.map(async (member) => [member.name, await observeOne(reach, member, asker)] as const),
+  const responses = await Promise.all(
+    members.map(async (member) => [member.name, await observeOne(runtime, member, probe)] as const),
   );
-  return { rules: asker.rules, members: Object.fromEntries(answers) };
+  return { rules: probe.rules, members: Object.fromEntries(responses) };
 }
 
 const unknown: ContainerState = { status: "unknown", restarts: 0 };
 
 async function observeOne(
-  reach: Reach,
+  runtime: Runtime,
   member: GateMember,
-  { silent, ask, expiry, stopped }: QuorumAsker,
-): Promise<Answer> {
-  let service: ReachedService;
+  { silent, query, expiry, stopped }: QuorumProbe,
+): Promise<MemberProbeResult> {
+  let service: ServiceHandle;
   try {
-    service = await reach.to(member);
+    service = await runtime.to(member);
   } catch (error) {
-    if (!isAway(error)) throw error;
+    if (!isUnreachable(error)) throw error;
     stopped?.(member);
     return { ...silent, container: unknown, problem: shortReason(error) };
   }
   try {
     const container = await service.state();
     if (container.status === "running") {
-      const [answer, expires] = await Promise.all([
-        ask(service, member),
+      const [response, expires] = await Promise.all([
+        query(service, member),
         cachedExpiry(member, container, async () => expiry?.(service, member)),
       ]);
       return {
-        ...answer,
+        ...response,
         container,
         ...(expires && expires < new Date() ? { expired: expires.toISOString() } : {}),
       };

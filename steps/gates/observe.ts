@@ -1,17 +1,17 @@
 import { setTimeout as pause } from "node:timers/promises";
-import type { Reach } from "../../hosts/reach.js";
+import type { Runtime } from "../../hosts/runtime.js";
 import { unconfirmedFailure } from "../../topology/quorum/may-restart.js";
 import type { Health, Quorum } from "../../topology/quorum/rules.js";
-import { askerOf } from "../networks.js";
+import { loadQuorumProbe } from "../networks.js";
 import type { WatchedQuorum } from "../specs.js";
 import { observeMembers } from "./observe-members.js";
 
 /** Calls {@link observeMembers} with the probe for the quorum's type. */
 export async function observe(
   { kind, members }: Pick<WatchedQuorum, "kind" | "members">,
-  reach: Reach,
+  runtime: Runtime,
 ): Promise<Health> {
-  return observeMembers(await askerOf(kind), members, reach);
+  return observeMembers(await loadQuorumProbe(kind), members, runtime);
 }
 
 /** Four times the timeout of one probe. */

@@ -1,16 +1,16 @@
+import { ConnectionPool } from "../../hosts/connection-pool.js";
+import { createRuntime } from "../../hosts/create-runtime.js";
 import { refuseTerminatingClaims } from "../../hosts/kubernetes/claims.js";
-import { Links } from "../../hosts/links.js";
 import { isPod } from "../../hosts/pod.js";
-import type { Reach } from "../../hosts/reach.js";
-import { reachOver } from "../../hosts/reach-over.js";
+import type { Runtime } from "../../hosts/runtime.js";
 import { isUp } from "../../topology/quorum/health.js";
 import { obstaclesToStopping } from "../../topology/quorum/may-restart.js";
 import type { GateMember, GateQuorum } from "../specs.js";
 import type { Step } from "../step.js";
 import { type GateSecrets, withClient } from "./client-port.js";
-import { isBeingBorn, readKept } from "./kept.js";
-import { leaseOfUp, withLease } from "./lease.js";
+import { createUpLease, withLease } from "./lease.js";
 import { observe } from "./observe.js";
+import { isBootstrapping, readStoredState } from "./stored-state.js";
 import { waitForQuorum } from "./wait-for-quorum.js";
 
 /** A member that is about to be deleted. It is not in `quorum` if it was removed from the stack. */
@@ -25,22 +25,25 @@ export interface QuorumCheckSpec {
 /** Passes if the quorum keeps working without a member. Runs immediately before the member is deleted. */
 export const quorumCheck: Step<QuorumCheckSpec, GateSecrets> = {
   run: ({ member, precaution, ...spec }, secrets) =>
-    Links.during(async (links) => {
-      const reach = reachOver(links);
+    ConnectionPool.during(async (connections) => {
+      const runtime = createRuntime(connections);
       const planned = withClient(spec.quorum, secrets);
-      if (isBeingBorn(await readKept(planned, links))) return;
+      if (isBootstrapping(await readStoredState(planned, connections))) return;
       if (isPod(member.server)) await refuseTerminatingClaims(member.server.cluster, [member.server.name]);
       const replaced = planned.members.some(({ name }) => name === member.name);
-      const quorum = replaced ? await atOldEndpoint(planned, { ...member, ...secrets }, reach) : planned;
-      await withLease(leaseOfUp(planned), links, replaced && !precaution ? "pass on" : "give back", () =>
-        waitUntilStoppable(quorum, member.name, reach, replaced ? [] : [{ ...member, ...secrets }]),
+      const quorum = replaced ? await atOldEndpoint(planned, { ...member, ...secrets }, runtime) : planned;
+      await withLease(
+        createUpLease(planned),
+        connections,
+        replaced && !precaution ? "pass on" : "give back",
+        () => waitUntilStoppable(quorum, member.name, runtime, replaced ? [] : [{ ...member, ...secrets }]),
       );
     }),
 };
 
 /** Uses the old endpoint of a member whose port or server changes. On the new one it would count as down. */
-async function atOldEndpoint(quorum: GateQuorum, old: GateMember, reach: Reach): Promise<GateQuorum> {
-  const health = await observe({ ...quorum, members: [old] }, reach).catch(() => undefined);
+async function atOldEndpoint(quorum: GateQuorum, old: GateMember, runtime: Runtime): Promise<GateQuorum> {
+  const health = await observe({ ...quorum, members: [old] }, runtime).catch(() => undefined);
   if (!health || !isUp(old, health)) return quorum;
   return { ...quorum, members: quorum.members.map((one) => (one.name === old.name ? old : one)) };
 }
@@ -53,7 +56,7 @@ async function atOldEndpoint(quorum: GateQuorum, old: GateMember, reach: Reach):
 export function waitUntilStoppable(
   quorum: GateQuorum,
   member: string,
-  reach: Reach,
+  runtime: Runtime,
   removed: readonly GateMember[] = [],
 ): Promise<void> {
   return waitForQuorum(
@@ -62,9 +65,9 @@ export function waitUntilStoppable(
       goal: `${quorum.name} can spare ${member}`,
       quorum: { ...quorum, members: [...quorum.members, ...removed] },
       stopping: [member],
-      judge: (health) => obstaclesToStopping(quorum, health, member),
+      evaluate: (health) => obstaclesToStopping(quorum, health, member),
       again: 'run pulumi up again; see "Quorum check" in docs/internals/how-up-works.md',
     },
-    reach,
+    runtime,
   );
 }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { describeInspected } from "../../hosts/docker/container.js";
-import { notPosted, readHeights, readStarted } from "../fabric/ledger.js";
+import { channelsNotConnected, readHeights, readStarted } from "../fabric/ledger.js";
 import { readMntr, readSrvr } from "../fabric/zookeeper.js";
 
 describe("ZooKeeper's srvr", () => {
@@ -68,10 +68,14 @@ describe("an orderer on Kafka", () => {
       lines: ['consensus_kafka_last_offset_persisted{channel="my.channel"} 7', posted("my_channel")],
       waits: [],
     },
-    { title: "that has just started waits for all topics", lines: offsets, waits: ["mychannel", "syschannel"] },
+    {
+      title: "that has just started waits for all topics",
+      lines: offsets,
+      waits: ["mychannel", "syschannel"],
+    },
     { title: "is distinguished from a Raft orderer", lines: ["consensus_etcdraft_is_leader 1"], waits: [] },
   ])("$title", ({ lines, waits }) => {
-    expect(notPosted(lines.join("\n"))).toEqual(waits);
+    expect(channelsNotConnected(lines.join("\n"))).toEqual(waits);
   });
 
   test("logs which channels have started", () => {

@@ -4,12 +4,17 @@ import { zookeeperRules } from "../../topology/fabric/ordering/kafka/zookeeper-r
 import { raftRules } from "../../topology/fabric/ordering/raft/quorum-rules.js";
 import { changingMembers } from "../../topology/quorum/rollout.js";
 import type { Health } from "../../topology/quorum/rules.js";
-import { refuseHibernated } from "./kept.js";
-import { refuseBeside, refuseEmptied, refuseMigrating, refuseUnlessGrown } from "./ready.js";
-import type { FormedStamp, Kept } from "./stamp.js";
+import type { BootstrapMarker, StoredQuorumState } from "./bootstrap-marker.js";
+import {
+  refuseConcurrentChanges,
+  refuseDataLoss,
+  refuseMigrating,
+  requireAppendOnlyMembers,
+} from "./ready.js";
+import { refuseHibernated } from "./stored-state.js";
 import { quorum } from "./testing.js";
 
-const stampFor = (...names: string[]): FormedStamp => ({
+const markerFor = (...names: string[]): BootstrapMarker => ({
   network: "3f9a",
   since: "2026-01-02T03:04:05.000Z",
   members: Object.fromEntries(
@@ -19,11 +24,11 @@ const stampFor = (...names: string[]): FormedStamp => ({
 
 /** Returns the stored state of the three servers: the bootstrap marker and the state of each data volume. */
 function kept(
-  stamp: FormedStamp,
+  stamp: BootstrapMarker,
   volumes: Record<string, "absent" | "empty" | "data">,
   accepted: string[] = [],
 ) {
-  const servers = Object.entries(volumes).map(([id, state]): [string, Kept] => [
+  const servers = Object.entries(volumes).map(([id, state]): [string, StoredQuorumState] => [
     `k${id}`,
     { stamp, volumes: { [`prod-kafka${id}-data`]: state }, accepted },
   ]);
@@ -32,15 +37,15 @@ function kept(
 
 const rules = { refill: "it copies its partitions." };
 
-const all = stampFor("kafka1", "kafka2", "kafka3");
+const all = markerFor("kafka1", "kafka2", "kafka3");
 
 describe("data loss in a bootstrapped quorum", () => {
   test("is not reported while all volumes hold data", () => {
-    expect(() => refuseEmptied(quorum, kept(all, { 1: "data", 2: "data", 3: "data" }), rules)).not.toThrow();
+    expect(() => refuseDataLoss(quorum, kept(all, { 1: "data", 2: "data", 3: "data" }), rules)).not.toThrow();
   });
 
   test.each(["empty", "absent"] as const)("is reported with a remedy when a volume is %s", (state) => {
-    const refuse = () => refuseEmptied(quorum, kept(all, { 1: "data", 2: state, 3: "data" }), rules);
+    const refuse = () => refuseDataLoss(quorum, kept(all, { 1: "data", 2: state, 3: "data" }), rules);
     expect(refuse).toThrow("kafka2 on k2: no data in prod-kafka2-data");
     expect(refuse).toThrow("To accept that: ./consortium replace kafka2 --stack prod");
     expect(refuse).not.toThrow("kafka1");
@@ -48,24 +53,24 @@ describe("data loss in a bootstrapped quorum", () => {
 
   test("is allowed only for the member that the operator has accepted", () => {
     expect(() =>
-      refuseEmptied(quorum, kept(all, { 1: "data", 2: "empty", 3: "data" }, ["kafka2"]), rules),
+      refuseDataLoss(quorum, kept(all, { 1: "data", 2: "empty", 3: "data" }, ["kafka2"]), rules),
     ).not.toThrow();
     expect(() =>
-      refuseEmptied(quorum, kept(all, { 1: "empty", 2: "empty", 3: "data" }, ["kafka2"]), rules),
+      refuseDataLoss(quorum, kept(all, { 1: "empty", 2: "empty", 3: "data" }, ["kafka2"]), rules),
     ).toThrow("kafka1 on k1");
   });
 
   test("is not checked for a member that joined after bootstrap", () => {
-    const stamp = stampFor("kafka1", "kafka2");
+    const stamp = markerFor("kafka1", "kafka2");
     expect(() =>
-      refuseEmptied(quorum, kept(stamp, { 1: "data", 2: "data", 3: "empty" }), rules),
+      refuseDataLoss(quorum, kept(stamp, { 1: "data", 2: "data", 3: "empty" }), rules),
     ).not.toThrow();
   });
 
   test("is detected on a reinstalled server through the other servers' markers", () => {
     const found = kept(all, { 1: "data", 2: "data" });
     found.kept.set("k3", { volumes: { "prod-kafka3-data": "empty" }, accepted: [] });
-    expect(() => refuseEmptied(quorum, found, rules)).toThrow("kafka3 on k3");
+    expect(() => refuseDataLoss(quorum, found, rules)).toThrow("kafka3 on k3");
   });
 });
 
@@ -75,21 +80,21 @@ describe("a member that the quorum must readmit", () => {
   test("may start empty only while a majority has its data, even if further losses are accepted", () => {
     const everyone = ["kafka1", "kafka2", "kafka3"];
     const refuse = (volumes: Record<string, "absent" | "data">) => () =>
-      refuseEmptied(quorum, kept(all, volumes, everyone), letIn);
+      refuseDataLoss(quorum, kept(all, volumes, everyone), letIn);
     expect(refuse({ 1: "data", 2: "absent", 3: "data" })).not.toThrow();
     expect(refuse({ 1: "absent", 2: "absent", 3: "data" })).toThrow("Only 1 of 3 members have their data");
   });
 
   test("is reported without suggesting a backup, which would lack its later acknowledgements", () => {
-    const refuse = () => refuseEmptied(quorum, kept(all, { 1: "data", 2: "absent", 3: "data" }), letIn);
+    const refuse = () => refuseDataLoss(quorum, kept(all, { 1: "data", 2: "absent", 3: "data" }), letIn);
     expect(refuse).toThrow("let the member start empty: it gets new keys.");
     expect(refuse).not.toThrow("backup");
   });
 
   test("is the only member that changes in its run", () => {
-    expect(() => refuseBeside([], ["kafka1", "kafka2"])).not.toThrow();
-    expect(() => refuseBeside(["kafka2"], ["kafka2"])).not.toThrow();
-    expect(() => refuseBeside(["kafka2"], ["kafka1", "kafka2"])).toThrow(
+    expect(() => refuseConcurrentChanges([], ["kafka1", "kafka2"])).not.toThrow();
+    expect(() => refuseConcurrentChanges(["kafka2"], ["kafka2"])).not.toThrow();
+    expect(() => refuseConcurrentChanges(["kafka2"], ["kafka1", "kafka2"])).toThrow(
       "no other member may change, but kafka1 would.",
     );
   });
@@ -100,7 +105,7 @@ test.each([
   { rules: raftRules, next: "./consortium recover-quorum --from kafka3 --stack prod" },
   { rules: zookeeperRules, next: "see docs/guides/recover-quorum.md" },
 ])("the remedy for a lost majority of $rules.members is not a backup: $next", ({ rules, next }) => {
-  const refuse = () => refuseEmptied(quorum, kept(all, { 1: "absent", 2: "absent", 3: "data" }), rules);
+  const refuse = () => refuseDataLoss(quorum, kept(all, { 1: "absent", 2: "absent", 3: "data" }), rules);
   expect(refuse).toThrow(next);
   expect(refuse).not.toThrow("restore it into the volume");
 });
@@ -108,16 +113,16 @@ test.each([
 test("accepting a loss has no effect in a quorum whose members must never start empty", () => {
   const never = { refill: "Take it out.", afterLoss: "never starts empty" } as const;
   expect(() =>
-    refuseEmptied(quorum, kept(all, { 1: "data", 2: "empty", 3: "data" }, ["kafka2"]), never),
+    refuseDataLoss(quorum, kept(all, { 1: "data", 2: "empty", 3: "data" }, ["kafka2"]), never),
   ).toThrow("If the data is lost: Take it out.");
 });
 
 test("members of a hibernated network are not replaced, and the error gives a remedy", () => {
   const awake = kept(all, { 1: "data", 2: "data", 3: "data" });
   expect(() => refuseHibernated(quorum, awake)).not.toThrow();
-  const asleep = kept(all, { 1: "data", 2: "data", 3: "data" });
-  asleep.kept.set("k2", { volumes: {}, accepted: [], hibernated: true });
-  expect(() => refuseHibernated(quorum, asleep)).toThrow(
+  const hibernated = kept(all, { 1: "data", 2: "data", 3: "data" });
+  hibernated.kept.set("k2", { volumes: {}, accepted: [], hibernated: true });
+  expect(() => refuseHibernated(quorum, hibernated)).toThrow(
     "kafka: the network is hibernated (/var/lib/consortium/prod/hibernation.json on k2); nothing was changed.\nNext: ./consortium wake   then run pulumi up again.",
   );
 });
@@ -149,7 +154,7 @@ test.each([
   { had: ["kafka1", "kafka3"], refused: true },
   { had: ["kafka1", "kafka2", "kafka3", "kafka4"], refused: true },
 ])("brokers $had become kafka1 to kafka3: refused $refused", ({ had, refused }) => {
-  const check = () => refuseUnlessGrown(quorum, kept(stampFor(...had), { 1: "data" }));
+  const check = () => requireAppendOnlyMembers(quorum, kept(markerFor(...had), { 1: "data" }));
   if (refused) expect(check).toThrow("give a new one a higher id");
   else expect(check).not.toThrow();
 });

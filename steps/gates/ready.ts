@@ -1,22 +1,28 @@
-import { Links } from "../../hosts/links.js";
+import { ConnectionPool } from "../../hosts/connection-pool.js";
+import { createRuntime } from "../../hosts/create-runtime.js";
 import { clusterOf } from "../../hosts/pod.js";
-import type { Reach } from "../../hosts/reach.js";
-import { reachOver } from "../../hosts/reach-over.js";
+import type { Runtime } from "../../hosts/runtime.js";
 import { downMembers, isBroken, isUp, whyDown } from "../../topology/quorum/health.js";
 import { changingMembers, mayRollOut, rolloutOrder } from "../../topology/quorum/rollout.js";
 import type { Health, QuorumRules } from "../../topology/quorum/rules.js";
-import { askerOf } from "../networks.js";
+import { loadQuorumProbe } from "../networks.js";
 import type { GateQuorum, ReadySpec, SpecifiedMember } from "../specs.js";
 import type { Step } from "../step.js";
 import { type GateSecrets, withClient } from "./client-port.js";
-import { actOn } from "./container-action.js";
+import { runContainerAction } from "./container-action.js";
 import { failureText } from "./failure.js";
-import { isBeingBorn, type KeptByServer, readKept, refuseHibernated, stampsIn } from "./kept.js";
-import { leaseOfUp, withLease } from "./lease.js";
+import { createUpLease, withLease } from "./lease.js";
 import { heldMembers } from "./member.js";
 import { migrationFile } from "./migration.js";
 import { observe } from "./observe.js";
-import { Waited, waitUntil } from "./wait.js";
+import {
+  bootstrapMarkersIn,
+  isBootstrapping,
+  readStoredState,
+  refuseHibernated,
+  type StoredStateByServer,
+} from "./stored-state.js";
+import { WaitError, waitUntil } from "./wait.js";
 
 /** A member that does not serve for this long, without progress, counts as down. */
 const settleSeconds = 20;
@@ -24,32 +30,33 @@ const settleSeconds = 20;
 /** Checks that the members that differ from their specification may be replaced in order. See {@link ReadySpec}. */
 export const ready: Step<ReadySpec, GateSecrets> = {
   run: (spec, secrets) =>
-    Links.during(async (links) => {
-      const reach = reachOver(links);
+    ConnectionPool.during(async (connections) => {
+      const runtime = createRuntime(connections);
       const quorum = withClient(spec.quorum, secrets);
-      const found = await readKept(quorum, links);
+      const found = await readStoredState(quorum, connections);
       refuseHibernated(quorum, found);
       refuseMigrating(quorum, found);
-      const { rules } = await askerOf(quorum.kind);
+      const { rules } = await loadQuorumProbe(quorum.kind);
       const names = quorum.members.map(({ name }) => name);
-      if (isBeingBorn(found))
+      if (isBootstrapping(found))
         return { quorum: quorum.name, state: "being born", ...(rules.leaderLast ? { order: names } : {}) };
-      refuseEmptied(quorum, found, rules);
-      if (rules.onlyGrows) refuseUnlessGrown(quorum, found);
-      const joining = names.filter((name) => !stamped(found).has(name));
-      const leaving = [...stamped(found)].filter((name) => !names.includes(name));
-      const alone = rules.afterLoss === "let in by the others" ? emptied(quorum, found) : [];
+      refuseDataLoss(quorum, found, rules);
+      if (rules.onlyGrows) requireAppendOnlyMembers(quorum, found);
+      const joining = names.filter((name) => !recordedMembers(found).has(name));
+      const leaving = [...recordedMembers(found)].filter((name) => !names.includes(name));
+      const alone = rules.afterLoss === "let in by the others" ? membersWithDataLoss(quorum, found) : [];
       if (spec.scope === "creations")
         return {
-          stopped: await withLease(leaseOfUp(quorum), links, "pass on", () =>
-            stopBroken(quorum, joining, links),
+          stopped: await withLease(createUpLease(quorum), connections, "pass on", () =>
+            stopBroken(quorum, joining, connections),
           ),
         };
       // The gates that follow the members renew and release the lease.
-      const order = await withLease(leaseOfUp(quorum), links, "pass on", async () => {
-        const turns = await waitUntilReplaceable(quorum, reach, { alone, joining, leaving });
+      const order = await withLease(createUpLease(quorum), connections, "pass on", async () => {
+        const turns = await waitUntilReplaceable(quorum, runtime, { alone, joining, leaving });
         // A pod that was starting has inspected its volumes by now.
-        if (clusterOf(quorum.members)) refuseEmptied(quorum, await readKept(quorum, links), rules);
+        if (clusterOf(quorum.members))
+          refuseDataLoss(quorum, await readStoredState(quorum, connections), rules);
         return turns;
       });
       return { quorum: quorum.name, state: "formed", ...(order ? { order } : {}) };
@@ -64,9 +71,9 @@ export const ready: Step<ReadySpec, GateSecrets> = {
 async function stopBroken(
   quorum: GateQuorum<SpecifiedMember>,
   joining: readonly string[],
-  links: Links,
+  connections: ConnectionPool,
 ): Promise<string[]> {
-  const health = await observe(quorum, reachOver(links));
+  const health = await observe(quorum, createRuntime(connections));
   const statusOf = (name: string) => health.members[name]?.container.status ?? "unknown";
   const changing = changingMembers(quorum, health);
   const stopped = changing.filter((name) => ["absent", "exited", "created"].includes(statusOf(name)));
@@ -77,7 +84,8 @@ async function stopBroken(
   const running = quorum.members.filter(
     ({ name }) => changing.includes(name) && (statusOf(name) === "restarting" || idle?.has(name)),
   );
-  for (const member of running) await actOn("stop", { ...member, stopSeconds: 60 }, member.server, links);
+  for (const member of running)
+    await runContainerAction("stop", { ...member, stopSeconds: 60 }, member.server, connections);
   return [...stopped, ...running.map(({ name }) => name)];
 }
 
@@ -91,7 +99,7 @@ async function stopBroken(
  */
 async function waitUntilReplaceable(
   quorum: GateQuorum<SpecifiedMember>,
-  reach: Reach,
+  runtime: Runtime,
   { alone, joining, leaving }: Readonly<Record<"alone" | "joining" | "leaving", readonly string[]>>,
 ): Promise<readonly string[] | undefined> {
   let order: readonly string[] | undefined;
@@ -99,18 +107,18 @@ async function waitUntilReplaceable(
   let warnings: readonly string[] = [];
   await waitUntil({
     deadlineSeconds: quorum.deadlineSeconds,
-    say: (line) => process.stderr.write(`waiting ${line}\n`),
-    look: async () => {
-      health = await observe(quorum, reach);
+    logProgress: (line) => process.stderr.write(`waiting ${line}\n`),
+    probe: async () => {
+      health = await observe(quorum, runtime);
       const changing = changingMembers(quorum, health).filter((name) => !heldMembers().includes(name));
       const observed = health;
-      refuseBeside(
+      refuseConcurrentChanges(
         alone,
         changing.filter((name) => !isBroken(quorum, name, observed)),
       );
       order = rolloutOrder(quorum, health);
       const permission = mayRollOut(quorum, health, { changing, joining });
-      const starting = unsettled(quorum, health);
+      const starting = startingMembers(quorum, health);
       warnings = permission.ok ? permission.warnings : [];
       // The services of a removed member, such as chaincodes, are deleted before its own quorum check.
       const removal = leaving
@@ -126,7 +134,7 @@ async function waitUntilReplaceable(
       };
     },
   }).catch(async (error: unknown) => {
-    if (!(error instanceof Waited)) throw error;
+    if (!(error instanceof WaitError)) throw error;
     // A member that never responds is down, and a member that is down may be replaced.
     const refused = error.unmet.filter(({ member }) => member === quorum.name);
     if (refused.length === 0) return;
@@ -137,7 +145,7 @@ async function waitUntilReplaceable(
         unmet: health === undefined ? refused : [...refused, ...downMembers(quorum, health)],
         watched: quorum.members,
       },
-      reach,
+      runtime,
     );
     throw new Error(text);
   });
@@ -150,7 +158,7 @@ function allUp(quorum: GateQuorum, health: Health): boolean {
 }
 
 /** Returns the members that may be starting: their container is running or their pod pending, but they do not serve. */
-function unsettled(quorum: GateQuorum, health: Health) {
+function startingMembers(quorum: GateQuorum, health: Health) {
   const begins = (name: string) => {
     if (health.members[name]?.expired) return false;
     const { status, obstacle } = health.members[name]?.container ?? {};
@@ -165,7 +173,7 @@ function unsettled(quorum: GateQuorum, health: Health) {
  * Refuses to change a network during a migration, including between two runs of the migration command.
  * @throws Error with the remedy.
  */
-export function refuseMigrating(quorum: GateQuorum, { kept }: KeptByServer): void {
+export function refuseMigrating(quorum: GateQuorum, { kept }: StoredStateByServer): void {
   const servers = [...kept].filter(([, { migrating }]) => migrating).map(([server]) => server);
   if (servers.length === 0) return;
   throw new Error(
@@ -178,7 +186,7 @@ export function refuseMigrating(quorum: GateQuorum, { kept }: KeptByServer): voi
  * Refuses to change other members in a run that starts a member empty: that member cannot vote until the run ends.
  * @throws Error with the remedy.
  */
-export function refuseBeside(empty: readonly string[], changing: readonly string[]): void {
+export function refuseConcurrentChanges(empty: readonly string[], changing: readonly string[]): void {
   const others = changing.filter((name) => !empty.includes(name));
   if (empty.length === 0 || others.length === 0) return;
   throw new Error(
@@ -191,8 +199,8 @@ export function refuseBeside(empty: readonly string[], changing: readonly string
  * Requires that members are only appended. The genesis settings cannot enforce this: they list only the first members.
  * @throws Error with the remedy.
  */
-export function refuseUnlessGrown(quorum: GateQuorum, found: KeptByServer): void {
-  const had = [...stamped(found)];
+export function requireAppendOnlyMembers(quorum: GateQuorum, found: StoredStateByServer): void {
+  const had = [...recordedMembers(found)];
   const first = quorum.members.slice(0, had.length).map(({ name }) => name);
   if (had.every((name) => first.includes(name))) return;
   throw new Error(
@@ -202,23 +210,25 @@ export function refuseUnlessGrown(quorum: GateQuorum, found: KeptByServer): void
 }
 
 /** Returns the names of the members that the quorum had when it was last healthy. */
-function stamped(found: KeptByServer): ReadonlySet<string> {
-  return new Set(stampsIn(found).flatMap(({ members }) => Object.keys(members)));
+function recordedMembers(found: StoredStateByServer): ReadonlySet<string> {
+  return new Set(bootstrapMarkersIn(found).flatMap(({ members }) => Object.keys(members)));
 }
 
 /** Returns the members of a bootstrapped quorum that have lost their data, with the affected volumes. */
-function losses(quorum: GateQuorum, found: KeptByServer) {
-  const known = stamped(found);
+function losses(quorum: GateQuorum, found: StoredStateByServer) {
+  const known = recordedMembers(found);
   return quorum.members.flatMap((member) => {
     const kept = found.kept.get(member.server.name);
     if (!kept || !known.has(member.name)) return [];
-    const gone = member.volumes.filter((volume) => kept.volumes[volume] !== "data");
-    return gone.length === 0 ? [] : [{ member, gone, accepted: kept.accepted.includes(member.name) }];
+    const removed = member.volumes.filter((volume) => kept.volumes[volume] !== "data");
+    return removed.length === 0
+      ? []
+      : [{ member, gone: removed, accepted: kept.accepted.includes(member.name) }];
   });
 }
 
 /** Returns the names of the members that have lost their data. */
-export function emptied(quorum: GateQuorum, found: KeptByServer): string[] {
+export function membersWithDataLoss(quorum: GateQuorum, found: StoredStateByServer): string[] {
   return losses(quorum, found).map(({ member }) => member.name);
 }
 
@@ -228,9 +238,9 @@ export function emptied(quorum: GateQuorum, found: KeptByServer): string[] {
  * @param rules the source from which such a member recovers its data, and whether it may start empty at all
  * @throws Error with the procedure.
  */
-export function refuseEmptied(
+export function refuseDataLoss(
   quorum: GateQuorum,
-  found: KeptByServer,
+  found: StoredStateByServer,
   {
     refill,
     afterLoss,

@@ -1,15 +1,15 @@
 import { createServer, type Server } from "node:http";
 import { type AddressInfo, connect } from "node:net";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { dockerReach } from "../../hosts/docker/reach.js";
-import type { Link } from "../../hosts/ssh/index.js";
+import { dockerRuntime } from "../../hosts/docker/runtime.js";
+import type { Connection } from "../../hosts/ssh/index.js";
 import type { ReadyCheck } from "../../topology/model/service.js";
-import { lookAtService } from "./look-at-service.js";
+import { probeService } from "./probe-service.js";
 
 let alive: Server;
 let docker: Server;
 /** The requests that Docker received, and the exit status of the container's health check. */
-let asked: string[] = [];
+let requested: string[] = [];
 let checkStatus = 1;
 let state: {
   Status: string;
@@ -24,13 +24,13 @@ beforeAll(async () => {
     response.end('{"code":0}');
   });
   docker = createServer(({ url = "", method }, response) => {
-    asked.push(`${method} ${url}`);
+    requested.push(`${method} ${url}`);
     if (url.endsWith("/exec")) response.statusCode = 201;
     const Config = { Labels: null, Healthcheck: { Test: ["CMD", "check"] } };
-    const answer = url.startsWith("/exec/")
+    const reply = url.startsWith("/exec/")
       ? { Running: false, ExitCode: checkStatus }
       : { Id: "e1", State: state, RestartCount: 2, Config };
-    response.end(JSON.stringify(answer));
+    response.end(JSON.stringify(reply));
   });
   await Promise.all(
     [alive, docker].map((server) => new Promise<void>((done) => server.listen(0, "127.0.0.1", done))),
@@ -44,13 +44,13 @@ afterAll(() => {
 const portOf = (server: Server) => (server.address() as AddressInfo).port;
 
 /** A connection to this machine, with a stubbed Docker socket and commands. */
-const link: Pick<Link, "connectTcp" | "connectUnix" | "exec"> = {
+const connection: Pick<Connection, "connectTcp" | "connectUnix" | "exec"> = {
   connectTcp: (host, port) =>
     new Promise((resolve, reject) => {
       const socket = connect(port, host, () => resolve(socket));
       socket.once("error", reject);
     }),
-  connectUnix: () => link.connectTcp("127.0.0.1", portOf(docker)),
+  connectUnix: () => connection.connectTcp("127.0.0.1", portOf(docker)),
   exec: async (command, { stdin } = {}) => ({
     code: String(stdin).includes("dial 10.0.0.9 ") ? 1 : 0,
     stdout:
@@ -61,18 +61,18 @@ const link: Pick<Link, "connectTcp" | "connectUnix" | "exec"> = {
 
 const running = { Status: "running", Running: true, ExitCode: 0 };
 
-async function missing(seen: typeof state, ...checks: ReadyCheck[]): Promise<string[]> {
-  state = seen;
+async function missing(observed: typeof state, ...checks: ReadyCheck[]): Promise<string[]> {
+  state = observed;
   const server = {
     name: "u1",
     address: "10.0.0.1",
     ssh: { host: "10.0.0.1", port: 22, user: "root", hostKey: "" },
   };
-  const look = await lookAtService(
+  const probe = await probeService(
     { name: "console", container: "stack-console", server, checks },
-    dockerReach({ to: async () => link as Link }),
+    dockerRuntime({ to: async () => connection as Connection }),
   );
-  return look.unmet.map(({ condition }) => condition);
+  return probe.unmet.map(({ condition }) => condition);
 }
 
 const http = (path: string, matches?: string): ReadyCheck => ({
@@ -103,10 +103,10 @@ test.each([
 test("the gate runs a health check that Docker has not run yet, and uses its result", async () => {
   const starting = { ...running, Health: { Status: "starting" } };
   checkStatus = 0;
-  asked = [];
+  requested = [];
   expect(await missing(starting, http("/service/alive"))).toEqual([]);
-  expect(asked).toContain("POST /containers/stack-console/exec");
-  expect(asked).toContain("POST /exec/e1/start");
+  expect(requested).toContain("POST /containers/stack-console/exec");
+  expect(requested).toContain("POST /exec/e1/start");
   checkStatus = 1;
   expect(await missing(starting)).toEqual(["its health status is starting"]);
 });

@@ -1,6 +1,6 @@
 import { Duplex } from "node:stream";
 import { expect, test } from "vitest";
-import type { Link } from "../../hosts/ssh/index.js";
+import type { Connection } from "../../hosts/ssh/index.js";
 import { stopIfPresent } from "./stop-member.js";
 import { quorum } from "./testing.js";
 
@@ -16,7 +16,7 @@ test.each([
 ])("a member is stopped only if its container exists: $state", async ({ answer, state, told }) => {
   const [member] = quorum.members;
   if (!member) throw new Error("no member");
-  const asked: string[] = [];
+  const requested: string[] = [];
   const connectUnix = async () => {
     const socket: Duplex = new Duplex({
       read() {},
@@ -28,13 +28,13 @@ test.each([
     });
     return socket;
   };
-  const exec: Link["exec"] = async (command) => {
-    asked.push(command);
+  const exec: Connection["exec"] = async (command) => {
+    requested.push(command);
     return { code: 0, stdout: "", stderr: "" };
   };
   const { name, container, server } = member;
   const spec = { step: "stop-member", name, container, server, stopSeconds: 30 } as const;
-  const link = { connectUnix, exec } as unknown as Link;
-  expect(await stopIfPresent(spec, { to: async () => link })).toEqual({ member: name, state });
-  expect(asked).toEqual(told);
+  const connection = { connectUnix, exec } as unknown as Connection;
+  expect(await stopIfPresent(spec, { to: async () => connection })).toEqual({ member: name, state });
+  expect(requested).toEqual(told);
 });

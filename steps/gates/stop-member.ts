@@ -1,22 +1,22 @@
-import { dockerReach } from "../../hosts/docker/reach.js";
-import { Links } from "../../hosts/links.js";
+import { ConnectionPool } from "../../hosts/connection-pool.js";
+import { dockerRuntime } from "../../hosts/docker/runtime.js";
 import type { StopMemberSpec } from "../specs.js";
 import type { Step } from "../step.js";
-import { actOn } from "./container-action.js";
+import { runContainerAction } from "./container-action.js";
 
 /** Stops a member whose sidecar is about to be created. See {@link StopMemberSpec}. */
 export const stopMember: Step<StopMemberSpec> = {
-  run: (spec) => Links.during((links) => stopIfPresent(spec, links)),
+  run: (spec) => ConnectionPool.during((connections) => stopIfPresent(spec, connections)),
 };
 
 /** Stops a member's container, if there is one. */
 export async function stopIfPresent(
   { server, ...member }: StopMemberSpec,
-  links: Pick<Links, "to">,
+  connections: Pick<ConnectionPool, "to">,
 ): Promise<{ readonly member: string; readonly state: "absent" | "stopped" }> {
-  const service = await dockerReach(links).to({ container: member.container, server });
+  const service = await dockerRuntime(connections).to({ container: member.container, server });
   const { status } = await service.state();
   if (status === "absent") return { member: member.name, state: "absent" };
-  await actOn("stop", member, server, links);
+  await runContainerAction("stop", member, server, connections);
   return { member: member.name, state: "stopped" };
 }

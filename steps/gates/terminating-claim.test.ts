@@ -1,8 +1,8 @@
 import { afterEach, expect, test, vi } from "vitest";
+import { ConnectionPool } from "../../hosts/connection-pool.js";
 import * as client from "../../hosts/kubernetes/api.js";
-import { Links } from "../../hosts/links.js";
 import type { Pod } from "../../hosts/pod.js";
-import { actOn } from "./container-action.js";
+import { runContainerAction } from "./container-action.js";
 
 const api = {
   send: vi.fn(async () => ({})),
@@ -34,12 +34,12 @@ test.each(["stop", "restart"] as const)(
   "%s is refused only for the pod whose claim is being deleted",
   async (action) => {
     api.send.mockClear();
-    vi.spyOn(client, "apiOf").mockResolvedValue(api as unknown as client.Api);
-    await expect(actOn(action, service, pod("peer0"), new Links())).rejects.toThrow(
+    vi.spyOn(client, "connectApi").mockResolvedValue(api as unknown as client.Api);
+    await expect(runContainerAction(action, service, pod("peer0"), new ConnectionPool())).rejects.toThrow(
       /patch pv pv1 .*Retain.* delete pod\/peer0-0/,
     );
     expect(api.send).not.toHaveBeenCalled();
-    await actOn(action, service, pod("peer1"), new Links());
+    await runContainerAction(action, service, pod("peer1"), new ConnectionPool());
     expect(api.send).toHaveBeenCalled();
   },
 );

@@ -1,7 +1,7 @@
-import type { Reach } from "../../hosts/reach.js";
-import type { Health, Unmet } from "../../topology/quorum/rules.js";
+import type { Runtime } from "../../hosts/runtime.js";
+import type { Health, UnmetCondition } from "../../topology/quorum/rules.js";
 import type { WatchedQuorum } from "../specs.js";
-import { patienceWith } from "./wait.js";
+import { timeoutForObstacles } from "./wait.js";
 import { waitOrExplain } from "./wait-or-explain.js";
 
 /** Deadline while a member is stopped: no restart policy starts it again. */
@@ -20,7 +20,7 @@ export interface QuorumWait {
   /** Members that stop when the wait is over. Default: none. */
   readonly stopping?: readonly string[];
   /** Returns the conditions that do not hold yet. */
-  readonly judge: (health: Health) => readonly Unmet[];
+  readonly evaluate: (health: Health) => readonly UnmetCondition[];
   /** The action to take after the cause of a failure is fixed. Default: run pulumi up again. */
   readonly again?: string;
 }
@@ -31,31 +31,31 @@ export interface QuorumWait {
  * @throws Error with the last observation, the last log lines and the next command.
  */
 export async function waitForHealth(
-  { title, goal, quorum, judge, again, stopping }: QuorumWait,
-  look: () => Promise<Health>,
-  reach: Reach,
+  { title, goal, quorum, evaluate, again, stopping }: QuorumWait,
+  probe: () => Promise<Health>,
+  runtime: Runtime,
 ): Promise<void> {
   await waitOrExplain(
     {
       title,
       goal,
       deadlineSeconds: quorum.deadlineSeconds,
-      look: async () => {
-        const health = await look();
-        const unmet = judge(health);
+      probe: async () => {
+        const health = await probe();
+        const unmet = evaluate(health);
         const obstacles = unmet.map(({ member }) => health.members[member]?.container.obstacle);
         const any = (status: string) =>
           unmet.some(({ member }) => health.members[member]?.container.status === status);
         const seconds = any("exited") ? stoppedSeconds : stopping && any("absent") && absentSeconds;
         const deadline = seconds
           ? { deadlineSeconds: Math.min(seconds, quorum.deadlineSeconds) }
-          : patienceWith(obstacles);
+          : timeoutForObstacles(obstacles);
         return { unmet, restarts: restartsIn(health), ...deadline };
       },
       watched: quorum.members,
       ...(again === undefined ? {} : { again }),
     },
-    reach,
+    runtime,
   );
 }
 

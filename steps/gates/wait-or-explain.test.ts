@@ -1,29 +1,29 @@
 import { afterEach, expect, test, vi } from "vitest";
-import type { Reach } from "../../hosts/reach.js";
+import type { Runtime } from "../../hosts/runtime.js";
 import { waitOrExplain } from "./wait-or-explain.js";
 
-const reach: Reach = { to: () => Promise.reject(new Error("does not respond")) };
+const runtime: Runtime = { to: () => Promise.reject(new Error("does not respond")) };
 
 afterEach(() => vi.restoreAllMocks());
 
 /** Waits for a broker that is ready at probe number `looks`. Returns the standard error output. */
-async function written(looks: number): Promise<string> {
-  let seen = 0;
-  const said = vi.spyOn(process.stderr, "write").mockReturnValue(true);
+async function written(probes: number): Promise<string> {
+  let observed = 0;
+  const output = vi.spyOn(process.stderr, "write").mockReturnValue(true);
   await waitOrExplain(
     {
       title: "kafka is not healthy",
       goal: "kafka is healthy",
       deadlineSeconds: 60,
       watched: [],
-      look: async () => {
-        seen += 1;
-        return { unmet: seen < looks ? [{ member: "kafka1", condition: "starts" }] : [], restarts: {} };
+      probe: async () => {
+        observed += 1;
+        return { unmet: observed < probes ? [{ member: "kafka1", condition: "starts" }] : [], restarts: {} };
       },
     },
-    reach,
+    runtime,
   );
-  return said.mock.calls.map(([text]) => String(text)).join("");
+  return output.mock.calls.map(([text]) => String(text)).join("");
 }
 
 test("a wait prints its progress and ends with its goal, because Pulumi shows the last line", async () => {

@@ -1,9 +1,9 @@
-import type { Reach } from "../../hosts/reach.js";
+import type { Runtime } from "../../hosts/runtime.js";
 import { type Failure, failureText } from "./failure.js";
-import { type Wait, Waited, waitUntil } from "./wait.js";
+import { type Wait, WaitError, waitUntil } from "./wait.js";
 
 /** A wait, with the context for its messages. */
-export type ExplainedWait = Omit<Wait, "say"> &
+export type ExplainedWait = Omit<Wait, "logProgress"> &
   Pick<Failure, "title" | "watched" | "again"> & {
     /** The awaited condition, e.g. `kafka is healthy`. */
     readonly goal: string;
@@ -15,23 +15,23 @@ export type ExplainedWait = Omit<Wait, "say"> &
  */
 export async function waitOrExplain(
   { title, goal, watched, again, ...wait }: ExplainedWait,
-  reach: Reach,
+  runtime: Runtime,
 ): Promise<void> {
   const begun = Date.now();
   let waited = false;
   try {
     await waitUntil({
       ...wait,
-      say: (line) => {
+      logProgress: (line) => {
         waited = true;
         process.stderr.write(`waiting until ${goal}, ${line}\n`);
       },
     });
     if (waited) process.stderr.write(`${goal}, after ${Math.round((Date.now() - begun) / 1000)} s\n`);
   } catch (error) {
-    if (!(error instanceof Waited)) throw error;
+    if (!(error instanceof WaitError)) throw error;
     const { message: reason, unmet } = error;
     const failure = { title, reason, unmet, watched, ...(again === undefined ? {} : { again }) };
-    throw new Error(await failureText(failure, reach), { cause: error });
+    throw new Error(await failureText(failure, runtime), { cause: error });
   }
 }

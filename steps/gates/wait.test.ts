@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
-import { type Look, Waited, waitUntil } from "./wait.js";
+import { type ProbeResult, WaitError, waitUntil } from "./wait.js";
 
 beforeEach(() => {
   vi.useFakeTimers();
@@ -9,46 +9,46 @@ afterEach(() => {
 });
 
 const unmet = (condition: string) => [{ member: "k1", condition }];
-const good: Look = { unmet: [], restarts: { k1: 0 } };
+const healthyResult: ProbeResult = { unmet: [], restarts: { k1: 0 } };
 
 /** Runs a wait whose probe depends on the elapsed seconds. Returns its outcome, duration and probe count. */
-async function wait(look: (seconds: number) => Look, deadlineSeconds = 10) {
+async function wait(probe: (seconds: number) => ProbeResult, deadlineSeconds = 10) {
   const start = Date.now();
-  let looks = 0;
-  const said: string[] = [];
+  let probes = 0;
+  const output: string[] = [];
   const ended = waitUntil({
     deadlineSeconds,
-    look: async () => {
-      looks += 1;
-      return look((Date.now() - start) / 1000);
+    probe: async () => {
+      probes += 1;
+      return probe((Date.now() - start) / 1000);
     },
-    say: (line) => said.push(line),
+    logProgress: (line) => output.push(line),
   }).then(
     () => "passed",
-    (error: unknown) => (error instanceof Waited ? error.message : `threw ${error}`),
+    (error: unknown) => (error instanceof WaitError ? error.message : `threw ${error}`),
   );
   let end: string | undefined;
   void ended.then((text) => {
     end = text;
   });
   while (end === undefined) await vi.advanceTimersByTimeAsync(100);
-  return { end, seconds: Math.round((Date.now() - start) / 1000), looks, said };
+  return { end, seconds: Math.round((Date.now() - start) / 1000), looks: probes, said: output };
 }
 
 describe("waiting", () => {
   test("a wait whose first probe succeeds passes without a pause", async () => {
-    expect(await wait(() => good)).toEqual({ end: "passed", seconds: 0, looks: 1, said: [] });
+    expect(await wait(() => healthyResult)).toEqual({ end: "passed", seconds: 0, looks: 1, said: [] });
   });
 
   test("a wait reports unmet conditions and passes soon after they hold", async () => {
-    const waited = await wait((s) => (s < 3 ? { ...good, unmet: unmet("starts") } : good));
+    const waited = await wait((s) => (s < 3 ? { ...healthyResult, unmet: unmet("starts") } : healthyResult));
     expect(waited.end).toBe("passed");
     expect(waited.seconds).toBeLessThanOrEqual(4);
     expect(waited.said).toEqual(["after 0 s: k1: starts"]);
   });
 
   test("a wait without progress fails at the deadline", async () => {
-    const waited = await wait(() => ({ ...good, unmet: unmet("silent") }));
+    const waited = await wait(() => ({ ...healthyResult, unmet: unmet("silent") }));
     expect(waited.end).toBe("timed out: no progress for 10 s");
     expect(waited.seconds).toBeGreaterThanOrEqual(10);
     expect(waited.seconds).toBeLessThanOrEqual(12);
@@ -56,13 +56,16 @@ describe("waiting", () => {
 
   test("progress extends the deadline", async () => {
     const waited = await wait((s) =>
-      s < 60 ? { ...good, unmet: unmet(`height ${Math.floor(s / 5)}`) } : good,
+      s < 60 ? { ...healthyResult, unmet: unmet(`height ${Math.floor(s / 5)}`) } : healthyResult,
     );
     expect(waited.end).toBe("passed");
   });
 
   test("flapping between two states does not count as progress", async () => {
-    const waited = await wait((s) => ({ ...good, unmet: unmet(Math.floor(s) % 2 ? "running" : "exited") }));
+    const waited = await wait((s) => ({
+      ...healthyResult,
+      unmet: unmet(Math.floor(s) % 2 ? "running" : "exited"),
+    }));
     expect(waited.end).toBe("timed out: no progress for 10 s");
     expect(waited.seconds).toBeLessThanOrEqual(14);
   });
@@ -82,7 +85,7 @@ describe("waiting", () => {
 
   test("a probe result may shorten the deadline while it applies", async () => {
     const waited = await wait((s) => ({
-      ...good,
+      ...healthyResult,
       unmet: unmet("down"),
       ...(s < 3 ? {} : { deadlineSeconds: 4 }),
     }));

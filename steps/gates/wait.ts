@@ -1,11 +1,11 @@
-import type { Obstacle } from "../../hosts/docker/container-state.js";
-import type { Unmet } from "../../topology/quorum/rules.js";
+import type { WaitingReason } from "../../hosts/docker/container-state.js";
+import type { UnmetCondition } from "../../topology/quorum/rules.js";
 import { requireLease } from "./lease.js";
 
 /** The result of one probe of a service or a quorum. */
-export interface Look {
+export interface ProbeResult {
   /** Unmet conditions; empty when the wait is over. */
-  readonly unmet: readonly Unmet[];
+  readonly unmet: readonly UnmetCondition[];
   /** Restart count of each container by member. */
   readonly restarts: Readonly<Record<string, number>>;
   /** Overrides the wait's timeout while this result is current. */
@@ -13,7 +13,9 @@ export interface Look {
 }
 
 /** Returns a shorter timeout for errors that are rarely transient. In 45 s a kubelet makes three attempts. */
-export function patienceWith(obstacles: readonly (Obstacle | undefined)[]): Pick<Look, "deadlineSeconds"> {
+export function timeoutForObstacles(
+  obstacles: readonly (WaitingReason | undefined)[],
+): Pick<ProbeResult, "deadlineSeconds"> {
   const lasting = obstacles.some((one) => one && one.kind !== "scheduling" && one.kind !== "node-down");
   return lasting ? { deadlineSeconds: 45 } : {};
 }
@@ -21,17 +23,17 @@ export function patienceWith(obstacles: readonly (Obstacle | undefined)[]): Pick
 export interface Wait {
   /** The wait fails after this time without progress. */
   readonly deadlineSeconds: number;
-  look(): Promise<Look>;
+  probe(): Promise<ProbeResult>;
   /** Called with the unmet conditions at the start and then periodically. */
-  say(line: string): void;
+  logProgress(line: string): void;
 }
 
 /** A wait that failed, with its unmet conditions. */
-export class Waited extends Error {
-  readonly unmet: readonly Unmet[];
-  constructor(reason: string, unmet: readonly Unmet[]) {
+export class WaitError extends Error {
+  readonly unmet: readonly UnmetCondition[];
+  constructor(reason: string, unmet: readonly UnmetCondition[]) {
     super(reason);
-    this.name = "Waited";
+    this.name = "WaitError";
     this.unmet = unmet;
   }
 }
@@ -45,15 +47,15 @@ const steadyMs = 5000;
  * until its old session expires, after 18 s by default.
  */
 const crashLoop = { restarts: 5, seconds: 40 };
-const sayEveryMs = 15_000;
+const reportIntervalMs = 15_000;
 
 /**
  * Polls until all conditions hold. The deadline restarts on progress, which is a condition or value not observed
  * before. Restarts and switches between known states do not count as progress.
- * @throws Waited when the deadline has passed or a container is in a crash loop.
+ * @throws WaitError when the deadline has passed or a container is in a crash loop.
  */
-export async function waitUntil({ deadlineSeconds: usual, look, say }: Wait): Promise<void> {
-  const seen = new Set<string>();
+export async function waitUntil({ deadlineSeconds: usual, probe, logProgress }: Wait): Promise<void> {
+  const observed = new Set<string>();
   const first: Record<string, number> = {};
   let last: Readonly<Record<string, number>> = {};
   const startedAt = Date.now();
@@ -61,7 +63,7 @@ export async function waitUntil({ deadlineSeconds: usual, look, say }: Wait): Pr
   let restartedAt = Number.NEGATIVE_INFINITY;
   let saidAt = Number.NEGATIVE_INFINITY;
   for (let pause = firstPauseMs; ; pause = Math.min(pause * 1.3, longestPauseMs)) {
-    const { unmet, restarts, deadlineSeconds = usual } = await look();
+    const { unmet, restarts, deadlineSeconds = usual } = await probe();
     requireLease();
     const now = Date.now();
     for (const [member, count] of Object.entries(restarts)) {
@@ -82,20 +84,22 @@ export async function waitUntil({ deadlineSeconds: usual, look, say }: Wait): Pr
     if (open.length === 0) return;
 
     const key = JSON.stringify(unmet);
-    if (!seen.has(key)) {
-      seen.add(key);
+    if (!observed.has(key)) {
+      observed.add(key);
       progressAt = now;
       pause = firstPauseMs;
     }
     const looping = risen.find(({ times }) => times >= crashLoop.restarts);
     if (looping && now - progressAt >= crashLoop.seconds * 1000)
-      throw new Waited(`${looping.member} ${restarted(looping.times)}`, open);
+      throw new WaitError(`${looping.member} ${restarted(looping.times)}`, open);
     if (now - progressAt >= deadlineSeconds * 1000)
-      throw new Waited(`timed out: no progress for ${deadlineSeconds} s`, open);
-    if (now - saidAt >= sayEveryMs) {
+      throw new WaitError(`timed out: no progress for ${deadlineSeconds} s`, open);
+    if (now - saidAt >= reportIntervalMs) {
       saidAt = now;
       const seconds = Math.round((now - startedAt) / 1000);
-      say(`after ${seconds} s: ${open.map(({ member, condition }) => `${member}: ${condition}`).join("; ")}`);
+      logProgress(
+        `after ${seconds} s: ${open.map(({ member, condition }) => `${member}: ${condition}`).join("; ")}`,
+      );
     }
     await new Promise((resolve) => setTimeout(resolve, pause));
   }

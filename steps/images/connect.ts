@@ -1,7 +1,7 @@
-import { dial, type Link } from "../../hosts/ssh/index.js";
-import { LinkAgent } from "./link-agent.js";
+import { type Connection, dial } from "../../hosts/ssh/index.js";
 import { RegistryClient } from "./registry-client.js";
 import type { RegistryEndpoint, RegistrySecrets } from "./specs.js";
+import { TunnelAgent } from "./tunnel-agent.js";
 
 /** Number of concurrent blob uploads, so that one transfers while the registry commits another. */
 export const uploads = 3;
@@ -10,11 +10,11 @@ export const uploads = 3;
 export async function withRegistry<T>(
   { server, port, username }: RegistryEndpoint,
   { password, caCertificate }: RegistrySecrets,
-  use: (client: RegistryClient, link: Link) => Promise<T>,
+  use: (client: RegistryClient, connection: Connection) => Promise<T>,
 ): Promise<T> {
-  const link = await dial(server.ssh);
-  const agent = new LinkAgent({
-    open: () => link.connectTcp(server.address, port),
+  const connection = await dial(server.ssh);
+  const agent = new TunnelAgent({
+    open: () => connection.connectTcp(server.address, port),
     address: server.address,
     caCertificate,
     connections: uploads,
@@ -22,10 +22,10 @@ export async function withRegistry<T>(
   try {
     return await use(
       new RegistryClient({ host: `${server.address}:${port}`, username, password, agent }),
-      link,
+      connection,
     );
   } finally {
     agent.destroy();
-    await link.close();
+    await connection.close();
   }
 }

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
-import type { ExecOptions, ExecResult, Link } from "../../hosts/ssh/index.js";
+import type { Connection, ExecOptions, ExecResult } from "../../hosts/ssh/index.js";
 import { readArchive } from "../../packages/images/archive.js";
 import {
   sampleConfig,
@@ -37,7 +37,7 @@ afterAll(async () => {
 });
 
 /** A fake Docker Engine behind a connection. Tracks its images, the commands run and the data loaded. */
-class EngineDouble implements Link {
+class EngineDouble implements Connection {
   /** Image by reference or id. */
   readonly images = new Map<string, { id: string; layers: string[] }>();
   readonly commands: string[] = [];

@@ -4,9 +4,9 @@ import type { ArchiveImage, Range } from "../../topology/images/archive-image.js
 import { repository } from "../../topology/images/catalogue.js";
 import type { Step } from "../step.js";
 import { uploads, withRegistry } from "./connect.js";
-import { amount, progress } from "./progress.js";
+import { formatTransfer, progress } from "./progress.js";
 import { type RegistryClient, RegistryError } from "./registry-client.js";
-import { plannedImage, readPart } from "./source.js";
+import { readPart, readPlannedImage } from "./source.js";
 import type { DeliveryResult, PushImagesSpec, RegistrySecrets } from "./specs.js";
 
 /** Sends the stack's images to its registry. */
@@ -33,7 +33,7 @@ interface Blob extends Range {
 export async function push(
   client: RegistryClient,
   planned: PushImagesSpec["images"],
-  pausesMs: readonly number[] = retryPauses,
+  pausesMs: readonly number[] = retryDelaysMs,
 ): Promise<DeliveryResult> {
   const sources: Source[] = [];
   const skipped: Source[] = [];
@@ -42,7 +42,7 @@ export async function push(
       name: image.name,
       repository: repository(image.name),
       archive: image.archive,
-      image: await plannedImage(image),
+      image: await readPlannedImage(image),
     };
     const there = await client.hasManifest(source.repository, source.image.manifestDigest);
     (there ? skipped : sources).push(source);
@@ -77,7 +77,7 @@ export async function push(
     progress(`${name}: pushed`);
   }
   for (const { name } of skipped) progress(`${name}: already in the registry`);
-  progress(`sent ${amount(bytes, started)}`);
+  progress(`sent ${formatTransfer(bytes, started)}`);
   return {
     pushed: sources.map(({ name }) => name),
     skipped: skipped.map(({ name }) => name),
@@ -92,7 +92,7 @@ function blobsOf(image: ArchiveImage): Blob[] {
 }
 
 /** Retry delays for a blob upload, long enough for the registry to restart. */
-const retryPauses = [1000, 2000, 4000];
+const retryDelaysMs = [1000, 2000, 4000];
 
 async function sendBlob(
   client: RegistryClient,
@@ -105,7 +105,7 @@ async function sendBlob(
     const started = Date.now();
     try {
       await client.putBlob(source.repository, blob.digest, blob.size, () => readPart(source.archive, blob));
-      progress(`${what} sent, ${amount(blob.size, started)}`);
+      progress(`${what} sent, ${formatTransfer(blob.size, started)}`);
       return;
     } catch (error) {
       const message = error instanceof Error ? error.message : String(error);

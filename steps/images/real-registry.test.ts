@@ -6,7 +6,7 @@ import { stackSchema } from "../../config/schema.js";
 import { readArchive } from "../../packages/images/archive.js";
 import { sampleConfig, writeLegacyArchive } from "../../packages/images/testing/archives.js";
 import { planNetwork } from "../../topology/plan.js";
-import { manualStack } from "../../topology/testing/stack.js";
+import { referenceStack } from "../../topology/testing/stack.js";
 import { push } from "./push.js";
 import { awaitRegistry } from "./registry-ready.js";
 import { clientOf } from "./testing/client.js";
@@ -20,7 +20,7 @@ describe.skipIf(!hasRegistryBinary)("the CNCF registry with the planned configur
     vi.spyOn(process.stderr, "write").mockReturnValue(true);
     directory = await mkdtemp(join(tmpdir(), "push-real-"));
     const settings = stackSchema.parse({
-      ...manualStack(),
+      ...referenceStack(),
       images: { archives: "images", registry: { server: "k1" } },
     });
     const service = planNetwork(settings, { stack: "test" }).services.find(({ role }) => role === "registry");

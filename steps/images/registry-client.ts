@@ -29,7 +29,7 @@ export interface RegistryClientOptions {
   readonly agent: Agent;
 }
 
-interface Answer {
+interface RegistryResponse {
   readonly status: number;
   readonly headers: IncomingHttpHeaders;
   readonly body: string;
@@ -52,7 +52,7 @@ function send(content: Readable, outgoing: ClientRequest): void {
 }
 
 /** A request fails after this time without any byte sent or received. */
-const silenceMs = 60_000;
+const idleTimeoutMs = 60_000;
 
 /** A client for the subset of the Docker Registry HTTP API v2 (distribution spec) needed to push images. */
 export class RegistryClient {
@@ -68,10 +68,10 @@ export class RegistryClient {
   }
 
   async hasManifest(repository: string, digest: string): Promise<boolean> {
-    const answer = await this.#send("HEAD", `/v2/${repository}/manifests/${digest}`, [200, 404], {
+    const response = await this.#send("HEAD", `/v2/${repository}/manifests/${digest}`, [200, 404], {
       headers: { accept: mediaTypes.manifest },
     });
-    return answer.status === 200;
+    return response.status === 200;
   }
 
   async hasBlob(repository: string, digest: string): Promise<boolean> {
@@ -101,13 +101,14 @@ export class RegistryClient {
     });
     const source = content();
     source.once("error", (error) => hashing.destroy(error));
-    const answer = await this.#send("PUT", upload.pathname + upload.search, [201, 400], {
+    const response = await this.#send("PUT", upload.pathname + upload.search, [201, 400], {
       body: { size, type: "application/octet-stream", content: source.pipe(hashing) },
     });
-    if (answer.status === 201) return;
-    const seen = `sha256:${hash.digest("hex")}`;
-    if (seen !== digest) throw new RegistryError(`the content has digest ${seen} instead of ${digest}`, false);
-    throw this.#refused("PUT", upload.pathname, answer);
+    if (response.status === 201) return;
+    const observed = `sha256:${hash.digest("hex")}`;
+    if (observed !== digest)
+      throw new RegistryError(`the content has digest ${observed} instead of ${digest}`, false);
+    throw this.#refused("PUT", upload.pathname, response);
   }
 
   /** Stores a manifest under a tag. @throws RegistryError when the registry computes another digest. */
@@ -125,7 +126,7 @@ export class RegistryClient {
     path: string,
     allowed: readonly number[],
     { headers = {}, body }: { headers?: Record<string, string>; body?: Body } = {},
-  ): Promise<Answer> {
+  ): Promise<RegistryResponse> {
     const { host, username, password, agent } = this.#options;
     const outgoing = request({
       agent,
@@ -138,9 +139,9 @@ export class RegistryClient {
         "content-length": body?.size ?? 0,
         ...(body === undefined ? {} : { "content-type": body.type }),
       },
-      timeout: silenceMs,
+      timeout: idleTimeoutMs,
     });
-    outgoing.once("timeout", () => outgoing.destroy(new Error(`no traffic for ${silenceMs / 1000} s`)));
+    outgoing.once("timeout", () => outgoing.destroy(new Error(`no traffic for ${idleTimeoutMs / 1000} s`)));
     const incoming = new Promise<IncomingMessage>((resolve, reject) => {
       outgoing.once("response", resolve);
       outgoing.once("error", reject);
@@ -149,13 +150,13 @@ export class RegistryClient {
     else outgoing.end();
     try {
       const response = await incoming;
-      const answer = {
+      const reply = {
         status: response.statusCode ?? 0,
         headers: response.headers,
         body: await text(response),
       };
-      if (allowed.includes(answer.status)) return answer;
-      throw this.#refused(method, path, answer);
+      if (allowed.includes(reply.status)) return reply;
+      throw this.#refused(method, path, reply);
     } catch (error) {
       outgoing.destroy();
       if (error instanceof RegistryError) throw error;
@@ -163,17 +164,17 @@ export class RegistryClient {
     }
   }
 
-  #refused(method: string, path: string, { status, body }: Answer): RegistryError {
+  #refused(method: string, path: string, { status, body }: RegistryResponse): RegistryError {
     const { host, username } = this.#options;
     if (status === 401)
       return new RegistryError(
         `registry ${host}: rejects the login of ${username}. Its password file is from another run: pulumi up replaces it`,
         false,
       );
-    const said = body.trim().slice(0, 300);
+    const output = body.trim().slice(0, 300);
     const [bare] = path.split("?");
     return new RegistryError(
-      `registry ${host}: ${method} ${bare} returned status ${status} ${said}`.trim(),
+      `registry ${host}: ${method} ${bare} returned status ${status} ${output}`.trim(),
       status >= 500,
     );
   }

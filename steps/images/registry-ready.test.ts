@@ -6,24 +6,24 @@ const spec = {
   registry: { server: { name: "r1", address: "10.0.0.1", ssh }, port: 5000, username: "consortium" },
   container: "demo-registry",
 };
-const said = (stdout: string, stderr = "") => ({ code: 0, stdout, stderr });
+const output = (stdout: string, stderr = "") => ({ code: 0, stdout, stderr });
 
 test("a registry that responds after a while is ready", async () => {
-  let asked = 0;
+  let requested = 0;
   const check = async () => {
-    if (++asked < 3) throw new Error("connection refused");
+    if (++requested < 3) throw new Error("connection refused");
   };
   const exec = () => Promise.reject(new Error("no command is needed"));
   expect(await awaitRegistry({ check }, { exec }, { ...spec, deadlineSeconds: 10 })).toEqual({ ready: true });
-  expect(asked).toBe(3);
+  expect(requested).toBe(3);
 });
 
 test("an unresponsive registry fails with the last error and its last log lines", async () => {
   const check = () => Promise.reject(new Error("connection refused"));
   const exec = async (command: string) =>
     command.startsWith("docker logs")
-      ? said("", "first line\nopen tls.key: permission denied\n")
-      : said("exited, exit code 1\n");
+      ? output("", "first line\nopen tls.key: permission denied\n")
+      : output("exited, exit code 1\n");
   await expect(awaitRegistry({ check }, { exec }, { ...spec, deadlineSeconds: 0.5 })).rejects.toThrow(
     "server r1: the registry is not ready after 0.5 s. Last error: connection refused\n" +
       "Container demo-registry is exited, exit code 1. Its last log lines:\n  first line\n  open tls.key: permission denied",

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { limits } from "../../hosts/limits.js";
-import { commandLine, type Link } from "../../hosts/ssh/index.js";
+import { type Connection, commandLine } from "../../hosts/ssh/index.js";
 import type { Step } from "../step.js";
 import { withRegistry } from "./connect.js";
 import type { RegistryClient } from "./registry-client.js";
@@ -9,7 +9,7 @@ import type { RegistryReadySpec, RegistrySecrets } from "./specs.js";
 /** Waits until the registry responds over TLS with a certificate from the stack's CA, and accepts the login. */
 export const registryReady: Step<RegistryReadySpec, RegistrySecrets> = {
   run: (spec, secrets) =>
-    withRegistry(spec.registry, secrets, (client, link) => awaitRegistry(client, link, spec)),
+    withRegistry(spec.registry, secrets, (client, connection) => awaitRegistry(client, connection, spec)),
 };
 
 const pauseMs = 300;
@@ -17,7 +17,7 @@ const pauseMs = 300;
 /** @throws Error with the last failure and the container's last log lines. */
 export async function awaitRegistry(
   client: Pick<RegistryClient, "check">,
-  link: Pick<Link, "exec">,
+  connection: Pick<Connection, "exec">,
   { registry, container, deadlineSeconds }: Omit<RegistryReadySpec, "step">,
 ): Promise<{ ready: true }> {
   const deadline = Date.now() + deadlineSeconds * 1000;
@@ -26,19 +26,22 @@ export async function awaitRegistry(
       await client.check();
       return { ready: true };
     } catch (error) {
-      const seen = error instanceof Error ? error.message : String(error);
+      const observed = error instanceof Error ? error.message : String(error);
       if (Date.now() + pauseMs > deadline)
         throw new Error(
-          `server ${registry.server.name}: the registry is not ready after ${deadlineSeconds} s. Last error: ${seen}\n` +
-            (await lastWords(link, container)),
+          `server ${registry.server.name}: the registry is not ready after ${deadlineSeconds} s. Last error: ${observed}\n` +
+            (await describeContainerFailure(connection, container)),
         );
     }
     await sleep(pauseMs);
   }
 }
 
-async function lastWords(link: Pick<Link, "exec">, container: string): Promise<string> {
-  const state = await link.exec(
+async function describeContainerFailure(
+  connection: Pick<Connection, "exec">,
+  container: string,
+): Promise<string> {
+  const state = await connection.exec(
     commandLine([
       "docker",
       "inspect",
@@ -49,7 +52,7 @@ async function lastWords(link: Pick<Link, "exec">, container: string): Promise<s
     { timeoutSeconds: limits.logSeconds },
   );
   if (state.code !== 0) return `Container ${container}: ${state.stderr.trim()}`;
-  const logs = await link.exec(commandLine(["docker", "logs", "--tail", "8", container]), {
+  const logs = await connection.exec(commandLine(["docker", "logs", "--tail", "8", container]), {
     timeoutSeconds: limits.logSeconds,
   });
   const lines = (logs.stdout + logs.stderr).trim().split("\n").slice(-8).join("\n  ");

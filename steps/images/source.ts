@@ -8,7 +8,7 @@ import { blockBytes, fileHeader } from "../../topology/tar-header.js";
 const pieceBytes = 256 * 1024;
 
 /** Reads the archive again and checks that it still holds the planned image, alone or with others. */
-export async function plannedImage(image: {
+export async function readPlannedImage(image: {
   archive: string;
   name: string;
   id: string;

@@ -1,5 +1,5 @@
 import type { Records } from "../../hosts/kubernetes/records.js";
-import { fieldsIn, type Holder, holderIn, type Taken } from "../gates/lease-scripts.js";
+import { type AcquireResult, type Holder, parseHolder, parseJsonFields } from "../gates/lease-scripts.js";
 
 interface Held {
   /** Expiry in ms since 1970, by the holder's clock. */
@@ -8,22 +8,22 @@ interface Held {
 }
 
 /** Number of events retained: about 150 KB of a ConfigMap's 1 MiB limit. */
-const mostEvents = 1000;
+const maxEvents = 1000;
 
 const keyOf = (quorum: string) => `lease.${quorum}`;
 
 /** Parses a quorum's lease. A corrupt record counts as no lease. */
 function leaseIn(records: Records, quorum: string): Held | undefined {
-  const { until, holder } = fieldsIn(records[keyOf(quorum)] ?? "");
-  return typeof until === "number" ? { until, holder: holderIn(JSON.stringify(holder)) } : undefined;
+  const { until, holder } = parseJsonFields(records[keyOf(quorum)] ?? "");
+  return typeof until === "number" ? { until, holder: parseHolder(JSON.stringify(holder)) } : undefined;
 }
 
 /** Acquires or renews the lease of all these quorums, or of none. @returns the outcome and the records to set */
-export function taking(
+export function planAcquire(
   records: Records,
   quorums: readonly string[],
   { holder, seconds, now }: { readonly holder: Holder; readonly seconds: number; readonly now: number },
-): { readonly taken: Taken; readonly set: Records } {
+): { readonly taken: AcquireResult; readonly set: Records } {
   const heldIn = (quorum: string) => leaseIn(records, quorum);
   const fresh = quorums.filter((quorum) => heldIn(quorum)?.holder.id !== holder.id);
   const others = fresh.flatMap((quorum) => heldIn(quorum) ?? []);
@@ -52,13 +52,13 @@ export function taking(
     taken: { left: others.map((one) => one.holder) },
     set: {
       ...Object.fromEntries(quorums.map((quorum) => [keyOf(quorum), lease])),
-      ...(fresh.length > 0 ? { events: events.slice(-mostEvents).join("\n") } : {}),
+      ...(fresh.length > 0 ? { events: events.slice(-maxEvents).join("\n") } : {}),
     },
   };
 }
 
 /** Returns the records to set when a holder releases its leases. Other operators' leases are unchanged. */
-export function givingBack(records: Records, quorums: readonly string[], { id }: Holder): Records {
+export function planRelease(records: Records, quorums: readonly string[], { id }: Holder): Records {
   const own = quorums.filter((quorum) => leaseIn(records, quorum)?.holder.id === id).map(keyOf);
   return Object.fromEntries(own.map((key) => [key, undefined]));
 }

@@ -1,9 +1,9 @@
 import type { KubernetesObject } from "@kubernetes/client-node";
-import { apiOf } from "../../hosts/kubernetes/api.js";
+import { connectApi } from "../../hosts/kubernetes/api.js";
 import { ignoring } from "../../hosts/kubernetes/errors.js";
 import { label, recordsName } from "../../hosts/kubernetes/names.js";
 import { namespacePath, type ObjectKind, pathOf } from "../../hosts/kubernetes/paths.js";
-import { removeWholly } from "../../hosts/kubernetes/pods.js";
+import { deleteAndWait } from "../../hosts/kubernetes/pods.js";
 import { readRecords } from "../../hosts/kubernetes/records.js";
 import type { ClusterTarget } from "../../hosts/pod.js";
 import type { Step } from "../step.js";
@@ -26,7 +26,7 @@ export const claimNamespace: Step<NamespaceSpec> = {
       metadata: { name: recordsName, labels: { [label.network]: network } },
       data: { stack, network },
     };
-    await (await apiOf(cluster))
+    await (await connectApi(cluster))
       .send("POST", pathOf(cluster.namespace, "ConfigMap"), records)
       .catch(ignoring(409));
     if ((await readRecords(cluster))?.network !== network)
@@ -37,7 +37,7 @@ export const claimNamespace: Step<NamespaceSpec> = {
 };
 
 /** Managed object kinds, in deletion order. All but the last two remain only after a killed run. */
-const ours: readonly ObjectKind[] = [
+const managedKinds: readonly ObjectKind[] = [
   "Deployment",
   "StatefulSet",
   "TLSRoute",
@@ -53,15 +53,15 @@ const ours: readonly ObjectKind[] = [
 export const leaveNamespace: Step<NamespaceSpec> = {
   async run({ cluster, network, data, createNamespace }) {
     if (data === "keep") return;
-    const api = await apiOf(cluster);
-    for (const kind of ours) {
+    const api = await connectApi(cluster);
+    for (const kind of managedKinds) {
       const listed = api.list<KubernetesObject>(pathOf(cluster.namespace, kind), {
         [label.network]: network,
       });
       // Only a stack with routes needs permissions for them.
       const found = (await (kind === "TLSRoute" ? listed.catch(ignoring(403)) : listed)) ?? [];
       await Promise.all(
-        found.map(({ metadata }) => removeWholly(api, pathOf(cluster.namespace, kind, metadata?.name))),
+        found.map(({ metadata }) => deleteAndWait(api, pathOf(cluster.namespace, kind, metadata?.name))),
       );
     }
     const path = namespacePath(cluster.namespace);
@@ -69,6 +69,6 @@ export const leaveNamespace: Step<NamespaceSpec> = {
       createNamespace &&
       (await api.get<KubernetesObject>(path))?.metadata?.labels?.[label.network] === network
     )
-      await removeWholly(api, path);
+      await deleteAndWait(api, path);
   },
 };

@@ -1,13 +1,13 @@
+import { ConnectionPool } from "../../hosts/connection-pool.js";
+import { createRuntime } from "../../hosts/create-runtime.js";
 import { specAnnotation } from "../../hosts/kubernetes/names.js";
-import { endPod, findPod, scale } from "../../hosts/kubernetes/pods.js";
-import { Links } from "../../hosts/links.js";
+import { deletePodAndWait, findPod, scale } from "../../hosts/kubernetes/pods.js";
 import type { Pod } from "../../hosts/pod.js";
-import { reachOver } from "../../hosts/reach-over.js";
 import { type GateSecrets, withClient } from "../gates/client-port.js";
-import { provedBefore } from "../gates/in-sync.js";
-import { isBeingBorn, readKept, refuseHibernated } from "../gates/kept.js";
-import { leaseOfUp, withLease } from "../gates/lease.js";
+import { isAlreadyVerified } from "../gates/in-sync.js";
+import { createUpLease, withLease } from "../gates/lease.js";
 import { waitUntilStoppable } from "../gates/quorum-check.js";
+import { isBootstrapping, readStoredState, refuseHibernated } from "../gates/stored-state.js";
 import { waitUntil } from "../gates/wait.js";
 import type { GateQuorum } from "../specs.js";
 import type { Step } from "../step.js";
@@ -29,19 +29,19 @@ export interface ReplacePodSpec {
  */
 export const replacePod: Step<ReplacePodSpec, GateSecrets> = {
   run: ({ member, pod, spec, container, ...rest }, secrets) =>
-    Links.during(async (links) => {
-      if (provedBefore(container, process.env.PULUMI_COMMAND_STDOUT)) return { container };
+    ConnectionPool.during(async (connections) => {
+      if (isAlreadyVerified(container, process.env.PULUMI_COMMAND_STDOUT)) return { container };
       const quorum = withClient(rest.quorum, secrets);
-      const kept = await readKept(quorum, links);
+      const kept = await readStoredState(quorum, connections);
       refuseHibernated(quorum, kept);
-      await untilObserved(pod, quorum.deadlineSeconds);
+      await waitUntilObserved(pod, quorum.deadlineSeconds);
       const { workload, pod: old } = await findPod(pod);
       if (old && old.metadata?.annotations?.[specAnnotation] !== spec) {
-        if (isBeingBorn(kept)) await endPod(pod, old);
+        if (isBootstrapping(kept)) await deletePodAndWait(pod, old);
         else
-          await withLease(leaseOfUp(quorum), links, "pass on", async () => {
-            await waitUntilStoppable(quorum, member, reachOver(links));
-            await endPod(pod, old);
+          await withLease(createUpLease(quorum), connections, "pass on", async () => {
+            await waitUntilStoppable(quorum, member, createRuntime(connections));
+            await deletePodAndWait(pod, old);
           });
       }
       if (workload?.spec?.replicas === 0) await scale(pod, 1);
@@ -50,16 +50,16 @@ export const replacePod: Step<ReplacePodSpec, GateSecrets> = {
 };
 
 /** Waits until the controller has observed the change. Before that, it would recreate the old pod. */
-function untilObserved(pod: Pod, deadlineSeconds: number): Promise<void> {
+function waitUntilObserved(pod: Pod, deadlineSeconds: number): Promise<void> {
   return waitUntil({
     deadlineSeconds,
-    say: (line) => process.stderr.write(`waiting ${line}\n`),
-    async look() {
+    logProgress: (line) => process.stderr.write(`waiting ${line}\n`),
+    async probe() {
       const { workload, pod: old } = await findPod(pod);
       if (!workload) throw new Error(`StatefulSet ${pod.name} is missing. Run pulumi up --refresh`);
-      const seen = !old || workload.status?.observedGeneration === workload.metadata?.generation;
+      const observed = !old || workload.status?.observedGeneration === workload.metadata?.generation;
       return {
-        unmet: seen
+        unmet: observed
           ? []
           : [{ member: pod.name, condition: "the StatefulSet controller has not observed the change" }],
         restarts: {},

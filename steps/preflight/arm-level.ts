@@ -1,4 +1,4 @@
-import type { ArmLevel } from "../../config/processor.js";
+import type { ArmLevel } from "../../config/cpu-type.js";
 
 /**
  * Extensions that came with ARMv8.2-A, by their names in `/proc/cpuinfo` (Linux,
@@ -6,10 +6,10 @@ import type { ArmLevel } from "../../config/processor.js";
  * docker-entrypoint.sh; SERVER-71772). Only `dcpop` (FEAT_DPB) is in every ARMv8.2, and older kernels do not name it,
  * so any one of them is enough.
  */
-const ofV82 = ["dcpop", "fphp", "asimddp", "sha3", "sha512", "sm3", "sm4", "sve"];
+const v82Features = ["dcpop", "fphp", "asimddp", "sha3", "sha512", "sm3", "sm4", "sve"];
 
 /** Large System Extensions (FEAT_LSE), part of every ARMv8.1 and later. Code built for ARMv8.2 uses them. */
-const ofV81 = "atomics";
+const v81Feature = "atomics";
 
 /**
  * Returns the ARM level of a server from the features of each CPU type. A process may run on any CPU, so the weakest
@@ -17,6 +17,6 @@ const ofV81 = "atomics";
  */
 export function armLevelOf(kinds: readonly (readonly string[])[]): ArmLevel {
   const isV82 = (features: readonly string[]) =>
-    features.includes(ofV81) && ofV82.some((feature) => features.includes(feature));
+    features.includes(v81Feature) && v82Features.some((feature) => features.includes(feature));
   return kinds.length > 0 && kinds.every(isV82) ? "v8.2" : "v8.0";
 }

@@ -8,7 +8,9 @@ export interface PreflightCheck {
 
 /** All server preflight checks by name, in execution order. */
 export const checks = {
-  ssh: { passes: "the login succeeds, the server presents its pinned host key, and the connection is stable" },
+  ssh: {
+    passes: "the login succeeds, the server presents its pinned host key, and the connection is stable",
+  },
   system: { passes: "Debian or Ubuntu" },
   architecture: { passes: "the CPU matches `servers.NAME.arch`" },
   "processor level": {
@@ -20,7 +22,7 @@ export const checks = {
   "disk free": {
     passes:
       "enough space for the tier's data; 15 % free if the stack already has data there, or if the requirement is for the whole disk (WeFe)",
-      warns: "less than 15 % is free on a disk with the stack's data (fails below 5 %)",
+    warns: "less than 15 % is free on a disk with the stack's data (fails below 5 %)",
   },
   "data-root": {
     passes: "on WeFe servers, the path of Docker's data-root has no symbolic link (WeFe documentation, 2.2)",
@@ -37,7 +39,9 @@ export const checks = {
   sudo: { passes: "the user may run a shell with `sudo -n`" },
   "docker group": { passes: "the user is a member, which is equivalent to root" },
   "ssh TCP forwarding": { passes: "sshd forwards TCP connections" },
-  "ssh socket forwarding": { passes: "sshd forwards Unix sockets (checked if its configuration is readable)" },
+  "ssh socket forwarding": {
+    passes: "sshd forwards Unix sockets (checked if its configuration is readable)",
+  },
   engine: {
     passes: "a supported version of Docker Engine is running, installed or installable",
     warns: "Docker Engine is not installed, and apt has no package lists to check",

@@ -1,7 +1,7 @@
 import { addressText, overlaps, parseNetwork } from "../../topology/ipv4.js";
 import type { PreflightSpec } from "../specs.js";
 import type { DockerNetwork, Facts } from "./facts.js";
-import { about, fail, type PreflightRow, pass } from "./report.js";
+import { fail, type PreflightRow, pass, withSubject } from "./report.js";
 
 /**
  * Checks the subnets of planned bridge networks. A subnet that overlaps a route or another Docker network would capture
@@ -10,13 +10,13 @@ import { about, fail, type PreflightRow, pass } from "./report.js";
 export function checkBridges(spec: PreflightSpec, facts: Facts): PreflightRow[] {
   const planned = spec.bridges ?? [];
   if (planned.length === 0) return [];
-  const others = facts.networks.filter((one) => !isOurs(spec, one));
+  const others = facts.networks.filter((one) => !isManagedNetwork(spec, one));
   const taken = planned.flatMap(({ name, subnet }) => {
     const namesake = others.find((one) => one.name === name);
     return [
-      ...(namesake ? [about(name, nameTaken(namesake))] : []),
-      ...whoUses(subnet, others, facts).map((user) =>
-        about(
+      ...(namesake ? [withSubject(name, nameTaken(namesake))] : []),
+      ...findOverlaps(subnet, others, facts).map((user) =>
+        withSubject(
           subnet,
           fail(
             "docker network",
@@ -28,12 +28,12 @@ export function checkBridges(spec: PreflightSpec, facts: Facts): PreflightRow[] 
       ),
     ];
   });
-  const wanted = planned.map(({ subnet }) => subnet).join(", ");
-  return taken.length > 0 ? taken : [pass("docker network", "free or owned by this stack", wanted)];
+  const desired = planned.map(({ subnet }) => subnet).join(", ");
+  return taken.length > 0 ? taken : [pass("docker network", "free or owned by this stack", desired)];
 }
 
 /** Checks whether an earlier run of this stack created this planned network. Its subnet may be about to change. */
-function isOurs({ stack, network, bridges = [] }: PreflightSpec, one: DockerNetwork): boolean {
+function isManagedNetwork({ stack, network, bridges = [] }: PreflightSpec, one: DockerNetwork): boolean {
   return one.stack === stack && one.network === network && bridges.some(({ name }) => name === one.name);
 }
 
@@ -54,12 +54,16 @@ function nameTaken({ network }: DockerNetwork): PreflightRow {
 }
 
 /** Returns the networks and routes that the subnet overlaps. Ignores the default route, which covers every address. */
-function whoUses(subnet: string, others: readonly DockerNetwork[], { networks, routes }: Facts): string[] {
-  const wanted = parseNetwork(subnet);
-  if (!wanted) return [];
+function findOverlaps(
+  subnet: string,
+  others: readonly DockerNetwork[],
+  { networks, routes }: Facts,
+): string[] {
+  const desired = parseNetwork(subnet);
+  if (!desired) return [];
   const clashes = (text: string) => {
     const network = parseNetwork(text);
-    return network !== undefined && overlaps(network, wanted);
+    return network !== undefined && overlaps(network, desired);
   };
   const bridges = new Set(networks.map(({ device }) => device));
   return [
@@ -67,7 +71,7 @@ function whoUses(subnet: string, others: readonly DockerNetwork[], { networks, r
       subnets.filter(clashes).map((taken) => `Docker network ${name} (${taken})`),
     ),
     ...routes
-      .filter(({ to, device }) => to.bits > 0 && !bridges.has(device) && overlaps(to, wanted))
+      .filter(({ to, device }) => to.bits > 0 && !bridges.has(device) && overlaps(to, desired))
       .map(({ to, device }) => `the route to ${addressText(to.first)}/${to.bits} via ${device}`),
   ];
 }

@@ -1,7 +1,7 @@
 import type { PreflightService, PreflightSpec } from "../specs.js";
 import { checkBridges } from "./check-bridges.js";
 import type { Container, Facts, Listener } from "./facts.js";
-import { about, fail, type PreflightRow, pass, warn } from "./report.js";
+import { fail, type PreflightRow, pass, warn, withSubject } from "./report.js";
 
 /** Checks for conflicting ports, names and data, and that the required servers are reachable from this one. */
 export function checkClaims(spec: PreflightSpec, facts: Facts): PreflightRow[] {
@@ -11,7 +11,7 @@ export function checkClaims(spec: PreflightSpec, facts: Facts): PreflightRow[] {
     ...checkContainers(spec, facts),
     ...checkVolumes(spec, facts),
     ...checkBridges(spec, facts),
-    ...checkReach(spec, facts),
+    ...checkReachability(spec, facts),
   ];
 }
 
@@ -19,38 +19,39 @@ const otherState =
   "use the state that created that network, remove it from the server first, or rename this stack";
 
 function checkOwner({ stack, network }: PreflightSpec, { owner }: Facts): PreflightRow {
-  const wanted =
+  const desired =
     network === undefined
       ? "unclaimed: this stack has no network yet"
       : `unclaimed or claimed by this stack (${network})`;
-  if (owner === undefined) return pass("claim", "unclaimed", wanted);
+  if (owner === undefined) return pass("claim", "unclaimed", desired);
   return owner === network
-    ? pass("claim", "claimed by this stack", wanted)
-    : fail("claim", `stack ${stack} belongs to another state (network ${owner})`, wanted, otherState);
+    ? pass("claim", "claimed by this stack", desired)
+    : fail("claim", `stack ${stack} belongs to another state (network ${owner})`, desired, otherState);
 }
 
 function checkPorts(spec: PreflightSpec, facts: Facts): PreflightRow[] {
   const { listeners, containers } = facts;
   const ports = spec.services.flatMap((service) => service.ports.map((port) => ({ service, ...port })));
   if (ports.length === 0) return [];
-  const wanted = ports.map(({ port }) => port).join(", ");
+  const desired = ports.map(({ port }) => port).join(", ");
   if (!listeners)
     return [
       warn(
         "port",
         "unknown",
-        `${wanted} free`,
+        `${desired} free`,
         "run apt-get install iproute2 on the server to enable this check",
       ),
     ];
   const taken = ports.flatMap(({ service, name, address, port }) => {
     const holder = listeners.find(
-      (one) => one.port === port && overlaps(one.address, address) && !isOurs(spec, service, one, facts),
+      (one) =>
+        one.port === port && overlaps(one.address, address) && !isOwnListener(spec, service, one, facts),
     );
     return holder === undefined
       ? []
       : [
-          about(
+          withSubject(
             port,
             fail(
               "port",
@@ -61,15 +62,15 @@ function checkPorts(spec: PreflightSpec, facts: Facts): PreflightRow[] {
           ),
         ];
   });
-  return taken.length > 0 ? taken : [pass("port", "free or owned by this stack", wanted)];
+  return taken.length > 0 ? taken : [pass("port", "free or owned by this stack", desired)];
 }
 
-function overlaps(listening: string, wanted: string): boolean {
-  return listening === "*" || wanted === "0.0.0.0" || wanted === "::" || listening === wanted;
+function overlaps(listening: string, desired: string): boolean {
+  return listening === "*" || desired === "0.0.0.0" || desired === "::" || listening === desired;
 }
 
 /** Checks whether the listener belongs to the service's own container, directly or through docker-proxy. */
-function isOurs(
+function isOwnListener(
   { stack, network }: PreflightSpec,
   { container }: PreflightService,
   listener: Listener,
@@ -91,22 +92,24 @@ function describeHolder({ process, container }: Listener, containers: readonly C
 
 function checkContainers({ stack, network, services }: PreflightSpec, { containers }: Facts): PreflightRow[] {
   if (services.length === 0) return [];
-  const wanted = network === undefined ? "absent" : `absent or owned by network ${network}`;
+  const desired = network === undefined ? "absent" : `absent or owned by network ${network}`;
   const foreign = containers
     .filter(({ name }) => services.some((service) => service.container === name))
     .filter((one) => one.stack !== stack || one.network !== network)
     .map((one) =>
-      about(
+      withSubject(
         one.name,
         fail(
           "container",
-          one.network === "" ? "exists and is not managed by this stack" : `belongs to network ${one.network}`,
-          wanted,
+          one.network === ""
+            ? "exists and is not managed by this stack"
+            : `belongs to network ${one.network}`,
+          desired,
           one.network === "" ? `rename or remove it: docker rm ${one.name}` : otherState,
         ),
       ),
     );
-  return foreign.length > 0 ? foreign : [pass("container", "names free or owned by this stack", wanted)];
+  return foreign.length > 0 ? foreign : [pass("container", "names free or owned by this stack", desired)];
 }
 
 /** A recorded value that may change, because a peer rebuilds a new state database from its blocks. */
@@ -115,7 +118,7 @@ const derived = "stateDatabase";
 function checkVolumes({ stack, network, services }: PreflightSpec, { volumes }: Facts): PreflightRow[] {
   const planned = services.flatMap((service) => service.volumes);
   if (planned.length === 0 && volumes.length === 0) return [];
-  const wanted = network === undefined ? "absent" : `absent or owned by network ${network}`;
+  const desired = network === undefined ? "absent" : `absent or owned by network ${network}`;
   const wrong = volumes.flatMap(({ name, labels }) => {
     const owner = labels["consortium.network"];
     const plan = planned.find((one) => one.name === name);
@@ -125,16 +128,16 @@ function checkVolumes({ stack, network, services }: PreflightSpec, { volumes }: 
         fail(
           "volume",
           owner === undefined ? "exists and is not managed by this stack" : `holds data of network ${owner}`,
-          wanted,
+          desired,
           owner === undefined ? "back up its data, then remove it with docker volume rm" : otherState,
         ),
-      ].map((row) => about(name, row));
+      ].map((row) => withSubject(name, row));
     return Object.entries(plan?.frozen ?? {})
       .filter(([key]) => key !== derived)
       .map(([key, value]) => ({ key, value, was: labels[`consortium.frozen.${key}`] }))
       .filter(({ value, was }) => was !== undefined && was !== value)
       .map(({ key, value, was }) =>
-        about(
+        withSubject(
           name,
           fail(
             "volume",
@@ -145,21 +148,21 @@ function checkVolumes({ stack, network, services }: PreflightSpec, { volumes }: 
         ),
       );
   });
-  return wrong.length > 0 ? wrong : [pass("volume", "names free or owned by this stack", wanted)];
+  return wrong.length > 0 ? wrong : [pass("volume", "names free or owned by this stack", desired)];
 }
 
-function checkReach({ dials }: PreflightSpec, { reach }: Facts): PreflightRow[] {
+function checkReachability({ dials }: PreflightSpec, { runtime }: Facts): PreflightRow[] {
   if (dials.length === 0) return [];
-  const wanted = dials.map(({ name }) => name).join(", ");
+  const desired = dials.map(({ name }) => name).join(", ");
   // A refused connection is a response from the server itself, so it is reachable.
-  const missed = dials.filter(({ name }) => reach[name] !== "open" && reach[name] !== "refused");
-  if (missed.length === 0) return [pass("reach", "all", wanted)];
+  const missed = dials.filter(({ name }) => runtime[name] !== "open" && runtime[name] !== "refused");
+  if (missed.length === 0) return [pass("reach", "all", desired)];
   return missed.map(({ name, address }) =>
-    about(
+    withSubject(
       name,
       fail(
         "reach",
-        reach[name] ?? "not tried",
+        runtime[name] ?? "not tried",
         `${address} responds`,
         `check the route and the firewalls between them, and servers.${name}.address`,
       ),

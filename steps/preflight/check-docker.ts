@@ -1,22 +1,22 @@
 import { quote } from "../../hosts/ssh/index.js";
 import { compareVersions } from "../../topology/engine-range.js";
 import type { PreflightSpec } from "../specs.js";
-import type { Facts, LinkFacts } from "./facts.js";
+import type { ConnectionFacts, Facts } from "./facts.js";
 import { fail, type PreflightRow, pass, warn } from "./report.js";
 
 /** Checks the user's privileges, SSH forwarding, and that a supported Docker Engine is reachable or installable. */
-export function checkDocker(spec: PreflightSpec, facts: Facts, link: LinkFacts): PreflightRow[] {
+export function checkDocker(spec: PreflightSpec, facts: Facts, connection: ConnectionFacts): PreflightRow[] {
   return [
-    ...checkRights(facts),
-    checkTcpForwarding(link),
+    ...checkPrivileges(facts),
+    checkTcpForwarding(connection),
     checkEngine(spec, facts),
     ...checkSocketForwarding(facts),
-    ...checkApi(facts, link),
+    ...checkApi(facts, connection),
   ];
 }
 
 /** Checks the privileges of a user other than root. */
-function checkRights({ user, root, groups }: Facts): PreflightRow[] {
+function checkPrivileges({ user, root, groups }: Facts): PreflightRow[] {
   if (user === "root") return [pass("login", "root", "root, or sudo and the docker group")];
   // Running a shell or Docker as root grants everything, so a list of commands would only look narrower.
   // A directory user's name has a domain; sudoers(5) requires a backslash before its special characters.
@@ -41,7 +41,7 @@ function checkRights({ user, root, groups }: Facts): PreflightRow[] {
   ];
 }
 
-function checkTcpForwarding({ tcpForwarding }: LinkFacts): PreflightRow {
+function checkTcpForwarding({ tcpForwarding }: ConnectionFacts): PreflightRow {
   return tcpForwarding === undefined
     ? pass("ssh TCP forwarding", "allowed", "allowed")
     : fail(
@@ -56,34 +56,34 @@ function checkTcpForwarding({ tcpForwarding }: LinkFacts): PreflightRow {
 function checkSocketForwarding({ sshd }: Facts): PreflightRow[] {
   const option = sshd.allowstreamlocalforwarding;
   if (option === undefined) return [];
-  const wanted = "yes or local";
+  const desired = "yes or local";
   return [
     option === "yes" || option === "local"
-      ? pass("ssh socket forwarding", option, wanted)
+      ? pass("ssh socket forwarding", option, desired)
       : fail(
           "ssh socket forwarding",
           option,
-          wanted,
+          desired,
           "set AllowStreamLocalForwarding yes in its sshd_config and reload sshd",
         ),
   ];
 }
 
 function checkEngine({ engine: { minimum, below, reason } }: PreflightSpec, facts: Facts): PreflightRow {
-  const wanted = `Docker ${minimum} or later${below === undefined ? "" : `, below ${below}`} (${reason})`;
+  const desired = `Docker ${minimum} or later${below === undefined ? "" : `, below ${below}`} (${reason})`;
   const version = facts.running ?? facts.engine ?? facts.candidate;
   if (version === undefined)
     return fail(
       "engine",
       "no Docker Engine, and apt has no docker.io package",
-      wanted,
+      desired,
       "run apt-get update on the server, or install Docker Engine manually",
     );
   if (version === "unlisted")
     return warn(
       "engine",
       "none, and apt has no package lists yet",
-      wanted,
+      desired,
       "run apt-get update on the server to check whether it can be installed",
     );
   const state =
@@ -94,23 +94,23 @@ function checkEngine({ engine: { minimum, below, reason } }: PreflightSpec, fact
         : "will be installed from apt";
   const found = `${version}, ${state}`;
   if (compareVersions(version, minimum) < 0)
-    return fail("engine", found, wanted, `upgrade it to ${minimum} or later`);
+    return fail("engine", found, desired, `upgrade it to ${minimum} or later`);
   if (below !== undefined && compareVersions(version, below) >= 0)
-    return fail("engine", found, wanted, `install an engine below ${below} and hold it`);
-  return pass("engine", found, wanted);
+    return fail("engine", found, desired, `install an engine below ${below} and hold it`);
+  return pass("engine", found, desired);
 }
 
 /** Checks Docker's API through the SSH user's connection, as used for every container. Needs a running engine. */
-function checkApi({ running, user, groups }: Facts, { dockerApi }: LinkFacts): PreflightRow[] {
+function checkApi({ running, user, groups }: Facts, { dockerApi }: ConnectionFacts): PreflightRow[] {
   if (running === undefined) return [];
-  const wanted = "responds through SSH";
-  if (dockerApi === undefined) return [pass("docker API", "responds", wanted)];
+  const desired = "responds through SSH";
+  if (dockerApi === undefined) return [pass("docker API", "responds", desired)];
   const member = user === "root" || groups.includes("docker");
   return [
     fail(
       "docker API",
       dockerApi,
-      wanted,
+      desired,
       member
         ? "check /var/run/docker.sock and AllowStreamLocalForwarding; a new group takes effect at the next login"
         : "add the user to the docker group (see the docker group check)",

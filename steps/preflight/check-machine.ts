@@ -1,7 +1,7 @@
-import { checkedByKinds } from "../networks.js";
+import { runNetworkPreflights } from "../networks.js";
 import type { PreflightSpec } from "../specs.js";
 import { armLevelOf } from "./arm-level.js";
-import type { Facts, LinkFacts } from "./facts.js";
+import type { ConnectionFacts, Facts } from "./facts.js";
 import { fail, type PreflightRow, pass, warn } from "./report.js";
 
 /** Allowance for firmware and metadata, which make reported memory and disk sizes smaller than nominal. */
@@ -18,7 +18,7 @@ const freeFail = 0.05;
 const architectures: Readonly<Record<PreflightSpec["arch"], string>> = { amd64: "x86_64", arm64: "aarch64" };
 
 /** Checks operating system, architecture, CPUs, memory, disk and clock against the stack file. */
-export function checkMachine(spec: PreflightSpec, facts: Facts, link: LinkFacts): PreflightRow[] {
+export function checkMachine(spec: PreflightSpec, facts: Facts, connection: ConnectionFacts): PreflightRow[] {
   return [
     checkSystem(facts),
     checkArchitecture(spec, facts),
@@ -26,60 +26,65 @@ export function checkMachine(spec: PreflightSpec, facts: Facts, link: LinkFacts)
     checkCpus(spec, facts),
     checkMemory(spec, facts),
     ...checkDisk(spec, facts),
-    ...checkedByKinds(spec, facts),
-    checkClock(link),
+    ...runNetworkPreflights(spec, facts),
+    checkClock(connection),
   ];
 }
 
 function checkSystem({ os }: Facts): PreflightRow {
-  const wanted = "Debian or Ubuntu";
+  const desired = "Debian or Ubuntu";
   return /^(debian|ubuntu)\b/.test(os)
-    ? pass("system", os, wanted)
-    : fail("system", os || "unknown", wanted, "use a server with Debian or Ubuntu");
+    ? pass("system", os, desired)
+    : fail("system", os || "unknown", desired, "use a server with Debian or Ubuntu");
 }
 
 function checkArchitecture({ arch, server }: PreflightSpec, facts: Facts): PreflightRow {
-  const wanted = architectures[arch];
-  return facts.arch === wanted
-    ? pass("architecture", facts.arch, wanted)
-    : fail("architecture", facts.arch, wanted, `correct servers.${server.name}.arch and provide images for it`);
+  const desired = architectures[arch];
+  return facts.arch === desired
+    ? pass("architecture", facts.arch, desired)
+    : fail(
+        "architecture",
+        facts.arch,
+        desired,
+        `correct servers.${server.name}.arch and provide images for it`,
+      );
 }
 
 /** Software built for a later level fails with "illegal instruction", minutes after its start. */
 function checkArmLevel({ armLevel, server }: PreflightSpec, { arch, features }: Facts): PreflightRow[] {
   if (armLevel === undefined || arch !== architectures.arm64) return [];
   const found = armLevelOf(features);
-  const wanted = `ARM${armLevel} or later`;
+  const desired = `ARM${armLevel} or later`;
   return [
     found >= armLevel
-      ? pass("processor level", `ARM${found}`, wanted)
+      ? pass("processor level", `ARM${found}`, desired)
       : fail(
           "processor level",
           `ARM${found}`,
-          wanted,
+          desired,
           `set servers.${server.name}.arch to arm64-${found} to select matching images, or use a newer CPU`,
         ),
   ];
 }
 
 function checkCpus({ cpus, server, needs, rows }: PreflightSpec, facts: Facts): PreflightRow {
-  const wanted = `${cpus} (services need ${needs.cpus}: ${rows.join(", ")})`;
+  const desired = `${cpus} (services need ${needs.cpus}: ${rows.join(", ")})`;
   return facts.cpus >= cpus
-    ? pass("processors", String(facts.cpus), wanted)
+    ? pass("processors", String(facts.cpus), desired)
     : fail(
         "processors",
         String(facts.cpus),
-        wanted,
+        desired,
         `correct servers.${server.name}.cpus or use a bigger server`,
       );
 }
 
 function checkMemory({ memoryMiB, server, needs, rows }: PreflightSpec, facts: Facts): PreflightRow {
   const found = gib(facts.memoryMiB);
-  const wanted = `${gib(memoryMiB)} (services need ${gib(needs.memoryMiB)}: ${rows.join(", ")})`;
+  const desired = `${gib(memoryMiB)} (services need ${gib(needs.memoryMiB)}: ${rows.join(", ")})`;
   return facts.memoryMiB >= memoryMiB * (1 - tolerance)
-    ? pass("memory", found, wanted)
-    : fail("memory", found, wanted, `correct servers.${server.name}.memory or use a bigger server`);
+    ? pass("memory", found, desired)
+    : fail("memory", found, desired, `correct servers.${server.name}.memory or use a bigger server`);
 }
 
 function checkDisk(spec: PreflightSpec, { disk, volumes }: Facts): PreflightRow[] {
@@ -96,39 +101,39 @@ function checkDisk(spec: PreflightSpec, { disk, volumes }: Facts): PreflightRow[
           `correct servers.${spec.server.name}.disk, or set dataRoot to a bigger file system`,
         );
   // A package's requirement is the size of the whole disk, which is never completely free.
-  const ofWhole = spec.vendorPackage !== undefined || holdsOurData(spec, volumes);
+  const ofWhole = spec.vendorPackage !== undefined || holdsStackData(spec, volumes);
   return [size, ofWhole ? freeBesideData(totalMiB, freeMiB) : freeForData(spec, freeMiB)];
 }
 
-function holdsOurData({ network }: PreflightSpec, volumes: Facts["volumes"]): boolean {
+function holdsStackData({ network }: PreflightSpec, volumes: Facts["volumes"]): boolean {
   return network !== undefined && volumes.some(({ labels }) => labels["consortium.network"] === network);
 }
 
 function freeForData({ needs, rows }: PreflightSpec, freeMiB: number): PreflightRow {
-  const wanted = `${gib(needs.diskMiB)} (${rows.join(", ")})`;
+  const desired = `${gib(needs.diskMiB)} (${rows.join(", ")})`;
   return freeMiB >= needs.diskMiB
-    ? pass("disk free", gib(freeMiB), wanted)
-    : fail("disk free", gib(freeMiB), wanted, "free space or use a bigger disk");
+    ? pass("disk free", gib(freeMiB), desired)
+    : fail("disk free", gib(freeMiB), desired, "free space or use a bigger disk");
 }
 
 function freeBesideData(totalMiB: number, freeMiB: number): PreflightRow {
   const part = freeMiB / totalMiB;
   const found = `${gib(freeMiB)} (${Math.round(part * 100)} %)`;
-  const wanted = `${freeWarn * 100} % of the disk`;
+  const desired = `${freeWarn * 100} % of the disk`;
   const remedy = "free space or grow the disk: a full disk stops the services and may corrupt their data";
-  if (part < freeFail) return fail("disk free", found, wanted, remedy);
-  return part < freeWarn ? warn("disk free", found, wanted, remedy) : pass("disk free", found, wanted);
+  if (part < freeFail) return fail("disk free", found, desired, remedy);
+  return part < freeWarn ? warn("disk free", found, desired, remedy) : pass("disk free", found, desired);
 }
 
-function checkClock({ clock: { aheadSeconds, uncertainSeconds } }: LinkFacts): PreflightRow {
+function checkClock({ clock: { aheadSeconds, uncertainSeconds } }: ConnectionFacts): PreflightRow {
   const off = Math.max(0, Math.abs(aheadSeconds) - uncertainSeconds);
   const found = `${off.toFixed(1)} s ${aheadSeconds < 0 ? "behind" : "ahead"}`;
-  const wanted = `within ${clockWarnSeconds} s of this machine`;
+  const desired = `within ${clockWarnSeconds} s of this machine`;
   const remedy = "synchronise both clocks with NTP: apt-get install chrony, then chronyc makestep";
-  if (off > clockFailSeconds) return fail("clock", found, wanted, remedy);
+  if (off > clockFailSeconds) return fail("clock", found, desired, remedy);
   return off > clockWarnSeconds
-    ? warn("clock", found, wanted, remedy)
-    : pass("clock", off === 0 ? "in sync" : found, wanted);
+    ? warn("clock", found, desired, remedy)
+    : pass("clock", off === 0 ? "in sync" : found, desired);
 }
 
 /** Formats a size in GiB with at most one decimal. */

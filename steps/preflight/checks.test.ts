@@ -4,13 +4,13 @@ import type { PreflightSpec } from "../specs.js";
 import { checkClaims } from "./check-claims.js";
 import { checkDocker } from "./check-docker.js";
 import { checkMachine } from "./check-machine.js";
-import type { Facts, LinkFacts } from "./facts.js";
+import type { ConnectionFacts, Facts } from "./facts.js";
 import { facts, link, spec } from "./testing.js";
 
 interface Case {
   readonly title: string;
   readonly facts?: Partial<Facts>;
-  readonly link?: Partial<LinkFacts>;
+  readonly link?: Partial<ConnectionFacts>;
   readonly spec?: Partial<PreflightSpec>;
   /** Rows that did not pass: `verdict check: found`. */
   readonly says: readonly string[];
@@ -155,9 +155,7 @@ describe("the ARM level", () => {
       checkMachine({ ...spec, ...level("v8.2") }, { ...facts, ...cortexA72 }, link).find(
         ({ check }) => check === "processor level",
       ) ?? {};
-    expect(remedy).toBe(
-      "set servers.k1.arch to arm64-v8.0 to select matching images, or use a newer CPU",
-    );
+    expect(remedy).toBe("set servers.k1.arch to arm64-v8.0 to select matching images, or use a newer CPU");
   });
 });
 
@@ -232,13 +230,16 @@ describe("Docker and privileges", () => {
     { user: "deploy", sudoers: "deploy", word: "deploy" },
     { user: "ann@corp.example", sudoers: "ann\\@corp.example", word: "ann@corp.example" },
     { user: "CORP\\ann", sudoers: "CORP\\\\ann", word: "'CORP\\ann'" },
-  ])("the remedy for the missing privileges of $user lists the commands to run", ({ user, sudoers, word }) => {
-    const [sudo, group] = checkDocker(spec, { ...facts, user, groups: [], root: false }, link);
-    expect(sudo?.remedy).toBe(
-      `run as root on the server: echo '${sudoers} ALL=(root) NOPASSWD: ALL' >/etc/sudoers.d/consortium && chmod 0440 /etc/sudoers.d/consortium`,
-    );
-    expect(group?.remedy).toContain(`usermod -aG docker ${word};`);
-  });
+  ])(
+    "the remedy for the missing privileges of $user lists the commands to run",
+    ({ user, sudoers, word }) => {
+      const [sudo, group] = checkDocker(spec, { ...facts, user, groups: [], root: false }, link);
+      expect(sudo?.remedy).toBe(
+        `run as root on the server: echo '${sudoers} ALL=(root) NOPASSWD: ALL' >/etc/sudoers.d/consortium && chmod 0440 /etc/sudoers.d/consortium`,
+      );
+      expect(group?.remedy).toContain(`usermod -aG docker ${word};`);
+    },
+  );
 });
 
 const ours = { id: "c1", name: "prod-kafka1", state: "running", stack: "prod", network: "3f9a" };
@@ -306,15 +307,15 @@ describe("ports, names, data and reachability", () => {
     },
     {
       title: "a server that refuses the connection is reachable",
-      facts: { reach: { zk1: "refused" } },
+      facts: { runtime: { zk1: "refused" } },
       says: [],
     },
     {
       title: "a server that does not respond",
-      facts: { reach: { zk1: "timeout" } },
+      facts: { runtime: { zk1: "timeout" } },
       says: ["fail reach zk1: timeout"],
     },
-    { title: "a server that was not tried", facts: { reach: {} }, says: ["fail reach zk1: not tried"] },
+    { title: "a server that was not tried", facts: { runtime: {} }, says: ["fail reach zk1: not tried"] },
   ])("$title: $says", (one) => expect(openRows(one)).toEqual(one.says));
 
   test("the port check warns when ss is not installed", () => {

@@ -2,7 +2,7 @@ import { quote } from "../../hosts/ssh/quote.js";
 import type { PreflightSpec } from "../specs.js";
 
 /** Timeout for connecting to another server. */
-const reachSeconds = 4;
+const connectTimeoutSeconds = 4;
 
 /**
  * A command that runs the script from stdin as root if permitted, otherwise as the SSH user. Missing privileges are
@@ -84,7 +84,7 @@ ${spec.bridges === undefined ? "" : routes}owner=${quote(`/var/lib/consortium/${
 sshd -T 2>/dev/null | sed -n 's/^\\(allowtcpforwarding\\|allowstreamlocalforwarding\\) /sshd &/p'
 
 reach() {
-  said=$(timeout ${reachSeconds} bash -c 'exec 3<>"/dev/tcp/$1/$2"' reach "$2" "$3" 2>&1)
+  said=$(timeout ${connectTimeoutSeconds} bash -c 'exec 3<>"/dev/tcp/$1/$2"' reach "$2" "$3" 2>&1)
   case $?:$said in
     0:*) echo "reach $1 open" ;;
     124:*) echo "reach $1 timeout" ;;

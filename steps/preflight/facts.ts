@@ -41,7 +41,7 @@ export interface Facts {
   /** Options of its sshd, lower case. */
   readonly sshd: Readonly<Record<string, string>>;
   /** Result of dialling another server: `open`, `refused`, `timeout` or the failure. */
-  readonly reach: Readonly<Record<string, string>>;
+  readonly runtime: Readonly<Record<string, string>>;
 }
 
 export interface Listener {
@@ -83,7 +83,7 @@ export interface Route {
 }
 
 /** Facts that come from the connection, not from the script. */
-export interface LinkFacts {
+export interface ConnectionFacts {
   /** The server's clock minus the local clock, and the uncertainty of that difference (half the round trip). */
   readonly clock: { readonly aheadSeconds: number; readonly uncertainSeconds: number };
   /** The reason why TCP forwarding failed; undefined when it works. */
@@ -144,11 +144,11 @@ export function parseFacts(printed: string): Facts {
     }),
     routes: all("route").map((line) => {
       const [device = "", destination = "", mask = ""] = line.split(" ");
-      return { device, to: routed(destination, mask) };
+      return { device, to: parseRouteDestination(destination, mask) };
     }),
     ...optional("owner", "owner"),
     sshd: Object.fromEntries(all("sshd").map((line) => line.split(" ", 2) as [string, string])),
-    reach: Object.fromEntries(
+    runtime: Object.fromEntries(
       all("reach").map((line) => {
         const at = line.indexOf(" ");
         return [line.slice(0, at), line.slice(at + 1)];
@@ -193,7 +193,7 @@ function readNetwork(line: string): DockerNetwork {
 }
 
 /** Parses a destination of `/proc/net/route`: address and mask in hex, little-endian on both amd64 and arm64. */
-function routed(destination: string, mask: string): Network {
+function parseRouteDestination(destination: string, mask: string): Network {
   const number = (hex: string) =>
     (hex.match(/../g) ?? []).reduceRight((sum, byte) => sum * 256 + Number.parseInt(byte, 16), 0);
   return { first: number(destination), bits: number(mask).toString(2).replaceAll("0", "").length };

@@ -1,19 +1,19 @@
 import { expect, test } from "vitest";
-import { about, countReports, fail, openReports, pass, renderReports, warn, worst } from "./report.js";
+import { countReports, fail, openReports, pass, renderReports, warn, withSubject, worst } from "./report.js";
 
-const good = pass("clock", "right", "within 1 s");
-const odd = warn("disk free", "10 %", "15 %", "free space");
-const bad = about(9092, fail("port", "taken by java", "free", "stop it"));
+const passedRow = pass("clock", "right", "within 1 s");
+const warningRow = warn("disk free", "10 %", "15 %", "free space");
+const failedRow = withSubject(9092, fail("port", "taken by java", "free", "stop it"));
 
 test.each([
   { rows: [], verdict: "pass" },
-  { rows: [good, good], verdict: "pass" },
-  { rows: [good, odd], verdict: "warn" },
-  { rows: [odd, bad, good], verdict: "fail" },
+  { rows: [passedRow, passedRow], verdict: "pass" },
+  { rows: [passedRow, warningRow], verdict: "warn" },
+  { rows: [warningRow, failedRow, passedRow], verdict: "fail" },
 ])("a failure outranks a warning, and a warning outranks a pass: $verdict", ({ rows, verdict }) => {
   expect(
     worst([
-      { server: "k1", rows: [good] },
+      { server: "k1", rows: [passedRow] },
       { server: "k2", rows },
     ]),
   ).toBe(verdict);
@@ -21,8 +21,8 @@ test.each([
 
 test("the table shows every server's rows, the worst first", () => {
   const table = renderReports([
-    { server: "k1", rows: [good, odd, bad] },
-    { server: "zk10", rows: [good] },
+    { server: "k1", rows: [passedRow, warningRow, failedRow] },
+    { server: "zk10", rows: [passedRow] },
   ]);
   expect(table.split("\n")).toEqual([
     "server  result  check      found          wanted      remedy",
@@ -35,20 +35,20 @@ test("the table shows every server's rows, the worst first", () => {
 
 test("open reports omit passed rows", () => {
   const reports = [
-    { server: "k1", rows: [good, odd] },
-    { server: "k2", rows: [good] },
+    { server: "k1", rows: [passedRow, warningRow] },
+    { server: "k2", rows: [passedRow] },
   ];
-  expect(openReports(reports)).toEqual([{ server: "k1", rows: [odd] }]);
+  expect(openReports(reports)).toEqual([{ server: "k1", rows: [warningRow] }]);
 });
 
 test("rows are counted by verdict", () => {
-  expect(countReports([{ server: "k1", rows: [good, odd, bad] }])).toBe(
+  expect(countReports([{ server: "k1", rows: [passedRow, warningRow, failedRow] }])).toBe(
     "1 server: 1 passed, 1 warning, 1 failed",
   );
   expect(
     countReports([
-      { server: "k1", rows: [good, good] },
-      { server: "k2", rows: [good] },
+      { server: "k1", rows: [passedRow, passedRow] },
+      { server: "k2", rows: [passedRow] },
     ]),
   ).toBe("2 servers: 3 passed, 0 warnings, 0 failed");
 });

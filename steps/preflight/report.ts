@@ -22,22 +22,22 @@ export interface PreflightReport {
 }
 
 /** Creates a passing row. */
-export function pass(check: CheckName, found: string, wanted: string): PreflightRow {
-  return { check, verdict: "pass", found, wanted, remedy: "" };
+export function pass(check: CheckName, found: string, desired: string): PreflightRow {
+  return { check, verdict: "pass", found, wanted: desired, remedy: "" };
 }
 
 /** Creates a warning row. The server may still be used. */
-export function warn(check: CheckName, found: string, wanted: string, remedy: string): PreflightRow {
-  return { check, verdict: "warn", found, wanted, remedy };
+export function warn(check: CheckName, found: string, desired: string, remedy: string): PreflightRow {
+  return { check, verdict: "warn", found, wanted: desired, remedy };
 }
 
 /** Creates a failing row, which prevents changes to any server. */
-export function fail(check: CheckName, found: string, wanted: string, remedy: string): PreflightRow {
-  return { check, verdict: "fail", found, wanted, remedy };
+export function fail(check: CheckName, found: string, desired: string, remedy: string): PreflightRow {
+  return { check, verdict: "fail", found, wanted: desired, remedy };
 }
 
 /** Adds the subject to a row, e.g. `port 9092`. */
-export function about(subject: string | number, row: PreflightRow): PreflightRow {
+export function withSubject(subject: string | number, row: PreflightRow): PreflightRow {
   return { ...row, subject: String(subject) };
 }
 

@@ -1,11 +1,11 @@
 import { dockerSocket } from "../../hosts/docker/container.js";
 import { httpGet, shortReason } from "../../hosts/exchange.js";
-import { describeTarget, dial, type Link, SshError } from "../../hosts/ssh/index.js";
+import { type Connection, describeTarget, dial, SshError } from "../../hosts/ssh/index.js";
 import type { PreflightSpec } from "../specs.js";
 import { checkClaims } from "./check-claims.js";
 import { checkDocker } from "./check-docker.js";
 import { checkMachine } from "./check-machine.js";
-import { type LinkFacts, parseFacts } from "./facts.js";
+import { type ConnectionFacts, parseFacts } from "./facts.js";
 import { factsScript, factsShell } from "./facts-script.js";
 import { fail, type PreflightReport, pass } from "./report.js";
 
@@ -18,20 +18,23 @@ const clockSamples = 3;
 /** Checks one server, read-only. An unreachable server or a host key mismatch yields a failed row, not an error. */
 export async function runPreflight(spec: PreflightSpec): Promise<PreflightReport> {
   const server = spec.server.name;
-  let link: Link;
+  let connection: Connection;
   try {
-    link = await dial(spec.server.ssh);
+    connection = await dial(spec.server.ssh);
   } catch (error) {
     if (!(error instanceof SshError)) throw error;
-    return { server, rows: [fail("ssh", wordsFor(error), "login with the pinned host key", error.message)] };
+    return {
+      server,
+      rows: [fail("ssh", describeSshFailure(error), "login with the pinned host key", error.message)],
+    };
   }
   try {
     const { port } = spec.server.ssh;
-    const script = await link.exec(factsShell, {
+    const script = await connection.exec(factsShell, {
       stdin: factsScript(spec),
       timeoutSeconds: scriptSeconds,
     });
-    const facts = await linkFacts(link, port);
+    const facts = await readConnectionFacts(connection, port);
     const known = parseFacts(script.stdout);
     return {
       server,
@@ -46,11 +49,11 @@ export async function runPreflight(spec: PreflightSpec): Promise<PreflightReport
     const text = error instanceof Error ? error.message : String(error);
     return { server, rows: [fail("ssh", "interrupted during the checks", "a stable connection", text)] };
   } finally {
-    await link.close();
+    await connection.close();
   }
 }
 
-function wordsFor({ failure }: SshError): string {
+function describeSshFailure({ failure }: SshError): string {
   const words: Partial<Record<SshError["failure"], string>> = {
     unreachable: "does not respond",
     "host-key": "host key mismatch",
@@ -59,9 +62,9 @@ function wordsFor({ failure }: SshError): string {
   return words[failure] ?? failure;
 }
 
-async function linkFacts(link: Link, sshPort: number): Promise<LinkFacts> {
-  const clock = await clockOf(link);
-  const tcp = await link.connectTcp("127.0.0.1", sshPort).then(
+async function readConnectionFacts(connection: Connection, sshPort: number): Promise<ConnectionFacts> {
+  const clock = await measureClockSkew(connection);
+  const tcp = await connection.connectTcp("127.0.0.1", sshPort).then(
     (socket) => {
       socket.destroy();
       return undefined;
@@ -69,7 +72,7 @@ async function linkFacts(link: Link, sshPort: number): Promise<LinkFacts> {
     // Only a denied forwarding matters, not whether the port is open.
     (error: Error) => (/AllowTcpForwarding|prohibited/i.test(error.message) ? shortReason(error) : undefined),
   );
-  const docker = await link
+  const docker = await connection
     .connectUnix(dockerSocket)
     .then((socket) => httpGet(socket, "docker", "/_ping"))
     .then(
@@ -83,11 +86,11 @@ async function linkFacts(link: Link, sshPort: number): Promise<LinkFacts> {
   };
 }
 
-async function clockOf(link: Link): Promise<LinkFacts["clock"]> {
+async function measureClockSkew(connection: Connection): Promise<ConnectionFacts["clock"]> {
   let best = { aheadSeconds: 0, uncertainSeconds: Number.POSITIVE_INFINITY };
   for (let sample = 0; sample < clockSamples; sample++) {
     const sent = Date.now();
-    const { stdout } = await link.exec("date +%s.%N");
+    const { stdout } = await connection.exec("date +%s.%N");
     const received = Date.now();
     const uncertainSeconds = (received - sent) / 2000;
     if (uncertainSeconds < best.uncertainSeconds)

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
 import type { Plan } from "../../topology/model/plan.js";
 import { planNetwork } from "../../topology/plan.js";
-import { manualStack, settingsOf } from "../../topology/testing/stack.js";
+import { referenceStack, settingsOf } from "../../topology/testing/stack.js";
 import { planOf, wefeStack } from "../../topology/wefe/testing/stack.js";
 import { preflightSpec } from "./specs.js";
 
 test("a server is checked for its own services and for the servers they dial, and for nothing else", () => {
-  const plan = planNetwork(settingsOf(manualStack()), { stack: "prod" });
+  const plan = planNetwork(settingsOf(referenceStack()), { stack: "prod" });
   const server = plan.servers.find(({ name }) => name === "k1");
   if (!server) throw new Error("no server k1");
   const spec = preflightSpec(plan, server, "3f9a");
@@ -27,8 +27,8 @@ test("a server is checked for its own services and for the servers they dial, an
 });
 
 test("a service change alters the spec of its own server only", () => {
-  const planned = (edit: (stack: ReturnType<typeof manualStack>) => void) => {
-    const stack = manualStack();
+  const planned = (edit: (stack: ReturnType<typeof referenceStack>) => void) => {
+    const stack = referenceStack();
     edit(stack);
     const plan = planNetwork(settingsOf(stack), { stack: "prod" });
     return Object.fromEntries(plan.servers.map((one) => [one.name, preflightSpec(plan, one, "3f9a")]));
@@ -45,7 +45,7 @@ test("a service change alters the spec of its own server only", () => {
 });
 
 test("bridge networks and the ARM level appear only in the spec of their own server", () => {
-  const plan = planNetwork(settingsOf(manualStack()), { stack: "prod" });
+  const plan = planNetwork(settingsOf(referenceStack()), { stack: "prod" });
   const bridged: Plan = {
     ...plan,
     servers: plan.servers.map((server) =>
@@ -53,11 +53,11 @@ test("bridge networks and the ARM level appear only in the spec of their own ser
     ),
     bridges: [{ server: "p1", name: "prod-wefe", subnet: "172.30.0.0/16" }],
   };
-  const asked = bridged.servers.map((server) => {
+  const requested = bridged.servers.map((server) => {
     const { bridges, armLevel } = preflightSpec(bridged, server, "3f9a");
     return { server: server.name, bridges, armLevel };
   });
-  expect(asked.filter(({ bridges, armLevel }) => bridges ?? armLevel)).toEqual([
+  expect(requested.filter(({ bridges, armLevel }) => bridges ?? armLevel)).toEqual([
     { server: "p1", bridges: [{ name: "prod-wefe", subnet: "172.30.0.0/16" }], armLevel: undefined },
     { server: "p2", bridges: undefined, armLevel: "v8.2" },
   ]);

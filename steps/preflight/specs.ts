@@ -3,7 +3,7 @@ import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedServer } from "../../topology/model/server.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import { needsOf } from "../../topology/needs.js";
-import { enginesOf, kinds } from "../../topology/networks.js";
+import { enginesOf, networkTypes } from "../../topology/networks.js";
 import { sha256 } from "../../topology/sha256.js";
 import type { PreflightSpec } from "../specs.js";
 
@@ -27,7 +27,7 @@ export function preflightSpec(
     memoryMiB: server.memoryMiB,
     diskMiB: server.diskMiB,
     ...(server.dataRoot === undefined ? {} : { dataRoot: server.dataRoot }),
-    ...Object.assign({}, ...kinds.map((kind) => kind.preflight?.(plan, server.name))),
+    ...Object.assign({}, ...networkTypes.map((kind) => kind.preflight?.(plan, server.name))),
     needs: server.needs,
     rows: needsOf(plan, server.name).rows.map(({ name }) => name),
     services: services.map(preflightService),

@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
 import { planNetwork } from "../../topology/plan.js";
-import { manualStack, settingsOf } from "../../topology/testing/stack.js";
+import { referenceStack, settingsOf } from "../../topology/testing/stack.js";
 import { preflightSpec } from "./specs.js";
 import { digestOf, dueServers } from "./step.js";
 
-const plan = planNetwork(settingsOf(manualStack()), { stack: "prod" });
+const plan = planNetwork(settingsOf(referenceStack()), { stack: "prod" });
 const specs = plan.servers.map((server) => preflightSpec(plan, server, "00112233"));
 const passed = Object.fromEntries(specs.map((spec) => [spec.server.name, digestOf(spec)]));
 

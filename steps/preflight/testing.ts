@@ -1,5 +1,5 @@
 import type { PreflightSpec } from "../specs.js";
-import type { Facts, LinkFacts } from "./facts.js";
+import type { ConnectionFacts, Facts } from "./facts.js";
 
 /** Test fixtures: the spec of a server for one broker, and facts that pass every check. */
 
@@ -50,7 +50,7 @@ export const facts: Facts = {
   published: [],
   routes: [],
   sshd: { allowtcpforwarding: "yes", allowstreamlocalforwarding: "yes" },
-  reach: { zk1: "open" },
+  runtime: { zk1: "open" },
 };
 
-export const link: LinkFacts = { clock: { aheadSeconds: 0.01, uncertainSeconds: 0.02 } };
+export const link: ConnectionFacts = { clock: { aheadSeconds: 0.01, uncertainSeconds: 0.02 } };

@@ -40,19 +40,19 @@ export function removeVolumesCommand(stack: string, network: string, user: strin
 }
 
 async function removeVolumes(spec: TeardownSpec, server: Host): Promise<string[]> {
-  const link = await dial(server.ssh);
+  const connection = await dial(server.ssh);
   try {
     const command = removeVolumesCommand(spec.stack, spec.network, server.ssh.user);
-    const { code, stdout, stderr } = await link.exec(command);
+    const { code, stdout, stderr } = await connection.exec(command);
     if (code !== 0)
       throw new Error(`${server.name}: removing volumes failed (exit ${code}): ${stderr.trim()}`);
-    const files = await link.exec(removeScript(spec, server.ssh));
+    const files = await connection.exec(removeScript(spec, server.ssh));
     process.stderr.write(
       `${server.name}: ${outputOf(server.name, "removing the stack's files", files).trim()}\n`,
     );
     return stdout.split("\n").filter((name) => name !== "");
   } finally {
-    await link.close();
+    await connection.close();
   }
 }
 

@@ -25,14 +25,14 @@ export function checkVendor(
 function checkDataRoot(server: string, { dataRoot }: Facts): PreflightRow[] {
   if (dataRoot === undefined) return [];
   const { named, real } = dataRoot;
-  const wanted = "a path without symbolic links (WeFe documentation, 2.2)";
+  const desired = "a path without symbolic links (WeFe documentation, 2.2)";
   return [
     named === real
-      ? pass("data-root", named, wanted)
+      ? pass("data-root", named, desired)
       : fail(
           "data-root",
           `${named} is ${real}`,
-          wanted,
+          desired,
           `set servers.${server}.dataRoot: ${real}, or mount the disk at /data instead of linking it`,
         ),
   ];
@@ -44,13 +44,13 @@ function checkDataRoot(server: string, { dataRoot }: Facts): PreflightRow[] {
  */
 function checkFlowSystem({ os }: Facts): PreflightRow {
   const [system = "", version = ""] = os.split(" ");
-  const wanted = "Ubuntu 22 or later on ARM (WeFe documentation, 7.11)";
+  const desired = "Ubuntu 22 or later on ARM (WeFe documentation, 7.11)";
   return system === "ubuntu" && Number.parseFloat(version) >= 22
-    ? pass("system for wefe-flow", os, wanted)
+    ? pass("system for wefe-flow", os, desired)
     : warn(
         "system for wefe-flow",
         os,
-        wanted,
+        desired,
         "if wefe-flow exits with an ImportError, upgrade the OS, or use wefe-python37-debain-buster:1.0-arm64 in the package's wefe-flow/docker-compose.yml",
       );
 }

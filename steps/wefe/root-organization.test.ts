@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { misnamed, mysqlClient, renameSql } from "./root-organization.js";
+import { findNameMismatch, mysqlClient, renameSql } from "./root-organization.js";
 
 test.each([
   { name: "天冕科技", text: "'天冕科技'" },
@@ -24,8 +24,8 @@ test.each([
   { output: "????\n", name: "天冕科技", says: /as "\?\?\?\?" instead of/ },
   { output: "", name: "Gamma", says: /has no row 1550292621900984333/ },
 ])("$output read back for $name: $says", ({ output, name, says }) => {
-  if (says === undefined) expect(misnamed(output, name)).toBeUndefined();
-  else expect(misnamed(output, name)).toMatch(says);
+  if (says === undefined) expect(findNameMismatch(output, name)).toBeUndefined();
+  else expect(findNameMismatch(output, name)).toMatch(says);
 });
 
 test("without --raw MySQL would print one backslash as two", () => {

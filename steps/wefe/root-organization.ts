@@ -1,6 +1,6 @@
-import { dockerReach } from "../../hosts/docker/reach.js";
+import { ConnectionPool } from "../../hosts/connection-pool.js";
+import { dockerRuntime } from "../../hosts/docker/runtime.js";
 import type { Host } from "../../hosts/host.js";
-import { Links } from "../../hosts/links.js";
 import { rootOrganizationId as id } from "../../topology/wefe/root-organization.js";
 import type { Step } from "../step.js";
 
@@ -25,18 +25,18 @@ export const mysqlClient =
 /** Sets the name and verifies it by reading it back. Idempotent. */
 export const rootOrganization: Step<RootOrganizationSpec> = {
   run: ({ server, container, name }) =>
-    Links.during(async (links) => {
-      const mysql = await dockerReach(links).to({ server, container });
+    ConnectionPool.during(async (connections) => {
+      const mysql = await dockerRuntime(connections).to({ server, container });
       const { code, stdout, stderr } = await mysql.run(["sh", "-c", mysqlClient], { stdin: renameSql(name) });
       if (code !== 0) throw new Error(`${server.name}: ${container}: ${stderr.trim()}`);
-      const wrong = misnamed(stdout, name);
+      const wrong = findNameMismatch(stdout, name);
       if (wrong !== undefined) throw new Error(`${server.name}: ${wrong}`);
       return { name };
     }),
 };
 
 /** Compares the output of `mysql --batch --raw` with the desired name. Returns the problem, or undefined. */
-export function misnamed(output: string, name: string): string | undefined {
+export function findNameMismatch(output: string, name: string): string | undefined {
   const found = output.replace(/\n$/, "");
   if (found === name) return undefined;
   return found === ""

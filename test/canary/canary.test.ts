@@ -7,7 +7,7 @@ import { canaryOf, newCanaryValue, secretLine } from "./canary.js";
 
 const value = "canary-registry-00112233445566778899aabbccddeeff";
 const { words } = canaryOf("registry-login", "registry", [value]);
-const gives = (text: string) => words.some((word) => text.includes(word));
+const reveals = (text: string) => words.some((word) => text.includes(word));
 
 describe("a canary is recognised", () => {
   test.each([
@@ -20,13 +20,13 @@ describe("a canary is recognised", () => {
     { as: "base64 after one more byte", text: Buffer.from(`x{"password":"${value}"}`).toString("base64") },
     { as: "base64 after two more bytes", text: Buffer.from(`xx{"password":"${value}"}`).toString("base64") },
     { as: "base64url", text: Buffer.from(`?>?${value}`).toString("base64url") },
-  ])("as $as", ({ text }) => expect(gives(text)).toBe(true));
+  ])("as $as", ({ text }) => expect(reveals(text)).toBe(true));
 
   test("without matching a different canary", () => {
     const other = newCanaryValue("registry");
     expect(other).toMatch(/^canary-registry-[0-9a-f]{32}$/);
-    expect(gives(other)).toBe(false);
-    expect(gives(Buffer.from(other).toString("base64"))).toBe(false);
+    expect(reveals(other)).toBe(false);
+    expect(reveals(Buffer.from(other).toString("base64"))).toBe(false);
   });
 });
 

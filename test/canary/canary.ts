@@ -20,11 +20,11 @@ export function newCanaryValue(name: string): string {
 
 /** Creates a canary from values that each reveal the secret. @throws Error if a value is too short to search for */
 export function canaryOf(input: string, name: string, values: readonly string[]): Canary {
-  return { input, name, words: [...new Set(values.flatMap(formsOf))] };
+  return { input, name, words: [...new Set(values.flatMap(encodedForms))] };
 }
 
 /** Returns the value in plain text and as it appears at any offset in base64 or base64url. */
-function formsOf(value: string): string[] {
+function encodedForms(value: string): string[] {
   if (value.length < shortest || /[\t\n:]/.test(value))
     throw new Error(`cannot search for a value of ${value.length} characters`);
   const encoded = [0, 1, 2].map((before) => {

@@ -1,7 +1,7 @@
 import { searchStep } from "./search.js";
 
 /** The only location where a service's own keys are expected. */
-export const homeOfKeys = "container files";
+export const containerFilesLocation = "container files";
 
 /**
  * Returns the search steps for a server, run as root: logs, stored files and leftovers. The process list is sampled
@@ -30,7 +30,7 @@ export function hostSteps(server: string, root = ""): string[] {
     `${searchStep("container logs", server, [])} "$work/logs"`,
     `${searchStep("docker inspect", server, [])} "$work/inspect"`,
     `layers='${overlays}'`,
-    `${searchStep(homeOfKeys, server, [volumes])} ${layers}`,
+    `${searchStep(containerFilesLocation, server, [volumes])} ${layers}`,
   ];
 }
 

@@ -53,10 +53,10 @@ function pathsIn(value: unknown, path: Path = []): Path[] {
 }
 
 /** Returns a copy of the stack with the value at a path replaced. */
-function planted(stack: unknown, [key, ...rest]: Path, value: unknown): unknown {
+function withValueAt(stack: unknown, [key, ...rest]: Path, value: unknown): unknown {
   if (key === undefined) return value;
   const copy = structuredClone(stack) as Record<string | number, unknown>;
-  copy[key] = planted(copy[key], rest, value);
+  copy[key] = withValueAt(copy[key], rest, value);
   return copy;
 }
 
@@ -70,12 +70,12 @@ function isPublic(path: Path): boolean {
   return (
     !besideSecret &&
     !("pattern" in metaOf(field)) &&
-    (inner instanceof z.ZodString || inner instanceof z.ZodUnion || isShort(path))
+    (inner instanceof z.ZodString || inner instanceof z.ZodUnion || isServerShorthand(path))
   );
 }
 
 /** Checks for the shorthand `orderer0: o1`, where the string is a server name. */
-function isShort(path: Path): boolean {
+function isServerShorthand(path: Path): boolean {
   const field = schemaAt(stackSchema, path);
   return field !== undefined && z.safeParse(field, "s1").success;
 }
@@ -93,7 +93,7 @@ const forms: readonly { readonly write: (old: unknown) => unknown; readonly belo
 ];
 
 /** Returns the findings that `validate`, `plan` and `up` print for a stack. */
-function saidOf(raw: Readonly<Record<string, unknown>>): string {
+function renderStackFindings(raw: Readonly<Record<string, unknown>>): string {
   try {
     const { findings } = checkStack(loadStack(raw, { stack: "prod", directory: project }));
     return `${new ConfigurationError("prod", findings).message}\n${renderFindingsAsJson(findings)}`;
@@ -123,7 +123,9 @@ test("no error echoes a password, in any field or form", () => {
         fc.pre(!(isKey && field && unwrap(field) instanceof z.ZodRecord));
         const at = below === undefined ? path : [...path, below];
         fc.pre(typeof value === "string" && value !== password ? true : isKey || !isPublic(at));
-        expect(saidOf(planted(stack, path, value) as Record<string, unknown>)).not.toContain(password);
+        expect(renderStackFindings(withValueAt(stack, path, value) as Record<string, unknown>)).not.toContain(
+          password,
+        );
       },
     ),
     { numRuns: 100 },
@@ -154,7 +156,7 @@ test.each([
   const raw = content.ok
     ? (content.value as { config: Record<string, unknown> }).config["consortium:images"]
     : undefined;
-  const said = content.ok ? saidOf({ images: raw }) : renderFindingsAsJson(content.findings);
-  expect(said).toContain('"remedy"');
-  expect(said).not.toContain(password);
+  const output = content.ok ? renderStackFindings({ images: raw }) : renderFindingsAsJson(content.findings);
+  expect(output).toContain('"remedy"');
+  expect(output).not.toContain(password);
 });

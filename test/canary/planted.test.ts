@@ -64,10 +64,10 @@ describe.each([
       scripts: {},
       stamped: [],
     };
-    const seen = { ...nothing, holds: {}, formed: {}, power: "awake" } as const;
+    const observed = { ...nothing, holds: {}, formed: {}, power: "awake" } as const;
     const drift = serverDrift(
       desiredByPlan(plan),
-      Object.fromEntries(plan.servers.map(({ name }) => [name, seen])),
+      Object.fromEntries(plan.servers.map(({ name }) => [name, observed])),
     );
     expect(drift).not.toEqual([]);
     expect(found(driftText({ stack: "test", network: null, drift, notAsked: [], notShown: [] }))).toEqual([]);

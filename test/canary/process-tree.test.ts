@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { hostAbove } from "./process-tree.js";
+import { hostOfProcess } from "./process-tree.js";
 
 // 1: init, 10: the host's init, 11: its dockerd, 12: a service in one of its containers, 20: outside the host.
 const parents = new Map([
@@ -21,5 +21,5 @@ test.each([
   // A parent's PID may be reused between two reads.
   { pid: 30, host: undefined },
 ])("process $pid is on $host", ({ pid, host }) => {
-  expect(hostAbove(pid, parents, new Map([[10, "k1"]]))).toBe(host);
+  expect(hostOfProcess(pid, parents, new Map([[10, "k1"]]))).toBe(host);
 });

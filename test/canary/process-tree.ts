@@ -3,7 +3,7 @@
  * @param parents parent PID by PID
  * @param hosts host by the PID of its init process
  */
-export function hostAbove(
+export function hostOfProcess(
   pid: number,
   parents: ReadonlyMap<number, number>,
   hosts: ReadonlyMap<number, string>,

@@ -93,9 +93,11 @@ esac
     writeFileSync(join(root, "bin/docker"), docker({ logs: "started", inspect: "[{}]", ...planted }), {
       mode: 0o755,
     });
-    const looked = search(...hostSteps("k1", join(root, "host")));
-    expect(looked.every(({ marked }) => marked)).toBe(true);
-    return Object.fromEntries(looked.map(({ place, found }) => [place, found.map((one) => one.canary.name)]));
+    const inspected = search(...hostSteps("k1", join(root, "host")));
+    expect(inspected.every(({ marked }) => marked)).toBe(true);
+    return Object.fromEntries(
+      inspected.map(({ place, found }) => [place, found.map((one) => one.canary.name)]),
+    );
   }
   const nothing = {
     "files in /tmp and home directories": [],

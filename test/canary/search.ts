@@ -2,7 +2,7 @@ import { quote } from "../../hosts/ssh/quote.js";
 import type { Canary } from "./canary.js";
 
 /** The search result for one location on one machine. */
-export interface Looked {
+export interface SearchResult {
   readonly place: string;
   readonly machine: string;
   /** Number of files read, and their total size. */
@@ -52,9 +52,9 @@ export function searchStep(place: string, machine: string, paths: readonly strin
 }
 
 /** Parses the output of {@link searchScript}, in order. @throws Error on an unexpected line */
-export function parseSearch(canaries: readonly Canary[], printed: string): Looked[] {
+export function parseSearch(canaries: readonly Canary[], printed: string): SearchResult[] {
   const owner = new Map(canaries.flatMap((canary) => canary.words.map((word) => [word, canary] as const)));
-  const all: { -readonly [Key in keyof Looked]: Looked[Key] }[] = [];
+  const all: { -readonly [Key in keyof SearchResult]: SearchResult[Key] }[] = [];
   for (const line of printed.split("\n").filter((one) => one !== "")) {
     const [word, place = "", machine = "", ...rest] = line.split("\t");
     const last = all.at(-1);

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { assumeValid } from "../../config/assume.js";
+import { assumeValid } from "../../config/placeholders.js";
 import { metaOf, type Schema, unwrap } from "../../config/schema-walk.js";
 import { newCanaryValue } from "./canary.js";
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { z } from "zod";
 import { secretPaths, withSecrets } from "./secret-fields.js";
-import { madeBy, secretInputs } from "./secret-inputs.js";
+import { secretGeneratedBy, secretInputs } from "./secret-inputs.js";
 
 test("the registry password is a secret input", () =>
   expect(secretInputs.map(({ id }) => id)).toContain("images.credentials.password"));
@@ -36,4 +36,4 @@ test.each([
   },
   { type: "random:index/randomPassword:RandomPassword", name: "another-password", id: undefined },
   { type: "random:index/randomId:RandomId", name: "fabric-id", id: undefined },
-])("$type $name generates $id", ({ type, name, id }) => expect(madeBy(type, name)).toBe(id));
+])("$type $name generates $id", ({ type, name, id }) => expect(secretGeneratedBy(type, name)).toBe(id));

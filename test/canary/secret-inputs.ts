@@ -70,7 +70,7 @@ export const secretInputs: readonly SecretInput[] = [
 ];
 
 /** Returns the id of the secret input that a resource generates, or undefined if none is listed. */
-export function madeBy(type: string, name: string): string | undefined {
+export function secretGeneratedBy(type: string, name: string): string | undefined {
   return secretInputs.find(
     ({ from }) => "resource" in from && from.resource === type && from.named.test(name),
   )?.id;

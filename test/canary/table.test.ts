@@ -1,14 +1,14 @@
 import { expect, test } from "vitest";
 import { type Canary, canaryOf } from "./canary.js";
-import type { Looked } from "./search.js";
-import { complaints, tableText } from "./table.js";
+import type { SearchResult } from "./search.js";
+import { searchProblems, tableText } from "./table.js";
 
 const key = (name: string): Canary => canaryOf("private-key", name, [`MHcCAQEEI${name.padEnd(40, "A")}`]);
 const broker = key("messaging-kafka-kafka1-key");
-const authority = key("Org1-ca-key");
+const caKey = key("Org1-ca-key");
 const expected = { services: { k1: ["kafka1"], o1: ["orderer0.example.com"] } };
 
-const looked = (place: string, machine: string, rest: Partial<Looked> = {}): Looked => ({
+const searchResult = (place: string, machine: string, rest: Partial<SearchResult> = {}): SearchResult => ({
   ...{ place, machine, files: 2, bytes: 1536, found: [], marked: true },
   ...rest,
 });
@@ -16,10 +16,10 @@ const at = (canary: Canary, file = "/f") => ({ canary, file });
 
 test("the table sums the searched files across machines and counts leaks", () => {
   const all = [
-    looked("state", "here", { files: 40, bytes: 20 * 1024 ** 2 }),
-    looked("container logs", "k1", { found: [at(broker)] }),
-    looked("container logs", "o1"),
-    looked("container files", "k1", { found: [at(broker)] }),
+    searchResult("state", "here", { files: 40, bytes: 20 * 1024 ** 2 }),
+    searchResult("container logs", "k1", { found: [at(broker)] }),
+    searchResult("container logs", "o1"),
+    searchResult("container files", "k1", { found: [at(broker)] }),
   ];
   expect(tableText(all, expected)).toBe(`LOCATION         SEARCHED                     FOUND
 state            1 machine, 40 files, 20 MiB  0
@@ -30,8 +30,8 @@ container files  1 machine, 2 files, 1.5 KiB  0 (expected service keys: 1)
 
 test("a complete search without leaks reports no problems", () => {
   expect(
-    complaints(
-      [looked("state", "here"), looked("container files", "k1", { found: [at(broker)] })],
+    searchProblems(
+      [searchResult("state", "here"), searchResult("container files", "k1", { found: [at(broker)] })],
       expected,
     ),
   ).toEqual([]);
@@ -40,12 +40,12 @@ test("a complete search without leaks reports no problems", () => {
 test.each([
   {
     title: "a secret in a public location",
-    one: looked("container logs", "k1", { found: [at(broker, "/logs/dev-kafka1")] }),
+    one: searchResult("container logs", "k1", { found: [at(broker, "/logs/dev-kafka1")] }),
     says: ["messaging-kafka-kafka1-key is in container logs on k1: /logs/dev-kafka1"],
   },
   {
     title: "a service's key on another server",
-    one: looked("container files", "o1", { found: [at(broker)] }),
+    one: searchResult("container files", "o1", { found: [at(broker)] }),
     says: [
       "messaging-kafka-kafka1-key is in container files on o1: /f",
       "container files on o1: found no key of its own services, so the search paths are wrong",
@@ -53,22 +53,24 @@ test.each([
   },
   {
     title: "a CA key on a server",
-    one: looked("container files", "k1", { found: [at(broker), at(authority)] }),
+    one: searchResult("container files", "k1", { found: [at(broker), at(caKey)] }),
     says: ["Org1-ca-key is in container files on k1: /f"],
   },
   {
     title: "a location without files",
-    one: looked("audit file", "here", { files: 0, bytes: 0 }),
+    one: searchResult("audit file", "here", { files: 0, bytes: 0 }),
     says: ["audit file on here: nothing was searched"],
   },
   {
     title: "a location with only empty files",
-    one: looked("container logs", "k1", { bytes: 0 }),
+    one: searchResult("container logs", "k1", { bytes: 0 }),
     says: ["container logs on k1: nothing was searched"],
   },
   {
     title: "a search that does not work",
-    one: looked("state", "here", { marked: false }),
+    one: searchResult("state", "here", { marked: false }),
     says: ["state on here: the search did not find its own marker"],
   },
-])("$title is reported as a problem", ({ one, says }) => expect(complaints([one], expected)).toEqual(says));
+])("$title is reported as a problem", ({ one, says }) =>
+  expect(searchProblems([one], expected)).toEqual(says),
+);

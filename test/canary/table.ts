@@ -1,7 +1,7 @@
 import { sizeText } from "../../ops/size.js";
 import { table } from "../../ops/table.js";
-import { homeOfKeys, serviceOfKey } from "./host.js";
-import type { Looked } from "./search.js";
+import { containerFilesLocation, serviceOfKey } from "./host.js";
+import type { SearchResult } from "./search.js";
 
 /** Context for evaluating search results. */
 export interface Expected {
@@ -9,34 +9,39 @@ export interface Expected {
   readonly services: Readonly<Record<string, readonly string[]>>;
 }
 
-type Find = Looked["found"][number];
+type SecretMatch = SearchResult["found"][number];
 
 /** Checks whether a match is expected: a service's own key in the container files of its server. */
-function atHome({ place, machine }: Looked, { canary }: Find, { services }: Expected): boolean {
+function isExpectedMatch(
+  { place, machine }: SearchResult,
+  { canary }: SecretMatch,
+  { services }: Expected,
+): boolean {
   return (
-    place === homeOfKeys &&
+    place === containerFilesLocation &&
     canary.input === "private-key" &&
     (services[machine] ?? []).includes(serviceOfKey(canary.name))
   );
 }
 
-function strays(looked: Looked, expected: Expected): Find[] {
-  return looked.found.filter((find) => !atHome(looked, find, expected));
+function leaks(inspected: SearchResult, expected: Expected): SecretMatch[] {
+  return inspected.found.filter((find) => !isExpectedMatch(inspected, find, expected));
 }
 
 /**
  * Returns the problems of a search: leaked secrets, locations where nothing was searched or the control marker was
  * missed, and servers on which the keys of their own services were not found.
  */
-export function complaints(all: readonly Looked[], expected: Expected): string[] {
-  return all.flatMap((looked) => {
-    const { place, machine, files, bytes, found, marked } = looked;
+export function searchProblems(all: readonly SearchResult[], expected: Expected): string[] {
+  return all.flatMap((inspected) => {
+    const { place, machine, files, bytes, found, marked } = inspected;
     const at = `${place} on ${machine}`;
     return [
-      ...strays(looked, expected).map(({ canary, file }) => `${canary.name} is in ${at}: ${file}`),
+      ...leaks(inspected, expected).map(({ canary, file }) => `${canary.name} is in ${at}: ${file}`),
       ...(files === 0 || bytes === 0 ? [`${at}: nothing was searched`] : []),
       ...(marked ? [] : [`${at}: the search did not find its own marker`]),
-      ...(place === homeOfKeys && found.every((find) => !atHome(looked, find, expected))
+      ...(place === containerFilesLocation &&
+      found.every((find) => !isExpectedMatch(inspected, find, expected))
         ? [`${at}: found no key of its own services, so the search paths are wrong`]
         : []),
     ];
@@ -44,17 +49,17 @@ export function complaints(all: readonly Looked[], expected: Expected): string[]
 }
 
 /** Renders the table `location | searched | found`, one row per location. */
-export function tableText(all: readonly Looked[], expected: Expected): string {
+export function tableText(all: readonly SearchResult[], expected: Expected): string {
   const places = [...new Set(all.map(({ place }) => place))];
   const sum = (numbers: readonly number[]) => numbers.reduce((total, one) => total + one, 0);
   const rows = places.map((place) => {
     const here = all.filter((one) => one.place === place);
     const machines = here.length;
-    const home = sum(here.map((one) => one.found.length - strays(one, expected).length));
+    const home = sum(here.map((one) => one.found.length - leaks(one, expected).length));
     return [
       place,
       `${machines} ${machines === 1 ? "machine" : "machines"}, ${sum(here.map(({ files }) => files))} files, ${sizeText(sum(here.map(({ bytes }) => bytes)))}`,
-      `${sum(here.map((one) => strays(one, expected).length))}${home > 0 ? ` (expected service keys: ${home})` : ""}`,
+      `${sum(here.map((one) => leaks(one, expected).length))}${home > 0 ? ` (expected service keys: ${home})` : ""}`,
     ];
   });
   return `${table([["LOCATION", "SEARCHED", "FOUND"], ...rows]).join("\n")}\n`;

@@ -3,13 +3,21 @@
  * destroy. The tests depend on each other and run in order.
  */
 import { beforeAll, describe, expect, test } from "vitest";
-import { healFaults, makeFault } from "../../lab/faults/index.js";
+import { healFaults, injectFault } from "../../lab/faults/index.js";
 import { up as labUp } from "../../lab/hosts.js";
 import { currentLab } from "../../lab/lab.js";
-import { thirteen } from "../../lab/names.js";
+import { referenceHostNames } from "../../lab/names.js";
 import { readEvents } from "../../ops/event-file.js";
 import { newCanaryValue } from "../canary/canary.js";
-import { changed, containers, leftOn, logins, newLogins, onHosts, type Seen } from "./support/hosts.js";
+import {
+  changedContainers,
+  containers,
+  countLogins,
+  findLeftovers,
+  newLogins,
+  type ObservedContainer,
+  onHosts,
+} from "./support/hosts.js";
 import { ProcessWatch } from "./support/processes.js";
 import { searchForSecrets } from "./support/secrets.js";
 import { LabStack } from "./support/stack.js";
@@ -23,7 +31,7 @@ interface Report {
 }
 
 const lab = currentLab();
-const nothing = Object.fromEntries(thirteen.map((host) => [host, ""]));
+const cleanHosts = Object.fromEntries(referenceHostNames.map((host) => [host, ""]));
 let stack: LabStack;
 let height = 0;
 const registryLogin = newCanaryValue("registry-login");
@@ -41,7 +49,7 @@ async function verify(write?: "write"): Promise<Report> {
 
 const values = (report: Report) => report.readings.map((reading) => reading.values);
 const three = (a: number, b: number) => Array(3).fill({ A: String(a), B: String(b) });
-const from = (all: Record<string, Seen>, ...names: string[]) =>
+const creationTimes = (all: Record<string, ObservedContainer>, ...names: string[]) =>
   names.map((name) => all[name]?.created ?? Number.NaN);
 
 const zookeepers = ["zookeeper1", "zookeeper2", "zookeeper3"];
@@ -51,10 +59,10 @@ const peers = ["peer0.org1.example.com", "foo27.org5.example.com", "bar.org5.exa
 
 beforeAll(async () => {
   await labUp(lab, {
-    names: [...thirteen],
+    names: [...referenceHostNames],
     disk: undefined,
     promise: undefined,
-    say: (line) => console.log(line),
+    logProgress: (line) => console.log(line),
   });
   stack = await LabStack.create("e2e", "test/stacks/lab13.yaml");
   await stack.plantRegistryLogin(registryLogin);
@@ -62,9 +70,9 @@ beforeAll(async () => {
 
 describe("a wrong host key and a host that is down", () => {
   test("are reported together, before any server is changed", async () => {
-    const before = await logins();
-    await makeFault(lab, "stop", ["k4"], {});
-    await makeFault(lab, "host-key", ["p3"], {});
+    const before = await countLogins();
+    await injectFault(lab, "stop", ["k4"], {});
+    await injectFault(lab, "host-key", ["p3"], {});
     const { code, stdout, stderr } = await stack.pulumi(
       "up",
       "--yes",
@@ -83,15 +91,15 @@ describe("a wrong host key and a host that is down", () => {
       await onHosts(
         "docker ps -aq; docker volume ls -q; docker network ls -q --filter type=custom; ls /var/lib/consortium 2>/dev/null || true",
       ),
-    ).toEqual(nothing);
-    expect(newLogins(before, await logins()).p3).toBeUndefined();
+    ).toEqual(cleanHosts);
+    expect(newLogins(before, await countLogins()).p3).toBeUndefined();
   });
 });
 
 describe("the first up", () => {
   test("creates the quorums in order, each with its members in parallel", async () => {
-    const watch = await ProcessWatch.start(thirteen);
-    const before = await logins();
+    const watch = await ProcessWatch.start(referenceHostNames);
+    const before = await countLogins();
     // `--diff` prints every resource input, for the secret search.
     const { summary } = await stack.up("--diff");
     processes = watch.stop();
@@ -99,12 +107,12 @@ describe("the first up", () => {
 
     const all = await containers(stack.name);
     expect(Object.values(all).map((container) => container.status)).toEqual(Array(17).fill("running"));
-    const last = (names: string[]) => Math.max(...from(all, ...names));
-    const first = (names: string[]) => Math.min(...from(all, ...names));
+    const last = (names: string[]) => Math.max(...creationTimes(all, ...names));
+    const first = (names: string[]) => Math.min(...creationTimes(all, ...names));
     expect(last(zookeepers)).toBeLessThan(first(brokers));
     expect(last(brokers)).toBeLessThan(first(orderers));
     expect(last(orderers)).toBeLessThan(first(peers));
-    expect(Math.max(...Object.values(newLogins(before, await logins())))).toBeLessThanOrEqual(2);
+    expect(Math.max(...Object.values(newLogins(before, await countLogins())))).toBeLessThanOrEqual(2);
   });
 
   test("leaves A=10 and B=20 on every peer", async () => {
@@ -118,18 +126,18 @@ describe("the first up", () => {
 
 describe("without changes", () => {
   test("a second up and a preview change nothing and open no SSH connection", async () => {
-    const before = await logins();
+    const before = await countLogins();
     await stack.up("--expect-no-changes");
     const { code } = await stack.pulumi("preview", "--expect-no-changes", "--stack", stack.name);
     expect(code).toBe(0);
-    expect(newLogins(before, await logins())).toEqual({});
+    expect(newLogins(before, await countLogins())).toEqual({});
   });
 });
 
 describe("a change", () => {
   test("to a peer's log level replaces only its container, keeps its ledger, and logs in only to its server and the revision servers", async () => {
     const before = await containers(stack.name);
-    const loggedIn = await logins();
+    const loggedIn = await countLogins();
     await stack.configure((config) => {
       const org = config["consortium:fabric"].organizations.Org1;
       if (org) org.peers = { peer0: { server: "p1", logLevel: "debug" } };
@@ -137,9 +145,9 @@ describe("a change", () => {
     const { summary } = await stack.up();
     // The container and its quorum check.
     expect(summary.replaced).toBe(2);
-    expect(changed(before, await containers(stack.name))).toEqual(["peer0.org1.example.com"]);
+    expect(changedContainers(before, await containers(stack.name))).toEqual(["peer0.org1.example.com"]);
     // One connection for the providers, and one for the program's quorum check or stale state check.
-    expect(newLogins(loggedIn, await logins())).toEqual({ p1: 2, zk1: 2, zk2: 2, zk3: 2 });
+    expect(newLogins(loggedIn, await countLogins())).toEqual({ p1: 2, zk1: 2, zk2: 2, zk3: 2 });
     expect(values(await verify())).toEqual(three(9, 21));
   });
 
@@ -152,8 +160,10 @@ describe("a change", () => {
     });
     const { text } = await stack.up();
     const after = await containers(stack.name);
-    expect(changed(before, after)).toEqual(brokers);
-    expect(from(after, ...brokers)).toEqual([...from(after, ...brokers)].sort((a, b) => a - b));
+    expect(changedContainers(before, after)).toEqual(brokers);
+    expect(creationTimes(after, ...brokers)).toEqual(
+      [...creationTimes(after, ...brokers)].sort((a, b) => a - b),
+    );
     const line = (pattern: RegExp) => text.split("\n").findIndex((l) => pattern.test(l));
     for (const [nth, broker] of brokers.entries()) {
       const next = brokers[nth + 1];
@@ -186,7 +196,7 @@ describe("a change", () => {
       if (org) org.peers = { peer0: "p1", peer1: "zk1" };
     });
     await stack.up();
-    expect(changed(before, await containers(stack.name))).toEqual([
+    expect(changedContainers(before, await containers(stack.name))).toEqual([
       expect.stringMatching(/^mycc-\d+-mychannel-peer1\.org1\.example\.com$/),
       "peer1.org1.example.com",
     ]);
@@ -196,7 +206,7 @@ describe("a change", () => {
 
 describe("faults", () => {
   test("after all hosts lose power, the network recovers automatically and commits a transfer", async () => {
-    await makeFault(lab, "power-cut", [...thirteen], {});
+    await injectFault(lab, "power-cut", [...referenceHostNames], {});
     expect(values(await verify("write"))).toEqual(Array(4).fill({ A: "7", B: "23" }));
   });
 
@@ -228,6 +238,6 @@ describe("secrets", () => {
 describe("destroy", () => {
   test("leaves no stack resources on any server", async () => {
     await stack.destroy();
-    expect(await leftOn()).toEqual(nothing);
+    expect(await findLeftovers()).toEqual(cleanHosts);
   });
 });

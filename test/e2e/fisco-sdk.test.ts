@@ -13,7 +13,7 @@ const contract = { name: "MemberContract", version: "1.0", address: `0x${"ab".re
 const sdks = new Map<string, FiscoSdk>();
 
 /** The node's log message for an SDK from another agency. */
-const turnedAway = {
+const rejectionLog = {
   // The node requests a certificate from its own agency's CA, and the SDK has none.
   rsa: /peer did not return a certificate/,
   // All agencies share one CA, so the issuer is compared.
@@ -21,7 +21,7 @@ const turnedAway = {
 } as const;
 
 beforeAll(async () => {
-  for (const [version] of versions) sdks.set(version, await FiscoSdk.of(version));
+  for (const [version] of versions) sdks.set(version, await FiscoSdk.build(version));
 });
 
 describe.each(["rsa", "ec"] as const)("with sdkCertificate: %s", (kind) => {
@@ -32,16 +32,16 @@ describe.each(["rsa", "ec"] as const)("with sdkCertificate: %s", (kind) => {
   });
   afterAll(() => chain?.stop());
 
-  const ask = (version: string, place: string) => {
+  const query = (version: string, place: string) => {
     const sdk = sdks.get(version);
     if (!sdk) throw new Error(`no SDK ${version}`);
-    return sdk.ask(place, kind, contract.name);
+    return sdk.query(place, kind, contract.name);
   };
 
   test.concurrent.each(versions)(
     "SDK %s (%s) reads the console's files and queries the chain",
     async (version) => {
-      const { code, stdout, stderr } = await ask(version, chain.console());
+      const { code, stdout, stderr } = await query(version, chain.console());
       expect(code, stderr).toBe(0);
       const { view, ...answers } = JSON.parse(stdout) as { readonly view: number };
       expect(view).toBeGreaterThan(1);
@@ -80,18 +80,18 @@ describe.each(["rsa", "ec"] as const)("with sdkCertificate: %s", (kind) => {
 
   test.concurrent.each(refused)("the nodes reject SDK %s from another agency", async (version) => {
     const files = { ...chain.sdkFiles("bank"), "ca.crt": chain.sdkFiles("union")["ca.crt"] };
-    const { code, stderr } = await ask(version, chain.console(files));
+    const { code, stderr } = await query(version, chain.console(files));
     expect([code, stderr]).toEqual([1, expect.stringContaining("ssl handshake failed")]);
   });
 
   test.concurrent.each(refused)("SDK %s rejects nodes signed by another chain's CA", async (version) => {
-    const files = { "ca.crt": chain.strangersFiles("union")["ca.crt"] };
-    const { code, stderr } = await ask(version, chain.console(files));
+    const files = { "ca.crt": chain.otherChainSdkFiles("union")["ca.crt"] };
+    const { code, stderr } = await query(version, chain.console(files));
     expect([code, stderr]).toEqual([1, expect.stringContaining("CertPathValidatorException")]);
   });
 
   test("both of the agency's nodes rejected exactly the SDKs from another agency", () => {
-    const lines = chain.channelLog().filter((line) => turnedAway[kind].test(line));
+    const lines = chain.channelLog().filter((line) => rejectionLog[kind].test(line));
     expect(lines).toHaveLength(2 * refused.length);
   });
 });

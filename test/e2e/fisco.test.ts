@@ -7,39 +7,39 @@ import { beforeAll, describe, expect, test } from "vitest";
 import { up as labUp } from "../../lab/hosts.js";
 import { ensureImages } from "../../lab/images/build.js";
 import { currentLab } from "../../lab/lab.js";
-import { parsePromise } from "../../lab/promise.js";
-import type { ChainHealth } from "../../topology/fisco/health/judge.js";
+import { parseCapacityOption } from "../../lab/simulated-capacity.js";
+import type { ChainHealth } from "../../topology/fisco/health/evaluate.js";
 import type { StatusReport } from "../../topology/status/report.js";
 import {
-  absences,
-  changed,
+  changedContainers,
   containers,
+  countLogins,
+  findLeftovers,
   keyFiles,
-  leftOn,
-  logins,
   newLogins,
   onHost,
+  readDowntimes,
 } from "./support/hosts.js";
 import { LabStack } from "./support/stack.js";
 
 const hosts = ["f1", "f2", "f3", "f4"] as const;
-const nothing = Object.fromEntries(hosts.map((host) => [host, ""]));
+const cleanHosts = Object.fromEntries(hosts.map((host) => [host, ""]));
 let stack: LabStack;
 
 type ChainReport = StatusReport & { readonly chain?: ChainHealth };
 
 /** Returns the report and exit status of `./consortium status`. */
 async function status(): Promise<{ readonly code: number; readonly report: ChainReport }> {
-  const { code, stdout } = await stack.ask("status");
+  const { code, stdout } = await stack.tryConsortium("status");
   return { code, report: JSON.parse(stdout) as ChainReport };
 }
 
 beforeAll(async () => {
-  const say = (line: string) => console.log(line);
-  await ensureImages("fisco", say);
+  const logProgress = (line: string) => console.log(line);
+  await ensureImages("fisco", logProgress);
   // A node requires 20 GiB, and one rejected change puts two nodes on one host.
-  const promise = parsePromise("disk=60GiB");
-  await labUp(currentLab(), { names: [...hosts], disk: undefined, promise, say });
+  const promise = parseCapacityOption("disk=60GiB");
+  await labUp(currentLab(), { names: [...hosts], disk: undefined, promise, logProgress });
   stack = await LabStack.create("fisco4", "Pulumi.fisco4.yaml");
 });
 
@@ -56,11 +56,11 @@ describe("the first up", () => {
   });
 
   test("a second up and a preview change nothing and open no SSH connection", async () => {
-    const before = await logins(hosts);
+    const before = await countLogins(hosts);
     await stack.up("--expect-no-changes");
     const { code } = await stack.pulumi("preview", "--expect-no-changes", "--stack", stack.name);
     expect(code).toBe(0);
-    expect(newLogins(before, await logins(hosts))).toEqual({});
+    expect(newLogins(before, await countLogins(hosts))).toEqual({});
   });
 
   test("no server has a CA key, and no node has another node's key", async () => {
@@ -230,7 +230,7 @@ describe("a change", () => {
       if (bank) bank.nodes = { node2: { server: "f3", logLevel: "warning" }, node3: "f4" };
     });
     await stack.up();
-    expect(changed(before, await containers(stack.name, hosts))).toEqual(["node2"]);
+    expect(changedContainers(before, await containers(stack.name, hosts))).toEqual(["node2"]);
     expect((await status()).report.chain?.state).toBe("healthy");
   });
 
@@ -242,12 +242,12 @@ describe("a change", () => {
     });
     await stack.up();
     const after = await containers(stack.name, hosts);
-    expect(changed(before, after)).toEqual(["node0", "node1", "node3"]);
-    const away = await absences(stack.name, begun, hosts);
-    expect(away.map(({ name }) => name)).toEqual(["node0", "node1", "node3"]);
+    expect(changedContainers(before, after)).toEqual(["node0", "node1", "node3"]);
+    const unreachable = await readDowntimes(stack.name, begun, hosts);
+    expect(unreachable.map(({ name }) => name)).toEqual(["node0", "node1", "node3"]);
     // Each node was running again before the next one stopped.
-    for (const [nth, { name, from }] of away.entries())
-      expect(from, name).toBeGreaterThan(away[nth - 1]?.to ?? 0);
+    for (const [nth, { name, from }] of unreachable.entries())
+      expect(from, name).toBeGreaterThan(unreachable[nth - 1]?.to ?? 0);
     expect((await status()).report.chain?.state).toBe("healthy");
   });
 
@@ -269,6 +269,6 @@ describe("a change", () => {
 describe("destroy", () => {
   test("leaves no stack resources on any server", async () => {
     await stack.destroy();
-    expect(await leftOn(hosts)).toEqual(nothing);
+    expect(await findLeftovers(hosts)).toEqual(cleanHosts);
   });
 });

@@ -3,13 +3,13 @@ import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { attempt, run } from "../../hosts/process.js";
-import { cached } from "../../ops/checkout.js";
-import { fabricPlanOf, manualStack } from "../../topology/testing/stack.js";
+import { run, tryRun } from "../../hosts/process.js";
+import { cachePath } from "../../ops/checkout.js";
+import { fabricPlanOf, referenceStack } from "../../topology/testing/stack.js";
 
 /** Runs `script` in a service's container, whose volumes each hold a private file `old` that belongs to `owner`. */
 async function start(name: string, image: string, owner: number, script: string) {
-  const stack = manualStack();
+  const stack = referenceStack();
   if (stack.fabric) stack.fabric.ordering.tls = true;
   const service = fabricPlanOf(stack, "prod").services.find((one) => one.name === name);
   if (!service) throw new Error(`no service ${name}`);
@@ -25,10 +25,10 @@ async function start(name: string, image: string, owner: number, script: string)
     await writeFile(`${root}${path}/old`, "data\n", { mode: 0o600 });
     await run(["chown", "-R", String(owner), root + path]);
   }
-  const loaded = await run(["docker", "load", "--quiet", "--input", cached("images", `${image}.tar`)]);
+  const loaded = await run(["docker", "load", "--quiet", "--input", cachePath("images", `${image}.tar`)]);
   const tag = loaded.trim().replace(/.* /s, "");
-  onTestFinished(async () => void (await attempt(["docker", "rmi", tag])));
-  return attempt([
+  onTestFinished(async () => void (await tryRun(["docker", "rmi", tag])));
+  return tryRun([
     "docker",
     ...["run", "--rm", "--network=none", "--cap-drop=ALL", "--security-opt=no-new-privileges"],
     ...(options.capabilities?.add ?? []).map((capability) => `--cap-add=${capability}`),

@@ -4,14 +4,14 @@
  */
 import { readdir, readFile } from "node:fs/promises";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { attempt } from "../../hosts/process.js";
+import { tryRun } from "../../hosts/process.js";
 import { down } from "../../lab/kubernetes/down.js";
 import { cluster, kubeconfigFile } from "../../lab/kubernetes/folder.js";
 import { startGateway } from "../../lab/kubernetes/gateway.js";
 import { kubectl, tryKubectl } from "../../lab/kubernetes/kubectl.js";
 import { controlPlane } from "../../lab/kubernetes/machines.js";
-import { theSwitch } from "../../lab/kubernetes/network.js";
-import { processesOf } from "../../lab/kubernetes/power.js";
+import { switchName } from "../../lab/kubernetes/network.js";
+import { findMachineProcesses } from "../../lab/kubernetes/power.js";
 import { status } from "../../lab/kubernetes/status.js";
 import { up } from "../../lab/kubernetes/up.js";
 import type { DriftReport } from "../../ops/drift.js";
@@ -22,7 +22,7 @@ import type { StatusReport } from "../../topology/status/report.js";
 import { callWithBundle } from "./support/sdk.js";
 import { type Configuration, LabStack } from "./support/stack.js";
 
-const say = (line: string) => console.log(line);
+const logProgress = (line: string) => console.log(line);
 const machines = [controlPlane, "n1", "n2", "n3"];
 const kernelSettings = () =>
   Promise.all(
@@ -56,7 +56,7 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
       throw new Error("the lab already has a cluster. Remove it first: npm run demo -- down kubernetes");
     madeHere = true;
     before = await kernelSettings();
-    await up(3, say);
+    await up(3, logProgress);
     front = (await status())[0]?.address ?? "";
     const old = await LabStack.create("e2e-k8s", "Pulumi.kubernetes.yaml");
     await old.pulumi("stack", "rm", "--force", "--yes", old.name);
@@ -82,7 +82,7 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
     await kubectl(["apply", "--filename=-"], { stdin: objects.map((one) => JSON.stringify(one)).join("\n") });
     await k("wait --namespace=small --for=jsonpath={.status.used.pods} quota/few --timeout=60s");
   });
-  afterAll(() => madeHere && down(say));
+  afterAll(() => madeHere && down(logProgress));
 
   test("three nodes in three zones are ready, and starting the lab again is a no-op", async () => {
     expect((await status()).map(({ zone, state }) => `${zone ?? "-"} ${state}`)).toEqual([
@@ -91,9 +91,9 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
       "b ready",
       "c ready",
     ]);
-    const running = await Promise.all(machines.map(processesOf));
-    await up(3, say);
-    expect(await Promise.all(machines.map(processesOf))).toEqual(running);
+    const running = await Promise.all(machines.map(findMachineProcesses));
+    await up(3, logProgress);
+    expect(await Promise.all(machines.map(findMachineProcesses))).toEqual(running);
   });
 
   test.each<[Cluster, string]>([
@@ -109,11 +109,13 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
       { outside: { type: "TLSRoute", host: "a.example", gateway: { name: "front", namespace: "default" } } },
       "gateway: the cluster has no TLSRoute",
     ],
-  ])("%j produces one finding", async (changes, said) => {
+  ])("%j produces one finding", async (changes, output) => {
     await configure(changes);
-    const { servers } = JSON.parse((await stack.ask("check")).stdout) as { servers: PreflightReport[] };
+    const { servers } = JSON.parse((await stack.tryConsortium("check")).stdout) as {
+      servers: PreflightReport[];
+    };
     const open = servers.flatMap(({ rows }) => rows).filter(({ verdict }) => verdict !== "pass");
-    expect(open.map(({ check, found }) => `${check}: ${found}`)).toEqual([expect.stringContaining(said)]);
+    expect(open.map(({ check, found }) => `${check}: ${found}`)).toEqual([expect.stringContaining(output)]);
   });
 
   test("pulumi up with an invalid setting changes nothing", async () => {
@@ -142,9 +144,9 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
   });
 
   test("exec, logs and stats work on a pod, which runs as non-root with a read-only root file system", async () => {
-    const ran = await stack.verb(
+    const ran = await stack.consortiumRaw(
       "exec",
-      ...stack.chosen,
+      ...stack.stackOptions,
       "bar.org5.example.com",
       "--",
       "sh",
@@ -156,7 +158,7 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
       stdout: "1000\n",
       stderr: expect.stringContaining("Read-only file system"),
     });
-    expect((await stack.ask("logs", "--grep", "Committed block", "bar*")).stdout).toContain(
+    expect((await stack.tryConsortium("logs", "--grep", "Committed block", "bar*")).stdout).toContain(
       "[mychannel] Committed block",
     );
     expect((await stack.consortium<StatsReport>("stats", "bar*")).services[0]?.memoryBytes).toBeGreaterThan(
@@ -168,7 +170,7 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
     const pods = await podIds();
     await k("delete networkpolicy/orderer0-example-com");
     await k('patch pdb/consortium-orderers --patch={"spec":{"minAvailable":0}}');
-    const { drift } = JSON.parse((await stack.ask("drift")).stdout) as DriftReport;
+    const { drift } = JSON.parse((await stack.tryConsortium("drift")).stdout) as DriftReport;
     expect(drift.map(({ name, found }) => `${name}: ${found}`).sort()).toEqual([
       "NetworkPolicy orderer0-example-com: missing",
       "PodDisruptionBudget consortium-orderers: other spec.minAvailable",
@@ -181,8 +183,8 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
   test("status and drift report lost records, which are restored as docs/networks/kubernetes.md describes", async () => {
     const network = await k("get configmap/consortium-records --output=jsonpath={.data.network}");
     await k("delete configmap/consortium-records");
-    for (const verb of ["status", "drift"])
-      expect(await stack.ask(verb)).toMatchObject({
+    for (const command of ["status", "drift"])
+      expect(await stack.tryConsortium(command)).toMatchObject({
         code: 1,
         stdout: expect.stringContaining("Lost records"),
       });
@@ -209,7 +211,7 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
   });
 
   test("a client commits through one gateway port, which routes to the nodes by SNI", async () => {
-    await startGateway(say);
+    await startGateway(logProgress);
     await configure({
       outside: { type: "TLSRoute", host: front, gateway: { name: "front", namespace: "default" } },
     });
@@ -238,7 +240,7 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
     const [, token = ""] = /token: (\w+)/.exec(await readFile(kubeconfigFile, "utf8")) ?? [];
     const everywhere = [
       await readFile(stack.log, "utf8"),
-      (await stack.silently("stack", "export", "--stack", stack.name)).stdout,
+      (await stack.pulumiUnlogged("stack", "export", "--stack", stack.name)).stdout,
       await k("get all,configmaps,events --output=json"),
     ].join();
     const secrets = [token, ...keys, ...keys.map((key) => atob(key).split("\n")[1] ?? "")];
@@ -252,11 +254,11 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
   });
 
   test("stopping the lab leaves nothing on this machine", async () => {
-    await down(say);
-    expect(await Promise.all([...machines, theSwitch].map(processesOf))).toEqual(Array(5).fill([]));
+    await down(logProgress);
+    expect(await Promise.all([...machines, switchName].map(findMachineProcesses))).toEqual(Array(5).fill([]));
     const groups = await readdir("/sys/fs/cgroup", { recursive: true });
     expect(groups.filter((group) => group.includes(cluster.name))).toEqual([]);
-    expect((await attempt(["ip", "link", "show", cluster.name])).code).toBe(1);
+    expect((await tryRun(["ip", "link", "show", cluster.name])).code).toBe(1);
     expect(await kernelSettings()).toEqual(before);
   });
 });

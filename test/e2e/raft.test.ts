@@ -9,10 +9,10 @@ import type { ReplaceReport } from "../../ops/replace.js";
 import type { RaftStatus } from "../../topology/fabric/status/raft.js";
 import type { StatusReport } from "../../topology/status/report.js";
 import {
-  changed,
+  changedContainers,
   containers,
-  leftOn,
-  logins,
+  countLogins,
+  findLeftovers,
   newLogins,
   onHost,
   setDaemonDefaults,
@@ -21,7 +21,7 @@ import { callWithBundle } from "./support/sdk.js";
 import { LabStack } from "./support/stack.js";
 
 const hosts = ["s1", "s2", "s3", "s4"] as const;
-const nothing = Object.fromEntries(hosts.map((host) => [host, ""]));
+const cleanHosts = Object.fromEntries(hosts.map((host) => [host, ""]));
 let stack: LabStack;
 /** The orderer that leads the channel. */
 let leader = "";
@@ -30,7 +30,7 @@ type RaftReport = StatusReport & { readonly raft?: RaftStatus };
 
 /** Returns the report and exit status of `./consortium status`. */
 async function status(): Promise<{ readonly code: number; readonly report: RaftReport }> {
-  const { code, stdout } = await stack.ask("status");
+  const { code, stdout } = await stack.tryConsortium("status");
   return { code, report: JSON.parse(stdout) as RaftReport };
 }
 
@@ -48,7 +48,7 @@ beforeAll(async () => {
     names: [...hosts],
     disk: undefined,
     promise: undefined,
-    say: (line) => console.log(line),
+    logProgress: (line) => console.log(line),
   });
   stack = await LabStack.create("raft", "Pulumi.dev.yaml");
   // Daemon defaults must not cause a diff in any update below.
@@ -74,23 +74,23 @@ describe("the first up", () => {
   });
 
   test("a second up changes nothing and opens no SSH connection", async () => {
-    const before = await logins(hosts);
+    const before = await countLogins(hosts);
     await stack.up("--expect-no-changes");
-    expect(newLogins(before, await logins(hosts))).toEqual({});
+    expect(newLogins(before, await countLogins(hosts))).toEqual({});
   });
 });
 
 describe("the leader's container is removed", () => {
   test("the remaining orderers elect a new leader, and status reports the missing one", async () => {
-    const gone = (await containers(stack.name, hosts))[leader];
-    if (!gone) throw new Error(`no container of ${leader}`);
-    await onHost(gone.host, `docker rm -fv ${gone.id} >/dev/null`);
+    const removed = (await containers(stack.name, hosts))[leader];
+    if (!removed) throw new Error(`no container of ${leader}`);
+    await onHost(removed.host, `docker rm -fv ${removed.id} >/dev/null`);
     const led = async () => (await status()).report.raft?.channels.mychannel;
     await expect.poll(led, { timeout: 120_000 }).toMatchObject({ active: 2, leader: expect.any(String) });
     const { code, report } = await status();
     expect(code).toBe(1);
     expect(report.findings.map(({ level, subject }) => `${level} ${subject}`)).toEqual([
-      `bad ${leader} on ${gone.host}`,
+      `bad ${leader} on ${removed.host}`,
       "warn channel mychannel",
     ]);
     expect(await values("write")).toEqual(three(8, 22));
@@ -99,7 +99,7 @@ describe("the leader's container is removed", () => {
   test("up --refresh recreates only that container, with its data", async () => {
     const before = await containers(stack.name, hosts);
     const { text } = await stack.up("--refresh");
-    expect(changed(before, await containers(stack.name, hosts))).toEqual([leader]);
+    expect(changedContainers(before, await containers(stack.name, hosts))).toEqual([leader]);
     expect(text).not.toMatch(/mychannel-(genesis|join|mycc)\S* (creating|updating)/);
     const { code, report } = await status();
     expect([code, report.findings]).toEqual([0, []]);
@@ -112,14 +112,14 @@ describe("the leader's container is removed", () => {
 describe("the leader's disk is lost", () => {
   test("one command rebuilds the orderer as a voting member", async () => {
     const { leader: lost = "" } = (await status()).report.raft?.channels.mychannel ?? {};
-    const gone = (await containers(stack.name, hosts))[lost];
-    if (!gone) throw new Error(`no container of ${lost}`);
+    const removed = (await containers(stack.name, hosts))[lost];
+    if (!removed) throw new Error(`no container of ${lost}`);
     const volume = `${stack.name}-${lost}-ledger`;
-    await onHost(gone.host, `docker rm -fv ${gone.id} >/dev/null; docker volume rm ${volume}`);
+    await onHost(removed.host, `docker rm -fv ${removed.id} >/dev/null; docker volume rm ${volume}`);
     const before = await containers(stack.name, hosts);
     const report = await stack.consortium<ReplaceReport>("replace", lost, "--yes");
     expect(report).toMatchObject({ service: lost, way: "begin", volumes: [volume], refused: [], done: true });
-    expect(changed(before, await containers(stack.name, hosts))).toEqual([lost]);
+    expect(changedContainers(before, await containers(stack.name, hosts))).toEqual([lost]);
     const { code, report: after } = await status();
     expect([code, after.findings]).toEqual([0, []]);
     expect(after.raft?.channels.mychannel).toMatchObject({ active: 3, size: 3 });
@@ -135,6 +135,6 @@ test("a client with only the SDK bundle commits", async () => {
 describe("destroy", () => {
   test("leaves no stack resources on any server", async () => {
     await stack.destroy();
-    expect(await leftOn(hosts)).toEqual(nothing);
+    expect(await findLeftovers(hosts)).toEqual(cleanHosts);
   });
 });

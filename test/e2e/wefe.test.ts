@@ -9,25 +9,33 @@ import { beforeAll, describe, expect, test } from "vitest";
 import { up as labUp } from "../../lab/hosts.js";
 import { type Inventory, renderInventory } from "../../lab/inventory.js";
 import { currentLab } from "../../lab/lab.js";
-import { parsePromise } from "../../lab/promise.js";
+import { parseCapacityOption } from "../../lab/simulated-capacity.js";
 import { ensureWefePackage } from "../../lab/wefe-package/build.js";
-import { cached, root } from "../../ops/checkout.js";
+import { cachePath, root } from "../../ops/checkout.js";
 import type { StatusReport } from "../../topology/status/report.js";
-import { changed, containers, leftOn, logins, newLogins, onHost, onHosts } from "./support/hosts.js";
+import {
+  changedContainers,
+  containers,
+  countLogins,
+  findLeftovers,
+  newLogins,
+  onHost,
+  onHosts,
+} from "./support/hosts.js";
 import { LabStack } from "./support/stack.js";
 
 const hosts = ["u1", "m1"] as const;
-const nothing = Object.fromEntries(hosts.map((host) => [host, ""]));
+const cleanHosts = Object.fromEntries(hosts.map((host) => [host, ""]));
 let stack: LabStack;
 let inventory: Inventory;
 
 const addressOf = (host: string) => inventory[host]?.address ?? "";
-const now = () => containers(stack.name, hosts);
+const currentContainers = () => containers(stack.name, hosts);
 
 /** Fetches a service's response from outside its server. */
-async function alive(url: string): Promise<unknown> {
-  const answer = await fetch(url, { signal: AbortSignal.timeout(10_000) });
-  return answer.json();
+async function fetchJson(url: string): Promise<unknown> {
+  const response = await fetch(url, { signal: AbortSignal.timeout(10_000) });
+  return response.json();
 }
 
 /** Runs SQL in the member's database, as root. */
@@ -39,19 +47,19 @@ function sql(statement: string): Promise<string> {
 }
 
 async function status(): Promise<{ readonly code: number; readonly report: StatusReport }> {
-  const { code, stdout } = await stack.ask("status");
+  const { code, stdout } = await stack.tryConsortium("status");
   return { code, report: JSON.parse(stdout) as StatusReport };
 }
 
 beforeAll(async () => {
-  const say = (line: string) => console.log(line);
-  await ensureWefePackage(say);
+  const logProgress = (line: string) => console.log(line);
+  await ensureWefePackage(logProgress);
   inventory = await labUp(currentLab(), {
     names: [...hosts],
     disk: undefined,
     // WeFe's requirements for a member with its optional services. No test machine really has this capacity.
-    promise: parsePromise("cpus=9,memory=36GiB,disk=300GiB"),
-    say,
+    promise: parseCapacityOption("cpus=9,memory=36GiB,disk=300GiB"),
+    logProgress,
   });
   stack = await LabStack.create("wefe-demo", "Pulumi.wefe-demo.yaml");
 });
@@ -60,10 +68,10 @@ describe("the first up", () => {
   test("leaves the union and board services running", async () => {
     const { summary } = await stack.up();
     expect(summary.errored).toBeUndefined();
-    expect(await alive(`http://${addressOf("u1")}:8086/union-service/service/alive`)).toMatchObject({
+    expect(await fetchJson(`http://${addressOf("u1")}:8086/union-service/service/alive`)).toMatchObject({
       code: 0,
     });
-    expect(await alive(`http://${addressOf("m1")}:8084/board-service/service/alive`)).toMatchObject({
+    expect(await fetchJson(`http://${addressOf("m1")}:8084/board-service/service/alive`)).toMatchObject({
       code: 0,
     });
     const { code, report } = await status();
@@ -71,8 +79,8 @@ describe("the first up", () => {
   });
 
   test("starts the services in WeFe's documented order", async () => {
-    const seen = await now();
-    const made = (name: string) => seen[name]?.created ?? Number.NaN;
+    const observed = await currentContainers();
+    const created = (name: string) => observed[name]?.created ?? Number.NaN;
     for (const [before, after] of [
       ["node0", "union-wefe-union-service"],
       ["union-mongo", "union-wefe-union-service"],
@@ -80,7 +88,7 @@ describe("the first up", () => {
       ["alpha-mysql", "alpha-wefe-board-service"],
       ["alpha-wefe-board-service", "alpha-wefe-flow"],
     ] as const)
-      expect(made(after), `${after} after ${before}`).toBeGreaterThan(made(before));
+      expect(created(after), `${after} after ${before}`).toBeGreaterThan(created(before));
   });
 
   test("deploys all 15 contracts, each once", async () => {
@@ -92,18 +100,18 @@ describe("the first up", () => {
   });
 
   test("a second up and a preview change nothing and open no SSH connection", async () => {
-    const before = await logins(hosts);
+    const before = await countLogins(hosts);
     await stack.up("--expect-no-changes");
     const { code } = await stack.pulumi("preview", "--expect-no-changes", "--stack", stack.name);
     expect(code).toBe(0);
-    expect(newLogins(before, await logins(hosts))).toEqual({});
+    expect(newLogins(before, await countLogins(hosts))).toEqual({});
   });
 });
 
 describe("data", () => {
   test("outlives its containers and is never initialised again", async () => {
     await sql("CREATE TABLE wefe_board.kept (n INT); INSERT INTO wefe_board.kept VALUES (42)");
-    const before = await now();
+    const before = await currentContainers();
     await onHosts(
       `docker rm -f $(docker ps -aq --filter label=consortium.stack=${stack.name}) > /dev/null`,
       hosts,
@@ -115,13 +123,13 @@ describe("data", () => {
     expect(await onHost("u1", "kill $(cat /tmp/events.pid); cat /tmp/created")).toContain(
       "node1-start-check",
     );
-    expect(changed(before, await now())).toEqual(Object.keys(before).sort());
+    expect(changedContainers(before, await currentContainers())).toEqual(Object.keys(before).sort());
     expect(await sql("SELECT n FROM wefe_board.kept")).toBe("42\n");
-    const said = await onHost(
+    const output = await onHost(
       "m1",
       `docker logs ${stack.name}-alpha-mysql 2>&1 | grep -c 'entrypoint: running' || true`,
     );
-    expect(said).toBe("0\n");
+    expect(output).toBe("0\n");
     expect((await status()).code).toBe(0);
     await stack.up("--expect-no-changes");
   });
@@ -132,26 +140,26 @@ describe("changing the union's address", () => {
     const own = addressOf("u1");
     const other = own.replace(/\d+$/, (last) => String(Number(last) + 100));
     await onHost("u1", `ip address add ${other}/24 dev eth0`);
-    const file = cached("lab", "moved.inventory.yaml");
+    const file = cachePath("lab", "moved.inventory.yaml");
     const { u1, m1 } = inventory;
     if (!u1 || !m1) throw new Error("the lab has no u1 or no m1");
     await writeFile(file, renderInventory({ u1: { ...u1, address: other }, m1 }));
     await stack.configure((config) => {
       config["consortium:inventory"] = relative(root, file);
     });
-    const before = await now();
+    const before = await currentContainers();
     await stack.up();
-    const after = await now();
-    const rewired = changed(before, after).filter((name) => after[name]?.host === "m1");
+    const after = await currentContainers();
+    const rewired = changedContainers(before, after).filter((name) => after[name]?.host === "m1");
     expect(rewired).toEqual(["alpha-iam-portal-web", "alpha-wefe-board-service", "alpha-wefe-gateway"]);
-    const made = (name: string) => after[name]?.created ?? Number.NaN;
-    for (const name of rewired) expect(made(name)).toBeGreaterThan(made("union-wefe-union-service"));
+    const created = (name: string) => after[name]?.created ?? Number.NaN;
+    for (const name of rewired) expect(created(name)).toBeGreaterThan(created("union-wefe-union-service"));
     const board = await onHost(
       "m1",
       `docker exec ${stack.name}-alpha-wefe-board-service cat /opt/service/config/application.properties`,
     );
     expect(board).toContain(`wefe.union.base-url=http://${other}:8086/union-service/`);
-    expect(await alive(`http://${other}:8086/union-service/service/alive`)).toMatchObject({ code: 0 });
+    expect(await fetchJson(`http://${other}:8086/union-service/service/alive`)).toMatchObject({ code: 0 });
     expect(await sql("SELECT n FROM wefe_board.kept")).toBe("42\n");
     await stack.up("--expect-no-changes");
   });
@@ -202,6 +210,6 @@ describe("lost data", () => {
 describe("destroy", () => {
   test("leaves no stack resources on any server", async () => {
     await stack.destroy();
-    expect(await leftOn(hosts)).toEqual(nothing);
+    expect(await findLeftovers(hosts)).toEqual(cleanHosts);
   });
 });

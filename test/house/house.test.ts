@@ -86,7 +86,7 @@ describe("the layers", () => {
 describe("the kinds of networks", () => {
   const kindOf = (path: string) => /(?:^|\/)(fabric|fisco|wefe)\//.exec(path)?.[1];
   const registries = ["config", "topology", "packages", "steps", "components", "ops"].map(
-    (floor) => `${floor}/networks.ts`,
+    (layer) => `${layer}/networks.ts`,
   );
   const toKind = arrows.filter(({ from, to }) => product(from) && kindOf(to) !== undefined);
 

@@ -1,24 +1,24 @@
 import { expect, test } from "vitest";
-import { LoadClient, type Through } from "./client.js";
+import { type ClientPeer, LoadClient } from "./client.js";
 import type { Transaction } from "./record.js";
 
 const destination = { channel: "mychannel", chaincode: "mycc" };
 /** One transaction at a time, with short timeouts. */
-const patience = { lanes: 1, restMs: 2, laneWaitMs: 1_000, statusMs: 40, settleMs: 40 };
+const timing = { lanes: 1, restMs: 2, laneWaitMs: 1_000, statusMs: 40, settleMs: 40 };
 
-interface Does {
+interface FakeResponses {
   readonly endorse?: Error | undefined;
   readonly submit?: Error;
   readonly status: number | Error;
 }
 
 /** A fake peer with scripted responses that records its calls. */
-class ToldPeer implements Through {
+class FakePeer implements ClientPeer {
   readonly asked: string[] = [];
   readonly name: string;
-  readonly #does: Does;
+  readonly #does: FakeResponses;
 
-  constructor(name: string, does: Does) {
+  constructor(name: string, does: FakeResponses) {
     this.name = name;
     this.#does = does;
   }
@@ -47,16 +47,16 @@ class ToldPeer implements Through {
 }
 
 /** Runs a client briefly and returns its first transaction. */
-async function first(...peers: ToldPeer[]): Promise<Transaction | undefined> {
-  const client = new LoadClient("Org1", "a", peers, destination, patience);
+async function firstTransaction(...peers: FakePeer[]): Promise<Transaction | undefined> {
+  const client = new LoadClient("Org1", "a", peers, destination, timing);
   await new Promise((resolve) => setTimeout(resolve, 1));
   client.stop();
   return (await client.settled()).find(({ account }) => account === "a-1");
 }
 
 test("a transaction is committed when its status is VALID", async () => {
-  const peer = new ToldPeer("own", { status: 0 });
-  expect(await first(peer)).toMatchObject({
+  const peer = new FakePeer("own", { status: 0 });
+  expect(await firstTransaction(peer)).toMatchObject({
     client: "Org1",
     account: "a-1",
     amount: 1,
@@ -70,57 +70,60 @@ test.each([
   { code: 10, why: "that was endorsed under the previous policy" },
 ])("a transaction $why is resent", async ({ code }) => {
   const codes = [code];
-  const peer = new ToldPeer("own", {
+  const peer = new FakePeer("own", {
     get status() {
       return codes.shift() ?? 0;
     },
   });
-  expect(await first(peer)).toMatchObject({ account: "a-1", outcome: "committed", overtaken: 1 });
+  expect(await firstTransaction(peer)).toMatchObject({ account: "a-1", outcome: "committed", overtaken: 1 });
 });
 
 test("a transaction whose chaincode was redefined during endorsement is resent", async () => {
   const errors = [new Error("definition for chaincode 'mycc' changed during invoke")];
-  const peer = new ToldPeer("own", {
+  const peer = new FakePeer("own", {
     get endorse() {
       return errors.shift();
     },
     status: 0,
   });
-  expect(await first(peer)).toMatchObject({ account: "a-1", outcome: "committed", overtaken: 1 });
+  expect(await firstTransaction(peer)).toMatchObject({ account: "a-1", outcome: "committed", overtaken: 1 });
 });
 
 test("a transaction that fails validation is not committed", async () => {
-  expect(await first(new ToldPeer("own", { status: 10 }))).toMatchObject({
+  expect(await firstTransaction(new FakePeer("own", { status: 10 }))).toMatchObject({
     outcome: "invalid",
     reason: "validation code 10",
   });
 });
 
 test("an unreachable peer causes no failure if another peer endorses", async () => {
-  const own = new ToldPeer("own", { endorse: new Error("14 UNAVAILABLE: ECONNREFUSED"), status: 0 });
-  const other = new ToldPeer("other", { status: 0 });
-  expect(await first(own, other)).toMatchObject({ account: "a-1", outcome: "committed" });
+  const own = new FakePeer("own", { endorse: new Error("14 UNAVAILABLE: ECONNREFUSED"), status: 0 });
+  const other = new FakePeer("other", { status: 0 });
+  expect(await firstTransaction(own, other)).toMatchObject({ account: "a-1", outcome: "committed" });
   expect(own.asked).toHaveLength(1);
 });
 
 test("an unendorsed transaction is refused and never submitted", async () => {
-  const peer = new ToldPeer("own", { endorse: new Error("no chaincode"), status: 0 });
-  expect(await first(peer)).toMatchObject({ outcome: "refused", reason: "own: no chaincode" });
-  expect(peer.asked.some((asked) => asked.startsWith("submit"))).toBe(false);
+  const peer = new FakePeer("own", { endorse: new Error("no chaincode"), status: 0 });
+  expect(await firstTransaction(peer)).toMatchObject({ outcome: "refused", reason: "own: no chaincode" });
+  expect(peer.asked.some((requested) => requested.startsWith("submit"))).toBe(false);
 });
 
 test("an unacknowledged submission is not resent; its status is read through another peer", async () => {
-  const own = new ToldPeer("own", { submit: new Error("no orderer"), status: new Error("away") });
-  const other = new ToldPeer("other", { status: 0 });
-  expect(await first(own, other)).toMatchObject({ account: "a-1", outcome: "committed" });
-  const sent = [...own.asked, ...other.asked].filter((asked) => asked === "submit a-1");
+  const own = new FakePeer("own", { submit: new Error("no orderer"), status: new Error("away") });
+  const other = new FakePeer("other", { status: 0 });
+  expect(await firstTransaction(own, other)).toMatchObject({ account: "a-1", outcome: "committed" });
+  const sent = [...own.asked, ...other.asked].filter((requested) => requested === "submit a-1");
   expect(sent).toEqual(["submit a-1"]);
   expect(other.asked).toContain("status id of a-1");
 });
 
 test("a transaction whose status cannot be read is unknown, never committed", async () => {
-  const peer = new ToldPeer("own", { status: new Error("deadline exceeded") });
-  expect(await first(peer)).toMatchObject({ outcome: "unknown", reason: "own: deadline exceeded" });
+  const peer = new FakePeer("own", { status: new Error("deadline exceeded") });
+  expect(await firstTransaction(peer)).toMatchObject({
+    outcome: "unknown",
+    reason: "own: deadline exceeded",
+  });
 });
 
 test.each([
@@ -132,12 +135,12 @@ test.each([
     const errors = Array<Error>(refusals).fill(
       new Error("required chaincodes are not installed on sufficient peers"),
     );
-    const peer = new ToldPeer("own", {
+    const peer = new FakePeer("own", {
       get endorse() {
         return errors.shift();
       },
       status: 0,
     });
-    expect(await first(peer)).toMatchObject(end);
+    expect(await firstTransaction(peer)).toMatchObject(end);
   },
 );

@@ -1,7 +1,7 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { peer } from "@hyperledger/fabric-protos";
 import type { GatewayPeer } from "./gateway-peer.js";
-import { PeerChoice } from "./peer-choice.js";
+import { PeerSelector } from "./peer-selector.js";
 import type { Transaction } from "./record.js";
 
 /** The target of a client's transactions. */
@@ -12,7 +12,7 @@ export interface Destination {
 }
 
 /** A client's concurrency and timeouts. */
-export interface Patience {
+export interface ClientTiming {
   /** Number of concurrent transactions. */
   readonly lanes: number;
   /** Backoff after a transaction that was not accepted. */
@@ -25,10 +25,16 @@ export interface Patience {
   readonly settleMs: number;
 }
 
-const usual: Patience = { lanes: 4, restMs: 500, laneWaitMs: 5_000, statusMs: 180_000, settleMs: 30_000 };
+const defaultTiming: ClientTiming = {
+  lanes: 4,
+  restMs: 500,
+  laneWaitMs: 5_000,
+  statusMs: 180_000,
+  settleMs: 30_000,
+};
 
 /** The peer methods that a client uses. */
-export type Through = Pick<GatewayPeer, "name" | "endorse" | "commitStatus">;
+export type ClientPeer = Pick<GatewayPeer, "name" | "endorse" | "commitStatus">;
 
 const {
   VALID: valid,
@@ -43,18 +49,18 @@ const redefined = /definition for chaincode .* changed during invoke/;
  * The gateway's error until it learns that other peers have a new definition. Peers publish it only after the commit,
  * every 4 s (Fabric, `peer.gossip.publishStateInfoInterval`), so no upgrade order avoids this.
  */
-const notHeardYet = /required chaincodes are not installed on sufficient peers/;
+const definitionNotPropagated = /required chaincodes are not installed on sufficient peers/;
 /** Retries for that error, each after a backoff. Covers two gossip rounds. */
-const rests = 16;
+const propagationRetries = 16;
 
 /** The gateway's error for an unreachable peer or chaincode. */
-const away = /^14 UNAVAILABLE/;
+const unavailable = /^14 UNAVAILABLE/;
 
 /** Maximum number of peers to try for an endorsement. */
-const tries = 3;
+const maxEndorsers = 3;
 
 /** A transaction in flight. */
-type Sent = Omit<Transaction, "ended" | "outcome">;
+type PendingTransaction = Omit<Transaction, "ended" | "outcome">;
 
 /**
  * Simulates one organisation's application. Each lane sends transactions in sequence through the first available peer,
@@ -66,8 +72,8 @@ export class LoadClient {
   readonly name: string;
   readonly #prefix: string;
   readonly #destination: Destination;
-  readonly #peers: PeerChoice<Through>;
-  readonly #patience: Patience;
+  readonly #peers: PeerSelector<ClientPeer>;
+  readonly #patience: ClientTiming;
   readonly #transactions: Transaction[] = [];
   readonly #waiting = new Set<Promise<void>>();
   readonly #lanes: readonly Promise<void>[];
@@ -81,16 +87,16 @@ export class LoadClient {
   constructor(
     name: string,
     prefix: string,
-    peers: readonly Through[],
+    peers: readonly ClientPeer[],
     destination: Destination,
-    patience: Patience = usual,
+    timeout: ClientTiming = defaultTiming,
   ) {
     this.name = name;
     this.#prefix = prefix;
     this.#destination = destination;
-    this.#peers = new PeerChoice(peers);
-    this.#patience = patience;
-    this.#lanes = Array.from({ length: patience.lanes }, () => this.#lane());
+    this.#peers = new PeerSelector(peers);
+    this.#patience = timeout;
+    this.#lanes = Array.from({ length: timeout.lanes }, () => this.#lane());
   }
 
   /** Commits so far. */
@@ -129,10 +135,13 @@ export class LoadClient {
     });
   }
 
-  async #submit(sent: Sent, asked = 1): Promise<"not taken" | { readonly known: Promise<void> }> {
+  async #submit(
+    sent: PendingTransaction,
+    requested = 1,
+  ): Promise<"not taken" | { readonly known: Promise<void> }> {
     const { account, amount } = sent;
     const { channel, chaincode } = this.#destination;
-    const through = this.#peers.at(Date.now());
+    const through = this.#peers.select(Date.now());
     let id: string | undefined;
     try {
       const transaction = await through.endorse(channel, chaincode, ["init", account, String(amount)]);
@@ -140,15 +149,20 @@ export class LoadClient {
       await transaction.submit();
       return { known: this.#follow({ ...sent, id }) };
     } catch (error) {
-      const said = reasonOf(error);
-      const reason = `${through.name}: ${said}`;
-      if (id === undefined && redefined.test(reason)) return this.#submit(again(sent));
-      if (id === undefined && notHeardYet.test(reason) && (sent.overtaken ?? 0) < rests) {
+      const output = reasonOf(error);
+      const reason = `${through.name}: ${output}`;
+      if (id === undefined && redefined.test(reason)) return this.#submit(forResend(sent));
+      if (
+        id === undefined &&
+        definitionNotPropagated.test(reason) &&
+        (sent.overtaken ?? 0) < propagationRetries
+      ) {
         await pause(this.#patience.restMs);
-        return this.#submit(again(sent));
+        return this.#submit(forResend(sent));
       }
-      this.#peers.failed(through, Date.now());
-      if (id === undefined && asked < tries && away.test(said)) return this.#submit(sent, asked + 1);
+      this.#peers.recordFailure(through, Date.now());
+      if (id === undefined && requested < maxEndorsers && unavailable.test(output))
+        return this.#submit(sent, requested + 1);
       if (id === undefined) {
         this.#transactions.push({ ...sent, ended: Date.now(), outcome: "refused", reason });
       } else {
@@ -159,22 +173,22 @@ export class LoadClient {
     }
   }
 
-  #follow(sent: Sent & { readonly id: string }): Promise<void> {
+  #follow(sent: PendingTransaction & { readonly id: string }): Promise<void> {
     const known = this.#outcomeOf(sent);
     this.#waiting.add(known);
     return known.finally(() => this.#waiting.delete(known));
   }
 
-  async #outcomeOf(sent: Sent & { readonly id: string }): Promise<void> {
+  async #outcomeOf(sent: PendingTransaction & { readonly id: string }): Promise<void> {
     const deadline = Date.now() + this.#patience.statusMs;
     let reason: string | undefined;
     while (Date.now() < Math.min(deadline, this.#stoppedAt + this.#patience.settleMs)) {
-      const through = this.#peers.at(Date.now());
+      const through = this.#peers.select(Date.now());
       try {
         const code = await through.commitStatus(this.#destination.channel, sent.id);
         // A transaction endorsed under the old policy is validated against the new one, so resend it once.
         if (code === conflict || (code === unmet && !sent.overtaken)) {
-          const next = await this.#submit(again(sent));
+          const next = await this.#submit(forResend(sent));
           if (next !== "not taken") await next.known;
           return;
         }
@@ -184,7 +198,7 @@ export class LoadClient {
         this.#transactions.push({ ...sent, ended, outcome, ...why });
         return;
       } catch (error) {
-        this.#peers.failed(through, Date.now());
+        this.#peers.recordFailure(through, Date.now());
         reason = `${through.name}: ${reasonOf(error)}`;
         await pause(this.#patience.restMs);
       }
@@ -201,7 +215,13 @@ export class LoadClient {
 }
 
 /** Returns the same transaction for a new endorsement. */
-function again({ client, account, amount, begun, overtaken = 0 }: Sent): Sent {
+function forResend({
+  client,
+  account,
+  amount,
+  begun,
+  overtaken = 0,
+}: PendingTransaction): PendingTransaction {
   return { client, account, amount, begun, overtaken: overtaken + 1 };
 }
 

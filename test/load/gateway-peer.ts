@@ -5,7 +5,7 @@ import { gateway as gatewayProto, msp, peer } from "@hyperledger/fabric-protos";
 import type { FabricNode, OperatedOrganization } from "../../steps/fabric/specs.js";
 
 /** The signing identity of an organisation's user. */
-export interface Person {
+export interface UserCredentials {
   readonly mspId: string;
   /** PEM. */
   readonly certificate: string;
@@ -14,7 +14,7 @@ export interface Person {
 }
 
 /** A peer's endpoint and the CA that must have issued its TLS certificate. */
-export interface DialledPeer extends FabricNode {
+export interface PeerEndpoint extends FabricNode {
   /** PEM. */
   readonly tlsCaCertificate: string;
 }
@@ -35,9 +35,9 @@ export class GatewayPeer {
   readonly #client: grpc.Client;
   readonly #gateway: Gateway;
   readonly #signer: Signer;
-  readonly #person: Person;
+  readonly #person: UserCredentials;
 
-  constructor(node: DialledPeer, person: Person) {
+  constructor(node: PeerEndpoint, person: UserCredentials) {
     this.name = node.name;
     this.#person = person;
     this.#client = new grpc.Client(
@@ -142,7 +142,7 @@ export class GatewayPeer {
 }
 
 /** Returns the endpoints of an organisation's peers. */
-export function peersOf(organization: OperatedOrganization): DialledPeer[] {
+export function peersOf(organization: OperatedOrganization): PeerEndpoint[] {
   const { tlsCaCertificate, peers } = organization;
   return peers.map((node) => ({ ...node, tlsCaCertificate }));
 }

@@ -2,13 +2,13 @@ import { setTimeout as pause } from "node:timers/promises";
 import type { OperatedOrganization, Operations } from "../../steps/fabric/specs.js";
 import { type Audit, audit, type LedgerReading } from "./audit.js";
 import { LoadClient } from "./client.js";
-import { type DialledPeer, GatewayPeer, peersOf } from "./gateway-peer.js";
+import { GatewayPeer, type PeerEndpoint, peersOf } from "./gateway-peer.js";
 import type { LoadRecord } from "./record.js";
 
 /** The identity used for each organisation: its first non-admin user. */
-const person = "User1";
+const userName = "User1";
 /** Concurrent queries per peer. */
-const questions = 8;
+const queryConcurrency = 8;
 
 /** Runs one application per organisation of a channel, in parallel, and audits their records against every ledger. */
 export class Load {
@@ -53,11 +53,11 @@ export class Load {
   }
 
   /** Waits until every client has observed `count` more commits. @throws Error after `seconds` */
-  async commits(count: number, seconds: number): Promise<void> {
-    const wanted = this.#clients.map((client) => ({ client, commits: client.committed + count }));
+  async waitForCommits(count: number, seconds: number): Promise<void> {
+    const desired = this.#clients.map((client) => ({ client, commits: client.committed + count }));
     const deadline = Date.now() + seconds * 1000;
     for (;;) {
-      const behind = wanted.filter(({ client, commits }) => client.committed < commits);
+      const behind = desired.filter(({ client, commits }) => client.committed < commits);
       if (behind.length === 0) return;
       if (Date.now() > deadline) {
         const names = behind.map(({ client }) => client.name).join(", ");
@@ -112,9 +112,9 @@ export class Load {
     for (const connection of this.#connections) connection.close();
   }
 
-  #connect({ name, mspId, identities }: OperatedOrganization, peers: readonly DialledPeer[]): GatewayPeer[] {
-    const identity = identities[person];
-    if (!identity) throw new Error(`${name} has no ${person}`);
+  #connect({ name, mspId, identities }: OperatedOrganization, peers: readonly PeerEndpoint[]): GatewayPeer[] {
+    const identity = identities[userName];
+    if (!identity) throw new Error(`${name} has no ${userName}`);
     const connections = peers.map((node) => new GatewayPeer(node, { mspId, ...identity }));
     this.#connections.push(...connections);
     return connections;
@@ -130,26 +130,26 @@ export class Load {
     const left = [...accounts];
     const reader = async () => {
       for (let account = left.shift(); account !== undefined; account = left.shift()) {
-        const amount = await patiently(deadline, async () => {
-          const told = await connection.query(channel, chaincode, ["query", account]);
-          if ("answer" in told) return told.answer;
-          if (told.refused.includes("no account")) return undefined;
+        const amount = await retryUntil(deadline, async () => {
+          const reported = await connection.query(channel, chaincode, ["query", account]);
+          if ("answer" in reported) return reported.answer;
+          if (reported.refused.includes("no account")) return undefined;
           // The query also fails while the chaincode is still restarting.
-          throw new Error(`${connection.name}, query ${account}: ${told.refused}`);
+          throw new Error(`${connection.name}, query ${account}: ${reported.refused}`);
         });
         if (amount !== undefined) read[account] = amount;
       }
     };
-    await Promise.all(Array.from({ length: questions }, reader));
+    await Promise.all(Array.from({ length: queryConcurrency }, reader));
     return { peer: connection.name, accounts: read };
   }
 }
 
 /** Retries a query until it succeeds or the deadline passes. */
-async function patiently<T>(deadline: number, ask: () => Promise<T>): Promise<T> {
+async function retryUntil<T>(deadline: number, query: () => Promise<T>): Promise<T> {
   for (;;) {
     try {
-      return await ask();
+      return await query();
     } catch (error) {
       if (Date.now() > deadline) throw error;
       await pause(1_000);

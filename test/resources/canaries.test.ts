@@ -4,11 +4,11 @@ import { loadStack } from "../../config/load.js";
 import { stackSchema } from "../../config/schema.js";
 import { checkStack } from "../../topology/check.js";
 import { planFiles } from "../../topology/plan-text/plan-text.js";
-import type { ManualStack } from "../../topology/testing/stack.js";
-import { driftWhereAllDiffers } from "../canary/differing.js";
+import type { ReferenceStack } from "../../topology/testing/stack.js";
+import { fullDriftReport } from "../canary/full-drift.js";
 import { withSecrets } from "../canary/secret-fields.js";
-import { madeBy, secretInputs } from "../canary/secret-inputs.js";
-import { inClear, type Registration, runProgram } from "./program.js";
+import { secretGeneratedBy, secretInputs } from "../canary/secret-inputs.js";
+import { maskSecrets, type Registration, runProgram } from "./program.js";
 import { referencedStack } from "./stack.js";
 
 /*
@@ -18,7 +18,7 @@ import { referencedStack } from "./stack.js";
 
 const word = /canary-[a-z-]+|(KEY|PASSWORD) of [^"\\]*/g;
 
-function withEverySecret(stack: ManualStack): Readonly<Record<string, unknown>> {
+function withEverySecret(stack: ReferenceStack): Readonly<Record<string, unknown>> {
   const { fabric, images } = stack;
   const { Org1 } = fabric.organizations;
   if (!Org1) throw new Error("the stack has no Org1");
@@ -48,9 +48,9 @@ describe("the list of secret inputs", () => {
   test("includes every resource that generates a key or a password", () => {
     const makers = all.filter(({ type }) => /privateKey|password/i.test(type));
     expect(
-      makers.filter(({ type, name }) => madeBy(type, name) === undefined).map(({ name }) => name),
+      makers.filter(({ type, name }) => secretGeneratedBy(type, name) === undefined).map(({ name }) => name),
     ).toEqual([]);
-    expect(new Set(makers.map(({ type, name }) => madeBy(type, name)))).toEqual(
+    expect(new Set(makers.map(({ type, name }) => secretGeneratedBy(type, name)))).toEqual(
       new Set(["private-key", "couchdb-password"]),
     );
   });
@@ -96,14 +96,14 @@ describe("every secret reaches its resource marked as secret:", () => {
   ])("$kind", ({ text, type }) => {
     const holders = all.filter((one) => type.test(one.type) && JSON.stringify(one.inputs).includes(text));
     expect(holders).not.toEqual([]);
-    for (const { name, inputs } of holders) expect([name, found(inClear(inputs))]).toEqual([name, []]);
+    for (const { name, inputs } of holders) expect([name, found(maskSecrets(inputs))]).toEqual([name, []]);
   });
 });
 
 describe("no secret appears", () => {
   test("in a plain property of any resource", () => {
     for (const { name, type, inputs } of all)
-      expect([type, name, found(inClear(inputs))]).toEqual([type, name, []]);
+      expect([type, name, found(maskSecrets(inputs))]).toEqual([type, name, []]);
   });
 
   test("in a container's environment, arguments, labels or health check, even marked as secret: docker inspect shows them", () => {
@@ -121,7 +121,7 @@ describe("no secret appears", () => {
   });
 
   test("in a drift report in which every setting differs", () => {
-    const text = driftWhereAllDiffers("test", all);
+    const text = fullDriftReport("test", all);
     expect(text.includes("test-orderer0.example.com env FABRIC_LOGGING_SPEC")).toBe(true);
     expect(found(text)).toEqual([]);
   });

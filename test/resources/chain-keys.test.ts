@@ -9,8 +9,10 @@ test("with data: keep a chain's identities are protected, but its SDK channel ke
     new ChainKeys("fisco-keys", { plan: fisco, protect: true });
   });
   const keys = all.filter(({ type }) => /RandomBytes|PrivateKey/.test(type));
-  const named = (wanted: boolean) =>
-    keys.flatMap(({ name, protect }) => (protect === wanted ? [name.replace("fisco-keys-", "")] : [])).sort();
+  const named = (desired: boolean) =>
+    keys
+      .flatMap(({ name, protect }) => (protect === desired ? [name.replace("fisco-keys-", "")] : []))
+      .sort();
   expect(named(true)).toEqual([
     "agency-bank",
     "agency-union",

@@ -5,7 +5,7 @@ import { referencedStack } from "./stack.js";
 // Org1's peer is on p1, Org5's are on p2 and p3. Only the Docker network on p2 has another subnet.
 vi.mock("../../components/previous-state.js", async (original) => ({
   ...(await original<object>()),
-  previousState: async () =>
+  readPreviousState: async () =>
     [
       { name: "mycc-mychannel-peer0.org1.example.com-ready" },
       { name: "mycc-mychannel-foo27.org5.example.com-ready" },

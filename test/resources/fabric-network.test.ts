@@ -1,7 +1,7 @@
 import { homedir } from "node:os";
 import { beforeAll, describe, expect, test } from "vitest";
 import { withCouchdb } from "../../topology/testing/stack.js";
-import { inClear, type Registration, runProgram } from "./program.js";
+import { maskSecrets, type Registration, runProgram } from "./program.js";
 import { referencedStack } from "./stack.js";
 
 const container = "docker:index/container:Container";
@@ -174,11 +174,11 @@ describe("data", () => {
 
 describe("a key or password", () => {
   test("is an input only as a secret", () => {
-    const seen = all.map(({ name, inputs }) => [
+    const observed = all.map(({ name, inputs }) => [
       name,
-      JSON.stringify(inClear(inputs)).match(/(KEY|PASSWORD) of/g),
+      JSON.stringify(maskSecrets(inputs)).match(/(KEY|PASSWORD) of/g),
     ]);
-    expect(seen.filter(([, found]) => found)).toEqual([]);
+    expect(observed.filter(([, found]) => found)).toEqual([]);
     // The check above would pass trivially if there were no secrets.
     expect(JSON.stringify(all.map(({ inputs }) => inputs))).toMatch(/KEY of .*PASSWORD of /s);
   });

@@ -12,7 +12,7 @@ beforeAll(async () => {
   all = await runProgram("test", stack);
 }, 120_000);
 
-const made = (name: string) => {
+const findResource = (name: string) => {
   const found = all.find((one) => one.name === name && !one.type.startsWith("consortium:"));
   if (!found) throw new Error(`the program registers no ${name}`);
   return found;
@@ -23,22 +23,24 @@ test.each(plan.services.map((service) => [service.name, service] as const))(
   "%s has the dependencies and the readiness gate that its plan specifies",
   (_name, service) => {
     const { after, proof, quorum } = gateOf(plan, service);
-    const container = made(service.container);
+    const container = findResource(service.container);
     if (quorum !== undefined) expect(container.dependsOn).toContain(`${quorum}-ready`);
-    const waitsFor = [container, ...(quorum === undefined ? [] : [made(`${quorum}-ready`)])];
+    const waitsFor = [container, ...(quorum === undefined ? [] : [findResource(`${quorum}-ready`)])];
     const gates = waitsFor
       .flatMap(({ dependsOn }) => dependsOn)
       .filter((name) => /(-formed|^couchdb-.*-ready)$/.test(name));
     expect(gates.sort()).toEqual([...after].sort());
-    expect(made(proof).dependsOn).toContain(service.container);
-    expect(made(proof).type).toBe("command:local:Command");
+    expect(findResource(proof).dependsOn).toContain(service.container);
+    expect(findResource(proof).type).toBe("command:local:Command");
   },
 );
 
 // Re-approving a committed definition takes effect immediately, so the new chaincode server must be listening.
 test("an organisation approves a chaincode once its own chaincode servers are listening", () => {
   const waits = (organization: string) =>
-    made(`mychannel-mycc-approve-${organization}`).dependsOn.filter((name) => name.endsWith("-ready"));
+    findResource(`mychannel-mycc-approve-${organization}`).dependsOn.filter((name) =>
+      name.endsWith("-ready"),
+    );
   expect(waits("Org1")).toEqual(["mycc-mychannel-peer0.org1.example.com-ready"]);
   expect(waits("Org5")).toEqual([
     "mycc-mychannel-bar.org5.example.com-ready",

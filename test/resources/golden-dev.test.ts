@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { goldenOf } from "./golden.js";
+import { generateGolden } from "./golden.js";
 import { expectPins } from "./pins.js";
 
 test("Pulumi.dev.yaml matches plans/dev/resources.md and test/pins/dev.yaml", async () => {
-  const { resources, pins } = await goldenOf("Pulumi.dev.yaml");
+  const { resources, pins } = await generateGolden("Pulumi.dev.yaml");
   await expect(resources).toMatchFileSnapshot("../../plans/dev/resources.md");
   expectPins("test/pins/dev.yaml", pins);
 }, 120_000);

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { goldenOf } from "./golden.js";
+import { generateGolden } from "./golden.js";
 import { expectPins } from "./pins.js";
 
 test("Pulumi.fisco4.yaml matches plans/fisco4/resources.md and test/pins/fisco4.yaml", async () => {
-  const { resources, pins } = await goldenOf("Pulumi.fisco4.yaml");
+  const { resources, pins } = await generateGolden("Pulumi.fisco4.yaml");
   await expect(resources).toMatchFileSnapshot("../../plans/fisco4/resources.md");
   expectPins("test/pins/fisco4.yaml", pins);
 }, 120_000);

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { goldenOf } from "./golden.js";
+import { generateGolden } from "./golden.js";
 import { expectPins } from "./pins.js";
 
 test("Pulumi.kafka.yaml matches plans/kafka/resources.md and test/pins/kafka.yaml", async () => {
-  const { resources, pins } = await goldenOf("Pulumi.kafka.yaml");
+  const { resources, pins } = await generateGolden("Pulumi.kafka.yaml");
   await expect(resources).toMatchFileSnapshot("../../plans/kafka/resources.md");
   expectPins("test/pins/kafka.yaml", pins);
 }, 120_000);

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { goldenOf } from "./golden.js";
+import { generateGolden } from "./golden.js";
 import { expectPins } from "./pins.js";
 
 test("Pulumi.kubernetes.yaml matches plans/kubernetes/resources.md and test/pins/kubernetes.yaml", async () => {
-  const { resources, pins } = await goldenOf("Pulumi.kubernetes.yaml");
+  const { resources, pins } = await generateGolden("Pulumi.kubernetes.yaml");
   await expect(resources).toMatchFileSnapshot("../../plans/kubernetes/resources.md");
   expectPins("test/pins/kubernetes.yaml", pins);
 }, 120_000);

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { goldenOf } from "./golden.js";
+import { generateGolden } from "./golden.js";
 import { expectPins } from "./pins.js";
 
 test("Pulumi.prod.yaml matches plans/prod/resources.md and test/pins/prod.yaml", async () => {
-  const { resources, pins } = await goldenOf("Pulumi.prod.yaml");
+  const { resources, pins } = await generateGolden("Pulumi.prod.yaml");
   await expect(resources).toMatchFileSnapshot("../../plans/prod/resources.md");
   expectPins("test/pins/prod.yaml", pins);
 }, 120_000);

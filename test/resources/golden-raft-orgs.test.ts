@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { goldenOf } from "./golden.js";
+import { generateGolden } from "./golden.js";
 import { expectPins } from "./pins.js";
 
 test("test/stacks/raft-orgs.yaml matches plans/raft-orgs/resources.md and test/pins/raft-orgs.yaml", async () => {
-  const { resources, pins } = await goldenOf("test/stacks/raft-orgs.yaml");
+  const { resources, pins } = await generateGolden("test/stacks/raft-orgs.yaml");
   await expect(resources).toMatchFileSnapshot("../../plans/raft-orgs/resources.md");
   expectPins("test/pins/raft-orgs.yaml", pins);
 }, 120_000);

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { goldenOf } from "./golden.js";
+import { generateGolden } from "./golden.js";
 import { expectPins } from "./pins.js";
 
 test("Pulumi.wefe-prod.yaml matches plans/wefe-prod/resources.md and test/pins/wefe-prod.yaml", async () => {
-  const { resources, pins } = await goldenOf("Pulumi.wefe-prod.yaml");
+  const { resources, pins } = await generateGolden("Pulumi.wefe-prod.yaml");
   await expect(resources).toMatchFileSnapshot("../../plans/wefe-prod/resources.md");
   expectPins("test/pins/wefe-prod.yaml", pins);
 }, 120_000);

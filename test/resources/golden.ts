@@ -34,16 +34,16 @@ export interface Golden {
 }
 
 /** Runs a stack file's program under mocks. */
-export async function goldenOf(file: string): Promise<Golden> {
+export async function generateGolden(file: string): Promise<Golden> {
   const { stack, raw } = readStackFile(join(project, file));
   const archives = mkdtempSync(join(tmpdir(), "archives-"));
   try {
     for (const note of archived)
       await writeOciArchive(join(archives, `${note}.tar`), { layers: [Buffer.from(note)], note });
-    const vendorPackage = raw.wefe === undefined ? undefined : await fixtureIn(archives);
+    const vendorPackage = raw.wefe === undefined ? undefined : await writeWefeFixture(archives);
     const registered = await runProgram(stack, withFiles(stack, raw, archives, vendorPackage));
     return {
-      resources: pageOf(stack, file, registered),
+      resources: renderResourcePage(stack, file, registered),
       pins: pinsOf(registered, [relative(project, archives), archives]),
     };
   } finally {
@@ -52,7 +52,7 @@ export async function goldenOf(file: string): Promise<Golden> {
 }
 
 /** Writes the WeFe package fixture with tiny images. Returns its stack file entry. */
-async function fixtureIn(folder: string) {
+async function writeWefeFixture(folder: string) {
   const tar = join(folder, "wefe.tar");
   const images = join(folder, "allImages.tar");
   writeFileSync(tar, await deployTar());
@@ -76,19 +76,21 @@ function withFiles(
   const wefe = raw.wefe as object | undefined;
   return {
     ...raw,
-    ...(wefe && vendorPackage ? { wefe: { ...wefe, package: { ...vendorPackage, ...rightsIn(wefe) } } } : {}),
+    ...(wefe && vendorPackage
+      ? { wefe: { ...wefe, package: { ...vendorPackage, ...packagePrivileges(wefe) } } }
+      : {}),
     ...(raw.inventory === undefined ? {} : { inventory: join("plans", `${stack}.inventory.yaml`) }),
     ...(images.archives === undefined ? {} : { images: { ...images, archives } }),
   };
 }
 
 /** Preserves the privileges that the stack file grants to the package's services. */
-function rightsIn(wefe: object): object {
+function packagePrivileges(wefe: object): object {
   const { rights } = (wefe as { readonly package: { readonly rights?: object } }).package;
   return rights === undefined ? {} : { rights };
 }
 
-function pageOf(stack: string, file: string, registered: readonly Registration[]): string {
+function renderResourcePage(stack: string, file: string, registered: readonly Registration[]): string {
   const types = [...new Set(registered.map(({ type }) => type))].sort(byName);
   return [
     `# Resources of stack ${stack}\n`,

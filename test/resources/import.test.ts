@@ -15,7 +15,7 @@ const credentials = { address: "registry.example.com", username: "reader" };
 
 let all: Registration[] = [];
 let refusal: unknown;
-let madeByRefused: readonly Registration[] = [];
+let registeredWhenRejected: readonly Registration[] = [];
 let network: Consortium;
 let second: unknown;
 
@@ -39,7 +39,7 @@ beforeAll(async () => {
         images: { ...settings.images, credentials: { ...credentials, password: pulumi.secret("sesame") } },
       } as unknown as ConsortiumSettings;
       refusal = await refusalOf(Consortium.create("network", bad, { stack: "no name" }));
-      madeByRefused = [...registrations];
+      registeredWhenRejected = [...registrations];
       const parent = new pulumi.ComponentResource("test:Platform", "platform");
       network = await Consortium.create("network", settings, { parent });
       second = await refusalOf(Consortium.create("other", settings));
@@ -59,7 +59,7 @@ test("invalid settings are rejected with all findings, before any resource is re
     "tier: not-allowed",
   ]);
   for (const { remedy } of findings) expect(message).toContain(remedy);
-  expect(madeByRefused).toEqual([]);
+  expect(registeredWhenRejected).toEqual([]);
 });
 
 test("all resources are descendants of the component, which has the given parent", () => {

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, test } from "vitest";
 import type { StackInput } from "../../config/schema.js";
-import type { ManualStack } from "../../topology/testing/stack.js";
+import type { ReferenceStack } from "../../topology/testing/stack.js";
 import { isSecret, type Registration, runProgram } from "./program.js";
 import { referencedStack } from "./stack.js";
 
@@ -9,7 +9,7 @@ beforeAll(async () => {
   all = await runProgram("test", withTls(referencedStack()));
 }, 120_000);
 
-function withTls(stack: ManualStack): StackInput {
+function withTls(stack: ReferenceStack): StackInput {
   const { fabric } = stack;
   return { ...stack, accept: [], fabric: { ...fabric, ordering: { ...fabric.ordering, tls: true } } };
 }

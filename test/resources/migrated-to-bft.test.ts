@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { foundingOf } from "../../topology/fabric/founding-record.js";
+import { genesisSettingsOf } from "../../topology/fabric/genesis-record.js";
 import { raftToBft } from "../../topology/fabric/migration/transition.js";
 import { fabricPlanOf } from "../../topology/testing/stack.js";
 import { runProgram } from "./program.js";
@@ -18,7 +18,7 @@ test("a network migrated from Raft accepts a BFT stack file, without a system ch
     accept: [],
     fabric: { ...fabric, version: "3.1" as const, ordering: { type, organization, orderers } },
   });
-  const founded = foundingOf(fabricPlanOf(on("etcdraft"), "test"));
+  const founded = genesisSettingsOf(fabricPlanOf(on("etcdraft"), "test"));
   const transition = raftToBft(founded, { consensus: "BFT" }, "2027-03-01T09:00:00.000Z");
 
   const registered = await runProgram("test", on("BFT"), {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { foundingOf } from "../../topology/fabric/founding-record.js";
+import { genesisSettingsOf } from "../../topology/fabric/genesis-record.js";
 import { kafkaToRaft } from "../../topology/fabric/migration/transition.js";
 import { fabricPlanOf } from "../../topology/testing/stack.js";
 import { runProgram } from "./program.js";
@@ -14,8 +14,12 @@ test("a network migrated from Kafka accepts a Raft stack file and retains the tr
   const { organization, orderers } = kafka.fabric.ordering;
   const ordering = { type: "etcdraft", organization, orderers } as const;
   const raft = { ...kafka, data: "keep" as const, accept: [], fabric: { ...kafka.fabric, ordering } };
-  const founded = foundingOf(fabricPlanOf(kafka, "test"));
-  const transition = kafkaToRaft(founded, foundingOf(fabricPlanOf(raft, "test")), "2027-03-01T09:00:00.000Z");
+  const founded = genesisSettingsOf(fabricPlanOf(kafka, "test"));
+  const transition = kafkaToRaft(
+    founded,
+    genesisSettingsOf(fabricPlanOf(raft, "test")),
+    "2027-03-01T09:00:00.000Z",
+  );
 
   const registered = await runProgram("test", raft, {
     "fabric-genesis": { environment: { CONSORTIUM_STEP: JSON.stringify({ founding: founded }) } },

@@ -9,16 +9,16 @@ import { type Registration, revealed } from "./program.js";
 const project = resolve(import.meta.dirname, "../..");
 
 /** The only way to write pins. Unlike snapshots, which vitest's `-u` updates, a pin must change deliberately. */
-const writing = "CONSORTIUM_WRITE_PINS";
+const writePinsVariable = "CONSORTIUM_WRITE_PINS";
 
 /** Compares pins with a project file. */
 export function expectPins(file: string, pins: string): void {
   const path = resolve(project, file);
-  if (process.env[writing] === "1") {
+  if (process.env[writePinsVariable] === "1") {
     writeFileSync(path, pins);
     return;
   }
-  const advice = `${file} differs: running networks would be updated or restarted. If that is intended, run: ${writing}=1 npx vitest run --project program test/resources/golden`;
+  const advice = `${file} differs: running networks would be updated or restarted. If that is intended, run: ${writePinsVariable}=1 npx vitest run --project program test/resources/golden`;
   expect(pins, advice).toBe(existsSync(path) ? readFileSync(path, "utf8") : "");
 }
 
@@ -28,12 +28,12 @@ export function expectPins(file: string, pins: string): void {
  * @param temporary paths in the inputs that vary between runs or checkouts
  */
 export function pinsOf(registered: readonly Registration[], temporary: readonly string[]): string {
-  const made = registered.filter(
+  const created = registered.filter(
     ({ type }) => !type.startsWith("consortium:") && !type.startsWith("pulumi:pulumi"),
   );
-  const types = [...new Set(made.map(({ type }) => type))].sort(byName);
+  const types = [...new Set(created.map(({ type }) => type))].sort(byName);
   const pins = types.map((type) => {
-    const own = made.filter((one) => one.type === type).sort((a, b) => byName(a.name, b.name));
+    const own = created.filter((one) => one.type === type).sort((a, b) => byName(a.name, b.name));
     return [type, Object.fromEntries(own.map((one) => [one.name, pinOf(one, temporary)]))];
   });
   return stringify(Object.fromEntries(pins), { lineWidth: 0 });

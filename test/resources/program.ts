@@ -68,7 +68,7 @@ const rsaKey = testRsaKey();
 const nameOf = (urn: string) => urn.split("::").at(-1) ?? urn;
 
 /** Returns the mock outputs of a created resource, limited to those that the program reads. */
-function made(type: string, name: string, inputs: Record<string, unknown>): Record<string, unknown> {
+function mockOutputs(type: string, name: string, inputs: Record<string, unknown>): Record<string, unknown> {
   switch (type) {
     case "tls:index/privateKey:PrivateKey":
       // The program issues certificates with this key, so it must be valid. All resources share one key.
@@ -182,7 +182,11 @@ export async function underMocks(
         });
         // An image ID does not depend on the resource name, so the alias keeps it stable.
         const alias = type.endsWith(":RemoteImage") && request?.getAliasesList()[0];
-        const state = made(type, alias ? nameOf(aliasText(alias)) : name, inputs as Record<string, unknown>);
+        const state = mockOutputs(
+          type,
+          alias ? nameOf(aliasText(alias)) : name,
+          inputs as Record<string, unknown>,
+        );
         const secrets = request?.getAdditionalsecretoutputsList() ?? [];
         return { id: `${name}-id`, state: withSecrets({ ...state, ...old[name] }, secrets) };
       },
@@ -211,9 +215,9 @@ export function revealed(value: unknown): unknown {
 }
 
 /** Returns a value with all secrets masked. */
-export function inClear(value: unknown): unknown {
+export function maskSecrets(value: unknown): unknown {
   if (isSecret(value)) return "[secret]";
-  if (Array.isArray(value)) return value.map(inClear);
+  if (Array.isArray(value)) return value.map(maskSecrets);
   if (typeof value !== "object" || value === null) return value;
-  return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, inClear(inner)]));
+  return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, maskSecrets(inner)]));
 }

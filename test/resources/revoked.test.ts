@@ -2,7 +2,7 @@ import { beforeAll, expect, test, vi } from "vitest";
 import { issueCrl } from "../../topology/fabric/pki/crl.js";
 import { summarize } from "../../topology/fabric/pki/issued.js";
 import { stored, testCa } from "../test-ca.js";
-import { inClear, type Registration, revealed, runProgram } from "./program.js";
+import { maskSecrets, type Registration, revealed, runProgram } from "./program.js";
 import { referencedStack } from "./stack.js";
 
 const ca = await testCa();
@@ -22,7 +22,7 @@ beforeAll(async () => {
   ];
   vi.doMock("../../components/previous-state.js", async (original) => ({
     ...(await original<object>()),
-    previousState: async () => previous,
+    readPreviousState: async () => previous,
   }));
   const stack = referencedStack();
   all = await runProgram(
@@ -57,7 +57,10 @@ test("a revoked admin gets a new key, a removed user none, and no protected key 
 test("the CRL reaches the system channel, the application channel and the organisation's peer", () => {
   const line = issueCrl(ca, revoked).split("\n").at(-4) ?? "no CRL";
   const channels = all.filter(({ name }) => name.endsWith("-config"));
-  expect(channels.map(({ inputs }) => JSON.stringify(inClear(inputs)).includes(line))).toEqual([true, true]);
+  expect(channels.map(({ inputs }) => JSON.stringify(maskSecrets(inputs)).includes(line))).toEqual([
+    true,
+    true,
+  ]);
   const containers = all.filter(({ inputs }) => JSON.stringify(inputs.uploads)?.includes(line));
   expect(containers.map(({ name }) => name)).toEqual(["test-peer0.org1.example.com"]);
 });
@@ -75,7 +78,7 @@ test("the CA database keeps revocations and replaced certificates, and is protec
 
 test("recorded genesis hashes stay in the state, and reach a returning channel and the revocation", () => {
   const specOf = (name: string) =>
-    JSON.parse(Object(inClear(named(name)?.inputs.environment)).CONSORTIUM_STEP);
+    JSON.parse(Object(maskSecrets(named(name)?.inputs.environment)).CONSORTIUM_STEP);
   expect(named("fabric-former-channels")).toMatchObject({ protect: true, inputs: { input: former } });
   expect(specOf("mychannel-genesis-hash").recorded).toBe("aa");
   expect(specOf("fabric-revocations").genesisHashes).toEqual({

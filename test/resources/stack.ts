@@ -1,4 +1,4 @@
-import { type ManualStack, manualStack } from "../../topology/testing/stack.js";
+import { type ReferenceStack, referenceStack } from "../../topology/testing/stack.js";
 
 const digest = `sha256:${"0123456789abcdef".repeat(4)}`;
 const images = [
@@ -12,9 +12,9 @@ const images = [
 ];
 
 /** Returns the reference network with every image referenced by digest, so that no archive is read. */
-export function referencedStack(): ManualStack {
+export function referencedStack(): ReferenceStack {
   return {
-    ...manualStack(),
+    ...referenceStack(),
     accept: ["kafka-plaintext"],
     images: {
       references: Object.fromEntries(images.map((name) => [name, `registry.example.com/${name}@${digest}`])),

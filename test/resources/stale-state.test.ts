@@ -11,7 +11,7 @@ const { ran, deletionChecks } = vi.hoisted(() => ({
 // The state matches the stack file, and the network has a newer revision.
 vi.mock("../../components/previous-state.js", async (original) => ({
   ...(await original<object>()),
-  previousState: async () => [
+  readPreviousState: async () => [
     { urn: "::fabric-id", type: "random:index/randomId:RandomId", outputs: { hex: "0011223344556677" } },
     {
       urn: "::revision",

@@ -99,9 +99,9 @@ test("a container's volumes are checked before it is created, and its gate write
       const mounts = (inputs.volumes ?? []) as { readonly volumeName?: string }[];
       const volumes = mounts.flatMap(({ volumeName }) => (volumeName === undefined ? [] : [volumeName]));
       const ready = all.find((one) => one.name === `${name.replace(/^test-/, "")}-ready`);
-      const told = (ready?.inputs.environment ?? {}) as { readonly CONSORTIUM_STEP?: string };
+      const reported = (ready?.inputs.environment ?? {}) as { readonly CONSORTIUM_STEP?: string };
       const server = provider?.replace(/-docker$/, "");
-      return { name, server, volumes, beforeCreate, data: JSON.parse(told.CONSORTIUM_STEP ?? "{}").data };
+      return { name, server, volumes, beforeCreate, data: JSON.parse(reported.CONSORTIUM_STEP ?? "{}").data };
     });
   expect(guarded.filter(({ volumes }) => volumes.length > 0).map(({ name }) => name)).toContain(
     "test-alpha-mysql",

@@ -1,11 +1,11 @@
 import { beforeAll, describe, expect, test } from "vitest";
-import { makeNetworks } from "../../components/networks.js";
+import { createNetworks } from "../../components/networks.js";
 import type { Plan } from "../../topology/model/plan.js";
 import { planFiles } from "../../topology/plan-text/plan-text.js";
 import { planOf, settingsOf, wefeStack } from "../../topology/wefe/testing/stack.js";
 import type { VendorPackage } from "../../topology/wefe/types.js";
-import { driftWhereAllDiffers } from "../canary/differing.js";
-import { inClear, type Registration, underMocks } from "./program.js";
+import { fullDriftReport } from "../canary/full-drift.js";
+import { maskSecrets, type Registration, underMocks } from "./program.js";
 
 /*
  * Plants passwords everywhere a vendor's compose or properties file may have one, and searches for them in everything
@@ -64,14 +64,14 @@ beforeAll(async () => {
     servers: [...new Set(plan.services.filter(({ image }) => image === name).map(({ server }) => server))],
   }));
   all = await underMocks("prod", async () => {
-    const made = makeNetworks({
+    const created = createNetworks({
       previous: [],
       record: { digest: "", identities: [], imageIds: {} },
       plan,
       images,
       secrets: planned.secrets,
     });
-    outputs = { endpoints: made.endpoints, byHand: made.byHand, versions: made.versions };
+    outputs = { endpoints: created.endpoints, byHand: created.byHand, versions: created.versions };
   });
 }, 60_000);
 
@@ -92,7 +92,7 @@ describe("a package password reaches its resource marked as secret", () => {
   ])("$at", ({ name, field, text }) => {
     const { inputs } = named(name);
     expect(JSON.stringify(inputs[field])).toContain(text);
-    expect(found(inClear(inputs))).toEqual([]);
+    expect(found(maskSecrets(inputs))).toEqual([]);
   });
 
   test("intact, in the format that Docker expects", () => {
@@ -108,7 +108,7 @@ describe("a package password reaches its resource marked as secret", () => {
   test("and a service without a password has no secret inputs", () => {
     for (const name of ["prod-alpha-nacos", "prod-union-mongo", "prod-alpha-wefe-board-service"]) {
       const { inputs } = named(name);
-      expect([name, inputs]).toEqual([name, inClear(inputs)]);
+      expect([name, inputs]).toEqual([name, maskSecrets(inputs)]);
     }
   });
 });
@@ -127,7 +127,7 @@ describe("no package password appears", () => {
 
   test("in a plain property of any resource", () => {
     for (const { name, type, inputs } of all)
-      expect([type, name, found(inClear(inputs))]).toEqual([type, name, []]);
+      expect([type, name, found(maskSecrets(inputs))]).toEqual([type, name, []]);
   });
 
   test("in a label, a name or a dependency", () => {
@@ -142,7 +142,7 @@ describe("no package password appears", () => {
   });
 
   test("in a drift report in which every setting differs", () => {
-    const text = driftWhereAllDiffers("prod", all);
+    const text = fullDriftReport("prod", all);
     expect(text.includes('"prod-alpha-mysql env MYSQL_ROOT_PASSWORD","expected":"[secret]"')).toBe(true);
     expect(text.includes('"prod-alpha-redis command","expected":"[secret]","found":"[secret] differs"')).toBe(
       true,

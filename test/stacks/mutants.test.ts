@@ -38,10 +38,10 @@ type Keys = readonly (string | number)[];
 type Change = (value: unknown) => unknown;
 
 /** Returns every path in a value, including the root. */
-function placesIn(value: unknown, path: Keys = []): Keys[] {
+function pathsIn(value: unknown, path: Keys = []): Keys[] {
   if (typeof value !== "object" || value === null) return [path];
   const inner = Array.isArray(value) ? value.map((item, nth) => [nth, item] as const) : Object.entries(value);
-  return [path, ...inner.flatMap(([key, item]) => placesIn(item, [...path, key]))];
+  return [path, ...inner.flatMap(([key, item]) => pathsIn(item, [...path, key]))];
 }
 
 /** Returns a copy with the value at a path changed. `undefined` removes it. */
@@ -66,7 +66,7 @@ const mutation: fc.Arbitrary<(raw: unknown) => unknown> = fc
     name: fc.constantFrom(...oddNames),
   })
   .map(({ at, from, kind, value, name }) => (raw) => {
-    const places = placesIn(raw).slice(1);
+    const places = pathsIn(raw).slice(1);
     const place = places[at % places.length] ?? [];
     const other = places[from % places.length] ?? [];
     if (kind === "value") return changed(raw, place, () => value);
@@ -89,7 +89,13 @@ const mutants = fc
     >,
   }));
 
-function judge({ stack, raw }: { readonly stack: string; readonly raw: Readonly<Record<string, unknown>> }) {
+function validateMutant({
+  stack,
+  raw,
+}: {
+  readonly stack: string;
+  readonly raw: Readonly<Record<string, unknown>>;
+}) {
   return checkStack(loadStack(raw, { stack, directory: project }));
 }
 
@@ -98,7 +104,7 @@ test("a mutated example is either fully planned or rejected with a path and a re
 }, () => {
   fc.assert(
     fc.property(mutants, (mutant) => {
-      const { findings, good } = judge(mutant);
+      const { findings, good } = validateMutant(mutant);
       expect(good === undefined).toBe(hasErrors(findings));
       for (const { remedy, message } of findings) expect([remedy, message]).not.toContain("");
       expect(findings.filter(({ remedy }) => /^report it/.test(remedy))).toEqual([]);
@@ -127,11 +133,11 @@ function keysOf(path: string): Keys {
 test("a value that a remedy proposes resolves the finding", { timeout: 600_000 }, () => {
   fc.assert(
     fc.property(mutants, ({ stack, raw }) => {
-      for (const finding of judge({ stack, raw }).findings) {
+      for (const finding of validateMutant({ stack, raw }).findings) {
         const value = proposed(finding);
         if (value === null || finding.path.includes(":")) continue;
         const mended = changed(raw, keysOf(finding.path), () => value) as Readonly<Record<string, unknown>>;
-        const left = judge({ stack, raw: mended }).findings;
+        const left = validateMutant({ stack, raw: mended }).findings;
         expect(left.filter(({ path, rule }) => path === finding.path && rule === finding.rule)).toEqual([]);
       }
     }),

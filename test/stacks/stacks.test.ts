@@ -8,7 +8,7 @@ import { bigServer } from "../../topology/rules/testing/stack.js";
 const project = join(import.meta.dirname, "../..");
 
 /** Validates an example stack, with small hosts instead of the lab inventory. */
-function judge(
+function validateExample(
   file: string,
   hosts: readonly string[] | undefined,
   size = { cpus: 2, memory: "4GiB", disk: "20GiB" },
@@ -49,7 +49,7 @@ test.each([
   { file: "test/stacks/raft-orgs.yaml", hosts: demo, services: 10, warnings: [] },
   { file: "test/stacks/bft.yaml", hosts: demo, services: 11, warnings: [] },
 ])("$file is valid, even on small lab hosts", ({ file, hosts, services, warnings }) => {
-  const { findings, good } = judge(file, hosts);
+  const { findings, good } = validateExample(file, hosts);
   expect(findings.map(({ rule }) => rule)).toEqual(warnings);
   expect(good?.plan.services).toHaveLength(services);
 });
@@ -59,7 +59,7 @@ test.each([
   { file: "Pulumi.wefe-prod.yaml", hosts: undefined, nodes: ["node0", "node1", "node2", "node3"] },
   { file: "Pulumi.wefe-demo.yaml", hosts: ["u1", "m1"], nodes: ["node0", "node1"] },
 ])("$file is valid", ({ file, hosts, nodes }) => {
-  const { findings, good } = judge(file, hosts, { cpus: 16, memory: "64GiB", disk: "500GiB" });
+  const { findings, good } = validateExample(file, hosts, { cpus: 16, memory: "64GiB", disk: "500GiB" });
   expect(findings).toEqual([]);
   expect(good?.plan.services.filter(({ role }) => role === "fisco-node").map(({ name }) => name)).toEqual(
     nodes,
@@ -68,7 +68,7 @@ test.each([
 
 test("the Kafka demo and the 13-host lab stack run the same network as the production example", () => {
   const names = (file: string, hosts: readonly string[] | undefined) =>
-    judge(file, hosts)
+    validateExample(file, hosts)
       // A chaincode's port, which is in its name, depends on the tier.
       .good?.plan.services.map(({ name }) => name.replace(/^mycc-\d+-/, "mycc-"))
       .filter((name) => name !== "registry");

@@ -1,6 +1,6 @@
 /** Runs in a copy of the checkout with the toy network type added. Prints each layer's output for a toy stack. */
 import { loadStack } from "../../config/load.js";
-import { askerOf, networkSteps } from "../../steps/networks.js";
+import { loadQuorumProbe, networkSteps } from "../../steps/networks.js";
 import { checkStack } from "../../topology/check.js";
 import { flowsOutput } from "../../topology/flows.js";
 import { quorumRulesOf } from "../../topology/networks.js";
@@ -32,7 +32,7 @@ process.stdout.write(
     waves: wavesOf(plan, plan.services).map(({ phase }) => phase),
     page: networkPage({ plan, files: ["Pulumi.toys.yaml"] } as never).includes("## Toys\n\none, two"),
     quorum: quorumRulesOf("toy").members,
-    asked: await (await askerOf("toy")).ask({} as never, {} as never),
+    asked: await (await loadQuorumProbe("toy")).query({} as never, {} as never),
     step: await (await networkSteps["toy-greet"]?.())?.run({ name: "toys" } as never, {} as never),
     made: registered
       .filter(({ type }) => type.startsWith("consortium:toy") || /Container$/.test(type))

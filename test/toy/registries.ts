@@ -13,10 +13,10 @@ export const edits: Readonly<Record<string, readonly Edit[]>> = {
   ],
   "topology/networks.ts": [
     [
-      'import { wefeKind } from "./wefe/kind.js";\n',
-      'import { wefeKind } from "./wefe/kind.js";\nimport { toyKind } from "./toy/kind.js";\n',
+      'import { wefeNetworkType } from "./wefe/network-type.js";\n',
+      'import { wefeNetworkType } from "./wefe/network-type.js";\nimport { toyKind } from "./toy/network-type.js";\n',
     ],
-    ["fiscoKind, wefeKind]", "fiscoKind, wefeKind, toyKind]"],
+    ["fiscoNetworkType, wefeNetworkType]", "fiscoNetworkType, wefeNetworkType, toyKind]"],
   ],
   "steps/networks.ts": [
     [
@@ -27,8 +27,8 @@ export const edits: Readonly<Record<string, readonly Edit[]>> = {
   ],
   "components/networks.ts": [
     [
-      'import { wefeComponents } from "./wefe/kind.js";\n',
-      'import { wefeComponents } from "./wefe/kind.js";\nimport { toyComponents } from "./toy/kind.js";\n',
+      'import { wefeComponents } from "./wefe/network-type.js";\n',
+      'import { wefeComponents } from "./wefe/network-type.js";\nimport { toyComponents } from "./toy/network-type.js";\n',
     ],
     ["fiscoComponents, wefeComponents]", "fiscoComponents, wefeComponents, toyComponents]"],
   ],

@@ -8,12 +8,12 @@ import { edits } from "./registries.js";
 
 const root = join(import.meta.dirname, "../..");
 const copy = mkdtempSync(join(tmpdir(), "toy-"));
-const floors = ["config", "topology", "packages", "hosts", "steps", "components"];
+const layers = ["config", "topology", "packages", "hosts", "steps", "components"];
 let changed: Record<string, number> = {};
 
 beforeAll(() => {
   for (const part of [
-    ...floors,
+    ...layers,
     "test/resources",
     "test/toy/check.ts",
     "index.ts",
@@ -21,8 +21,8 @@ beforeAll(() => {
     "tsconfig.json",
   ])
     cpSync(join(root, part), join(copy, part), { recursive: true });
-  for (const floor of ["config", "topology", "steps", "components"])
-    cpSync(join(root, "test/toy/rooms", floor), join(copy, floor), { recursive: true });
+  for (const layer of ["config", "topology", "steps", "components"])
+    cpSync(join(root, "test/toy/rooms", layer), join(copy, layer), { recursive: true });
   symlinkSync(join(root, "node_modules"), join(copy, "node_modules"));
   changed = Object.fromEntries(
     Object.entries(edits).map(([file, own]) => {
@@ -50,11 +50,11 @@ test("a new network type needs only its own modules and a few lines in four regi
 });
 
 test("every layer supports the new type: rule, plan, sizes, flows, order, page, quorum, step and component", () => {
-  const said = execFileSync(process.execPath, ["--import", "tsx", "test/toy/check.ts"], {
+  const output = execFileSync(process.execPath, ["--import", "tsx", "test/toy/check.ts"], {
     cwd: copy,
     encoding: "utf8",
   });
-  expect(JSON.parse(said)).toEqual({
+  expect(JSON.parse(output)).toEqual({
     findings: ["toy.members toy-even"],
     rules: true,
     services: ["one toy-member", "two toy-member"],

@@ -1,13 +1,13 @@
 import type { ActualBridge, ActualServers, Desired, Drift } from "./types.js";
 
 /** Reports Docker networks that are missing, modified or not in the state. */
-export function bridgeDrift({ stack, network, bridges }: Desired, seen: ActualServers): Drift[] {
-  const wanted = bridges.flatMap((one) => {
-    const server = seen[one.server];
+export function bridgeDrift({ stack, network, bridges }: Desired, observed: ActualServers): Drift[] {
+  const desired = bridges.flatMap((one) => {
+    const server = observed[one.server];
     return server ? differences(one, server.bridges[one.name], network) : [];
   });
   const known = new Set(bridges.map(({ server, name }) => `${server} ${name}`));
-  const strangers = Object.entries(seen).flatMap(([server, found]) =>
+  const unknown = Object.entries(observed).flatMap(([server, found]) =>
     Object.keys(found.bridges)
       .filter((name) => !known.has(`${server} ${name}`))
       .map(
@@ -21,7 +21,7 @@ export function bridgeDrift({ stack, network, bridges }: Desired, seen: ActualSe
         }),
       ),
   );
-  return [...wanted, ...strangers];
+  return [...desired, ...unknown];
 }
 
 function differences(

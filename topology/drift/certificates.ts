@@ -1,16 +1,16 @@
 import { defaultLifetime, type Lifetime } from "../model/lifetime.js";
-import { kinds } from "../networks.js";
+import { networkTypes } from "../networks.js";
 import type { Drift } from "./types.js";
 
 /** Returns the warning threshold in days before expiry: half the renewal period, 30 by default. */
 export function warningDays(name: string, lifetime: Lifetime): number {
-  const renewedByHand = kinds.some((kind) => kind.renewal?.(name) !== undefined);
+  const renewedByHand = networkTypes.some((kind) => kind.renewal?.(name) !== undefined);
   return (renewedByHand ? defaultLifetime : lifetime).renewBeforeHours / 2 / 24;
 }
 
 /** Returns the instructions for renewing a certificate. @param name as in the stack output */
 export function renewalOf(name: string): string {
-  const own = kinds.map((kind) => kind.renewal?.(name)).find((way) => way !== undefined);
+  const own = networkTypes.map((kind) => kind.renewal?.(name)).find((way) => way !== undefined);
   return own ?? "pulumi up renews it with the same key";
 }
 

@@ -36,7 +36,7 @@ const kafka: ActualContainer = {
   settings: { ...settings, env: { ...settings.env, PATH: "/bin" } },
 };
 
-const good: ActualServer = {
+const valid: ActualServer = {
   containers: { "prod-kafka1": kafka },
   files: { "prod-kafka1": { "/etc/key": "aa11" } },
   images: { "10.0.0.1:5000/kafka@sha256:aaa": "sha256:aaa" },
@@ -51,8 +51,13 @@ const good: ActualServer = {
 };
 
 const found = (changed: Partial<ActualServer>, wanted = desired) => {
-  const seen: ActualServers = { k1: { ...good, ...changed } };
-  return serverDrift(wanted, seen).map(({ kind, name, expected, found: is }) => [kind, name, expected, is]);
+  const observed: ActualServers = { k1: { ...valid, ...changed } };
+  return serverDrift(wanted, observed).map(({ kind, name, expected, found: is }) => [
+    kind,
+    name,
+    expected,
+    is,
+  ]);
 };
 const container = (changed: Partial<ActualContainer>) => ({
   containers: { "prod-kafka1": { ...kafka, ...changed } },
@@ -62,8 +67,7 @@ const set = (changed: Partial<ContainerSettings>) =>
 
 test("unchanged servers have no drift", () => expect(found({})).toEqual([]));
 
-test("a server that was not inspected has no drift", () =>
-  expect(serverDrift(desired, {})).toEqual([]));
+test("a server that was not inspected has no drift", () => expect(serverDrift(desired, {})).toEqual([]));
 
 describe("a container", () => {
   test.each<{ title: string; changed: Partial<ActualServer>; drift: unknown }>([
@@ -85,7 +89,12 @@ describe("a container", () => {
     {
       title: "was recreated manually under the same name",
       changed: container({ id: "ffffffffffffffff" }),
-      drift: ["container", "prod-kafka1", "container c1c1c1c1c1c1", "a different container with this name, ffffffffffff"],
+      drift: [
+        "container",
+        "prod-kafka1",
+        "container c1c1c1c1c1c1",
+        "a different container with this name, ffffffffffff",
+      ],
     },
     {
       title: "has a different memory limit",
@@ -123,7 +132,7 @@ describe("a container", () => {
     const [first] = desired.containers;
     if (!first) throw new Error("no container");
     const env = { PASSWORD: "old", GONE: "old" };
-    const wanted = {
+    const expected = {
       ...desired,
       containers: [
         {
@@ -134,24 +143,24 @@ describe("a container", () => {
       ],
     };
     const changed = set({ env: { PASSWORD: "new" }, command: ["-p", "new"], restart: "no" });
-    expect(found(changed, wanted)).toEqual([
+    expect(found(changed, expected)).toEqual([
       ["container", "prod-kafka1 command", "[secret]", "[secret] differs"],
       ["container", "prod-kafka1 env GONE", "[secret]", "none"],
       ["container", "prod-kafka1 env PASSWORD", "[secret]", "[secret] differs"],
       ["container", "prod-kafka1 restart", "unless-stopped", "no"],
     ]);
-    expect(found(set({ env, command: ["-p", "old"] }), wanted)).toEqual([]);
+    expect(found(set({ env, command: ["-p", "old"] }), expected)).toEqual([]);
   });
 
   test("with more privileges than were applied reports each on its own line", () => {
     const rights = { privileged: "no", processes: "its own" };
-    const wanted = {
+    const expected = {
       ...desired,
       containers: desired.containers.map((one) => ({ ...one, settings: { ...settings, rights } })),
     };
     const has = { entrypoint: ["/bin/sh"], user: "root" };
-    expect(found(set({ ...has, rights }), wanted)).toEqual([]);
-    expect(found(set({ ...has, rights: { privileged: "yes", processes: "host" } }), wanted)).toEqual([
+    expect(found(set({ ...has, rights }), expected)).toEqual([]);
+    expect(found(set({ ...has, rights: { privileged: "yes", processes: "host" } }), expected)).toEqual([
       ["container", "prod-kafka1 privileged", "no", "yes"],
       ["container", "prod-kafka1 processes", "its own", "host"],
     ]);
@@ -171,9 +180,9 @@ describe("a container", () => {
     const [first] = desired.containers;
     if (!first) throw new Error("no container");
     const { id: _, ...byPlan } = first;
-    const wanted = { ...desired, containers: [byPlan] };
+    const expected = { ...desired, containers: [byPlan] };
     const changed = set({ env: { KAFKA_BROKER_ID: "7" }, hosts: {}, image: "sha256:bbb" });
-    expect(found({ ...changed, containers: changed.containers }, wanted)).toEqual([
+    expect(found({ ...changed, containers: changed.containers }, expected)).toEqual([
       ["container", "prod-kafka1 env KAFKA_BROKER_ID", "1", "7"],
       ["container", "prod-kafka1 host kafka2", "10.0.0.15", "none"],
       ["container", "prod-kafka1 image", "sha256:aaa", "sha256:bbb"],
@@ -250,12 +259,12 @@ test("a service in a Docker network is compared by network, published ports and 
     ports: { "10.0.0.21:13306": "3306" },
     binds: { "/etc/my.cnf": "/opt/wefe/my.cnf (read)" },
   };
-  const wanted = {
+  const expected = {
     ...desired,
     containers: desired.containers.map((one) => ({ ...one, settings: bridged })),
   };
   const seenWith = (changed: Partial<ContainerSettings>) =>
-    found(container({ settings: { ...bridged, ...changed } }), wanted);
+    found(container({ settings: { ...bridged, ...changed } }), expected);
   expect(seenWith({})).toEqual([]);
   expect(seenWith({ bridges: ["bridge"], ports: {}, binds: { "/etc/my.cnf": "/opt/wefe/my.cnf" } })).toEqual([
     ["container", "prod-kafka1 bind at /etc/my.cnf", "/opt/wefe/my.cnf (read)", "/opt/wefe/my.cnf"],
@@ -307,7 +316,7 @@ describe("on the host itself", () => {
 });
 
 test("a limit is restored on the running container", () => {
-  const [drift] = serverDrift(desired, { k1: { ...good, ...set({ memoryMiB: 512 }) } });
+  const [drift] = serverDrift(desired, { k1: { ...valid, ...set({ memoryMiB: 512 }) } });
   expect(drift?.remedy).toBe(
     "on k1: docker update --memory 1024m --memory-swap 1024m --cpus 1.5 --restart unless-stopped prod-kafka1",
   );
@@ -317,7 +326,7 @@ test("an unwanted CPU limit requires a new container, because docker update igno
   const [one] = desired.containers;
   if (!one) throw new Error("there is a container");
   const unlimited = { ...desired, containers: [{ ...one, settings: { ...settings, cpus: 0 } }] };
-  const remedies = serverDrift(unlimited, { k1: { ...good, ...set({ cpus: 2, memoryMiB: 512 }) } }).map(
+  const remedies = serverDrift(unlimited, { k1: { ...valid, ...set({ cpus: 2, memoryMiB: 512 }) } }).map(
     ({ remedy }) => remedy,
   );
   expect(remedies).toEqual([
@@ -334,5 +343,5 @@ test.each([
   ],
 ])("a file in the marker %s is restored by the step that wrote it", (stamp, remedy) => {
   const stamped = [{ path: "/opt/wefe/board/config", stamp, stamped: "ca01" }];
-  expect(serverDrift(desired, { k1: { ...good, stamped } })).toMatchObject([{ remedy }]);
+  expect(serverDrift(desired, { k1: { ...valid, stamped } })).toMatchObject([{ remedy }]);
 });

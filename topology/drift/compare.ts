@@ -5,15 +5,15 @@ import { hostDrift } from "./host.js";
 import type { ActualServers, Desired, Drift } from "./types.js";
 
 /** Returns all differences between the servers and the applied state. Servers that were not inspected are skipped. */
-export function serverDrift(desired: Desired, seen: ActualServers): Drift[] {
-  return inOrder([
-    ...containerDrift(desired, seen),
-    ...bridgeDrift(desired, seen),
-    ...hostDrift(desired, seen),
+export function serverDrift(desired: Desired, observed: ActualServers): Drift[] {
+  return sortDrift([
+    ...containerDrift(desired, observed),
+    ...bridgeDrift(desired, observed),
+    ...hostDrift(desired, observed),
   ]);
 }
 
 /** Sorts drift by server, then name, independent of locale. */
-export function inOrder(drift: readonly Drift[]): Drift[] {
+export function sortDrift(drift: readonly Drift[]): Drift[] {
   return [...drift].sort((a, b) => byName(a.server, b.server) || byName(a.name, b.name));
 }

@@ -10,20 +10,20 @@ import type {
 } from "./types.js";
 
 /** Reports containers that are missing, not running, modified or not in the state. */
-export function containerDrift({ stack, containers }: Desired, seen: ActualServers): Drift[] {
-  const ours = containers.flatMap((wanted) => {
-    const server = seen[wanted.server];
+export function containerDrift({ stack, containers }: Desired, observed: ActualServers): Drift[] {
+  const ours = containers.flatMap((desired) => {
+    const server = observed[desired.server];
     if (!server) return [];
-    const found = server.containers[wanted.name];
+    const found = server.containers[desired.name];
     return found
       ? [
-          ...(server.power === "awake" ? stateOf(wanted, found) : []),
-          ...changes(wanted, found),
-          ...files(wanted, server.files[wanted.name] ?? {}),
+          ...(server.power === "awake" ? stateOf(desired, found) : []),
+          ...changes(desired, found),
+          ...files(desired, server.files[desired.name] ?? {}),
         ]
-      : [missing(wanted)];
+      : [missing(desired)];
   });
-  return [...ours, ...unknown(stack, containers, seen)];
+  return [...ours, ...unknown(stack, containers, observed)];
 }
 
 function missing({ server, name }: DesiredContainer): Drift {
@@ -135,22 +135,22 @@ function flat(settings: ContainerSettings): Flat[] {
   ];
 }
 
-function files(wanted: DesiredContainer, found: Readonly<Record<string, string>>): Drift[] {
-  return Object.entries(wanted.files)
+function files(desired: DesiredContainer, found: Readonly<Record<string, string>>): Drift[] {
+  return Object.entries(desired.files)
     .filter(([path, hash]) => found[path] !== hash)
     .map(([path]) => ({
-      server: wanted.server,
+      server: desired.server,
       kind: "file",
-      name: `${wanted.name}:${path}`,
+      name: `${desired.name}:${path}`,
       ...fileDrift(found[path]),
-      remedy: `pulumi up --replace '**::${wanted.name}' recreates the container with its files`,
+      remedy: `pulumi up --replace '**::${desired.name}' recreates the container with its files`,
     }));
 }
 
 /** Reports containers with the stack's label that are not in the state. Ignores temporary admin containers. */
-function unknown(stack: string, containers: readonly DesiredContainer[], seen: ActualServers): Drift[] {
+function unknown(stack: string, containers: readonly DesiredContainer[], observed: ActualServers): Drift[] {
   const known = new Set(containers.map(({ server, name }) => `${server} ${name}`));
-  return Object.entries(seen).flatMap(([server, found]) =>
+  return Object.entries(observed).flatMap(([server, found]) =>
     Object.entries(found.containers)
       .filter(([name, { role }]) => role !== undefined && role !== "admin" && !known.has(`${server} ${name}`))
       .map(([name, { status }]) => ({

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
 import { planNetwork } from "../plan.js";
 import { planWithoutFabric } from "../testing/bridged.js";
-import { manualStack, settingsOf } from "../testing/stack.js";
+import { referenceStack, settingsOf } from "../testing/stack.js";
 import { planOf, wefeStack } from "../wefe/testing/stack.js";
 import { containerDrift } from "./containers.js";
 import { desiredByPlan } from "./from-plan.js";
 
-const desired = desiredByPlan(planNetwork(settingsOf(manualStack()), { stack: "prod" }));
+const desired = desiredByPlan(planNetwork(settingsOf(referenceStack()), { stack: "prod" }));
 
 test("every planned service is expected on its server, with only the settings known from the plan", () => {
   const orderer = desired.containers.find(({ name }) => name === "prod-orderer0.example.com");
@@ -60,8 +60,8 @@ test("a command with a password is neither compared nor printed, and a CPU weigh
     expect.any(Number),
   ]);
   const { containers, ...rest } = desiredByPlan(plan);
-  const wanted = containers.filter(({ name }) => name === "prod-alpha-redis");
-  const seen = wanted.map(({ name, settings }) => [
+  const desired = containers.filter(({ name }) => name === "prod-alpha-redis");
+  const observed = desired.map(({ name, settings }) => [
     name,
     {
       id: "c1",
@@ -71,7 +71,7 @@ test("a command with a password is neither compared nor printed, and a CPU weigh
       settings: { ...settings, cpus: 0, command: ["redis-server", "--requirepass", password] },
     },
   ]);
-  const server = { containers: Object.fromEntries(seen), files: {}, power: "awake" as const };
+  const server = { containers: Object.fromEntries(observed), files: {}, power: "awake" as const };
   const nothing = { images: {}, volumes: {}, bridges: {}, scripts: {}, stamped: [], holds: {}, formed: {} };
-  expect(containerDrift({ ...rest, containers: wanted }, { m1: { ...nothing, ...server } })).toEqual([]);
+  expect(containerDrift({ ...rest, containers: desired }, { m1: { ...nothing, ...server } })).toEqual([]);
 });

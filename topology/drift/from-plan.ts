@@ -1,4 +1,4 @@
-import { cpusText } from "../as-read.js";
+import { cpusText } from "../docker-format.js";
 import type { Plan } from "../model/plan.js";
 import type { PlannedService } from "../model/service.js";
 import { sha256 } from "../sha256.js";

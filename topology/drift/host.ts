@@ -2,12 +2,14 @@ import { fileDrift } from "./file.js";
 import type { ActualServer, ActualServers, Desired, DesiredHost, Drift } from "./types.js";
 
 /** Reports drift of images, volumes and files written by host scripts. */
-export function hostDrift(desired: Desired, seen: ActualServers): Drift[] {
+export function hostDrift(desired: Desired, observed: ActualServers): Drift[] {
   const on = <T extends { readonly server: string }>(
     things: readonly T[],
-    judge: (thing: T, server: ActualServer) => readonly Drift[],
+    evaluate: (thing: T, server: ActualServer) => readonly Drift[],
   ) =>
-    things.flatMap((thing) => [seen[thing.server]].flatMap((server) => (server ? judge(thing, server) : [])));
+    things.flatMap((thing) =>
+      [observed[thing.server]].flatMap((server) => (server ? evaluate(thing, server) : [])),
+    );
   return [
     ...on(desired.images, imageDrift),
     ...on(desired.volumes, (volume, server) => volumeDrift(volume, server, desired.network)),
@@ -36,8 +38,8 @@ function volumeDrift(
   network: string | undefined,
 ): Drift[] {
   const found = volumes[name];
-  const drift = (expected: string, seen: string, remedy: string): Drift[] => [
-    { server, kind: "volume", name, expected, found: seen, remedy },
+  const drift = (expected: string, observed: string, remedy: string): Drift[] => [
+    { server, kind: "volume", name, expected, found: observed, remedy },
   ];
   if (found === undefined)
     return drift(
@@ -56,12 +58,12 @@ function volumeDrift(
 function scriptDrift(host: DesiredHost, found: ActualServer, { stack, network }: Desired): Drift[] {
   const { server } = host;
   const again = `./consortium repair --stack ${stack} reruns the preparation script`;
-  const drift = (name: string, expected: string, seen: string, remedy: string): Drift => ({
+  const drift = (name: string, expected: string, observed: string, remedy: string): Drift => ({
     server,
     kind: "host",
     name,
     expected,
-    found: seen,
+    found: observed,
     remedy,
   });
   const script = found.scripts.prepare;
@@ -73,7 +75,9 @@ function scriptDrift(host: DesiredHost, found: ActualServer, { stack, network }:
             "claim",
             `network ${network}`,
             found.owner === undefined ? "none" : `network ${found.owner}`,
-            found.owner === undefined ? again : "another state has claimed this server: use only one of the two states",
+            found.owner === undefined
+              ? again
+              : "another state has claimed this server: use only one of the two states",
           ),
         ]),
     ...(host.script === undefined || script === host.script
@@ -90,7 +94,7 @@ function scriptDrift(host: DesiredHost, found: ActualServer, { stack, network }:
       .filter(({ stamped, now }) => stamped !== now)
       .map(({ path, stamp, now }) => {
         const file = fileDrift(now);
-        return drift(path, file.expected, file.found, placedAgain(stack, server, stamp) ?? again);
+        return drift(path, file.expected, file.found, reuploadRemedy(stack, server, stamp) ?? again);
       }),
     ...Object.entries(found.holds)
       .filter(([, held]) => !held)
@@ -111,7 +115,7 @@ function scriptDrift(host: DesiredHost, found: ActualServer, { stack, network }:
 }
 
 /** Returns the command that restores a vendor package file, or undefined for a file of the preparation script. */
-function placedAgain(stack: string, server: string, stamp: string): string | undefined {
+function reuploadRemedy(stack: string, server: string, stamp: string): string | undefined {
   const [, name] = /^placed-(.+)$/.exec(stamp) ?? [];
   return name === undefined
     ? undefined

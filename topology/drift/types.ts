@@ -40,7 +40,7 @@ export interface ContainerSettings {
   readonly command?: readonly string[];
   /** Absent if the image default is used. */
   readonly user?: string;
-  /** Host privileges by name, as returned by `rightsText`. Known only from a state. */
+  /** Host privileges by name, as returned by `formatPrivileges`. Known only from a state. */
   readonly rights?: Readonly<Record<string, string>>;
   readonly env: Readonly<Record<string, string>>;
   /** Host entries: name → address. */
@@ -107,7 +107,7 @@ export interface ActualContainer {
 }
 
 /** A file written by a host script, with its recorded and current hash. */
-export interface StampedFile {
+export interface TrackedFile {
   /** The marker that lists the file, e.g. `prepare`. */
   readonly stamp: string;
   readonly path: string;
@@ -138,7 +138,7 @@ export interface ActualServer {
   readonly owner?: string;
   /** Hashes of the scripts that ran last, by marker name. */
   readonly scripts: Readonly<Record<string, string>>;
-  readonly stamped: readonly StampedFile[];
+  readonly stamped: readonly TrackedFile[];
   /** Packages that a script held at their version, and whether they are still held. */
   readonly holds: Readonly<Record<string, boolean>>;
   /** The network ID in each bootstrap marker, by quorum. */

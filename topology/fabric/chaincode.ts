@@ -7,7 +7,7 @@ import { sha256 } from "../sha256.js";
 import { serverEnvironment } from "./chaincode-env.js";
 import { chaincodePort } from "./chaincode-port.js";
 import type { FabricContext } from "./context.js";
-import { chaincodePackage, toldHost } from "./package.js";
+import { chaincodeHostPlaceholder, chaincodePackage } from "./package.js";
 import type { PeerMember } from "./peer.js";
 import type { PeerOnServer } from "./peer-on-server.js";
 import type { PlannedChaincode, PlannedChannel } from "./types.js";
@@ -38,7 +38,7 @@ function planChaincode(
   });
   const packaged = chaincodePackage({
     label,
-    host: context.placement.guests.hostOf(toldHost, port),
+    host: context.placement.guests.hostOf(chaincodeHostPlaceholder, port),
     port,
     indexes,
   });

@@ -4,7 +4,7 @@ import { raftChannel } from "./blocks/testing/network.js";
 import {
   type ChannelFacts,
   cannotChangeBrokers,
-  cannotClimb,
+  cannotChangeVersion,
   cannotSign,
   previewUpdate,
 } from "./channel-changes.js";
@@ -77,9 +77,9 @@ test.each([
   { from: "2.5", to: "2.4", consensus: "etcdraft", refused: 'Restore version: "2.5"' },
   { from: "3.1", to: "2.5", consensus: "etcdraft", refused: 'Restore version: "3.1"' },
 ])("Fabric $from on $consensus to $to: refused $refused", ({ from, to, consensus, refused }) => {
-  const said = cannotClimb({ ...before, version: from, consensus }, { ...before, version: to });
-  if (refused === undefined) expect(said).toBeUndefined();
-  else expect(said).toContain(refused);
+  const output = cannotChangeVersion({ ...before, version: from, consensus }, { ...before, version: to });
+  if (refused === undefined) expect(output).toBeUndefined();
+  else expect(output).toContain(refused);
 });
 
 test.each([

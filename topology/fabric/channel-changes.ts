@@ -1,11 +1,11 @@
 import { compareVersions } from "../engine-range.js";
 import {
-  type Agreement,
   changedSettings,
   channelRoot,
   configUpdate,
   type Genesis,
   minimalSigners,
+  type PolicyOverrides,
   planChanges,
   settingsOf,
   signerInRole,
@@ -28,7 +28,7 @@ export interface ChannelFacts {
   readonly version: string;
   /** The consensus type. */
   readonly consensus: string;
-  readonly agreement?: Agreement;
+  readonly agreement?: PolicyOverrides;
 }
 
 /** Returns the facts of a channel as the stack describes it. */
@@ -64,10 +64,10 @@ export function previewUpdate(
   kind: "system" | "application",
   admins: readonly string[],
 ): string[] {
-  const [before, wanted] = [channelRoot(history.wanted, kind), channelRoot(now, kind)];
-  const [was, written] = [settingsOf(before), settingsOf(wanted)];
+  const [before, desired] = [channelRoot(history.wanted, kind), channelRoot(now, kind)];
+  const [was, written] = [settingsOf(before), settingsOf(desired)];
   const pending = pendingSettings(nextRevisions(history.revisions, written), history.applied);
-  const changes = planChanges(before, wanted, (name) => pending.includes(name));
+  const changes = planChanges(before, desired, (name) => pending.includes(name));
   const will = settingsOf(changes.at(-1)?.to ?? before);
   const changed = withoutImplied(changedSettings(was, will), { ...was, ...will }).map((name) => {
     const renewal = name in was && will[name]?.includes(unknownKey) ? " (a renewal keeps the key)" : "";
@@ -94,7 +94,7 @@ export function previewUpdate(
 }
 
 /** Returns why a channel cannot change its Fabric version, or undefined if it can. */
-export function cannotClimb(before: ChannelFacts, now: ChannelFacts): string | undefined {
+export function cannotChangeVersion(before: ChannelFacts, now: ChannelFacts): string | undefined {
   if (compareVersions(now.version, before.version) < 0)
     return `it has the capabilities of Fabric ${before.version}, which cannot be lowered: older nodes would exit. Restore version: "${before.version}"`;
   if (before.consensus === "kafka" && isFabric3(now.version))
@@ -127,12 +127,12 @@ export function cannotSign(
     // For a custom policy, the step reads the policy from the channel.
     if (list === "organizations" && before.agreement?.policies.Admins !== undefined) continue;
     const present = before[list];
-    const gone = present.filter((mspId) => !signers.includes(mspId));
+    const removed = present.filter((mspId) => !signers.includes(mspId));
     const needed = Math.floor(present.length / 2) + 1;
-    if (gone.length === 0 || present.length - gone.length >= needed) continue;
+    if (removed.length === 0 || present.length - removed.length >= needed) continue;
     if (now[list].join() === present.join()) continue;
     return (
-      `${gone.join(", ")} cannot leave the channel and the stack at once: ${needed} of ${present.join(", ")} must sign, and its keys would be deleted. ` +
+      `${removed.join(", ")} cannot leave the channel and the stack at once: ${needed} of ${present.join(", ")} must sign, and its keys would be deleted. ` +
       "Restore it, remove it from the channel only, run pulumi up, then remove it from the stack"
     );
   }

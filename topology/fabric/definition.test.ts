@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { cannotFollow, type DefinedChaincode, definitionChanges, wantedDefinition } from "./definition.js";
+import { cannotFollow, type DefinedChaincode, definitionChanges, desiredDefinition } from "./definition.js";
 
 const prices = { name: "prices", policy: "OR('Org1MSP.member')", blockToLive: 100 };
 const committed: DefinedChaincode = {
@@ -33,7 +33,7 @@ test.each([
     refused: "blockToLive of collection prices is immutable; restore 100",
   },
 ])("after sequence 3, $change: $refused", ({ change, refused }) => {
-  expect(cannotFollow(wantedDefinition({ ...committed, ...change }), wantedDefinition(committed))).toBe(
+  expect(cannotFollow(desiredDefinition({ ...committed, ...change }), desiredDefinition(committed))).toBe(
     refused,
   );
 });

@@ -29,7 +29,7 @@ export function initRequired(chaincode: Pick<DefinedChaincode, "init" | "sequenc
 }
 
 /** Returns the desired definition in normal form. @throws Error if a policy is invalid */
-export function wantedDefinition(chaincode: DefinedChaincode): Definition {
+export function desiredDefinition(chaincode: DefinedChaincode): Definition {
   return {
     sequence: chaincode.sequence,
     content: JSON.stringify({
@@ -76,18 +76,18 @@ export function normalCollection(written: Readonly<Record<string, unknown>>) {
 }
 
 /** Returns why a definition cannot succeed the committed one, with a remedy, or undefined if it can. */
-export function cannotFollow(wanted: Definition, committed: Definition | undefined): string | undefined {
+export function cannotFollow(desired: Definition, committed: Definition | undefined): string | undefined {
   const now = committed?.sequence ?? 0;
-  if (wanted.sequence < now)
-    return `sequence ${wanted.sequence} is lower than the committed ${now}; raise sequence to ${now + 1}`;
-  if (wanted.sequence === now && wanted.content !== committed?.content)
+  if (desired.sequence < now)
+    return `sequence ${desired.sequence} is lower than the committed ${now}; raise sequence to ${now + 1}`;
+  if (desired.sequence === now && desired.content !== committed?.content)
     return (
-      `sequence ${now} is committed with different content (${difference(committed?.content, wanted.content)}); ` +
+      `sequence ${now} is committed with different content (${difference(committed?.content, desired.content)}); ` +
       `raise sequence to ${now + 1}`
     );
-  if (wanted.sequence > now + 1)
-    return `sequence ${wanted.sequence} leaves a gap: committed is ${now || "none"}; set sequence to ${now + 1}`;
-  return committed && lostCollection(wanted, committed);
+  if (desired.sequence > now + 1)
+    return `sequence ${desired.sequence} leaves a gap: committed is ${now || "none"}; set sequence to ${now + 1}`;
+  return committed && lostCollection(desired, committed);
 }
 
 /** Returns the keys in which two normal forms differ. */
@@ -98,8 +98,8 @@ function difference(a: string | undefined, b: string): string {
 }
 
 /** Fabric rejects removing a collection or changing its `blockToLive` (core/chaincode/lifecycle/scc.go). */
-function lostCollection(wanted: Definition, committed: Definition): string | undefined {
-  const kept = collectionsIn(wanted);
+function lostCollection(desired: Definition, committed: Definition): string | undefined {
+  const kept = collectionsIn(desired);
   for (const { name, blockToLive } of collectionsIn(committed)) {
     const found = kept.find((one) => one.name === name);
     if (!found) return `collection ${name} is missing, and Fabric cannot remove a collection; restore it`;

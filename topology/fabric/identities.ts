@@ -30,7 +30,8 @@ export function fabricIdentities(fabric: FabricSettings, plan: Plan): PlannedIde
         within: [`organisation ${name}`],
         instead: inTwoUpdates(node.role),
         ports: { port: "grpc" },
-        reason: "the other nodes identify it by its certificate and endpoint, and its server holds its ledger",
+        reason:
+          "the other nodes identify it by its certificate and endpoint, and its server holds its ledger",
       }),
     ),
   ]);

@@ -1,10 +1,10 @@
 import type { FabricSettings } from "../../config/fabric/schema.js";
-import { type Needed, referenced } from "../rules/rule.js";
+import { type RequiredImage, referenced } from "../rules/rule.js";
 import { clustersOf } from "./ordering/clusters.js";
 import { everyOrderer } from "./organizations.js";
 
 /** Returns the images that a Fabric network needs. */
-export function imagesOf(fabric: FabricSettings): Needed[] {
+export function imagesOf(fabric: FabricSettings): RequiredImage[] {
   const { ordering, organizations, channels } = fabric;
   const peers = Object.values(organizations).filter(
     (organization) => Object.keys(organization.peers).length > 0,

@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
 import { stored, testCa } from "../../test/test-ca.js";
-import { fabricPlanOf, manualStack } from "../testing/stack.js";
+import { fabricPlanOf, referenceStack } from "../testing/stack.js";
 import { checkFormerChannels, formerChannels, recordedGenesisHash } from "./known-channels.js";
 
 const ca = await testCa();
 const org9 = { mspId: "Org9MSP", caCertificate: (await ca.issue("ca.org9.example.com")).certificate };
 const keys = (await ca.issue("Admin@org9.example.com")).state;
 /** Has `mychannel`, and no Org9. */
-const plan = fabricPlanOf(manualStack(), "prod");
+const plan = fabricPlanOf(referenceStack(), "prod");
 
 const updated = (channel: string, organizations: object[], managed: string[], genesisHash?: string) =>
   stored(`${channel}-config`, {

@@ -4,13 +4,13 @@ import { sha256 } from "../sha256.js";
 import { type ArchiveFile, gzipStored, tar } from "./archive.js";
 
 /** Placeholder for each peer's `chaincodeHost`. */
-export const toldHost = "{{.chaincodeHost}}";
+export const chaincodeHostPlaceholder = "{{.chaincodeHost}}";
 
 /** A chaincode that runs as a service beside its peer. */
 export interface ServicePackage {
   /** `<name>_<version>`. */
   readonly label: string;
-  /** Host of the chaincode server, as a template with {@link toldHost}. Default: the placeholder alone. */
+  /** Host of the chaincode server, as a template with {@link chaincodeHostPlaceholder}. Default: the placeholder alone. */
   readonly host?: string;
   /** Port of that server. */
   readonly port: number;
@@ -36,7 +36,7 @@ const json = (value: unknown) => Buffer.from(`${JSON.stringify(value)}\n`);
  */
 export function chaincodePackage({
   label,
-  host = toldHost,
+  host = chaincodeHostPlaceholder,
   port,
   indexes = {},
 }: ServicePackage): ChaincodePackage {

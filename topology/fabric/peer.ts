@@ -1,7 +1,7 @@
 import { containerOf, dataVolume, limitsOf } from "../context.js";
 import type { PlannedFile, PlannedService } from "../model/service.js";
 import { defaultMspId, nodeName, sortedEntries } from "../names.js";
-import { besideWritten } from "../ports.js";
+import { secondaryPort } from "../ports.js";
 import type { FabricContext } from "./context.js";
 import { type CouchDB, couchdbUser } from "./couchdb.js";
 import { material, nodeFiles } from "./material.js";
@@ -38,7 +38,7 @@ export function placePeers(context: FabricContext): PeerOnServer[] {
     sortedEntries(peers).map(([short, placed]): PeerOnServer => {
       const own = rolePorts.peer;
       const beside = (other: number) =>
-        context.ports.allocate(placed.server, besideWritten(placed.port, own.grpc, other));
+        context.ports.allocate(placed.server, secondaryPort(placed.port, own.grpc, other));
       const grpc = placed.port ?? context.ports.allocate(placed.server, own.grpc);
       return {
         name: nodeName(short, domain),

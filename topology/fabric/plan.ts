@@ -1,11 +1,11 @@
-import type { NetworkPart, NetworkPlanner } from "../kind.js";
 import { defaultLifetime, type Lifetime } from "../model/lifetime.js";
 import type { PlannedQuorum } from "../model/quorum.js";
+import type { NetworkPart, NetworkPlanner } from "../network-type.js";
 import { chaincodeBridges, planChaincodeServices, planChannels } from "./chaincode.js";
 import type { FabricContext } from "./context.js";
 import { planCouchDB } from "./couchdb.js";
 import type { Consensus } from "./ordering/consensus.js";
-import { consensusOf } from "./ordering/kinds.js";
+import { planConsensus } from "./ordering/kinds.js";
 import { type OrdererMember, ordererEndpoints, ordererQuorum, planOrderers } from "./ordering/orderer.js";
 import { everyOrganization } from "./organizations.js";
 import { type PeerMember, placePeers, planPeer } from "./peer.js";
@@ -39,7 +39,7 @@ function planOrganizations(
 export function fabricPlanner(context: FabricContext): NetworkPlanner {
   return {
     claimPorts: () => claimPorts(context),
-    plan: () => planFabric(context, consensusOf(context)),
+    plan: () => planFabric(context, planConsensus(context)),
   };
 }
 

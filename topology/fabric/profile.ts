@@ -100,7 +100,7 @@ export function connectionProfile(
 }
 
 /** Adapts a profile for clients outside a cluster. @param outside `host:port` by node; other nodes are unchanged */
-export function fromOutside(
+export function withExternalEndpoints(
   profile: ConnectionProfile,
   outside: Readonly<Record<string, string>>,
 ): ConnectionProfile {

@@ -20,7 +20,11 @@ export function sdkBundle(application: Application): Record<string, string> {
   const { profile, certificate, key, caCertificate } = application;
   const authorityOf = (nodes: ConnectionProfile["peers"]) => Object.values(nodes)[0]?.tlsCACerts.pem ?? "";
   const json = (value: ConnectionProfile) => `${JSON.stringify(value, undefined, 2)}\n`;
-  const inside = { ...profile, peers: within(profile.peers), orderers: within(profile.orderers) };
+  const inside = {
+    ...profile,
+    peers: withInternalUrls(profile.peers),
+    orderers: withInternalUrls(profile.orderers),
+  };
   return {
     "README.md": readme(application),
     "connection.json": json(profile),
@@ -38,7 +42,7 @@ function hasInside({ peers }: ConnectionProfile): boolean {
   return Object.values(peers).some(({ insideUrl }) => insideUrl !== undefined);
 }
 
-function within(nodes: ConnectionProfile["peers"]): Record<string, ProfileNode> {
+function withInternalUrls(nodes: ConnectionProfile["peers"]): Record<string, ProfileNode> {
   return Object.fromEntries(
     Object.entries(nodes).map(([name, { insideUrl, ...node }]) => [
       name,

@@ -1,7 +1,7 @@
 import type { Revocation } from "../../config/fabric/certificates.js";
 import type { BftOrderingSettings, RaftOrderingSettings } from "../../config/fabric/ordering.js";
 import type { Lifetime } from "../model/lifetime.js";
-import type { Agreement } from "./blocks/index.js";
+import type { PolicyOverrides } from "./blocks/index.js";
 
 /** The public data of an organisation, sufficient unless the stack signs for it. A foreign one has only this. */
 export interface PlannedOrganization {
@@ -50,7 +50,7 @@ export interface PlannedChannel {
   /** Services of the peers that join it. */
   readonly peers: readonly string[];
   /** Absent: the defaults of Fabric's sample configuration apply. */
-  readonly agreement?: Agreement;
+  readonly agreement?: PolicyOverrides;
   readonly chaincodes: readonly PlannedChaincode[];
 }
 

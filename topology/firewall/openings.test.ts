@@ -1,14 +1,14 @@
 import { expect, test } from "vitest";
 import { planNetwork } from "../plan.js";
 import { planWithoutFabric } from "../testing/bridged.js";
-import { manualStack, settingsOf } from "../testing/stack.js";
+import { referenceStack, settingsOf } from "../testing/stack.js";
 import { planOf, wefeStack } from "../wefe/testing/stack.js";
 import { nftablesOf } from "./nftables.js";
-import { firewallsOf, type Outside } from "./openings.js";
+import { type ExternalSources, firewallsOf } from "./openings.js";
 
-const plan = planNetwork(settingsOf(manualStack()), { stack: "test" });
+const plan = planNetwork(settingsOf(referenceStack()), { stack: "test" });
 
-function firewallOf(server: string, outside: Partial<Outside> = {}) {
+function firewallOf(server: string, outside: Partial<ExternalSources> = {}) {
   return firewallsOf(plan, { operator: [], clients: [], ...outside }).find((one) => one.server === server);
 }
 
@@ -62,12 +62,12 @@ test("ZooKeeper's internal ports allow the ensemble, and its client port also al
 test("the operator and applications default to any address", () => {
   expect(firewallOf("o1")?.ssh.from[0]).toEqual({ name: "operator", network: "any" });
   expect(firewallOf("o1")?.services[0]?.from[0]).toEqual({ name: "clients", network: "any" });
-  const told = firewallOf("o1", { operator: ["203.0.113.7", "2001:db8::/32"], clients: ["10.8.0.0/16"] });
-  expect(told?.ssh.from.slice(0, 2)).toEqual([
+  const reported = firewallOf("o1", { operator: ["203.0.113.7", "2001:db8::/32"], clients: ["10.8.0.0/16"] });
+  expect(reported?.ssh.from.slice(0, 2)).toEqual([
     { name: "operator", network: "203.0.113.7" },
     { name: "operator", network: "2001:db8::/32" },
   ]);
-  expect(told?.services[0]?.from).toEqual([
+  expect(reported?.services[0]?.from).toEqual([
     { name: "clients", network: "10.8.0.0/16" },
     { name: "p1", network: "10.0.0.21" },
     { name: "p2", network: "10.0.0.22" },

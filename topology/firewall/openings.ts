@@ -34,7 +34,7 @@ export interface ServerFirewall {
 }
 
 /** External source networks, supplied by the user. An empty list means any address. */
-export interface Outside {
+export interface ExternalSources {
   /** Source of SSH connections as seen by the servers. Behind a jump host, this is its internal address. */
   readonly operator: readonly string[];
   /** Source of application traffic. */
@@ -42,7 +42,7 @@ export interface Outside {
 }
 
 /** Returns the firewall of every server, in plan order. */
-export function firewallsOf(plan: Plan, outside: Outside): ServerFirewall[] {
+export function firewallsOf(plan: Plan, outside: ExternalSources): ServerFirewall[] {
   const { stack, servers, flows } = plan;
   const addresses = new Map(servers.map(({ name, address }) => [name, address]));
   // A spare server in the inventory runs no services, so it opens no connections.

@@ -8,10 +8,10 @@ import type { FiscoSdk } from "./types.js";
 export const consoleName = "fisco-console";
 
 /** The console's directory in the image. Contains `start.sh`, `apps/`, `lib/` and `contracts/`, as in its release. */
-const folder = "/console";
+const consoleDirectory = "/console";
 
 /** Keeps the container running and exits on SIGTERM. Without the trap, a shell running as PID 1 ignores SIGTERM. */
-const waiting = 'trap "exit 0" TERM; while :; do sleep 3600 & wait $!; done';
+const idleScript = 'trap "exit 0" TERM; while :; do sleep 3600 & wait $!; done';
 
 /** Plans the console, which connects to its agency's nodes. Users run `./start.sh` in it. */
 export function planConsole(
@@ -31,7 +31,7 @@ export function planConsole(
     command: [],
     env: {},
     hosts: {},
-    volumes: [dataVolume(context, consoleName, "account", `${folder}/account`)],
+    volumes: [dataVolume(context, consoleName, "account", `${consoleDirectory}/account`)],
     files: [
       file("config.toml", "0644", { kind: "text", text: configuration(sdk.peers) }),
       file("ca.crt", "0644", { kind: "material", name: sdk.material.ca }),
@@ -39,7 +39,7 @@ export function planConsole(
       file("sdk.key", "0600", { kind: "material", name: sdk.material.key }),
       ...context.contracts.map(
         ({ path, text }): PlannedFile => ({
-          path: `${folder}/contracts/solidity/${path}`,
+          path: `${consoleDirectory}/contracts/solidity/${path}`,
           mode: "0644",
           source: { kind: "text", text },
         }),
@@ -50,12 +50,12 @@ export function planConsole(
     stopSeconds: 10,
     // The exit status is the same whether a command succeeds or fails, so the output is matched.
     ready: [{ kind: "command", command: ["./console.sh", "getBlockNumber"], matches: "^\\d+$" }],
-    options: { entrypoint: ["/bin/sh", "-c", waiting], workingDir: folder },
+    options: { entrypoint: ["/bin/sh", "-c", idleScript], workingDir: consoleDirectory },
   };
 }
 
 function file(name: string, mode: PlannedFile["mode"], source: PlannedFile["source"]): PlannedFile {
-  return { path: `${folder}/conf/${name}`, mode, source };
+  return { path: `${consoleDirectory}/conf/${name}`, mode, source };
 }
 
 /** Renders `config.toml` for console 2.9, with the keys of its config-example.toml. */

@@ -52,7 +52,7 @@ export function nodeIds(
   return Object.fromEntries([...owner].map(([id, name]) => [name, id]));
 }
 
-/** Lists the names that {@link makeMaterial} returns, and whether each is secret. Needs no keys. */
+/** Lists the names that {@link generateFiscoMaterial} returns, and whether each is secret. Needs no keys. */
 export function materialNames(plan: Pick<FiscoPlan, "certificates" | "nodes">): {
   readonly name: string;
   readonly secret: boolean;
@@ -70,15 +70,15 @@ export function materialNames(plan: Pick<FiscoPlan, "certificates" | "nodes">): 
  * Generates the content of all material, by name. Includes private keys, except those of CAs, which no file contains.
  * Pure: the same plan and sources produce the same text.
  */
-export function makeMaterial(plan: FiscoPlan, sources: FiscoSources): ReadonlyMap<string, string> {
+export function generateFiscoMaterial(plan: FiscoPlan, sources: FiscoSources): ReadonlyMap<string, string> {
   const { notBefore, timestampMs } = sources;
   const issued = issueAll(plan.certificates, sources.keys, { notBefore, validityDays: plan.validityDays });
   const ids = nodeIds(plan, sources.keys);
-  const authorities = new Set(plan.certificates.filter(({ use }) => use === "authority").map(({ id }) => id));
+  const cas = new Set(plan.certificates.filter(({ use }) => use === "authority").map(({ id }) => id));
   return new Map([
     ...[...issued].flatMap(([id, { bundle, key }]): [string, string][] => [
       [fiscoMaterial.certificate(id), bundle],
-      ...(authorities.has(id) ? [] : ([[fiscoMaterial.key(id), key]] satisfies [string, string][])),
+      ...(cas.has(id) ? [] : ([[fiscoMaterial.key(id), key]] satisfies [string, string][])),
     ]),
     ...Object.entries(ids).map(([node, id]): [string, string] => [fiscoMaterial.nodeId(node), id]),
     [fiscoMaterial.genesis, genesisFile(plan, Object.values(ids), timestampMs)],

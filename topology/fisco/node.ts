@@ -12,7 +12,7 @@ import type { FiscoNode } from "./types.js";
 export const sealerQuorum = "fisco";
 
 /** The node's directory in its container, as with `build_chain.sh -d`. */
-export const nodeFolder = "/data";
+export const nodeDirectory = "/data";
 
 /** The image's own entrypoint (FISCO-BCOS tools/ci/Dockerfile). */
 export const nodeProgram = ["/usr/local/bin/fisco-bcos", "-c", "config.ini"];
@@ -42,18 +42,18 @@ export function planNode(context: FiscoContext, node: FiscoNode, all: readonly F
     env: {},
     hosts: {},
     volumes: [
-      dataVolume(context, node.name, "data", `${nodeFolder}/data`, {
+      dataVolume(context, node.name, "data", `${nodeDirectory}/data`, {
         chain: String(fisco.chainId),
         group: String(groupId),
         agency: node.agency,
         node: node.name,
       }),
-      dataVolume(context, node.name, "log", `${nodeFolder}/log`),
+      dataVolume(context, node.name, "log", `${nodeDirectory}/log`),
     ],
     files: [
       text("config.ini", nodeConfigFile(fisco, node, dialled, log)),
       {
-        ...text("run.sh", startScript({ folder: nodeFolder, program: nodeProgram, keepMinutes })),
+        ...text("run.sh", startScript({ folder: nodeDirectory, program: nodeProgram, keepMinutes })),
         mode: "0755",
       },
       material("conf/ca.crt", "0644", fiscoMaterial.certificate(certificateId.chain)),
@@ -76,7 +76,7 @@ export function planNode(context: FiscoContext, node: FiscoNode, all: readonly F
     }),
     // SIGKILL can corrupt RocksDB (FISCO-BCOS issues 1895, 2203), so the node gets a long grace period.
     stopSeconds: 60,
-    options: { entrypoint: ["/bin/sh", `${nodeFolder}/run.sh`], workingDir: nodeFolder },
+    options: { entrypoint: ["/bin/sh", `${nodeDirectory}/run.sh`], workingDir: nodeDirectory },
   };
 }
 
@@ -94,9 +94,9 @@ function channelFiles({ name, agency }: FiscoNode): PlannedFile[] {
 }
 
 function text(path: string, content: string): PlannedFile {
-  return { path: `${nodeFolder}/${path}`, mode: "0644", source: { kind: "text", text: content } };
+  return { path: `${nodeDirectory}/${path}`, mode: "0644", source: { kind: "text", text: content } };
 }
 
 function material(path: string, mode: "0600" | "0644", name: string): PlannedFile {
-  return { path: `${nodeFolder}/${path}`, mode, source: { kind: "material", name } };
+  return { path: `${nodeDirectory}/${path}`, mode, source: { kind: "material", name } };
 }

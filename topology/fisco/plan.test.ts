@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { PlannedService } from "../model/service.js";
-import { makeMaterial } from "./material.js";
+import { generateFiscoMaterial } from "./material.js";
 import { type FiscoInput, fourNodes, planOf, settingsOf, sourcesOf, wefeChain } from "./testing/chain.js";
 
 const wefe = planOf(settingsOf(wefeChain));
@@ -28,7 +28,7 @@ function value(ini: string, section: string, key: string): string | undefined {
 }
 
 describe("WeFe's default chain: 2 nodes on one server", () => {
-test("the second node's ports are offset like its configured port, as in build_chain.sh", () => {
+  test("the second node's ports are offset like its configured port, as in build_chain.sh", () => {
     expect(
       wefe.services.map(({ name, ports }) => [name, ports.map((p) => `${p.name} ${p.address}:${p.port}`)]),
     ).toEqual([
@@ -283,7 +283,7 @@ const forAnyChain = (property: (plan: ReturnType<typeof planOf>, input: FiscoInp
   );
 
 describe("for any placement of 4 to 13 nodes", () => {
-test("no port of a server is assigned twice", () => {
+  test("no port of a server is assigned twice", () => {
     forAnyChain(({ services }) => {
       const given = services.flatMap(({ server, ports }) => ports.map(({ port }) => `${server} ${port}`));
       expect(new Set(given).size).toBe(given.length);
@@ -353,7 +353,7 @@ test("no port of a server is assigned twice", () => {
 
 describe("the material of a chain", () => {
   const plan = four.fisco;
-  const made = makeMaterial(plan, sourcesOf(plan));
+  const created = generateFiscoMaterial(plan, sourcesOf(plan));
 
   test("covers every name that files reference", () => {
     const named = [four, wefe].flatMap(({ services }) =>
@@ -361,23 +361,26 @@ describe("the material of a chain", () => {
         files.flatMap(({ source }) => (source.kind === "text" ? [] : [source.name])),
       ),
     );
-    const all = new Set([...made.keys(), ...makeMaterial(wefe.fisco, sourcesOf(wefe.fisco)).keys()]);
+    const all = new Set([
+      ...created.keys(),
+      ...generateFiscoMaterial(wefe.fisco, sourcesOf(wefe.fisco)).keys(),
+    ]);
     expect(named.filter((name) => !all.has(name))).toEqual([]);
   });
 
   test("contains no CA key", () => {
-    const keys = [...made.keys()].filter((name) => name.endsWith("/key"));
+    const keys = [...created.keys()].filter((name) => name.endsWith("/key"));
     expect(keys.filter((name) => /chain|agency|channel\//.test(name))).toEqual([]);
     expect(keys.length).toBe(10);
   });
 
   test("has a genesis block with sorted node IDs that does not depend on the system clock", () => {
-    const genesis = made.get("fisco/genesis") ?? "";
+    const genesis = created.get("fisco/genesis") ?? "";
     const ids = [...genesis.matchAll(/^node\.(\d+)=([0-9a-f]{128})$/gm)];
     expect(ids.map(([, index]) => index)).toEqual(["0", "1", "2", "3"]);
     const listed = ids.map(([, , id]) => id);
     expect([...listed].sort()).toEqual(listed);
-    expect(new Set(listed)).toEqual(new Set(plan.nodes.map(({ name }) => made.get(`fisco/${name}/id`))));
+    expect(new Set(listed)).toEqual(new Set(plan.nodes.map(({ name }) => created.get(`fisco/${name}/id`))));
     expect(genesis.replace(/[0-9a-f]{128}/g, "ID")).toBe(`[consensus]
 consensus_type=pbft
 max_trans_num=1000
@@ -405,6 +408,6 @@ enable_free_storage=false
   });
 
   test("is deterministic", () => {
-    expect([...makeMaterial(plan, sourcesOf(plan))]).toEqual([...made]);
+    expect([...generateFiscoMaterial(plan, sourcesOf(plan))]).toEqual([...created]);
   });
 });

@@ -1,12 +1,12 @@
-import type { NetworkPart, NetworkPlanner } from "../kind.js";
 import type { PlannedService } from "../model/service.js";
 import { byName, sortedEntries } from "../names.js";
+import type { NetworkPart, NetworkPlanner } from "../network-type.js";
 import { planCertificates } from "./certificates/planned.js";
 import { consoleName, planConsole } from "./console.js";
 import type { FiscoContext } from "./context.js";
 import { faultTolerance } from "./fault-tolerance.js";
 import { planNode, sealerQuorum } from "./node.js";
-import { claimPorts, placeNodes } from "./place-nodes.js";
+import { assignNodeEndpoints, claimPorts } from "./node-endpoints.js";
 import { planSdk } from "./sdk.js";
 import type { FiscoPlan } from "./types.js";
 
@@ -29,7 +29,7 @@ function fiscoPart(context: FiscoContext): NetworkPart {
 /** Returns the chain's services and its part of the plan. Call {@link claimPorts} first. */
 export function planFisco(context: FiscoContext): { fisco: FiscoPlan; services: PlannedService[] } {
   const { fisco } = context;
-  const nodes = placeNodes(context);
+  const nodes = assignNodeEndpoints(context);
   const agencies = sortedEntries(fisco.agencies).map(([name, agency]) => ({
     name,
     nodes: Object.keys(agency.nodes).sort(byName),

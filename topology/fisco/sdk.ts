@@ -9,14 +9,14 @@ export function planSdk(
   sdkCertificate: "rsa" | "ec",
   nodes: readonly Pick<FiscoNode, "agency" | "address" | "channelPort">[],
 ): FiscoSdk {
-  const authority = sdkCertificate === "ec" ? certificateId.chain : certificateId.channelAuthority(agency);
+  const ca = sdkCertificate === "ec" ? certificateId.chain : certificateId.channelAuthority(agency);
   return {
     agency,
     peers: nodes
       .filter((node) => node.agency === agency)
       .map(({ address, channelPort }) => endpoint(address, channelPort)),
     material: {
-      ca: fiscoMaterial.certificate(authority),
+      ca: fiscoMaterial.certificate(ca),
       certificate: fiscoMaterial.certificate(certificateId.sdk(agency)),
       key: fiscoMaterial.key(certificateId.sdk(agency)),
     },

@@ -15,17 +15,17 @@ export function imageResourceName(reference: string): string {
  * @param others names of all images of the server, possibly including this one
  */
 export function deliveryName(image: string, others: readonly string[]): string {
-  const short = lastWord(image);
+  const short = lastPathSegment(image);
   if (short === undefined) return image;
   const taken = others.some((other) => {
-    const word = lastWord(other);
+    const word = lastPathSegment(other);
     return word === undefined ? other === short : word === short && other < image;
   });
   return taken ? image : short;
 }
 
 /** Returns the last path segment of a reference by digest, without its tag. Undefined for other names. */
-function lastWord(image: string): string | undefined {
+function lastPathSegment(image: string): string | undefined {
   return image.includes("@") ? repositoryName(image) : undefined;
 }
 

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import { stackSchema } from "../../config/schema.js";
 import { planNetwork } from "../plan.js";
-import { manualStack } from "../testing/stack.js";
+import { referenceStack } from "../testing/stack.js";
 import { registryAddress } from "./registry.js";
 
 function planned(images: object) {
-  const settings = stackSchema.parse({ ...manualStack(), images });
+  const settings = stackSchema.parse({ ...referenceStack(), images });
   return planNetwork(settings, { stack: "demo" }).services.filter(({ role }) => role === "registry");
 }
 

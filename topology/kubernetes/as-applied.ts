@@ -16,10 +16,10 @@ export function asApplied(applied: unknown, live: unknown): unknown {
 
 /** Returns the paths at which a live object differs from the applied one. Omits the values, which may be keys. */
 export function changedPaths(applied: unknown, live: unknown, path = ""): string[] {
-  const seen = asApplied(applied, live);
-  if (!isMap(applied) || !isMap(seen)) return applied === seen ? [] : [path];
-  return Object.keys({ ...applied, ...seen }).flatMap((key) =>
-    changedPaths(applied[key], seen[key], path === "" ? key : `${path}.${key}`),
+  const observed = asApplied(applied, live);
+  if (!isMap(applied) || !isMap(observed)) return applied === observed ? [] : [path];
+  return Object.keys({ ...applied, ...observed }).flatMap((key) =>
+    changedPaths(applied[key], observed[key], path === "" ? key : `${path}.${key}`),
   );
 }
 

@@ -1,10 +1,10 @@
-import { emptiedStatus, filledKey, preparerOf, recordsName } from "../../hosts/kubernetes/names.js";
+import { emptiedStatus, filledKey, initContainerName, recordsName } from "../../hosts/kubernetes/names.js";
 import { quote } from "../../hosts/ssh/quote.js";
 import type { PlannedFile, PlannedService, PlannedVolume } from "../model/service.js";
 import { sortedEntries } from "../names.js";
 import { traitsOf } from "../networks.js";
 import { objectName } from "../placement/kubernetes.js";
-import { keptVolumes } from "../rules/data-volume.js";
+import { persistentVolumes } from "../rules/data-volume.js";
 import { cpuQuantity, sizeQuantity } from "./quantity.js";
 
 /** A container's image and pull policy. */
@@ -41,11 +41,11 @@ export function containerOf(service: PlannedService, image: PodImage) {
   return {
     ...common(service, image),
     name: service.container,
-    ...(service.options?.entrypoint ? { command: service.options.entrypoint.map(literal) } : {}),
-    ...(service.command.length > 0 ? { args: service.command.map(literal) } : {}),
+    ...(service.options?.entrypoint ? { command: service.options.entrypoint.map(escapeDollars) } : {}),
+    ...(service.command.length > 0 ? { args: service.command.map(escapeDollars) } : {}),
     // The pod's user has no home directory in the image.
     env: sortedEntries({ HOME: "/tmp", ...service.env, ...podEnv }).map(([name, value]) =>
-      value === "" ? { name } : { name, value: literal(value) },
+      value === "" ? { name } : { name, value: escapeDollars(value) },
     ),
     ports: service.ports.map(({ name, port }) => ({ name, containerPort: port })),
     ...probesOf(service),
@@ -68,9 +68,9 @@ export function containerOf(service: PlannedService, image: PodImage) {
  * Returns the init container of a service with data. Kubernetes starts pods without running the gates, so it rejects a
  * volume that has lost its data. It also copies the service's writable image directories and the files placed in them.
  */
-export function preparerFor(service: PlannedService, image: PodImage) {
+export function initContainerFor(service: PlannedService, image: PodImage) {
   const { writes = [] } = traitsOf(service.role);
-  const guarded = keptVolumes(service);
+  const guarded = persistentVolumes(service);
   const copied = service.files.filter((file) => isWritten(service, file));
   const copy = (path: string) => quote(`/scratch/${service.container}${path}`);
   const script = [
@@ -89,7 +89,7 @@ export function preparerFor(service: PlannedService, image: PodImage) {
   ];
   return {
     ...common(service, image),
-    name: preparerOf(service.container),
+    name: initContainerName(service.container),
     command: ["sh", "-c", script.join("\n")],
     env: guarded.map(({ name }, index) => ({
       name: `FILLED_${index}`,
@@ -135,10 +135,10 @@ function probesOf({ role, ports, volumes }: PlannedService) {
   const { health } = traitsOf(role);
   const dialled = ports.find(({ exposure }) => exposure !== "loopback");
   if (!dialled) return {};
-  const asked = health ? { httpGet: health } : { tcpSocket: { port: dialled.name } };
+  const requested = health ? { httpGet: health } : { tcpSocket: { port: dialled.name } };
   return {
     readinessProbe: {
-      ...asked,
+      ...requested,
       ...(volumes.length > 0 ? { initialDelaySeconds: catchUpSeconds } : {}),
       periodSeconds: 3,
       timeoutSeconds: 3,
@@ -147,6 +147,6 @@ function probesOf({ role, ports, volumes }: PlannedService) {
 }
 
 /** Escapes `$`. Kubernetes expands `$(NAME)` in arguments and variables, and reads `$$` as `$`. */
-export function literal(text: string): string {
+export function escapeDollars(text: string): string {
   return text.split("$").join("$$");
 }

@@ -22,6 +22,6 @@ export function resolvedImages(images: readonly ResolvedImage[], login: object |
 }
 
 /** Returns the pod images without reading archives: the archive path replaces the ID. */
-export function writtenImages(images: ImageSettings): PodImages {
+export function configuredPodImages(images: ImageSettings): PodImages {
   return { login: images.credentials !== undefined, of: ({ image }) => podImage(imageText(images, image)) };
 }

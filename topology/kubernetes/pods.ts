@@ -1,11 +1,11 @@
 import { limitsFor } from "../../config/tiers.js";
 import { label } from "../../hosts/kubernetes/names.js";
 import type { Pod } from "../../hosts/pod.js";
-import { companionsOf } from "../companions.js";
 import type { ClusterPlan } from "../model/plan.js";
 import type { PlannedService } from "../model/service.js";
 import { objectName } from "../placement/kubernetes.js";
 import { servicesOn } from "../services-on.js";
+import { sidecarsOf } from "../sidecars.js";
 
 /** A pod with its services. */
 export interface PlannedPod extends Pod {
@@ -20,8 +20,8 @@ export interface PlannedPod extends Pod {
 export function podOf({ stack, cluster, services, quorums }: ClusterPlan, name: string): PlannedPod {
   const pod = cluster.pods.find((one) => one.name === name);
   const inside = servicesOn(services, name);
-  const companions = inside.flatMap((service) => companionsOf(service, inside));
-  const main = inside.find((service) => !companions.includes(service));
+  const sidecars = inside.flatMap((service) => sidecarsOf(service, inside));
+  const main = inside.find((service) => !sidecars.includes(service));
   if (!pod || !main) throw new Error(`no pod ${name} in the plan`);
   const quorum = quorums.find(({ members }) => members.some((member) => member.name === main.name));
   const served = services.find((service) => service.name === main.belongsTo);
@@ -32,7 +32,7 @@ export function podOf({ stack, cluster, services, quorums }: ClusterPlan, name: 
     ...(served ? { [label.serves]: served.server } : {}),
     ...(quorum ? { [label.quorum]: labelValue(quorum.name) } : {}),
   };
-  return { ...pod, main, companions, labels };
+  return { ...pod, main, companions: sidecars, labels };
 }
 
 /** Returns all pods, in phase order. */

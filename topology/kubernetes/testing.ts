@@ -2,7 +2,7 @@ import { loadStack } from "../../config/load.js";
 import { type CheckedStack, checkStack } from "../check.js";
 import { type ClusterPlan, hasCluster } from "../model/plan.js";
 import { stackWith } from "../rules/testing/stack.js";
-import { writtenImages } from "./images.js";
+import { configuredPodImages } from "./images.js";
 
 type Changes = Readonly<Record<string, unknown>>;
 
@@ -25,4 +25,4 @@ export function clusterPlan(changes: Changes = {}): ClusterPlan {
 }
 
 /** The pod images of the reference network. */
-export const images = writtenImages({ archives: "images", references: {} });
+export const images = configuredPodImages({ archives: "images", references: {} });

@@ -5,7 +5,7 @@ import type { PlannedService } from "../model/service.js";
 import { sortedEntries } from "../names.js";
 import { objectName } from "../placement/kubernetes.js";
 import { affinityOf } from "./affinity.js";
-import { containerOf, mountName, type PodImage, preparerFor } from "./containers.js";
+import { containerOf, initContainerFor, mountName, type PodImage } from "./containers.js";
 import { labelValue, type PlannedPod, volumeMiB } from "./pods.js";
 import { sizeQuantity } from "./quantity.js";
 
@@ -24,7 +24,7 @@ export function podSpec(plan: ClusterPlan, pod: PlannedPod, images: PodImages) {
   const { user, nodes } = plan.cluster;
   const all = [...pod.companions, pod.main];
   const initContainers = [
-    ...all.filter(({ volumes }) => volumes.length > 0).map((one) => preparerFor(one, images.of(one))),
+    ...all.filter(({ volumes }) => volumes.length > 0).map((one) => initContainerFor(one, images.of(one))),
     // Sidecars: they start before the main container and stop after it.
     ...pod.companions.map((one) => ({ ...containerOf(one, images.of(one)), restartPolicy: "Always" })),
   ];

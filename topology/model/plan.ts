@@ -3,7 +3,7 @@
  * passwords are references that the components resolve.
  */
 
-import type { Tier } from "../../config/words.js";
+import type { Tier } from "../../config/enums.js";
 import type { PlannedCluster } from "./cluster.js";
 import type { PlannedQuorum } from "./quorum.js";
 import type { Flow, PlannedBridge, PlannedServer } from "./server.js";

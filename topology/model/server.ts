@@ -1,4 +1,4 @@
-import type { ArmLevel } from "../../config/processor.js";
+import type { ArmLevel } from "../../config/cpu-type.js";
 import type { SshTarget } from "../../hosts/ssh/target.js";
 
 /** A connection that a server's firewall must allow. */

@@ -15,6 +15,6 @@ export function addressesOf(
 }
 
 /** Describes the deployment target, or returns undefined for servers. Data cannot move between targets. */
-export function groundOf({ cluster }: Pick<Plan, "cluster">): string | undefined {
+export function describeDeploymentTarget({ cluster }: Pick<Plan, "cluster">): string | undefined {
   return cluster && `namespace ${cluster.target.namespace}`;
 }

@@ -2,7 +2,7 @@ import { stringify } from "yaml";
 import type { ImageSettings } from "../../config/schema.js";
 import { formatSize } from "../../config/units.js";
 import { endpoint } from "../../hosts/endpoint.js";
-import { everyContainer } from "../container.js";
+import { containerDefaults } from "../container.js";
 import { bindText } from "../drift/bind-text.js";
 import type { Plan } from "../model/plan.js";
 import type { PlannedServer } from "../model/server.js";
@@ -80,7 +80,7 @@ function capacity(of: { readonly cpus: number; readonly memoryMiB: number; reado
 }
 
 function serviceText(plan: Plan, images: ImageSettings, service: PlannedService): Record<string, unknown> {
-  const { networkMode, restart } = everyContainer;
+  const { networkMode, restart } = containerDefaults;
   const { after, proof, quorum } = gateOf(plan, service);
   const { binds = [] } = service;
   return {

@@ -5,13 +5,13 @@ import type { Plan } from "../model/plan.js";
 import type { PlannedService } from "../model/service.js";
 import { planNetwork } from "../plan.js";
 import { checkPlan } from "../rules/index.js";
-import { type ManualStack, settingsOf } from "../testing/stack.js";
+import { type ReferenceStack, settingsOf } from "../testing/stack.js";
 import { shuffled, stacks } from "./stacks.js";
 
 const planOf = (stack: StackInput): Plan => planNetwork(settingsOf(stack), { stack: "prod" });
 
 /** Runs a property over valid stacks; the seed is printed when it fails. */
-function forAnyStack(property: (stack: ManualStack, plan: Plan) => void): void {
+function forAnyStack(property: (stack: ReferenceStack, plan: Plan) => void): void {
   fc.assert(
     fc.property(stacks, (stack) => property(stack, planOf(stack))),
     { numRuns: 30 },
@@ -38,7 +38,7 @@ test("a broker gets its explicit port", () => {
 });
 
 /** Returns all services that the stack defines, as `server service`. */
-function placements({ fabric, images }: ManualStack): string[] {
+function placements({ fabric, images }: ReferenceStack): string[] {
   const server = (entry: unknown) =>
     typeof entry === "string" ? entry : (entry as { server: string }).server;
   const of = (
@@ -112,7 +112,7 @@ function touched(before: Plan, after: Plan): string[] {
 }
 
 /** Returns the stack with one peer's entry replaced. */
-function withPeer(stack: ManualStack, organization: string, peer: string, entry: object): ManualStack {
+function withPeer(stack: ReferenceStack, organization: string, peer: string, entry: object): ReferenceStack {
   const changed = structuredClone(stack);
   const peers = changed.fabric.organizations[organization]?.peers;
   if (!peers) throw new Error(`no organisation ${organization}`);
@@ -146,7 +146,7 @@ test("a new peer on a new server changes no existing service", () => {
 });
 
 /** Returns the stack with a unique explicit port for every peer. */
-function withPorts(stack: ManualStack): ManualStack {
+function withPorts(stack: ReferenceStack): ReferenceStack {
   const written = structuredClone(stack);
   let port = 21_000;
   for (const organization of Object.values(written.fabric.organizations))

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import type { StackInput } from "../../config/schema.js";
-import type { ManualStack } from "../testing/stack.js";
+import type { ReferenceStack } from "../testing/stack.js";
 
 const hostKey = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIExampleExampleExampleExampleExampleExampleE";
 
@@ -55,7 +55,7 @@ const organization = (domain: string, server: fc.Arbitrary<string>) =>
  * Stacks that satisfy all rules about placement: 3 to 7 ZooKeeper servers, 4 to 7 brokers, 1 to 5 orderers, two
  * organisations of up to 4 peers and a chaincode, on 1 to 8 servers with any number of services each.
  */
-export const stacks: fc.Arbitrary<ManualStack> = fc.integer({ min: 1, max: 8 }).chain((count) => {
+export const stacks: fc.Arbitrary<ReferenceStack> = fc.integer({ min: 1, max: 8 }).chain((count) => {
   const server = fc.integer({ min: 0, max: count - 1 }).map((index) => `s${index}`);
   return fc
     .record({
@@ -68,8 +68,8 @@ export const stacks: fc.Arbitrary<ManualStack> = fc.integer({ min: 1, max: 8 }).
       ports: fc.option(ownPorts, { nil: [] }),
       registry: fc.option(server, { nil: undefined }),
     })
-    .map(({ tier, zookeeper, kafka, orderers, Org1, Org2, ports, registry }): ManualStack => {
-      const fabric: ManualStack["fabric"] = {
+    .map(({ tier, zookeeper, kafka, orderers, Org1, Org2, ports, registry }): ReferenceStack => {
+      const fabric: ReferenceStack["fabric"] = {
         version: "2.5",
         ordering: {
           type: "kafka",

@@ -1,9 +1,9 @@
-import type { Health, Member, Quorum, Unmet } from "./rules.js";
+import type { Health, Member, Quorum, UnmetCondition } from "./rules.js";
 
 /** Checks whether a member currently participates in its quorum. */
 export function isUp(member: Member, health: Health): boolean {
-  const answer = health.members[member.name];
-  return answer?.container.status === "running" && !answer.expired && health.rules.serves(member, health);
+  const response = health.members[member.name];
+  return response?.container.status === "running" && !response.expired && health.rules.serves(member, health);
 }
 
 /** Checks whether a member is down or not participating in consensus. Stopping it does not affect the quorum. */
@@ -26,22 +26,22 @@ export function leaderOf(quorum: Quorum, health: Health): string | undefined {
 
 /** Describes why a member is not up. */
 export function whyDown(member: Member, health: Health): string {
-  const answer = health.members[member.name];
-  if (answer === undefined) return "was not probed";
-  const { status, exitCode, outOfMemory, obstacle } = answer.container;
+  const response = health.members[member.name];
+  if (response === undefined) return "was not probed";
+  const { status, exitCode, outOfMemory, obstacle } = response.container;
   if (obstacle) return `its pod is not running: ${obstacle.says}`;
   const memory = outOfMemory ? " (its memory limit was reached)" : "";
-  const problem = answer.problem === undefined ? "" : ` (${answer.problem})`;
+  const problem = response.problem === undefined ? "" : ` (${response.problem})`;
   if (status === "absent") return "its container is absent";
   if (status === "unknown") return `its server does not respond${problem}`;
   if (status !== "running")
     return `its container is ${status}${exitCode === undefined ? "" : `, exit code ${exitCode}`}${memory}`;
-  if (answer.expired) return `its certificate expired at ${answer.expired}`;
-  return health.rules.trouble?.(member, health) ?? `is running but not ready${problem}${memory}`;
+  if (response.expired) return `its certificate expired at ${response.expired}`;
+  return health.rules.notReadyReason?.(member, health) ?? `is running but not ready${problem}${memory}`;
 }
 
 /** Returns the members that are not up, each with the reason. */
-export function downMembers(quorum: Quorum, health: Health): Unmet[] {
+export function downMembers(quorum: Quorum, health: Health): UnmetCondition[] {
   return quorum.members
     .filter((member) => !isUp(member, health))
     .map((member) => ({ member: member.name, condition: whyDown(member, health) }));

@@ -1,4 +1,4 @@
-import type { Health, Heights, Unmet } from "./rules.js";
+import type { Health, Heights, UnmetCondition } from "./rules.js";
 
 /** Returns the greater of both heights for every ledger. */
 export function highest(one: Heights, other: Heights): Heights {
@@ -21,7 +21,12 @@ export function heightsOfOthers(health: Health, member: string): Heights {
 }
 
 /** Returns the ledgers in which a member has not reached the target height. */
-export function tooLow({ rules }: Health, member: string, heights: Heights, target: Heights): Unmet[] {
+export function laggingLedgers(
+  { rules }: Health,
+  member: string,
+  heights: Heights,
+  target: Heights,
+): UnmetCondition[] {
   return Object.entries(target)
     .filter(([ledger, height]) => (heights[ledger] ?? 0) < height)
     .map(([ledger, height]) => ({

@@ -1,18 +1,18 @@
 import { describe, expect, test } from "vitest";
-import type { KafkaAnswer } from "../fabric/ordering/kafka/broker-rules.js";
+import type { KafkaResponse } from "../fabric/ordering/kafka/broker-rules.js";
 import { heightsOfOthers } from "./heights.js";
-import { cannotGoOn, notFormed, notInSync, plannedAfter } from "./in-sync.js";
-import type { Health, Unmet } from "./rules.js";
+import { notInSync, plannedAfter, rolloutBlockers, unmetQuorumConditions } from "./in-sync.js";
+import type { Health, UnmetCondition } from "./rules.js";
 import { brokers, ensemble, gossiping, ledgers, quorumOf, sealers } from "./testing.js";
 
 /** Returns the unmet conditions after updating one of three members in the planned order. */
-function goOn(member: string, now: string): readonly Unmet[] {
+function blockersAfter(member: string, now: string): readonly UnmetCondition[] {
   const quorum = quorumOf(3);
-  return cannotGoOn(quorum, member, ensemble(now), { target: {}, after: plannedAfter(quorum, member) });
+  return rolloutBlockers(quorum, member, ensemble(now), { target: {}, after: plannedAfter(quorum, member) });
 }
 
 /** Returns `yes`, or the first unmet condition with its member. */
-function say(unmet: readonly Unmet[]): string {
+function format(unmet: readonly UnmetCondition[]): string {
   const [first] = unmet;
   return first ? `${first.member}: ${first.condition}` : "yes";
 }
@@ -29,12 +29,14 @@ describe("a ZooKeeper server is in sync if it is or follows the only leader", ()
     { now: "SLF", says: "1: is standalone, not a follower (1 standalone, 2 leader, 3 follower)" },
     { now: "S", says: "yes" },
   ])("member 1 of $now: $says", ({ now, says }) => {
-    expect(say(notInSync(quorumOf(now.length), "1", ensemble(now), {}))).toBe(says);
+    expect(format(notInSync(quorumOf(now.length), "1", ensemble(now), {}))).toBe(says);
   });
 
   test("a server is not in sync until the leader counts it as a synced follower", () => {
-    expect(say(notInSync(quorumOf(3), "1", ensemble("FLF", 1), {}))).toBe("2: leads 1 synced followers of 2");
-    expect(say(notInSync(quorumOf(3), "1", ensemble("FLF", 2), {}))).toBe("yes");
+    expect(format(notInSync(quorumOf(3), "1", ensemble("FLF", 1), {}))).toBe(
+      "2: leads 1 synced followers of 2",
+    );
+    expect(format(notInSync(quorumOf(3), "1", ensemble("FLF", 2), {}))).toBe("yes");
   });
 });
 
@@ -49,7 +51,7 @@ describe("a sealer is in sync if it is at the others' height, is connected to th
     { now: "mmmx", target: 5, says: "yes" },
     { now: "iixx", target: 5, says: "yes" },
   ])("sealer 1 of $now, at height $target: $says", ({ now, target, says }) => {
-    expect(say(notInSync(quorumOf(now.length), "1", sealers(now), { "group 1": target }))).toBe(says);
+    expect(format(notInSync(quorumOf(now.length), "1", sealers(now), { "group 1": target }))).toBe(says);
   });
 
   test.each([
@@ -58,7 +60,7 @@ describe("a sealer is in sync if it is at the others' height, is connected to th
     { now: "iiii", says: "1: takes no part in consensus: height and view stand still" },
     { now: "mmmx", says: "4: its container is absent" },
   ])("$now bootstrapped: $says", ({ now, says }) => {
-    expect(say(notFormed(quorumOf(now.length), sealers(now)))).toBe(says);
+    expect(format(unmetQuorumConditions(quorumOf(now.length), sealers(now)))).toBe(says);
   });
 });
 
@@ -79,7 +81,7 @@ describe("a broker is in sync when it is registered and all replicas on live bro
     },
     { up: "123", copies: ["ch: 124/12"], says: "yes" },
   ])("broker 1 with $up up, $copies: $says", ({ up, copies, says }) => {
-    expect(say(notInSync(quorumOf(4, 2), "1", brokers(4, up, ...copies), {}))).toBe(says);
+    expect(format(notInSync(quorumOf(4, 2), "1", brokers(4, up, ...copies), {}))).toBe(says);
   });
 
   test("a broker that another one does not see yet is not in sync", () => {
@@ -88,7 +90,7 @@ describe("a broker is in sync when it is registered and all replicas on live bro
     const second = without.members["2"];
     if (!second) throw new Error("no second broker");
     const health: Health = { ...all, members: { ...all.members, 2: second } };
-    expect(say(notInSync(quorumOf(2), "1", health, {}))).toBe(
+    expect(format(notInSync(quorumOf(2), "1", health, {}))).toBe(
       "1: broker 1 is not registered in the view of 2",
     );
   });
@@ -110,7 +112,7 @@ describe("orderers and peers are in sync once they reach the other members' earl
     { kind: "peer" as const, own: { ch: 9 }, says: "yes" },
     { kind: "peer" as const, own: {}, says: "yes" },
   ])("$kind at $own when others had sys 3, ch 9: $says", ({ kind, own, says }) => {
-    expect(say(notInSync(quorumOf(2), "1", ledgers(kind, own, {}), { sys: 3, ch: 9 }))).toBe(says);
+    expect(format(notInSync(quorumOf(2), "1", ledgers(kind, own, {}), { sys: 3, ch: 9 }))).toBe(says);
   });
 
   test("the target is the greatest height among the other members", () => {
@@ -128,19 +130,19 @@ describe("a peer is in sync when gossip has discovered as many peers as on anoth
     { known: [0, undefined], says: "yes" },
     { known: [0], says: "yes" },
   ])("$known: $says", ({ known, says }) => {
-    expect(say(notInSync(quorumOf(known.length), "1", gossiping(...known), {}))).toBe(says);
+    expect(format(notInSync(quorumOf(known.length), "1", gossiping(...known), {}))).toBe(says);
   });
 });
 
 test("a replica that is catching up reports its progress to the gate", () => {
-  const seen = brokers(3, "123", "ch: 123/12");
-  const third = seen.members["3"];
+  const observed = brokers(3, "123", "ch: 123/12");
+  const third = observed.members["3"];
   if (!third?.view) throw new Error("no third broker");
-  const health: Health<KafkaAnswer> = {
-    ...seen,
-    members: { ...seen.members, 3: { ...third, view: { ...third.view, copied: { "ch-0": 4096 } } } },
+  const health: Health<KafkaResponse> = {
+    ...observed,
+    members: { ...observed.members, 3: { ...third, view: { ...third.view, copied: { "ch-0": 4096 } } } },
   };
-  expect(say(notInSync(quorumOf(3, 2), "3", health, {}))).toBe(
+  expect(format(notInSync(quorumOf(3, 2), "3", health, {}))).toBe(
     "3: is not in sync for ch-0 (in sync: 1, 2, copies: 1, 2, 3), 4096 bytes copied",
   );
 });
@@ -156,7 +158,7 @@ describe("the gate after a member leaves the quorum check to the next member", (
     { now: "LFx", member: "2", says: "yes" },
     { now: "xLF", member: "3", says: "yes" },
   ])("$now after $member: $says", ({ now, member, says }) => {
-    expect(say(goOn(member, now))).toBe(says);
+    expect(format(blockersAfter(member, now))).toBe(says);
   });
 });
 
@@ -169,7 +171,7 @@ describe("on a chain without fault tolerance, the gate between sealers only wait
   ])("$now after $member: $says", ({ now, member, says }) => {
     const quorum = quorumOf(now.length);
     const order = { target: {}, after: plannedAfter(quorum, member) };
-    expect(say(cannotGoOn(quorum, member, sealers(now), order))).toBe(says);
+    expect(format(rolloutBlockers(quorum, member, sealers(now), order))).toBe(says);
   });
 });
 
@@ -179,7 +181,7 @@ describe("a rolling update does not wait if the next container is absent", () =>
     { now: "LFx", member: "2", says: "yes" },
     { now: "sLF", member: "1", says: "1: is running but not ready (connection refused)" },
   ])("$now after $member: $says", ({ now, member, says }) => {
-    expect(say(goOn(member, now))).toBe(says);
+    expect(format(blockersAfter(member, now))).toBe(says);
   });
 });
 
@@ -204,6 +206,6 @@ describe("a quorum is bootstrapped when every member is up and in sync", () => {
     { size: 2, health: ledgers("peer", {}, {}), says: "yes" },
     { size: 2, health: ledgers("orderer", { ch: 1 }, undefined), says: "2: its container is absent" },
   ])("$size members: $says", ({ size, health, says }) => {
-    expect(say(notFormed(quorumOf(size), health))).toBe(says);
+    expect(format(unmetQuorumConditions(quorumOf(size), health))).toBe(says);
   });
 });

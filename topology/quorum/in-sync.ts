@@ -1,25 +1,30 @@
 import { downMembers, isBroken, isUp, whyDown } from "./health.js";
-import { inTurn } from "./rollout.js";
-import type { Health, Heights, Quorum, Unmet } from "./rules.js";
+import { inRolloutOrder } from "./rollout.js";
+import type { Health, Heights, Quorum, UnmetCondition } from "./rules.js";
 
 /** Returns the unmet conditions for a member to be in sync. Empty if it is. */
-export function notInSync(quorum: Quorum, name: string, health: Health, target: Heights): readonly Unmet[] {
+export function notInSync(
+  quorum: Quorum,
+  name: string,
+  health: Health,
+  target: Heights,
+): readonly UnmetCondition[] {
   const member = quorum.members.find((one) => one.name === name);
   if (!member) throw new Error(`${name} is not a member of the quorum`);
   if (!isUp(member, health)) return [{ member: name, condition: whyDown(member, health) }];
-  return health.rules.notBack(quorum, member, health, target);
+  return health.rules.unmetMemberConditions(quorum, member, health, target);
 }
 
 /**
  * Returns the conditions that block a rolling update after a member. The quorum check for the next member is not
  * included: it runs immediately before that member stops.
  */
-export function cannotGoOn(
+export function rolloutBlockers(
   quorum: Quorum,
   name: string,
   health: Health,
   { target, after }: { readonly target: Heights; readonly after: readonly string[] },
-): readonly Unmet[] {
+): readonly UnmetCondition[] {
   const [next] = after;
   if (next === undefined) return notInSync(quorum, name, health, target);
   // With several broken members, none may sync until all are replaced, and replacing them is harmless.
@@ -27,7 +32,7 @@ export function cannotGoOn(
   // A renewed member rejects members with expired certificates, so it may not be ready until they are renewed too.
   const renewing = after.some((other) => health.members[other]?.expired) && isBroken(quorum, next, health);
   if (renewing && health.members[name]?.container.status === "running") return [];
-  if (isBroken(quorum, next, health) || health.rules.provedTogether?.(quorum, health))
+  if (isBroken(quorum, next, health) || health.rules.verifiedTogether?.(quorum, health))
     return downMembers(quorum, health).filter(({ member }) => member === name);
   return notInSync(quorum, name, health, target);
 }
@@ -37,12 +42,12 @@ export function cannotGoOn(
  * @param order the rollout order. Default: the planned order
  */
 export function plannedAfter({ members }: Quorum, name: string, order?: readonly string[]): string[] {
-  const turns = inTurn(members, order);
+  const turns = inRolloutOrder(members, order);
   return turns.slice(turns.indexOf(name) + 1);
 }
 
 /** Returns the unmet conditions for a healthy quorum: every member is up and, if it replicates, in sync. */
-export function notFormed(quorum: Quorum, health: Health): readonly Unmet[] {
+export function unmetQuorumConditions(quorum: Quorum, health: Health): readonly UnmetCondition[] {
   const down = downMembers(quorum, health);
-  return down.length > 0 ? down : health.rules.notWhole(quorum, health);
+  return down.length > 0 ? down : health.rules.unmetSyncConditions(quorum, health);
 }

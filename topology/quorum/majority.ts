@@ -1,13 +1,20 @@
-import { interruption, type Loss, left, noLoss, refusal, type Walk } from "./rules.js";
+import {
+  interruption,
+  type Loss,
+  noLoss,
+  type RestartSimulation,
+  refusal,
+  remainingMembers,
+} from "./rules.js";
 
 /** Returns the impact on a majority quorum while these members are down. @param what the members' display name */
 export function majorityLoss(
-  away: readonly string[],
-  walk: Pick<Walk, "quorum" | "up" | "idle">,
+  unreachable: readonly string[],
+  walk: Pick<RestartSimulation, "quorum" | "up" | "idle">,
   what: string,
 ): Loss {
   const majority = Math.floor(walk.quorum.members.length / 2) + 1;
-  return lossBelow(majority, "a majority is", away, walk, what);
+  return lossBelow(majority, "a majority is", unreachable, walk, what);
 }
 
 /**
@@ -18,12 +25,12 @@ export function majorityLoss(
 export function lossBelow(
   needed: number,
   because: string,
-  away: readonly string[],
-  walk: Pick<Walk, "quorum" | "up" | "idle">,
+  unreachable: readonly string[],
+  walk: Pick<RestartSimulation, "quorum" | "up" | "idle">,
   what: string,
 ): Loss {
   const size = walk.quorum.members.length;
-  const rest = left(walk, away).filter((name) => !walk.idle.has(name)).length;
+  const rest = remainingMembers(walk, unreachable).filter((name) => !walk.idle.has(name)).length;
   if (rest >= needed) return noLoss;
   if (needed === size && rest === size - 1) return interruption(size, what);
   return refusal(`${rest} of ${size} would be left, ${because} ${needed}`);

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { lossOfStopping, mayRestart, obstaclesToStopping, unavoidableOutage } from "./may-restart.js";
 import type { Health } from "./rules.js";
-import { brokers, ensemble, ledgers, quorumOf, saying, sealers } from "./testing.js";
+import { brokers, ensemble, ledgers, quorumOf, sealers, withReadings } from "./testing.js";
 
 /** Returns `ok`, `ok, interrupted` or the refusal. Members are restarted in the given order. */
 function verdict(size: number, health: Health, changing: string, minInSync?: number): string {
@@ -96,7 +96,7 @@ describe("a chain keeps n - f sealers while one is down, f = (n - 1) / 3 rounded
         { sealers: left, peers: ["1", "2", "3", "4"].filter((other) => other !== name) },
       ]),
     );
-    const health = saying(sealers("mmmm"), says);
+    const health = withReadings(sealers("mmmm"), says);
     expect(mayRestart(quorumOf(4), health, ["1"])).toEqual({
       ok: true,
       warnings: ["3 sealers have no fault tolerance: the service is unavailable while one is down"],
@@ -126,7 +126,7 @@ describe("a chain keeps n - f sealers while one is down, f = (n - 1) / 3 rounded
         { sealers: ["1", "2", "3", "4", "5"], peers: [...own.filter((other) => other !== name), ...peers] },
       ]),
     );
-    expect(verdict(4, saying(sealers(now), all), "1")).toBe(says);
+    expect(verdict(4, withReadings(sealers(now), all), "1")).toBe(says);
   });
 });
 
@@ -315,7 +315,13 @@ test.each([
     going: "3",
     says: "ok",
   },
-  { title: "the other brokers may be restarted after it", up: "1234", partition: "ch: 123/12", going: "312", says: "ok" },
+  {
+    title: "the other brokers may be restarted after it",
+    up: "1234",
+    partition: "ch: 123/12",
+    going: "312",
+    says: "ok",
+  },
   {
     title: "a killed broker that is still in the ISR does not count",
     up: "124",

@@ -1,8 +1,15 @@
 import { degradedMembers, downMembers, isUp, whyDown } from "./health.js";
-import { type Health, interruption, type Loss, type Quorum, type QuorumRules, type Unmet } from "./rules.js";
+import {
+  type Health,
+  interruption,
+  type Loss,
+  type Quorum,
+  type QuorumRules,
+  type UnmetCondition,
+} from "./rules.js";
 
 /** The verdict on restarting members one at a time. */
-export type Permission =
+export type RestartVerdict =
   | {
       readonly ok: true;
       /** Unavoidable interruptions, because the quorum is too small to tolerate a member being down. */
@@ -15,7 +22,7 @@ export type Permission =
  * afterwards. A healthy member may restart only if the rest keep the quorum. An unreachable member stays down. A quorum
  * without fault tolerance (one or two ZooKeeper servers, a single broker) may restart, with an outage warning.
  */
-export function mayRestart(quorum: Quorum, health: Health, order: readonly string[]): Permission {
+export function mayRestart(quorum: Quorum, health: Health, order: readonly string[]): RestartVerdict {
   const up = upMembers(quorum, health);
   const idle = new Map(idleMembers(quorum, health));
   const degraded = degradedMembers(quorum, health);
@@ -83,7 +90,7 @@ export function unconfirmedFailure(quorum: Quorum, health: Health, name: string)
 }
 
 /** Returns the reasons a member may not stop now. For a removed member, the rest must work without it. */
-export function obstaclesToStopping(quorum: Quorum, health: Health, name: string): readonly Unmet[] {
+export function obstaclesToStopping(quorum: Quorum, health: Health, name: string): readonly UnmetCondition[] {
   const down = downMembers(quorum, health);
   if (quorum.members.every((member) => member.name !== name)) {
     const { [name]: _removed, ...members } = health.members;

@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
-import { type PeerAnswer, peerRules } from "../fabric/quorums/ledgers.js";
-import { inTurn, mayRollOut } from "./rollout.js";
+import { type PeerResponse, peerRules } from "../fabric/quorums/ledgers.js";
+import { inRolloutOrder, mayRollOut } from "./rollout.js";
 import type { Health } from "./rules.js";
 
 const members = [{ name: "peer0" }, { name: "peer1" }];
 
 test("members are updated in planned order unless an order is given", () => {
-  expect(inTurn(members)).toEqual(["peer0", "peer1"]);
-  expect(inTurn(members, ["peer1", "peer0"])).toEqual(["peer1", "peer0"]);
+  expect(inRolloutOrder(members)).toEqual(["peer0", "peer1"]);
+  expect(inRolloutOrder(members, ["peer1", "peer0"])).toEqual(["peer1", "peer0"]);
 });
 
 test.each([
@@ -20,7 +20,7 @@ test.each([
 ])(
   "replacing the only running peer while adding $joining is allowed: $permission.ok",
   ({ joining, permission }) => {
-    const health: Health<PeerAnswer> = {
+    const health: Health<PeerResponse> = {
       rules: peerRules,
       members: {
         peer0: { container: { status: "running", restarts: 0 }, serves: true, heights: {} },

@@ -1,5 +1,5 @@
 import { degradedMembers, isBroken } from "./health.js";
-import { mayRestart, type Permission } from "./may-restart.js";
+import { mayRestart, type RestartVerdict } from "./may-restart.js";
 import { restartOrder } from "./restart-order.js";
 import type { Health, Member, Quorum } from "./rules.js";
 
@@ -21,12 +21,15 @@ export function rolloutOrder(quorum: Quorum, health: Health): string[] | undefin
 }
 
 /** Returns the member names in the order of {@link rolloutOrder}. */
-export function inTurn(members: readonly Pick<Member, "name">[], order: readonly string[] = []): string[] {
+export function inRolloutOrder(
+  members: readonly Pick<Member, "name">[],
+  order: readonly string[] = [],
+): string[] {
   return members.map(({ name }) => name).sort((one, other) => order.indexOf(one) - order.indexOf(other));
 }
 
 /** Checks whether the quorum stays available throughout a rollout. */
-export function mayRollOut(quorum: Quorum, health: Health, rollout: Rollout): Permission {
+export function mayRollOut(quorum: Quorum, health: Health, rollout: Rollout): RestartVerdict {
   const { changing } = rollout;
   const statusOf = (name: string) => health.members[name]?.container.status;
   // A member that an interrupted run already created no longer counts as joining.
@@ -42,7 +45,7 @@ export function mayRollOut(quorum: Quorum, health: Health, rollout: Rollout): Pe
       refused: `${joining.join(", ")} cannot join while a member is down`,
       remedy: `restore first, or remove from the stack in a separate update: ${stayDown.join(", ")}`,
     };
-  const turns = inTurn(quorum.members, rolloutOrder(quorum, health));
+  const turns = inRolloutOrder(quorum.members, rolloutOrder(quorum, health));
   // A new peer joins its channels only after the rolling update, so it provides no redundancy during it.
   const useless = health.rules.voteless ? [] : joining;
   const permission = mayRestart(

@@ -23,7 +23,7 @@ export interface Quorum {
 export type Heights = Readonly<Record<string, number>>;
 
 /** The probe result for one member, common to all quorum types. */
-export interface Answer {
+export interface MemberProbeResult {
   readonly container: ContainerState;
   /** The reason the last probe failed. */
   readonly problem?: string;
@@ -34,13 +34,13 @@ export interface Answer {
 }
 
 /** The observed state of a quorum's members by name, with the rules that evaluate it. */
-export interface Health<A extends Answer = Answer> {
+export interface Health<A extends MemberProbeResult = MemberProbeResult> {
   readonly rules: QuorumRules<A>;
   readonly members: Readonly<Record<string, A>>;
 }
 
 /** A condition that does not hold yet. */
-export interface Unmet {
+export interface UnmetCondition {
   /** The member that does not meet it. */
   readonly member: string;
   /** The condition and the observed state. */
@@ -58,7 +58,7 @@ export interface Loss {
 }
 
 /** One step of a simulated rolling restart. */
-export interface Walk<A extends Answer = Answer> {
+export interface RestartSimulation<A extends MemberProbeResult = MemberProbeResult> {
   readonly quorum: Quorum;
   readonly health: Health<A>;
   /** Members that are up at this step. */
@@ -71,7 +71,7 @@ export interface Walk<A extends Answer = Answer> {
  * The rules of one quorum type, as pure functions of the probe results.
  * @typeParam A the probe result for one member
  */
-export interface QuorumRules<A extends Answer = Answer> {
+export interface QuorumRules<A extends MemberProbeResult = MemberProbeResult> {
   /** The member type, e.g. `kafka`. Quorums in the plan reference their rules by it. */
   readonly kind: string;
   /** Display name of the members, e.g. `ZooKeeper servers`. */
@@ -109,7 +109,7 @@ export interface QuorumRules<A extends Answer = Answer> {
   /** Checks whether a running member participates in the quorum. */
   serves(member: Member, health: Health<A>): boolean;
   /** Returns why a running member does not participate, if known. */
-  trouble?(member: Member, health: Health<A>): string | undefined;
+  notReadyReason?(member: Member, health: Health<A>): string | undefined;
   /** Returns the leader, if any. */
   leader?(quorum: Quorum, health: Health<A>): string | undefined;
   /** Returns the members that respond but do not participate in consensus, with the reason. */
@@ -117,11 +117,11 @@ export interface QuorumRules<A extends Answer = Answer> {
   /** Returns the live members that are missing from at least one of their channels or partitions. */
   degraded?(quorum: Quorum, health: Health<A>): readonly string[];
   /** Returns the impact of stopping these live members. */
-  lossWithout(away: readonly string[], walk: Walk<A>): Loss;
+  lossWithout(unreachable: readonly string[], walk: RestartSimulation<A>): Loss;
   /**
    * Returns what the remaining members must take over before `name` is removed. `health` includes `name` if it is up.
    */
-  obstaclesToRemoval?(quorum: Quorum, name: string, health: Health<A>): readonly Unmet[];
+  obstaclesToRemoval?(quorum: Quorum, name: string, health: Health<A>): readonly UnmetCondition[];
   /** Returns the impact of stopping services that serve its members, such as chaincodes. */
   lossWithoutGuests?(
     stopping: readonly PlannedService[],
@@ -129,15 +129,20 @@ export interface QuorumRules<A extends Answer = Answer> {
     health: Health<A>,
   ): readonly string[];
   /** Returns the unmet conditions for a live member to be in sync. @param target required heights, by ledger */
-  notBack(quorum: Quorum, member: Member, health: Health<A>, target: Heights): readonly Unmet[];
+  unmetMemberConditions(
+    quorum: Quorum,
+    member: Member,
+    health: Health<A>,
+    target: Heights,
+  ): readonly UnmetCondition[];
   /** Returns the unmet conditions for a quorum whose members are all up, e.g. out-of-sync replicas. */
-  notWhole(quorum: Quorum, health: Health<A>): readonly Unmet[];
+  unmetSyncConditions(quorum: Quorum, health: Health<A>): readonly UnmetCondition[];
   /** Returns the role of a live member in one word. Default: serves. */
   part?(member: Member, quorum: Quorum, health: Health<A>): string;
   /** Returns how long to keep probing for evidence that the members work, in milliseconds. Default: 0. */
-  patienceMs?(quorum: Quorum, health: Health<A>): number;
+  probeTimeoutMs?(quorum: Quorum, health: Health<A>): number;
   /** Checks whether members can be verified only after all have been updated. The last gate then verifies them all. */
-  provedTogether?(quorum: Quorum, health: Health<A>): boolean;
+  verifiedTogether?(quorum: Quorum, health: Health<A>): boolean;
 }
 
 /** No impact. */
@@ -158,6 +163,9 @@ export function interruption(size: number, what: string): Loss {
 }
 
 /** Returns the members that stay up at this step of the simulation. */
-export function left({ quorum, up }: Pick<Walk, "quorum" | "up">, away: readonly string[]): string[] {
-  return quorum.members.map(({ name }) => name).filter((name) => !away.includes(name) && up.has(name));
+export function remainingMembers(
+  { quorum, up }: Pick<RestartSimulation, "quorum" | "up">,
+  unreachable: readonly string[],
+): string[] {
+  return quorum.members.map(({ name }) => name).filter((name) => !unreachable.includes(name) && up.has(name));
 }

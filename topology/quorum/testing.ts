@@ -1,22 +1,22 @@
 import type { ContainerState } from "../../hosts/docker/container-state.js";
-import { brokerRules, type KafkaAnswer } from "../fabric/ordering/kafka/broker-rules.js";
-import { type ZooKeeperAnswer, zookeeperRules } from "../fabric/ordering/kafka/zookeeper-rules.js";
+import { brokerRules, type KafkaResponse } from "../fabric/ordering/kafka/broker-rules.js";
+import { type ZooKeeperResponse, zookeeperRules } from "../fabric/ordering/kafka/zookeeper-rules.js";
 import {
-  type LedgerAnswer,
-  type OrdererAnswer,
+  type LedgerResponse,
+  type OrdererResponse,
   ordererRules,
-  type PeerAnswer,
+  type PeerResponse,
   peerRules,
 } from "../fabric/quorums/ledgers.js";
-import type { NodeAnswers } from "../fisco/health/readings.js";
-import type { SealerAnswer, SealerHealth } from "../fisco/quorum/consensus.js";
+import type { FiscoNodeState } from "../fisco/health/readings.js";
+import type { SealerHealth, SealerResponse } from "../fisco/quorum/consensus.js";
 import { sealerRules } from "../fisco/quorum/sealer.js";
 import type { Health, Quorum } from "./rules.js";
 
 /** Builders of healthy and broken quorums for the tests in this directory. */
 
 export const running: ContainerState = { status: "running", restarts: 0 };
-export const gone: ContainerState = { status: "absent", restarts: 0 };
+export const absentContainer: ContainerState = { status: "absent", restarts: 0 };
 
 /** Members `1`…`n` by name and id. */
 export function quorumOf(size: number, minInSync?: number): Quorum {
@@ -29,7 +29,7 @@ export function quorumOf(size: number, minInSync?: number): Quorum {
  * server unreachable.
  */
 export function ensemble(modes: string, syncedFollowers?: number): Health {
-  const answers: Record<string, ZooKeeperAnswer> = {
+  const responses: Record<string, ZooKeeperResponse> = {
     L: {
       container: running,
       mode: "leader",
@@ -38,17 +38,17 @@ export function ensemble(modes: string, syncedFollowers?: number): Health {
     F: { container: running, mode: "follower" },
     S: { container: running, mode: "standalone" },
     s: { container: running, problem: "connection refused" },
-    x: { container: gone },
+    x: { container: absentContainer },
     "?": { container: { status: "unknown", restarts: 0 } },
   };
-  return { rules: zookeeperRules, members: byPosition(modes, answers) };
+  return { rules: zookeeperRules, members: byPosition(modes, responses) };
 }
 
 /**
  * Brokers: ids that are up, and partitions `topic: replicas / in-sync ids`, e.g. `ch: 123/12`, the same on all brokers.
  * The first broker leads.
  */
-export function brokers(size: number, up: string, ...partitions: string[]): Health<KafkaAnswer> {
+export function brokers(size: number, up: string, ...partitions: string[]): Health<KafkaResponse> {
   const digits = (text: string) => [...text].map(Number);
   const view = {
     ...(up === "" ? {} : { controller: Number(up[0]) }),
@@ -59,9 +59,11 @@ export function brokers(size: number, up: string, ...partitions: string[]): Heal
       return { topic, partition: 0, replicas: digits(replicas), isr: digits(isr) };
     }),
   };
-  const members: Record<string, KafkaAnswer> = {};
+  const members: Record<string, KafkaResponse> = {};
   for (let id = 1; id <= size; id++)
-    members[String(id)] = up.includes(String(id)) ? { container: running, view } : { container: gone };
+    members[String(id)] = up.includes(String(id))
+      ? { container: running, view }
+      : { container: absentContainer };
   return { rules: brokerRules, members };
 }
 
@@ -73,11 +75,11 @@ export function ledgers(
   kind: "orderer" | "peer",
   ...heights: (Record<string, number> | "starting" | undefined)[]
 ): Health {
-  const members: Record<string, LedgerAnswer & OrdererAnswer> = {};
+  const members: Record<string, LedgerResponse & OrdererResponse> = {};
   heights.forEach((of, i) => {
     members[String(i + 1)] =
       of === undefined
-        ? { container: gone, serves: false, heights: {} }
+        ? { container: absentContainer, serves: false, heights: {} }
         : of === "starting"
           ? { container: running, serves: true, heights: { ch: 9 }, starting: ["ch"] }
           : { container: running, serves: true, heights: of };
@@ -90,7 +92,7 @@ export function ledgers(
  * reported).
  */
 export function gossiping(...known: (number | undefined)[]): Health {
-  const members = known.map((count, i): [string, PeerAnswer] => [
+  const members = known.map((count, i): [string, PeerResponse] => [
     String(i + 1),
     {
       container: running,
@@ -109,53 +111,53 @@ export function gossiping(...known: (number | undefined)[]): Health {
  */
 export function sealers(letters: string, height = 5): SealerHealth {
   const connected = [...letters].filter((letter) => "mib".includes(letter)).length - 1;
-  const members = [...letters].map((letter, i): [string, SealerAnswer] => {
+  const members = [...letters].map((letter, i): [string, SealerResponse] => {
     const name = String(i + 1);
     const heights = { "group 1": height };
-    const answers: Record<string, SealerAnswer> = {
+    const responses: Record<string, SealerResponse> = {
       m: { container: running, heights, connected, moving: true },
       i: { container: running, heights, connected, moving: false },
       a: { container: running, heights, connected: 0, moving: false },
       b: { container: running, heights: { "group 1": height - 11 }, connected, moving: true },
       s: { container: running, heights: {}, problem: "connection refused" },
-      x: { container: gone, heights: {} },
+      x: { container: absentContainer, heights: {} },
     };
-    const answer = answers[letter];
-    if (answer === undefined) throw new Error(`no such letter: ${letter}`);
-    return [name, answer];
+    const response = responses[letter];
+    if (response === undefined) throw new Error(`no such letter: ${letter}`);
+    return [name, response];
   });
   return { rules: sealerRules, members: Object.fromEntries(members) };
 }
 
 /** Overrides the sealer and peer lists that members of {@link sealers} report. A member's node ID is its name. */
-export function saying(
+export function withReadings(
   health: SealerHealth,
-  says: Readonly<Record<string, Pick<NodeAnswers, "sealers" | "peers">>>,
+  says: Readonly<Record<string, Pick<FiscoNodeState, "sealers" | "peers">>>,
 ): SealerHealth {
-  const members = Object.entries(health.members).map(([name, answer]): [string, SealerAnswer] => {
+  const members = Object.entries(health.members).map(([name, response]): [string, SealerResponse] => {
     const own = says[name];
-    if (!own) return [name, answer];
-    const last: NodeAnswers = {
+    if (!own) return [name, response];
+    const last: FiscoNodeState = {
       ...own,
       nodeId: name,
       version: "2.9.1",
       supportedVersion: "2.9.1",
-      height: answer.heights["group 1"] ?? 0,
+      height: response.heights["group 1"] ?? 0,
       view: 1,
       genesisHash: "0",
     };
     const connected = own.peers.filter((id) => own.sealers.includes(id)).length;
-    return [name, { ...answer, connected, readings: { first: last, last } }];
+    return [name, { ...response, connected, readings: { first: last, last } }];
   });
   return { rules: sealerRules, members: Object.fromEntries(members) };
 }
 
-function byPosition<T>(letters: string, answers: Readonly<Record<string, T>>): Record<string, T> {
+function byPosition<T>(letters: string, responses: Readonly<Record<string, T>>): Record<string, T> {
   return Object.fromEntries(
     [...letters].map((letter, i) => {
-      const answer = answers[letter];
-      if (answer === undefined) throw new Error(`no such letter: ${letter}`);
-      return [String(i + 1), answer];
+      const response = responses[letter];
+      if (response === undefined) throw new Error(`no such letter: ${letter}`);
+      return [String(i + 1), response];
     }),
   );
 }

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Finding } from "../../config/findings.js";
-import { acceptRule, acceptUnused, settleAccepted } from "./accept.js";
+import { acceptRule, acceptUnused, applyAcceptList } from "./accept.js";
 import { runRules } from "./rule.js";
 
 const known = [
@@ -46,12 +46,12 @@ test.each([
 
 test("an accepted warning is suppressed, but an error with the same ID is not", () => {
   const found = [finding("kafka-plaintext", "warning"), finding("kafka-plaintext", "error")];
-  expect(settleAccepted(found, ["kafka-plaintext"])).toEqual([finding("kafka-plaintext", "error")]);
+  expect(applyAcceptList(found, ["kafka-plaintext"])).toEqual([finding("kafka-plaintext", "error")]);
 });
 
 test("an unused entry is a warning, reported only when there are no errors", () => {
   const rulesOf = (found: readonly Finding[]) =>
-    settleAccepted(found, ["single-zone"]).map(({ rule }) => rule);
+    applyAcceptList(found, ["single-zone"]).map(({ rule }) => rule);
   expect(rulesOf([])).toEqual(["accept-unused"]);
   expect(rulesOf([finding("single-zone", "warning")])).toEqual([]);
   expect(rulesOf([finding("id-twice", "error")])).toEqual(["id-twice"]);

@@ -20,9 +20,7 @@ export function acceptRule(
             message: isError ? "an error cannot be accepted" : "not a warning ID",
             found: id,
             allowed: [...warnings].sort().join(", "),
-            remedy: isError
-              ? "remove it and fix the error"
-              : (suggestion(id, warnings) ?? "remove it"),
+            remedy: isError ? "remove it and fix the error" : (suggestion(id, warnings) ?? "remove it"),
           }),
         ];
       });
@@ -65,7 +63,7 @@ export const acceptUnused: Rule<Acceptance> = {
  * Removes accepted warnings and reports unused `accept` entries. Those are reported only if there are no errors,
  * because an error may prevent other rules from running.
  */
-export function settleAccepted(findings: readonly Finding[], accepted: readonly string[]): Finding[] {
+export function applyAcceptList(findings: readonly Finding[], accepted: readonly string[]): Finding[] {
   const unused = hasErrors(findings) ? [] : runRules([acceptUnused], { accepted, findings }, ["accept"]);
   return [...findings, ...unused].filter(
     ({ severity, rule }) => severity === "error" || !accepted.includes(rule),

@@ -17,8 +17,7 @@ export const addressUsable: Rule<LoadedSettings> = {
           message: "other servers cannot reach this address",
           found: address,
           allowed: "the server's address in the network that it shares with the other servers",
-          remedy:
-            "use the address that `ip -brief address` shows on the server; ssh.host may differ from it",
+          remedy: "use the address that `ip -brief address` shows on the server; ssh.host may differ from it",
         }),
       );
   },

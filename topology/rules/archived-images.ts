@@ -1,7 +1,7 @@
 import type { Finding } from "../../config/findings.js";
 import type { LoadedSettings } from "../../config/load.js";
 import type { ArchiveLookup } from "../images/archive-image.js";
-import { kinds } from "../networks.js";
+import { networkTypes } from "../networks.js";
 
 /**
  * Validates archived images by their tags, using the rules for references. An archive of the wrong version is rejected
@@ -18,9 +18,9 @@ export function checkArchivedImages(
       return archive.kind === "image" && tag !== undefined ? [[name, `${tag}@${archive.image.id}`]] : [];
     }),
   );
-  const judged = { ...settings, images: { ...settings.images, references } };
-  return kinds
-    .flatMap(({ rules }) => rules.settings(judged))
+  const evaluated = { ...settings, images: { ...settings.images, references } };
+  return networkTypes
+    .flatMap(({ rules }) => rules.settings(evaluated))
     .flatMap((finding) => {
       const name = /^images\.references\.(.+)$/.exec(finding.path)?.[1];
       const archive = name === undefined ? undefined : archives[name];

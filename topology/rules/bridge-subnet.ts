@@ -27,18 +27,15 @@ export const bridgeSubnet: Rule<Plan> = {
           allowed,
           remedy: "choose another subnet, e.g. 172.30.0.0/16 or an unused part of 10.0.0.0/8",
         });
-      const wanted = parseNetwork(subnet);
+      const desired = parseNetwork(subnet);
       const members = servicesOn(services, server).filter((one) => one.bridge?.network === name).length;
       // Three more addresses are reserved: network, gateway and broadcast.
       const widest = Math.min(28, 32 - Math.ceil(Math.log2(members + 3)));
-      if (!wanted || wanted.bits > widest)
+      if (!desired || desired.bits > widest)
         return [
-          complain(
-            subnet,
-            `an IPv4 network in CIDR notation, /${widest} or larger to fit the services`,
-          ),
+          complain(subnet, `an IPv4 network in CIDR notation, /${widest} or larger to fit the services`),
         ];
-      const clashes = (network: Network | undefined) => network !== undefined && overlaps(network, wanted);
+      const clashes = (network: Network | undefined) => network !== undefined && overlaps(network, desired);
       const hidden = hiddenBy.get(subnet) ?? hosts.filter(({ network }) => clashes(network));
       hiddenBy.set(subnet, hidden);
       const neighbours = byServer.get(server) ?? [];

@@ -1,6 +1,6 @@
 import { suggestion } from "../../config/findings.js";
 import type { LoadedSettings } from "../../config/load.js";
-import { kinds } from "../networks.js";
+import { networkTypes } from "../networks.js";
 import { inPods } from "../placement/in-pods.js";
 import { groupedBy } from "../services-on.js";
 import { type Rule, repeated } from "./rule.js";
@@ -16,8 +16,8 @@ const serversOnly: Rule<LoadedSettings> = {
   check(settings, at) {
     if (!settings.cluster) return [];
     const about = { found: "a cluster", allowed: "servers" };
-    const networks = kinds
-      .filter(({ key, moved }) => !moved && settings[key])
+    const networks = networkTypes
+      .filter(({ key, reassignServers: moved }) => !moved && settings[key])
       .map(({ key }) =>
         at([key], {
           ...about,
@@ -44,7 +44,9 @@ const podName: Rule<LoadedSettings> = {
   source: "Kubernetes: Service names are RFC 1035 labels; the label controller-revision-hash of StatefulSets",
   check(settings, at) {
     if (!settings.cluster) return [];
-    const pods = kinds.filter(({ moved }) => moved).flatMap((kind) => kind.servers(inPods(settings)));
+    const pods = networkTypes
+      .filter(({ reassignServers: moved }) => moved)
+      .flatMap((kind) => kind.servers(inPods(settings)));
     const twice = repeated(pods, ({ server }) => server).flatMap(([, ...later]) => later);
     // Nodes in one list share their domain, so only the longest name is reported.
     const lists = groupedBy(pods, ({ path }) => path.slice(0, -2).join());
@@ -77,8 +79,8 @@ const diskRole: Rule<LoadedSettings> = {
   holds: "`cluster.disks` lists only roles that store data",
   source: "own",
   check({ cluster }, at) {
-    const known = kinds
-      .filter(({ moved }) => moved)
+    const known = networkTypes
+      .filter(({ reassignServers: moved }) => moved)
       .flatMap(({ roles }) => Object.keys(roles).filter((role) => roles[role]?.dataPaths));
     return Object.keys(cluster?.disks ?? {})
       .filter((role) => !known.includes(role))

@@ -9,7 +9,7 @@ function dataPaths(service: PlannedService): readonly string[] {
 }
 
 /** Returns the volumes with persistent data. Other volumes, e.g. for logs, may be empty. */
-export function keptVolumes(service: PlannedService): PlannedVolume[] {
+export function persistentVolumes(service: PlannedService): PlannedVolume[] {
   const paths = dataPaths(service);
   return service.volumes.filter((volume) => paths.some((path) => holds(volume, path)));
 }

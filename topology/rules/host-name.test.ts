@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { misleading } from "./host-name.js";
+import { hostNameProblem } from "./host-name.js";
 
 test.each([
   "1",
@@ -15,7 +15,7 @@ test.each([
   "ip6-allnodes",
   "host.docker.internal",
 ])("%s bypasses its host entry", (name) => {
-  expect(misleading(name)).toBeTypeOf("string");
+  expect(hostNameProblem(name)).toBeTypeOf("string");
 });
 
 test.each([
@@ -29,5 +29,5 @@ test.each([
   "internal",
   "x-1",
 ])("%s resolves through its host entry", (name) => {
-  expect(misleading(name)).toBeUndefined();
+  expect(hostNameProblem(name)).toBeUndefined();
 });

@@ -8,7 +8,7 @@ const reserved = /(^|\.)(localhost|docker\.internal)$/;
 const numbers = /^(\d+|0x[0-9a-f]*)(\.(\d+|0x[0-9a-f]*)){0,3}$/;
 
 /** Returns why a name would not resolve through its host entry, or undefined if it does. */
-export function misleading(host: string): string | undefined {
+export function hostNameProblem(host: string): string | undefined {
   const name = host.toLowerCase();
   if (numbers.test(name)) return "it is parsed as an IP address";
   return written.test(name) || reserved.test(name) ? "it always resolves to the local machine" : undefined;

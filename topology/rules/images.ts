@@ -1,8 +1,8 @@
+import { parseCpuType } from "../../config/cpu-type.js";
 import type { LoadedSettings } from "../../config/load.js";
-import { processorOf } from "../../config/processor.js";
-import { kinds } from "../networks.js";
-import { type Needed, type Rule, referenced } from "./rule.js";
-import { serversNamed } from "./servers-named.js";
+import { networkTypes } from "../networks.js";
+import { type RequiredImage, type Rule, referenced } from "./rule.js";
+import { serverReferences } from "./server-references.js";
 
 export const imageSource: Rule<LoadedSettings> = {
   id: "image-source",
@@ -55,7 +55,7 @@ export const archiveArchitecture: Rule<LoadedSettings> = {
     const { images, servers } = stack;
     if (images.archives === undefined) return [];
     const served = serversOfArchives(stack).flatMap((name) => servers[name] ?? []);
-    const architectures = [...new Set(served.map(({ arch }) => processorOf(arch).arch))].sort();
+    const architectures = [...new Set(served.map(({ arch }) => parseCpuType(arch).arch))].sort();
     if (architectures.length < 2) return [];
     return [
       at(["images", "archives"], {
@@ -69,18 +69,20 @@ export const archiveArchitecture: Rule<LoadedSettings> = {
 };
 
 function hasOwnArchives(stack: LoadedSettings): boolean {
-  return kinds.some((kind) => kind.hasOwnArchives?.(stack));
+  return networkTypes.some((kind) => kind.hasOwnArchives?.(stack));
 }
 
 /** Returns the servers that receive images from the archive directory. Vendor services have their own archives. */
 function serversOfArchives(stack: LoadedSettings): string[] {
-  return hasOwnArchives(stack) ? serversNamed(stack).map(({ server }) => server) : Object.keys(stack.servers);
+  return hasOwnArchives(stack)
+    ? serverReferences(stack).map(({ server }) => server)
+    : Object.keys(stack.servers);
 }
 
 /** Returns the required images, excluding those of vendor services, which are listed with the package. */
-function neededBy(stack: LoadedSettings): Needed[] {
+function neededBy(stack: LoadedSettings): RequiredImage[] {
   return [
     ...(stack.images.registry ? [referenced("registry")] : []),
-    ...kinds.flatMap((kind) => kind.images(stack)),
+    ...networkTypes.flatMap((kind) => kind.images(stack)),
   ];
 }

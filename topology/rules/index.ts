@@ -6,7 +6,7 @@ import { locate } from "../../config/servers.js";
 import { identityRule } from "../identities.js";
 import { imageRules } from "../images/catalogue.js";
 import type { Plan } from "../model/plan.js";
-import { kinds } from "../networks.js";
+import { networkTypes } from "../networks.js";
 import { acceptRule, acceptUnused } from "./accept.js";
 import { addressFamily } from "./address-family.js";
 import { addressTwice } from "./address-twice.js";
@@ -14,7 +14,7 @@ import { addressUsable } from "./address-usable.js";
 import { bridgeSubnet } from "./bridge-subnet.js";
 import { clusterRules } from "./cluster.js";
 import { dataVolume } from "./data-volume.js";
-import { hostEntries } from "./dialled-names.js";
+import { hostEntries } from "./host-entries.js";
 import { archiveArchitecture, imageSource, registryUnused } from "./images.js";
 import { jumpHost } from "./jump-host.js";
 import { loginTwice } from "./login-twice.js";
@@ -53,26 +53,26 @@ const planRules: readonly Rule<Plan>[] = [serviceTwice, portTwice, portOwn, serv
 /** Consistency rules for the planner itself. They require unique service names. */
 const plannerRules: readonly Rule<Plan>[] = [portExposure, dataVolume, hostEntries];
 
-const ofKinds = kinds.flatMap(({ rules: { groups } }) => groups);
+const networkRuleGroups = networkTypes.flatMap(({ rules: { groups } }) => groups);
 
-const judged: readonly RuleDescription[] = [
+const describedRules: readonly RuleDescription[] = [
   ...stackRules,
   ...placementRules,
-  ...ofKinds.flatMap(({ rules }) => rules),
+  ...networkRuleGroups.flatMap(({ rules }) => rules),
   ...planRules,
   ...plannerRules,
   ...schemaRules,
   ...imageRules,
   acceptUnused,
 ];
-const accepting = acceptRule(judged);
-const needServers = new Set(judged.filter(({ needsServers }) => needsServers).map(({ id }) => id));
+const accepting = acceptRule(describedRules);
+const needServers = new Set(describedRules.filter(({ needsServers }) => needsServers).map(({ id }) => id));
 
 /** All rules. */
 export const ruleGroups: readonly RuleGroup[] = [
   { title: "Servers and stack", rules: [...stackRules, accepting, acceptUnused] },
   { title: "Placement and images", rules: placementRules },
-  ...ofKinds,
+  ...networkRuleGroups,
   { title: "Generated plan", rules: [...planRules, ...plannerRules] },
   { title: "Image archives, checked by pulumi preview and up", rules: imageRules },
   { title: "Changes to a deployed stack, checked by pulumi preview and up", rules: [identityRule] },
@@ -87,7 +87,7 @@ export function checkSettings(settings: LoadedSettings, assumed: readonly Path[]
   const findings = [
     ...runRules([accepting], settings.accept, ["accept"]),
     ...runRules([...stackRules, ...placementRules], settings),
-    ...kinds.flatMap(({ rules }) => rules.settings(settings)),
+    ...networkTypes.flatMap(({ rules }) => rules.settings(settings)),
   ];
   const serversRead = !assumed.some((path) => path.length === 1 && path[0] === "servers");
   return finish(
@@ -104,7 +104,7 @@ export function checkPlan(plan: Plan, settings: LoadedSettings, assumed: readonl
     ? []
     : [
         ...runRules(plan.cluster ? [dataVolume] : plannerRules, plan),
-        ...kinds.flatMap(({ rules }) => rules.plan?.(plan) ?? []),
+        ...networkTypes.flatMap(({ rules }) => rules.plan?.(plan) ?? []),
       ];
   return finish([...findings, ...guarded], settings, assumed);
 }

@@ -1,5 +1,5 @@
 import type { LoadedSettings } from "../../config/load.js";
-import { kinds } from "../networks.js";
+import { networkTypes } from "../networks.js";
 import { named, type Rule, repeated } from "./rule.js";
 
 /** DNS and some file systems do not distinguish `Kafka1` from `kafka1`. */
@@ -11,7 +11,7 @@ export const nameTwice: Rule<LoadedSettings> = {
   check(settings, at) {
     const spaces = [
       named(["servers"], settings.servers),
-      ...kinds.flatMap((kind) => kind.names?.(settings) ?? []),
+      ...networkTypes.flatMap((kind) => kind.names?.(settings) ?? []),
     ];
     return spaces
       .flatMap((space) => repeated(space, ({ name }) => name.toLowerCase()))

@@ -1,7 +1,7 @@
 import { suggestion } from "../../config/findings.js";
 
 /** Returns the violation for an unknown server name. */
-export function notKnown(server: string, known: readonly string[]) {
+export function unknownServerViolation(server: string, known: readonly string[]) {
   return {
     message: "unknown server",
     found: server,

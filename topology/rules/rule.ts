@@ -2,7 +2,7 @@ import { type Finding, formatPath, type Path, type RuleDescription } from "../..
 import { groupedBy } from "../services-on.js";
 
 /** A rule violation at one path. */
-export interface Complaint {
+export interface Violation {
   /** The problem, without a full stop. */
   readonly message: string;
   /** The actual value, in a form that the user recognises. */
@@ -29,18 +29,18 @@ export function named(base: Path, map: Readonly<Record<string, unknown>>): Named
 }
 
 /** A required image: its catalogue name and the path of the setting that requires it. */
-export interface Needed extends Named {
+export interface RequiredImage extends Named {
   /** Each build of the image is a separate service, so planning needs its image ID. */
   readonly byContent?: true;
 }
 
 /** Returns the requirement for a catalogue image. */
-export function referenced(name: string): Needed {
+export function referenced(name: string): RequiredImage {
   return { name, path: ["images", "references", name] };
 }
 
 /** Creates a finding of the current rule, at a path relative to the rule's subject. */
-export type At = (path: Path, complaint: Complaint) => Finding;
+export type At = (path: Path, complaint: Violation) => Finding;
 
 /** A validation rule for part of the configuration, as a pure function. */
 export interface Rule<Subject> extends RuleDescription {

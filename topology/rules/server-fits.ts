@@ -17,7 +17,8 @@ const figures = [
 export const serverFits: Rule<Plan> = {
   id: "server-fits",
   severity: "error",
-  holds: "each server has enough CPUs, memory and disk for its services in the selected tier, plus the system reserve",
+  holds:
+    "each server has enough CPUs, memory and disk for its services in the selected tier, plus the system reserve",
   source: "the tier tables in configuration.md, which list their sources",
   check(plan, at) {
     return plan.servers.flatMap((server) => {

@@ -1,7 +1,7 @@
 import type { LoadedSettings } from "../../config/load.js";
-import { notKnown } from "./not-known.js";
+import { unknownServerViolation } from "./not-known.js";
 import type { Rule } from "./rule.js";
-import { serversNamed } from "./servers-named.js";
+import { serverReferences } from "./server-references.js";
 
 export const unknownServer: Rule<LoadedSettings> = {
   id: "unknown-server",
@@ -11,8 +11,8 @@ export const unknownServer: Rule<LoadedSettings> = {
   needsServers: true,
   check(settings, at) {
     const known = Object.keys(settings.servers);
-    return serversNamed(settings)
+    return serverReferences(settings)
       .filter(({ server }) => !known.includes(server))
-      .map(({ server, path }) => at(path, notKnown(server, known)));
+      .map(({ server, path }) => at(path, unknownServerViolation(server, known)));
   },
 };

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
-import { statusOf } from "./judge.js";
+import { statusOf } from "./evaluate.js";
 import { machinesAtRisk } from "./machines.js";
-import type { SeenContainer, ServerLook } from "./seen.js";
-import { container, look, plan, seen, withServer } from "./testing.js";
+import type { ObservedContainer, ObservedServer } from "./observed.js";
+import { container, healthyObservation, observedServer, plan, withServer } from "./testing.js";
 
-const broker = (state: Partial<SeenContainer>) => ({ containers: [container("dev-kafka2", state)] });
+const broker = (state: Partial<ObservedContainer>) => ({ containers: [container("dev-kafka2", state)] });
 
-test.each<[Partial<ServerLook>, ...string[]]>([
+test.each<[Partial<ObservedServer>, ...string[]]>([
   [{ memoryPercent: 80, bootedSeconds: 600 }],
   [{ memoryPercent: 81 }, "warn node-memory"],
   [{ memoryPercent: 91 }, "bad node-memory"],
@@ -21,13 +21,17 @@ test.each<[Partial<ServerLook>, ...string[]]>([
   [broker({ health: "unhealthy" }), "bad unhealthy"],
   [broker({ status: "waiting", obstacle: { kind: "scheduling", says: "0/3 nodes" } }), "bad scheduling"],
 ])("%j raises %s, with cause and action", (found, ...expected) => {
-  const { findings, alarms } = statusOf(plan, plan.services, seen({ servers: withServer("k2", found) }));
+  const { findings, alarms } = statusOf(
+    plan,
+    plan.services,
+    healthyObservation({ servers: withServer("k2", found) }),
+  );
   expect(findings.map(({ level, alarm }) => `${level} ${alarm}`)).toEqual(expected);
   expect(Object.keys(alarms)).toEqual(expected.map((one) => one.split(" ")[1]));
 });
 
 test("a node is reported once for all its pods", () => {
-  const pod = look({ node: "n1", memoryPercent: 85 });
+  const pod = observedServer({ node: "n1", memoryPercent: 85 });
   expect(machinesAtRisk({ servers: { one: pod, other: pod } }).map(({ subject }) => subject)).toEqual([
     "node n1",
   ]);

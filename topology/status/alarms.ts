@@ -50,16 +50,19 @@ export const commonAlarms = {
     action: "./consortium replace SERVICE",
   },
   "claim-terminating": {
-    cause: "its PersistentVolumeClaim was deleted; Kubernetes releases the volume as soon as the pod terminates",
+    cause:
+      "its PersistentVolumeClaim was deleted; Kubernetes releases the volume as soon as the pod terminates",
     action:
       "do not delete the pod or drain its node; run the commands in the finding, which retain the volume and bind it again",
   },
   "ledger-fork": {
-    cause: "nodes were started from stale data and have conflicting blocks; this does not resolve automatically",
+    cause:
+      "nodes were started from stale data and have conflicting blocks; this does not resolve automatically",
     action: "stop the applications, delete no data, and follow docs/guides/recover-quorum.md",
   },
   "start-failed": {
-    cause: "the container is in a crash loop: wrong settings or version, corrupt data, or insufficient memory",
+    cause:
+      "the container is in a crash loop: wrong settings or version, corrupt data, or insufficient memory",
     action: "./consortium logs SERVICE; if a change caused it, revert the change and run pulumi up",
   },
   stopped: { cause: "the container was stopped manually", action: "./consortium start SERVICE" },
@@ -73,7 +76,8 @@ export const commonAlarms = {
   },
   "outside-address": {
     cause: "the external address is missing, points elsewhere, or is unreachable from this machine",
-    action: "check cluster.outside and run pulumi up --refresh; then redistribute the output of ./consortium sdk",
+    action:
+      "check cluster.outside and run pulumi up --refresh; then redistribute the output of ./consortium sdk",
   },
 } as const satisfies Alarms;
 

@@ -1,5 +1,5 @@
 import type { Alarms } from "./alarms.js";
-import type { SeenSleep } from "./seen.js";
+import type { ObservedHibernation } from "./observed.js";
 
 /** A health level. `warn` needs attention; only `bad` makes the network unhealthy. */
 export type Level = "good" | "warn" | "bad";
@@ -54,7 +54,7 @@ export interface StatusReport extends Readonly<Record<string, unknown>> {
   /** Whether the network is healthy. False if it is hibernated or a check was skipped (`notShown`). */
   readonly good: boolean;
   /** The time and user of the hibernation. Absent if the network is awake. */
-  readonly hibernated?: SeenSleep;
+  readonly hibernated?: ObservedHibernation;
   readonly services: readonly ServiceStatus[];
   /** Block heights by ledger, then by member. */
   readonly heights: Readonly<Record<string, Readonly<Record<string, number>>>>;

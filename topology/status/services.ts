@@ -2,22 +2,22 @@ import type { PlannedService } from "../model/service.js";
 import { traitsOf } from "../networks.js";
 import { downMembers } from "../quorum/health.js";
 import type { CommonAlarm } from "./alarms.js";
+import { hibernationOf } from "./hibernation.js";
+import type { Observation, ObservedContainer } from "./observed.js";
 import type { Level, ServiceStatus } from "./report.js";
-import type { Seen, SeenContainer } from "./seen.js";
-import { sleepOf } from "./sleep.js";
 
 /** A container that restarted within this many seconds may be in a crash loop. */
 export const settledSeconds = 600;
 
 /** Returns the status of one planned service. */
-export function serviceStatus(service: PlannedService, seen: Seen): ServiceStatus {
+export function serviceStatus(service: PlannedService, observed: Observation): ServiceStatus {
   const { name, role, server } = service;
-  const look = seen.servers[server];
-  const container = look?.containers.find((one) => one.name === service.container);
-  const unknown = look === undefined || look.engineProblem !== undefined;
+  const inspected = observed.servers[server];
+  const container = inspected?.containers.find((one) => one.name === service.container);
+  const unknown = inspected === undefined || inspected.engineProblem !== undefined;
   const verdict = unknown
-    ? { level: "bad" as const, says: look ? "Docker does not respond" : "its server does not respond" }
-    : judged(service, container, seen);
+    ? { level: "bad" as const, says: inspected ? "Docker does not respond" : "its server does not respond" }
+    : evaluateService(service, container, observed);
   return {
     service: name,
     role,
@@ -30,15 +30,19 @@ export function serviceStatus(service: PlannedService, seen: Seen): ServiceStatu
   };
 }
 
-interface Judged {
+interface ServiceVerdict {
   readonly level: Level;
   readonly says: string;
   readonly alarm?: CommonAlarm;
 }
 
-function judged(service: PlannedService, container: SeenContainer | undefined, seen: Seen): Judged {
+function evaluateService(
+  service: PlannedService,
+  container: ObservedContainer | undefined,
+  observed: Observation,
+): ServiceVerdict {
   if (!container) return { level: "bad", says: "its container is absent", alarm: "create-failed" };
-  const sleeps = sleepOf(seen) !== undefined;
+  const sleeps = hibernationOf(observed) !== undefined;
   if (sleeps && !runs(container)) return { level: "good", says: "asleep" };
   if (sleeps)
     return { level: "bad", says: "is running although the network is hibernated; run ./consortium wake" };
@@ -55,15 +59,18 @@ function judged(service: PlannedService, container: SeenContainer | undefined, s
         : problem === undefined
           ? "stopped"
           : "create-failed";
-    const next = problem === undefined ? "" : `; Docker cannot start it: ${problem}; fix the cause, then run ./consortium start`;
+    const next =
+      problem === undefined
+        ? ""
+        : `; Docker cannot start it: ${problem}; fix the cause, then run ./consortium start`;
     return {
       level: "bad",
       says: `${container.status}, exit status ${container.exitCode}${why}${next}`,
       alarm,
     };
   }
-  const runner = seen.servers[service.server]?.node === undefined ? "Docker" : "the kubelet";
-  const trouble = troubleOf(service, seen);
+  const runner = observed.servers[service.server]?.node === undefined ? "Docker" : "the kubelet";
+  const trouble = notReadyReasonOf(service, observed);
   if (trouble !== undefined) return { level: "bad", says: trouble, alarm: "unhealthy" };
   if (container.health === "unhealthy")
     return { level: "bad", says: `${runner}'s health check fails`, alarm: "unhealthy" };
@@ -76,28 +83,28 @@ function judged(service: PlannedService, container: SeenContainer | undefined, s
       says: `${runner} restarted it ${container.upSeconds ?? 0} s ago`,
       alarm: "restarted",
     };
-  return { level: "good", says: partOf(service, seen) };
+  return { level: "good", says: partOf(service, observed) };
 }
 
 /** Checks whether the container is running, restarting or paused. */
-function runs({ status }: SeenContainer): boolean {
+function runs({ status }: ObservedContainer): boolean {
   return status === "running" || status === "restarting" || status === "paused";
 }
 
 /** Returns why a running service is not ready. */
-function troubleOf({ name }: PlannedService, seen: Seen): string | undefined {
-  const unmet = seen.quorums
+function notReadyReasonOf({ name }: PlannedService, observed: Observation): string | undefined {
+  const unmet = observed.quorums
     .flatMap(({ quorum, health }) => downMembers(quorum, health))
     .find(({ member }) => member === name);
-  return unmet?.condition ?? seen.unanswered[name];
+  return unmet?.condition ?? observed.unanswered[name];
 }
 
 /** Returns the current role of a healthy service. */
-function partOf({ name, role, ready = [] }: PlannedService, seen: Seen): string {
-  const own = seen.quorums.find(({ quorum }) => quorum.members.some((member) => member.name === name));
+function partOf({ name, role, ready = [] }: PlannedService, observed: Observation): string {
+  const own = observed.quorums.find(({ quorum }) => quorum.members.some((member) => member.name === name));
   const member = own?.quorum.members.find((one) => one.name === name);
   if (own && member) return own.health.rules.part?.(member, own.quorum, own.health) ?? "serves";
-  if (seen.answered?.includes(name)) return "answers";
+  if (observed.answered?.includes(name)) return "answers";
   if (ready.length > 0 && ready.every(({ kind }) => kind === "listens")) return "listens";
   return traitsOf(role).asked || ready.length > 0 ? "answers" : "runs";
 }

@@ -1,17 +1,17 @@
 import { planNetwork } from "../plan.js";
 import type { Health } from "../quorum/rules.js";
 import { quorumOf } from "../quorum/testing.js";
-import { manualStack, settingsOf } from "../testing/stack.js";
-import { statusOf } from "./judge.js";
-import type { Seen, SeenContainer, SeenQuorum, ServerLook } from "./seen.js";
+import { referenceStack, settingsOf } from "../testing/stack.js";
+import { statusOf } from "./evaluate.js";
+import type { Observation, ObservedContainer, ObservedQuorum, ObservedServer } from "./observed.js";
 
 /** Builders of observed state for the tests in this directory. */
 
 /** The reference network. */
-export const plan = planNetwork(settingsOf(manualStack()), { stack: "dev" });
+export const plan = planNetwork(settingsOf(referenceStack()), { stack: "dev" });
 
 /** Returns a healthy running container. */
-export function container(name: string, rest: Partial<SeenContainer> = {}): SeenContainer {
+export function container(name: string, rest: Partial<ObservedContainer> = {}): ObservedContainer {
   return {
     name,
     status: "running",
@@ -25,16 +25,16 @@ export function container(name: string, rest: Partial<SeenContainer> = {}): Seen
 }
 
 /** Returns the observed state of an empty server. */
-export function look(rest: Partial<ServerLook> = {}): ServerLook {
+export function observedServer(rest: Partial<ObservedServer> = {}): ObservedServer {
   return { containers: [], disks: [], certificates: [], ...rest };
 }
 
 /** Returns the observed state of all servers, with all containers running. */
-export function whole(): Record<string, ServerLook> {
+export function healthyServers(): Record<string, ObservedServer> {
   return Object.fromEntries(
     plan.servers.map(({ name }) => [
       name,
-      look({
+      observedServer({
         containers: plan.services
           .filter(({ server }) => server === name)
           .map((service) => container(service.container, { service: service.name, role: service.role })),
@@ -44,9 +44,9 @@ export function whole(): Record<string, ServerLook> {
 }
 
 /** Returns an observation without problems. */
-export function seen(rest: Partial<Seen> = {}): Seen {
+export function healthyObservation(rest: Partial<Observation> = {}): Observation {
   return {
-    servers: whole(),
+    servers: healthyServers(),
     away: {},
     quorums: [],
     heights: {},
@@ -58,19 +58,19 @@ export function seen(rest: Partial<Seen> = {}): Seen {
 }
 
 /** Returns the report's findings as `level subject: says`. */
-export function findings(given: Partial<Seen>): string[] {
-  return statusOf(plan, plan.services, seen(given)).findings.map(
+export function findings(given: Partial<Observation>): string[] {
+  return statusOf(plan, plan.services, healthyObservation(given)).findings.map(
     ({ level, subject, says }) => `${level} ${subject}: ${says}`,
   );
 }
 
 /** Returns all servers, with one server's observed state overridden. */
-export function withServer(server: string, of: Partial<ServerLook>): Record<string, ServerLook> {
-  const all = whole();
-  return { ...all, [server]: { ...(all[server] ?? look()), ...of } };
+export function withServer(server: string, of: Partial<ObservedServer>): Record<string, ObservedServer> {
+  const all = healthyServers();
+  return { ...all, [server]: { ...(all[server] ?? observedServer()), ...of } };
 }
 
 /** Returns a quorum with the given health. */
-export function quorum(name: string, health: Health, minInSync?: number): SeenQuorum {
+export function quorum(name: string, health: Health, minInSync?: number): ObservedQuorum {
   return { name, quorum: quorumOf(Object.keys(health.members).length, minInSync), health };
 }

@@ -24,12 +24,12 @@ export function thirteenServers(): NonNullable<StackInput["servers"]> {
 }
 
 /** Input for a stack whose orderers use Kafka. */
-export type ManualStack = StackInput & {
+export type ReferenceStack = StackInput & {
   fabric: NonNullable<StackInput["fabric"]> & { ordering: KafkaOrderingInput };
 };
 
 /** Returns the stack input of the reference network: Kafka ordering and two peer organisations. */
-export function manualStack(): ManualStack {
+export function referenceStack(): ReferenceStack {
   return {
     tier: "trial",
     data: "delete",

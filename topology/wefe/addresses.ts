@@ -4,7 +4,7 @@ import { endpoint } from "../../hosts/endpoint.js";
 import type { FiscoNode, FiscoPlan, FiscoSdk } from "../fisco/types.js";
 import { wefeHostNames } from "./services.js";
 import type { WefeAddresses } from "./settings.js";
-import { type Middleware, type PlacedSide, unionMiddleware } from "./sides.js";
+import { type DeployedSide, type Middleware, unionMiddleware } from "./sides.js";
 
 /** The chain that a union's services dial: one node, and the SDK files with which they connect. */
 export interface UnionChain {
@@ -14,12 +14,12 @@ export interface UnionChain {
 }
 
 /** The addresses of everything that a federation dials. */
-export interface Whereabouts {
+export interface FederationAddresses {
   readonly addressOf: (server: string) => string;
   /** The union's side, if this stack deploys it. */
-  readonly union?: PlacedSide;
+  readonly union?: DeployedSide;
   readonly unionUrl: string;
-  readonly unionExisting: PlacedSide["existing"];
+  readonly unionExisting: DeployedSide["existing"];
   readonly chain?: UnionChain;
 }
 
@@ -28,14 +28,14 @@ export const unionPort = 8086;
 export const unionPath = "/union-service/";
 
 /** Resolves a federation's addresses from the stack file and the chain's plan. */
-export function whereaboutsOf(
+export function resolveFederationAddresses(
   wefe: WefeSettings,
-  union: PlacedSide | undefined,
+  union: DeployedSide | undefined,
   fisco: FiscoPlan | undefined,
   consoleAgency: string | undefined,
   addressOf: (server: string) => string,
   publishedUnionPort: number,
-): Whereabouts {
+): FederationAddresses {
   const unionExisting = unionMiddleware(wefe);
   const chain =
     union && fisco && unionExisting.chain === undefined
@@ -70,7 +70,7 @@ function chainOf(
 }
 
 /** Returns the addresses from which the values in one side's package files are derived. */
-export function addressesFor(side: PlacedSide, where: Whereabouts): WefeAddresses {
+export function addressesFor(side: DeployedSide, where: FederationAddresses): WefeAddresses {
   const chain = side.side === "union" ? addressOfMiddleware("chain", side, where) : undefined;
   return {
     own: where.addressOf(side.server),
@@ -81,7 +81,7 @@ export function addressesFor(side: PlacedSide, where: Whereabouts): WefeAddresse
 }
 
 /** The result of resolving a name in `extra_hosts` on a side's server. */
-export type HostAnswer =
+export type HostResolution =
   | { readonly kind: "address"; readonly address: string }
   /** The name is not known. */
   | { readonly kind: "unknown" }
@@ -89,9 +89,14 @@ export type HostAnswer =
   | { readonly kind: "no-chain" };
 
 /** Resolves a name in `extra_hosts` by the catalogue. `written` is the value in the vendor's file. */
-export function resolveHost(name: string, written: string, side: PlacedSide, where: Whereabouts): HostAnswer {
+export function resolveHost(
+  name: string,
+  written: string,
+  side: DeployedSide,
+  where: FederationAddresses,
+): HostResolution {
   const known = wefeHostNames.find((one) => one.name === name);
-  const own: HostAnswer = { kind: "address", address: where.addressOf(side.server) };
+  const own: HostResolution = { kind: "address", address: where.addressOf(side.server) };
   if (known === undefined) return written === "host-gateway" ? own : { kind: "unknown" };
   if (known.answers === "own") return own;
   const address = addressOfMiddleware(known.answers, side, where);
@@ -103,7 +108,11 @@ export function resolveHost(name: string, written: string, side: PlacedSide, whe
  * If an existing union is known only by host name, the union's names in a member's files resolve to the member's own
  * server, as with `init compose --all` (WeFe deployment manual, 4).
  */
-function addressOfMiddleware(what: Middleware, side: PlacedSide, where: Whereabouts): string | undefined {
+function addressOfMiddleware(
+  what: Middleware,
+  side: DeployedSide,
+  where: FederationAddresses,
+): string | undefined {
   const given = side.existing[what];
   if (given !== undefined) return given;
   if (what !== "mongo" && what !== "chain") return where.addressOf(side.server);

@@ -40,15 +40,16 @@ export function findContracts(files: PackageFiles, names: readonly string[]): Co
     const known = found.get(path);
     if (text === undefined || known?.text === text) return;
     if (known) {
-      findings.push(twice(path, [known.from, from]));
+      findings.push(conflictingSources(path, [known.from, from]));
       return;
     }
     found.set(path, { path, text, from });
     for (const written of importsOf(text)) {
       const target = posix.join(posix.dirname(path), written);
       const source = posix.join(posix.dirname(from), written);
-      if (!/^\.\.?\//.test(written) || target.startsWith("..")) findings.push(elsewhere(from, written));
-      else if (files.text(source) === undefined) findings.push(notThere(from, written, source));
+      if (!/^\.\.?\//.test(written) || target.startsWith(".."))
+        findings.push(importOutsideDirectory(from, written));
+      else if (files.text(source) === undefined) findings.push(missingImport(from, written, source));
       else add(target, source);
     }
   };
@@ -57,7 +58,7 @@ export function findContracts(files: PackageFiles, names: readonly string[]): Co
     const sources = sourcesOf(files, path);
     const [first] = sources;
     if (first === undefined) findings.push(missing(path));
-    else if (sources.length > 1) findings.push(twice(path, sources));
+    else if (sources.length > 1) findings.push(conflictingSources(path, sources));
     else add(path, first);
   }
   return {
@@ -88,7 +89,7 @@ function missing(name: string): Finding {
   });
 }
 
-function twice(name: string, paths: readonly string[]): Finding {
+function conflictingSources(name: string, paths: readonly string[]): Finding {
   return settingFinding("wefe-contract-source", "wefe.package", {
     message: `the package has several files ${name}, and they differ`,
     found: paths.join(", "),
@@ -98,7 +99,7 @@ function twice(name: string, paths: readonly string[]): Finding {
   });
 }
 
-function elsewhere(file: string, written: string): Finding {
+function importOutsideDirectory(file: string, written: string): Finding {
   return settingFinding("wefe-contract-source", `wefe.package: ${file}`, {
     message: "the contract imports a file outside its directory",
     found: `import "${written}"`,
@@ -107,7 +108,7 @@ function elsewhere(file: string, written: string): Finding {
   });
 }
 
-function notThere(file: string, written: string, source: string): Finding {
+function missingImport(file: string, written: string, source: string): Finding {
   return settingFinding("wefe-contract-import", `wefe.package: ${file}`, {
     message: "the contract imports a file that is not in the package",
     found: `import "${written}"; no file ${source}`,

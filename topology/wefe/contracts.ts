@@ -4,7 +4,7 @@
  */
 
 /** Contracts that the union service looks up. It exits if one is missing. */
-const ofUnion = [
+const unionServiceContracts = [
   "MemberContract",
   "DataSetContract",
   "DataSetMemberPermissionContract",
@@ -18,7 +18,7 @@ const ofUnion = [
 ] as const;
 
 /** Contracts that the manager service looks up. */
-const ofManager = [
+const managerServiceContracts = [
   "MemberContract",
   "DataSetContract",
   "DataSetMemberPermissionContract",
@@ -32,7 +32,9 @@ const ofManager = [
 ] as const;
 
 /** All 15, in the order in which they are deployed. */
-export const unionContracts: readonly string[] = [...new Set<string>([...ofUnion, ...ofManager])];
+export const unionContracts: readonly string[] = [
+  ...new Set<string>([...unionServiceContracts, ...managerServiceContracts]),
+];
 
 /** The step that deploys the contracts. Services that look them up start after it. */
 export const contractsStep = "wefe-contracts";

@@ -12,7 +12,7 @@ const keyKinds =
   /^(?:access|aes|api|app|des|encrypt|encryption|jwt|master|private|rsa|secret|sign|signing|sm4|ssh)$/;
 
 /** Boolean values, e.g. of `MYSQL_ALLOW_EMPTY_PASSWORD`. */
-const answers = /^(?:true|false|yes|no|on|off)$/i;
+const booleanValues = /^(?:true|false|yes|no|on|off)$/i;
 
 /** A variable reference that a shell or a framework expands. The credential itself is elsewhere. */
 const reference = /^["']?(?:\$\w+|\$?\$\{[^}]*\}|\$\([^)]*\))["']?$/;
@@ -36,7 +36,7 @@ export function namesCredential(key: string): boolean {
 /** Checks whether the value of a key is or contains a credential. */
 export function isCredential(key: string, value: string): boolean {
   if (maskText(value) !== value) return true;
-  if (value === "" || answers.test(value) || reference.test(value)) return false;
+  if (value === "" || booleanValues.test(value) || reference.test(value)) return false;
   // The path to a credential is not itself secret: `MYSQL_ROOT_PASSWORD_FILE=/run/secrets/root`.
   const place = /(?:file|path|dir|folder|location)$/i.test(key) && /^(?:[\w.-]*:)?\.{0,2}\//.test(value);
   return namesCredential(key) && !place;
@@ -49,7 +49,7 @@ const mask = "***";
  * Patterns that find a credential in a text, e.g. a command, a URL or Java options. The last group is the credential.
  * Each starts at a word boundary and ends before its next possible start, so that matching takes linear time.
  */
-const places: readonly RegExp[] = [
+const credentialPatterns: readonly RegExp[] = [
   // scheme://user:PASSWORD@host
   /((?<![\w+.-])[\w+.-]+:\/\/[^\s/@:]*:)([^\s/@]+)(?=@)/gi,
   // mysql -pPASSWORD, mysqladmin, mysqldump, mariadb, mariadb-admin
@@ -71,7 +71,7 @@ const values = /"[^"\n]*"|'[^'\n]*'|[^\s&;,"'})]+/y;
 
 /** Masks every credential that can be recognised by a pattern. */
 export function maskText(text: string): string {
-  const byForm = places.reduce(
+  const byForm = credentialPatterns.reduce(
     (masked, place) =>
       masked.replace(place, (whole, before: string, found: string) =>
         reference.test(found) ? whole : `${before}${mask}`,
@@ -92,7 +92,7 @@ function maskPairs(text: string): string {
     const paired = /\S/.test(separator) || (key.startsWith("-") && text[from] !== "-");
     // The value is read last: it may be as long as the text.
     const value = paired && namesCredential(key) ? valueAt(text, from) : "";
-    if (value === "" || answers.test(value) || reference.test(value)) continue;
+    if (value === "" || booleanValues.test(value) || reference.test(value)) continue;
     masked += text.slice(at, from) + mask;
     at = from + value.length;
   }
@@ -105,7 +105,7 @@ function valueAt(text: string, from: number): string {
 }
 
 /** Joins a command's words for matching. It is whitespace, so that an option's value is still found. */
-const between = "\f";
+const wordSeparator = "\f";
 
 /**
  * Masks the credentials in a command: those that match a pattern, and the known values.
@@ -113,6 +113,9 @@ const between = "\f";
  */
 export function maskWords(words: readonly string[], known: Iterable<string>): string[] {
   const longestFirst = [...new Set(known)].sort((a, b) => b.length - a.length);
-  const text = longestFirst.reduce((masked, value) => masked.replaceAll(value, mask), words.join(between));
-  return words.length === 0 ? [] : maskText(text).split(between);
+  const text = longestFirst.reduce(
+    (masked, value) => masked.replaceAll(value, mask),
+    words.join(wordSeparator),
+  );
+  return words.length === 0 ? [] : maskText(text).split(wordSeparator);
 }

@@ -1,6 +1,6 @@
 import type { Finding, RuleDescription } from "../../config/findings.js";
-import { type PackageComplaint, pathOfKey } from "./package/findings.js";
-import type { Place } from "./package/types.js";
+import { type PackageProblem, pathOfKey } from "./package/findings.js";
+import type { SourceLocation } from "./package/types.js";
 
 /** Rules checked when a federation is planned, in addition to those checked when the package is read. */
 export const wefePlanRules = [
@@ -14,28 +14,27 @@ export const wefePlanRules = [
     id: "wefe-host-name",
     severity: "error",
     holds: "every name in a compose file's extra_hosts has a known address",
-    source:
-      "WeFe deployment manual, 3.3: an unchanged entry resolves to 127.0.0.1, the container itself",
+    source: "WeFe deployment manual, 3.3: an unchanged entry resolves to 127.0.0.1, the container itself",
   },
   {
     id: "wefe-rights",
     severity: "error",
-    holds:
-      "a service whose compose file requests root-equivalent privileges is listed in `package.rights`",
-      source: "Docker: a privileged container, a device or the host network is equivalent to root on the server",
+    holds: "a service whose compose file requests root-equivalent privileges is listed in `package.rights`",
+    source:
+      "Docker: a privileged container, a device or the host network is equivalent to root on the server",
   },
   {
     id: "wefe-network",
     severity: "error",
-    holds:
-      "the Docker network's subnet is known, and services use either that network or the host network",
+    holds: "the Docker network's subnet is known, and services use either that network or the host network",
     source: "WeFe deployment manual, 7.12",
   },
   {
     id: "wefe-sdk-folder",
     severity: "error",
     holds: "the services that dial the chain specify the directory of the SDK certificate",
-    source: "own: without it they exit with a handshake error; the open-source setting is block.chain.certPath",
+    source:
+      "own: without it they exit with a handshake error; the open-source setting is block.chain.certPath",
   },
   {
     id: "wefe-chain-port",
@@ -74,15 +73,14 @@ export const wefePlanRules = [
     id: "wefe-data-shared",
     severity: "warning",
     holds: "no two services store data at the same host path",
-    source:
-      "own: each gets its own volume and would not see the other's files; logs need not be shared",
+    source: "own: each gets its own volume and would not see the other's files; logs need not be shared",
   },
   {
     id: "wefe-port-address",
     severity: "error",
     holds:
       "a port is published on all addresses, on a loopback address or, for a data service, on the server's address",
-      source: "own: any other address is specific to one machine",
+    source: "own: any other address is specific to one machine",
   },
   {
     id: "wefe-platform",
@@ -98,15 +96,15 @@ export type WefePlanRule = (typeof wefePlanRules)[number]["id"];
 /** Creates a finding for a key in a package file. */
 export function wefeFinding(
   rule: WefePlanRule,
-  place: Place,
+  place: SourceLocation,
   key: string,
-  complaint: PackageComplaint,
+  complaint: PackageProblem,
 ): Finding {
   return settingFinding(rule, pathOfKey(place, key), complaint);
 }
 
 /** Creates a finding for a path in the stack file. */
-export function settingFinding(rule: WefePlanRule, path: string, complaint: PackageComplaint): Finding {
+export function settingFinding(rule: WefePlanRule, path: string, complaint: PackageProblem): Finding {
   const severity = wefePlanRules.find(({ id }) => id === rule)?.severity ?? "error";
   return { path, rule, severity, ...complaint };
 }

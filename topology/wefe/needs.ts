@@ -1,4 +1,4 @@
-import { roomBesideUnion, type WefeSide, wefeNeeds } from "../../config/wefe/tiers.js";
+import { unionSpareMemoryMiB, type WefeSide, wefeNeeds } from "../../config/wefe/tiers.js";
 import type { PlannedService } from "../model/service.js";
 import type { NeedRow, OwnNeeds } from "../need.js";
 import type { WefePlan, WefeSidePlan } from "./types.js";
@@ -7,10 +7,10 @@ import type { WefePlan, WefeSidePlan } from "./types.js";
 export const wefeDataRoot = "/data/docker";
 
 /** Roles that count towards the union's sizing, which includes the chain (WeFe deployment manual, 3). */
-const insideUnion: readonly string[] = ["registry", "fisco-node", "fisco-console"];
+const rolesInUnionSizing: readonly string[] = ["registry", "fisco-node", "fisco-console"];
 
 /** Returns the sides that this stack deploys, union first. */
-export function placedSides({ union, members }: Pick<WefePlan, "union" | "members">): WefeSidePlan[] {
+export function deployedSides({ union, members }: Pick<WefePlan, "union" | "members">): WefeSidePlan[] {
   return [...(union.kind === "placed" ? [union] : []), ...members];
 }
 
@@ -20,7 +20,7 @@ export function wefeNeedsOf(
   services: readonly PlannedService[],
   server: string,
 ): OwnNeeds | undefined {
-  const sides = placedSides(wefe).filter((side) => side.server === server);
+  const sides = deployedSides(wefe).filter((side) => side.server === server);
   if (sides.length === 0) return undefined;
   const { cpus, memoryMiB, diskMiB } = wefeNeeds(sides);
   const row: NeedRow = { name: sideRowName(sides), count: 1, cpus, memoryMiB, diskMiB };
@@ -38,16 +38,21 @@ export function wefeNeedsOf(
   );
   const union = sides.find(({ side }) => side === "union");
   return {
-    rows: [row, ...optional, ...(union ? beyondUnion(union, services) : [])],
-    covers: union ? insideUnion : [],
+    rows: [row, ...optional, ...(union ? excessOverUnionSizing(union, services) : [])],
+    covers: union ? rolesInUnionSizing : [],
     dataRoot: wefeDataRoot,
   };
 }
 
 /** Returns the memory that those roles need beyond the union's sizing. CPUs are shared by weight. */
-function beyondUnion({ server, tier }: WefeSidePlan, services: readonly PlannedService[]): NeedRow[] {
-  const beside = services.filter(({ role, server: at }) => at === server && insideUnion.includes(role));
-  const memoryMiB = beside.reduce((sum, { limits }) => sum + limits.memoryMiB, 0) - roomBesideUnion(tier);
+function excessOverUnionSizing(
+  { server, tier }: WefeSidePlan,
+  services: readonly PlannedService[],
+): NeedRow[] {
+  const beside = services.filter(
+    ({ role, server: at }) => at === server && rolesInUnionSizing.includes(role),
+  );
+  const memoryMiB = beside.reduce((sum, { limits }) => sum + limits.memoryMiB, 0) - unionSpareMemoryMiB(tier);
   if (memoryMiB <= 0) return [];
   const names = beside.map(({ name }) => name).join(", ");
   return [{ name: `${names}: excess over the union's sizing`, count: 1, cpus: 0, memoryMiB, diskMiB: 0 }];

@@ -7,7 +7,7 @@ import { wefeSettingsFiles } from "./settings.js";
 import type { SideService } from "./side-service.js";
 
 /** Services with the union's address in their files: they call the union when they start. */
-const asksUnion = new Set(
+const unionClients = new Set(
   wefeSettingsFiles
     .filter(({ settings }) =>
       settings.some((one) => one.kind === "property" && one.key === "wefe.union.base-url"),
@@ -20,10 +20,12 @@ const asksUnion = new Set(
  * previous stage, and the union service if it calls the union.
  */
 export function orderOf(services: readonly SideService[]): Record<string, readonly string[]> {
-  return Object.fromEntries(services.map((one) => [one.name, [...before(one, services)].sort(byName)]));
+  return Object.fromEntries(
+    services.map((one) => [one.name, [...startupDependencies(one, services)].sort(byName)]),
+  );
 }
 
-function before(one: SideService, all: readonly SideService[]): Set<string> {
+function startupDependencies(one: SideService, all: readonly SideService[]): Set<string> {
   const { catalogue, vendor, side } = one;
   const own = all.filter((other) => other.side.name === side.name && other.name !== one.name);
   const stage = wefeStages.indexOf(catalogue.stage);
@@ -33,7 +35,7 @@ function before(one: SideService, all: readonly SideService[]): Set<string> {
   const last = Math.max(-1, ...earlier);
   const needed = new Set(catalogue.needs.map(({ service }) => service));
   const depended = new Set(vendor.dependsOn.map(({ service }) => service));
-  const union = asksUnion.has(catalogue.name)
+  const union = unionClients.has(catalogue.name)
     ? all.filter(({ catalogue: other, part }) => other.name === "wefe-union-service" && part === "main")
     : [];
   return new Set(
@@ -53,11 +55,11 @@ function before(one: SideService, all: readonly SideService[]): Set<string> {
  * Reports a dependency cycle, in which no service could start. Stages and catalogue dependencies are acyclic, so a
  * cycle includes at least one `depends_on`.
  */
-export function circleFindings(
+export function cycleFindings(
   services: readonly SideService[],
   after: Readonly<Record<string, readonly string[]>>,
 ): Finding[] {
-  const circle = circleIn(after);
+  const circle = findCycle(after);
   const vendorOf = (name: string | undefined) => services.find((one) => one.name === name)?.vendor;
   const at = circle.findIndex((name, index) => {
     const next = vendorOf(circle[(index + 1) % circle.length])?.name;
@@ -77,7 +79,7 @@ export function circleFindings(
 }
 
 /** Returns the names in a dependency cycle, each waiting for the next. Empty if there is no cycle. */
-function circleIn(after: Readonly<Record<string, readonly string[]>>): readonly string[] {
+function findCycle(after: Readonly<Record<string, readonly string[]>>): readonly string[] {
   const waiting = new Map(Object.entries(after));
   for (let size = -1; size !== waiting.size; ) {
     size = waiting.size;
@@ -105,8 +107,8 @@ export function readyChecks(
   own: string,
 ): ReadyCheck[] {
   const { health } = catalogue;
-  const asked = part === "main" ? ports.find(({ port }) => port === health.port) : undefined;
-  const port = asked ?? ports[0];
+  const requested = part === "main" ? ports.find(({ port }) => port === health.port) : undefined;
+  const port = requested ?? ports[0];
   if (port === undefined) return [];
   const at = { host: dialled(port, own), port: port.port };
   return health.kind === "http" && part === "main"

@@ -161,7 +161,7 @@ function edited(file: string, edit: (text: string) => string) {
 const unionProperties = "wefe-union-service/config/application.properties";
 
 describe("SDK certificate location", () => {
-test("properties without a certificate directory are rejected", async () => {
+  test("properties without a certificate directory are rejected", async () => {
     const { findings } = await planOf(
       wefeStack(),
       edited(unionProperties, (text) => text.replace(/^.*certPath.*$/m, "")),
@@ -294,7 +294,7 @@ describe("a dependency cycle is reported at the compose file that causes it", ()
 });
 
 describe("package validation", () => {
-test("a file that is not UTF-8 is not rewritten", async () => {
+  test("a file that is not UTF-8 is not rewritten", async () => {
     const spoil = edited(unionProperties, (text) => `# first\n# \ufffd\ufffd\n${text}`);
     const { findings } = await planOf(wefeStack(), spoil);
     expect(findings).toMatchObject([

@@ -1,26 +1,26 @@
+import { parseCpuType } from "../../config/cpu-type.js";
 import type { Finding } from "../../config/findings.js";
-import { processorOf } from "../../config/processor.js";
 import { wefeHardware } from "../../config/wefe/tiers.js";
-import type { NetworkPart, NetworkPlanner } from "../kind.js";
 import type { Networks } from "../model/plan.js";
 import type { PlannedBridge, PlannedServer } from "../model/server.js";
 import { byName } from "../names.js";
+import type { NetworkPart, NetworkPlanner } from "../network-type.js";
 import { mergedSecrets } from "../package-secrets.js";
-import { unionPort, type Whereabouts, whereaboutsOf } from "./addresses.js";
-import { byHandSteps } from "./by-hand.js";
+import { type FederationAddresses, resolveFederationAddresses, unionPort } from "./addresses.js";
 import type { WefeContext } from "./context.js";
 import { contractFilesOf } from "./contract-files.js";
 import { contractsStep } from "./contracts.js";
 import { settingFinding, wefeFinding } from "./findings.js";
-import { circleFindings, orderOf } from "./order.js";
+import { manualSteps } from "./manual-steps.js";
+import { cycleFindings, orderOf } from "./order.js";
 import { findVendorImages, type NeededVendorImage } from "./package/images.js";
-import { type PlacedService, placementOf, withFiles } from "./place.js";
-import { nestedBindFindings } from "./rights.js";
+import { nestedBindFindings } from "./privileges.js";
 import { rootOrganizationsOf } from "./root-organization.js";
 import { hideInChange, hideInPlacement, hideInService, knownCredentials } from "./secrets.js";
 import { bridgeName, planService, sideServices } from "./service.js";
+import { placementOf, type ServiceWithFiles, withFiles } from "./service-files.js";
 import type { SideService } from "./side-service.js";
-import { madeServices, type PlacedSide, placedSidesOf, unionName } from "./sides.js";
+import { type DeployedSide, deployedSidesOf, servicesToDeploy, unionName } from "./sides.js";
 import type { WefeChange, WefePlan, WefeSidePlan } from "./types.js";
 
 /**
@@ -37,21 +37,21 @@ function claimPorts(context: WefeContext): void {
 }
 
 function servicesOf(context: WefeContext): SideService[] {
-  return placedSidesOf(context).flatMap((side) =>
-    sideServices(side, madeServices(side), context.vendorPackage.services),
+  return deployedSidesOf(context).flatMap((side) =>
+    sideServices(side, servicesToDeploy(side), context.vendorPackage.services),
   );
 }
 
-interface Planned extends PlacedService {
+interface Planned extends ServiceWithFiles {
   readonly one: SideService;
 }
 
 function wefePart(context: WefeContext, { fisco }: Networks): NetworkPart {
   const { wefe, vendorPackage, placement, settings } = context;
-  const sides = placedSidesOf(context);
+  const sides = deployedSidesOf(context);
   const found = servicesOf(context);
   const union = sides.find(({ side }) => side === "union");
-  const where = whereaboutsOf(
+  const where = resolveFederationAddresses(
     wefe,
     union,
     fisco,
@@ -65,8 +65,8 @@ function wefePart(context: WefeContext, { fisco }: Networks): NetworkPart {
     where,
   );
   const servers = [...new Set(sides.map(({ server }) => server))].sort(byName);
-  const subnet = subnetOf(context, servers);
-  const images = imagesOf(context, planned);
+  const subnet = planBridges(context, servers);
+  const images = imageFindings(context, planned);
   const known = knownCredentials(vendorPackage);
   const services = planned.map(({ service }) => hideInService(service, known));
   const roots = rootOrganizationsOf(sides, found);
@@ -110,7 +110,7 @@ function wefePart(context: WefeContext, { fisco }: Networks): NetworkPart {
           wefe.package,
         ),
       ),
-      ...circleFindings(found, after),
+      ...cycleFindings(found, after),
       ...roots.findings,
       ...(where.chain ? contractFilesOf(wefe, vendorPackage).findings : []),
       ...images,
@@ -125,8 +125,8 @@ function looksUpContracts({ catalogue, part }: SideService): boolean {
 
 /** The input for a federation's own part of the plan. */
 interface FederationParts extends Pick<WefePlan, "placements" | "rootOrganizations"> {
-  readonly sides: readonly PlacedSide[];
-  readonly where: Whereabouts;
+  readonly sides: readonly DeployedSide[];
+  readonly where: FederationAddresses;
   readonly planned: readonly Planned[];
   readonly bridgeChanges: readonly WefeChange[];
 }
@@ -143,7 +143,7 @@ function federation({ wefe, vendorPackage }: WefeContext, parts: FederationParts
     placements,
     changes: [...bridgeChanges, ...planned.flatMap(({ changes }) => changes)].map(hideInChange),
     rootOrganizations,
-    byHand: byHandSteps(
+    byHand: manualSteps(
       sides,
       where,
       rootOrganizations.map(({ member }) => member),
@@ -151,7 +151,7 @@ function federation({ wefe, vendorPackage }: WefeContext, parts: FederationParts
   };
 }
 
-function sidePlan(side: PlacedSide, found: readonly SideService[]): WefeSidePlan {
+function sidePlan(side: DeployedSide, found: readonly SideService[]): WefeSidePlan {
   const own = found.filter((one) => one.side.name === side.name);
   return {
     side: side.side,
@@ -174,7 +174,7 @@ function publishedPort(services: readonly SideService[]): number {
 }
 
 /** Plans a Docker network per server. The stack file's subnet overrides the package's (WeFe manual, 7.12). */
-function subnetOf({ stack, wefe, vendorPackage }: WefeContext, servers: readonly string[]) {
+function planBridges({ stack, wefe, vendorPackage }: WefeContext, servers: readonly string[]) {
   const [own] = vendorPackage.networks.filter(
     ({ owner, subnet }) => owner === "package" && subnet !== undefined,
   );
@@ -216,7 +216,10 @@ function subnetOf({ stack, wefe, vendorPackage }: WefeContext, servers: readonly
  * Returns the connections between servers. Members dial the union, its manager website and each other's gateways.
  * WeFe's documentation lists no others.
  */
-function dialsOf(sides: readonly PlacedSide[], { union }: Whereabouts): (readonly [string, string])[] {
+function dialsOf(
+  sides: readonly DeployedSide[],
+  { union }: FederationAddresses,
+): (readonly [string, string])[] {
   const members = sides.filter(({ side }) => side === "member");
   return members.flatMap(({ server }) => [
     ...(union ? [[server, union.server] as const] : []),
@@ -224,9 +227,9 @@ function dialsOf(sides: readonly PlacedSide[], { union }: Whereabouts): (readonl
   ]);
 }
 
-function missingServices(sides: readonly PlacedSide[], folders: readonly string[]): Finding[] {
+function missingServices(sides: readonly DeployedSide[], folders: readonly string[]): Finding[] {
   return sides.flatMap((side) =>
-    madeServices(side)
+    servicesToDeploy(side)
       .filter(({ name }) => !folders.includes(name))
       .map(({ name, part }) =>
         settingFinding(
@@ -273,11 +276,14 @@ function sharedData(planned: readonly Planned[]): Finding[] {
 }
 
 /** Reports images that are in no archive for their servers' architectures. */
-function imagesOf({ settings, vendorPackage }: WefeContext, planned: readonly Planned[]): readonly Finding[] {
+function imageFindings(
+  { settings, vendorPackage }: WefeContext,
+  planned: readonly Planned[],
+): readonly Finding[] {
   if (vendorPackage.archives === undefined) return [];
   const needed = new Map<string, { need: NeededVendorImage; architectures: Set<PlannedServer["arch"]> }>();
   for (const { one, service } of planned) {
-    const { arch } = processorOf(settings.servers?.[service.server]?.arch ?? "amd64");
+    const { arch } = parseCpuType(settings.servers?.[service.server]?.arch ?? "amd64");
     const known = needed.get(service.image);
     if (known) known.architectures.add(arch);
     else

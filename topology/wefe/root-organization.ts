@@ -1,7 +1,7 @@
 import type { Finding } from "../../config/findings.js";
 import { wefeFinding } from "./findings.js";
 import type { SideService } from "./side-service.js";
-import type { PlacedSide } from "./sides.js";
+import type { DeployedSide } from "./sides.js";
 import type { WefeRootOrganization } from "./types.js";
 
 /** ID of IAM's root organisation in the package's data (WeFe deployment manual, 7.5). */
@@ -18,7 +18,7 @@ export interface RootOrganizations {
 
 /** Finds the members whose root organisation a step can name (WeFe deployment manual, 7.5). */
 export function rootOrganizationsOf(
-  sides: readonly PlacedSide[],
+  sides: readonly DeployedSide[],
   services: readonly SideService[],
 ): RootOrganizations {
   const named: WefeRootOrganization[] = [];

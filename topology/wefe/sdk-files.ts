@@ -6,11 +6,11 @@ import { wefeFinding } from "./findings.js";
 import { overlayProperties, readProperties } from "./package/overlay/properties.js";
 import type { Overlaid } from "./package/overlay/types.js";
 import type { VendorMount, VendorService } from "./package/types.js";
-import type { PlacedConfig } from "./types.js";
+import type { GeneratedConfig } from "./types.js";
 
 /** A service's SDK certificate and key: stored below a bind mount, or uploaded into the container. */
 export interface SdkFiles {
-  readonly placed: readonly PlacedConfig[];
+  readonly placed: readonly GeneratedConfig[];
   readonly uploaded: readonly PlannedFile[];
   /** Data mounts that would hold only these files and are omitted. */
   readonly instead: readonly VendorMount[];
@@ -24,13 +24,13 @@ export interface ChainProperties {
 }
 
 /** Keys about the chain. In the open source, the group that the data-sync follows is `contract.data-sync-group-id`. */
-const ofChain = /chain|sdk|fisco/i;
+const chainKeyPattern = /chain|sdk|fisco/i;
 const folderKey = /cert-?path$/i;
 const portKey = /channel-?port$/i;
 const groupKey = /group-?_?id$/i;
 
 /** FISCO BCOS's default channel port, which an SDK dials if no other is set. */
-const usualChannelPort = 20_200;
+const defaultChannelPort = 20_200;
 
 /** Plans the SDK files in the directories that the service's properties specify. */
 export function sdkFiles(
@@ -40,13 +40,13 @@ export function sdkFiles(
 ): SdkFiles {
   const folders = [...readProperties(text)].filter(([key]) => folderKey.test(key));
   const none = { placed: [], uploaded: [], instead: [] };
-  if (folders.length === 0) return { ...none, findings: [noFolder(vendor, file, undefined)] };
+  if (folders.length === 0) return { ...none, findings: [missingCertPath(vendor, file, undefined)] };
   return folders.reduce<SdkFiles>(
     (all, [key, folder]) => {
-      const absolute = absoluteFolder(folder, vendor);
+      const absolute = absoluteDirectory(folder, vendor);
       const one =
         absolute === undefined
-          ? { ...none, findings: [noFolder(vendor, file, `${key}=${folder}`)] }
+          ? { ...none, findings: [missingCertPath(vendor, file, `${key}=${folder}`)] }
           : filesIn(absolute, vendor.mounts, chain);
       return {
         placed: [...all.placed, ...one.placed],
@@ -60,7 +60,7 @@ export function sdkFiles(
 }
 
 /** Resolves a container path. A relative one starts at the service's working directory. */
-function absoluteFolder(folder: string, { options }: VendorService): string | undefined {
+function absoluteDirectory(folder: string, { options }: VendorService): string | undefined {
   const path = folder.replace(/^file:(\/\/)?/, "").replace(/(.)\/$/, "$1");
   if (path.startsWith("/")) return posix.normalize(path);
   if (/^[a-z]+:/.test(path) || path === "" || options.workingDir === undefined) return undefined;
@@ -91,7 +91,7 @@ function filesIn(folder: string, mounts: readonly VendorMount[], { sdk }: UnionC
   return { ...nothing, uploaded: below(folder), instead: hides ? [mount] : [] };
 }
 
-function noFolder({ name, place }: VendorService, file: string, found: string | undefined): Finding {
+function missingCertPath({ name, place }: VendorService, file: string, found: string | undefined): Finding {
   return wefeFinding("wefe-sdk-folder", { file, line: 1 }, "certPath", {
     message: `${name} does not specify a directory for the chain's certificates`,
     ...(found === undefined ? {} : { found }),
@@ -103,21 +103,21 @@ function noFolder({ name, place }: VendorService, file: string, found: string | 
 /** Sets the chain's port and group if the properties have keys for them. */
 export function chainProperties({ file, text }: ChainProperties, { node, groupId }: UnionChain): Overlaid {
   const all = [...readProperties(text)];
-  const ports = all.filter(([key]) => ofChain.test(key) && portKey.test(key));
+  const ports = all.filter(([key]) => chainKeyPattern.test(key) && portKey.test(key));
   const groups = all.filter(
-    ([key]) => (ofChain.test(key) || key.startsWith("contract.")) && groupKey.test(key),
+    ([key]) => (chainKeyPattern.test(key) || key.startsWith("contract.")) && groupKey.test(key),
   );
-  const wanted = Object.fromEntries([
+  const desired = Object.fromEntries([
     ...ports.map(([key]) => [key, String(node.channelPort)] as const),
     ...groups.map(([key]) => [key, String(groupId)] as const),
   ]);
-  const overlaid = overlayProperties(file, text, wanted);
-  if (ports.length > 0 || node.channelPort === usualChannelPort) return overlaid;
+  const overlaid = overlayProperties(file, text, desired);
+  if (ports.length > 0 || node.channelPort === defaultChannelPort) return overlaid;
   const finding = wefeFinding("wefe-chain-port", { file, line: 1 }, "channelPort", {
     message: `the file has no key for the channel port, and ${node.name} does not use the default port`,
     found: String(node.channelPort),
-    allowed: String(usualChannelPort),
-    remedy: `set channelPort: ${usualChannelPort} for ${node.name}, or add this release's key to ${file}`,
+    allowed: String(defaultChannelPort),
+    remedy: `set channelPort: ${defaultChannelPort} for ${node.name}, or add this release's key to ${file}`,
   });
   return { ...overlaid, findings: [...overlaid.findings, finding] };
 }

@@ -7,10 +7,10 @@ import type { VendorPackage, WefeChange, WefePlacement } from "./types.js";
 
 /** Checks by name whether material is a package secret. */
 export function isPackageSecret(name: string): boolean {
-  return name.startsWith(beginning);
+  return name.startsWith(secretPrefix);
 }
 
-const beginning = "wefe/";
+const secretPrefix = "wefe/";
 
 /** A part of a plan without its credentials, and the credentials. */
 export interface Hidden<T> {
@@ -45,7 +45,7 @@ export function knownCredentials({
 /** Extracts the credentials from a service's environment, command and health check. */
 export function hideInService(service: PlannedService, known: ReadonlySet<string>): Hidden<PlannedService> {
   const secrets = new Map<string, string>();
-  const name = (part: string) => `${beginning}${service.name}/${part}`;
+  const name = (part: string) => `${secretPrefix}${service.name}/${part}`;
   const secretEnv = sortedEntries(service.env).filter(
     ([key, value]) => isCredential(key, value) || known.has(value),
   );
@@ -85,7 +85,7 @@ export function hideInPlacement(placement: WefePlacement): Hidden<WefePlacement>
   const secrets = new Map<string, string>();
   const texts = placement.texts.map((text) => {
     if (text.source.kind !== "text" || !holdsCredential(text.path, text.source.text)) return text;
-    const name = `${beginning}${placement.server}/files/${text.path}`;
+    const name = `${secretPrefix}${placement.server}/files/${text.path}`;
     secrets.set(name, text.source.text);
     return { ...text, source: { kind: "material" as const, name } };
   });

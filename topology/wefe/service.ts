@@ -11,16 +11,16 @@ import type {
   VolumeMount,
 } from "../model/service.js";
 import { volumeName } from "../names.js";
-import { resolveHost, type Whereabouts } from "./addresses.js";
+import { type FederationAddresses, resolveHost } from "./addresses.js";
 import type { WefeContext } from "./context.js";
 import { wefeFinding } from "./findings.js";
 import { readyChecks } from "./order.js";
 import type { VendorPort, VendorService } from "./package/types.js";
 import { portName } from "./port-names.js";
-import { rightsFindings } from "./rights.js";
+import { privilegeFindings } from "./privileges.js";
 import { oldArmImages, type WefeService, type WefeStage } from "./services.js";
 import type { SideService } from "./side-service.js";
-import { type PlacedSide, serviceName } from "./sides.js";
+import { type DeployedSide, serviceName } from "./sides.js";
 import type { WefeChange } from "./types.js";
 
 /** The package's directory on a server (WeFe deployment manual, 2.1). */
@@ -49,7 +49,7 @@ export function bridgeName(stack: string): string {
 }
 
 /** Plans one service of the package on one server. {@link withFiles} adds its files. */
-export function planService(context: WefeContext, one: SideService, where: Whereabouts): ServicePlan {
+export function planService(context: WefeContext, one: SideService, where: FederationAddresses): ServicePlan {
   const { side, catalogue, vendor, name } = one;
   const image = imageOf(context, one);
   const hosts = hostsOf(one, where);
@@ -87,7 +87,7 @@ export function planService(context: WefeContext, one: SideService, where: Where
       ...ports.findings,
       ...network.findings,
       ...platformOf(context, one),
-      ...rightsFindings(vendor, context.wefe.package),
+      ...privilegeFindings(vendor, context.wefe.package),
     ],
   };
 }
@@ -119,33 +119,34 @@ function imageOf({ settings }: WefeContext, one: SideService) {
     : { name: old.image, changes: [change(one, "image", { from: vendor.image, to: old.image })] };
 }
 
-function hostsOf(one: SideService, where: Whereabouts) {
+function hostsOf(one: SideService, where: FederationAddresses) {
   const { vendor, side } = one;
   const hosts: Record<string, string> = {};
   const changes: WefeChange[] = [];
   const findings: Finding[] = [];
   for (const [name, written] of Object.entries(vendor.hosts)) {
     const key = `services.${vendor.name}.extra_hosts.${name}`;
-    const answer = resolveHost(name, written, side, where);
-    if (answer.kind === "address") {
-      hosts[name] = answer.address;
-      if (answer.address !== written)
-        changes.push(change(one, `extra_hosts.${name}`, { from: written, to: answer.address }));
-    } else if (answer.kind === "unknown")
+    const response = resolveHost(name, written, side, where);
+    if (response.kind === "address") {
+      hosts[name] = response.address;
+      if (response.address !== written)
+        changes.push(change(one, `extra_hosts.${name}`, { from: written, to: response.address }));
+    } else if (response.kind === "unknown")
       findings.push(
         wefeFinding("wefe-host-name", vendor.place, key, {
           message: `the host name ${name} is unknown`,
           found: `${name}:${written}`,
           allowed:
             "mysql.service, redis.service, clickhouse.service, mongodb.service, fisco.service, host.service",
-          remedy: "look up the name in this release's documentation; it must be added to consortium's WeFe catalogue",
+          remedy:
+            "look up the name in this release's documentation; it must be added to consortium's WeFe catalogue",
         }),
       );
   }
   return { hosts, changes, findings };
 }
 
-function portsOf(one: SideService, where: Whereabouts) {
+function portsOf(one: SideService, where: FederationAddresses) {
   const { vendor, side, catalogue } = one;
   const own = where.addressOf(side.server);
   const changes: WefeChange[] = [];
@@ -154,7 +155,7 @@ function portsOf(one: SideService, where: Whereabouts) {
   const published = vendor.attachment.kind === "bridge" ? vendor.ports : [];
   const ports = published.map((port): PlannedPort => {
     const name = portName(catalogue.name, port.published, port.name);
-    const { exposure, address } = bound(one, port, own);
+    const { exposure, address } = portBinding(one, port, own);
     if (address !== (port.address ?? "0.0.0.0")) {
       const from = endpoint(port.address ?? "0.0.0.0", port.published);
       changes.push(change(one, `ports.${port.published}`, { from, to: endpoint(address, port.published) }));
@@ -180,7 +181,7 @@ function portsOf(one: SideService, where: Whereabouts) {
 }
 
 /** Returns a port's binding: the server's address for data services, otherwise as in the vendor's file. */
-function bound(
+function portBinding(
   { catalogue }: SideService,
   { address }: VendorPort,
   own: string,
@@ -266,7 +267,7 @@ function platformOf({ settings }: WefeContext, { vendor, side }: SideService): F
 
 /** Matches a side's catalogue services to those in the package's directories. */
 export function sideServices(
-  side: PlacedSide,
+  side: DeployedSide,
   catalogue: readonly WefeService[],
   vendors: readonly VendorService[],
 ): SideService[] {

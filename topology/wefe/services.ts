@@ -106,11 +106,7 @@ export const wefeServices: readonly WefeService[] = [
   union(
     "data",
     "mongo",
-    installed(
-      "mongo",
-      "3.2",
-      "indices; the open-source version requires a replica set for its transactions",
-    ),
+    installed("mongo", "3.2", "indices; the open-source version requires a replica set for its transactions"),
   ),
   union("services", "wefe-union-service", {
     needs: [

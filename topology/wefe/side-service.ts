@@ -1,10 +1,10 @@
 import type { VendorService } from "./package/types.js";
 import type { WefeService } from "./services.js";
-import type { PlacedSide } from "./sides.js";
+import type { DeployedSide } from "./sides.js";
 
 /** A service of the package as one side runs it. */
 export interface SideService {
-  readonly side: PlacedSide;
+  readonly side: DeployedSide;
   readonly catalogue: WefeService;
   readonly vendor: VendorService;
   /** Its name in the plan. */

@@ -1,6 +1,6 @@
+import { type CommonTier, commonTier, type Tier } from "../../config/enums.js";
 import type { WefeSettings } from "../../config/wefe/schema.js";
 import type { WefeSide } from "../../config/wefe/tiers.js";
-import { type CommonTier, commonTier, type Tier } from "../../config/words.js";
 import { sortedEntries } from "../names.js";
 import { type OptionalPart, servicesOf, type WefeHostName, type WefeService } from "./services.js";
 
@@ -8,7 +8,7 @@ import { type OptionalPart, servicesOf, type WefeHostName, type WefeService } fr
 export type Middleware = Exclude<WefeHostName["answers"], "own">;
 
 /** A side of a federation (the union or a member) that runs on a server of the stack. */
-export interface PlacedSide {
+export interface DeployedSide {
   readonly side: WefeSide;
   /** `union`, or the member's name. */
   readonly name: string;
@@ -25,7 +25,7 @@ export interface PlacedSide {
 export const unionName = "union";
 
 /** Returns the sides that this stack deploys: the union first, unless it already exists, then the members by name. */
-export function placedSidesOf(stack: { readonly tier: Tier; readonly wefe: WefeSettings }): PlacedSide[] {
+export function deployedSidesOf(stack: { readonly tier: Tier; readonly wefe: WefeSettings }): DeployedSide[] {
   const { union, members } = stack.wefe;
   return [
     ...(union.server === undefined
@@ -38,10 +38,10 @@ export function placedSidesOf(stack: { readonly tier: Tier; readonly wefe: WefeS
             tier: union.tier ?? commonTier(stack.tier),
             parts: [],
             existing: unionMiddleware(stack.wefe),
-          } satisfies PlacedSide,
+          } satisfies DeployedSide,
         ]),
     ...sortedEntries(members).map(
-      ([name, { server, tier, optional, existing, rootOrganization }]): PlacedSide => ({
+      ([name, { server, tier, optional, existing, rootOrganization }]): DeployedSide => ({
         side: "member",
         name,
         server,
@@ -55,22 +55,22 @@ export function placedSidesOf(stack: { readonly tier: Tier; readonly wefe: WefeS
 }
 
 /** Returns the union's existing middleware, whether or not this stack deploys the union. */
-export function unionMiddleware({ union }: Pick<WefeSettings, "union">): PlacedSide["existing"] {
+export function unionMiddleware({ union }: Pick<WefeSettings, "union">): DeployedSide["existing"] {
   return present({ mongo: union.existing.mongodb, chain: union.existing.fisco });
 }
 
 function present(
   addresses: Readonly<Partial<Record<Middleware, string | undefined>>>,
-): PlacedSide["existing"] {
+): DeployedSide["existing"] {
   return Object.fromEntries(Object.entries(addresses).filter(([, address]) => address !== undefined));
 }
 
 /** Returns the services that a side runs: those in the catalogue, except existing middleware. */
-export function madeServices({ side, parts, existing }: PlacedSide): WefeService[] {
+export function servicesToDeploy({ side, parts, existing }: DeployedSide): WefeService[] {
   return servicesOf(side, parts).filter(({ name }) => !Object.hasOwn(existing, name));
 }
 
 /** Returns the plan's name for a side's service, which is unique in the stack. */
-export function serviceName({ name }: Pick<PlacedSide, "name">, service: string): string {
+export function serviceName({ name }: Pick<DeployedSide, "name">, service: string): string {
   return `${name}-${service}`;
 }

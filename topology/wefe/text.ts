@@ -4,9 +4,9 @@ import { code, markdownTable } from "../plan-text/markdown.js";
 import type { NetworkText } from "../plan-text/text.js";
 import { sha256 } from "../sha256.js";
 import { contractsStep } from "./contracts.js";
-import { placedSides } from "./needs.js";
+import { deployedSides } from "./needs.js";
 import { isPackageSecret } from "./secrets.js";
-import type { PlacedConfig, WefeChange, WefePlan, WefeSidePlan } from "./types.js";
+import type { GeneratedConfig, WefeChange, WefePlan, WefeSidePlan } from "./types.js";
 
 const mebibyte = 1024 ** 2;
 
@@ -18,12 +18,9 @@ export function wefeText(wefe: WefePlan, services: readonly PlannedService[]): N
     title: `WeFe from ${path}`,
     sections: [
       ["Sides", sides(wefe)],
-      [
-        "Vendor's package",
-        `${code(path)}, sha256 ${code(pinned)}. Overridden values:\n\n${changes(wefe)}`,
-      ],
+      ["Vendor's package", `${code(path)}, sha256 ${code(pinned)}. Overridden values:\n\n${changes(wefe)}`],
       ["Uploaded files", placements(wefe)],
-      ["Manual steps", byHand(wefe)],
+      ["Manual steps", manualStepsText(wefe)],
     ],
     afterPhases: [
       ...(onChain.length > 0
@@ -40,7 +37,7 @@ export function wefeText(wefe: WefePlan, services: readonly PlannedService[]): N
 }
 
 function sides(wefe: WefePlan): string {
-  const placed = placedSides(wefe);
+  const placed = deployedSides(wefe);
   const table = markdownTable(
     ["side", "server", "tier", "at least", "bandwidth", "services"],
     placed.map((side) => [
@@ -68,7 +65,9 @@ function sides(wefe: WefePlan): string {
           "\nThe union's sizing includes the console, the registry and the chain nodes on its server. The nodes share the remaining memory.\n",
         ]
       : []),
-    ...(both ? ["\nBoth sides on one server need the larger sizing, and 32 GiB (WeFe deployment manual, 7.1).\n"] : []),
+    ...(both
+      ? ["\nBoth sides on one server need the larger sizing, and 32 GiB (WeFe deployment manual, 7.1).\n"]
+      : []),
   ].join("");
 }
 
@@ -104,13 +103,15 @@ function placements({ placements: all }: WefePlan): string {
   return all
     .map(({ server, root, sources, texts, digest }) => {
       const table =
-        texts.length === 0 ? "" : `\n${markdownTable(["generated file", "mode", "content"], texts.map(textRow))}`;
+        texts.length === 0
+          ? ""
+          : `\n${markdownTable(["generated file", "mode", "content"], texts.map(textRow))}`;
       return `Server ${server}, under ${code(root)}, digest ${code(digest)}: ${sources.map(code).join(", ")}\n${table}`;
     })
     .join("\n");
 }
 
-function textRow({ path, mode, source }: PlacedConfig): string[] {
+function textRow({ path, mode, source }: GeneratedConfig): string[] {
   const content =
     source.kind === "text"
       ? `sha256:${sha256(source.text)}`
@@ -118,7 +119,7 @@ function textRow({ path, mode, source }: PlacedConfig): string[] {
   return [code(path), mode, content];
 }
 
-function byHand({ byHand: steps }: WefePlan): string {
+function manualStepsText({ byHand: steps }: WefePlan): string {
   if (steps.length === 0) return "None.\n";
   return [
     "Perform these steps in order once the services are running. WeFe stores the settings in its databases:\n\n",

@@ -1,7 +1,7 @@
 /** A WeFe federation as plain data, known after the package is read and before any server is contacted. */
 
+import type { CommonTier } from "../../config/enums.js";
 import type { WefeHardware, WefeSide } from "../../config/wefe/tiers.js";
-import type { CommonTier } from "../../config/words.js";
 import type { VendorArchive } from "../images/vendor-archive.js";
 import type { FileSource } from "../model/service.js";
 import type { PackageFiles, VendorNetwork, VendorService } from "./package/types.js";
@@ -20,7 +20,7 @@ export interface VendorPackage {
 }
 
 /** A generated file that is added to the package's files or replaces one. */
-export interface PlacedConfig {
+export interface GeneratedConfig {
   /** Path relative to the placement's root. */
   readonly path: string;
   readonly mode: "0600" | "0644" | "0755";
@@ -35,7 +35,7 @@ export interface WefePlacement {
   /** Files and directories of the package, copied recursively. No source is below another. */
   readonly sources: readonly string[];
   /** Generated files, which override the sources at the same path. */
-  readonly texts: readonly PlacedConfig[];
+  readonly texts: readonly GeneratedConfig[];
   /** Digest of everything except the material's content, which must not be in a plan. */
   readonly digest: string;
 }
@@ -83,7 +83,7 @@ export interface WefeRootOrganization {
 }
 
 /** A manual step in WeFe's web UI. */
-export interface WefeHandStep {
+export interface WefeManualStep {
   /** Side for which it is done. */
   readonly of: string;
   /** Page on which it is done. */
@@ -104,7 +104,7 @@ export interface WefePlan {
   readonly placements: readonly WefePlacement[];
   readonly rootOrganizations: readonly WefeRootOrganization[];
   readonly changes: readonly WefeChange[];
-  readonly byHand: readonly WefeHandStep[];
+  readonly byHand: readonly WefeManualStep[];
 }
 
 declare module "../model/plan.js" {

@@ -1,13 +1,13 @@
+import type { Tier } from "../../config/enums.js";
 import { type Finding, hasErrors } from "../../config/findings.js";
 import type { WefeSettings } from "../../config/wefe/schema.js";
-import type { Tier } from "../../config/words.js";
 import type { VendorArchive } from "../images/vendor-archive.js";
-import { composeFolders, readComposePackage } from "./package/compose/package.js";
+import { composeDirectories, readComposePackage } from "./package/compose/package.js";
 import { pinFindings } from "./package/pin.js";
 import type { Pins } from "./package/pins.js";
 import type { PackageFiles } from "./package/types.js";
 import { packageRoot } from "./service.js";
-import { madeServices, placedSidesOf } from "./sides.js";
+import { deployedSidesOf, servicesToDeploy } from "./sides.js";
 import type { VendorPackage } from "./types.js";
 
 /** The parsed package, or findings that explain why it is unusable. A usable package may have findings too. */
@@ -40,8 +40,10 @@ export function vendorPackageOf(
 ): PackageLoad {
   const { path } = stack.wefe.package;
   const pinned = pinFindings({ path, kind, expected: pins.of.get(path), found: files.digest });
-  const run = new Set(placedSidesOf(stack).flatMap((side) => madeServices(side).map(({ name }) => name)));
-  const folders = composeFolders(files).filter((folder) => run.has(folder));
+  const run = new Set(
+    deployedSidesOf(stack).flatMap((side) => servicesToDeploy(side).map(({ name }) => name)),
+  );
+  const folders = composeDirectories(files).filter((folder) => run.has(folder));
   const compose = readComposePackage(files, { vendorRoot: packageRoot, folders });
   const findings = [...pins.findings, ...pinned, ...compose.findings, ...(images?.findings ?? [])];
   if (hasErrors(findings)) return { findings };

@@ -4,7 +4,7 @@ import { material } from "../../../topology/fabric/material.js";
 import { operator } from "../../../topology/fabric/ordering/kafka/messaging.js";
 import type { MessagingCluster, PlannedCertificate } from "../../../topology/fabric/types.js";
 import type { Lifetime } from "../../../topology/model/lifetime.js";
-import { Authority } from "../../pki/authority.js";
+import { CertificateAuthority } from "../../pki/certificate-authority.js";
 import { profiles } from "../../pki/profiles.js";
 
 export interface MessagingPkiArgs {
@@ -32,7 +32,7 @@ export class MessagingPki extends pulumi.ComponentResource {
     const found = new Map<string, pulumi.Output<string>>();
     const expiry = new Map<string, pulumi.Output<string>>();
     const clientOf = (cluster: MessagingCluster): pulumi.Output<TlsClient> => {
-      const authority = new Authority(
+      const authority = new CertificateAuthority(
         `${name}-${cluster}-ca`,
         { commonName: `${cluster}-ca.${domain}`, organization: domain, protect, lifetime },
         { parent: this },

@@ -6,7 +6,7 @@ import { material } from "../../../topology/fabric/material.js";
 import { issueCrl } from "../../../topology/fabric/pki/crl.js";
 import { type IdentityKey, latestKey } from "../../../topology/fabric/pki/issued.js";
 import type { Lifetime } from "../../../topology/model/lifetime.js";
-import { Authority, type KeyPair } from "../../pki/authority.js";
+import { CertificateAuthority, type KeyPair } from "../../pki/certificate-authority.js";
 import { profiles } from "../../pki/profiles.js";
 import type { PublicBundle } from "./public-bundle.js";
 
@@ -56,12 +56,12 @@ export interface OrganizationPki extends PublicBundle {
 /** Creates an organisation's identities as children of its component. */
 export function organizationPki(args: OrganizationPkiArgs, parent: pulumi.Resource): OrganizationPki {
   const { organization, mspId, domain, protect, lifetime } = args;
-  const ca = new Authority(
+  const ca = new CertificateAuthority(
     `${organization}-ca`,
     { commonName: `ca.${domain}`, organization: domain, protect, lifetime },
     { parent },
   );
-  const tlsCa = new Authority(
+  const tlsCa = new CertificateAuthority(
     `${organization}-tlsca`,
     { commonName: `tlsca.${domain}`, organization: domain, protect, lifetime },
     { parent },
@@ -74,7 +74,7 @@ export function organizationPki(args: OrganizationPkiArgs, parent: pulumi.Resour
     [`ca.${domain}`, ca.notAfter],
     [`tlsca.${domain}`, tlsCa.notAfter],
   ]);
-  const people = new Map<string, KeyPair>();
+  const users = new Map<string, KeyPair>();
   const identities: pulumi.Output<string>[] = [];
 
   const generationOf = (identity: string) => {
@@ -117,12 +117,12 @@ export function organizationPki(args: OrganizationPkiArgs, parent: pulumi.Resour
       generation: generationOf(`${person}@${domain}`),
     });
     identities.push(identity.certificatePem);
-    people.set(person, identity);
+    users.set(person, identity);
     expiry.set(`${person}@${domain}`, identity.notAfter);
   }
 
   const ordererAdmin = args.ordererAdmin
-    ? ordererAdminOf(
+    ? createOrdererAdmin(
         { organization, domain, protect, lifetime, tlsCaPem: tlsCa.certificatePem },
         parent,
         found,
@@ -133,7 +133,7 @@ export function organizationPki(args: OrganizationPkiArgs, parent: pulumi.Resour
   return {
     ...(ordererAdmin ? { ordererAdmin } : {}),
     material: found,
-    people,
+    people: users,
     identities,
     crls: crl?.apply((pem) => [pem]),
     expiry,
@@ -147,7 +147,7 @@ export function organizationPki(args: OrganizationPkiArgs, parent: pulumi.Resour
  * Creates the TLS client for the admin port of an organisation's orderers. It has a dedicated CA, so that the port
  * rejects the organisation's other certificates, such as a peer's.
  */
-function ordererAdminOf(
+function createOrdererAdmin(
   {
     organization,
     domain,
@@ -161,7 +161,7 @@ function ordererAdminOf(
   found: Map<string, pulumi.Output<string>>,
   expiry: Map<string, pulumi.Output<string>>,
 ): pulumi.Output<TlsClient> {
-  const authority = new Authority(
+  const authority = new CertificateAuthority(
     `${organization}-adminca`,
     { commonName: `adminca.${domain}`, organization: domain, protect, lifetime },
     { parent },

@@ -12,6 +12,6 @@ export interface PublicBundle {
 }
 
 /** Converts a bundle to the format of step specs. */
-export function describedBundle({ mspId, caPem, tlsCaPem, crls }: PublicBundle) {
+export function bundleSpec({ mspId, caPem, tlsCaPem, crls }: PublicBundle) {
   return { mspId, caCertificate: caPem, tlsCaCertificate: tlsCaPem, ...(crls ? { crls } : {}) };
 }

@@ -1,4 +1,4 @@
-import { source } from "../../../ops/checkout.js";
+import { checkoutPath } from "../../../ops/checkout.js";
 import {
   type FabricRelease,
   fabricBase,
@@ -16,7 +16,7 @@ export function ordererImage(release: FabricRelease): LabImage {
   return {
     name: "fabric-orderer",
     version: minorOf(release),
-    inputs: [...fabricInputs, source("lab", "images", "fabric-orderer")],
+    inputs: [...fabricInputs, checkoutPath("lab", "images", "fabric-orderer")],
     async content() {
       return {
         config: {

@@ -2,7 +2,7 @@ import { mkdir, mkdtemp, readFile, stat, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { attempt } from "../../../hosts/process.js";
+import { tryRun } from "../../../hosts/process.js";
 
 const program = (name: string) => join(import.meta.dirname, "builder", name);
 
@@ -23,7 +23,7 @@ test.each([
   { type: "golang", code: 1 },
 ])("a package of type $type is detected with status $code", async ({ type, code }) => {
   const { source, metadata } = await chaincode("{}", type);
-  expect((await attempt([program("detect"), source, metadata])).code).toBe(code);
+  expect((await tryRun([program("detect"), source, metadata])).code).toBe(code);
 });
 
 test.each([
@@ -40,8 +40,8 @@ test.each([
     `{"address":"${address}","dial_timeout":"10s"}`,
   );
   const env = { CHAINCODE_AS_A_SERVICE_BUILDER_CONFIG: map };
-  expect((await attempt([program("build"), source, metadata, output], { env })).code).toBe(0);
-  expect((await attempt([program("release"), output, release])).code).toBe(0);
+  expect((await tryRun([program("build"), source, metadata, output], { env })).code).toBe(0);
+  expect((await tryRun([program("release"), output, release])).code).toBe(0);
   expect(await readFile(join(release, "chaincode", "server", "connection.json"), "utf8")).toBe(
     `{"address":"${expected}","dial_timeout":"10s"}\n`,
   );
@@ -49,7 +49,7 @@ test.each([
 
 test("a key missing from the map fails the build and is named in the error", async () => {
   const { source, metadata, output } = await chaincode('{"address":"{{.peername}}:9999"}');
-  const built = await attempt([program("build"), source, metadata, output]);
+  const built = await tryRun([program("build"), source, metadata, output]);
   expect(built.code).toBe(1);
   expect(built.stderr).toContain('map has no entry for key "peername"');
 });
@@ -57,7 +57,7 @@ test("a key missing from the map fails the build and is named in the error", asy
 test("indexes of the state database are released", async () => {
   const { source, metadata, output, release } = await chaincode("{}");
   await mkdir(join(source, "META-INF", "statedb", "couchdb"), { recursive: true });
-  await attempt([program("build"), source, metadata, output]);
-  await attempt([program("release"), output, release]);
+  await tryRun([program("build"), source, metadata, output]);
+  await tryRun([program("release"), output, release]);
   expect((await stat(join(release, "statedb", "couchdb"))).isDirectory()).toBe(true);
 });

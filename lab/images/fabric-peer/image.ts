@@ -1,4 +1,4 @@
-import { source } from "../../../ops/checkout.js";
+import { checkoutPath } from "../../../ops/checkout.js";
 import {
   type FabricRelease,
   fabricBase,
@@ -17,7 +17,7 @@ export function peerImage(release: FabricRelease): LabImage {
   return {
     name: "fabric-peer",
     version: minorOf(release),
-    inputs: [...fabricInputs, source("lab", "images", "fabric-peer")],
+    inputs: [...fabricInputs, checkoutPath("lab", "images", "fabric-peer")],
     async content() {
       return {
         config: {

@@ -1,4 +1,4 @@
-import { source } from "../../../ops/checkout.js";
+import { checkoutPath } from "../../../ops/checkout.js";
 import {
   fabricBase,
   fabricInputs,
@@ -14,7 +14,7 @@ import type { LabImage } from "../image.js";
 export const fabricTools: LabImage = {
   name: "fabric-tools",
   version: minorOf(pinnedRelease),
-  inputs: [...fabricInputs, source("lab", "images", "fabric-tools")],
+  inputs: [...fabricInputs, checkoutPath("lab", "images", "fabric-tools")],
   async content() {
     const programs = ["configtxgen", "configtxlator", "cryptogen", "osnadmin", "peer"];
     return {

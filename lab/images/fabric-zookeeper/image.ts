@@ -1,11 +1,11 @@
-import { source } from "../../../ops/checkout.js";
+import { checkoutPath } from "../../../ops/checkout.js";
 import { baseEntries } from "../base.js";
 import { type LabImage, originLabels, searchPath } from "../image.js";
 import { jarEntries, loggingVariable, noStartScript } from "../java.js";
 import { jreEntries } from "../jre.js";
 import { fileEntry } from "../layer.js";
 
-const folder = source("lab", "images", "fabric-zookeeper");
+const folder = checkoutPath("lab", "images", "fabric-zookeeper");
 const home = "/apache-zookeeper-3.8.4-bin";
 /** As in the official image. */
 const zookeeperUser = 1000;
@@ -14,7 +14,7 @@ const zookeeperUser = 1000;
 export const fabricZookeeper: LabImage = {
   name: "fabric-zookeeper",
   version: "3.8.4",
-  inputs: [folder, ...["base.ts", "java.ts", "jre.ts"].map((file) => source("lab", "images", file))],
+  inputs: [folder, ...["base.ts", "java.ts", "jre.ts"].map((file) => checkoutPath("lab", "images", file))],
   async content(onLine) {
     const owned = ["/conf", "/data", "/datalog", "/logs"];
     return {

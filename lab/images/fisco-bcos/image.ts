@@ -1,9 +1,9 @@
-import { source } from "../../../ops/checkout.js";
+import { checkoutPath } from "../../../ops/checkout.js";
 import { baseEntries } from "../base.js";
 import { type LabImage, searchPath } from "../image.js";
 import { nodeEntries, nodeInputs } from "../node.js";
 import { programEntry } from "../program.js";
-import { standInLabels } from "../stand-in.js";
+import { stubLabels } from "../stand-in.js";
 
 const version = "2.9.1-stand-in";
 
@@ -12,9 +12,9 @@ export const fiscoBcos: LabImage = {
   name: "fisco-bcos",
   version,
   inputs: [
-    source("lab", "images", "fisco-bcos"),
-    source("lab", "images", "stand-in.ts"),
-    source("lab", "stand-ins", "fisco"),
+    checkoutPath("lab", "images", "fisco-bcos"),
+    checkoutPath("lab", "images", "stand-in.ts"),
+    checkoutPath("lab", "stand-ins", "fisco"),
     ...nodeInputs,
   ],
   async content(onLine) {
@@ -23,7 +23,7 @@ export const fiscoBcos: LabImage = {
         env: [searchPath],
         entrypoint: ["fisco-bcos"],
         ports: ["30300/tcp", "20200/tcp", "8545/tcp"],
-        labels: standInLabels("fisco-bcos", "fiscoorg/fiscobcos:v2.9.1", version),
+        labels: stubLabels("fisco-bcos", "fiscoorg/fiscobcos:v2.9.1", version),
       },
       layers: [
         await baseEntries(),

@@ -1,12 +1,12 @@
-import { source } from "../../../ops/checkout.js";
+import { checkoutPath } from "../../../ops/checkout.js";
 import { baseEntries } from "../base.js";
 import { type LabImage, searchPath } from "../image.js";
 import { fileEntry } from "../layer.js";
 import { nodeEntries, nodeInputs } from "../node.js";
 import { programEntry } from "../program.js";
-import { standInLabels } from "../stand-in.js";
+import { stubLabels } from "../stand-in.js";
 
-const folder = source("lab", "images", "fisco-console");
+const folder = checkoutPath("lab", "images", "fisco-console");
 const version = "2.9.2-stand-in";
 
 /** See README.md in this directory. */
@@ -15,9 +15,9 @@ export const fiscoConsole: LabImage = {
   version,
   inputs: [
     folder,
-    source("lab", "images", "stand-in.ts"),
-    source("lab", "stand-ins", "fisco"),
-    source("lab", "stand-ins", "fisco-console"),
+    checkoutPath("lab", "images", "stand-in.ts"),
+    checkoutPath("lab", "stand-ins", "fisco"),
+    checkoutPath("lab", "stand-ins", "fisco-console"),
     ...nodeInputs,
   ],
   async content(onLine) {
@@ -27,7 +27,7 @@ export const fiscoConsole: LabImage = {
         // Upstream has no console image. Like the vendor's image, this one idles so that commands can run in it.
         command: ["sh", "-c", "trap 'exit 0' TERM; while :; do sleep 3600 & wait $!; done"],
         workingDir: "/console",
-        labels: standInLabels("fisco-console", "FISCO-BCOS/console 2.9.2", version),
+        labels: stubLabels("fisco-console", "FISCO-BCOS/console 2.9.2", version),
       },
       layers: [
         await baseEntries(),

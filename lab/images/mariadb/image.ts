@@ -1,10 +1,10 @@
-import { source } from "../../../ops/checkout.js";
+import { checkoutPath } from "../../../ops/checkout.js";
 import { baseEntries } from "../base.js";
-import { debianParts, requireLine } from "../debian.js";
+import { debianParts, requireReleaseSeries } from "../debian.js";
 import { type LabImage, originLabels, searchPath } from "../image.js";
 import { type Entry, fileEntry } from "../layer.js";
 
-const folder = source("lab", "images", "mariadb");
+const folder = checkoutPath("lab", "images", "mariadb");
 /** As in the official image. */
 const mysqlUser = 999;
 
@@ -12,7 +12,7 @@ const mysqlUser = 999;
 export const mariadb: LabImage = {
   name: "mariadb",
   version: "10.11",
-  inputs: [folder, ...["base.ts", "debian.ts"].map((file) => source("lab", "images", file))],
+  inputs: [folder, ...["base.ts", "debian.ts"].map((file) => checkoutPath("lab", "images", file))],
   async content(onLine) {
     const { entries, versions } = await debianParts(
       ["mariadb-server-core", "mariadb-client-core"],
@@ -20,7 +20,7 @@ export const mariadb: LabImage = {
       // Only for mariadb-admin; the rest of the package is Perl.
       ["mariadb-client"],
     );
-    requireLine(versions, "mariadb-server-core", "10.11");
+    requireReleaseSeries(versions, "mariadb-server-core", "10.11");
     return {
       config: {
         env: [searchPath],

@@ -1,21 +1,21 @@
 import { run } from "../../../hosts/process.js";
-import { cached, source } from "../../../ops/checkout.js";
+import { cachePath, checkoutPath } from "../../../ops/checkout.js";
 import { baseEntries } from "../base.js";
 import { type LabImage, originLabels, searchPath } from "../image.js";
 import { jarEntries, jarFolder } from "../java.js";
 import { jreEntries } from "../jre.js";
 import { folderEntries } from "../layer.js";
 
-const folder = source("lab", "images", "mycc-java");
+const folder = checkoutPath("lab", "images", "mycc-java");
 const pom = `${folder}/pom.xml`;
 
 /** See README.md in this directory. */
 export const myccJava: LabImage = {
   name: "mycc-java",
   version: "1.0",
-  inputs: [folder, ...["base.ts", "java.ts", "jre.ts"].map((file) => source("lab", "images", file))],
+  inputs: [folder, ...["base.ts", "java.ts", "jre.ts"].map((file) => checkoutPath("lab", "images", file))],
   async content(onLine) {
-    const classes = cached("images", "parts", "mycc-java");
+    const classes = cachePath("images", "parts", "mycc-java");
     await run([
       "javac",
       "-cp",

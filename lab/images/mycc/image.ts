@@ -1,6 +1,6 @@
 import { mkdir } from "node:fs/promises";
 import { run } from "../../../hosts/process.js";
-import { cached, source } from "../../../ops/checkout.js";
+import { cachePath, checkoutPath } from "../../../ops/checkout.js";
 import type { LabImage } from "../image.js";
 import { originLabels } from "../image.js";
 import { fileEntry } from "../layer.js";
@@ -9,12 +9,12 @@ import { fileEntry } from "../layer.js";
 export const mycc: LabImage = {
   name: "mycc",
   version: "1.0",
-  inputs: [source("lab", "images", "mycc")],
+  inputs: [checkoutPath("lab", "images", "mycc")],
   async content(onLine) {
-    const program = cached("images", "parts", "mycc");
-    await mkdir(cached("images", "parts"), { recursive: true });
+    const program = cachePath("images", "parts", "mycc");
+    await mkdir(cachePath("images", "parts"), { recursive: true });
     await run(["go", "build", "-p", "2", "-trimpath", "-ldflags", "-s -w -buildid=", "-o", program, "."], {
-      cwd: source("lab", "images", "mycc"),
+      cwd: checkoutPath("lab", "images", "mycc"),
       env: { CGO_ENABLED: "0", GOFLAGS: "-mod=readonly -buildvcs=false" },
       onLine,
     });

@@ -1,19 +1,19 @@
-import { source } from "../../../ops/checkout.js";
+import { checkoutPath } from "../../../ops/checkout.js";
 import { baseEntries } from "../base.js";
-import { debianParts, requireLine } from "../debian.js";
+import { debianParts, requireReleaseSeries } from "../debian.js";
 import { type LabImage, originLabels, searchPath } from "../image.js";
 import { fileEntry } from "../layer.js";
 
-const folder = source("lab", "images", "nginx");
+const folder = checkoutPath("lab", "images", "nginx");
 
 /** See README.md in this directory. */
 export const nginx: LabImage = {
   name: "nginx",
   version: "1.22",
-  inputs: [folder, ...["base.ts", "debian.ts"].map((file) => source("lab", "images", file))],
+  inputs: [folder, ...["base.ts", "debian.ts"].map((file) => checkoutPath("lab", "images", file))],
   async content(onLine) {
     const { entries, versions } = await debianParts(["nginx"], onLine);
-    requireLine(versions, "nginx", "1.22");
+    requireReleaseSeries(versions, "nginx", "1.22");
     // Replace Debian's configuration and pages with those of the official image. Keep mime.types and similar files.
     const replaced =
       /^\/(etc\/nginx\/(nginx\.conf|sites-|conf\.d|modules-)|usr\/share\/nginx\/html|var\/www|etc\/iproute2|usr\/bin|bin|sbin)/;

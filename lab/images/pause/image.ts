@@ -1,4 +1,4 @@
-import { source } from "../../../ops/checkout.js";
+import { checkoutPath } from "../../../ops/checkout.js";
 import { baseEntries } from "../base.js";
 import { type LabImage, originLabels, searchPath } from "../image.js";
 
@@ -6,7 +6,7 @@ import { type LabImage, originLabels, searchPath } from "../image.js";
 export const pause: LabImage = {
   name: "pause",
   version: "1.0",
-  inputs: [source("lab", "images", "pause"), source("lab", "images", "base.ts")],
+  inputs: [checkoutPath("lab", "images", "pause"), checkoutPath("lab", "images", "base.ts")],
   async content() {
     return {
       config: {

@@ -1,19 +1,19 @@
-import { source } from "../../../ops/checkout.js";
+import { checkoutPath } from "../../../ops/checkout.js";
 import { baseEntries } from "../base.js";
-import { debianParts, requireLine } from "../debian.js";
+import { debianParts, requireReleaseSeries } from "../debian.js";
 import { type LabImage, originLabels, searchPath } from "../image.js";
 import { fileEntry } from "../layer.js";
 
-const folder = source("lab", "images", "redis");
+const folder = checkoutPath("lab", "images", "redis");
 
 /** See README.md in this directory. */
 export const redis: LabImage = {
   name: "redis",
   version: "7.0",
-  inputs: [folder, ...["base.ts", "debian.ts"].map((file) => source("lab", "images", file))],
+  inputs: [folder, ...["base.ts", "debian.ts"].map((file) => checkoutPath("lab", "images", file))],
   async content(onLine) {
     const { entries, versions } = await debianParts(["redis-tools"], onLine);
-    requireLine(versions, "redis-tools", "7.0");
+    requireReleaseSeries(versions, "redis-tools", "7.0");
     return {
       config: {
         env: [searchPath],

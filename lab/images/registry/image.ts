@@ -1,15 +1,15 @@
-import { cached, source } from "../../../ops/checkout.js";
+import { cachePath, checkoutPath } from "../../../ops/checkout.js";
 import { baseEntries } from "../base.js";
 import { type LabImage, originLabels, searchPath } from "../image.js";
 import { fileEntry } from "../layer.js";
 
-const folder = source("lab", "images", "registry");
+const folder = checkoutPath("lab", "images", "registry");
 
 /** See README.md in this directory. */
 export const registry: LabImage = {
   name: "registry",
   version: "3.0.0",
-  inputs: [folder, source("tools", "registry", "go.mod"), source("lab", "images", "base.ts")],
+  inputs: [folder, checkoutPath("tools", "registry", "go.mod"), checkoutPath("lab", "images", "base.ts")],
   async content() {
     return {
       config: {
@@ -23,7 +23,7 @@ export const registry: LabImage = {
       layers: [
         await baseEntries(),
         [
-          await fileEntry("/bin/registry", cached("tools", "bin", "registry")),
+          await fileEntry("/bin/registry", cachePath("tools", "bin", "registry")),
           await fileEntry("/etc/distribution/config.yml", `${folder}/config.yml`),
           { kind: "directory", path: "/var/lib/registry" },
         ],

@@ -1,21 +1,21 @@
-import { source } from "../../../ops/checkout.js";
+import { checkoutPath } from "../../../ops/checkout.js";
 import { baseEntries } from "../base.js";
 import { type LabImage, searchPath } from "../image.js";
 import { nodeEntries, nodeInputs } from "../node.js";
 import { programEntry } from "../program.js";
-import { standInLabels } from "../stand-in.js";
+import { stubLabels } from "../stand-in.js";
 
 const version = "3.8";
 
 /** See README.md in this directory. */
-export const wefeStandIn: LabImage = {
+export const wefeStub: LabImage = {
   name: "wefe-stand-in",
   version,
   inputs: [
-    source("lab", "images", "wefe-stand-in"),
-    source("lab", "images", "stand-in.ts"),
-    source("lab", "stand-ins", "fisco"),
-    source("lab", "stand-ins", "wefe"),
+    checkoutPath("lab", "images", "wefe-stand-in"),
+    checkoutPath("lab", "images", "stand-in.ts"),
+    checkoutPath("lab", "stand-ins", "fisco"),
+    checkoutPath("lab", "stand-ins", "wefe"),
     ...nodeInputs,
   ],
   async content(onLine) {
@@ -24,7 +24,7 @@ export const wefeStandIn: LabImage = {
         env: [searchPath],
         entrypoint: ["wefe-stand-in"],
         workingDir: "/opt/service",
-        labels: standInLabels(
+        labels: stubLabels(
           "wefe-stand-in",
           "closed services of WeFe 3.8, MongoDB, ClickHouse, Nacos",
           version,

@@ -6,7 +6,7 @@ import { type CnsEntry, cnsAddress, encodeCnsCall } from "../fisco/cns.js";
 import { fromInt256, nameTaken } from "../fisco/ledger.js";
 
 /** The context of a console command. */
-export interface Place {
+export interface ConsoleContext {
   readonly client: ChannelClient;
   /** Console directory. */
   readonly folder: string;
@@ -17,7 +17,7 @@ export interface Place {
 const ids = z.array(z.string());
 
 /** Runs one command line and returns its output or error text. Returns undefined for `quit`. */
-export async function command(place: Place, line: string): Promise<string | undefined> {
+export async function command(place: ConsoleContext, line: string): Promise<string | undefined> {
   const [name = "", ...args] = line.trim().split(/\s+/);
   try {
     switch (name) {
@@ -49,7 +49,10 @@ export async function command(place: Place, line: string): Promise<string | unde
   }
 }
 
-async function deploy({ client, folder, receiptSeconds }: Place, args: readonly string[]): Promise<string> {
+async function deploy(
+  { client, folder, receiptSeconds }: ConsoleContext,
+  args: readonly string[],
+): Promise<string> {
   const [given, version, ...parameters] = args;
   if (given === undefined || version === undefined)
     return "Expected at least 2 arguments: contractName contractVersion\n";
@@ -86,7 +89,7 @@ function failure(code: number, message: string): string {
   return `{\n    "code":${code},\n    "msg":"${message}"\n}\n`;
 }
 
-async function query({ client }: Place, [given, version]: readonly string[]): Promise<string> {
+async function query({ client }: ConsoleContext, [given, version]: readonly string[]): Promise<string> {
   if (given === undefined) return "Expected at least 1 argument: contractName\n";
   const entries = await client.names(given.replace(/\.sol$/, ""), version);
   return entries.length === 0 ? "Empty set.\n" : table(entries);
@@ -96,11 +99,11 @@ const rule = "-".repeat(93);
 
 /** Renders the upstream console's table: two centred columns of 45 characters. */
 export function table(entries: readonly Pick<CnsEntry, "version" | "address">[]): string {
-  const row = (...cells: readonly string[]) => `|${cells.map(middle).join("|")}|\n`;
+  const row = (...cells: readonly string[]) => `|${cells.map(centre).join("|")}|\n`;
   return `${rule}\n${row("version", "address")}${entries.map((entry) => row(entry.version, entry.address)).join("")}${rule}\n`;
 }
 
-function middle(text: string): string {
+function centre(text: string): string {
   const left = Math.floor((45 - text.length) / 2);
   return `${" ".repeat(Math.max(left, 0))}${text}`.padEnd(45);
 }

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { build } from "esbuild";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { attempt } from "../../../hosts/process.js";
+import { tryRun } from "../../../hosts/process.js";
 import { root } from "../../../ops/checkout.js";
 import { nodeBundle } from "../../../tools/bundle.js";
 import { type TestChain, writeChain } from "../testing/chain.js";
@@ -86,7 +86,7 @@ afterAll(() => {
 });
 
 function runConsole(args: [string, ...string[]], stdin?: string) {
-  return attempt([process.execPath, join(place, "console.mjs"), ...args], {
+  return tryRun([process.execPath, join(place, "console.mjs"), ...args], {
     cwd: join(place, "console"),
     timeoutSeconds: 60,
     ...(stdin === undefined ? {} : { stdin }),
@@ -94,15 +94,15 @@ function runConsole(args: [string, ...string[]], stdin?: string) {
 }
 
 test("the console deploys a contract to a two-node chain from standard input and queries it", async () => {
-  let answer = "";
-  for (let tries = 0; tries < 40 && !answer.includes("contract address"); tries++) {
-    ({ stdout: answer } = await runConsole(["interactive", "1"], "deployByCNS HelloWorld 1.0\n"));
-    if (!answer.includes("contract address")) await new Promise((resolve) => setTimeout(resolve, 500));
+  let response = "";
+  for (let tries = 0; tries < 40 && !response.includes("contract address"); tries++) {
+    ({ stdout: response } = await runConsole(["interactive", "1"], "deployByCNS HelloWorld 1.0\n"));
+    if (!response.includes("contract address")) await new Promise((resolve) => setTimeout(resolve, 500));
   }
-  expect(answer).toMatch(
+  expect(response).toMatch(
     /\[group:1\]> transaction hash: 0x[0-9a-f]{64}\ncontract address: 0x[0-9a-f]{40}\n\{\n {4}"code":1,/,
   );
-  const address = /contract address: (0x[0-9a-f]{40})/.exec(answer)?.[1];
+  const address = /contract address: (0x[0-9a-f]{40})/.exec(response)?.[1];
   const found = await runConsole(["once", "queryCNS", "HelloWorld"]);
   expect(found.stdout).toContain(`| ${address}  |`);
   const again = await runConsole(["once", "deployByCNS", "HelloWorld", "1.0"]);
@@ -123,7 +123,7 @@ test("a node exits with 0 on SIGTERM and fails to restart after a genesis change
   expect(await ended).toBe(0);
   const file = join(node.folder, "conf", "group.1.genesis");
   writeFileSync(file, readFileSync(file, "utf8").replace("max_trans_num=1000", "max_trans_num=2000"));
-  const again = await attempt([process.execPath, join(place, "node.mjs"), "-c", "config.ini"], {
+  const again = await tryRun([process.execPath, join(place, "node.mjs"), "-c", "config.ini"], {
     cwd: node.folder,
     timeoutSeconds: 30,
   });

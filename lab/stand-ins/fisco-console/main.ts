@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { keyKind, requireCredentials } from "../fisco/certificates.js";
 import { ChannelClient } from "../fisco/channel-client.js";
-import { command, type Place } from "./commands.js";
+import { type ConsoleContext, command } from "./commands.js";
 import { consoleSettings } from "./settings.js";
 
 const receiptSeconds = Number(process.env.STAND_IN_RECEIPT_SECONDS ?? "60");
@@ -16,7 +16,7 @@ async function main([mode, ...args]: readonly string[]): Promise<void> {
   const folder = process.cwd();
   const group = mode === "interactive" ? Number(args[0] ?? "1") : 1;
   if (!Number.isInteger(group) || group < 1) throw new Error(`start.sh ${args[0]}: not a group`);
-  const place: Place = { client: await connect(folder, group), folder, receiptSeconds };
+  const place: ConsoleContext = { client: await connect(folder, group), folder, receiptSeconds };
   if (mode === "once") {
     process.stdout.write((await command(place, args.join(" "))) ?? "");
   } else {

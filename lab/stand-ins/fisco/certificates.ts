@@ -9,7 +9,7 @@ export interface Credentials {
 }
 
 /** Parses the certificates of a PEM file, in order. @throws Error naming the file */
-export function certificatesOf(name: string, pem: string): X509Certificate[] {
+export function parseCertificates(name: string, pem: string): X509Certificate[] {
   const blocks = pem.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? [];
   if (blocks.length === 0) throw new Error(`${name}: contains no certificate`);
   return blocks.map((block) => {
@@ -78,14 +78,15 @@ export interface CredentialFiles {
  */
 export function requireCredentials(files: CredentialFiles, kind: "rsa" | "ec", now: Date): X509Certificate {
   const { names } = files;
-  const [leaf, ...above] = certificatesOf(names.certificate, files.certificate);
-  const [root, ...more] = certificatesOf(names.authority, files.authority);
+  const [leaf, ...above] = parseCertificates(names.certificate, files.certificate);
+  const [root, ...more] = parseCertificates(names.authority, files.authority);
   if (!leaf || !root) throw new Error(`${names.certificate}: contains no certificate`);
   if (more.length > 0) throw new Error(`${names.authority}: ${more.length + 1} certificates, expected one`);
   const key = privateKeyOf(names.key, files.key);
   if (!leaf.checkPrivateKey(key)) throw new Error(`${names.key} does not belong to ${names.certificate}`);
   requireKind(names.certificate, leaf.publicKey, kind);
-  if (kind === "rsa" && hasBasicConstraints(leaf)) throw new Error(`${names.certificate}: ${wantsEcKey}`);
+  if (kind === "rsa" && hasBasicConstraints(leaf))
+    throw new Error(`${names.certificate}: ${expectingEcKeyError}`);
   if (leaf.ca)
     throw new Error(`${names.certificate}: the first certificate is a CA (basicConstraints CA:TRUE)`);
   if (!root.ca)
@@ -108,7 +109,7 @@ export function requireCredentials(files: CredentialFiles, kind: "rsa" | "ec", n
 }
 
 /** The channel's handshake error for an RSA certificate with CA:FALSE (libchannelserver/ChannelServer.cpp). */
-export const wantsEcKey =
+export const expectingEcKeyError =
   "expecting an ec key: an RSA certificate of the channel must not have basicConstraints";
 
 /** Object identifier 2.5.29.19 in DER. */

@@ -76,7 +76,10 @@ export class ChannelClient {
         port: Number(port),
         checkServerIdentity: () => undefined,
       });
-      const timer = setTimeout(() => opened.destroy(new Error(`no response in ${seconds} s`)), seconds * 1000);
+      const timer = setTimeout(
+        () => opened.destroy(new Error(`no response in ${seconds} s`)),
+        seconds * 1000,
+      );
       const failed = (error: Error) => {
         clearTimeout(timer);
         reject(new Error(`init channel network error: connect to ${peer} failed: ${error.message}`));
@@ -90,7 +93,7 @@ export class ChannelClient {
     });
     const client = new ChannelClient(socket, group);
     const hello = { minimumProtocol: 1, maximumProtocol: 3, clientType: "stand-in" };
-    await client.#ask(kinds.handshake, JSON.stringify(hello), seconds);
+    await client.#query(kinds.handshake, JSON.stringify(hello), seconds);
     return client;
   }
 
@@ -100,7 +103,7 @@ export class ChannelClient {
 
   /** Calls a JSON-RPC method of the node. @throws Error with the node's message */
   async rpc(method: string, params: readonly unknown[], seconds = 10): Promise<unknown> {
-    const content = await this.#ask(
+    const content = await this.#query(
       kinds.rpc,
       JSON.stringify({ jsonrpc: "2.0", method, params: [this.#group, ...params], id: 1 }),
       seconds,
@@ -136,7 +139,7 @@ export class ChannelClient {
     return cnsResult.parse(JSON.parse(text));
   }
 
-  #ask(kind: number, content: string, seconds: number): Promise<string> {
+  #query(kind: number, content: string, seconds: number): Promise<string> {
     if (this.#socket.destroyed)
       return Promise.reject(this.#failure ?? new Error("the node closed the channel"));
     const sequence = randomBytes(16).toString("hex");
@@ -154,10 +157,10 @@ export class ChannelClient {
         reject(new Error(`the node did not respond in ${seconds} s`));
       }, seconds * 1000);
       this.#socket.once("close", lost);
-      this.#waiting.set(sequence, (answer) => {
+      this.#waiting.set(sequence, (response) => {
         clearTimeout(timer);
         this.#socket.off("close", lost);
-        resolve(answer);
+        resolve(response);
       });
       this.#socket.write(encodeFrame({ kind, sequence, result: 0, content }));
     });

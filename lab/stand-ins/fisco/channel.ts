@@ -1,12 +1,12 @@
 import { createServer, type Server, type TLSSocket } from "node:tls";
-import { type Credentials, commonName, hasBasicConstraints, wantsEcKey } from "./certificates.js";
+import { type Credentials, commonName, expectingEcKeyError, hasBasicConstraints } from "./certificates.js";
 import { encodeFrame, type Frame, frameReader, kinds } from "./frames.js";
 import type { Log } from "./log.js";
-import { playedVersion } from "./node-config.js";
+import { simulatedVersion } from "./node-config.js";
 import { listening, peerTls } from "./p2p.js";
 
 /** Options of the SDK channel server. */
-export interface ChannelPort {
+export interface ChannelOptions {
   readonly listen: { readonly ip: string; readonly port: number };
   readonly credentials: Credentials;
   /** Required issuer of SDK certificates. If undefined, any certificate that chains to the CA is accepted. */
@@ -17,7 +17,7 @@ export interface ChannelPort {
 }
 
 /** Opens the SDK port: JSON-RPC in frames over mutual TLS. */
-export async function openChannel(around: ChannelPort): Promise<Server> {
+export async function openChannel(around: ChannelOptions): Promise<Server> {
   const { credentials, log } = around;
   const server = createServer(
     {
@@ -37,7 +37,7 @@ export async function openChannel(around: ChannelPort): Promise<Server> {
   return server;
 }
 
-function serve({ issuer, log, answer }: ChannelPort, socket: TLSSocket): void {
+function serve({ issuer, log, answer }: ChannelOptions, socket: TLSSocket): void {
   const endpoint = `${socket.remoteAddress}:${socket.remotePort}`;
   socket.on("error", () => undefined);
   const certificate = socket.getPeerX509Certificate();
@@ -51,7 +51,10 @@ function serve({ issuer, log, answer }: ChannelPort, socket: TLSSocket): void {
     return void socket.destroy();
   }
   if (certificate.publicKey.asymmetricKeyType === "rsa" && hasBasicConstraints(certificate)) {
-    log.write("error", `[CHANNEL][ChannelServer] handshake failed,endpoint=${endpoint},what=${wantsEcKey}`);
+    log.write(
+      "error",
+      `[CHANNEL][ChannelServer] handshake failed,endpoint=${endpoint},what=${expectingEcKeyError}`,
+    );
     return void socket.destroy();
   }
   const read = frameReader();
@@ -64,11 +67,11 @@ function serve({ issuer, log, answer }: ChannelPort, socket: TLSSocket): void {
   });
 }
 
-function reply(frame: Frame, answer: (request: string) => string): Frame {
+function reply(frame: Frame, response: (request: string) => string): Frame {
   const same = { kind: frame.kind, sequence: frame.sequence, result: 0 };
   if (frame.kind === kinds.handshake)
-    return { ...same, content: JSON.stringify({ protocol: 3, nodeVersion: playedVersion }) };
+    return { ...same, content: JSON.stringify({ protocol: 3, nodeVersion: simulatedVersion }) };
   if (frame.kind === kinds.heartbeat) return { ...same, content: JSON.stringify({ heartBeat: 1 }) };
-  if (frame.kind === kinds.rpc) return { ...same, content: answer(frame.content) };
+  if (frame.kind === kinds.rpc) return { ...same, content: response(frame.content) };
   return { ...same, result: 100, content: "" };
 }

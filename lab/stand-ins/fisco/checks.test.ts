@@ -6,17 +6,17 @@ import { describe, expect, test } from "vitest";
 import { type Issued, issue } from "../testing/certificates.js";
 import { configIni, genesis as genesisFile, writeChain } from "../testing/chain.js";
 import { nodeIdOf, requireCredentials } from "./certificates.js";
-import { contradiction, genesisOf } from "./genesis.js";
+import { genesisMismatch, parseGenesis } from "./genesis.js";
 import { groupConfig } from "./group-config.js";
 import { parseIni } from "./ini.js";
 import { readNode } from "./node.js";
 import { nodeConfig } from "./node-config.js";
 
-const good = configIni({ ports: { p2p: 30300, channel: 20200, rpc: 8545 } }, [30301]);
+const validConfig = configIni({ ports: { p2p: 30300, channel: 20200, rpc: 8545 } }, [30301]);
 const [a, b, c] = ["a", "b", "c"].map((letter) => letter.repeat(128));
 
 test("config.ini in upstream's format is parsed", () => {
-  expect(nodeConfig(good)).toMatchObject({
+  expect(nodeConfig(validConfig)).toMatchObject({
     p2p: { ip: "127.0.0.1", port: 30300 },
     channel: { ip: "127.0.0.1", port: 20200 },
     peers: ["127.0.0.1:30301"],
@@ -50,16 +50,16 @@ test.each([
   ["a duplicate port", "channel_listen_port=20200", "channel_listen_port=8545", "duplicate port"],
   ["an unknown level", "level=info", "level=notice", "[log] level=notice must be one of"],
 ])("config.ini with %s is rejected", (_, from, to, message) => {
-  expect(() => nodeConfig(good.replace(from, to))).toThrow(message);
+  expect(() => nodeConfig(validConfig.replace(from, to))).toThrow(message);
 });
 
 test("the lowest valid port is 1025", () => {
-  expect(nodeConfig(good.replace("listen_port=30300", "listen_port=1025")).p2p.port).toBe(1025);
+  expect(nodeConfig(validConfig.replace("listen_port=30300", "listen_port=1025")).p2p.port).toBe(1025);
 });
 
 test("all findings in a file are reported together", () => {
   expect(() =>
-    nodeConfig(good.replace("listen_port=30300", "listen_port=1").replace("    id=1", "")),
+    nodeConfig(validConfig.replace("listen_port=30300", "listen_port=1").replace("    id=1", "")),
   ).toThrow(/listen_port=1 is not[\s\S]*\[chain\] id is missing/);
 });
 
@@ -75,7 +75,7 @@ test.each([
 const sealers = [a, b].map(String);
 
 test("the genesis marker covers all immutable settings, but not node order or the timestamp", () => {
-  const of = (text: string) => genesisOf("group.1.genesis", text);
+  const of = (text: string) => parseGenesis("group.1.genesis", text);
   const first = of(genesisFile(sealers));
   expect(of(genesisFile([...sealers].reverse())).mark).toBe(first.mark);
   const later = of(genesisFile(sealers).replace("timestamp=17", "timestamp=18"));
@@ -89,10 +89,10 @@ test("the genesis marker covers all immutable settings, but not node order or th
     ["enable_free_storage=false", "enable_free_storage=true"],
   ] as const) {
     const other = of(genesisFile(sealers).replace(from, to));
-    expect(contradiction(other, first.mark)).toContain("The Genesis Data is inconsistent");
+    expect(genesisMismatch(other, first.mark)).toContain("The Genesis Data is inconsistent");
   }
-  expect(contradiction(first, first.mark)).toBeUndefined();
-  expect(contradiction(first, undefined)).toBeUndefined();
+  expect(genesisMismatch(first, first.mark)).toBeUndefined();
+  expect(genesisMismatch(first, undefined)).toBeUndefined();
 });
 
 test.each([
@@ -122,7 +122,7 @@ test.each([
     "consensus_type=raft must be one of: pbft",
   ],
 ])("a genesis file with %s is rejected", (_, name, change, message) => {
-  expect(() => genesisOf(name, change(genesisFile(sealers)))).toThrow(message);
+  expect(() => parseGenesis(name, change(genesisFile(sealers)))).toThrow(message);
 });
 
 test("must-match settings are reported with their defaults", () => {
@@ -135,13 +135,13 @@ test("must-match settings are reported with their defaults", () => {
 });
 
 const day = 86_400_000;
-const authority = issue({ commonName: "chain", unit: "chain", kind: "ec", ca: true });
-const agency = issue({ commonName: "agency", unit: "agency", kind: "ec", ca: true, issuer: authority });
+const ca = issue({ commonName: "chain", unit: "chain", kind: "ec", ca: true });
+const agency = issue({ commonName: "agency", unit: "agency", kind: "ec", ca: true, issuer: ca });
 const leaf = issue({ commonName: "node0", unit: "node", kind: "ec", ca: false, issuer: agency });
 const names = { key: "node.key", certificate: "node.crt", authority: "ca.crt" };
-const files = { names, key: leaf.keyPem, certificate: leaf.pem + agency.pem, authority: authority.pem };
-const plain = issue({ commonName: "agency", unit: "agency", kind: "ec", ca: false, issuer: authority });
-const stranger = issue({ commonName: "chain", unit: "chain", kind: "ec", ca: true });
+const files = { names, key: leaf.keyPem, certificate: leaf.pem + agency.pem, authority: ca.pem };
+const plain = issue({ commonName: "agency", unit: "agency", kind: "ec", ca: false, issuer: ca });
+const otherRootCa = issue({ commonName: "chain", unit: "chain", kind: "ec", ca: true });
 const rsa = issue({ commonName: "node0", unit: "node", kind: "rsa", ca: false, issuer: agency });
 
 test("a chain of node, agency and root CA is accepted, with or without the root in the file", () => {
@@ -149,7 +149,7 @@ test("a chain of node, agency and root CA is accepted, with or without the root 
   const found = requireCredentials(files, "ec", now);
   expect(nodeIdOf("x", found.publicKey)).toBe(nodeIdOf("x", createPublicKey(leaf.key)));
   expect(nodeIdOf("x", found.publicKey)).toMatch(/^[0-9a-f]{128}$/);
-  requireCredentials({ ...files, certificate: leaf.pem + agency.pem + authority.pem }, "ec", now);
+  requireCredentials({ ...files, certificate: leaf.pem + agency.pem + ca.pem }, "ec", now);
 });
 
 test.each([
@@ -160,7 +160,7 @@ test.each([
     0,
     "node.crt: CN=node0, OU=node is not signed by CN=chain, OU=chain",
   ],
-  ["another chain's CA", { authority: stranger.pem }, 0, "is not signed by CN=chain"],
+  ["another chain's CA", { authority: otherRootCa.pem }, 0, "is not signed by CN=chain"],
   ["a leaf as root CA", { authority: leaf.pem }, 0, "ca.crt: not a CA"],
   ["a root CA that is not self-signed", { authority: agency.pem }, 0, "ca.crt: not self-signed"],
   [
@@ -217,7 +217,12 @@ describe("the RSA channel", () => {
 
 test.each([
   ["a mismatched node.nodeid", "conf/node.nodeid", `${"0".repeat(128)}\n`, "not the id of conf/node.key"],
-  ["a genesis without this node", "conf/group.1.genesis", genesisFile([String(a)]), "is not listed in node.N"],
+  [
+    "a genesis without this node",
+    "conf/group.1.genesis",
+    genesisFile([String(a)]),
+    "is not listed in node.N",
+  ],
   ["no channel key", "conf/channel_cert/node.key", undefined, "conf/channel_cert/node.key: missing"],
   ["no group.1.ini", "conf/group.1.ini", undefined, "conf/group.1.ini: missing"],
 ])("a node directory with %s is rejected", async (_, file, text, message) => {

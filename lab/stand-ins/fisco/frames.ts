@@ -12,7 +12,7 @@ export interface Frame {
 /** Bytes before the content. */
 const headBytes = 4 + 2 + 32 + 4;
 /** Maximum message size. */
-const mostBytes = 10 * 1024 ** 2;
+const maxFrameBytes = 10 * 1024 ** 2;
 
 export function encodeFrame({ kind, sequence, result, content }: Frame): Buffer {
   const body = Buffer.from(content, "utf8");
@@ -32,7 +32,7 @@ export function frameReader(): (piece: Buffer) => Frame[] {
     const frames: Frame[] = [];
     while (rest.length >= 4) {
       const length = rest.readUInt32BE(0);
-      if (length < headBytes || length > mostBytes)
+      if (length < headBytes || length > maxFrameBytes)
         throw new RangeError(`invalid channel message length: ${length} bytes`);
       if (rest.length < length) break;
       frames.push({

@@ -2,6 +2,7 @@ import { sha256 } from "../../../topology/sha256.js";
 import { type Ini, parseIni } from "./ini.js";
 import {
   flag,
+  integerInRange,
   nodeId,
   numbered,
   oneOf,
@@ -10,22 +11,21 @@ import {
   requireSettings,
   type Settings,
   setting,
-  whole,
 } from "./settings.js";
 
 /** Keys of group.N.genesis. The stub does not support upstream's other consensus and state types. */
 const settings: Settings = {
   consensus: {
     consensus_type: required(oneOf("pbft")),
-    max_trans_num: required(whole(1)),
-    consensus_timeout: required(whole(3)),
-    epoch_sealer_num: optional(whole(1)),
-    epoch_block_num: optional(whole(1)),
+    max_trans_num: required(integerInRange(1)),
+    consensus_timeout: required(integerInRange(3)),
+    epoch_sealer_num: optional(integerInRange(1)),
+    epoch_block_num: optional(integerInRange(1)),
     "node.N": optional(nodeId),
   },
   state: { type: required(oneOf("storage")) },
-  tx: { gas_limit: required(whole(1)) },
-  group: { id: required(whole(1, 32767)), timestamp: required(whole(1)) },
+  tx: { gas_limit: required(integerInRange(1)) },
+  group: { id: required(integerInRange(1, 32767)), timestamp: required(integerInRange(1)) },
   evm: { enable_free_storage: optional(flag) },
 };
 
@@ -43,17 +43,17 @@ export interface Genesis {
 }
 
 /** Parses group.N.genesis. @throws Error with one finding per line */
-export function genesisOf(name: string, file: string): Genesis {
+export function parseGenesis(name: string, file: string): Genesis {
   const ini = parseIni(name, file);
   requireSettings(name, ini, settings);
   const sealers = numbered(ini, "consensus", "node");
   if (sealers.length === 0) throw new Error(`${name}: [consensus] has no node.0`);
   const twice = sealers.find((id, index) => sealers.indexOf(id) !== index);
-  if (twice !== undefined) throw new Error(`${name}: [consensus] lists node ${short(twice)} twice`);
+  if (twice !== undefined) throw new Error(`${name}: [consensus] lists node ${shortNodeId(twice)} twice`);
   const groupId = Number(setting(ini, "group", "id"));
   if (name !== `group.${groupId}.genesis`)
     throw new Error(`${name}: [group] id=${groupId} does not match the file name`);
-  const mark = markOf(ini, [...sealers].sort());
+  const mark = genesisMarker(ini, [...sealers].sort());
   return {
     groupId,
     sealers: [...sealers].sort(),
@@ -65,7 +65,7 @@ export function genesisOf(name: string, file: string): Genesis {
 }
 
 /** Joins the immutable settings: group, nodes, consensus, state, EVM flags and limits (libledger). */
-function markOf(ini: Ini, sealers: readonly string[]): string {
+function genesisMarker(ini: Ini, sealers: readonly string[]): string {
   return [
     setting(ini, "group", "id"),
     sealers.join(","),
@@ -79,7 +79,7 @@ function markOf(ini: Ini, sealers: readonly string[]): string {
 }
 
 /** Returns an error message if the genesis differs from the marker stored at an earlier start. */
-export function contradiction(genesis: Genesis, noted: string | undefined): string | undefined {
+export function genesisMismatch(genesis: Genesis, noted: string | undefined): string | undefined {
   if (noted === undefined || noted === genesis.mark) return undefined;
   return (
     `The Genesis Data is inconsistent with the initial Genesis Data: group.${genesis.groupId}.genesis was changed after ` +
@@ -88,6 +88,6 @@ export function contradiction(genesis: Genesis, noted: string | undefined): stri
 }
 
 /** Abbreviates a node id for log lines. */
-export function short(id: string): string {
+export function shortNodeId(id: string): string {
   return `${id.slice(0, 8)}...`;
 }

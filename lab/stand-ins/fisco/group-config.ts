@@ -1,43 +1,46 @@
 import { parseIni } from "./ini.js";
-import { flag, oneOf, optional, requireSettings, type Settings, whole } from "./settings.js";
+import { flag, integerInRange, oneOf, optional, requireSettings, type Settings } from "./settings.js";
 
 /** Keys of group.N.ini. All have defaults. */
 const settings: Settings = {
   consensus: {
-    ttl: optional(whole(1, 255)),
-    min_block_generation_time: optional(whole(0, 60000)),
+    ttl: optional(integerInRange(1, 255)),
+    min_block_generation_time: optional(integerInRange(0, 60000)),
     enable_dynamic_block_size: optional(flag),
     enable_ttl_optimization: optional(flag),
     enable_prepare_with_txsHash: optional(flag),
   },
   storage: {
     type: optional(oneOf("rocksdb")),
-    max_capacity: optional(whole(1)),
-    max_forward_block: optional(whole(1)),
+    max_capacity: optional(integerInRange(1)),
+    max_forward_block: optional(integerInRange(1)),
     binary_log: optional(flag),
     cached_storage: optional(flag),
   },
   tx_pool: {
-    limit: optional(whole(1)),
-    memory_limit: optional(whole(1)),
-    notify_worker_num: optional(whole(1, 1000)),
-    txs_expiration_time: optional(whole(1)),
+    limit: optional(integerInRange(1)),
+    memory_limit: optional(integerInRange(1)),
+    notify_worker_num: optional(integerInRange(1, 1000)),
+    txs_expiration_time: optional(integerInRange(1)),
   },
   sync: {
-    max_block_sync_memory_size: optional(whole(32)),
-    idle_wait_ms: optional(whole(1)),
+    max_block_sync_memory_size: optional(integerInRange(32)),
+    idle_wait_ms: optional(integerInRange(1)),
     sync_block_by_tree: optional(flag),
     send_txs_by_tree: optional(flag),
-    gossip_interval_ms: optional(whole(1)),
-    gossip_peers_number: optional(whole(1)),
+    gossip_interval_ms: optional(integerInRange(1)),
+    gossip_peers_number: optional(integerInRange(1)),
   },
-  flow_control: { limit_req: optional(whole(1)), outgoing_bandwidth_limit: optional(whole(1)) },
+  flow_control: {
+    limit_req: optional(integerInRange(1)),
+    outgoing_bandwidth_limit: optional(integerInRange(1)),
+  },
   // Upstream accepts public_key.N here. The stub cannot enforce an allowlist, so it rejects the key.
   sdk_allowlist: {},
 };
 
 /** Settings of group.N.ini that must match on all nodes of a group. */
-const alike = [
+const mustMatchSettings = [
   ["consensus", "enable_prepare_with_txsHash", "true"],
   ["sync", "sync_block_by_tree", "true"],
   ["sync", "send_txs_by_tree", "true"],
@@ -51,7 +54,7 @@ const alike = [
 export function groupConfig(name: string, file: string): string {
   const ini = parseIni(name, file);
   requireSettings(name, ini, settings);
-  return alike
+  return mustMatchSettings
     .map(([section, key, otherwise]) => `${section}.${key}=${ini.get(section)?.get(key) ?? otherwise}`)
     .join(" ");
 }

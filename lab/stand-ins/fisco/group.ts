@@ -1,7 +1,7 @@
 import { z } from "zod";
-import { short } from "./genesis.js";
+import { shortNodeId } from "./genesis.js";
 import { type Block, block, hashOf, type Ledger, seal, type Transaction, transaction } from "./ledger.js";
-import { needed, proposer } from "./quorum.js";
+import { proposer, quorumSize } from "./quorum.js";
 
 /** Messages between the nodes of a group. */
 export const message = z.discriminatedUnion("type", [
@@ -23,7 +23,7 @@ export const message = z.discriminatedUnion("type", [
 export type Message = z.infer<typeof message>;
 
 /** The node services that a group depends on. */
-export interface Surroundings {
+export interface GroupContext {
   readonly nodeId: string;
   /** Settings that must match on all nodes; see group-config.ts. */
   readonly alike: string;
@@ -41,7 +41,7 @@ interface Peer {
 }
 
 /** Maximum number of blocks per batch to a lagging node. */
-const blocksAtOnce = 50;
+const syncBatchSize = 50;
 
 /**
  * A simplified model of a group's transaction pool, consensus and synchronisation. With a quorum, the first sealer
@@ -51,7 +51,7 @@ const blocksAtOnce = 50;
  */
 export class Group {
   readonly #ledger: Ledger;
-  readonly #around: Surroundings;
+  readonly #around: GroupContext;
   readonly #connected = new Set<string>();
   readonly #peers = new Map<string, Peer>();
   readonly #pool = new Map<string, Transaction>();
@@ -60,7 +60,7 @@ export class Group {
   #proposal: { readonly block: Block; readonly signers: Set<string>; readonly since: number } | undefined;
   #view = 1;
 
-  constructor(ledger: Ledger, around: Surroundings) {
+  constructor(ledger: Ledger, around: GroupContext) {
     this.#ledger = ledger;
     this.#around = around;
   }
@@ -80,8 +80,8 @@ export class Group {
 
   /** Connected sealers, including this node. */
   get liveSealers(): readonly string[] {
-    const seen = this.#seen();
-    return this.#ledger.genesis.sealers.filter((id) => seen.has(id));
+    const observed = this.#seen();
+    return this.#ledger.genesis.sealers.filter((id) => observed.has(id));
   }
 
   connected(id: string): void {
@@ -91,7 +91,7 @@ export class Group {
       this.#around.send(id, { type: "transaction", transaction: waiting });
   }
 
-  gone(id: string): void {
+  disconnected(id: string): void {
     this.#connected.delete(id);
     this.#peers.delete(id);
   }
@@ -102,15 +102,15 @@ export class Group {
     return hashOf(content);
   }
 
-  receive(from: string, said: Message): void {
-    if (said.type === "status") this.#onStatus(from, said);
-    if (said.type === "status" || !this.#peers.has(from)) return;
-    if (said.type === "transaction") this.#admit(said.transaction);
-    if (said.type === "prepare") this.#onPrepare(from, said.block);
-    if (said.type === "sign") this.#onSign(from, said.hash);
-    if (said.type === "commit") this.#onCommit(from, said.block);
-    if (said.type === "want")
-      for (const old of this.#ledger.from(said.from, blocksAtOnce))
+  receive(from: string, output: Message): void {
+    if (output.type === "status") this.#onStatus(from, output);
+    if (output.type === "status" || !this.#peers.has(from)) return;
+    if (output.type === "transaction") this.#admit(output.transaction);
+    if (output.type === "prepare") this.#onPrepare(from, output.block);
+    if (output.type === "sign") this.#onSign(from, output.hash);
+    if (output.type === "commit") this.#onCommit(from, output.block);
+    if (output.type === "want")
+      for (const old of this.#ledger.from(output.from, syncBatchSize))
         this.#around.send(from, { type: "commit", block: old });
   }
 
@@ -124,7 +124,7 @@ export class Group {
       this.#around.log(
         "warning",
         `[g:${this.#groupId}][CONSENSUS][PBFT]ViewChangeWarning: not enough sealers,` +
-          `live=${this.liveSealers.length},needed=${needed(sealers.length)},view=${this.#view}`,
+          `live=${this.liveSealers.length},needed=${quorumSize(sealers.length)},view=${this.#view}`,
       );
     } else if (first === this.#around.nodeId && !this.seal() && !this.#proposal) {
       this.#raiseView(this.#view + 1);
@@ -162,28 +162,28 @@ export class Group {
     this.#commitWhenSigned();
   }
 
-  #onStatus(from: string, said: Extract<Message, { type: "status" }>): void {
+  #onStatus(from: string, output: Extract<Message, { type: "status" }>): void {
     const { genesis } = this.#ledger;
     const wrong =
-      said.genesis !== genesis.hash
-        ? `genesisHash=${said.genesis},own=${genesis.hash}`
-        : said.alike !== this.#around.alike
-          ? `must-match settings ${said.alike},own=${this.#around.alike}`
+      output.genesis !== genesis.hash
+        ? `genesisHash=${output.genesis},own=${genesis.hash}`
+        : output.alike !== this.#around.alike
+          ? `must-match settings ${output.alike},own=${this.#around.alike}`
           : undefined;
     if (wrong !== undefined) {
       this.#around.log(
         "error",
-        `[g:${this.#groupId}][SYNC] node does not belong to this group,nodeID=${short(from)},${wrong}`,
+        `[g:${this.#groupId}][SYNC] node does not belong to this group,nodeID=${shortNodeId(from)},${wrong}`,
       );
       this.#peers.delete(from);
       return;
     }
     const known = this.#peers.has(from);
-    this.#peers.set(from, { number: said.number, hash: said.hash, view: said.view });
+    this.#peers.set(from, { number: output.number, hash: output.hash, view: output.view });
     // The peer ignored all messages that arrived before it received this node's genesis hash.
     if (!known) this.#around.send(from, this.#status());
-    if (said.view > this.#view) this.#raiseView(said.view);
-    if (said.number > this.#ledger.tip.number)
+    if (output.view > this.#view) this.#raiseView(output.view);
+    if (output.number > this.#ledger.tip.number)
       this.#around.send(from, { type: "want", from: this.#ledger.tip.number + 1 });
   }
 
@@ -206,7 +206,7 @@ export class Group {
       );
     this.#around.log(
       "info",
-      `${group}[PBFT]checkTimeout Succ,view=${before},toView=${view},nodeIdx=${index},changeCycle=1,myNode=${short(this.#around.nodeId)},timecost=0`,
+      `${group}[PBFT]checkTimeout Succ,view=${before},toView=${view},nodeIdx=${index},changeCycle=1,myNode=${shortNodeId(this.#around.nodeId)},timecost=0`,
     );
     this.#around.log(
       "info",
@@ -229,7 +229,7 @@ export class Group {
 
   #commitWhenSigned(): void {
     const proposal = this.#proposal;
-    if (!proposal || proposal.signers.size < needed(this.#ledger.genesis.sealers.length)) return;
+    if (!proposal || proposal.signers.size < quorumSize(this.#ledger.genesis.sealers.length)) return;
     this.#proposal = undefined;
     this.#append(proposal.block);
     this.#broadcast({ type: "commit", block: proposal.block });
@@ -259,8 +259,8 @@ export class Group {
     return true;
   }
 
-  #broadcast(said: Message): void {
-    for (const id of this.#connected) this.#around.send(id, said);
+  #broadcast(output: Message): void {
+    for (const id of this.#connected) this.#around.send(id, output);
   }
 
   #status(): Message {

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { z } from "zod";
 import { sha256 } from "../../../topology/sha256.js";
 import { type CnsEntry, cnsAddress, decodeCnsCall } from "./cns.js";
-import { contradiction, type Genesis } from "./genesis.js";
+import { type Genesis, genesisMismatch } from "./genesis.js";
 
 /**
  * A stub transaction: unsigned JSON instead of upstream's signed RLP. A deployment has no `to` and names the contract
@@ -93,7 +93,7 @@ export class Ledger {
     mkdirSync(own, { recursive: true });
     const markFile = join(own, "genesis.mark");
     const noted = existsSync(markFile) ? readFileSync(markFile, "utf8").trim() : undefined;
-    const wrong = contradiction(genesis, noted);
+    const wrong = genesisMismatch(genesis, noted);
     if (wrong !== undefined) throw new Error(wrong);
     if (noted === undefined) writeFileSync(markFile, `${genesis.mark}\n`);
     this.#file = join(own, "blocks");

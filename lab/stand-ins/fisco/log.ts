@@ -6,17 +6,17 @@ export const levels = ["trace", "debug", "info", "warning", "error", "fatal"] as
 export type Level = (typeof levels)[number];
 
 /** Pads a number with zeros. */
-const two = (value: number, digits = 2) => String(value).padStart(digits, "0");
+const zeroPad = (value: number, digits = 2) => String(value).padStart(digits, "0");
 
 /** Returns the log file name for a start time: `log_YYYYMMDDHH.MM.log`. */
 export function logFileName(at: Date): string {
-  return `log_${at.getFullYear()}${two(at.getMonth() + 1)}${two(at.getDate())}${two(at.getHours())}.${two(at.getMinutes())}.log`;
+  return `log_${at.getFullYear()}${zeroPad(at.getMonth() + 1)}${zeroPad(at.getDate())}${zeroPad(at.getHours())}.${zeroPad(at.getMinutes())}.log`;
 }
 
 /** Formats a line like FISCO BCOS 2.x: `level|time|[MODULE]text`. */
 export function logLine(level: Level, at: Date, text: string): string {
-  const day = `${at.getFullYear()}-${two(at.getMonth() + 1)}-${two(at.getDate())}`;
-  const time = `${two(at.getHours())}:${two(at.getMinutes())}:${two(at.getSeconds())}.${two(at.getMilliseconds(), 3)}000`;
+  const day = `${at.getFullYear()}-${zeroPad(at.getMonth() + 1)}-${zeroPad(at.getDate())}`;
+  const time = `${zeroPad(at.getHours())}:${zeroPad(at.getMinutes())}:${zeroPad(at.getSeconds())}.${zeroPad(at.getMilliseconds(), 3)}000`;
   return `${level}|${day} ${time}|${text}\n`;
 }
 

@@ -1,6 +1,6 @@
 import { dirname, resolve } from "node:path";
 import { readNode, startNode } from "./node.js";
-import { playedVersion } from "./node-config.js";
+import { simulatedVersion } from "./node-config.js";
 
 /**
  * `fisco-bcos` stub. `-c config.ini` runs the node in that file's directory; `-v` prints the version.
@@ -9,7 +9,7 @@ import { playedVersion } from "./node-config.js";
 async function main(args: readonly string[]): Promise<void> {
   if (args[0] === "-v" || args[0] === "--version") {
     console.log(
-      `FISCO-BCOS Version : ${playedVersion}-stand-in\nBuild Type         : lab stub, not FISCO BCOS`,
+      `FISCO-BCOS Version : ${simulatedVersion}-stand-in\nBuild Type         : lab stub, not FISCO BCOS`,
     );
     return;
   }
@@ -22,7 +22,7 @@ async function main(args: readonly string[]): Promise<void> {
     readNode(folder, resolve(file), new Date()),
     process.env.STAND_IN_DIALLING === "together" ? "together" : "at once",
   );
-  console.log(`FISCO BCOS ${playedVersion} stub is running, node ${node.chain.nodeId}`);
+  console.log(`FISCO BCOS ${simulatedVersion} stub is running, node ${node.chain.nodeId}`);
   for (const signal of ["SIGTERM", "SIGINT"] as const)
     process.once(signal, () => {
       node.stop();

@@ -6,12 +6,12 @@ import { expect, test } from "vitest";
 import { genesis } from "../testing/chain.js";
 import { decodeCnsCall, decodeStrings, encodeCnsCall, encodeStrings } from "./cns.js";
 import { encodeFrame, frameReader } from "./frames.js";
-import { genesisOf } from "./genesis.js";
+import { parseGenesis } from "./genesis.js";
 import { Group, type Message } from "./group.js";
 import { fromInt256, int256, Ledger, type Transaction } from "./ledger.js";
 import { logFileName, logLine } from "./log.js";
-import { needed, proposer, tolerated } from "./quorum.js";
-import { verdict } from "./sessions.js";
+import { proposer, quorumSize, toleratedFailures } from "./quorum.js";
+import { evaluateConnection } from "./sessions.js";
 
 test.each([
   { sealers: 1, f: 0, need: 1 },
@@ -20,7 +20,7 @@ test.each([
   { sealers: 4, f: 1, need: 3 },
   { sealers: 7, f: 2, need: 5 },
 ])("$sealers sealers tolerate $f failures and need a quorum of $need", ({ sealers, f, need }) => {
-  expect([tolerated(sealers), needed(sealers)]).toEqual([f, need]);
+  expect([toleratedFailures(sealers), quorumSize(sealers)]).toEqual([f, need]);
 });
 
 test("the first connected sealer proposes, and none does without a quorum", () => {
@@ -37,9 +37,12 @@ test.each([
   ["x", ["y", "z"], {}, "full"],
   ["bad", [], {}, "turned away"],
   ["x", [], { whitelist: ["y"] }, "turned away"],
-] as const)("a connection to %s with sessions %j and limits %j results in: %s", (id, sessions, more, expected) => {
-  expect(verdict("own", id, new Set(sessions), { ...limits, ...more })).toBe(expected);
-});
+] as const)(
+  "a connection to %s with sessions %j and limits %j results in: %s",
+  (id, sessions, more, expected) => {
+    expect(evaluateConnection("own", id, new Set(sessions), { ...limits, ...more })).toBe(expected);
+  },
+);
 
 test("strings are ABI-encoded as solc encodes them", () => {
   expect(encodeStrings(["ab"])).toBe(
@@ -104,12 +107,12 @@ function groupOf(count: number) {
     ids.slice(0, count).map((id) => {
       const ledger = new Ledger(
         mkdtempSync(join(tmpdir(), "stand-in-group-")),
-        genesisOf("group.1.genesis", genesis(ids.slice(0, count))),
+        parseGenesis("group.1.genesis", genesis(ids.slice(0, count))),
       );
       const around = {
         nodeId: id,
         alike: "",
-        send: (to: string, said: Message) => void mail.push({ from: id, to, said }),
+        send: (to: string, output: Message) => void mail.push({ from: id, to, said: output }),
         log: () => undefined,
         now: () => now,
       };
@@ -120,19 +123,19 @@ function groupOf(count: number) {
     for (let one = mail.shift(); one; one = mail.shift())
       if (!cut.has(one.from) && !cut.has(one.to)) nodes.get(one.to)?.group.receive(one.from, one.said);
   };
-  const link = (one: string, other: string) => {
+  const connection = (one: string, other: string) => {
     nodes.get(one)?.group.connected(other);
     nodes.get(other)?.group.connected(one);
     deliver();
   };
-  const away = (id: string) => {
+  const unreachable = (id: string) => {
     cut.add(id);
-    for (const [other, node] of nodes) if (other !== id) node.group.gone(id);
-    for (const other of nodes.keys()) if (other !== id) nodes.get(id)?.group.gone(other);
+    for (const [other, node] of nodes) if (other !== id) node.group.disconnected(id);
+    for (const other of nodes.keys()) if (other !== id) nodes.get(id)?.group.disconnected(other);
   };
   const back = (id: string) => {
     cut.delete(id);
-    for (const other of nodes.keys()) if (other !== id && !cut.has(other)) link(id, other);
+    for (const other of nodes.keys()) if (other !== id && !cut.has(other)) connection(id, other);
   };
   const tick = () => {
     now += 1000;
@@ -140,7 +143,7 @@ function groupOf(count: number) {
     deliver();
   };
   for (const [index, one] of ids.slice(0, count).entries())
-    for (const other of ids.slice(index + 1, count)) link(one, other);
+    for (const other of ids.slice(index + 1, count)) connection(one, other);
   const at = (index: number) => {
     const node = nodes.get(ids[index] ?? "");
     if (!node) throw new Error("no such node");
@@ -149,7 +152,7 @@ function groupOf(count: number) {
   return {
     at,
     tick,
-    away: (index: number) => away(ids[index] ?? ""),
+    away: (index: number) => unreachable(ids[index] ?? ""),
     back: (index: number) => back(ids[index] ?? ""),
   };
 }
@@ -184,7 +187,7 @@ test("four nodes commit blocks with one down, stall with two down, and catch up 
 
 test("a reopened ledger drops a truncated last line and rejects a different genesis", () => {
   const folder = mkdtempSync(join(tmpdir(), "stand-in-ledger-"));
-  const first = genesisOf("group.1.genesis", genesis(ids.slice(0, 1)));
+  const first = parseGenesis("group.1.genesis", genesis(ids.slice(0, 1)));
   const ledger = new Ledger(folder, first);
   const group = new Group(ledger, {
     nodeId: ids[0] ?? "",
@@ -198,7 +201,7 @@ test("a reopened ledger drops a truncated last line and rejects a different gene
   expect(ledger.receipt(hash)?.blockNumber).toBe(1);
   appendFileSync(join(folder, "group1", "blocks"), '{"number":2,');
   expect(new Ledger(folder, first).tip).toEqual(ledger.tip);
-  expect(() => new Ledger(folder, genesisOf("group.1.genesis", genesis(ids.slice(0, 2))))).toThrow(
+  expect(() => new Ledger(folder, parseGenesis("group.1.genesis", genesis(ids.slice(0, 2))))).toThrow(
     "The Genesis Data is inconsistent with the initial Genesis Data",
   );
 });

@@ -5,6 +5,7 @@ import {
   anything,
   endpoint,
   flag,
+  integerInRange,
   nodeId,
   numbered,
   oneOf,
@@ -15,11 +16,10 @@ import {
   type Settings,
   setting,
   text,
-  whole,
 } from "./settings.js";
 
 /** The FISCO BCOS version that the stub simulates. */
-export const playedVersion = "2.9.1";
+export const simulatedVersion = "2.9.1";
 
 /** The config.ini keys of 2.9 (FISCO-BCOS tools/build_chain.sh; `*_thread_count` since 2.9.1). */
 const settings: Settings = {
@@ -29,15 +29,15 @@ const settings: Settings = {
     jsonrpc_listen_ip: required(address),
     jsonrpc_listen_port: required(port),
     disable_dynamic_group: optional(flag),
-    channel_thread_count: optional(whole(1, 1000)),
-    jsonrpc_thread_count: optional(whole(1, 1000)),
+    channel_thread_count: optional(integerInRange(1, 1000)),
+    jsonrpc_thread_count: optional(integerInRange(1, 1000)),
   },
   p2p: {
     listen_ip: required(address),
     listen_port: required(port),
     "node.N": optional(endpoint),
-    peers_param_limit: optional(whole(1, 10000)),
-    max_nodes_limit: optional(whole(1, 10000)),
+    peers_param_limit: optional(integerInRange(1, 10000)),
+    max_nodes_limit: optional(integerInRange(1, 10000)),
     enable_compress: optional(flag),
   },
   certificate_blacklist: { "crl.N": optional(nodeId) },
@@ -58,7 +58,7 @@ const settings: Settings = {
     cipher_data_key: optional(anything),
   },
   chain: {
-    id: required(whole(1, 2 ** 31)),
+    id: required(integerInRange(1, 2 ** 31)),
     sm_crypto: optional(oneOf("false")),
     sm_crypto_channel: optional(oneOf("false")),
     rsa_crypto_channel: optional(flag),
@@ -68,12 +68,15 @@ const settings: Settings = {
     enable: optional(flag),
     log_path: required(text),
     level: required(oneOf(...levels)),
-    max_log_file_size: optional(whole(1, 100000)),
+    max_log_file_size: optional(integerInRange(1, 100000)),
     flush: optional(flag),
     enable_statistic: optional(flag),
-    stat_flush_interval: optional(whole(1, 86400)),
+    stat_flush_interval: optional(integerInRange(1, 86400)),
   },
-  flow_control: { limit_req: optional(whole(1)), outgoing_bandwidth_limit: optional(whole(1)) },
+  flow_control: {
+    limit_req: optional(integerInRange(1)),
+    outgoing_bandwidth_limit: optional(integerInRange(1)),
+  },
 };
 
 /** The config.ini settings that the stub uses. Paths are relative to the node directory. */
@@ -150,7 +153,7 @@ function notNewer(value: string): string | undefined {
   const parts = (version: string) => version.split(".").map(Number);
   if (!/^2\.\d{1,2}\.\d{1,2}$/.test(value)) return "is not a 2.x version";
   const [, minor = 0, patch = 0] = parts(value);
-  const [, ownMinor = 0, ownPatch = 0] = parts(playedVersion);
+  const [, ownMinor = 0, ownPatch = 0] = parts(simulatedVersion);
   const newer = minor > ownMinor || (minor === ownMinor && patch > ownPatch);
-  return newer ? `is newer than this program, ${playedVersion}` : undefined;
+  return newer ? `is newer than this program, ${simulatedVersion}` : undefined;
 }

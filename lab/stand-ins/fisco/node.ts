@@ -2,14 +2,14 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { type Credentials, nodeIdOf, requireCredentials, requireNodeKey } from "./certificates.js";
 import { openChannel } from "./channel.js";
-import { type Genesis, genesisOf } from "./genesis.js";
+import { type Genesis, parseGenesis } from "./genesis.js";
 import { Group } from "./group.js";
 import { groupConfig } from "./group-config.js";
 import { Ledger } from "./ledger.js";
 import { Log } from "./log.js";
-import { type NodeConfig, nodeConfig, playedVersion } from "./node-config.js";
+import { type NodeConfig, nodeConfig, simulatedVersion } from "./node-config.js";
 import { listening, Peers } from "./p2p.js";
-import { answer, type Chain, rpcServer } from "./rpc.js";
+import { type Chain, handleRpcRequest, rpcServer } from "./rpc.js";
 
 /** The validated files that a node reads at startup. */
 export interface NodeFiles {
@@ -73,7 +73,7 @@ function readGroup(
     throw new Error(`${config.groupPath}: ${files.join(", ")}: the stub supports only one group`);
   const settings = name.replace(/\.genesis$/, ".ini");
   return {
-    genesis: genesisOf(name, read(folder, join(config.groupPath, name))),
+    genesis: parseGenesis(name, read(folder, join(config.groupPath, name))),
     alike: groupConfig(settings, read(folder, join(config.groupPath, settings))),
   };
 }
@@ -121,12 +121,12 @@ export async function startNode(
   const ledger = new Ledger(join(folder, config.dataPath), genesis);
   log.write(
     "info",
-    `[INITIALIZER]FISCO-BCOS ${playedVersion} stand-in,nodeID=${nodeId},group=${genesis.groupId},number=${ledger.tip.number}`,
+    `[INITIALIZER]FISCO-BCOS ${simulatedVersion} stand-in,nodeID=${nodeId},group=${genesis.groupId},number=${ledger.tip.number}`,
   );
   const group: Group = new Group(ledger, {
     nodeId,
     alike: files.alike,
-    send: (to, said) => peers.send(to, said),
+    send: (to, output) => peers.send(to, output),
     log: (level, text) => log.write(level, text),
     now: Date.now,
   });
@@ -137,8 +137,8 @@ export async function startNode(
     log,
     dialling,
     onConnected: (id) => group.connected(id),
-    onGone: (id) => group.gone(id),
-    onMessage: (from, said) => group.receive(from, said),
+    onDisconnected: (id) => group.disconnected(id),
+    onMessage: (from, output) => group.receive(from, output),
   });
   const chain: Chain = {
     nodeId,
@@ -153,7 +153,7 @@ export async function startNode(
     credentials: files.channel,
     issuer: config.security.checkIssuer ? files.channelIssuer : undefined,
     log,
-    answer: (request) => answer(chain, request),
+    answer: (request) => handleRpcRequest(chain, request),
   });
   const rpc = rpcServer(chain, (line) => log.write("info", line));
   await listening(rpc, config.rpc, "rpc.jsonrpc_listen_port");

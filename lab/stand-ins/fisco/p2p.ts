@@ -1,10 +1,10 @@
 import { connect, createServer, type Server, type TLSSocket } from "node:tls";
 import { type Credentials, nodeIdOf } from "./certificates.js";
-import { short } from "./genesis.js";
+import { shortNodeId } from "./genesis.js";
 import { type Message, message } from "./group.js";
 import type { Log } from "./log.js";
 import type { NodeConfig } from "./node-config.js";
-import { verdict } from "./sessions.js";
+import { evaluateConnection } from "./sessions.js";
 
 /** Seconds between two rounds of dialling (upstream's CHECK_INTERVAL). */
 const checkSeconds = 10;
@@ -30,7 +30,7 @@ export interface Session {
 }
 
 /** Options and callbacks of the P2P port. */
-export interface PeerPort {
+export interface PeersOptions {
   readonly config: NodeConfig;
   readonly credentials: Credentials;
   readonly nodeId: string;
@@ -38,13 +38,13 @@ export interface PeerPort {
   /** `at once`: dial at startup and then every 10 s. `together`: all nodes dial at multiples of 10 s. */
   readonly dialling: "at once" | "together";
   onConnected(id: string): void;
-  onGone(id: string): void;
-  onMessage(from: string, said: Message): void;
+  onDisconnected(id: string): void;
+  onMessage(from: string, output: Message): void;
 }
 
 /** Mutual TLS sessions with other nodes, one per node. */
 export class Peers {
-  readonly #around: PeerPort;
+  readonly #around: PeersOptions;
   readonly #sessions = new Map<string, Session & { readonly socket: TLSSocket }>();
   /** This node's own addresses, discovered by dialling them. */
   readonly #selves = new Set<string>();
@@ -53,7 +53,7 @@ export class Peers {
   #timer: NodeJS.Timeout | undefined;
   #stopped = false;
 
-  constructor(around: PeerPort) {
+  constructor(around: PeersOptions) {
     this.#around = around;
   }
 
@@ -93,8 +93,8 @@ export class Peers {
     this.#timer = setTimeout(() => this.#round(round), first);
   }
 
-  send(to: string, said: Message): void {
-    this.#sessions.get(to)?.socket.write(`${JSON.stringify(said)}\n`);
+  send(to: string, output: Message): void {
+    this.#sessions.get(to)?.socket.write(`${JSON.stringify(output)}\n`);
   }
 
   stop(): void {
@@ -165,13 +165,13 @@ export class Peers {
       return void socket.destroy();
     }
     if (dialled !== undefined) this.#dialled.set(dialled, id);
-    const said = verdict(nodeId, id, new Set(this.#sessions.keys()), config);
-    if (said !== "keep") {
-      if (said === "self" && dialled !== undefined) this.#selves.add(dialled);
+    const output = evaluateConnection(nodeId, id, new Set(this.#sessions.keys()), config);
+    if (output !== "keep") {
+      if (output === "self" && dialled !== undefined) this.#selves.add(dialled);
       else
         log.write(
           "warning",
-          `[P2P][Service] onConnect,${said === "duplicate" ? "DuplicatePeer" : said},drop,nodeID=${short(id)},endpoint=${endpoint}`,
+          `[P2P][Service] onConnect,${output === "duplicate" ? "DuplicatePeer" : output},drop,nodeID=${shortNodeId(id)},endpoint=${endpoint}`,
         );
       return void socket.destroy();
     }
@@ -185,9 +185,9 @@ export class Peers {
     this.#sessions.set(id, session);
     log.write(
       "info",
-      `[NETWORK][Host]startPeerSession, Remote=${endpoint},local endpoint=${socket.localAddress}:${socket.localPort},nodeID=${short(id)}`,
+      `[NETWORK][Host]startPeerSession, Remote=${endpoint},local endpoint=${socket.localAddress}:${socket.localPort},nodeID=${shortNodeId(id)}`,
     );
-    log.write("info", `[P2P][Service] Connection established,nodeID=${short(id)},endpoint=${endpoint}`);
+    log.write("info", `[P2P][Service] Connection established,nodeID=${shortNodeId(id)},endpoint=${endpoint}`);
     this.#read(session);
     this.#around.onConnected(id);
   }
@@ -201,8 +201,8 @@ export class Peers {
       const lines = (rest + text).split("\n");
       rest = lines.pop() ?? "";
       for (const line of lines) {
-        const said = message.safeParse(parsed(line));
-        if (said.success) this.#around.onMessage(id, said.data);
+        const output = message.safeParse(parsed(line));
+        if (output.success) this.#around.onMessage(id, output.data);
         else return void socket.destroy(new Error("invalid stub message"));
       }
     });
@@ -212,9 +212,9 @@ export class Peers {
       log.write("warning", `[NETWORK][Session]doRead error,endpoint=${endpoint},message=short read`);
       log.write(
         "warning",
-        `[P2P][Service] disconnect error P2PSession,nodeID=${short(id)},endpoint=${endpoint},errorCode=3,what=Disconnect`,
+        `[P2P][Service] disconnect error P2PSession,nodeID=${shortNodeId(id)},endpoint=${endpoint},errorCode=3,what=Disconnect`,
       );
-      this.#around.onGone(id);
+      this.#around.onDisconnected(id);
     });
   }
 }

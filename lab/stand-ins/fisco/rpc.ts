@@ -3,9 +3,9 @@ import { z } from "zod";
 import { cnsAddress, decodeCnsCall, encodeStrings } from "./cns.js";
 import type { Group } from "./group.js";
 import { type Ledger, noSuchContract, transaction } from "./ledger.js";
-import { playedVersion } from "./node-config.js";
+import { simulatedVersion } from "./node-config.js";
 import type { Session } from "./p2p.js";
-import { tolerated } from "./quorum.js";
+import { toleratedFailures } from "./quorum.js";
 
 /** The node state that RPC methods read. */
 export interface Chain {
@@ -38,12 +38,12 @@ const hex = (value: number) => `0x${value.toString(16)}`;
 type Method = (chain: Chain, params: readonly unknown[]) => unknown;
 
 /** Methods without a group as first parameter. */
-const ofNode: Readonly<Record<string, Method>> = {
+const nodeMethods: Readonly<Record<string, Method>> = {
   getClientVersion: (chain) => ({
     "Build Time": "",
     "Build Type": "stand-in",
     "Chain Id": String(chain.chainId),
-    "FISCO-BCOS Version": `${playedVersion}-stand-in`,
+    "FISCO-BCOS Version": `${simulatedVersion}-stand-in`,
     "Git Branch": "",
     "Git Commit Hash": "",
     "Supported Version": chain.supportedVersion,
@@ -52,7 +52,7 @@ const ofNode: Readonly<Record<string, Method>> = {
 };
 
 /** Group methods. The first parameter is the group id, which the caller validates. */
-const ofGroup: Readonly<Record<string, Method>> = {
+const groupMethods: Readonly<Record<string, Method>> = {
   getBlockNumber: ({ ledger }) => hex(ledger.tip.number),
   getPbftView: ({ group }) => hex(group.view),
   getSealerList: ({ ledger }) => ledger.genesis.sealers,
@@ -70,8 +70,8 @@ const ofGroup: Readonly<Record<string, Method>> = {
   getSyncStatus,
   getConsensusStatus,
   getPendingTxSize: ({ group }) => hex(group.waiting),
-  getBlockHashByNumber: ({ ledger }, [wanted]) => {
-    const number = Number(wanted);
+  getBlockHashByNumber: ({ ledger }, [desired]) => {
+    const number = Number(desired);
     if (number === 0) return ledger.genesis.hash;
     const found = Number.isInteger(number) ? ledger.from(number, 1)[0] : undefined;
     if (!found) throw new RpcError(-40005, "BlockNumber does not exist");
@@ -135,7 +135,7 @@ function getConsensusStatus({ nodeId, ledger, group }: Chain) {
   const { sealers, groupId } = ledger.genesis;
   const { number, hash } = ledger.tip;
   const live = group.liveSealers;
-  const stuck = live.length < sealers.length - tolerated(sealers.length);
+  const stuck = live.length < sealers.length - toleratedFailures(sealers.length);
   return [
     {
       accountType: sealers.includes(nodeId) ? 1 : 0,
@@ -148,7 +148,7 @@ function getConsensusStatus({ nodeId, ledger, group }: Chain) {
       highestblockHash: hash,
       highestblockNumber: number,
       leaderFailed: stuck,
-      max_faulty_leader: tolerated(sealers.length),
+      max_faulty_leader: toleratedFailures(sealers.length),
       nodeId,
       nodeNum: sealers.length,
       node_index: sealers.indexOf(nodeId),
@@ -162,15 +162,15 @@ function getConsensusStatus({ nodeId, ledger, group }: Chain) {
 }
 
 /** Handles one JSON-RPC request, including malformed ones. */
-export function answer(chain: Chain, text: string): string {
+export function handleRpcRequest(chain: Chain, text: string): string {
   const read = request.safeParse(parsed(text));
   const id = read.success ? read.data.id : null;
   try {
     if (!read.success) throw new RpcError(-32700, "JSON_PARSE_ERROR: The JSON-Object is not JSON-Valid");
     const { method, params } = read.data;
-    const plain = Object.hasOwn(ofNode, method) ? ofNode[method] : undefined;
+    const plain = Object.hasOwn(nodeMethods, method) ? nodeMethods[method] : undefined;
     if (plain) return JSON.stringify({ id, jsonrpc: "2.0", result: plain(chain, params) });
-    const inGroup = Object.hasOwn(ofGroup, method) ? ofGroup[method] : undefined;
+    const inGroup = Object.hasOwn(groupMethods, method) ? groupMethods[method] : undefined;
     if (!inGroup)
       throw new RpcError(
         -32601,
@@ -193,7 +193,7 @@ export function rpcServer(chain: Chain, log: (line: string) => void): Server {
     incoming.on("end", () => {
       const text = Buffer.concat(pieces).toString("utf8");
       log(`[RPC][${/"method"\s*:\s*"(\w+)"/.exec(text)?.[1] ?? "?"}]request`);
-      const body = incoming.method === "POST" ? answer(chain, text) : "";
+      const body = incoming.method === "POST" ? handleRpcRequest(chain, text) : "";
       outgoing.writeHead(incoming.method === "POST" ? 200 : 405, { "content-type": "application/json" });
       outgoing.end(body);
     });

@@ -1,12 +1,12 @@
 /** A node's decision on a connection after the handshake. */
-export type Verdict = "keep" | "self" | "duplicate" | "turned away" | "full";
+export type ConnectionDecision = "keep" | "self" | "duplicate" | "turned away" | "full";
 
 /**
  * Decides whether to keep a new connection to the node `id`, in either direction. Like upstream, a node keeps an
  * existing session and drops the new one (DuplicatePeer). Two nodes that dial simultaneously therefore each drop the
  * connection that the other kept, and repeatedly lose both (WeFe deployment manual, 7.4).
  */
-export function verdict(
+export function evaluateConnection(
   own: string,
   id: string,
   sessions: ReadonlySet<string>,
@@ -15,7 +15,7 @@ export function verdict(
     readonly blacklist: readonly string[];
     readonly whitelist: readonly string[];
   },
-): Verdict {
+): ConnectionDecision {
   if (id === own) return "self";
   if (limits.blacklist.includes(id)) return "turned away";
   if (limits.whitelist.length > 0 && !limits.whitelist.includes(id)) return "turned away";

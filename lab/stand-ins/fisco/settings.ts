@@ -27,14 +27,14 @@ export const oneOf =
   (value) =>
     words.includes(value) ? undefined : `must be one of: ${words.join(", ")}`;
 /** An integer in a range. */
-export const whole =
+export const integerInRange =
   (least: number, most = Number.MAX_SAFE_INTEGER): Check =>
   (value) =>
     /^\d{1,16}$/.test(value) && Number(value) >= least && Number(value) <= most
       ? undefined
       : `is not an integer from ${least} to ${most}`;
 /** A port. FISCO BCOS rejects 1024 and below (libinitializer/Common.h: isValidPort). */
-export const port: Check = whole(1025, 65535);
+export const port: Check = integerInRange(1025, 65535);
 /** An IPv4 address. */
 export const address: Check = (value) =>
   /^(\d{1,3})(\.\d{1,3}){3}$/.test(value) && value.split(".").every((part) => Number(part) < 256)

@@ -19,7 +19,7 @@ export interface Issued {
   readonly subject: Buffer;
 }
 
-export interface Wanted {
+export interface CertificateOptions {
   readonly commonName: string;
   readonly unit: string;
   readonly kind: "rsa" | "ec";
@@ -36,27 +36,27 @@ export interface Wanted {
 const day = 86_400_000;
 
 /** Issues a certificate, by default valid from yesterday for a year. */
-export function issue(wanted: Wanted): Issued {
-  const key = wanted.key ?? newKey(wanted.kind);
-  const subject = sequence(attribute("550403", wanted.commonName), attribute("55040b", wanted.unit));
-  const signer = wanted.issuer?.key ?? key;
+export function issue(desired: CertificateOptions): Issued {
+  const key = desired.key ?? newKey(desired.kind);
+  const subject = sequence(attribute("550403", desired.commonName), attribute("55040b", desired.unit));
+  const signer = desired.issuer?.key ?? key;
   const algorithm =
     signer.asymmetricKeyType === "rsa"
       ? sequence(oid("2a864886f70d01010b"), tlv(0x05))
       : sequence(oid("2a8648ce3d040302"));
-  const constraints = sequence(...(wanted.ca ? [tlv(0x01, Buffer.from([0xff]))] : []));
+  const constraints = sequence(...(desired.ca ? [tlv(0x01, Buffer.from([0xff]))] : []));
   const content = sequence(
     tlv(0xa0, tlv(0x02, Buffer.from([2]))),
     tlv(0x02, Buffer.concat([Buffer.from([1]), randomBytes(8)])),
     algorithm,
-    wanted.issuer?.subject ?? subject,
+    desired.issuer?.subject ?? subject,
     sequence(
-      time(wanted.notBefore ?? new Date(Date.now() - day)),
-      time(wanted.notAfter ?? new Date(Date.now() + 365 * day)),
+      time(desired.notBefore ?? new Date(Date.now() - day)),
+      time(desired.notAfter ?? new Date(Date.now() + 365 * day)),
     ),
     subject,
     createPublicKey(key).export({ type: "spki", format: "der" }),
-    ...((wanted.basicConstraints ?? (wanted.ca || wanted.kind === "ec"))
+    ...((desired.basicConstraints ?? (desired.ca || desired.kind === "ec"))
       ? [tlv(0xa3, sequence(sequence(oid("551d13"), tlv(0x01, Buffer.from([0xff])), tlv(0x04, constraints))))]
       : []),
   );
@@ -81,12 +81,12 @@ export function newKey(kind: "rsa" | "ec"): KeyObject {
   }
   for (;;) {
     // Round-trip through PEM: Node 20 can deadlock when it exports a key that it has just generated.
-    const made = generateKeyPairSync("ec", {
+    const created = generateKeyPairSync("ec", {
       namedCurve: "secp256k1",
       privateKeyEncoding: { type: "pkcs8", format: "pem" },
       publicKeyEncoding: { type: "spki", format: "pem" },
     });
-    const privateKey = createPrivateKey(made.privateKey);
+    const privateKey = createPrivateKey(created.privateKey);
     if (Buffer.from(privateKey.export({ format: "jwk" }).d ?? "", "base64url")[0] !== 0) return privateKey;
   }
 }

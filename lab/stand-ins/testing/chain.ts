@@ -4,7 +4,7 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
 import { join } from "node:path";
 import { nodeIdOf } from "../fisco/certificates.js";
-import { type Issued, issue, type Wanted } from "./certificates.js";
+import { type CertificateOptions, type Issued, issue } from "./certificates.js";
 
 /** One node of a test chain. */
 export interface TestNode {
@@ -35,9 +35,9 @@ export async function writeChain(
   links: readonly (readonly number[])[],
   channel: "rsa" | "ec" = "rsa",
 ): Promise<TestChain> {
-  const authority = issue({ commonName: "chain", unit: "chain", kind: "ec", ca: true });
-  const agency = issue({ commonName: "agencyA", unit: "agency", kind: "ec", ca: true, issuer: authority });
-  const other = issue({ commonName: "agencyB", unit: "agency", kind: "ec", ca: true, issuer: authority });
+  const ca = issue({ commonName: "chain", unit: "chain", kind: "ec", ca: true });
+  const agency = issue({ commonName: "agencyA", unit: "agency", kind: "ec", ca: true, issuer: ca });
+  const other = issue({ commonName: "agencyB", unit: "agency", kind: "ec", ca: true, issuer: ca });
   const channelAuthority = issue({ commonName: "agencyA", unit: "channel", kind: "rsa", ca: true });
   const otherChannel = issue({ commonName: "agencyB", unit: "channel", kind: "rsa", ca: true });
   const keys = links.map((_, index) =>
@@ -63,7 +63,7 @@ export async function writeChain(
     );
     write(node.folder, "conf/group.1.genesis", genesis(ids));
     write(node.folder, "conf/group.1.ini", "[storage]\ntype=rocksdb\n[tx_pool]\nlimit=150000\n");
-    write(node.folder, "conf/ca.crt", authority.pem);
+    write(node.folder, "conf/ca.crt", ca.pem);
     write(node.folder, "conf/node.crt", own.pem + agency.pem);
     write(node.folder, "conf/node.key", own.keyPem);
     write(node.folder, "conf/node.nodeid", `${node.id}\n`);
@@ -82,7 +82,7 @@ export async function writeChain(
   const [sdk, foreignSdk, leafSdk] = [join(root, "sdk"), join(root, "foreign-sdk"), join(root, "leaf-sdk")];
   const ownSdk = [
     channel === "rsa" ? channelAuthority : agency,
-    channel === "rsa" ? channelAuthority : authority,
+    channel === "rsa" ? channelAuthority : ca,
   ] as const;
   writeSdk(sdk, { kind: channel }, ...ownSdk);
   writeSdk(leafSdk, { kind: channel, basicConstraints: true }, ...ownSdk);
@@ -90,18 +90,18 @@ export async function writeChain(
     foreignSdk,
     { kind: channel },
     channel === "rsa" ? otherChannel : other,
-    channel === "rsa" ? channelAuthority : authority,
+    channel === "rsa" ? channelAuthority : ca,
   );
   return { nodes, sdk, foreignSdk, leafSdk };
 }
 
 function writeSdk(
   folder: string,
-  wanted: Pick<Wanted, "kind" | "basicConstraints">,
+  desired: Pick<CertificateOptions, "kind" | "basicConstraints">,
   issuer: Issued,
   root: Issued,
 ): void {
-  const leaf = issue({ commonName: "sdk", unit: "sdk", ca: false, issuer, ...wanted });
+  const leaf = issue({ commonName: "sdk", unit: "sdk", ca: false, issuer, ...desired });
   write(folder, "ca.crt", root.pem);
   write(folder, "sdk.crt", leaf.pem + (issuer === root ? "" : issuer.pem));
   write(folder, "sdk.key", leaf.keyPem);

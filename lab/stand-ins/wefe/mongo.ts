@@ -67,7 +67,7 @@ export function mongoServer(): Server {
 }
 
 /** Sends `hello` to a MongoDB server. @throws Error unless it gets a MongoDB response */
-export function sayHello(host: string, port: number, seconds = 5): Promise<void> {
+export function pingMongo(host: string, port: number, seconds = 5): Promise<void> {
   return new Promise((resolve, reject) => {
     const socket = connect({ host, port });
     const failed = (why: string) => {

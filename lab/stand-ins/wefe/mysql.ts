@@ -68,19 +68,19 @@ export class Mysql {
     const client = new Mysql(socket, version);
     client.#take(waiting);
     client.#send(greeting.sequence + 1, loginPacket(login, challenge));
-    const answer = await client.#packet();
-    if (answer.body[0] === 0xfe) {
+    const response = await client.#packet();
+    if (response.body[0] === 0xfe) {
       // The server requests a different authentication method, with a new challenge.
-      const name = answer.body.toString("latin1", 1, answer.body.indexOf(0, 1));
+      const name = response.body.toString("latin1", 1, response.body.indexOf(0, 1));
       if (name !== "mysql_native_password") throw new Error(`unsupported authentication method ${name}`);
-      const start = answer.body.indexOf(0, 1) + 1;
+      const start = response.body.indexOf(0, 1) + 1;
       client.#send(
-        answer.sequence + 1,
-        nativePassword(login.password, answer.body.subarray(start, start + 20)),
+        response.sequence + 1,
+        nativePassword(login.password, response.body.subarray(start, start + 20)),
       );
       const second = await client.#packet();
       if (second.body[0] === 0xff) throw serverError(second.body);
-    } else if (answer.body[0] === 0xff) throw serverError(answer.body);
+    } else if (response.body[0] === 0xff) throw serverError(response.body);
     return client;
   }
 
@@ -158,12 +158,12 @@ function loginPacket({ user, password, database }: MysqlLogin, challenge: Buffer
   head.writeUInt32LE(capabilities, 0);
   head.writeUInt32LE(16 * 1024 ** 2 - 1, 4);
   head[8] = charset;
-  const answer = nativePassword(password, challenge);
+  const response = nativePassword(password, challenge);
   return Buffer.concat([
     head,
     Buffer.from(`${user}\0`, "utf8"),
-    Buffer.from([answer.length]),
-    answer,
+    Buffer.from([response.length]),
+    response,
     Buffer.from(`${database}\0mysql_native_password\0`, "utf8"),
   ]);
 }

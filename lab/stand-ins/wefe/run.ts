@@ -3,14 +3,14 @@ import { appendFileSync, mkdirSync, readFileSync } from "node:fs";
 import { createServer, request, type Server } from "node:http";
 import { createServer as createTcpServer } from "node:net";
 import { ReceiptTimeout } from "../fisco/channel-client.js";
-import { sayHello } from "./mongo.js";
+import { pingMongo } from "./mongo.js";
 import { literal, Mysql } from "./mysql.js";
 import { openChain, pingRedis, requirePage } from "./probes.js";
 import { missing, type Properties, parseProperties } from "./properties.js";
-import { type Listener, type Need, type Service, services } from "./services.js";
+import { type Dependency, type Listener, type Service, services } from "./services.js";
 
 /** Paths and timeouts of a stub service. */
-export interface Place {
+export interface ServiceOptions {
   readonly config: string;
   /** Directory of the log file `<name>.log`. */
   readonly logs: string;
@@ -24,7 +24,7 @@ export interface Place {
 const memberId = "`group` = 'member_info' AND `name` = 'member_id'";
 
 /** Runs one stub service: validates its properties, waits for its dependencies, then listens. @throws Error */
-export async function runService(name: string, place: Place): Promise<() => void> {
+export async function runService(name: string, place: ServiceOptions): Promise<() => void> {
   const service = services[name];
   if (!service) throw new Error(`${name}: unknown WeFe service. Known: ${Object.keys(services).join(", ")}`);
   const log = logTo(name, place.logs);
@@ -34,8 +34,8 @@ export async function runService(name: string, place: Place): Promise<() => void
   if (wrong.length > 0) throw new Error(wrong.map((line) => `${file}: ${line}`).join("\n"));
   log("INFO", `starting ${name} (stub)`);
   const deadline = Date.now() + place.waitSeconds * 1000;
-  for (const need of service.needs) await meet(need, properties, deadline, log);
-  await afterwards(service, properties, place, log);
+  for (const need of service.needs) await waitForDependency(need, properties, deadline, log);
+  await runStartupAction(service, properties, place, log);
   const servers = await Promise.all(service.listens.map((listener) => listen(listener, properties)));
   log("INFO", `Started ${name} (stub): ${service.listens.map(({ port }) => port).join(", ")}`);
   return () => {
@@ -47,10 +47,10 @@ export async function runService(name: string, place: Place): Promise<() => void
   };
 }
 
-type Say = (level: "INFO" | "ERROR", text: string) => void;
+type Logger = (level: "INFO" | "ERROR", text: string) => void;
 
 /** Returns a logger that writes WeFe's format to standard output and the log file. */
-function logTo(name: string, folder: string): Say {
+function logTo(name: string, folder: string): Logger {
   mkdirSync(folder, { recursive: true });
   return (level, text) => {
     const at = new Date().toISOString().replace("T", " ").replace("Z", "");
@@ -69,7 +69,12 @@ function read(path: string): string {
 }
 
 /** Polls a dependency until it is ready or the deadline passes. */
-async function meet(need: Need, properties: Properties, deadline: number, log: Say): Promise<void> {
+async function waitForDependency(
+  need: Dependency,
+  properties: Properties,
+  deadline: number,
+  log: Logger,
+): Promise<void> {
   const until = need.kind === "member id" ? Number.POSITIVE_INFINITY : deadline;
   for (let tries = 0; ; tries++) {
     try {
@@ -85,7 +90,7 @@ async function meet(need: Need, properties: Properties, deadline: number, log: S
   }
 }
 
-async function check(need: Need, properties: Properties): Promise<void> {
+async function check(need: Dependency, properties: Properties): Promise<void> {
   const value = (key: string, otherwise = "") => properties.get(key) ?? otherwise;
   switch (need.kind) {
     case "mysql":
@@ -103,7 +108,7 @@ async function check(need: Need, properties: Properties): Promise<void> {
     case "mongo":
       for (const key of need.keys) {
         const { host, port } = mongoAddress(key, value(key));
-        await sayHello(host, port);
+        await pingMongo(host, port);
       }
       return;
     case "redis":
@@ -169,7 +174,12 @@ async function withMysql<T>(properties: Properties, use: (mysql: Mysql) => Promi
   }
 }
 
-async function afterwards(service: Service, properties: Properties, place: Place, log: Say): Promise<void> {
+async function runStartupAction(
+  service: Service,
+  properties: Properties,
+  place: ServiceOptions,
+  log: Logger,
+): Promise<void> {
   if (service.afterwards === "create member id") {
     await withMysql(properties, async (mysql) => {
       const rows = await mysql.query(`SELECT \`value\` FROM global_config WHERE ${memberId}`);
@@ -215,7 +225,7 @@ async function listen(
       ? createTcpServer((socket) => socket.on("error", () => undefined).resume())
       : createServer((incoming, outgoing) => {
           if (listener.kind === "proxy")
-            return pass(incoming, outgoing, routes(properties.get("gateway.routes") ?? ""));
+            return proxyRequest(incoming, outgoing, routes(properties.get("gateway.routes") ?? ""));
           const path = incoming.url?.split("?")[0];
           outgoing.writeHead(path === listener.alive ? 200 : 404, { "content-type": "application/json" });
           outgoing.end(
@@ -243,7 +253,7 @@ export function routes(
 
 type Handler = Parameters<typeof createServer>[1] & {};
 
-function pass(
+function proxyRequest(
   incoming: Parameters<Handler>[0],
   outgoing: Parameters<Handler>[1],
   table: ReturnType<typeof routes>,
@@ -263,9 +273,9 @@ function pass(
       headers: incoming.headers,
       timeout: 10_000,
     },
-    (answer) => {
-      outgoing.writeHead(answer.statusCode ?? 502, answer.headers);
-      answer.pipe(outgoing);
+    (response) => {
+      outgoing.writeHead(response.statusCode ?? 502, response.headers);
+      response.pipe(outgoing);
     },
   );
   onward.on("timeout", () => onward.destroy());

@@ -1,7 +1,7 @@
 import { managerContracts, unionContracts } from "./contracts.js";
 
 /** A startup dependency of a service. */
-export type Need =
+export type Dependency =
   | { readonly kind: "mysql"; readonly tables: readonly string[] }
   | { readonly kind: "mongo"; readonly keys: readonly string[] }
   | { readonly kind: "redis" }
@@ -15,7 +15,7 @@ export type Need =
 /** The stub definition of a closed-source service. */
 export interface Service {
   readonly keys: readonly string[];
-  readonly needs: readonly Need[];
+  readonly needs: readonly Dependency[];
   /** Action to run once all dependencies are ready. */
   readonly afterwards: "register node" | "create member id" | "nothing";
   /** Listeners: HTTP with a liveness path, plain TCP, or a proxy. */

@@ -4,7 +4,7 @@ import { createServer, type Server } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, expect, test } from "vitest";
-import { bson, mongoServer, sayHello } from "./mongo.js";
+import { bson, mongoServer, pingMongo } from "./mongo.js";
 import { nativePassword } from "./mysql.js";
 import { pingRedis, requirePage } from "./probes.js";
 import { missing, parseProperties } from "./properties.js";
@@ -56,16 +56,16 @@ test("BSON encoding matches the specification's first example", () => {
 });
 
 test("the hello probe accepts the MongoDB stub and rejects other servers", async () => {
-  await sayHello("127.0.0.1", await listen(mongoServer()));
+  await pingMongo("127.0.0.1", await listen(mongoServer()));
   const other = await listen(createServer((socket) => socket.end("SSH-2.0-OpenSSH_9.2\r\n")));
-  await expect(sayHello("127.0.0.1", other)).rejects.toThrow("not a MongoDB response");
+  await expect(pingMongo("127.0.0.1", other)).rejects.toThrow("not a MongoDB response");
 });
 
 test("the Redis probe requires PONG and reports errors", async () => {
-  const good = await listen(
+  const valid = await listen(
     createServer((socket) => socket.on("data", () => socket.write("+OK\r\n+PONG\r\n"))),
   );
-  await pingRedis("127.0.0.1", good, "secret");
+  await pingRedis("127.0.0.1", valid, "secret");
   const bad = await listen(
     createServer((socket) => socket.on("data", () => socket.write("-NOAUTH Authentication required.\r\n"))),
   );
@@ -94,7 +94,7 @@ test("malformed addresses and routes are rejected with their key", () => {
   expect(() => routes("/iam=host:1")).toThrow("gateway.routes: /iam=host:1 is not /path/=host:port");
 });
 
-function place(properties: string) {
+function createServiceOptions(properties: string) {
   const folder = mkdtempSync(join(tmpdir(), "stand-in-wefe-"));
   mkdirSync(join(folder, "config"));
   writeFileSync(join(folder, "config", "application.properties"), properties);
@@ -102,15 +102,17 @@ function place(properties: string) {
 }
 
 test("a service with missing keys fails immediately and lists all of them", async () => {
-  await expect(runService("welab-gateway", place("a=1\n"))).rejects.toThrow(
+  await expect(runService("welab-gateway", createServiceOptions("a=1\n"))).rejects.toThrow(
     /nacos\.server-addr is missing\n.*gateway\.routes is missing/,
   );
-  await expect(runService("wefe-unknown", place(""))).rejects.toThrow("unknown WeFe service");
+  await expect(runService("wefe-unknown", createServiceOptions(""))).rejects.toThrow("unknown WeFe service");
 });
 
 test("a service with an unreachable dependency fails and names it", async () => {
   const closed = await listen(createServer());
   for (const server of open.splice(0)) server.close();
   const properties = `nacos.server-addr=127.0.0.1:${closed}\ngateway.routes=/iam/=127.0.0.1:1\n`;
-  await expect(runService("welab-gateway", place(properties))).rejects.toThrow(/^nacos: .*ECONNREFUSED/);
+  await expect(runService("welab-gateway", createServiceOptions(properties))).rejects.toThrow(
+    /^nacos: .*ECONNREFUSED/,
+  );
 });

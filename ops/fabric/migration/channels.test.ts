@@ -4,15 +4,15 @@ import { channelRoot, genesisBlock } from "../../../topology/fabric/blocks/index
 import { forged } from "../../../topology/fabric/blocks/testing/edits.js";
 import { origin, raftChannel } from "../../../topology/fabric/blocks/testing/network.js";
 import { stateChange } from "../../../topology/fabric/migration/changes.js";
-import { fabricPlanOf, manualStack } from "../../../topology/testing/stack.js";
+import { fabricPlanOf, referenceStack } from "../../../topology/testing/stack.js";
 import { restoreObstacles } from "./channels.js";
 import type { Migration } from "./migration.js";
 
 afterEach(() => vi.restoreAllMocks());
 
 test("backups are not restored over a channel that accepts transactions, regardless of the records", async () => {
-  const plan = fabricPlanOf(manualStack(), "prod");
-  const migration = { site: { plan }, target: plan, administrators: {} } as unknown as Migration;
+  const plan = fabricPlanOf(referenceStack(), "prod");
+  const migration = { context: { plan }, target: plan, administrators: {} } as unknown as Migration;
   const open = genesisBlock(raftChannel, origin);
   const closed = forged(open, (content) =>
     content.getConfig()?.setChannelGroup(stateChange(channelRoot(raftChannel), "maintenance")?.to),

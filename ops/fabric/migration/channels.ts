@@ -3,7 +3,7 @@ import { shortReason } from "../../../hosts/exchange.js";
 import { ChannelOrderers } from "../../../steps/fabric/channel-orderers.js";
 import { OrdererClient } from "../../../steps/fabric/orderer-client.js";
 import type { ChannelOrderer } from "../../../steps/fabric/specs.js";
-import { Deadline, until } from "../../../steps/fabric/wait.js";
+import { Deadline, pollUntil } from "../../../steps/fabric/wait.js";
 import {
   authorizeUpdate,
   type ChannelChange,
@@ -12,13 +12,13 @@ import {
   readBlock,
   readChannelConfig,
 } from "../../../topology/fabric/blocks/index.js";
+import { bftMigrationBlockers } from "../../../topology/fabric/migration/bft-blockers.js";
 import {
-  type ConsensusSeen,
-  consensusSeen,
+  type ObservedConsensus,
+  observedConsensus,
   stateChange,
 } from "../../../topology/fabric/migration/changes.js";
-import { unfitForBft } from "../../../topology/fabric/migration/fit.js";
-import { type ChannelSeen, notSettled } from "../../../topology/fabric/migration/settled.js";
+import { notSettled, type ObservedOrdererChannel } from "../../../topology/fabric/migration/settled.js";
 import { type Migration, orderersOf } from "./migration.js";
 
 /** Timeout for a channel update to be committed, and for every orderer to receive the block. */
@@ -32,31 +32,37 @@ export async function changeChannels(
   migration: Migration,
   channels: readonly string[],
   edit: Edit,
-  wanted: ConsensusSeen,
+  desired: ObservedConsensus,
 ): Promise<void> {
   const orderers = orderersOf(migration);
   for (const channel of channels) {
-    const asked = channelOrderers(migration, channel, deadlineSeconds);
-    const { config, root } = configOf(await asked.configBlock());
+    const requested = channelOrderers(migration, channel, deadlineSeconds);
+    const { config, root } = configOf(await requested.configBlock());
     const change = edit(root);
     if (change) {
-      migration.say(`${channel}: ${change.what}`);
-      await asked.change(config, change);
+      migration.logProgress(`${channel}: ${change.what}`);
+      await requested.change(config, change);
     }
-    await until(new Deadline(deadlineSeconds), `every orderer to apply the update of ${channel}`, async () => {
-      try {
-        const seen = await Promise.all(orderers.map((orderer) => channelAt(migration, orderer, channel)));
-        const instead = notSettled(seen, wanted);
-        return instead === undefined ? { done: true } : { instead };
-      } catch (error) {
-        return { instead: shortReason(error) };
-      }
-    });
+    await pollUntil(
+      new Deadline(deadlineSeconds),
+      `every orderer to apply the update of ${channel}`,
+      async () => {
+        try {
+          const observed = await Promise.all(
+            orderers.map((orderer) => readChannelState(migration, orderer, channel)),
+          );
+          const instead = notSettled(observed, desired);
+          return instead === undefined ? { done: true } : { instead };
+        } catch (error) {
+          return { instead: shortReason(error) };
+        }
+      },
+    );
   }
 }
 
 function channelOrderers(migration: Migration, channel: string, seconds: number): ChannelOrderers {
-  const { administrators, genesisHashes, site } = migration;
+  const { administrators, genesisHashes, context } = migration;
   return new ChannelOrderers(
     {
       channel,
@@ -65,17 +71,17 @@ function channelOrderers(migration: Migration, channel: string, seconds: number)
       deadlineSeconds: seconds,
     },
     { ...administrators, clients: {} },
-    site.reach,
+    context.runtime,
   );
 }
 
 /** Reads a channel's state from one orderer. @throws Error when the orderer does not return the blocks */
-async function channelAt(
-  { administrators, site }: Migration,
+async function readChannelState(
+  { administrators, context }: Migration,
   orderer: ChannelOrderer,
   channel: string,
-): Promise<ChannelSeen> {
-  const client = new OrdererClient(orderer, administrators.sender, site.reach);
+): Promise<ObservedOrdererChannel> {
+  const client = new OrdererClient(orderer, administrators.sender, context.runtime);
   const block = async (which: number | "newest") => {
     const found = await client.block(channel, which);
     if (found instanceof Uint8Array) return found;
@@ -85,7 +91,7 @@ async function channelAt(
   const config = lastConfigIn(newest);
   const { number, hash } = readBlock(newest);
   const { root } = configOf(config === number ? newest : await block(config));
-  return { orderer: orderer.name, ...consensusSeen(root), newest: { number, hash }, config };
+  return { orderer: orderer.name, ...observedConsensus(root), newest: { number, hash }, config };
 }
 
 /** Returns the obstacles to migrating a channel: configuration that Fabric would reject, or missing signatures. */
@@ -100,7 +106,7 @@ export async function channelObstacles(
   if (!closed) return [];
   const unfit =
     migration.way === "to bft"
-      ? unfitForBft(
+      ? bftMigrationBlockers(
           readChannelConfig(block),
           orderersOf(migration).map(({ host, port }) => `${host}:${port}`),
         )
@@ -121,15 +127,15 @@ export async function channelObstacles(
  * transactions may have newer blocks. Unreachable orderers are ignored, because a failed migration leaves them stopped.
  */
 export async function restoreObstacles(migration: Migration): Promise<string[]> {
-  const asked = migration.target.networks.fabric.channels.flatMap(({ name }) =>
+  const requested = migration.target.networks.fabric.channels.flatMap(({ name }) =>
     orderersOf(migration).map(async (orderer) => {
-      const seen = await channelAt(migration, orderer, name).catch(() => undefined);
-      return seen?.state === "normal"
+      const observed = await readChannelState(migration, orderer, name).catch(() => undefined);
+      return observed?.state === "normal"
         ? [
-            `${name} accepts transactions at ${orderer.name} (${seen.type}, block ${seen.newest.number}): restoring the backups would lose blocks`,
+            `${name} accepts transactions at ${orderer.name} (${observed.type}, block ${observed.newest.number}): restoring the backups would lose blocks`,
           ]
         : [];
     }),
   );
-  return (await Promise.all(asked)).flat();
+  return (await Promise.all(requested)).flat();
 }

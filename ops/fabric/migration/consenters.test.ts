@@ -1,14 +1,14 @@
 import { expect, test } from "vitest";
-import type { Reach } from "../../../hosts/reach.js";
+import type { Runtime } from "../../../hosts/runtime.js";
 import { issue } from "../../../lab/stand-ins/testing/certificates.js";
 import { channelRoot, type Genesis } from "../../../topology/fabric/blocks/index.js";
 import { organization, raftChannel } from "../../../topology/fabric/blocks/testing/network.js";
-import { consensusSeen, stateChange } from "../../../topology/fabric/migration/changes.js";
-import { fabricPlanOf, manualStack } from "../../../topology/testing/stack.js";
-import type { Site } from "../../site.js";
+import { observedConsensus, stateChange } from "../../../topology/fabric/migration/changes.js";
+import { fabricPlanOf, referenceStack } from "../../../topology/testing/stack.js";
+import type { CommandContext } from "../../command-context.js";
 import { consensusChange } from "./consenters.js";
 
-const { fabric, ...stack } = manualStack();
+const { fabric, ...stack } = referenceStack();
 if (!fabric) throw new Error("the reference stack has no Fabric network");
 const { organization: owner } = fabric.ordering;
 const orderers = { orderer0: "o1", orderer1: "o2", orderer2: "o3", orderer3: "p1" };
@@ -48,16 +48,18 @@ function changeWith(shownBy: (orderer: string) => string) {
     code: 0,
     stdout: issue({ commonName: shownBy(name), unit: "orderer", kind: "ec", ca: false }).pem,
   });
-  const reach = { to: async ({ name }: { name: string }) => ({ run: () => run(name) }) } as unknown as Reach;
+  const runtime = {
+    to: async ({ name }: { name: string }) => ({ run: () => run(name) }),
+  } as unknown as Runtime;
   return consensusChange({
     way: "to bft",
-    site: { plan, reach } as unknown as Site,
+    context: { plan, runtime } as unknown as CommandContext,
     target,
     network: "3f9a",
     systemChannel: undefined,
     administrators: { sender: { mspId: "", certificate: "", privateKey: "" }, admins: [] },
     tlsCaCertificate,
-    say: () => {},
+    logProgress: () => {},
   });
 }
 
@@ -70,6 +72,6 @@ test("a server cannot register another identity as its orderer's", async () => {
 test("a channel that an interrupted run already migrated to BFT is not changed", async () => {
   const change = await changeWith((name) => name);
   const changed = change(closedChannel())?.to;
-  expect(changed && consensusSeen(changed)).toEqual({ type: "BFT", state: "maintenance" });
+  expect(changed && observedConsensus(changed)).toEqual({ type: "BFT", state: "maintenance" });
   expect(changed && change(changed)).toBeUndefined();
 });

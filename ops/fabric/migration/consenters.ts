@@ -2,7 +2,11 @@ import type { common } from "@hyperledger/fabric-protos";
 import type { ChannelOrderer } from "../../../steps/fabric/specs.js";
 import { tlsOver } from "../../../steps/tls-over.js";
 import { type ChannelChange, type Consenter, commonName } from "../../../topology/fabric/blocks/index.js";
-import { consensusSeen, raftCertificates, typeChange } from "../../../topology/fabric/migration/changes.js";
+import {
+  observedConsensus,
+  raftCertificates,
+  typeChange,
+} from "../../../topology/fabric/migration/changes.js";
 import { type Migration, ordererQuorumOf, orderersOf } from "./migration.js";
 
 /**
@@ -32,17 +36,17 @@ export async function consensusChange(
   };
   if (consensus.type === "kafka") throw new Error("migration to Kafka is not supported");
   if (consensus.type === "etcdraft") {
-    const presented = await fromEach(migration, presentedCertificate);
+    const presented = await queryEachOrderer(migration, presentedCertificate);
     const consenters = members.map(
       ({ name }): Consenter => ({ ...address(name), certificate: known(presented, name) }),
     );
     return (present) =>
       typeChange(present, { consensus: { ...consensus, consenters }, batch, endpoints: addresses });
   }
-  const identities = await fromEach(migration, identityOf);
+  const identities = await queryEachOrderer(migration, readOrdererIdentity);
   return (present) => {
     // After an interrupted run the channel may already be migrated and have no Raft consenters.
-    if (consensusSeen(present).type === consensus.type) return undefined;
+    if (observedConsensus(present).type === consensus.type) return undefined;
     const certificates = raftCertificates(present);
     const consenters = members.map(({ name, mspId }, index) => {
       const { host, port } = address(name);
@@ -54,20 +58,20 @@ export async function consensusChange(
 }
 
 /** Queries every orderer and returns the results by name. */
-async function fromEach(
+async function queryEachOrderer(
   migration: Migration,
-  ask: (migration: Migration, orderer: ChannelOrderer) => Promise<string>,
+  query: (migration: Migration, orderer: ChannelOrderer) => Promise<string>,
 ): Promise<ReadonlyMap<string, string>> {
   return new Map(
     await Promise.all(
-      orderersOf(migration).map(async (orderer) => [orderer.name, await ask(migration, orderer)] as const),
+      orderersOf(migration).map(async (orderer) => [orderer.name, await query(migration, orderer)] as const),
     ),
   );
 }
 
 /** Fetches the TLS certificate that an orderer presents, as PEM. */
-async function presentedCertificate({ site }: Migration, orderer: ChannelOrderer): Promise<string> {
-  const service = await site.reach.to(orderer);
+async function presentedCertificate({ context }: Migration, orderer: ChannelOrderer): Promise<string> {
+  const service = await context.runtime.to(orderer);
   const socket = await service.dial(orderer.host, orderer.port);
   const secure = await tlsOver(socket, orderer.name, { ca: orderer.tlsCaCertificate }, "h2");
   const certificate = secure.getPeerX509Certificate()?.toString();
@@ -77,11 +81,11 @@ async function presentedCertificate({ site }: Migration, orderer: ChannelOrderer
 }
 
 /** Reads the certificate with which an orderer signs blocks, as PEM. */
-async function identityOf(migration: Migration, orderer: ChannelOrderer): Promise<string> {
+async function readOrdererIdentity(migration: Migration, orderer: ChannelOrderer): Promise<string> {
   const planned = ordererQuorumOf(migration).members.find(({ name }) => name === orderer.name);
   const file = planned?.files.find(({ path }) => path.includes("/signcerts/"));
   if (!file) throw new Error(`${orderer.name} has no identity`);
-  const service = await migration.site.reach.to(orderer);
+  const service = await migration.context.runtime.to(orderer);
   const { code, stdout, stderr } = await service.run(["cat", file.path]);
   if (code !== 0) throw new Error(`cannot read the identity of ${orderer.name}: ${stderr.trim()}`);
   // The issuer is verified against the organisation's CA before the update is signed.

@@ -1,19 +1,19 @@
 import type { ChannelOrderer, ConfigureChannelSecrets } from "../../../steps/fabric/specs.js";
 import { observe } from "../../../steps/gates/observe.js";
-import type { WayThere } from "../../../topology/fabric/migration/phases.js";
+import type { ForwardDirection } from "../../../topology/fabric/migration/phases.js";
 import { ordererQuorum } from "../../../topology/fabric/ordering/orderer.js";
 import type { PlanWithFabric } from "../../../topology/fabric/with-fabric.js";
 import type { PlannedQuorum } from "../../../topology/model/quorum.js";
 import type { Heights } from "../../../topology/quorum/rules.js";
-import type { Say } from "../../power.js";
-import { type Site, watched } from "../../site.js";
-import { dialledOrderers } from "../dialled-orderers.js";
+import { type CommandContext, quorumWithClient } from "../../command-context.js";
+import type { ProgressLogger } from "../../power.js";
+import { ordererConnections } from "../orderer-connections.js";
 
 /** The context of a consensus migration. */
 export interface Migration {
-  readonly way: WayThere;
+  readonly way: ForwardDirection;
   /** The context with the plan before the migration. */
-  readonly site: Site;
+  readonly context: CommandContext;
   /** The plan after the migration. */
   readonly target: PlanWithFabric;
   /** Network ID. */
@@ -26,12 +26,12 @@ export interface Migration {
   readonly tlsCaCertificate: string;
   /** Hashes of block 0 by channel, for the stack's own channels. */
   readonly genesisHashes?: ReadonlyMap<string, string | undefined>;
-  readonly say: Say;
+  readonly logProgress: ProgressLogger;
 }
 
 /** Returns the consensus types before and after the migration, as named in the channel configuration. */
-export function consensusTypes({ site, target }: Pick<Migration, "site" | "target">) {
-  const before = site.plan.networks.fabric;
+export function consensusTypes({ context, target }: Pick<Migration, "context" | "target">) {
+  const before = context.plan.networks.fabric;
   if (!before) throw new Error("the plan has no Fabric network");
   return {
     before: before.ordering.consensus.type,
@@ -48,16 +48,16 @@ export function ordererQuorumOf({ target }: Pick<Migration, "target">): PlannedQ
 
 /** Returns the orderers in plan order. */
 export function orderersOf(migration: Migration): ChannelOrderer[] {
-  return dialledOrderers(ordererQuorumOf(migration), migration.site.plan, migration.tlsCaCertificate);
+  return ordererConnections(ordererQuorumOf(migration), migration.context.plan, migration.tlsCaCertificate);
 }
 
 /** Queries the block heights of each orderer. @throws Error when one does not respond */
 export async function ordererHeights({
-  site,
+  context,
   target,
-}: Pick<Migration, "site" | "target">): Promise<ReadonlyMap<string, Heights>> {
+}: Pick<Migration, "context" | "target">): Promise<ReadonlyMap<string, Heights>> {
   const quorum = ordererQuorumOf({ target });
-  const { members } = await observe(watched(quorum, { ...site, plan: target }), site.reach);
+  const { members } = await observe(quorumWithClient(quorum, { ...context, plan: target }), context.runtime);
   return new Map(
     quorum.members.map(({ name }) => {
       const { heights = {}, problem = "it is not running" } = members[name] ?? {};
@@ -68,7 +68,7 @@ export async function ordererHeights({
 }
 
 /** Lists the channels on the orderers, including those not in the stack file. The system channel comes first. */
-export async function channelsOf(migration: Migration): Promise<string[]> {
+export async function listOrdererChannels(migration: Migration): Promise<string[]> {
   const heights = await ordererHeights(migration);
   const all = new Set([...heights.values()].flatMap((one) => Object.keys(one)));
   const { systemChannel } = migration;

@@ -3,27 +3,29 @@ import { outputOf, rootShell } from "../../../hosts/shell.js";
 import { stepServer } from "../../../steps/gates/member.js";
 import type { PlannedService } from "../../../topology/model/service.js";
 import { wavesOf } from "../../../topology/waves.js";
-import { killed, startWaves, stopWaves } from "../../power.js";
+import { killedExitCode, startWaves, stopWaves } from "../../power.js";
 import { type Migration, ordererQuorumOf } from "./migration.js";
 
 const again = "run ./consortium migrate again to resume, or with --back to roll back";
 
 /** Returns the orderers and, with Kafka ordering, the ZooKeeper servers and brokers. */
-export function orderingServices({ site }: Pick<Migration, "site">): PlannedService[] {
-  return site.plan.services.filter(({ role }) => ["zookeeper", "kafka", "orderer"].includes(role));
+export function orderingServices({ context }: Pick<Migration, "context">): PlannedService[] {
+  return context.plan.services.filter(({ role }) => ["zookeeper", "kafka", "orderer"].includes(role));
 }
 
 /** Starts the original ordering service: any stopped ZooKeeper servers, brokers and orderers, in that order. */
-export async function startAsBefore(migration: Migration): Promise<void> {
-  const { site, say } = migration;
-  await startWaves(wavesOf(site.plan, orderingServices(migration)), site, say, () => {}, { again });
+export async function startSourceOrdering(migration: Migration): Promise<void> {
+  const { context, logProgress } = migration;
+  await startWaves(wavesOf(context.plan, orderingServices(migration)), context, logProgress, () => {}, {
+    again,
+  });
 }
 
 /** Starts only the orderers, and waits until every channel has a leader that is connected to all of them. */
-export async function startAfter(migration: Migration): Promise<void> {
-  const { site, target, say } = migration;
+export async function startTargetOrdering(migration: Migration): Promise<void> {
+  const { context, target, logProgress } = migration;
   const waves = wavesOf(target, ordererQuorumOf(migration).members);
-  await startWaves(waves, { ...site, plan: target }, say, () => {}, { again });
+  await startWaves(waves, { ...context, plan: target }, logProgress, () => {}, { again });
 }
 
 /**
@@ -31,13 +33,13 @@ export async function startAfter(migration: Migration): Promise<void> {
  * @returns the services that were killed after their stop timeout
  */
 export async function stopOrdering(migration: Migration): Promise<string[]> {
-  const { site, say } = migration;
+  const { context, logProgress } = migration;
   const ended: string[] = [];
   await stopWaves(
-    wavesOf(site.plan, orderingServices(migration)),
-    site,
-    say,
-    ({ service, exitCode }) => void (exitCode === killed && ended.push(service)),
+    wavesOf(context.plan, orderingServices(migration)),
+    context,
+    logProgress,
+    ({ service, exitCode }) => void (exitCode === killedExitCode && ended.push(service)),
   );
   return ended;
 }
@@ -47,22 +49,22 @@ export async function stopOrdering(migration: Migration): Promise<string[]> {
  * @param script builds the script from the names of that server's volumes
  * @returns the output by server
  */
-export async function withVolumes(
+export async function runOnOrderingVolumes(
   migration: Migration,
   what: string,
   script: (volumes: readonly string[]) => string,
 ): Promise<(readonly [server: string, printed: string])[]> {
-  const { site } = migration;
+  const { context } = migration;
   const services = orderingServices(migration);
   return Promise.all(
-    site.plan.servers
+    context.plan.servers
       .filter(({ name }) => services.some(({ server }) => server === name))
       .map(async (server) => {
         const volumes = services
           .filter((service) => service.server === server.name)
           .flatMap((service) => service.volumes.map(({ name }) => name));
-        const link = await site.links.to(stepServer(server));
-        const result = await link.exec(rootShell(server.ssh.user), {
+        const connection = await context.connections.to(stepServer(server));
+        const result = await connection.exec(rootShell(server.ssh.user), {
           stdin: script(volumes),
           timeoutSeconds: limits.transferSeconds,
         });

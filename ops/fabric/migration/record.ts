@@ -1,17 +1,17 @@
 import { migrationRecord as kept, type MigrationRecord } from "../../../steps/fabric/migration-record.js";
-import { claimed, onAll } from "../../server-records.js";
-import type { Site } from "../../site.js";
+import type { CommandContext } from "../../command-context.js";
+import { mergeNetworkRecords, runOnAllServers } from "../../server-records.js";
 
 /** Reads every server's record. @throws UsageError when the servers belong to no network, or to several */
-export async function readProgress(site: Site): Promise<{
+export async function readProgress(context: CommandContext): Promise<{
   readonly network: string;
   readonly records: Readonly<Record<string, MigrationRecord | undefined>>;
 }> {
-  const { stack } = site.plan;
-  const found = await onAll(site, "reading the migration record", kept.read(stack));
+  const { stack } = context.plan;
+  const found = await runOnAllServers(context, "reading the migration record", kept.read(stack));
   const parsed = found.map(kept.parse);
-  const { network } = claimed(stack, parsed);
-  const records = site.plan.servers.map(({ name }, index) => {
+  const { network } = mergeNetworkRecords(stack, parsed);
+  const records = context.plan.servers.map(({ name }, index) => {
     const record = parsed[index]?.record;
     return [name, record?.network === network ? record : undefined] as const;
   });
@@ -19,11 +19,11 @@ export async function readProgress(site: Site): Promise<{
 }
 
 /** Writes the record on every server. */
-export async function writeProgress(site: Site, record: MigrationRecord): Promise<void> {
-  await onAll(site, "recording the migration", kept.write(site.plan.stack, record));
+export async function writeProgress(context: CommandContext, record: MigrationRecord): Promise<void> {
+  await runOnAllServers(context, "recording the migration", kept.write(context.plan.stack, record));
 }
 
 /** Removes the record from every server. */
-export async function forgetProgress(site: Site): Promise<void> {
-  await onAll(site, "removing the migration record", kept.forget(site.plan.stack));
+export async function deleteProgress(context: CommandContext): Promise<void> {
+  await runOnAllServers(context, "removing the migration record", kept.forget(context.plan.stack));
 }

@@ -17,18 +17,18 @@ const checksum = `${files} -exec sha256sum {} + | sort | sha256sum`;
 export async function cloneVolume(
   source: VolumeShell,
   targets: ReadonlyMap<string, VolumeShell>,
-  say: (line: string) => void,
+  logProgress: (line: string) => void,
 ): Promise<void> {
-  const wanted = await source(checksum, slow);
+  const desired = await source(checksum, slow);
   const listed = String(await source(`${files} -exec stat -c '%s %u:%g %n' {} +`));
   const entries = listed.trimEnd().split("\n").map(parseEntry);
   const neededKiB = entries.reduce((sum, { bytes }) => sum + Math.ceil(bytes / 1024), 0);
   for (const [name, target] of targets) {
-    if ((await target(checksum, slow)).equals(wanted)) {
+    if ((await target(checksum, slow)).equals(desired)) {
       await target(`rm -rf ${stagingDirectory}`);
       continue;
     }
-    say(`copying ${Math.ceil(neededKiB / 1024)} MiB to ${name}`);
+    logProgress(`copying ${Math.ceil(neededKiB / 1024)} MiB to ${name}`);
     await target(`mkdir -p ${stagingDirectory}; rm -rf ${stagingDirectory}/*`, slow);
     const freeKiB = Number(String(await target("df -Pk . | awk 'NR == 2 { print $4 }'")));
     if (freeKiB < neededKiB)
@@ -42,7 +42,7 @@ export async function cloneVolume(
           stdin,
         });
       }
-    if (!(await target(`cd ${stagingDirectory}; ${checksum}`, slow)).equals(wanted))
+    if (!(await target(`cd ${stagingDirectory}; ${checksum}`, slow)).equals(desired))
       throw new Error(`${name}: the checksum of the copy differs from the original's`);
     await target(
       `[ "$(id -u)" != 0 ] || chown -R ${entries[0]?.owner} .

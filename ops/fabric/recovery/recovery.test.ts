@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Reach } from "../../../hosts/reach.js";
+import type { Runtime } from "../../../hosts/runtime.js";
 import type { VolumeShell } from "../../../hosts/volume.js";
 import { startRefusal } from "../../../steps/fabric/start-check.js";
 import {
@@ -68,7 +68,7 @@ test.each<[string, Stored[], Stored, string[]]>([
 ])("status with %s", async (_, orderers, peer, alarms) => {
   const { spec, open } = storedNetwork(orderers, [peer]);
   const found = await examineLedgers(spec, ["o0", "o1", "p0"], {
-    reach: {} as Reach,
+    runtime: {} as Runtime,
     open,
   });
   expect(found.map(({ subject, alarm }) => `${subject} ${alarm}`)).toEqual(alarms);

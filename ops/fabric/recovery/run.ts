@@ -1,27 +1,27 @@
-import { apiOf } from "../../../hosts/kubernetes/api.js";
-import { removeWholly, workloadPath } from "../../../hosts/kubernetes/pods.js";
+import { connectApi } from "../../../hosts/kubernetes/api.js";
+import { deleteAndWait, workloadPath } from "../../../hosts/kubernetes/pods.js";
 import { isPod } from "../../../hosts/pod.js";
 import { dockerOf, outputOf } from "../../../hosts/shell.js";
 import { messageOf } from "../../../hosts/ssh/errors.js";
 import { quote } from "../../../hosts/ssh/quote.js";
 import { type ServiceVolume, type VolumeShell, volumeExists, withVolumes } from "../../../hosts/volume.js";
 import { stagingDirectory } from "../../../steps/fabric/stored-nodes.js";
-import { waitUntilFormed } from "../../../steps/gates/formed.js";
-import { readKept, refuseHibernated } from "../../../steps/gates/kept.js";
+import { waitUntilQuorumHealthy } from "../../../steps/gates/bootstrap.js";
 import { requireLease } from "../../../steps/gates/lease.js";
 import { observe } from "../../../steps/gates/observe.js";
 import { refuseMigrating } from "../../../steps/gates/ready.js";
+import { readStoredState, refuseHibernated } from "../../../steps/gates/stored-state.js";
 import { raftQuorum } from "../../../topology/fabric/ordering/quorum-size.js";
-import type { RaftAnswer } from "../../../topology/fabric/ordering/raft/quorum-rules.js";
+import type { RaftResponse } from "../../../topology/fabric/ordering/raft/quorum-rules.js";
 import type { PlannedQuorum } from "../../../topology/model/quorum.js";
 import { wavesOf } from "../../../topology/waves.js";
-import { currentState } from "../../current-state.js";
-import type { StackPlace } from "../../place.js";
+import { UsageError } from "../../cli-command.js";
+import { type CommandContext, quorumWithClient, withQuorumLock } from "../../command-context.js";
+import { readCurrentState } from "../../current-state.js";
 import { stopWaves } from "../../power.js";
 import { runPulumi, streamPulumi } from "../../pulumi.js";
-import { alone, type Site, watched } from "../../site.js";
+import type { StackRef } from "../../stack-ref.js";
 import { networkOf } from "../../state.js";
-import { UsageError } from "../../verb.js";
 import { type Assessment, assess, type Recovery, recoveryMarker } from "./assess.js";
 import { cloneVolume } from "./clone.js";
 
@@ -29,30 +29,30 @@ import { cloneVolume } from "./clone.js";
 export interface RecoveryRun {
   readonly recovery: Recovery;
   readonly quorum: PlannedQuorum;
-  readonly site: Site;
-  readonly place: StackPlace;
+  readonly context: CommandContext;
+  readonly place: StackRef;
 }
 
 const up = ["up", "--yes", "--skip-preview", "--refresh"];
-const say = (line: string) => process.stderr.write(`${line}\n`);
+const logProgress = (line: string) => process.stderr.write(`${line}\n`);
 
 /** Plans the recovery. A working quorum is never stopped; in that case only an interrupted recovery is completed. */
-export async function planRecovery({ recovery, quorum, site, place }: RecoveryRun): Promise<Assessment> {
-  const network = networkOf(await currentState(place, site.plan));
+export async function planRecovery({ recovery, quorum, context, place }: RecoveryRun): Promise<Assessment> {
+  const network = networkOf(await readCurrentState(place, context.plan));
   if (network === undefined) throw new UsageError(`stack ${place.stack} has no network yet; run pulumi up`);
-  const gate = { ...watched(quorum, site), stack: recovery.stack, network };
-  const kept = await readKept(gate, site.links);
+  const gate = { ...quorumWithClient(quorum, context), stack: recovery.stack, network };
+  const kept = await readStoredState(gate, context.connections);
   try {
     refuseHibernated(gate, kept);
     refuseMigrating(gate, kept);
   } catch (error) {
     throw new UsageError(messageOf(error));
   }
-  const found = await withVolumes(site.links, "read", (open) => assess(recovery, open));
-  const answers = Object.values((await observe(gate, site.reach)).members) as RaftAnswer[];
+  const found = await withVolumes(context.connections, "read", (open) => assess(recovery, open));
+  const responses = Object.values((await observe(gate, context.runtime)).members) as RaftResponse[];
   const works = Object.keys(found.heights)
     .filter((channel) => recovery.channels.includes(channel))
-    .map((channel) => answers.flatMap(({ consents }) => consents?.[channel] ?? []))
+    .map((channel) => responses.flatMap(({ consents }) => consents?.[channel] ?? []))
     .every((views) => views.some(({ leads, size }) => leads && views.length >= raftQuorum(size)));
   if (!works || found.stale || Object.keys(found.heights).length === 0) return found;
   const refusal = "the orderers have a quorum. To rebuild a single orderer, run ./consortium replace ORDERER";
@@ -61,31 +61,33 @@ export async function planRecovery({ recovery, quorum, site, place }: RecoveryRu
 
 /** Runs an assessed recovery. Every step is safe to repeat. @throws Error */
 export async function recover(run: RecoveryRun, { rebuilt }: Assessment): Promise<void> {
-  const { recovery, quorum, site, place } = run;
-  const waves = wavesOf(site.plan, quorum.members);
+  const { recovery, quorum, context, place } = run;
+  const waves = wavesOf(context.plan, quorum.members);
   if (rebuilt.length > 0) {
     await createVolumes(run);
-    await alone("recover-quorum", waves, site, async () => {
-      await stopWaves(waves, site, say, () => {});
+    await withQuorumLock("recover-quorum", waves, context, async () => {
+      await stopWaves(waves, context, logProgress, () => {});
       await copySurvivor(run);
       // `pulumi up` creates absent members without waiting for a leader after each.
-      await Promise.all(recovery.orderers.map((orderer) => removeContainer(orderer, site)));
+      await Promise.all(recovery.orderers.map((orderer) => removeContainer(orderer, context)));
     });
   }
-  say("starting the orderers");
+  logProgress("starting the orderers");
   await streamPulumi(place, up);
-  await waitUntilFormed(watched(quorum, site), site.reach);
-  await withVolumes(site.links, "inspect", async (open) => {
+  await waitUntilQuorumHealthy(quorumWithClient(quorum, context), context.runtime);
+  await withVolumes(context.connections, "inspect", async (open) => {
     for (const orderer of recovery.orderers) await (await open(orderer))?.(`rm -f ${recoveryMarker}`);
   });
 }
 
 /** Runs `pulumi up` to prepare new servers and create missing volumes. It is expected to fail at an empty orderer. */
-async function createVolumes({ recovery, site, place }: RecoveryRun): Promise<void> {
+async function createVolumes({ recovery, context, place }: RecoveryRun): Promise<void> {
   const allExist = async () =>
-    (await Promise.all(recovery.orderers.map((one) => volumeExists(one, site.links)))).every(Boolean);
+    (await Promise.all(recovery.orderers.map((one) => volumeExists(one, context.connections)))).every(
+      Boolean,
+    );
   if (await allExist()) return;
-  say("creating the missing volumes");
+  logProgress("creating the missing volumes");
   const failure = await runPulumi([...up, "--non-interactive", "--suppress-outputs"], place).then(
     () => "",
     messageOf,
@@ -93,11 +95,13 @@ async function createVolumes({ recovery, site, place }: RecoveryRun): Promise<vo
   if (!(await allExist())) throw new Error(`the missing volumes were not created\n${failure}`);
 }
 
-async function copySurvivor({ recovery, site }: RecoveryRun): Promise<void> {
+async function copySurvivor({ recovery, context }: RecoveryRun): Promise<void> {
   // The comparison is final only now that all orderers are stopped.
-  const { refused, rebuilt } = await withVolumes(site.links, "read", (open) => assess(recovery, open));
+  const { refused, rebuilt } = await withVolumes(context.connections, "read", (open) =>
+    assess(recovery, open),
+  );
   if (refused.length > 0) throw new Error(refused.join("\n"));
-  await withVolumes(site.links, "write", async (open) => {
+  await withVolumes(context.connections, "write", async (open) => {
     const shellOf = async (name: string): Promise<VolumeShell> => {
       const volume = recovery.orderers.find((one) => one.name === name);
       const shell = volume && (await open(volume));
@@ -113,13 +117,16 @@ async function copySurvivor({ recovery, site }: RecoveryRun): Promise<void> {
     );
     await source(`touch ${recoveryMarker}`);
     for (const target of targets.values()) await target(`mkdir -p ${stagingDirectory}`);
-    await cloneVolume(source, targets, say);
+    await cloneVolume(source, targets, logProgress);
   });
 }
 
-async function removeContainer({ name, server, container }: ServiceVolume, { links }: Site): Promise<void> {
-  if (isPod(server)) return removeWholly(await apiOf(server.cluster), workloadPath(server));
-  const link = await links.to(server);
-  const result = await link.exec(`${dockerOf(server.ssh.user)} rm -f -v ${quote(container)}`);
+async function removeContainer(
+  { name, server, container }: ServiceVolume,
+  { connections }: CommandContext,
+): Promise<void> {
+  if (isPod(server)) return deleteAndWait(await connectApi(server.cluster), workloadPath(server));
+  const connection = await connections.to(server);
+  const result = await connection.exec(`${dockerOf(server.ssh.user)} rm -f -v ${quote(container)}`);
   if (!result.stderr.includes("No such container")) outputOf(server.name, `removing ${name}`, result);
 }

@@ -41,11 +41,11 @@ export function sampleConfig({
 /** Writes an archive as `docker save` did before engine 25. A repeated layer is a link to its first copy. */
 export async function writeLegacyArchive(path: string, image: SampleImage): Promise<void> {
   const config = sampleConfig(image);
-  const seen = new Map<string, string>();
+  const observed = new Map<string, string>();
   const entries = image.layers.flatMap((layer, at): Entry[] => {
     const directory = hex(`layer ${at} ${hex(layer)}`);
-    const first = seen.get(hex(layer));
-    seen.set(hex(layer), first ?? directory);
+    const first = observed.get(hex(layer));
+    observed.set(hex(layer), first ?? directory);
     return [
       { name: `${directory}/` },
       { name: `${directory}/VERSION`, content: "1.0" },

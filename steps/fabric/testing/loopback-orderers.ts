@@ -4,8 +4,8 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { type AddressInfo, connect, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { Reach } from "../../../hosts/reach.js";
-import { cached } from "../../../ops/checkout.js";
+import type { Runtime } from "../../../hosts/runtime.js";
+import { cachePath } from "../../../ops/checkout.js";
 import type { Genesis, SigningIdentity } from "../../../topology/fabric/blocks/index.js";
 import { raftChannel } from "../../../topology/fabric/blocks/testing/network.js";
 import type { ChannelOrderer, ConfigureChannelSecrets } from "../specs.js";
@@ -22,7 +22,7 @@ export const direct = {
       return socket;
     },
   }),
-} as unknown as Reach;
+} as unknown as Runtime;
 
 /** Three real Raft orderers as local processes, with certificates from `cryptogen` and OpenSSL. */
 export class LoopbackOrderers {
@@ -38,7 +38,7 @@ export class LoopbackOrderers {
     const PeerOrgs = ["Org1", "Org2", "Org3"].map((name) => organization(name, 1));
     const config = join(this.#folder, "crypto.yaml");
     writeFileSync(config, JSON.stringify({ OrdererOrgs: [organization("Orderer", 3)], PeerOrgs }));
-    execFileSync(cached("tools", "bin", "cryptogen"), [
+    execFileSync(cachePath("tools", "bin", "cryptogen"), [
       "generate",
       `--config=${config}`,
       `--output=${this.#folder}`,
@@ -72,7 +72,7 @@ export class LoopbackOrderers {
       writeFileSync(`${at}/orderer.yaml`, JSON.stringify(settings));
       const env = { FABRIC_CFG_PATH: at, FABRIC_LOGGING_SPEC: "panic" };
       this.processes.push(
-        spawn(cached("tools", "bin", "orderer"), { env, stdio: ["ignore", "ignore", "inherit"] }),
+        spawn(cachePath("tools", "bin", "orderer"), { env, stdio: ["ignore", "ignore", "inherit"] }),
       );
       const { tlsCaCertificate } = this.organization("Orderer");
       this.orderers.push({

@@ -8,7 +8,7 @@ import type { OpenVolume, ServiceVolume } from "../../../hosts/volume.js";
 import { issue } from "../../../lab/stand-ins/testing/certificates.js";
 import { headerBytes } from "../../../topology/fabric/blocks/block.js";
 import { type Genesis, genesisBlock } from "../../../topology/fabric/blocks/index.js";
-import { headerOf, signed, signedEnvelope } from "../../../topology/fabric/blocks/signature.js";
+import { headerOf, signContent, signedEnvelope } from "../../../topology/fabric/blocks/signature.js";
 import { bftChannel, genesis, origin, raftChannel } from "../../../topology/fabric/blocks/testing/network.js";
 import { sha256 } from "../../../topology/sha256.js";
 
@@ -57,7 +57,7 @@ export function extended(
   ];
   const signerHeader = headerOf(signers[signer], origin.nonce).serializeBinary();
   signature.setSignatureHeader(signerHeader);
-  signature.setSignature(signed(Buffer.concat([signerHeader, headerBytes(header)]), signers[signer]));
+  signature.setSignature(signContent(Buffer.concat([signerHeader, headerBytes(header)]), signers[signer]));
   entry.addSignatures(signature);
   metadata.addMetadata(entry.serializeBinary());
   block.setHeader(header);

@@ -14,9 +14,9 @@ import type { Edit } from "../../../topology/fabric/blocks/testing/edits.js";
 import { origin } from "../../../topology/fabric/blocks/testing/network.js";
 import type { Applied } from "../../../topology/fabric/managed.js";
 import { updateChannel } from "../configure-channel.js";
-import { alsoManaged } from "../managed.js";
+import { mergeManaged } from "../managed.js";
 import { OrdererClient } from "../orderer-client.js";
-import { Deadline, until } from "../wait.js";
+import { Deadline, pollUntil } from "../wait.js";
 import { direct, type LoopbackOrderers } from "./loopback-orderers.js";
 
 /** A channel on real orderers, with the step results that Pulumi would store in its state. */
@@ -37,7 +37,7 @@ export class TestChannel {
   /** Runs the steps `managed` and `configure-channel` for a stack file with these edits. */
   async up(edits: Partial<Genesis> = {}): Promise<this> {
     const file = { kind: "application", wanted: { ...this.genesis, ...edits } } as const;
-    const managed = alsoManaged(this.#managed, file);
+    const managed = mergeManaged(this.#managed, file);
     this.#managed = JSON.stringify(managed);
     const orderers = this.#network.orderers.slice(0, file.wanted.ordering.organizations[0]?.endpoints.length);
     this.applied = await updateChannel(
@@ -71,7 +71,7 @@ export class TestChannel {
 
   /** Waits until the first orderer's configuration is in block `atLeast` or later, and returns it. */
   config(atLeast = 0) {
-    return until(new Deadline(30), `configuration block ${atLeast}`, async () => {
+    return pollUntil(new Deadline(30), `configuration block ${atLeast}`, async () => {
       const block = await this.client().configBlock(this.name);
       const found = block instanceof Uint8Array ? configOf(block) : undefined;
       return found && found.number >= atLeast ? { done: found } : { instead: "not yet" };
@@ -90,13 +90,14 @@ export class TestChannel {
   }
 
   async canRead(identity: SigningIdentity): Promise<boolean> {
-    const answer = await this.client(identity).block(this.name, 0);
-    if (answer instanceof Uint8Array || answer.status === "FORBIDDEN") return answer instanceof Uint8Array;
-    throw new Error(answer.status);
+    const response = await this.client(identity).block(this.name, 0);
+    if (response instanceof Uint8Array || response.status === "FORBIDDEN")
+      return response instanceof Uint8Array;
+    throw new Error(response.status);
   }
 
   /** Updates the channel without any of the product's checks. @throws Error when the orderer rejects it */
-  async byHand(edit: Edit, signers = this.#network.secrets.admins): Promise<void> {
+  async updateManually(edit: Edit, signers = this.#network.secrets.admins): Promise<void> {
     const { root, number } = await this.config();
     const refused = await this.client().update(this.name, this.signed(root, edit, signers));
     if (refused) throw new Error(refused.info);

@@ -1,7 +1,7 @@
 import { connect } from "node:net";
 import { Duplex } from "node:stream";
-import { LinkAgent } from "../link-agent.js";
 import { RegistryClient } from "../registry-client.js";
+import { TunnelAgent } from "../tunnel-agent.js";
 import type { TestRegistry } from "./registry-double.js";
 
 /** Opens a stream that is not a socket, like an SSH channel. Node's TLS handles such streams differently. */
@@ -38,6 +38,6 @@ export function clientOf(
   address = "127.0.0.1",
 ): RegistryClient {
   const open = () => channelTo(port);
-  const agent = new LinkAgent({ open, address, caCertificate, connections: 3 });
+  const agent = new TunnelAgent({ open, address, caCertificate, connections: 3 });
   return new RegistryClient({ host: `${address}:${port}`, username, password, agent });
 }

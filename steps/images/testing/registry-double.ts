@@ -45,7 +45,7 @@ export async function registryDouble(): Promise<RegistryDouble> {
     mounts: true,
   };
   const server = createServer({ cert: certificate, key }, (request, response) => {
-    answer(double, request, response).catch(() => response.destroy());
+    handleRequest(double, request, response).catch(() => response.destroy());
   });
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
   return Object.assign(double, {
@@ -57,7 +57,7 @@ export async function registryDouble(): Promise<RegistryDouble> {
   });
 }
 
-async function answer(
+async function handleRequest(
   double: Omit<RegistryDouble, "port" | "close">,
   request: IncomingMessage,
   response: ServerResponse,

@@ -9,19 +9,19 @@ const minors = { oldest: 30, run: 34 };
 /** Checks that the Kubernetes version is supported. */
 export function checkVersion({ version }: Pick<ClusterFacts, "version">): PreflightRow {
   const minor = Number(/^v1\.(\d+)/.exec(version)?.[1]);
-  const wanted = `1.${minors.run}`;
+  const desired = `1.${minors.run}`;
   if (minor < minors.oldest)
     return fail("kubernetes", version, `1.${minors.oldest} or later`, "upgrade the cluster");
-  if (minor === minors.run) return pass("kubernetes", version, wanted);
-  return warn("kubernetes", version, wanted, "this version is untested: deploy a trial stack on it first");
+  if (minor === minors.run) return pass("kubernetes", version, desired);
+  return warn("kubernetes", version, desired, "this version is untested: deploy a trial stack on it first");
 }
 
 /** Checks that the namespace is available to this network. */
 export function checkNamespace(spec: ClusterCheckSpec, facts: ClusterFacts): PreflightRow {
   const { namespace, records } = facts;
   const name = spec.target.namespace;
-  const wanted = "available to this network";
-  const refuse = (found: string, remedy: string) => fail("namespace", found, wanted, remedy);
+  const desired = "available to this network";
+  const refuse = (found: string, remedy: string) => fail("namespace", found, desired, remedy);
   const isOurs = ({ metadata }: ClusterFacts["named"][number]) =>
     spec.network !== undefined && metadata?.labels?.[label.network] === spec.network;
   if (records && records.network !== spec.network)
@@ -31,7 +31,7 @@ export function checkNamespace(spec: ClusterCheckSpec, facts: ClusterFacts): Pre
     );
   if (namespace === undefined)
     return spec.createNamespace
-      ? pass("namespace", `${name} will be created`, wanted)
+      ? pass("namespace", `${name} will be created`, desired)
       : refuse(`no namespace ${name}`, "create it, or set cluster.createNamespace: true");
   if (namespace !== "hidden" && namespace.metadata?.deletionTimestamp)
     return refuse(`${name} is being deleted`, "wait until the deletion has finished");
@@ -47,7 +47,7 @@ export function checkNamespace(spec: ClusterCheckSpec, facts: ClusterFacts): Pre
   ]
     .filter((one) => ours.includes(one.metadata?.name ?? "") && !isOurs(one))
     .map(({ kind, metadata }) => `${kind} ${metadata?.name}`);
-  if (taken.length === 0) return pass("namespace", name, wanted);
+  if (taken.length === 0) return pass("namespace", name, desired);
   const restored = records
     ? `; if it is restored data of this network, label it ${label.network}=${spec.network}`
     : "";
@@ -58,21 +58,21 @@ export function checkNamespace(spec: ClusterCheckSpec, facts: ClusterFacts): Pre
 }
 
 /** Checks that the operator has all required RBAC permissions, and that the cluster admits the pods. */
-export function checkRights({ denied, refusals: [refusal] }: ClusterFacts): PreflightRow[] {
-  const wanted = "those of the edit role";
+export function checkPermissions({ denied, refusals: [refusal] }: ClusterFacts): PreflightRow[] {
+  const desired = "those of the edit role";
   if (denied.length > 0) {
     const found = `cannot ${denied.slice(0, 3).join(", ")}${denied.length > 3 ? ` and ${denied.length - 3} more` : ""}`;
     return [
       fail(
         "rights",
         found,
-        wanted,
+        desired,
         "request them from the cluster administrator; see docs/networks/kubernetes.md",
       ),
     ];
   }
   return [
-    pass("rights", "all required permissions", wanted),
+    pass("rights", "all required permissions", desired),
     refusal === undefined
       ? pass("admission", "no pod is rejected", "pods are admitted")
       : fail(
@@ -91,19 +91,19 @@ export function checkGateway(
 ): PreflightRow[] {
   if (outside?.type !== "TLSRoute") return [];
   const name = `${outside.gateway.namespace}/${outside.gateway.name}`;
-  const wanted = "a TLS passthrough listener";
+  const desired = "a TLS passthrough listener";
   if (!hasRoutes)
     return [
       fail(
         "gateway",
         "the cluster has no TLSRoute v1",
-        wanted,
+        desired,
         "install Gateway API 1.5, or choose another cluster.outside.type",
       ),
     ];
   if (gateway === "hidden")
-    return [warn("gateway", `no permission to read ${name}`, wanted, "./consortium status checks it later")];
-  if (!gateway) return [fail("gateway", `no gateway ${name}`, wanted, "correct cluster.outside.gateway")];
+    return [warn("gateway", `no permission to read ${name}`, desired, "./consortium status checks it later")];
+  if (!gateway) return [fail("gateway", `no gateway ${name}`, desired, "correct cluster.outside.gateway")];
   const fits = gateway.spec.listeners.some(
     ({ tls, allowedRoutes }) =>
       tls?.mode === "Passthrough" &&
@@ -111,11 +111,11 @@ export function checkGateway(
   );
   return [
     fits
-      ? pass("gateway", name, wanted)
+      ? pass("gateway", name, desired)
       : fail(
           "gateway",
           `${name} has none for ${target.namespace}`,
-          wanted,
+          desired,
           "add a listener: protocol TLS, mode Passthrough, with allowedRoutes for the stack's namespace",
         ),
   ];

@@ -4,7 +4,7 @@ import { label } from "../../../hosts/kubernetes/names.js";
 import { kubectlOf } from "../../../hosts/pod.js";
 import { commandLine } from "../../../hosts/ssh/quote.js";
 import { readQuantity, sizeQuantity } from "../../../topology/kubernetes/quantity.js";
-import { about, fail, type PreflightRow, pass, warn } from "../../preflight/report.js";
+import { fail, type PreflightRow, pass, warn, withSubject } from "../../preflight/report.js";
 import type { ClusterFacts } from "./facts.js";
 import type { ClusterCheckSpec } from "./spec.js";
 
@@ -15,10 +15,10 @@ export function checkClass(
   spec: ClusterCheckSpec,
   { classes, volumes, drivers, claims }: ClusterFacts,
 ): PreflightRow {
-  const wanted = "a class that provides volumes";
+  const desired = "a class that provides volumes";
   const bound = claims.filter((claim) => claim.spec?.volumeName).map(({ metadata }) => metadata?.name);
   const open = Object.entries(spec.claims).flatMap(([name, size]) => (bound.includes(name) ? [] : size));
-  if (open.length === 0) return pass("storage class", "every claim is bound", wanted);
+  if (open.length === 0) return pass("storage class", "every claim is bound", desired);
   // The class of a claim cannot change.
   const stuck = claims
     .filter(
@@ -31,12 +31,12 @@ export function checkClass(
     return fail(
       "storage class",
       `${stuck.length} claims are pending with another class`,
-      wanted,
+      desired,
       `they hold no data: ${removal}, then pulumi up --refresh`,
     );
   }
   if (classes === "hidden")
-    return warn("storage class", "no permission to list", wanted, "verify cluster.storageClass manually");
+    return warn("storage class", "no permission to list", desired, "verify cluster.storageClass manually");
   const chosen = classes.find(({ metadata }) =>
     spec.storageClass === undefined
       ? metadata?.annotations?.["storageclass.kubernetes.io/is-default-class"] === "true"
@@ -46,7 +46,7 @@ export function checkClass(
     const known = classes.map(({ metadata }) => metadata?.name).join(", ");
     const remedy =
       known === "" ? "install a storage driver with a class" : `set cluster.storageClass to one of: ${known}`;
-    return fail("storage class", `no class ${spec.storageClass ?? "is the default"}`, wanted, remedy);
+    return fail("storage class", `no class ${spec.storageClass ?? "is the default"}`, desired, remedy);
   }
   const { provisioner, metadata: { name = "" } = {} } = chosen;
   if (provisioner === "kubernetes.io/no-provisioner" && volumes !== "hidden") {
@@ -58,7 +58,7 @@ export function checkClass(
       return fail(
         "storage class",
         `${name} has no provisioner, and too few volumes are available`,
-        wanted,
+        desired,
         `create volumes of ${lacking.map(sizeQuantity).join(", ")}, or set another cluster.storageClass`,
       );
   }
@@ -71,10 +71,10 @@ export function checkClass(
     return warn(
       "storage class",
       `no driver ${provisioner} for ${name}`,
-      wanted,
+      desired,
       "install it, or set another cluster.storageClass",
     );
-  return pass("storage class", name, wanted);
+  return pass("storage class", name, desired);
 }
 
 /** Returns the sizes left without an available volume when the largest are assigned first. */
@@ -94,22 +94,22 @@ function withoutVolume(sizes: readonly number[], volumes: readonly V1PersistentV
 /** Returns one row for each role whose claims cannot be resized. */
 export function checkSizes(spec: ClusterCheckSpec, { classes, claims }: ClusterFacts): PreflightRow[] {
   const rows = claims.flatMap(({ metadata, spec: claim }) => {
-    const wanted = spec.claims[metadata?.name ?? ""];
+    const desired = spec.claims[metadata?.name ?? ""];
     const has = mebibytesOf(claim?.resources?.requests?.storage);
     const grows =
       classes === "hidden" ||
       classes.some((one) => one.metadata?.name === claim?.storageClassName && one.allowVolumeExpansion);
-    if (wanted === undefined || wanted === has || (wanted > has && grows)) return [];
+    if (desired === undefined || desired === has || (desired > has && grows)) return [];
     const role = metadata?.labels?.[label.role] ?? "";
     const why =
-      wanted < has ? "a volume cannot shrink" : `class ${claim?.storageClassName} does not allow expansion`;
+      desired < has ? "a volume cannot shrink" : `class ${claim?.storageClassName} does not allow expansion`;
     const row = fail(
       "volume size",
       `${sizeQuantity(has)}, and ${why}`,
-      sizeQuantity(wanted),
+      sizeQuantity(desired),
       `set cluster.disks.${role}: ${sizeQuantity(has)}B`,
     );
-    return [[role, about(role, row)] as const];
+    return [[role, withSubject(role, row)] as const];
   });
   return [...new Map(rows).values()];
 }

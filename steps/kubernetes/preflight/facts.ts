@@ -1,10 +1,10 @@
 import type * as k8s from "@kubernetes/client-node";
-import { type Api, apiOf } from "../../../hosts/kubernetes/api.js";
+import { type Api, connectApi } from "../../../hosts/kubernetes/api.js";
 import { ignoring } from "../../../hosts/kubernetes/errors.js";
 import { namespacePath, type ObjectKind, pathOf, resources } from "../../../hosts/kubernetes/paths.js";
 import { type Records, readRecords } from "../../../hosts/kubernetes/records.js";
 import { messageOf } from "../../../hosts/ssh/errors.js";
-import { rightsFor } from "./rights.js";
+import { requiredRbacRules } from "./rbac.js";
 import type { ClusterCheckSpec } from "./spec.js";
 
 /** The part of a Gateway that preflight reads. */
@@ -42,10 +42,10 @@ export interface ClusterFacts {
 /** Queries a cluster. Read-only. @throws ClusterError when a query fails */
 export async function clusterFacts(spec: ClusterCheckSpec): Promise<ClusterFacts> {
   const { target, outside } = spec;
-  const api = await apiOf(target);
+  const api = await connectApi(target);
   const version = (await api.get<k8s.VersionInfo>("/version"))?.gitVersion ?? "";
-  const seen = <T>(asked: Promise<T>) =>
-    asked.catch((error: unknown) => ignoring(403)(error) ?? ("hidden" as const));
+  const observed = <T>(requested: Promise<T>) =>
+    requested.catch((error: unknown) => ignoring(403)(error) ?? ("hidden" as const));
   const inside = async <T>(kind: ObjectKind) =>
     (await api.list<T>(pathOf(target.namespace, kind)).catch(ignoring(403))) ?? [];
   const gateway = outside?.type === "TLSRoute" ? outside.gateway : undefined;
@@ -57,42 +57,49 @@ export async function clusterFacts(spec: ClusterCheckSpec): Promise<ClusterFacts
   return {
     version,
     named: (await Promise.all(named)).flat(),
-    namespace: await seen(api.get<k8s.V1Namespace>(namespacePath(target.namespace))),
-    nodes: await seen(api.list<k8s.V1Node>("/api/v1/nodes", spec.nodes)),
-    classes: await seen(api.list<k8s.V1StorageClass>("/apis/storage.k8s.io/v1/storageclasses")),
-    volumes: await seen(api.list<k8s.V1PersistentVolume>("/api/v1/persistentvolumes")),
-    drivers: await seen(api.list<k8s.V1CSIDriver>("/apis/storage.k8s.io/v1/csidrivers")),
-    gateway: gateway && (await seen(api.get<Gateway>(pathOf(gateway.namespace, "Gateway", gateway.name)))),
+    namespace: await observed(api.get<k8s.V1Namespace>(namespacePath(target.namespace))),
+    nodes: await observed(api.list<k8s.V1Node>("/api/v1/nodes", spec.nodes)),
+    classes: await observed(api.list<k8s.V1StorageClass>("/apis/storage.k8s.io/v1/storageclasses")),
+    volumes: await observed(api.list<k8s.V1PersistentVolume>("/api/v1/persistentvolumes")),
+    drivers: await observed(api.list<k8s.V1CSIDriver>("/apis/storage.k8s.io/v1/csidrivers")),
+    gateway:
+      gateway && (await observed(api.get<Gateway>(pathOf(gateway.namespace, "Gateway", gateway.name)))),
     hasRoutes: served?.resources.some(({ kind }) => kind === "TLSRoute") ?? false,
-    denied: await deniedIn(api, spec),
+    denied: await queryDeniedPermissions(api, spec),
     records: await readRecords(target).catch(ignoring(403)),
     quotas: await inside("ResourceQuota"),
     pods: await inside("Pod"),
     claims: await inside("PersistentVolumeClaim"),
-    refusals: await refusalsOf(api, spec),
+    refusals: await dryRunSamplePods(api, spec),
   };
 }
 
-async function deniedIn(api: Api, spec: ClusterCheckSpec): Promise<string[]> {
-  const asked = rightsFor(spec).flatMap(({ apiGroups: [group], resources: names, verbs }) =>
+async function queryDeniedPermissions(api: Api, spec: ClusterCheckSpec): Promise<string[]> {
+  const requested = requiredRbacRules(spec).flatMap(({ apiGroups: [group], resources: names, verbs }) =>
     names.map(async (name) => {
       const [resource, subresource] = name.split("/");
-      for (const verb of verbs) {
-        const resourceAttributes = { namespace: spec.target.namespace, group, resource, subresource, verb };
+      for (const command of verbs) {
+        const resourceAttributes = {
+          namespace: spec.target.namespace,
+          group,
+          resource,
+          subresource,
+          verb: command,
+        };
         const path = "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews";
         const { status } = await api.send<k8s.V1SelfSubjectAccessReview>("POST", path, {
           spec: { resourceAttributes },
         });
-        if (!status?.allowed) return [`${verb} ${name}`];
+        if (!status?.allowed) return [`${command} ${name}`];
       }
       return [];
     }),
   );
-  return (await Promise.all(asked)).flat();
+  return (await Promise.all(requested)).flat();
 }
 
-async function refusalsOf(api: Api, { target, samples }: ClusterCheckSpec): Promise<string[]> {
-  const asked = Object.entries(samples).map(([roles, spec]) =>
+async function dryRunSamplePods(api: Api, { target, samples }: ClusterCheckSpec): Promise<string[]> {
+  const requested = Object.entries(samples).map(([roles, spec]) =>
     api
       .send("POST", `${pathOf(target.namespace, "Pod")}?dryRun=All`, {
         metadata: { name: `sample-${roles}` },
@@ -105,5 +112,5 @@ async function refusalsOf(api: Api, { target, samples }: ClusterCheckSpec): Prom
       ),
   );
   // A sample pod counts in addition to the running pods, so ignore quota errors. Quotas are checked separately.
-  return (await Promise.all(asked)).flat().filter((said) => !said.includes("exceeded quota"));
+  return (await Promise.all(requested)).flat().filter((output) => !output.includes("exceeded quota"));
 }

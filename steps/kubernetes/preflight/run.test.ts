@@ -1,14 +1,14 @@
 import { expect, test } from "vitest";
 import { clusterPlan, images } from "../../../topology/kubernetes/testing.js";
 import type { ClusterFacts } from "./facts.js";
-import { judgeCluster } from "./run.js";
+import { evaluateCluster } from "./run.js";
 import { type ClusterCheckSpec, clusterCheckSpec } from "./spec.js";
 
 /** 16 pods, 4 of them brokers. */
 const spec = clusterCheckSpec(clusterPlan({ "cluster.storageClass": "ssd" }), images, "3f9a");
 const node = { status: { allocatable: { cpu: "8", memory: "32Gi" } } };
 const ssd = { metadata: { name: "ssd" }, provisioner: "disk.example.com" };
-const good: ClusterFacts = {
+const healthyFacts: ClusterFacts = {
   ...{ version: "v1.34.1-eks", namespace: {}, records: undefined, gateway: undefined, hasRoutes: true },
   ...{
     nodes: Array(4).fill(node),
@@ -33,7 +33,7 @@ const quotaBeside = (pod: string) => ({
   quotas: [{ spec: { hard: { pods: "16" } }, status: { used: { pods: "1" } } }],
   pods: [{ metadata: { labels: { "consortium.pod": pod } }, spec: { containers: [] } }],
 });
-const byHand = (count: number) => ({
+const staticVolumes = (count: number) => ({
   classes: [{ ...ssd, provisioner: "kubernetes.io/no-provisioner" }],
   volumes: Array(count).fill({
     spec: { storageClassName: "ssd", capacity: { storage: "200Gi" } },
@@ -79,8 +79,8 @@ test.each<[string, string, Partial<ClusterFacts>, Partial<ClusterCheckSpec>?]>([
   ["too little total capacity", "warn nodes", { nodes: [node] }, { spread: "preferred" }],
   ["no default class", "fail storage class", {}, { storageClass: undefined }],
   ["a class without its driver", "warn storage class", { drivers: [] }],
-  ["a static volume for each claim", "", byHand(16)],
-  ["one static volume too few", "fail storage class", byHand(15)],
+  ["a static volume for each claim", "", staticVolumes(16)],
+  ["one static volume too few", "fail storage class", staticVolumes(15)],
   [
     "a claim that is pending with the previous class",
     "fail storage class",
@@ -94,8 +94,8 @@ test.each<[string, string, Partial<ClusterFacts>, Partial<ClusterCheckSpec>?]>([
   ["a gateway that passes TLS through", "", listening("Passthrough", "All"), routed],
   ["a gateway that terminates TLS", "fail gateway", listening("Terminate", "All"), routed],
   ["a gateway limited to its own namespace", "fail gateway", listening("Passthrough", "Same"), routed],
-])("%s: %s", (...[, expected, facts, asked]) => {
-  const open = judgeCluster({ ...spec, ...asked }, { ...good, ...facts }).filter(
+])("%s: %s", (...[, expected, facts, requested]) => {
+  const open = evaluateCluster({ ...spec, ...requested }, { ...healthyFacts, ...facts }).filter(
     ({ verdict }) => verdict !== "pass",
   );
   expect(open.map(({ verdict, check }) => `${verdict} ${check}`).join(", ")).toBe(expected);

@@ -8,18 +8,18 @@ import {
   worst,
 } from "../../preflight/report.js";
 import type { Step } from "../../step.js";
-import { checkGateway, checkNamespace, checkRights, checkVersion } from "./check-access.js";
-import { checkNodes, checkQuotas } from "./check-room.js";
+import { checkGateway, checkNamespace, checkPermissions, checkVersion } from "./check-access.js";
+import { checkNodes, checkQuotas } from "./check-capacity.js";
 import { checkClass, checkSizes, checkTerminating } from "./check-storage.js";
 import { type ClusterFacts, clusterFacts } from "./facts.js";
 import type { ClusterCheckSpec } from "./spec.js";
 
 /** Evaluates all cluster checks. */
-export function judgeCluster(spec: ClusterCheckSpec, facts: ClusterFacts): PreflightRow[] {
+export function evaluateCluster(spec: ClusterCheckSpec, facts: ClusterFacts): PreflightRow[] {
   return [
     checkVersion(facts),
     checkNamespace(spec, facts),
-    ...checkRights(facts),
+    ...checkPermissions(facts),
     checkNodes(spec, facts),
     checkClass(spec, facts),
     ...checkSizes(spec, facts),
@@ -40,7 +40,7 @@ export async function checkCluster(
   const server = spec.target.context;
   try {
     const facts = await clusterFacts(spec);
-    if (before === server || facts.records) return { server, rows: judgeCluster(spec, facts) };
+    if (before === server || facts.records) return { server, rows: evaluateCluster(spec, facts) };
     return {
       server,
       rows: [

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { PackageEntry } from "../../../topology/wefe/package/types.js";
-import { filesOf } from "./files.js";
+import { collectUploadFiles } from "./files.js";
 
 const file = (path: string, mode = 0o644): PackageEntry => ({
   kind: "file",
@@ -22,7 +22,9 @@ const entries = new Map<string, PackageEntry>(
 
 test("a directory is uploaded recursively, without its siblings", () => {
   expect(
-    filesOf({ sources: ["board"], texts: [] }, { entries }, {}).map(({ path, mode }) => `${mode} ${path}`),
+    collectUploadFiles({ sources: ["board"], texts: [] }, { entries }, {}).map(
+      ({ path, mode }) => `${mode} ${path}`,
+    ),
   ).toEqual([
     "0644 board/app.jar",
     "0644 board/config/application.properties",
@@ -32,8 +34,8 @@ test("a directory is uploaded recursively, without its siblings", () => {
 });
 
 test("a symbolic link is uploaded as its target", () => {
-  const [link] = filesOf({ sources: ["board/latest.jar"], texts: [] }, { entries }, {});
-  expect(link).toMatchObject({
+  const [connection] = collectUploadFiles({ sources: ["board/latest.jar"], texts: [] }, { entries }, {});
+  expect(connection).toMatchObject({
     sha256: "sum of board/app.jar",
     content: { kind: "package", path: "board/app.jar" },
   });
@@ -43,7 +45,7 @@ test("a generated file replaces the package's file", () => {
   const texts = [
     { path: "board/config/application.properties", mode: "0644", from: { text: "a=2\n" } },
   ] as const;
-  const files = filesOf({ sources: ["board/config"], texts }, { entries }, {});
+  const files = collectUploadFiles({ sources: ["board/config"], texts }, { entries }, {});
   expect(files).toEqual([
     {
       path: "board/config/application.properties",
@@ -57,16 +59,16 @@ test("a generated file replaces the package's file", () => {
 
 test("a secret file comes from the step's secrets and fails without them", () => {
   const texts = [{ path: "board/db.properties", mode: "0600", from: { secret: "db" } }] as const;
-  expect(filesOf({ sources: [], texts }, { entries }, { texts: { db: "p" } })).toMatchObject([
+  expect(collectUploadFiles({ sources: [], texts }, { entries }, { texts: { db: "p" } })).toMatchObject([
     { mode: "0600", size: 1 },
   ]);
-  expect(() => filesOf({ sources: [], texts }, { entries }, {})).toThrow(
+  expect(() => collectUploadFiles({ sources: [], texts }, { entries }, {})).toThrow(
     "board/db.properties: its content is missing from the step's secrets",
   );
 });
 
 test("a source without a file is rejected", () => {
-  expect(() => filesOf({ sources: ["flow"], texts: [] }, { entries }, {})).toThrow(
+  expect(() => collectUploadFiles({ sources: ["flow"], texts: [] }, { entries }, {})).toThrow(
     "the package has no file at flow",
   );
 });
@@ -81,7 +83,7 @@ test("the contents of a linked directory are uploaded under the link's path, at 
     ].map((entry) => [entry.path, entry] as const),
   );
   const placed = (...sources: string[]) =>
-    filesOf({ sources, texts: [] }, { entries: linked }, {}).flatMap(({ path, content }) =>
+    collectUploadFiles({ sources, texts: [] }, { entries: linked }, {}).flatMap(({ path, content }) =>
       content.kind === "package" && path.includes("lib") ? [`${path} is ${content.path}`] : [],
     );
   const jar = "board/lib/a.jar is common/lib/a.jar";

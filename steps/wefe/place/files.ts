@@ -2,10 +2,10 @@ import { sha256 } from "../../../topology/sha256.js";
 import { entriesBelow, entryAt } from "../../../topology/wefe/package/entries.js";
 import type { PackageFiles } from "../../../topology/wefe/package/types.js";
 import type { WantedFile } from "./scripts.js";
-import type { PlaceFilesSecrets, PlaceFilesSpec } from "./specs.js";
+import type { UploadFilesSecrets, UploadFilesSpec } from "./specs.js";
 
 /** A file to upload, and the source of its content. */
-export type PlacedFile = WantedFile & {
+export type UploadFile = WantedFile & {
   readonly size: number;
   readonly content:
     | { readonly kind: "package"; readonly path: string }
@@ -17,12 +17,12 @@ export type PlacedFile = WantedFile & {
  * symbolic link in the package is resolved to its target: a file, or a directory with all its contents.
  * @throws Error for a source without a file, or a secret that was not passed
  */
-export function filesOf(
-  { sources, texts }: Pick<PlaceFilesSpec, "sources" | "texts">,
+export function collectUploadFiles(
+  { sources, texts }: Pick<UploadFilesSpec, "sources" | "texts">,
   files: Pick<PackageFiles, "entries">,
-  secrets: PlaceFilesSecrets,
-): PlacedFile[] {
-  const placed = new Map<string, PlacedFile>();
+  secrets: UploadFilesSecrets,
+): UploadFile[] {
+  const placed = new Map<string, UploadFile>();
   for (const source of sources) {
     const below = entriesBelow(files, source).filter((entry) => entry.kind === "file");
     if (below.length === 0) throw new Error(`the package has no file at ${source}`);

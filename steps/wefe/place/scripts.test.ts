@@ -3,14 +3,14 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pack } from "tar-stream";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { attempt } from "../../../hosts/process.js";
+import { tryRun } from "../../../hosts/process.js";
 import { sha256 } from "../../../topology/sha256.js";
 import {
   compareCommand,
   parseCompared,
   removeCommand,
-  stampText,
   unpackCommand,
+  uploadMarkerText,
   type WantedFile,
 } from "./scripts.js";
 
@@ -21,7 +21,7 @@ beforeEach(async () => {
 afterEach(() => rm(base, { recursive: true, force: true }));
 
 const placement = () => ({ stack: "t", name: "wefe", root: `${base}/opt/a folder` });
-const wanted = (path: string, content: string, mode = "0644"): WantedFile => ({
+const desired = (path: string, content: string, mode = "0644"): WantedFile => ({
   path,
   mode,
   sha256: sha256(content),
@@ -38,16 +38,19 @@ async function archive(stamp: string, files: Readonly<Record<string, string>>): 
   return Buffer.concat(pieces);
 }
 
-async function place(files: Readonly<Record<string, string>>, all: readonly WantedFile[], run = "r1") {
-  const tar = await archive(stampText(placement(), { digest: "0".repeat(64), run, files: all }), files);
+async function upload(files: Readonly<Record<string, string>>, all: readonly WantedFile[], run = "r1") {
+  const tar = await archive(
+    uploadMarkerText(placement(), { digest: "0".repeat(64), run, files: all }),
+    files,
+  );
   const file = join(base, "in.tar");
   await writeFile(file, tar);
-  return attempt(["sh", "-c", `cat ${file} | { ${unpackCommand(placement(), base)}\n}`]);
+  return tryRun(["sh", "-c", `cat ${file} | { ${unpackCommand(placement(), base)}\n}`]);
 }
 
 async function compared(files: readonly WantedFile[]) {
   const stdin = files.map(({ mode, sha256, path }) => `${mode} ${sha256} ${path}\n`).join("");
-  const { code, stdout, stderr } = await attempt(["sh", "-c", compareCommand(placement(), base)], { stdin });
+  const { code, stdout, stderr } = await tryRun(["sh", "-c", compareCommand(placement(), base)], { stdin });
   expect(stderr).toBe("");
   expect(code).toBe(0);
   return parseCompared(stdout);
@@ -59,15 +62,15 @@ async function differing(files: readonly WantedFile[]): Promise<string[]> {
   return [...differing];
 }
 
-const config = wanted("board/config/application.properties", "a=1\n");
-const key = wanted("board/sdk key/sdk.key", "secret", "0600");
+const config = desired("board/config/application.properties", "a=1\n");
+const key = desired("board/sdk key/sdk.key", "secret", "0600");
 
 test("all files differ when the root does not exist", async () => {
   expect(await differing([config, key])).toEqual([config.path, key.path]);
 });
 
 test("uploaded files have their modes and no longer differ", async () => {
-  const done = await place({ [config.path]: "a=1\n", [key.path]: "secret" }, [config, key]);
+  const done = await upload({ [config.path]: "a=1\n", [key.path]: "secret" }, [config, key]);
   expect(done).toMatchObject({ code: 0, stderr: "" });
   expect(await differing([config, key])).toEqual([]);
   expect((await stat(join(placement().root, key.path))).mode & 0o777).toBe(0o600);
@@ -76,18 +79,18 @@ test("uploaded files have their modes and no longer differ", async () => {
 
 test.each([
   ["another content", (file: string) => writeFile(file, "a=2\n")],
-  ["another mode", (file: string) => attempt(["chmod", "0640", file])],
+  ["another mode", (file: string) => tryRun(["chmod", "0640", file])],
   ["no file", (file: string) => rm(file)],
 ])("%s differs", async (_, change) => {
-  await place({ [config.path]: "a=1\n", [key.path]: "secret" }, [config, key]);
+  await upload({ [config.path]: "a=1\n", [key.path]: "secret" }, [config, key]);
   await change(join(placement().root, config.path));
   expect(await differing([config, key])).toEqual([config.path]);
 });
 
 test("obsolete files are removed, and unmanaged files are retained", async () => {
-  await place({ [config.path]: "a=1\n", [key.path]: "secret" }, [config, key]);
+  await upload({ [config.path]: "a=1\n", [key.path]: "secret" }, [config, key]);
   await writeFile(join(placement().root, "board/config/of-others"), "");
-  await place({}, [config]);
+  await upload({}, [config]);
   expect(await readdir(join(placement().root, "board/sdk key"))).toEqual([]);
   expect(await readdir(join(placement().root, "board/config"))).toEqual([
     "application.properties",
@@ -96,8 +99,8 @@ test("obsolete files are removed, and unmanaged files are retained", async () =>
 });
 
 test("a file corrupted in transfer changes nothing", async () => {
-  await place({ [config.path]: "a=1\n" }, [config]);
-  const done = await place({ [config.path]: "half of i" }, [wanted(config.path, "half of it\n")]);
+  await upload({ [config.path]: "a=1\n" }, [config]);
+  const done = await upload({ [config.path]: "half of i" }, [desired(config.path, "half of it\n")]);
   expect(done.code).toBe(1);
   expect(done.stderr).toContain(`${config.path} was corrupted in transfer`);
   expect(await readFile(join(placement().root, config.path), "utf8")).toBe("a=1\n");
@@ -105,10 +108,10 @@ test("a file corrupted in transfer changes nothing", async () => {
 });
 
 test("removal deletes only the uploaded files and empty directories", async () => {
-  await place({ [config.path]: "a=1\n", [key.path]: "secret" }, [config, key]);
+  await upload({ [config.path]: "a=1\n", [key.path]: "secret" }, [config, key]);
   await mkdir(join(placement().root, "board/logs"));
   await writeFile(join(placement().root, "board/logs/today"), "x");
-  const run = () => attempt(["sh", "-c", removeCommand(placement(), "r1", base)]);
+  const run = () => tryRun(["sh", "-c", removeCommand(placement(), "r1", base)]);
   expect(await run()).toMatchObject({ code: 0, stderr: "" });
   expect(await readdir(join(placement().root, "board"))).toEqual(["logs"]);
   expect(await readdir(join(base, "var/lib/consortium/t/stamps"))).toEqual([]);
@@ -116,9 +119,9 @@ test("removal deletes only the uploaded files and empty directories", async () =
 });
 
 test("removal retains a later run's files, as a replaced resource is deleted after its successor runs", async () => {
-  const remove = (run?: string) => attempt(["sh", "-c", removeCommand(placement(), run, base)]);
-  await place({ [config.path]: "a=1\n" }, [config], "r1");
-  await place({}, [config], "r2");
+  const remove = (run?: string) => tryRun(["sh", "-c", removeCommand(placement(), run, base)]);
+  await upload({ [config.path]: "a=1\n" }, [config], "r1");
+  await upload({}, [config], "r2");
   expect(await remove("r1")).toMatchObject({ code: 0, stdout: "kept\n" });
   expect(await remove()).toMatchObject({ code: 0, stdout: "kept\n" });
   expect(await differing([config])).toEqual([]);
@@ -133,7 +136,7 @@ test("a differing file is foreign until the stack has uploaded it", async () => 
   expect((await compared([config, key])).foreign).toEqual([config.path]);
   await writeFile(own, "a=1\n");
   expect(await differing([config])).toEqual([]);
-  await place({}, [config]);
+  await upload({}, [config]);
   await writeFile(own, "by hand\n");
   expect(await differing([config])).toEqual([config.path]);
 });
@@ -143,25 +146,25 @@ test("an empty directory that Docker created for a missing file is replaced; a n
   await mkdir(own, { recursive: true });
   expect(await differing([config])).toEqual([config.path]);
   await writeFile(join(own, "data"), "x");
-  const stopped = await place({ [config.path]: "a=1\n" }, [config]);
+  const stopped = await upload({ [config.path]: "a=1\n" }, [config]);
   expect(stopped.code).not.toBe(0);
   expect(stopped.stderr).toContain(config.path);
   await rm(join(own, "data"));
-  expect(await place({ [config.path]: "a=1\n" }, [config])).toMatchObject({ code: 0, stderr: "" });
+  expect(await upload({ [config.path]: "a=1\n" }, [config])).toMatchObject({ code: 0, stderr: "" });
   expect(await readFile(own, "utf8")).toBe("a=1\n");
 });
 
 test("a run interrupted while moving files leaves no foreign or orphaned files", async () => {
-  await place({ [config.path]: "a=1\n" }, [config]);
-  const [moved, stuck] = [wanted("a", "1\n"), wanted("b", "1\n")];
+  await upload({ [config.path]: "a=1\n" }, [config]);
+  const [moved, stuck] = [desired("a", "1\n"), desired("b", "1\n")];
   await mkdir(join(placement().root, "b/c"), { recursive: true });
   const both = { a: "1\n", b: "1\n" };
-  expect((await place(both, [moved, stuck])).code).not.toBe(0);
-  const changed = wanted("a", "2\n");
+  expect((await upload(both, [moved, stuck])).code).not.toBe(0);
+  const changed = desired("a", "2\n");
   await writeFile(join(placement().root, "a"), "1\n");
   expect(await differing([changed])).toEqual(["a"]);
   await rm(join(placement().root, "b"), { recursive: true });
-  expect(await place({ a: "2\n" }, [changed])).toMatchObject({ code: 0 });
+  expect(await upload({ a: "2\n" }, [changed])).toMatchObject({ code: 0 });
   expect(await readdir(placement().root)).toEqual(["a", "board"]);
   expect(await readdir(join(placement().root, "board/config"))).toEqual([]);
 });
@@ -169,26 +172,26 @@ test("a run interrupted while moving files leaves no foreign or orphaned files",
 test("root does not follow a symbolic link with which a container replaced a directory", async () => {
   const outside = join(base, "etc");
   const files = [config, key];
-  await place({ [config.path]: "a=1\n", [key.path]: "secret" }, files);
+  await upload({ [config.path]: "a=1\n", [key.path]: "secret" }, files);
   await mkdir(outside);
   await writeFile(join(outside, "application.properties"), "of the system\n");
   await rename(join(placement().root, "board/config"), join(base, "taken"));
   await symlink(outside, join(placement().root, "board/config"));
 
-  const done = await place({ [config.path]: "a=1\n" }, files);
+  const done = await upload({ [config.path]: "a=1\n" }, files);
   expect(done).toMatchObject({
     code: 1,
     stderr: expect.stringMatching(/board\/config is a symbolic link; the stack/),
   });
   // Neither the removal of an obsolete file nor the final removal may follow the link.
-  expect(await place({}, [key])).toMatchObject({ code: 0, stderr: "" });
-  await place({}, files);
-  await attempt(["sh", "-c", removeCommand(placement(), "r1", base)]);
+  expect(await upload({}, [key])).toMatchObject({ code: 0, stderr: "" });
+  await upload({}, files);
+  await tryRun(["sh", "-c", removeCommand(placement(), "r1", base)]);
   expect(await readFile(join(outside, "application.properties"), "utf8")).toBe("of the system\n");
 });
 
 test("a file behind a symbolic link differs even when its content is right", async () => {
-  await place({ [config.path]: "a=1\n" }, [config]);
+  await upload({ [config.path]: "a=1\n" }, [config]);
   const [inside, outside] = [join(placement().root, "board/config"), join(base, "outside")];
   await rename(inside, outside);
   await symlink(outside, inside);
@@ -196,12 +199,12 @@ test("a file behind a symbolic link differs even when its content is right", asy
 });
 
 test("nothing is written through a link that appears after the first check", async () => {
-  await place({ [config.path]: "a=1\n" }, [config]);
+  await upload({ [config.path]: "a=1\n" }, [config]);
   const [inside, outside] = [join(placement().root, "board/config"), join(base, "outside")];
   await mkdir(outside);
   // The script calls cp between that check and the first move.
   const race = `cp() { rm -r "${inside}"; ln -s ${outside} "${inside}"; command cp "$@"; }`;
-  const done = await attempt([
+  const done = await tryRun([
     "sh",
     "-c",
     `exec <${base}/in.tar; ${race}; ${unpackCommand(placement(), base)}`,

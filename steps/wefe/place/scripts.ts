@@ -1,6 +1,6 @@
 import { quote } from "../../../hosts/ssh/quote.js";
-import { stampFolder } from "../../../topology/drift/stamp.js";
-import type { PlacedRoot } from "./specs.js";
+import { markerDirectory } from "../../../topology/drift/marker.js";
+import type { UploadRoot } from "./specs.js";
 
 /** The desired state of a file under the root. */
 export interface WantedFile {
@@ -12,12 +12,12 @@ export interface WantedFile {
 }
 
 /** Returns the name of an upload's marker. */
-export function stampName({ name }: Pick<PlacedRoot, "name">): string {
+export function uploadMarkerName({ name }: Pick<UploadRoot, "name">): string {
   return `placed-${name}`;
 }
 
 /** The marker that a run of the step writes. */
-export interface PlacedStamp {
+export interface UploadMarker {
   /** Digest of all uploaded files. */
   readonly digest: string;
   /** ID of the run that wrote it, for {@link removeCommand}. */
@@ -26,7 +26,7 @@ export interface PlacedStamp {
 }
 
 /** Renders the marker. Drift detection compares the files that it lists with those on the server. */
-export function stampText({ root }: PlacedRoot, { digest, run, files }: PlacedStamp): string {
+export function uploadMarkerText({ root }: UploadRoot, { digest, run, files }: UploadMarker): string {
   return [
     `script ${digest}`,
     `run ${run}`,
@@ -47,12 +47,12 @@ export interface Compared {
  * Returns a command that reads `MODE SHA256 PATH` lines and prints the paths that differ on the server, each marked as
  * managed (`differs`) or `foreign`. Needs root, which owns the markers.
  */
-export function compareCommand(placement: PlacedRoot, base = ""): string {
+export function compareCommand(placement: UploadRoot, base = ""): string {
   const root = quote(placement.root);
   return [
     "set -eu",
     `cd ${root} 2>/dev/null || { sed 's/^[^ ]* [^ ]* /differs /'; exit 0; }`,
-    `ours=$(sed -n 's/^file [0-9a-f]* //p' ${stampFile(placement, base)} 2>/dev/null || true)`,
+    `ours=$(sed -n 's/^file [0-9a-f]* //p' ${uploadMarkerFile(placement, base)} 2>/dev/null || true)`,
     "real=$(pwd -P)",
     "while read -r mode sum path; do",
     '  seen=$(stat -c %04a -- "$path" 2>/dev/null || true)',
@@ -85,13 +85,13 @@ export function parseCompared(printed: string): Compared {
  * that only the previous marker lists are removed. During the move the marker lists both old and new files, so that the
  * run after a killed one does not treat them as foreign.
  */
-export function unpackCommand(placement: PlacedRoot, base = ""): string {
-  const stamp = stampFile(placement, base);
+export function unpackCommand(placement: UploadRoot, base = ""): string {
+  const stamp = uploadMarkerFile(placement, base);
   const root = quote(placement.root);
   return [
     "set -eu",
     "umask 022",
-    `mkdir -p ${root} ${quote(stampFolder(placement.stack, base))}`,
+    `mkdir -p ${root} ${quote(markerDirectory(placement.stack, base))}`,
     `incoming=${root}/.incoming.$$`,
     `trap 'rm -rf "$incoming"' EXIT`,
     'mkdir -m 0700 "$incoming"',
@@ -135,8 +135,8 @@ export function unpackCommand(placement: PlacedRoot, base = ""): string {
  * successor has uploaded the files that containers use.
  * @param run ID of the run whose files are removed; undefined for a run that printed no ID.
  */
-export function removeCommand(placement: PlacedRoot, run: string | undefined, base = ""): string {
-  const stamp = stampFile(placement, base);
+export function removeCommand(placement: UploadRoot, run: string | undefined, base = ""): string {
+  const stamp = uploadMarkerFile(placement, base);
   const root = quote(placement.root);
   return [
     "set -eu",
@@ -154,7 +154,7 @@ export function removeCommand(placement: PlacedRoot, run: string | undefined, ba
  * Returns the shell functions `enter_parent PATH` and `remove PATH`. A running container may replace a directory with a
  * symbolic link at any moment, so they enter the directory, verify its real path, and then use only relative names.
  */
-function linkSafeFunctions({ root }: PlacedRoot): string[] {
+function linkSafeFunctions({ root }: UploadRoot): string[] {
   return [
     `root=${quote(root)}`,
     `real=$(readlink -f -- "$root" || true)`,
@@ -166,6 +166,6 @@ function linkSafeFunctions({ root }: PlacedRoot): string[] {
   ];
 }
 
-function stampFile(placement: PlacedRoot, base: string): string {
-  return quote(`${stampFolder(placement.stack, base)}/${stampName(placement)}`);
+function uploadMarkerFile(placement: UploadRoot, base: string): string {
+  return quote(`${markerDirectory(placement.stack, base)}/${uploadMarkerName(placement)}`);
 }

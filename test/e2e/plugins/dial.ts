@@ -1,7 +1,7 @@
 /** Connects to the server in `TARGET` as a gate does: through the broker if there is one, otherwise directly. */
 import { dial } from "../../../hosts/ssh/index.js";
 
-const link = await dial(JSON.parse(process.env.TARGET ?? ""));
-process.stdout.write((await link.exec("echo dialled")).stdout);
+const connection = await dial(JSON.parse(process.env.TARGET ?? ""));
+process.stdout.write((await connection.exec("echo dialled")).stdout);
 process.stdout.write(process.env.CONSORTIUM_SSH_BROKER === undefined ? "directly\n" : "through the broker\n");
-await link.close();
+await connection.close();

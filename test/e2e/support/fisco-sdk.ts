@@ -1,11 +1,11 @@
 import { mkdir, rm, stat } from "node:fs/promises";
 import { join } from "node:path";
-import { attempt, type Finished, run } from "../../../hosts/process.js";
-import { cached, source } from "../../../ops/checkout.js";
-import { checksumOf } from "../../../tools/checksum.js";
+import { type ProcessResult, run, tryRun } from "../../../hosts/process.js";
+import { cachePath, checkoutPath } from "../../../ops/checkout.js";
+import { computeChecksum } from "../../../tools/checksum.js";
 import { fetchJars } from "../../../tools/jars.js";
 
-const folder = source("tools", "fisco-sdk");
+const folder = checkoutPath("tools", "fisco-sdk");
 
 /**
  * JVM options by SDK certificate type. RSA needs none. Java 16 removed secp256k1, so Bouncy Castle reads those
@@ -31,11 +31,11 @@ export class FiscoSdk {
   }
 
   /** Downloads the SDK and compiles the program. Cached by version and source checksum. */
-  static async of(version: string): Promise<FiscoSdk> {
+  static async build(version: string): Promise<FiscoSdk> {
     await requireJava();
-    const made = cached("fisco-sdk", `${version}-${(await checksumOf([folder])).slice(0, 12)}`);
-    const [jars, classes] = [join(made, "jars"), join(made, "classes")];
-    await mkdir(made, { recursive: true });
+    const created = cachePath("fisco-sdk", `${version}-${(await computeChecksum([folder])).slice(0, 12)}`);
+    const [jars, classes] = [join(created, "jars"), join(created, "classes")];
+    await mkdir(created, { recursive: true });
     await fetchJars(join(folder, "pom.xml"), jars, () => undefined, { "sdk.version": version });
     if (!(await stat(classes).catch(() => undefined))) {
       const partial = `${classes}.partial`;
@@ -52,8 +52,8 @@ export class FiscoSdk {
    * Queries group 1 from a console directory, which holds `conf/config.toml` and the certificates it references.
    * @param contract looked up in the name service
    */
-  ask(place: string, sdkCertificate: "rsa" | "ec", contract: string): Promise<Finished> {
-    return attempt(
+  query(place: string, sdkCertificate: "rsa" | "ec", contract: string): Promise<ProcessResult> {
+    return tryRun(
       [
         "java",
         ...shortLived,
@@ -68,6 +68,6 @@ export class FiscoSdk {
 
 async function requireJava(): Promise<void> {
   for (const argv of [["mvn", "--version"] as const, ["javac", "-version"] as const])
-    if ((await attempt(argv)).code !== 0)
+    if ((await tryRun(argv)).code !== 0)
       throw new Error(`${argv[0]} does not run. Install Java and Maven with: npm run setup -- --only images`);
 }

@@ -1,11 +1,11 @@
-import { inside } from "../../../lab/docker.js";
-import { healFaults, makeFault } from "../../../lab/faults/index.js";
+import { execInHost } from "../../../lab/docker.js";
+import { healFaults, injectFault } from "../../../lab/faults/index.js";
 import { containerOf, currentLab } from "../../../lab/lab.js";
-import { thirteen } from "../../../lab/names.js";
+import { referenceHostNames } from "../../../lab/names.js";
 import { acceptedLogins } from "../../../lab/status.js";
 
 /** A container on a lab host. */
-export interface Seen {
+export interface ObservedContainer {
   readonly host: string;
   readonly id: string;
   /** Creation time in milliseconds. */
@@ -17,13 +17,13 @@ const lab = currentLab();
 
 /** Runs a shell script on a lab host, bypassing SSH. */
 export function onHost(host: string, script: string): Promise<string> {
-  return inside(containerOf(lab, host), script);
+  return execInHost(containerOf(lab, host), script);
 }
 
 /** Runs a shell script on hosts (default: all 13). @returns the output by host */
 export async function onHosts(
   script: string,
-  hosts: readonly string[] = thirteen,
+  hosts: readonly string[] = referenceHostNames,
 ): Promise<Record<string, string>> {
   const outputs = await Promise.all(hosts.map(async (host) => [host, await onHost(host, script)] as const));
   return Object.fromEntries(outputs);
@@ -39,7 +39,7 @@ export async function setDaemonDefaults(host: string): Promise<() => Promise<voi
     "default-ulimits": { core: { Name: "core", Soft: 0, Hard: 0 } },
   };
   const restartAfter = async (script: string) => {
-    await makeFault(lab, "engine-stop", [host], {});
+    await injectFault(lab, "engine-stop", [host], {});
     await onHost(host, script);
     await healFaults(lab, [host]);
   };
@@ -48,7 +48,9 @@ export async function setDaemonDefaults(host: string): Promise<() => Promise<voi
 }
 
 /** Returns the containers, volumes, networks, images and files left on each host. Empty for a clean host. */
-export function leftOn(hosts: readonly string[] = thirteen): Promise<Record<string, string>> {
+export function findLeftovers(
+  hosts: readonly string[] = referenceHostNames,
+): Promise<Record<string, string>> {
   const folders = ["/opt/wefe", "/var/lib/consortium", "/etc/docker/certs.d"];
   return onHosts(
     [
@@ -62,8 +64,8 @@ export function leftOn(hosts: readonly string[] = thirteen): Promise<Record<stri
 /** Returns the stack's containers by name, including stopped ones. */
 export async function containers(
   stack: string,
-  hosts: readonly string[] = thirteen,
-): Promise<Record<string, Seen>> {
+  hosts: readonly string[] = referenceHostNames,
+): Promise<Record<string, ObservedContainer>> {
   const format = "{{.Name}} {{.Id}} {{.Created}} {{.State.Status}}";
   const outputs = await onHosts(
     `ids=$(docker ps -aq --no-trunc --filter label=consortium.stack=${stack}); [ -z "$ids" ] || docker inspect --format '${format}' $ids`,
@@ -83,14 +85,19 @@ export async function containers(
 }
 
 /** Returns the names of the containers that were added, removed or replaced. */
-export function changed(before: Record<string, Seen>, after: Record<string, Seen>): string[] {
+export function changedContainers(
+  before: Record<string, ObservedContainer>,
+  after: Record<string, ObservedContainer>,
+): string[] {
   return [...new Set([...Object.keys(before), ...Object.keys(after)])]
     .filter((name) => before[name]?.id !== after[name]?.id)
     .sort();
 }
 
 /** Counts the SSH logins that each host has accepted since its creation. */
-export async function logins(hosts: readonly string[] = thirteen): Promise<Record<string, number>> {
+export async function countLogins(
+  hosts: readonly string[] = referenceHostNames,
+): Promise<Record<string, number>> {
   const counts = await Promise.all(
     hosts.map(async (host) => [host, await acceptedLogins(lab, host)] as const),
   );
@@ -110,14 +117,18 @@ export function newLogins(
 }
 
 /** A container's downtime in milliseconds: from its exit to the next start under the same name. */
-export interface Absence {
+export interface Downtime {
   readonly name: string;
   readonly from: number;
   readonly to: number;
 }
 
 /** Returns the downtimes of the stack's containers since a given time, in start order, from Docker events. */
-export async function absences(stack: string, since: Date, hosts: readonly string[]): Promise<Absence[]> {
+export async function readDowntimes(
+  stack: string,
+  since: Date,
+  hosts: readonly string[],
+): Promise<Downtime[]> {
   const format = "{{.TimeNano}} {{.Action}} {{.Actor.Attributes.name}}";
   const from = Math.floor(since.getTime() / 1000);
   const outputs = await onHosts(
@@ -130,7 +141,7 @@ export async function absences(stack: string, since: Date, hosts: readonly strin
       return text
         .split("\n")
         .filter((line) => line !== "")
-        .flatMap((line): Absence[] => {
+        .flatMap((line): Downtime[] => {
           const [nanoseconds = "", action, container = ""] = line.split(" ");
           const name = container.replace(`${stack}-`, "");
           const at = Number(nanoseconds) / 1e6;

@@ -12,7 +12,7 @@ import { type CnsEntry, cnsAddress, encodeCnsCall } from "../../../lab/stand-ins
 import { freePorts } from "../../../lab/stand-ins/testing/chain.js";
 import { root } from "../../../ops/checkout.js";
 import { nodeBundle } from "../../../tools/bundle.js";
-import { fiscoMaterial, makeMaterial } from "../../../topology/fisco/material.js";
+import { fiscoMaterial, generateFiscoMaterial } from "../../../topology/fisco/material.js";
 import { planOf, serversOf, settingsOf, sourcesOf } from "../../../topology/fisco/testing/chain.js";
 import type { FiscoSdk } from "../../../topology/fisco/types.js";
 import type { PlannedService } from "../../../topology/model/service.js";
@@ -36,12 +36,12 @@ export class LoopbackChain {
 
   private constructor(plan: ReturnType<typeof planOf>) {
     this.#plan = plan;
-    this.#material = materialOf(plan);
+    this.#material = generateChainMaterial(plan);
   }
 
   /** Plans a chain, writes the node files and starts the nodes in sequence. Each dials the earlier ones at startup. */
   static async start(sdkCertificate: "rsa" | "ec"): Promise<LoopbackChain> {
-    const chain = new LoopbackChain(await planned(sdkCertificate));
+    const chain = new LoopbackChain(await planChain(sdkCertificate));
     try {
       await chain.#run();
     } catch (error) {
@@ -90,8 +90,8 @@ export class LoopbackChain {
   }
 
   /** Returns the agency's SDK files for another chain with the same plan: the same names, different keys. */
-  strangersFiles(agency: string): SdkFiles {
-    this.#strangers ??= materialOf(this.#plan);
+  otherChainSdkFiles(agency: string): SdkFiles {
+    this.#strangers ??= generateChainMaterial(this.#plan);
     return sdkFilesOf(this.#sdk(agency), this.#strangers);
   }
 
@@ -138,20 +138,21 @@ export class LoopbackChain {
     rmSync(this.#folder, { recursive: true, force: true });
   }
 
-  async #untilAll(method: string, wanted: z.ZodType): Promise<void> {
-    await Promise.all(this.#plan.fisco.nodes.map(({ name }) => this.#until(name, method, wanted)));
+  async #untilAll(method: string, desired: z.ZodType): Promise<void> {
+    await Promise.all(this.#plan.fisco.nodes.map(({ name }) => this.#until(name, method, desired)));
   }
 
   /** Polls a node over JSON-RPC until the response matches. @throws Error after a minute */
-  async #until(name: string, method: string, wanted: z.ZodType): Promise<void> {
+  async #until(name: string, method: string, desired: z.ZodType): Promise<void> {
     const node = this.#plan.fisco.nodes.find((one) => one.name === name);
     const body = JSON.stringify({ jsonrpc: "2.0", method, params: [1], id: 1 });
-    const accepted = z.object({ result: wanted });
-    const ask = async (): Promise<unknown> =>
+    const accepted = z.object({ result: desired });
+    const query = async (): Promise<unknown> =>
       (await fetch(`http://${loopback}:${node?.rpcPort}`, { method: "POST", body })).json();
     const deadline = Date.now() + 60_000;
-    while (!accepted.safeParse(await ask().catch(() => undefined)).success) {
-      if (Date.now() > deadline) throw new Error(`${name}: no matching response to ${method} within a minute`);
+    while (!accepted.safeParse(await query().catch(() => undefined)).success) {
+      if (Date.now() > deadline)
+        throw new Error(`${name}: no matching response to ${method} within a minute`);
       await sleep(100);
     }
   }
@@ -171,7 +172,7 @@ export class LoopbackChain {
   }
 }
 
-async function planned(sdkCertificate: "rsa" | "ec"): Promise<ReturnType<typeof planOf>> {
+async function planChain(sdkCertificate: "rsa" | "ec"): Promise<ReturnType<typeof planOf>> {
   const ports = await freePorts(12);
   const node = (index: number) => {
     const [p2pPort = 0, channelPort = 0, rpcPort = 0] = ports.slice(index * 3);
@@ -197,11 +198,11 @@ async function planned(sdkCertificate: "rsa" | "ec"): Promise<ReturnType<typeof 
 }
 
 /** Generates a plan's key material with new keys, valid from now. */
-function materialOf({ fisco }: ReturnType<typeof planOf>): ReadonlyMap<string, string> {
+function generateChainMaterial({ fisco }: ReturnType<typeof planOf>): ReadonlyMap<string, string> {
   const { keys, timestampMs } = sourcesOf(fisco);
   const newKeys = (named: object, make: () => string) =>
     Object.fromEntries(Object.keys(named).map((id) => [id, make()]));
-  return makeMaterial(fisco, {
+  return generateFiscoMaterial(fisco, {
     keys: {
       random: newKeys(keys.random, () => randomBytes(32).toString("hex")),
       rsa: newKeys(keys.rsa, rsaKey),
@@ -216,8 +217,8 @@ function rsaKey(): string {
   return privateKey.export({ type: "pkcs1", format: "pem" }).toString();
 }
 
-function sdkFilesOf({ material }: FiscoSdk, made: ReadonlyMap<string, string>): SdkFiles {
-  const text = (name: string) => made.get(name) ?? "";
+function sdkFilesOf({ material }: FiscoSdk, created: ReadonlyMap<string, string>): SdkFiles {
+  const text = (name: string) => created.get(name) ?? "";
   return {
     "ca.crt": text(material.ca),
     "sdk.crt": text(material.certificate),

@@ -2,7 +2,7 @@ import { readdir, readFile } from "node:fs/promises";
 import { docker } from "../../../lab/docker.js";
 import { containerOf, currentLab } from "../../../lab/lab.js";
 import { parseStat } from "../../../tools/processes.js";
-import { hostAbove } from "../../canary/process-tree.js";
+import { hostOfProcess } from "../../canary/process-tree.js";
 
 /** The operator's machine, which runs the lab. */
 export const operatorsMachine = "here";
@@ -25,7 +25,7 @@ export class ProcessWatch {
 
   private constructor(hosts: ReadonlyMap<number, string>) {
     this.#hosts = hosts;
-    this.#timer = setInterval(() => void this.#look(), pauseMs);
+    this.#timer = setInterval(() => void this.#probe(), pauseMs);
   }
 
   /** Starts watching this machine and the lab hosts, which must stay up meanwhile. */
@@ -51,7 +51,7 @@ export class ProcessWatch {
     return new Map([...this.#seen].map(([machine, lines]) => [machine, [...lines]]));
   }
 
-  async #look(): Promise<void> {
+  async #probe(): Promise<void> {
     // On a busy machine a scan may take longer than the interval.
     if (this.#looking) return;
     this.#looking = true;
@@ -61,7 +61,7 @@ export class ProcessWatch {
       const known = `${pid} ${words}`;
       if (words === "" || this.#known.has(known)) continue;
       this.#known.add(known);
-      const machine = hostAbove(pid, await parentsOf(pid), this.#hosts) ?? operatorsMachine;
+      const machine = hostOfProcess(pid, await readAncestors(pid), this.#hosts) ?? operatorsMachine;
       const lines = this.#seen.get(machine) ?? new Set();
       this.#seen.set(machine, lines.add(words.replaceAll("\0", " ").trim()));
     }
@@ -70,7 +70,7 @@ export class ProcessWatch {
 }
 
 /** Reads the parent PIDs of a process and its ancestors. Stops at a process that has exited. */
-async function parentsOf(pid: number): Promise<ReadonlyMap<number, number>> {
+async function readAncestors(pid: number): Promise<ReadonlyMap<number, number>> {
   const parents = new Map<number, number>();
   for (let at = pid; at > 0 && !parents.has(at); ) {
     const process = parseStat(await readFile(`/proc/${at}/stat`, "utf8").catch(() => ""));

@@ -1,8 +1,8 @@
 import { readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect } from "vitest";
-import { attempt } from "../../../hosts/process.js";
-import { cached } from "../../../ops/checkout.js";
+import { tryRun } from "../../../hosts/process.js";
+import { cachePath } from "../../../ops/checkout.js";
 import type { LabStack } from "./stack.js";
 
 /**
@@ -10,13 +10,13 @@ import type { LabStack } from "./stack.js";
  * @returns the address that it dialled
  */
 export async function callWithBundle(stack: LabStack): Promise<string> {
-  const folder = cached("stacks", stack.name, "sdk");
+  const folder = cachePath("stacks", stack.name, "sdk");
   await rm(folder, { recursive: true, force: true });
   await stack.consortium("sdk", "Org1", "--out", folder);
   const [, program = ""] = /```js\n(.*?)```/s.exec(await readFile(join(folder, "README.md"), "utf8")) ?? [];
   await writeFile(join(folder, "call.mjs"), program);
   const call = () =>
-    attempt(["env", "-i", process.execPath, "call.mjs", "mychannel", "mycc", "invoke", "A", "B", "1"], {
+    tryRun(["env", "-i", process.execPath, "call.mjs", "mychannel", "mycc", "invoke", "A", "B", "1"], {
       cwd: folder,
       timeoutSeconds: 60,
     });

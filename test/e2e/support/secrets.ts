@@ -4,15 +4,15 @@ import { join } from "node:path";
 import { inParallel } from "../../../hosts/in-parallel.js";
 import { run } from "../../../hosts/process.js";
 import { identityFile, inventoryFile } from "../../../lab/lab.js";
-import { thirteen } from "../../../lab/names.js";
-import { revealed } from "../../../ops/revealed.js";
+import { referenceHostNames } from "../../../lab/names.js";
 import type { StateExport } from "../../../ops/state.js";
+import { revealSecrets } from "../../../ops/state-secrets.js";
 import { passphraseFile, pulumiHome, stateFolder } from "../../../ops/tool-environment.js";
 import { type Canary, canaryOf, newCanaryValue, secretLine } from "../../canary/canary.js";
 import { hostSteps } from "../../canary/host.js";
-import { type Looked, parseSearch, searchScript, searchStep } from "../../canary/search.js";
-import { madeBy, secretInputs } from "../../canary/secret-inputs.js";
-import { complaints, tableText } from "../../canary/table.js";
+import { parseSearch, type SearchResult, searchScript, searchStep } from "../../canary/search.js";
+import { secretGeneratedBy, secretInputs } from "../../canary/secret-inputs.js";
+import { searchProblems, tableText } from "../../canary/table.js";
 import { containers, onHosts } from "./hosts.js";
 import { operatorsMachine as here } from "./processes.js";
 import type { LabStack } from "./stack.js";
@@ -47,15 +47,18 @@ export async function searchForSecrets({ stack, registryLogin, processes }: Run)
   ];
   const evidence = await mkdtemp(join(tmpdir(), "consortium-evidence-"));
   try {
-    const seen = await writeEvidence(stack, processes, evidence);
-    const looked = [...(await searchHere(stack, canaries, seen)), ...(await searchHosts(canaries))];
+    const observed = await writeEvidence(stack, processes, evidence);
+    const inspected = [
+      ...(await searchLocalMachine(stack, canaries, observed)),
+      ...(await searchHosts(canaries)),
+    ];
     const expected = { services: await servicesByHost(stack) };
     const missing = secretInputs
       .filter(({ id, lab }) => typeof lab === "string" && canaries.every(({ input }) => input !== id))
       .map(({ id }) => `${id}: this secret was not searched for`);
     return {
-      table: `${canaries.length} secrets\n${tableText(looked, expected)}`,
-      complaints: [...missing, ...complaints(looked, expected)],
+      table: `${canaries.length} secrets\n${tableText(inspected, expected)}`,
+      complaints: [...missing, ...searchProblems(inspected, expected)],
     };
   } finally {
     await rm(evidence, { recursive: true });
@@ -65,8 +68,8 @@ export async function searchForSecrets({ stack, registryLogin, processes }: Run)
 /** Runs a program with a secret argument. The audit file must record only the program name. */
 async function runWithSecretArgument(stack: LabStack): Promise<Canary> {
   const value = newCanaryValue("exec-argument");
-  const words = ["exec", ...stack.chosen, "kafka1", "--", "sh", "-c", `: ${value}`];
-  const { code, stderr } = await stack.verbSilently(...words);
+  const words = ["exec", ...stack.stackOptions, "kafka1", "--", "sh", "-c", `: ${value}`];
+  const { code, stderr } = await stack.consortiumUnlogged(...words);
   if (code !== 0) throw new Error(`consortium exec: exit status ${code}\n${stderr.replaceAll(value, "…")}`);
   return canaryOf("exec-argument", "argument of exec", [value]);
 }
@@ -80,13 +83,13 @@ async function operatorsSecrets(): Promise<Canary[]> {
 
 /** Returns every key and password that the stack generated, named after its resource. */
 async function generatedSecrets(stack: LabStack): Promise<Canary[]> {
-  const { stdout } = await stack.silently("stack", "export", "--show-secrets", "--stack", stack.name);
+  const { stdout } = await stack.pulumiUnlogged("stack", "export", "--show-secrets", "--stack", stack.name);
   const { deployment } = JSON.parse(stdout) as StateExport;
   return (deployment?.resources ?? []).flatMap(({ urn, type, outputs }) => {
     const name = urn.split("::").at(-1) ?? urn;
-    const input = madeBy(type, name);
+    const input = secretGeneratedBy(type, name);
     if (input === undefined) return [];
-    const { privateKeyPem, privateKeyPemPkcs8, result } = (revealed(outputs) ?? {}) as Record<
+    const { privateKeyPem, privateKeyPemPkcs8, result } = (revealSecrets(outputs) ?? {}) as Record<
       string,
       unknown
     >;
@@ -110,12 +113,13 @@ async function writeEvidence(
     () => Promise<{ readonly stdout: string; readonly stderr: string }>,
   ])[] = [
     ...["status", "ps", "stats", "check", "drift", "events"].map(
-      (verb) => [`./consortium ${verb} --json`, () => stack.ask(verb)] as const,
+      (command) => [`./consortium ${command} --json`, () => stack.tryConsortium(command)] as const,
     ),
-    ["./consortium logs --json", () => stack.ask("logs", "--tail", "500")],
+    ["./consortium logs --json", () => stack.tryConsortium("logs", "--tail", "500")],
     [
       "./consortium plan",
-      () => stack.verb("plan", stack.file, "--inventory", inventoryFile, "--out", join(folder, "plans")),
+      () =>
+        stack.consortiumRaw("plan", stack.file, "--inventory", inventoryFile, "--out", join(folder, "plans")),
     ],
     ["pulumi stack output", () => stack.pulumi("stack", "output", "--json", "--stack", stack.name)],
     ["pulumi config", () => stack.pulumi("config", "--stack", stack.name)],
@@ -130,7 +134,7 @@ async function writeEvidence(
   });
   steps.push(searchStep("plan files of the stack", here, [join(folder, "plans")]));
   await mkdir(join(folder, "processes"));
-  for (const machine of [here, ...thirteen]) {
+  for (const machine of [here, ...referenceHostNames]) {
     const file = join(folder, "processes", machine);
     await writeFile(file, (processes.get(machine) ?? []).join("\n"));
     steps.push(searchStep("process lists during up", machine, [file]));
@@ -139,11 +143,11 @@ async function writeEvidence(
 }
 
 /** Searches the operator's machine. */
-async function searchHere(
+async function searchLocalMachine(
   stack: LabStack,
   canaries: readonly Canary[],
   shown: readonly string[],
-): Promise<Looked[]> {
+): Promise<SearchResult[]> {
   const steps = [
     // Runs first, while the marker is the only file that the search has added to the temporary directory.
     searchStep("temporary directory of all commands", here, [stack.temporary]),
@@ -159,9 +163,9 @@ async function searchHere(
 }
 
 /** Searches all hosts in parallel, with one command each. */
-async function searchHosts(canaries: readonly Canary[]): Promise<Looked[]> {
+async function searchHosts(canaries: readonly Canary[]): Promise<SearchResult[]> {
   const outputs = await Promise.all(
-    thirteen.map((host) => onHosts(searchScript(canaries, hostSteps(host)), [host])),
+    referenceHostNames.map((host) => onHosts(searchScript(canaries, hostSteps(host)), [host])),
   );
   return outputs.flatMap((output) =>
     Object.values(output).flatMap((printed) => parseSearch(canaries, printed)),
@@ -171,6 +175,9 @@ async function searchHosts(canaries: readonly Canary[]): Promise<Looked[]> {
 async function servicesByHost(stack: LabStack): Promise<Record<string, string[]>> {
   const services = Object.entries(await containers(stack.name));
   return Object.fromEntries(
-    thirteen.map((host) => [host, services.filter(([, seen]) => seen.host === host).map(([name]) => name)]),
+    referenceHostNames.map((host) => [
+      host,
+      services.filter(([, observed]) => observed.host === host).map(([name]) => name),
+    ]),
   );
 }

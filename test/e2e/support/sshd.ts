@@ -5,11 +5,11 @@ import type { SshTarget } from "../../../hosts/ssh/target.js";
 import { freePort, sshdConfig } from "../../../hosts/ssh/test-sshd.js";
 import { docker, tryDocker } from "../../../lab/docker.js";
 import { ensureHostImage } from "../../../lab/host-image.js";
-import { source } from "../../../ops/checkout.js";
+import { checkoutPath } from "../../../ops/checkout.js";
 import { sha256 } from "../../../topology/sha256.js";
 
 // Leftovers of a killed run are removed by name, and another checkout's tests may run concurrently.
-const name = `consortium-lab-sshd-${sha256(source()).slice(0, 8)}`;
+const name = `consortium-lab-sshd-${sha256(checkoutPath()).slice(0, 8)}`;
 
 /** The local machine as a server: OpenSSH in a container of the lab's host image, with the local Docker engine. */
 export interface MachineServer {
@@ -72,9 +72,9 @@ function hexadecimal(port: number): string {
   return port.toString(16).toUpperCase().padStart(4, "0");
 }
 
-async function until(what: string, look: () => Promise<boolean>): Promise<void> {
+async function until(what: string, probe: () => Promise<boolean>): Promise<void> {
   const deadline = Date.now() + 30_000;
-  while (!(await look())) {
+  while (!(await probe())) {
     if (Date.now() > deadline) throw new Error(`timed out after 30 s waiting for ${what}`);
     await new Promise((resolve) => setTimeout(resolve, 100));
   }

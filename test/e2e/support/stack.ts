@@ -5,13 +5,13 @@ import { join } from "node:path";
 import type { Readable } from "node:stream";
 import { parse, stringify } from "yaml";
 import type { StackInput } from "../../../config/schema.js";
-import { attempt, type Finished } from "../../../hosts/process.js";
+import { type ProcessResult, tryRun } from "../../../hosts/process.js";
 import { labEnvironment } from "../../../lab/environment.js";
-import { source } from "../../../ops/checkout.js";
+import { checkoutPath } from "../../../ops/checkout.js";
 import { eventFile } from "../../../ops/event-file.js";
 import { stateFolder } from "../../../ops/tool-environment.js";
-import type { ManualStack } from "../../../topology/testing/stack.js";
-import { workspace } from "./workspace.js";
+import type { ReferenceStack } from "../../../topology/testing/stack.js";
+import { createWorkspace } from "./workspace.js";
 
 /** The parts of a stack file's `config:` that tests edit. */
 export interface Configuration {
@@ -25,7 +25,7 @@ export interface Configuration {
     registry?: { server: string };
     credentials?: typeof planted & { readonly password?: { readonly secure: string } };
   };
-  "consortium:fabric": ManualStack["fabric"];
+  "consortium:fabric": ReferenceStack["fabric"];
   "consortium:fisco": StackInput["fisco"] & {};
 }
 
@@ -56,8 +56,8 @@ export class LabStack {
   /** Creates the stack from a test stack file. */
   static async create(name: string, file: string): Promise<LabStack> {
     await mkdir(stateFolder, { recursive: true });
-    const folder = await workspace(name, source(file));
-    const stack = new LabStack(name, source(file), folder, await labEnvironment());
+    const folder = await createWorkspace(name, checkoutPath(file));
+    const stack = new LabStack(name, checkoutPath(file), folder, await labEnvironment());
     await mkdir(stack.temporary, { recursive: true, mode: 0o700 });
     await writeFile(stack.log, "");
     await stack.pulumi("stack", "select", "--create", name);
@@ -70,7 +70,7 @@ export class LabStack {
   }
 
   /** Command-line options that select this stack. */
-  get chosen(): readonly string[] {
+  get stackOptions(): readonly string[] {
     return ["--file", this.file];
   }
 
@@ -85,22 +85,22 @@ export class LabStack {
   }
 
   /** Runs `pulumi ARGS` in the stack's directory. Does not throw on a non-zero exit status. */
-  async pulumi(...args: string[]): Promise<Finished> {
+  async pulumi(...args: string[]): Promise<ProcessResult> {
     return await this.#run(["pulumi", "-C", this.#folder, ...args]);
   }
 
   /** Like `pulumi`, but does not log the output. Use it for output that contains secrets. */
-  async silently(...args: string[]): Promise<Finished> {
-    return await attempt(["pulumi", "-C", this.#folder, ...args], { cwd: source(), env: this.#env });
+  async pulumiUnlogged(...args: string[]): Promise<ProcessResult> {
+    return await tryRun(["pulumi", "-C", this.#folder, ...args], { cwd: checkoutPath(), env: this.#env });
   }
 
   /** Sets a registry login with a secret password, which {@link configure} preserves. */
   async plantRegistryLogin(password: string): Promise<void> {
     const path = "consortium:images.credentials.password";
-    const { code, stderr } = await attempt(
+    const { code, stderr } = await tryRun(
       ["pulumi", "-C", this.#folder, "config", "set", "--secret", "--path", path, "--stack", this.name],
       // Pass the value on stdin to keep it out of the process list.
-      { cwd: source(), env: this.#env, stdin: password },
+      { cwd: checkoutPath(), env: this.#env, stdin: password },
     );
     if (code !== 0) throw new Error(`pulumi config set: exit status ${code}\n${stderr}`);
     const { config } = parse(await readFile(this.file, "utf8")) as { config: Configuration };
@@ -113,18 +113,18 @@ export class LabStack {
    * Starts `pulumi ARGS` without waiting, so that the caller can interrupt it. It runs in its own process group, as in
    * a terminal, where Ctrl-C reaches the whole group. Its output is not logged.
    */
-  start(...args: string[]): ChildProcessByStdio<null, Readable, Readable> {
-    return this.#start("pulumi", ["-C", this.#folder, ...args]);
+  spawnPulumi(...args: string[]): ChildProcessByStdio<null, Readable, Readable> {
+    return this.#spawnPulumi("pulumi", ["-C", this.#folder, ...args]);
   }
 
   /** Starts `./consortium ARGS --file FILE` in the same way. */
-  startVerb(...args: string[]): ChildProcessByStdio<null, Readable, Readable> {
-    return this.#start("./consortium", [...args, ...this.chosen]);
+  spawnConsortium(...args: string[]): ChildProcessByStdio<null, Readable, Readable> {
+    return this.#spawnPulumi("./consortium", [...args, ...this.stackOptions]);
   }
 
-  #start(program: string, args: readonly string[]): ChildProcessByStdio<null, Readable, Readable> {
+  #spawnPulumi(program: string, args: readonly string[]): ChildProcessByStdio<null, Readable, Readable> {
     return spawn(program, args, {
-      cwd: source(),
+      cwd: checkoutPath(),
       env: { ...process.env, ...this.#env },
       detached: true,
       stdio: ["ignore", "pipe", "pipe"],
@@ -147,34 +147,34 @@ export class LabStack {
     const text = stdout + stderr;
     if (code !== 0)
       throw new Error(`pulumi up: exit status ${code}\n${text.split("\n").slice(-60).join("\n")}`);
-    return { text, summary: summaryOf(text) };
+    return { text, summary: parseUpdateSummary(text) };
   }
 
   /** Runs `./consortium ARGS --file FILE --json` and parses the output. @throws Error on a non-zero exit status */
   async consortium<T>(...args: string[]): Promise<T> {
-    const { code, stdout, stderr } = await this.ask(...args);
+    const { code, stdout, stderr } = await this.tryConsortium(...args);
     if (code !== 0) throw new Error(`consortium ${args.join(" ")}: exit status ${code}\n${stdout}${stderr}`);
     return JSON.parse(stdout) as T;
   }
 
   /** Runs `./consortium ARGS --file FILE --json`. Does not throw on a non-zero exit status. */
-  ask(...args: string[]): Promise<Finished> {
-    return this.verb(...args, ...this.chosen, "--json");
+  tryConsortium(...args: string[]): Promise<ProcessResult> {
+    return this.consortiumRaw(...args, ...this.stackOptions, "--json");
   }
 
   /** Runs `./consortium ARGS` without added options. Does not throw on a non-zero exit status. */
-  verb(...args: string[]): Promise<Finished> {
+  consortiumRaw(...args: string[]): Promise<ProcessResult> {
     return this.#run(["./consortium", ...args]);
   }
 
   /** Runs `./consortium ARGS` without logging the arguments or output. Use it for secret arguments. */
-  verbSilently(...args: string[]): Promise<Finished> {
-    return attempt(["./consortium", ...args], { cwd: source(), env: this.#env });
+  consortiumUnlogged(...args: string[]): Promise<ProcessResult> {
+    return tryRun(["./consortium", ...args], { cwd: checkoutPath(), env: this.#env });
   }
 
   /** Edits the configuration for subsequent commands. Each call starts from the committed file. */
   async configure(edit: (configuration: Configuration) => void = () => {}): Promise<void> {
-    await workspace(this.name, this.#file);
+    await createWorkspace(this.name, this.#file);
     const document = parse(await readFile(this.file, "utf8")) as { config: Configuration };
     if (this.#password)
       document.config["consortium:images"] = {
@@ -185,15 +185,15 @@ export class LabStack {
     await writeFile(this.file, stringify(document));
   }
 
-  async #run(argv: [string, ...string[]]): Promise<Finished> {
-    const finished = await attempt(argv, { cwd: source(), env: this.#env });
+  async #run(argv: [string, ...string[]]): Promise<ProcessResult> {
+    const finished = await tryRun(argv, { cwd: checkoutPath(), env: this.#env });
     await appendFile(this.log, `$ ${argv.join(" ")}\n${finished.stdout}${finished.stderr}\n`);
     return finished;
   }
 }
 
 /** Parses the counts under `Resources:`. `+-` is a replacement. */
-export function summaryOf(text: string): Record<string, number> {
+export function parseUpdateSummary(text: string): Record<string, number> {
   const block = text.slice(text.lastIndexOf("Resources:"));
   return Object.fromEntries(
     [...block.matchAll(/(\d+) (created|updated|replaced|deleted|unchanged|errored)\b/g)].map(

@@ -1,7 +1,7 @@
 import { copyFile, mkdir, readFile, writeFile } from "node:fs/promises";
 import { join, relative } from "node:path";
 import { parse, stringify } from "yaml";
-import { cached, root, source } from "../../../ops/checkout.js";
+import { cachePath, checkoutPath, root } from "../../../ops/checkout.js";
 
 /**
  * Creates a directory under `.cache/` for a test stack, so that tests can edit its stack file without changing the
@@ -9,21 +9,21 @@ import { cached, root, source } from "../../../ops/checkout.js";
  * @param stackFile `Pulumi.<stack>.yaml` or another file with a stack's configuration
  * @returns the directory, for `pulumi -C`
  */
-export async function workspace(stack: string, stackFile: string): Promise<string> {
-  const folder = cached("stacks", stack);
+export async function createWorkspace(stack: string, stackFile: string): Promise<string> {
+  const folder = cachePath("stacks", stack);
   await mkdir(folder, { recursive: true });
-  const project = parse(await readFile(source("Pulumi.yaml"), "utf8")) as Record<string, unknown>;
+  const project = parse(await readFile(checkoutPath("Pulumi.yaml"), "utf8")) as Record<string, unknown>;
   const main = relative(folder, join(root, String(project.main)));
   await writeFile(join(folder, "Pulumi.yaml"), stringify({ ...project, main }));
   const own = join(folder, `Pulumi.${stack}.yaml`);
-  const salt = await saltOf(own);
+  const salt = await readSalt(own);
   await copyFile(stackFile, own);
   if (salt !== undefined) await writeFile(own, `${salt}\n${await readFile(own, "utf8")}`);
   return folder;
 }
 
 /** Reads the `encryptionsalt` line from an earlier run. Without it the stack's secrets cannot be decrypted. */
-async function saltOf(file: string): Promise<string | undefined> {
+async function readSalt(file: string): Promise<string | undefined> {
   const text = await readFile(file, "utf8").catch(() => "");
   return text.split("\n").find((line) => line.startsWith("encryptionsalt:"));
 }

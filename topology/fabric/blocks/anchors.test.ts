@@ -29,10 +29,13 @@ test.each([
   { has: [], wanted: [peer0], change: true },
   { has: [peer0], wanted: [peer1], change: true },
   { has: [peer0], wanted: [], change: true },
-])("$has.length anchor peers, $wanted.length desired: update needed is $change", ({ has, wanted, change }) => {
-  const block = channelBlock(channelConfig({ Org1MSP: has, Org5MSP: [] }));
-  expect(anchorUpdate(block, "Org1MSP", wanted) !== undefined).toBe(change);
-});
+])(
+  "$has.length anchor peers, $wanted.length desired: update needed is $change",
+  ({ has, wanted, change }) => {
+    const block = channelBlock(channelConfig({ Org1MSP: has, Org5MSP: [] }));
+    expect(anchorUpdate(block, "Org1MSP", wanted) !== undefined).toBe(change);
+  },
+);
 
 test("an update for an organisation outside the channel fails with its name", () => {
   const block = channelBlock(channelConfig({ Org1MSP: [] }));

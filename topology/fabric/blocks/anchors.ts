@@ -18,8 +18,8 @@ export function anchorUpdate(
 ): common.ConfigUpdate | undefined {
   const { channel, config } = configOf(configBlock);
   const present = config.getChannelGroup() ?? new common.ConfigGroup();
-  const wanted = present.cloneMessage();
-  const organizations = wanted.getGroupsMap().get("Application")?.getGroupsMap().values() ?? [];
+  const desired = present.cloneMessage();
+  const organizations = desired.getGroupsMap().get("Application")?.getGroupsMap().values() ?? [];
   const organization = [...organizations].find(
     (group) => mspIdOf(group.getValuesMap().get("MSP")?.getValue_asU8() ?? new Uint8Array()) === mspId,
   );
@@ -28,7 +28,7 @@ export function anchorUpdate(
 
   const modPolicy = organization.getValuesMap().get(key)?.getModPolicy() ?? admins;
   organization.getValuesMap().set(key, configValue(anchorPeers(anchors), modPolicy));
-  return configUpdate(channel, present, wanted);
+  return configUpdate(channel, present, desired);
 }
 
 function anchorPeers(anchors: readonly Anchor[]): peer.AnchorPeers {

@@ -3,7 +3,7 @@ import { commonName, type Identity, validateIdentity } from "./identity.js";
 import { consenterIdentities } from "./membership.js";
 import { mspsOf } from "./msp.js";
 import { roles } from "./policy-text.js";
-import { minimalSigners, policyInWords, type Signer, signerInRole } from "./satisfied.js";
+import { formatPolicy, minimalSigners, type Signer, signerInRole } from "./satisfied.js";
 import { policyAt, signersOf } from "./signers.js";
 import { configUpdate } from "./update.js";
 
@@ -42,7 +42,7 @@ export function authorizeUpdate<Admin extends Identity>(
   const reasons = [
     ...Object.entries(policies)
       .filter(([, tree]) => !minimalSigners([tree], admins))
-      .map(([path, tree]) => `${path} needs ${policyInWords(tree)}`),
+      .map(([path, tree]) => `${path} needs ${formatPolicy(tree)}`),
     ...admins.flatMap(({ identity, problem }) =>
       problem ? [`the stack's admin of ${identity.mspId} is invalid: ${problem}`] : [],
     ),
@@ -102,7 +102,7 @@ function unsatisfiablePolicy(
     const policy = policyAt(to, path);
     if (minimalSigners([policy], after.filter(inRole))) continue;
     if (minimalSigners([policyAt(from, path)], before.filter(inRole)))
-      return `the channel's ${role}s could not satisfy ${path}: ${policyInWords(policy)}`;
+      return `the channel's ${role}s could not satisfy ${path}: ${formatPolicy(policy)}`;
   }
   return undefined;
 }

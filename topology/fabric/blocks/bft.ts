@@ -41,7 +41,7 @@ export interface BftContent {
  * Returns the BFT part of a channel's orderer group. The consenters and the block validation policy must match:
  * orderers reject an update that changes only one of them, and peers reject blocks under the wrong policy.
  */
-export function bftPart({ consenters, options }: BftContent, batch: Batch): GroupContent {
+export function bftGroupContent({ consenters, options }: BftContent, batch: Batch): GroupContent {
   const type = new orderer.ConsensusType();
   type.setType("BFT");
   type.setMetadata(metadata(options, batch).serializeBinary());
@@ -53,7 +53,7 @@ export function bftPart({ consenters, options }: BftContent, batch: Batch): Grou
 }
 
 function mappingOf(consenters: readonly BftConsenter[]): common.Orderers {
-  const made = new common.Orderers();
+  const created = new common.Orderers();
   for (const { id, host, port, mspId, identity, certificate } of consenters) {
     const consenter = new common.Consenter();
     consenter.setId(id);
@@ -63,9 +63,9 @@ function mappingOf(consenters: readonly BftConsenter[]): common.Orderers {
     consenter.setIdentity(pemBytes(identity, `identity of consenter ${id}`));
     consenter.setClientTlsCert(Buffer.from(certificate));
     consenter.setServerTlsCert(Buffer.from(certificate));
-    made.addConsenterMapping(consenter);
+    created.addConsenterMapping(consenter);
   }
-  return made;
+  return created;
 }
 
 /** Returns the block validation policy: a quorum of these identities must sign (Fabric, common/policies/bft.go). */
@@ -96,19 +96,19 @@ export function signedByQuorum(consenters: readonly common.Consenter[]): common.
  * get the same values. Leader rotation stays off because Fabric rejects it.
  */
 function metadata(options: BftOptions, batch: Batch): orderer.smartbft.Options {
-  const made = new orderer.smartbft.Options();
-  made.setRequestBatchMaxCount(batch.maxMessageCount);
-  made.setRequestBatchMaxBytes(batch.absoluteMaxBytes);
-  made.setRequestBatchMaxInterval(goDuration(batch.timeoutMs));
-  made.setIncomingMessageBufferSize(options.incomingMessageBufferSize);
-  made.setRequestPoolSize(options.requestPoolSize);
-  made.setRequestForwardTimeout(goDuration(options.requestForwardTimeout));
-  made.setRequestComplainTimeout(goDuration(options.requestComplainTimeout));
-  made.setRequestAutoRemoveTimeout(goDuration(options.requestAutoRemoveTimeout));
-  made.setViewChangeResendInterval(goDuration(options.viewChangeResendInterval));
-  made.setViewChangeTimeout(goDuration(options.viewChangeTimeout));
-  made.setLeaderHeartbeatTimeout(goDuration(options.leaderHeartbeatTimeout));
-  made.setLeaderHeartbeatCount(options.leaderHeartbeatCount);
-  made.setCollectTimeout(goDuration(options.collectTimeout));
-  return made;
+  const created = new orderer.smartbft.Options();
+  created.setRequestBatchMaxCount(batch.maxMessageCount);
+  created.setRequestBatchMaxBytes(batch.absoluteMaxBytes);
+  created.setRequestBatchMaxInterval(goDuration(batch.timeoutMs));
+  created.setIncomingMessageBufferSize(options.incomingMessageBufferSize);
+  created.setRequestPoolSize(options.requestPoolSize);
+  created.setRequestForwardTimeout(goDuration(options.requestForwardTimeout));
+  created.setRequestComplainTimeout(goDuration(options.requestComplainTimeout));
+  created.setRequestAutoRemoveTimeout(goDuration(options.requestAutoRemoveTimeout));
+  created.setViewChangeResendInterval(goDuration(options.viewChangeResendInterval));
+  created.setViewChangeTimeout(goDuration(options.viewChangeTimeout));
+  created.setLeaderHeartbeatTimeout(goDuration(options.leaderHeartbeatTimeout));
+  created.setLeaderHeartbeatCount(options.leaderHeartbeatCount);
+  created.setCollectTimeout(goDuration(options.collectTimeout));
+  return created;
 }

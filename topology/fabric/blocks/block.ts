@@ -59,9 +59,9 @@ export function configOf(bytes: Uint8Array): ConfigBlock {
 export function lastConfigIn(bytes: Uint8Array): number {
   const entries = parse(bytes).getMetadata()?.getMetadataList_asU8() ?? [];
   const signed = entries[common.BlockMetadataIndex.SIGNATURES];
-  const told = signed && common.Metadata.deserializeBinary(signed).getValue_asU8();
+  const reported = signed && common.Metadata.deserializeBinary(signed).getValue_asU8();
   return (
-    common.OrdererBlockMetadata.deserializeBinary(told ?? new Uint8Array())
+    common.OrdererBlockMetadata.deserializeBinary(reported ?? new Uint8Array())
       .getLastConfig()
       ?.getIndex() ?? 0
   );

@@ -7,7 +7,7 @@ import {
   acceptAll,
   collectivePolicies,
   implicitMeta,
-  ofOrdererAdmins,
+  modifiableByOrdererAdmins,
   ordererAdmins,
   ordererOrganizationPolicies,
   peerOrganizationPolicies,
@@ -31,7 +31,7 @@ export interface Ordering {
 }
 
 /** A channel's policy and ACL overrides, relative to Fabric's sample configuration. */
-export interface Agreement {
+export interface PolicyOverrides {
   /** Policy expressions by name: `ANY Endorsement`, or a signature policy. */
   readonly policies: Readonly<Record<string, string>>;
   /** Policy names by peer resource. If absent, no ACLs are set. */
@@ -60,7 +60,7 @@ export function systemChannelGroup(
   return channelGroup(version, {
     Orderer: ordererGroup(version, ordering),
     Consortiums: group({
-      policies: { Admins: ofOrdererAdmins(acceptAll()) },
+      policies: { Admins: modifiableByOrdererAdmins(acceptAll()) },
       groups: { [consortiumName]: consortiumGroup(organizations) },
       modPolicy: ordererAdmins,
     }),
@@ -72,7 +72,7 @@ export function applicationChannelGroup(
   version: FabricVersion,
   ordering: Ordering,
   organizations: readonly PublicOrganization[],
-  agreement?: Agreement,
+  agreement?: PolicyOverrides,
 ): common.ConfigGroup {
   return channelGroup(version, {
     Orderer: ordererGroup(version, ordering),
@@ -104,7 +104,7 @@ function channelGroup(
 export function applicationGroup(
   version: FabricVersion,
   organizations: Readonly<Record<string, common.ConfigGroup>>,
-  { policies, acls }: Agreement = { policies: {} },
+  { policies, acls }: PolicyOverrides = { policies: {} },
 ): common.ConfigGroup {
   return group({
     values: {
@@ -189,17 +189,17 @@ function peerOrganizationGroups(
 }
 
 function accessControl(acls: Readonly<Record<string, string>>): Message {
-  const made = new peer.ACLs();
+  const created = new peer.ACLs();
   for (const [resource, policy] of Object.entries(acls)) {
     const guarded = new peer.APIResource();
     guarded.setPolicyRef(policy);
-    made.getAclsMap().set(resource, guarded);
+    created.getAclsMap().set(resource, guarded);
   }
-  return made;
+  return created;
 }
 
 function capabilities(name: string): Message {
-  const made = new common.Capabilities();
-  made.getCapabilitiesMap().set(name, new common.Capability());
-  return made;
+  const created = new common.Capabilities();
+  created.getCapabilitiesMap().set(name, new common.Capability());
+  return created;
 }

@@ -1,7 +1,7 @@
 import { orderer } from "@hyperledger/fabric-protos";
 import { goDuration } from "../../go-duration.js";
 import type { Batch } from "./batch.js";
-import { type BftContent, bftPart } from "./bft.js";
+import { type BftContent, bftGroupContent } from "./bft.js";
 import type { Consenter } from "./consenter.js";
 import type { GroupContent } from "./group.js";
 import { implicitMeta } from "./policies.js";
@@ -31,7 +31,7 @@ export type ConsensusContent =
 
 /** Returns the consensus values and the block validation policy of a channel's orderer group. */
 export function consensusPart(content: ConsensusContent, batch: Batch): GroupContent {
-  if (content.type === "BFT") return bftPart(content, batch);
+  if (content.type === "BFT") return bftGroupContent(content, batch);
   const type = new orderer.ConsensusType();
   type.setType(content.type);
   const policies = { BlockValidation: implicitMeta("ANY", "Writers") };

@@ -14,7 +14,7 @@ test("the bytes do not depend on the order of the organisations", () => {
 });
 
 /** Strips the timestamp. */
-function lasting(envelope: unknown) {
+function withoutTimestamp(envelope: unknown) {
   const { payload, signature } = envelope as {
     payload: {
       data: unknown;
@@ -35,6 +35,8 @@ describe.skipIf(!haveFabricTools && !wantFabricTools)("compared with Fabric's to
       ...["-profile", "Channel", "-channelID", "mychannel", "-outputCreateChannelTx", output],
     ]);
     const ours = signedUpdate(channelCreation({ ...creation, version }), [], origin);
-    expect(lasting(decode("common.Envelope", ours))).toEqual(lasting(decode("common.Envelope", theirs)));
+    expect(withoutTimestamp(decode("common.Envelope", ours))).toEqual(
+      withoutTimestamp(decode("common.Envelope", theirs)),
+    );
   });
 });

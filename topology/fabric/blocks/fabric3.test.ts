@@ -21,14 +21,14 @@ const release = process.env.CONSORTIUM_FABRIC_RELEASE ?? "";
 
 describe.skipIf(release === "")("with the Fabric 3.1 binaries", () => {
   test("configtxgen still generates these blocks", async () => {
-    const made = Object.entries(networks).map(([name, network]) => {
+    const created = Object.entries(networks).map(([name, network]) => {
       const args = (output: string) => [
         ...["-profile", "Genesis", "-channelID", network.channel, "-outputBlock", output],
       ];
       const block = configtxgen(configtxOf(network), mspFolders(network), args, join(release, "bin"));
       return [name, elementsOf(block)];
     });
-    await expect(`${JSON.stringify(Object.fromEntries(made), undefined, 2)}\n`).toMatchFileSnapshot(
+    await expect(`${JSON.stringify(Object.fromEntries(created), undefined, 2)}\n`).toMatchFileSnapshot(
       golden.pathname,
     );
   });

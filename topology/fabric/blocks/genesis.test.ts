@@ -58,7 +58,7 @@ test("a certificate that is not one PEM block is refused", () => {
 });
 
 /** Returns the deterministic parts of a decoded block. */
-function lasting(decoded: unknown) {
+function deterministicParts(decoded: unknown) {
   const { data, metadata, header } = decoded as {
     header: { number: string; previous_hash: unknown };
     metadata: unknown;
@@ -97,8 +97,8 @@ describe.skipIf(!haveFabricTools && !wantFabricTools)("compared with Fabric's to
     const theirs = configtxgen(configtxOf(network), mspFolders(network), (output) => [
       ...["-profile", "Genesis", "-channelID", network.channel, "-outputBlock", output],
     ]);
-    expect(lasting(decode("common.Block", genesisBlock(network, origin)))).toEqual(
-      lasting(decode("common.Block", theirs)),
+    expect(deterministicParts(decode("common.Block", genesisBlock(network, origin)))).toEqual(
+      deterministicParts(decode("common.Block", theirs)),
     );
   });
 });

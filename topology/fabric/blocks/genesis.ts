@@ -1,10 +1,10 @@
 import { createHash } from "node:crypto";
 import { common } from "@hyperledger/fabric-protos";
 import {
-  type Agreement,
   applicationChannelGroup,
   type FabricVersion,
   type Ordering,
+  type PolicyOverrides,
   systemChannelGroup,
 } from "./channel-groups.js";
 import { configEnvelope, type Origin } from "./envelope.js";
@@ -19,7 +19,7 @@ export interface Genesis {
   /** The channel's organisations. In a system channel: those that may create channels. */
   readonly organizations: readonly PublicOrganization[];
   /** Policy and ACL overrides. Default: Fabric's sample configuration. */
-  readonly agreement?: Agreement;
+  readonly agreement?: PolicyOverrides;
 }
 
 /** Distinguishes two networks whose genesis blocks have the same content. */
@@ -75,13 +75,13 @@ function genesisMetadata(): common.BlockMetadata {
   const entries: Uint8Array[] = Array.from({ length: metadataEntries }, () => new Uint8Array());
   entries[common.BlockMetadataIndex.SIGNATURES] = metadata(orderers.serializeBinary());
   entries[common.BlockMetadataIndex.LAST_CONFIG] = metadata(lastConfig.serializeBinary());
-  const made = new common.BlockMetadata();
-  made.setMetadataList(entries);
-  return made;
+  const created = new common.BlockMetadata();
+  created.setMetadataList(entries);
+  return created;
 }
 
 function metadata(value: Uint8Array): Uint8Array {
-  const made = new common.Metadata();
-  made.setValue(value);
-  return made.serializeBinary();
+  const created = new common.Metadata();
+  created.setValue(value);
+  return created.serializeBinary();
 }

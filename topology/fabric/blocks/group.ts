@@ -31,21 +31,21 @@ export const admins = "Admins";
 
 /** Builds a `ConfigGroup` with all elements at version 0. */
 export function group(content: GroupContent): common.ConfigGroup {
-  const made = new common.ConfigGroup();
-  made.setModPolicy(content.modPolicy ?? admins);
+  const created = new common.ConfigGroup();
+  created.setModPolicy(content.modPolicy ?? admins);
   for (const [key, given] of Object.entries(content.values ?? {})) {
     const { message, modPolicy } = "message" in given ? given : { message: given, modPolicy: admins };
-    made.getValuesMap().set(key, configValue(message, modPolicy));
+    created.getValuesMap().set(key, configValue(message, modPolicy));
   }
   for (const [key, given] of Object.entries(content.policies ?? {})) {
     const { policy, modPolicy } = "policy" in given ? given : { policy: given, modPolicy: admins };
     const entry = new common.ConfigPolicy();
     entry.setPolicy(policy);
     entry.setModPolicy(modPolicy);
-    made.getPoliciesMap().set(key, entry);
+    created.getPoliciesMap().set(key, entry);
   }
-  for (const [key, child] of Object.entries(content.groups ?? {})) made.getGroupsMap().set(key, child);
-  return made;
+  for (const [key, child] of Object.entries(content.groups ?? {})) created.getGroupsMap().set(key, child);
+  return created;
 }
 
 /** Builds a `ConfigValue` at version 0. */

@@ -3,7 +3,7 @@ export { authorizeUpdate } from "./authorize.js";
 export type { Batch } from "./batch.js";
 export type { BftConsenter, BftOptions } from "./bft.js";
 export { type BlockIdentity, configOf, hasValidDataHash, lastConfigIn, readBlock } from "./block.js";
-export { type Agreement, consortiumName, type FabricVersion, type Ordering } from "./channel-groups.js";
+export { consortiumName, type FabricVersion, type Ordering, type PolicyOverrides } from "./channel-groups.js";
 export { type ConsensusContent, consensusPart } from "./consensus.js";
 export type { Consenter } from "./consenter.js";
 export { type ChannelCreation, channelCreation } from "./creation.js";
@@ -17,18 +17,18 @@ export type { Scope } from "./merge.js";
 export { mspsOf, type PublicOrganization } from "./msp.js";
 export { type ChannelChange, nextChange, organizationGroups, planChanges } from "./next-change.js";
 export {
+  parseImplicitMeta,
   parseSignaturePolicy,
   type Rule,
-  readCounted,
   type SignatureGate,
   type SignatureTree,
 } from "./policy-text.js";
 export { type Anchor, type ChannelConfig, type ChannelOrganization, readChannelConfig } from "./read.js";
 export {
+  formatPolicy,
   implicitGate,
   isSatisfied,
   minimalSigners,
-  policyInWords,
   type Signer,
   signerInRole,
 } from "./satisfied.js";
@@ -37,7 +37,7 @@ export {
   configSignature,
   creatorOf,
   type SigningIdentity,
-  signed,
+  signContent,
   signedEnvelope,
   signedUpdate,
   updateEnvelope,
@@ -45,10 +45,10 @@ export {
 export { policyAt, signersOf } from "./signers.js";
 export {
   type ChaincodeCall,
-  foreignEndorsement,
   type Proposal,
   proposalOf,
   transactionOf,
+  unexpectedLifecycleWrites,
 } from "./transaction.js";
 export { configUpdate } from "./update.js";
 export { withoutOrderer } from "./without-orderer.js";

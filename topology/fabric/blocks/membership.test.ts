@@ -11,7 +11,7 @@ const { consensus } = ordering;
 const [any] = consensus.consenters;
 if (!any) throw new Error("the channel has no consenter");
 
-const at = (...hosts: readonly number[]): Genesis => ({
+const genesisWithHosts = (...hosts: readonly number[]): Genesis => ({
   ...bftChannel,
   ordering: {
     ...ordering,
@@ -23,19 +23,19 @@ const at = (...hosts: readonly number[]): Genesis => ({
 });
 
 /** Returns the channel after each change from one consenter set to another. */
-function way(from: readonly number[], to: readonly number[]) {
-  return changesTo(channelRoot(at(...to)), channelRoot(at(...from)));
+function consenterTransitions(from: readonly number[], to: readonly number[]) {
+  return changesTo(channelRoot(genesisWithHosts(...to)), channelRoot(genesisWithHosts(...from)));
 }
 
-function changesTo(wanted: common.ConfigGroup, from: common.ConfigGroup) {
-  const seen: { readonly what: string; readonly root: common.ConfigGroup }[] = [];
-  for (let present = from; seen.length <= 20; ) {
-    const change = nextChange(present, wanted, () => true);
-    if (!change) return seen;
+function changesTo(desired: common.ConfigGroup, from: common.ConfigGroup) {
+  const observed: { readonly what: string; readonly root: common.ConfigGroup }[] = [];
+  for (let present = from; observed.length <= 20; ) {
+    const change = nextChange(present, desired, () => true);
+    if (!change) return observed;
     present = change.to;
-    seen.push({ what: change.what, root: present });
+    observed.push({ what: change.what, root: present });
   }
-  throw new Error(`the changes do not converge: ${seen.map(({ what }) => what).join("; ")}`);
+  throw new Error(`the changes do not converge: ${observed.map(({ what }) => what).join("; ")}`);
 }
 
 const consentersIn = (root: common.ConfigGroup) => {
@@ -55,7 +55,7 @@ function blocksSignedBy(root: common.ConfigGroup): string {
 }
 
 test("BFT consenters change one at a time, together with the block validation policy", () => {
-  const changes = way([1, 2, 3, 4], [2, 3, 4, 5]);
+  const changes = consenterTransitions([1, 2, 3, 4], [2, 3, 4, 5]);
   expect(changes.map(({ what }) => what)).toEqual([
     "the orderer at 10.0.0.5:7050 becomes a consenter",
     "the orderer at 10.0.0.1:7050 is no longer a consenter",
@@ -64,7 +64,7 @@ test("BFT consenters change one at a time, together with the block validation po
 });
 
 test("a BFT consenter keeps its id, and a new one gets an unused id", () => {
-  const consenters = way([1, 2, 3, 4], [2, 3, 4, 5]).map(({ root }) => consentersIn(root));
+  const consenters = consenterTransitions([1, 2, 3, 4], [2, 3, 4, 5]).map(({ root }) => consentersIn(root));
   expect(consenters.at(-1)).toEqual(["2 10.0.0.2", "3 10.0.0.3", "4 10.0.0.4", "5 10.0.0.5"]);
 });
 
@@ -72,7 +72,7 @@ test("a BFT consenter set never shrinks below the smaller of its initial and fin
   const hosts = fc.uniqueArray(fc.integer({ min: 1, max: 9 }), { minLength: 4, maxLength: 7 });
   fc.assert(
     fc.property(hosts, hosts, (from, to) => {
-      const counts = way(from, to).map(({ root }) => {
+      const counts = consenterTransitions(from, to).map(({ root }) => {
         const ids = consentersIn(root).map((one) => one.split(" ")[0]);
         expect(new Set(ids).size).toBe(ids.length);
         expect(blocksSignedBy(root).split(" of ")[1]).toBe(String(ids.length));
@@ -84,7 +84,7 @@ test("a BFT consenter set never shrinks below the smaller of its initial and fin
 });
 
 test("a BFT channel configuration lists its consenters, so a lost orderer can be detected", () => {
-  const { ordering: read } = readChannelConfig(genesisBlock(at(1, 2, 3, 4), origin));
+  const { ordering: read } = readChannelConfig(genesisBlock(genesisWithHosts(1, 2, 3, 4), origin));
   expect(read.consenters).toEqual(["10.0.0.1:7050", "10.0.0.2:7050", "10.0.0.3:7050", "10.0.0.4:7050"]);
 });
 
@@ -109,16 +109,16 @@ test("a BFT orderer with new keys is removed and added again with a new id", () 
     consenters.map((one, index) =>
       index === 1 ? { ...one, certificate: organization("Org5MSP").tlsCaCertificate } : one,
     );
-  const wanted = channelRoot({
+  const desired = channelRoot({
     ...bftChannel,
     ordering: { ...ordering, consensus: { ...consensus, consenters: rekeyed(consensus) } },
   });
-  const [first, second, ...rest] = changesTo(wanted, channelRoot(bftChannel));
+  const [first, second, ...rest] = changesTo(desired, channelRoot(bftChannel));
   const [{ host, port } = any] = consensus.consenters.slice(1);
   expect([first?.what, second?.what, rest]).toEqual([
     `the orderer at ${host}:${port} has new keys and is not a consenter until it catches up`,
     `the orderer at ${host}:${port} becomes a consenter`,
     [],
   ]);
-  expect(consentersIn(second?.root ?? wanted).at(-1)).toBe(`5 ${host}`);
+  expect(consentersIn(second?.root ?? desired).at(-1)).toBe(`5 ${host}`);
 });

@@ -11,11 +11,11 @@ export interface Membership {
   /** Returns key fingerprints by address. Orderers identify each other by key, so a renewal changes nothing. */
   keys(root: common.ConfigGroup): (readonly [address: string, keys: string])[];
   /** Sets the consenters to these addresses. Existing ones are unchanged; new ones are taken from `wanted`. */
-  set(root: common.ConfigGroup, wanted: common.ConfigGroup, addresses: readonly string[]): void;
+  set(root: common.ConfigGroup, desired: common.ConfigGroup, addresses: readonly string[]): void;
   /** Returns the consensus options by field. */
   options(root: common.ConfigGroup): object;
   /** Returns the consensus metadata, with the options in scope taken from `wanted`. */
-  timed(root: common.ConfigGroup, wanted: common.ConfigGroup, inScope: Scope): Uint8Array;
+  mergeOptions(root: common.ConfigGroup, desired: common.ConfigGroup, inScope: Scope): Uint8Array;
 }
 
 /** Implementations by Fabric consensus type. Kafka has no consenter set. */
@@ -27,16 +27,16 @@ const memberships: Readonly<Record<string, Membership>> = {
         .getConsentersList()
         .map((one) => [addressOf(one), tlsKeys(one)]),
     options: (root) => raftOptions(root).toObject(),
-    set(root, wanted, addresses) {
+    set(root, desired, addresses) {
       const raft = raftIn(root);
       raft.setConsentersList(
-        chosen(addresses, [...raft.getConsentersList(), ...raftIn(wanted).getConsentersList()]),
+        selectConsenters(addresses, [...raft.getConsentersList(), ...raftIn(desired).getConsentersList()]),
       );
       setConsensusMetadata(root, raft.serializeBinary());
     },
-    timed(root, wanted, inScope) {
+    mergeOptions(root, desired, inScope) {
       const raft = raftIn(root);
-      raft.setOptions(mergeFields(raftOptions(root), raftOptions(wanted), inScope));
+      raft.setOptions(mergeFields(raftOptions(root), raftOptions(desired), inScope));
       return raft.serializeBinary();
     },
   },
@@ -50,25 +50,25 @@ const memberships: Readonly<Record<string, Membership>> = {
           `${tlsKeys(one)}, signing key ${keyFingerprint(one.getIdentity_asU8())}`,
         ]),
     options: (root) => bftOptions(root).toObject(),
-    set(root, wanted, addresses) {
+    set(root, desired, addresses) {
       const mapping = mappingIn(root);
       const present = mapping.getConsenterMappingList();
       const known = present.map(addressOf);
-      const added = mappingIn(wanted)
+      const added = mappingIn(desired)
         .getConsenterMappingList()
         .filter((one) => !known.includes(addressOf(one)));
       // Ids must be unique, and the plan always numbers from 1.
       const last = Math.max(0, ...present.map((one) => one.getId()));
       for (const [index, one] of added.entries()) one.setId(last + 1 + index);
-      const consenters = chosen(addresses, [...present, ...added]);
+      const consenters = selectConsenters(addresses, [...present, ...added]);
       mapping.setConsenterMappingList(consenters);
       const group = root.getGroupsMap().get("Orderer");
       group?.getValuesMap().get("Orderers")?.setValue(mapping.serializeBinary());
       // Orderers reject a mapping change without the matching policy change.
       group?.getPoliciesMap().get("BlockValidation")?.setPolicy(signedByQuorum(consenters));
     },
-    timed: (root, wanted, inScope) =>
-      mergeFields(bftOptions(root), bftOptions(wanted), inScope).serializeBinary(),
+    mergeOptions: (root, desired, inScope) =>
+      mergeFields(bftOptions(root), bftOptions(desired), inScope).serializeBinary(),
   },
 };
 
@@ -78,11 +78,11 @@ export function membershipIn(root: common.ConfigGroup): Membership | undefined {
 }
 
 /** Returns the addresses of a configuration block's consenters, except those with different keys in `wanted`. */
-export function consentersOf(configBlock: Uint8Array, wanted: common.ConfigGroup): string[] {
+export function consentersOf(configBlock: Uint8Array, desired: common.ConfigGroup): string[] {
   const root = configOf(configBlock).config.getChannelGroup();
   const membership = root && membershipIn(root);
   if (!membership) return [];
-  const others = rekeyed(root, wanted);
+  const others = rekeyed(root, desired);
   return membership.of(root).filter((address) => !others.includes(address));
 }
 
@@ -121,9 +121,9 @@ function tlsKeys(consenter: Addressed): string {
 }
 
 /** Returns the addresses whose consenter has a different key in `wanted`. Other orderers treat it as a new node. */
-export function rekeyed(root: common.ConfigGroup, wanted: common.ConfigGroup): string[] {
+export function rekeyed(root: common.ConfigGroup, desired: common.ConfigGroup): string[] {
   const membership = membershipIn(root);
-  const now = new Map(membership === membershipIn(wanted) ? membership?.keys(wanted) : []);
+  const now = new Map(membership === membershipIn(desired) ? membership?.keys(desired) : []);
   return (membership?.keys(root) ?? []).flatMap(([at, keys]) => ((now.get(at) ?? keys) === keys ? [] : [at]));
 }
 
@@ -135,7 +135,7 @@ export function consenterIdentities(root: common.ConfigGroup): Identity[] {
 }
 
 /** Returns the first known consenter at each address. @throws Error if an address has none */
-function chosen<C extends Addressed>(addresses: readonly string[], known: readonly C[]): C[] {
+function selectConsenters<C extends Addressed>(addresses: readonly string[], known: readonly C[]): C[] {
   return addresses.map((address) => {
     const found = known.find((one) => addressOf(one) === address);
     if (!found) throw new Error(`no consenter at ${address}`);

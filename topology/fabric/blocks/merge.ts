@@ -4,7 +4,7 @@ export type Scope = (setting: string) => boolean;
 /** Adds the desired items and removes the undesired ones, if they are in scope. Other items keep their order. */
 export function mergeList<T>(
   present: readonly T[],
-  wanted: readonly T[],
+  desired: readonly T[],
   settingOf: (item: T) => string,
   inScope: Scope,
 ): T[] {
@@ -12,15 +12,15 @@ export function mergeList<T>(
     const shared = others.map(settingOf);
     return these.filter((item) => !shared.includes(settingOf(item)) && inScope(settingOf(item)));
   };
-  const removed = changing(present, wanted);
+  const removed = changing(present, desired);
   const merged = present.filter((item) => !removed.includes(item));
-  for (const item of changing(wanted, present)) merged.splice(wanted.indexOf(item), 0, item);
+  for (const item of changing(desired, present)) merged.splice(desired.indexOf(item), 0, item);
   return merged;
 }
 
 /** Copies the fields that are in scope between two protobuf messages of scalars. @returns `present`, modified */
-export function mergeFields<M extends { toObject(): object }>(present: M, wanted: M, inScope: Scope): M {
-  for (const [field, value] of Object.entries(wanted.toObject())) {
+export function mergeFields<M extends { toObject(): object }>(present: M, desired: M, inScope: Scope): M {
+  for (const [field, value] of Object.entries(desired.toObject())) {
     const setter = Reflect.get(present, `set${field.charAt(0).toUpperCase()}${field.slice(1)}`);
     if (inScope(field)) (setter as (value: unknown) => void).call(present, value);
   }

@@ -51,8 +51,8 @@ export function mspConfig(organization: PublicOrganization): msp.MSPConfig {
  * admins, NodeOUs and all existing CRLs are preserved, so a revocation is permanent.
  * @returns `present` itself when nothing changes
  */
-export function mergeMsp(present: Uint8Array, wanted: Uint8Array, inScope: Scope): Uint8Array {
-  const [merged, ours] = [readMsp(present), readMsp(wanted)];
+export function mergeMsp(present: Uint8Array, desired: Uint8Array, inScope: Scope): Uint8Array {
+  const [merged, ours] = [readMsp(present), readMsp(desired)];
   const before = Buffer.from(merged.serializeBinary());
   const roots = (list: "RootCAs" | "TLSRootCAs") => {
     const settingOf = (one: Uint8Array) => certificateSetting(ours, list, one);

@@ -9,9 +9,9 @@ const nothing: Omit<Managed, "revisions"> = { organizations: [], consenters: [] 
 
 /** Applies the changes in sequence, as the step does, and returns their descriptions. */
 function changes(from: Genesis, to: Genesis, managed = nothing): string[] {
-  const wanted = channelRoot(to);
-  const scope = updateScope({ ...managed, revisions: nextRevisions({}, settingsOf(wanted)) }, undefined);
-  return planChanges(channelRoot(from), wanted, scope).map(({ what }) => what);
+  const desired = channelRoot(to);
+  const scope = updateScope({ ...managed, revisions: nextRevisions({}, settingsOf(desired)) }, undefined);
+  return planChanges(channelRoot(from), desired, scope).map(({ what }) => what);
 }
 
 const { ordering } = raftChannel;

@@ -26,7 +26,7 @@ export interface ChannelChange {
 /** Modifies a copy of the configuration. Returns a description, or undefined if nothing changed. */
 type Phase = (
   to: common.ConfigGroup,
-  wanted: common.ConfigGroup,
+  desired: common.ConfigGroup,
   inScope: Scope,
 ) => Omit<ChannelChange, "to"> | undefined;
 
@@ -37,12 +37,12 @@ type Phase = (
  */
 export function nextChange(
   present: common.ConfigGroup,
-  wanted: common.ConfigGroup,
+  desired: common.ConfigGroup,
   inScope: Scope,
 ): ChannelChange | undefined {
   for (const phase of phases) {
     const to = present.cloneMessage();
-    const done = phase(to, wanted, inScope);
+    const done = phase(to, desired, inScope);
     if (done) return { ...done, to };
   }
   return undefined;
@@ -51,19 +51,19 @@ export function nextChange(
 /** Returns all changes that a channel needs, in order, each with the preceding configuration. */
 export function planChanges(
   from: common.ConfigGroup,
-  wanted: common.ConfigGroup,
+  desired: common.ConfigGroup,
   inScope: Scope,
 ): (ChannelChange & { readonly from: common.ConfigGroup })[] {
-  const change = nextChange(from, wanted, inScope);
-  return change ? [{ ...change, from }, ...planChanges(change.to, wanted, inScope)] : [];
+  const change = nextChange(from, desired, inScope);
+  return change ? [{ ...change, from }, ...planChanges(change.to, desired, inScope)] : [];
 }
 
 /** Groups whose members are organisations. */
 export const organizationGroups = [["Application"], ["Orderer"], ["Consortiums", consortiumName]];
 
-const organizationsIn: Phase = (to, wanted, inScope) => {
+const addOrganizations: Phase = (to, desired, inScope) => {
   const joined = organizationGroups.flatMap((path) => {
-    const [here, there] = [groupAt(to, path), groupAt(wanted, path)];
+    const [here, there] = [groupAt(to, path), groupAt(desired, path)];
     if (!here || !there) return [];
     const missing = [...there.getGroupsMap().entries()].filter(
       ([name]) =>
@@ -81,72 +81,74 @@ const organizationsIn: Phase = (to, wanted, inScope) => {
     }
     return missing.map(([name]) => name);
   });
-  return said(joined, "join");
+  return describeChange(joined, "join");
 };
 
 /**
  * Removes an orderer with new keys. It is a new consenter and may lack the blocks that the old one acknowledged. The
  * old consenter is removed first: it never returns, and keeping both would increase the quorum size.
  */
-const formerConsenterOut: Phase = (to, wanted, inScope) => {
-  const membership = sameConsensus(to, wanted);
-  const former = rekeyed(to, wanted).find((address) => inScope(consenterSetting(address)));
+const removeRekeyedConsenter: Phase = (to, desired, inScope) => {
+  const membership = sameConsensus(to, desired);
+  const former = rekeyed(to, desired).find((address) => inScope(consenterSetting(address)));
   if (!membership || former === undefined) return undefined;
-  takeOut(membership, to, wanted, former);
+  removeFromConsenterSet(membership, to, desired, former);
   return { what: `the orderer at ${former} has new keys and is not a consenter until it catches up` };
 };
 
-const consenterIn: Phase = (to, wanted, inScope) => {
-  const membership = sameConsensus(to, wanted);
+const addConsenter: Phase = (to, desired, inScope) => {
+  const membership = sameConsensus(to, desired);
   const present = membership?.of(to) ?? [];
   const next = membership
-    ?.of(wanted)
+    ?.of(desired)
     .find((address) => !present.includes(address) && inScope(consenterSetting(address)));
   if (!membership || next === undefined) return undefined;
-  membership.set(to, wanted, [...present, next]);
+  membership.set(to, desired, [...present, next]);
   return { what: `the orderer at ${next} becomes a consenter`, consenter: next };
 };
 
-const consenterOut: Phase = (to, wanted, inScope) => {
-  const membership = sameConsensus(to, wanted);
+const removeConsenter: Phase = (to, desired, inScope) => {
+  const membership = sameConsensus(to, desired);
   const present = membership?.of(to) ?? [];
-  const kept = membership?.of(wanted) ?? [];
+  const kept = membership?.of(desired) ?? [];
   const next = present.find((address) => !kept.includes(address) && inScope(consenterSetting(address)));
   if (!membership || next === undefined) return undefined;
-  takeOut(membership, to, wanted, next);
+  removeFromConsenterSet(membership, to, desired, next);
   return { what: `the orderer at ${next} is no longer a consenter` };
 };
 
-function takeOut(
+function removeFromConsenterSet(
   membership: Membership,
   to: common.ConfigGroup,
-  wanted: common.ConfigGroup,
+  desired: common.ConfigGroup,
   consenter: string,
 ): void {
   const left = membership.of(to).filter((address) => address !== consenter);
-  membership.set(to, wanted, left);
+  membership.set(to, desired, left);
 }
 
-const consensusOptions: Phase = (to, wanted, inScope) => {
-  const metadata = sameConsensus(to, wanted)?.timed(to, wanted, (field) => inScope(optionSetting(field)));
+const consensusOptions: Phase = (to, desired, inScope) => {
+  const metadata = sameConsensus(to, desired)?.mergeOptions(to, desired, (field) =>
+    inScope(optionSetting(field)),
+  );
   if (!metadata || sameBytes(metadata, consensusTypeIn(to).getMetadata_asU8())) return undefined;
   setConsensusMetadata(to, metadata);
   return { what: "the consensus options change" };
 };
 
 /** Returns the consenter set accessor. Undefined on Kafka and during a consensus migration. */
-function sameConsensus(to: common.ConfigGroup, wanted: common.ConfigGroup): Membership | undefined {
-  const [here, there] = [membershipIn(to), membershipIn(wanted)];
+function sameConsensus(to: common.ConfigGroup, desired: common.ConfigGroup): Membership | undefined {
+  const [here, there] = [membershipIn(to), membershipIn(desired)];
   return here === there ? here : undefined;
 }
 
 /** Values that have a phase of their own. `Orderers` are the consenters on BFT. */
-const apart = ["ConsensusType", "Capabilities", "Orderers", "MSP"];
+const valuesWithOwnPhase = ["ConsensusType", "Capabilities", "Orderers", "MSP"];
 
 const valuesNamed =
   (chosen: (name: string) => boolean): Phase =>
-  (to, wanted, inScope) => {
-    const changed = inEveryGroup(to, wanted, (here, there, path) =>
+  (to, desired, inScope) => {
+    const changed = inEveryGroup(to, desired, (here, there, path) =>
       [...there.getValuesMap().entries()].flatMap(([name, value]) => {
         const present = here.getValuesMap().get(name);
         if (!chosen(name)) return [];
@@ -156,15 +158,15 @@ const valuesNamed =
         next.setValue(merged);
         if (present) next.setModPolicy(present.getModPolicy());
         here.getValuesMap().set(name, next);
-        return [`${name}${of(path)}`];
+        return [`${name}${groupSuffix(path)}`];
       }),
     );
-    return said(changed, "change");
+    return describeChange(changed, "change");
   };
 
 /** Resets the entries that the stack set to Fabric's defaults when `acls` is removed from the stack file. */
-const formerAcls: Phase = (to, wanted, inScope) => {
-  const [acls, written] = [to, wanted].map((root) =>
+const resetRemovedAcls: Phase = (to, desired, inScope) => {
+  const [acls, written] = [to, desired].map((root) =>
     groupAt(root, ["Application"])?.getValuesMap().get("ACLs"),
   );
   if (!acls || written) return undefined;
@@ -172,11 +174,11 @@ const formerAcls: Phase = (to, wanted, inScope) => {
   const merged = mergeValue(["Application", "ACLs"], acls.getValue_asU8(), new Uint8Array(), entries);
   if (!merged || sameBytes(acls.getValue_asU8(), merged)) return undefined;
   acls.setValue(merged);
-  return said(["ACLs of Application"], "change");
+  return describeChange(["ACLs of Application"], "change");
 };
 
-const capabilities: Phase = (to, wanted, inScope) => {
-  const raised = inEveryGroup(to, wanted, (here, there, path) => {
+const capabilities: Phase = (to, desired, inScope) => {
+  const raised = inEveryGroup(to, desired, (here, there, path) => {
     const [is, shall] = [capabilityOf(here), capabilityOf(there)];
     const value = there.getValuesMap().get("Capabilities");
     // Fabric never lowers one: nodes may already depend on it.
@@ -185,13 +187,13 @@ const capabilities: Phase = (to, wanted, inScope) => {
     const next = value.cloneMessage();
     next.setModPolicy((here.getValuesMap().get("Capabilities") ?? value).getModPolicy());
     here.getValuesMap().set("Capabilities", next);
-    return [`${shall}${of(path)}`];
+    return [`${shall}${groupSuffix(path)}`];
   });
   return raised.length > 0 ? { what: `capabilities rise to ${raised.join(", ")}` } : undefined;
 };
 
-const policies: Phase = (to, wanted, inScope) => {
-  const changed = inEveryGroup(to, wanted, (here, there, path) =>
+const policies: Phase = (to, desired, inScope) => {
+  const changed = inEveryGroup(to, desired, (here, there, path) =>
     [...there.getPoliciesMap().entries()].flatMap(([name, entry]) => {
       const present = here.getPoliciesMap().get(name);
       const [is, shall] = [present?.getPolicy(), entry.getPolicy()];
@@ -201,48 +203,50 @@ const policies: Phase = (to, wanted, inScope) => {
       const next = entry.cloneMessage();
       if (present) next.setModPolicy(present.getModPolicy());
       here.getPoliciesMap().set(name, next);
-      return [`policy ${name}${of(path)}`];
+      return [`policy ${name}${groupSuffix(path)}`];
     }),
   );
-  return said(changed, "change");
+  return describeChange(changed, "change");
 };
 
-const organizationsOut: Phase = (to, wanted, inScope) => {
+const removeOrganizations: Phase = (to, desired, inScope) => {
   const left = organizationGroups.flatMap((path) => {
-    const [here, there] = [groupAt(to, path), groupAt(wanted, path)];
+    const [here, there] = [groupAt(to, path), groupAt(desired, path)];
     if (!here || !there) return [];
-    const gone = [...here.getGroupsMap().keys()].filter(
+    const removed = [...here.getGroupsMap().keys()].filter(
       (name) => !there.getGroupsMap().has(name) && inScope([...path, name].join("/")),
     );
-    for (const name of gone) here.getGroupsMap().del(name);
-    return gone;
+    for (const name of removed) here.getGroupsMap().del(name);
+    return removed;
   });
-  return said(left, "leave");
+  return describeChange(left, "leave");
 };
 
 const phases: readonly Phase[] = [
-  organizationsIn,
-  formerConsenterOut,
-  consenterIn,
+  addOrganizations,
+  removeRekeyedConsenter,
+  addConsenter,
   // Before the values: peers reject a call whose ACL references a missing policy.
   policies,
   // Includes the orderer endpoints, so clients discover new orderers and stop using one before it is removed.
-  valuesNamed((name) => !apart.includes(name)),
-  formerAcls,
-  consenterOut,
+  valuesNamed((name) => !valuesWithOwnPhase.includes(name)),
+  resetRemovedAcls,
+  removeConsenter,
   // A BFT consenter loses its vote before its identity is revoked.
   valuesNamed((name) => name === "MSP"),
   consensusOptions,
   capabilities,
-  organizationsOut,
+  removeOrganizations,
 ];
 
-function said(names: readonly string[], verb: string): Omit<ChannelChange, "to"> | undefined {
+function describeChange(names: readonly string[], command: string): Omit<ChannelChange, "to"> | undefined {
   const all = [...new Set(names)];
-  return all.length === 0 ? undefined : { what: `${all.join(", ")} ${verb}${all.length === 1 ? "s" : ""}` };
+  return all.length === 0
+    ? undefined
+    : { what: `${all.join(", ")} ${command}${all.length === 1 ? "s" : ""}` };
 }
 
-function of(path: readonly string[]): string {
+function groupSuffix(path: readonly string[]): string {
   return path.length === 0 ? "" : ` of ${path.at(-1)}`;
 }
 
@@ -253,13 +257,13 @@ function groupAt(root: common.ConfigGroup, path: readonly string[]): common.Conf
 /** Visits every group that both configurations have. */
 function inEveryGroup(
   to: common.ConfigGroup,
-  wanted: common.ConfigGroup,
+  desired: common.ConfigGroup,
   visit: (here: common.ConfigGroup, there: common.ConfigGroup, path: readonly string[]) => readonly string[],
   path: readonly string[] = [],
 ): string[] {
   return [
-    ...visit(to, wanted, path),
-    ...[...wanted.getGroupsMap().entries()].flatMap(([name, there]) => {
+    ...visit(to, desired, path),
+    ...[...desired.getGroupsMap().entries()].flatMap(([name, there]) => {
       const here = to.getGroupsMap().get(name);
       return here ? inEveryGroup(here, there, visit, [...path, name]) : [];
     }),

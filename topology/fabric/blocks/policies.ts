@@ -4,13 +4,13 @@ import { admins, type GroupPolicy } from "./group.js";
 import { keyFingerprint } from "./identity.js";
 import {
   type PrincipalRole,
+  parseImplicitMeta,
   parseSignaturePolicy,
   type Rule,
-  readCounted,
   roles,
   type SignatureTree,
 } from "./policy-text.js";
-import { policyInWords } from "./satisfied.js";
+import { formatPolicy } from "./satisfied.js";
 
 /** Builds an ImplicitMeta policy over the sub-policies of the child groups, e.g. `MAJORITY Admins`. */
 export function implicitMeta(rule: Rule, subPolicy: string): common.Policy {
@@ -30,7 +30,7 @@ export function signedBy(text: string): common.Policy {
 
 /** Builds a policy from an expression: `MAJORITY Admins`, or a signature policy. @throws Error */
 export function policyOf(text: string): common.Policy {
-  const counted = readCounted(text);
+  const counted = parseImplicitMeta(text);
   return counted ? implicitMeta(counted.rule, counted.subPolicy) : signedBy(text);
 }
 
@@ -59,11 +59,11 @@ const roleNumbers: Record<PrincipalRole, 0 | 1 | 2 | 3 | 4> = {
 export function signatureEnvelope(tree: SignatureTree): common.SignaturePolicyEnvelope {
   const envelope = new common.SignaturePolicyEnvelope();
   const rule = (node: SignatureTree): common.SignaturePolicy => {
-    const made = new common.SignaturePolicy();
+    const created = new common.SignaturePolicy();
     if (typeof node === "string") {
-      made.setSignedBy(envelope.getIdentitiesList().length);
+      created.setSignedBy(envelope.getIdentitiesList().length);
       envelope.addIdentities(principal(node));
-      return made;
+      return created;
     }
     const inner = node.of.map((part) => (typeof part === "string" ? undefined : rule(part)));
     const gate = new common.SignaturePolicy.NOutOf();
@@ -71,8 +71,8 @@ export function signatureEnvelope(tree: SignatureTree): common.SignaturePolicyEn
     node.of.forEach((part, index) => {
       gate.addRules(inner[index] ?? rule(part));
     });
-    made.setNOutOf(gate);
-    return made;
+    created.setNOutOf(gate);
+    return created;
   };
   envelope.setRule(rule(tree));
   return envelope;
@@ -83,10 +83,10 @@ function principal(text: string): msp.MSPPrincipal {
   const role = new msp.MSPRole();
   role.setMspIdentifier(text.slice(0, dot));
   role.setRole(roleNumbers[text.slice(dot + 1) as PrincipalRole]);
-  const made = new msp.MSPPrincipal();
-  made.setPrincipalClassification(msp.MSPPrincipal.Classification.ROLE);
-  made.setPrincipal(role.serializeBinary());
-  return made;
+  const created = new msp.MSPPrincipal();
+  created.setPrincipalClassification(msp.MSPPrincipal.Classification.ROLE);
+  created.setPrincipal(role.serializeBinary());
+  return created;
 }
 
 /** Returns `MSP.role`, or `MSP.key:FINGERPRINT` for a single identity. No signer matches other kinds of principal. */
@@ -127,7 +127,7 @@ export function policyText(policy: common.Policy | undefined): string {
   const { tree } = stored;
   // BFT lists its consenters in the order in which they joined.
   const identities = typeof tree !== "string" && tree.of.every((one) => String(one).includes(".key:"));
-  return policyInWords(identities ? { ...tree, of: [...tree.of].sort() } : tree);
+  return formatPolicy(identities ? { ...tree, of: [...tree.of].sort() } : tree);
 }
 
 /** Decodes the tree of a stored policy, regardless of how its principals are numbered. */
@@ -178,7 +178,7 @@ export function collectivePolicies(): Record<string, common.Policy> {
 }
 
 /** Restricts changes of a policy to the orderer admins. */
-export function ofOrdererAdmins(policy: common.Policy): GroupPolicy {
+export function modifiableByOrdererAdmins(policy: common.Policy): GroupPolicy {
   return { policy, modPolicy: ordererAdmins };
 }
 

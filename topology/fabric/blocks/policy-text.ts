@@ -79,7 +79,9 @@ export function parseSignaturePolicy(text: string): SignatureGate {
 export type Rule = "ANY" | "ALL" | "MAJORITY";
 
 /** Parses an ImplicitMeta policy such as `MAJORITY Admins`. Returns undefined for any other text. */
-export function readCounted(text: string): { readonly rule: Rule; readonly subPolicy: string } | undefined {
+export function parseImplicitMeta(
+  text: string,
+): { readonly rule: Rule; readonly subPolicy: string } | undefined {
   const [, rule, subPolicy] = /^(ANY|ALL|MAJORITY) +([A-Za-z]+)$/.exec(text.trim()) ?? [];
   return rule && subPolicy ? { rule: rule as Rule, subPolicy } : undefined;
 }

@@ -105,6 +105,6 @@ function children(group: common.ConfigGroup | undefined): [string, common.Config
 }
 
 function capabilities(group: common.ConfigGroup | undefined): string[] {
-  const made = common.Capabilities.deserializeBinary(bytesOf(group, "Capabilities"));
-  return [...made.getCapabilitiesMap().keys()].sort();
+  const created = common.Capabilities.deserializeBinary(bytesOf(group, "Capabilities"));
+  return [...created.getCapabilitiesMap().keys()].sort();
 }

@@ -65,7 +65,7 @@ function subsets<T>(all: readonly T[]): T[][] {
 }
 
 /** Formats a policy, e.g. `2 of (Org1MSP.admin, Org5MSP.admin, Org7MSP.admin)`. */
-export function policyInWords(tree: SignatureTree): string {
+export function formatPolicy(tree: SignatureTree): string {
   if (typeof tree === "string") return tree;
-  return `${tree.outOf} of (${tree.of.map(policyInWords).join(", ")})`;
+  return `${tree.outOf} of (${tree.of.map(formatPolicy).join(", ")})`;
 }

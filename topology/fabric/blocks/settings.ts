@@ -69,13 +69,13 @@ export function withoutImplied(names: readonly string[], settings: Settings): st
 export function mergeValue(
   path: readonly string[],
   present: Uint8Array | undefined,
-  wanted: Uint8Array,
+  desired: Uint8Array,
   inScope: Scope,
 ): Uint8Array | undefined {
   const name = path.join("/");
   const { settings, merge } = valueType(path.at(-1) ?? "");
-  if (!present) return settings(wanted, name).some(([one]) => inScope(one)) ? wanted : undefined;
-  return merge(present, wanted, name, inScope);
+  if (!present) return settings(desired, name).some(([one]) => inScope(one)) ? desired : undefined;
+  return merge(present, desired, name, inScope);
 }
 
 function groupSettings(group: common.ConfigGroup, path: readonly string[]): Entries {
@@ -99,13 +99,13 @@ function groupSettings(group: common.ConfigGroup, path: readonly string[]): Entr
 /** The mapping between a serialised configuration value and its settings. */
 interface ValueType {
   settings(bytes: Uint8Array, name: string): Entries;
-  merge(present: Uint8Array, wanted: Uint8Array, name: string, inScope: Scope): Uint8Array;
+  merge(present: Uint8Array, desired: Uint8Array, name: string, inScope: Scope): Uint8Array;
 }
 
 function whole(text: (bytes: Uint8Array) => string): ValueType {
   return {
     settings: (bytes, name) => [[name, text(bytes)]],
-    merge: (present, wanted, name, inScope) => (inScope(name) ? wanted : present),
+    merge: (present, desired, name, inScope) => (inScope(name) ? desired : present),
   };
 }
 
@@ -115,8 +115,8 @@ function byField(
   return {
     settings: (bytes, name) =>
       Object.entries(read(bytes).toObject()).map(([field, value]) => [`${name}/${field}`, String(value)]),
-    merge: (present, wanted, name, inScope) =>
-      mergeFields(read(present), read(wanted), (field) => inScope(`${name}/${field}`)).serializeBinary(),
+    merge: (present, desired, name, inScope) =>
+      mergeFields(read(present), read(desired), (field) => inScope(`${name}/${field}`)).serializeBinary(),
   };
 }
 
@@ -126,11 +126,11 @@ const addressesIn = (bytes: Uint8Array) =>
 /** Orderer endpoints and Kafka brokers, which have the same encoding. */
 const addresses: ValueType = {
   settings: (bytes, name) => addressesIn(bytes).map((address) => [`${name}/${address}`, "listed"]),
-  merge(present, wanted, name, inScope) {
+  merge(present, desired, name, inScope) {
     // A rebuilt orderer's endpoint is removed and restored together with its consenter entry.
     const may = (address: string) => inScope(`${name}/${address}`) || inScope(consenterSetting(address));
     const merged = new common.OrdererAddresses();
-    merged.setAddressesList(mergeList(addressesIn(present), addressesIn(wanted), String, may));
+    merged.setAddressesList(mergeList(addressesIn(present), addressesIn(desired), String, may));
     return merged.serializeBinary();
   },
 };
@@ -142,12 +142,12 @@ const acls: ValueType = {
     [name, "only those listed"],
     ...aclsIn(bytes).map(([resource, acl]) => [`${name}/${resource}`, acl.getPolicyRef()] as const),
   ],
-  merge(present, wanted, name, inScope) {
+  merge(present, desired, name, inScope) {
     const may = ([resource]: readonly [string, unknown]) => inScope(name) || inScope(`${name}/${resource}`);
     const merged = new peer.ACLs();
     for (const [resource, acl] of [
       ...aclsIn(present).filter((one) => !may(one)),
-      ...aclsIn(wanted).filter(may),
+      ...aclsIn(desired).filter(may),
     ])
       merged.getAclsMap().set(resource, acl);
     // Other tools write maps in any order.
@@ -163,7 +163,7 @@ const valueTypes = new Map<string, ValueType>(
   Object.entries({
     MSP: {
       settings: mspSettings,
-      merge: (present, wanted, _name, inScope) => mergeMsp(present, wanted, inScope),
+      merge: (present, desired, _name, inScope) => mergeMsp(present, desired, inScope),
     },
     ACLs: acls,
     Endpoints: addresses,

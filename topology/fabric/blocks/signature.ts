@@ -24,12 +24,12 @@ export function configSignature(
   identity: SigningIdentity,
   nonce: Uint8Array,
 ): common.ConfigSignature {
-  const made = new common.ConfigSignature();
-  made.setSignatureHeader(headerOf(identity, nonce).serializeBinary());
-  made.setSignature(
-    signed(Buffer.concat([made.getSignatureHeader_asU8(), update.serializeBinary()]), identity),
+  const created = new common.ConfigSignature();
+  created.setSignatureHeader(headerOf(identity, nonce).serializeBinary());
+  created.setSignature(
+    signContent(Buffer.concat([created.getSignatureHeader_asU8(), update.serializeBinary()]), identity),
   );
-  return made;
+  return created;
 }
 
 /** Builds a signed envelope for an orderer. @param origin time and 24 random bytes */
@@ -44,7 +44,7 @@ export function signedEnvelope(
   const payload = payloadOf(type, channel, { timestamp }, headerOf(identity, nonce), data).serializeBinary();
   const envelope = new common.Envelope();
   envelope.setPayload(payload);
-  envelope.setSignature(signed(payload, identity));
+  envelope.setSignature(signContent(payload, identity));
   return envelope.serializeBinary();
 }
 
@@ -68,7 +68,7 @@ export function creatorOf({ mspId, certificate }: SigningIdentity): Uint8Array {
  * Signs content with an identity. Of the two valid signatures, Fabric accepts only the one with the lower S.
  * @throws Error if the key does not match the certificate or is not on P-256
  */
-export function signed(content: Uint8Array, identity: SigningIdentity): Uint8Array {
+export function signContent(content: Uint8Array, identity: SigningIdentity): Uint8Array {
   // Sign with Node: the library would recompute its tables in every step.
   return p256.Signature.fromBytes(sign("sha256", content, keyOf(identity)), "der")
     .normalizeS()

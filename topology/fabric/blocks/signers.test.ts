@@ -101,9 +101,9 @@ test.each<{ change: string; before?: Edit; edit: Edit; signers: ReturnType<typeo
 ])("$change", ({ before, edit, signers }) => {
   const present = channel();
   before?.(present);
-  const wanted = present.cloneMessage();
-  edit(wanted);
-  const update = configUpdate("mychannel", present, wanted);
+  const desired = present.cloneMessage();
+  edit(desired);
+  const update = configUpdate("mychannel", present, desired);
   expect(update && signersOf(update, present)).toEqual(signers);
 });
 

@@ -12,21 +12,21 @@ export function signersOf(
   update: common.ConfigUpdate,
   config: common.ConfigGroup,
 ): Record<string, SignatureTree> {
-  const paths = guardsOf(update.getWriteSet() ?? new common.ConfigGroup(), config, "/Channel");
+  const paths = modPolicyPaths(update.getWriteSet() ?? new common.ConfigGroup(), config, "/Channel");
   return Object.fromEntries([...new Set(paths)].sort().map((path) => [path, policyAt(config, path)]));
 }
 
 /** Returns the policy at a path such as `/Channel/Application/Admins`, resolved to principals. */
 export function policyAt(config: common.ConfigGroup, path: string): SignatureTree {
   const [, top, ...below] = path.split("/");
-  return top === "Channel" ? signersAt(config, below) : nobody;
+  return top === "Channel" ? signersAt(config, below) : unsatisfiable;
 }
 
 /**
  * Returns the paths of the modification policies for the changes in this group and its descendants. An existing element
  * is governed by its current policy. A new element counts as a change to its parent group.
  */
-function guardsOf(write: common.ConfigGroup, present: common.ConfigGroup, path: string): string[] {
+function modPolicyPaths(write: common.ConfigGroup, present: common.ConfigGroup, path: string): string[] {
   const changed = <T extends Guarded>(members: (group: common.ConfigGroup) => Members<string, T>) =>
     [...members(write).entries()].flatMap(([name, member]) => {
       const existing = members(present).get(name);
@@ -42,7 +42,7 @@ function guardsOf(write: common.ConfigGroup, present: common.ConfigGroup, path: 
     ...policies.map((policy) => (policy.startsWith("/") ? policy : `${path}/${policy}`)),
     ...[...write.getGroupsMap().entries()].flatMap(([name, group]) => {
       const existing = present.getGroupsMap().get(name);
-      return existing ? guardsOf(group, existing, `${path}/${name}`) : [];
+      return existing ? modPolicyPaths(group, existing, `${path}/${name}`) : [];
     }),
   ];
 }
@@ -52,24 +52,24 @@ interface Guarded {
   getModPolicy(): string;
 }
 
-const nobody: SignatureTree = { outOf: 1, of: [] };
+const unsatisfiable: SignatureTree = { outOf: 1, of: [] };
 
 /** Resolves a policy to principals, given its group path and name. */
 function signersAt(group: common.ConfigGroup, [name = "", ...below]: readonly string[]): SignatureTree {
   if (below.length > 0) {
     const next = group.getGroupsMap().get(name);
-    return next ? signersAt(next, below) : nobody;
+    return next ? signersAt(next, below) : unsatisfiable;
   }
   const policy = readStoredPolicy(group.getPoliciesMap().get(name)?.getPolicy());
-  if (!policy) return nobody;
-  if ("tree" in policy) return plain(policy.tree);
+  if (!policy) return unsatisfiable;
+  if ("tree" in policy) return simplifyGate(policy.tree);
   const groups = [...group.getGroupsMap().entries()].sort(([a], [b]) => (a < b ? -1 : 1));
   const of = groups.map(([, child]) => signersAt(child, policy.subPolicy.split("/")));
-  return plain(implicitGate(policy.rule, of));
+  return simplifyGate(implicitGate(policy.rule, of));
 }
 
 /** Simplifies a gate with a single part to that part. */
-function plain(tree: SignatureTree): SignatureTree {
+function simplifyGate(tree: SignatureTree): SignatureTree {
   if (typeof tree === "string" || tree.outOf !== 1 || tree.of.length !== 1) return tree;
   return tree.of[0] ?? tree;
 }

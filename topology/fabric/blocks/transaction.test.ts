@@ -2,7 +2,7 @@ import { createHash, generateKeyPairSync, verify } from "node:crypto";
 import { common, ledger, msp, peer } from "@hyperledger/fabric-protos";
 import { expect, test } from "vitest";
 import { issue } from "../../../lab/stand-ins/testing/certificates.js";
-import { foreignEndorsement, proposalOf, transactionOf } from "./transaction.js";
+import { proposalOf, transactionOf, unexpectedLifecycleWrites } from "./transaction.js";
 
 const key = generateKeyPairSync("ec", { namedCurve: "P-256" });
 const identity = {
@@ -72,5 +72,5 @@ test.each([
   const response = new peer.ProposalResponse();
   response.setPayload(payload.serializeBinary());
   const lifecycle = { channel: "c", chaincode: "_lifecycle", function: name, args: [] };
-  expect(foreignEndorsement(lifecycle, "Org1MSP", response)).toEqual(refusal);
+  expect(unexpectedLifecycleWrites(lifecycle, "Org1MSP", response)).toEqual(refusal);
 });

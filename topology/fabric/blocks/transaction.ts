@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { common, ledger, peer } from "@hyperledger/fabric-protos";
 import wellKnown from "google-protobuf/google/protobuf/timestamp_pb.js";
 import type { Origin } from "./envelope.js";
-import { headerOf, type SigningIdentity, signed } from "./signature.js";
+import { headerOf, type SigningIdentity, signContent } from "./signature.js";
 
 /** An invocation of a user chaincode or a system chaincode such as `qscc`. */
 export interface ChaincodeCall {
@@ -54,7 +54,7 @@ export function proposalOf(
   const bytes = proposal.serializeBinary();
   const envelope = new peer.SignedProposal();
   envelope.setProposalBytes(bytes);
-  envelope.setSignature(signed(bytes, identity));
+  envelope.setSignature(signContent(bytes, identity));
   return { transactionId, proposal, signed: envelope.serializeBinary() };
 }
 
@@ -78,7 +78,7 @@ function payloadOf(call: ChaincodeCall, id: peer.ChaincodeID): peer.ChaincodePro
  * writes only to the organisation's implicit collection, and a commit only the definition. Returns undefined for other
  * chaincodes, whose writes are unpredictable.
  */
-export function foreignEndorsement(
+export function unexpectedLifecycleWrites(
   call: ChaincodeCall,
   mspId: string,
   endorsement: peer.ProposalResponse,
@@ -142,6 +142,6 @@ export function transactionOf(
   const bytes = payload.serializeBinary();
   const envelope = new common.Envelope();
   envelope.setPayload(bytes);
-  envelope.setSignature(signed(bytes, identity));
+  envelope.setSignature(signContent(bytes, identity));
   return envelope.serializeBinary();
 }

@@ -50,13 +50,13 @@ const edit = fc.record({
 
 /** The configuration after a few changes. */
 const edited = fc.array(edit, { maxLength: 4 }).map((chosen) => {
-  const made = root();
-  for (const { group, change, name, seed } of chosen) change(pick(groupsIn(made), group), name, seed);
-  return made;
+  const created = root();
+  for (const { group, change, name, seed } of chosen) change(pick(groupsIn(created), group), name, seed);
+  return created;
 });
 
 /** Assigns a separate version to every element. */
-function age(group: common.ConfigGroup, versions: () => number): common.ConfigGroup {
+function assignVersions(group: common.ConfigGroup, versions: () => number): common.ConfigGroup {
   for (const one of groupsIn(group))
     for (const element of [one, ...one.getValuesMap().values(), ...one.getPoliciesMap().values()])
       element.setVersion(versions());
@@ -68,7 +68,7 @@ const versions = fc.infiniteStream(fc.integer({ min: 0, max: 9 }));
 test("differences in versions alone produce no update", () => {
   fc.assert(
     fc.property(edited, versions, (group, stream) => {
-      const older = age(group.cloneMessage(), () => stream.next().value);
+      const older = assignVersions(group.cloneMessage(), () => stream.next().value);
       expect(configUpdate("mychannel", group, older)).toBeUndefined();
     }),
     { numRuns: 20 },
@@ -79,9 +79,9 @@ describe.skipIf(!haveFabricTools && !wantFabricTools)("compared with Fabric's to
   test("configtxlator computes the same update for any change", () => {
     fc.assert(
       fc.property(edited, edited, versions, (before, after, stream) => {
-        const from = age(before, () => stream.next().value);
+        const from = assignVersions(before, () => stream.next().value);
         const ours = configUpdate("mychannel", from, after);
-        expect(ours && decoded(ours.serializeBinary())).toEqual(theirs(from, after));
+        expect(ours && decoded(ours.serializeBinary())).toEqual(configtxlatorUpdate(from, after));
       }),
       { numRuns: 15 },
     );
@@ -90,11 +90,11 @@ describe.skipIf(!haveFabricTools && !wantFabricTools)("compared with Fabric's to
 
 const decoded = (update: Uint8Array) => common.ConfigUpdate.deserializeBinary(update).toObject();
 
-function theirs(from: common.ConfigGroup, to: common.ConfigGroup) {
+function configtxlatorUpdate(from: common.ConfigGroup, to: common.ConfigGroup) {
   const config = (group: common.ConfigGroup) => {
-    const made = new common.Config();
-    made.setChannelGroup(group);
-    return made.serializeBinary();
+    const created = new common.Config();
+    created.setChannelGroup(group);
+    return created.serializeBinary();
   };
   try {
     return decoded(computeUpdate("mychannel", config(from), config(to)));

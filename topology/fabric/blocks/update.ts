@@ -54,8 +54,8 @@ function compareGroups(
     members: (group: common.ConfigGroup) => Members<string, T>,
     compare: (from: T | undefined, to: T) => Comparison<T>,
   ) => {
-    for (const [name, wanted] of members(to).entries()) {
-      const member = compare(members(present).get(name), wanted);
+    for (const [name, desired] of members(to).entries()) {
+      const member = compare(members(present).get(name), desired);
       if (!renewed && !member.changed) continue;
       if (member.read) members(read).set(name, member.read);
       members(write).set(name, member.write);

@@ -6,7 +6,7 @@ import { nextChange } from "./next-change.js";
 import { raftChannel } from "./testing/network.js";
 import { withoutOrderer } from "./without-orderer.js";
 
-const wanted = channelRoot(raftChannel);
+const desired = channelRoot(raftChannel);
 const consentersOf = (root: common.ConfigGroup) => membershipIn(root)?.of(root) ?? [];
 const endpointsOf = (root: common.ConfigGroup) =>
   [...(root.getGroupsMap().get("Orderer")?.getGroupsMap().values() ?? [])].flatMap((organization) =>
@@ -16,23 +16,23 @@ const endpointsOf = (root: common.ConfigGroup) =>
   );
 
 test("a removed orderer loses its consenter entry and endpoint, and the plan restores both", () => {
-  const [gone = "", ...others] = consentersOf(wanted);
-  const change = withoutOrderer(wanted, gone);
+  const [removed = "", ...others] = consentersOf(desired);
+  const change = withoutOrderer(desired, removed);
   if (!change) throw new Error("nothing changes");
   expect(consentersOf(change.to)).toEqual(others);
-  expect(endpointsOf(wanted)).toContain(gone);
-  expect(endpointsOf(change.to)).toEqual(endpointsOf(wanted).filter((address) => address !== gone));
-  expect(withoutOrderer(change.to, gone)).toBeUndefined();
+  expect(endpointsOf(desired)).toContain(removed);
+  expect(endpointsOf(change.to)).toEqual(endpointsOf(desired).filter((address) => address !== removed));
+  expect(withoutOrderer(change.to, removed)).toBeUndefined();
 
-  const back = nextChange(change.to, wanted, () => true);
-  expect(back?.consenter).toBe(gone);
-  const listed = back && nextChange(back.to, wanted, () => true);
-  expect(listed && endpointsOf(listed.to)).toEqual(endpointsOf(wanted));
+  const back = nextChange(change.to, desired, () => true);
+  expect(back?.consenter).toBe(removed);
+  const listed = back && nextChange(back.to, desired, () => true);
+  expect(listed && endpointsOf(listed.to)).toEqual(endpointsOf(desired));
 });
 
 test("an organisation keeps its last address", () => {
-  const [last = ""] = consentersOf(wanted).slice(-1);
-  const change = withoutOrderer(wanted, last);
+  const [last = ""] = consentersOf(desired).slice(-1);
+  const change = withoutOrderer(desired, last);
   if (!change) throw new Error("nothing changes");
   expect(consentersOf(change.to)).not.toContain(last);
   expect(endpointsOf(change.to)).toContain(last);

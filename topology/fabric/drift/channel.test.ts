@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { channelDrift, type DesiredChannel, type SeenChannel, type SeenPeer } from "./channel.js";
+import { channelDrift, type DesiredChannel, type ObservedChannel, type ObservedPeer } from "./channel.js";
 
 const channel: DesiredChannel = {
   name: "mychannel",
@@ -13,26 +13,26 @@ const channel: DesiredChannel = {
   chaincodes: [{ name: "mycc", packageId: "mycc_1.0:abc", sequence: 1, content: "{}" }],
 };
 
-const peer: SeenPeer = {
+const peer: ObservedPeer = {
   joined: true,
   packages: ["mycc_1.0:abc"],
   definitions: { mycc: { sequence: 1, content: "{}" } },
 };
-const config: NonNullable<SeenChannel["config"]> = {
+const config: NonNullable<ObservedChannel["config"]> = {
   organizations: [
     { mspId: "Org5MSP", anchors: [] },
     { mspId: "Org1MSP", anchors: ["10.0.0.21:7051"] },
   ],
 };
-const org1 = (changed: Partial<SeenPeer>): Record<string, SeenChannel> => ({
+const org1 = (changed: Partial<ObservedPeer>): Record<string, ObservedChannel> => ({
   Org1: { config, peers: { "peer0.org1.example.com": { ...peer, ...changed } } },
   Org5: { config, peers: { "bar.org5.example.com": peer } },
 });
-const configured = (organizations: NonNullable<SeenChannel["config"]>["organizations"]) => ({
+const configured = (organizations: NonNullable<ObservedChannel["config"]>["organizations"]) => ({
   Org1: { config: { organizations }, peers: {} },
 });
 
-test.each<{ title: string; seen: Record<string, SeenChannel>; drift: unknown[] }>([
+test.each<{ title: string; seen: Record<string, ObservedChannel>; drift: unknown[] }>([
   { title: "an unchanged channel has no drift", seen: org1({}), drift: [] },
   { title: "organisations that could not be queried report no drift", seen: {}, drift: [] },
   {

@@ -36,16 +36,16 @@ export interface DesiredChaincode {
 }
 
 /** The observed state of a channel, queried from one organisation's server as its admin. */
-export interface SeenChannel {
+export interface ObservedChannel {
   /** The configuration on the orderers. Absent if they do not have the channel. */
   readonly config?: {
     readonly organizations: readonly { readonly mspId: string; readonly anchors: readonly AnchorText[] }[];
   };
   /** Channels, packages and committed definitions by peer. */
-  readonly peers: Readonly<Record<string, SeenPeer>>;
+  readonly peers: Readonly<Record<string, ObservedPeer>>;
 }
 
-export interface SeenPeer {
+export interface ObservedPeer {
   readonly joined: boolean;
   readonly packages: readonly string[];
   /** Committed definitions by chaincode. */
@@ -56,8 +56,11 @@ export interface SeenPeer {
  * Compares a channel's applied state with the state that its organisations observe. Each organisation reports its own
  * peers. The orderers' configuration is taken from the first organisation that reports it.
  */
-export function channelDrift(channel: DesiredChannel, seen: Readonly<Record<string, SeenChannel>>): Drift[] {
-  const [first] = Object.values(seen);
+export function channelDrift(
+  channel: DesiredChannel,
+  observed: Readonly<Record<string, ObservedChannel>>,
+): Drift[] {
+  const [first] = Object.values(observed);
   if (!first) return [];
   const drift = (kind: DriftKind, name: string, expected: string, found: string, step: string): Drift => ({
     server: channel.server,
@@ -67,7 +70,7 @@ export function channelDrift(channel: DesiredChannel, seen: Readonly<Record<stri
     found,
     remedy: `pulumi up --replace '**::${channel.name}-${step}'`,
   });
-  const config = Object.values(seen).find((one) => one.config)?.config;
+  const config = Object.values(observed).find((one) => one.config)?.config;
   if (!config)
     return [
       {
@@ -79,15 +82,15 @@ export function channelDrift(channel: DesiredChannel, seen: Readonly<Record<stri
       },
     ];
 
-  const anchors = Object.entries(channel.anchors).flatMap(([organization, wanted]) => {
-    const found = config.organizations.find(({ mspId }) => mspId === wanted.mspId)?.anchors ?? [];
-    return sameSet(found, wanted.anchors)
+  const anchors = Object.entries(channel.anchors).flatMap(([organization, desired]) => {
+    const found = config.organizations.find(({ mspId }) => mspId === desired.mspId)?.anchors ?? [];
+    return sameSet(found, desired.anchors)
       ? []
       : [
           drift(
             "anchors",
             `${channel.name} ${organization}`,
-            list(wanted.anchors),
+            list(desired.anchors),
             list(found),
             `anchors-${organization}`,
           ),
@@ -95,7 +98,7 @@ export function channelDrift(channel: DesiredChannel, seen: Readonly<Record<stri
   });
   const peers = Object.entries(channel.members).flatMap(([organization, members]) =>
     members.peers.flatMap((peer) => {
-      const found = seen[organization]?.peers[peer];
+      const found = observed[organization]?.peers[peer];
       return found ? peerDrift(channel, organization, members.server, peer, found) : [];
     }),
   );
@@ -107,14 +110,14 @@ function peerDrift(
   organization: string,
   server: string,
   peer: string,
-  found: SeenPeer,
+  found: ObservedPeer,
 ): Drift[] {
-  const drift = (kind: DriftKind, name: string, expected: string, seen: string, step: string): Drift => ({
+  const drift = (kind: DriftKind, name: string, expected: string, observed: string, step: string): Drift => ({
     server,
     kind,
     name,
     expected,
-    found: seen,
+    found: observed,
     remedy: `pulumi up --replace '**::${channel.name}-${step}'`,
   });
   const { name: at } = channel;

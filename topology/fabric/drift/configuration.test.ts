@@ -56,10 +56,10 @@ test.each<[string, string, string, Edit | Partial<Genesis>]>([
   ],
   ["Capabilities", "V3_0", manual, { version: "3.1" }],
 ])("%s is reported as %s", (name, found, remedy, change) => {
-  const wanted = { ...raftChannel, agreement: { policies: {}, acls: {} } };
-  const present = channelRoot({ ...wanted, ...change });
+  const desired = { ...raftChannel, agreement: { policies: {}, acls: {} } };
+  const present = channelRoot({ ...desired, ...change });
   if (typeof change === "function") change(present);
-  expect(configDrift("c", present, channelRoot(wanted), managed)).toMatchObject([
+  expect(configDrift("c", present, channelRoot(desired), managed)).toMatchObject([
     {
       name: expect.stringContaining(`c ${name}`),
       found: expect.stringContaining(found),

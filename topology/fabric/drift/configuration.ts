@@ -10,10 +10,10 @@ import { type Managed, nextRevisions, updateScope } from "../managed.js";
 export function configDrift(
   channel: string,
   present: common.ConfigGroup,
-  wanted: common.ConfigGroup,
+  desired: common.ConfigGroup,
   managed: Omit<Managed, "revisions"> & Partial<Managed>,
 ): Omit<Drift, "server">[] {
-  const [found, expected] = [settingsOf(present), settingsOf(wanted)];
+  const [found, expected] = [settingsOf(present), settingsOf(desired)];
   const reported = (name: string) =>
     name in expected ||
     found[name] === "member" ||
@@ -23,7 +23,7 @@ export function configDrift(
   const names = withoutImplied(changedSettings(found, expected).filter(reported), { ...found, ...expected });
   if (names.length === 0) return [];
   const everything = updateScope({ revisions: nextRevisions({}, expected), ...managed }, undefined);
-  const reset = settingsOf(planChanges(present, wanted, everything).at(-1)?.to ?? present);
+  const reset = settingsOf(planChanges(present, desired, everything).at(-1)?.to ?? present);
   return names.map((name) => {
     const absent = name.endsWith("/mod_policy") ? "Admins" : "none";
     const foreignCa = /^MSP\/[^/]+\/\w+CAs\//.test(name) && !(name in expected);

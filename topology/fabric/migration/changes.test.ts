@@ -2,7 +2,7 @@ import type { common } from "@hyperledger/fabric-protos";
 import { expect, test } from "vitest";
 import { type ChannelChange, channelRoot, configUpdate, nextChange, signersOf } from "../blocks/index.js";
 import { bftChannel, genesis, raftChannel } from "../blocks/testing/network.js";
-import { consensusSeen, raftCertificates, stateChange, typeChange } from "./changes.js";
+import { observedConsensus, raftCertificates, stateChange, typeChange } from "./changes.js";
 
 const { consensus } = raftChannel.ordering;
 if (consensus.type !== "etcdraft") throw new Error("the channel is on Raft");
@@ -12,7 +12,7 @@ const members = { consensus, batch: raftChannel.ordering.batch, endpoints };
 /** Returns a system or application channel on Kafka. */
 const onKafka = (kind: "system" | "application") => channelRoot(genesis, kind);
 
-function made(change: ChannelChange | undefined): common.ConfigGroup {
+function applyChange(change: ChannelChange | undefined): common.ConfigGroup {
   if (!change) throw new Error("nothing was left to do");
   return change.to;
 }
@@ -30,11 +30,11 @@ function written(from: common.ConfigGroup, to: common.ConfigGroup): string[] {
 
 test.each(["system", "application"] as const)("the %s channel migrates step by step", (kind) => {
   const kafka = onKafka(kind);
-  const closed = made(stateChange(kafka, "maintenance"));
-  const raft = made(typeChange(closed, members));
-  const open = made(stateChange(raft, "normal"));
+  const closed = applyChange(stateChange(kafka, "maintenance"));
+  const raft = applyChange(typeChange(closed, members));
+  const open = applyChange(stateChange(raft, "normal"));
 
-  expect([kafka, closed, raft, open].map(consensusSeen)).toEqual([
+  expect([kafka, closed, raft, open].map(observedConsensus)).toEqual([
     { type: "kafka", state: "normal" },
     { type: "kafka", state: "maintenance" },
     { type: "etcdraft", state: "maintenance" },
@@ -48,10 +48,10 @@ test.each(["system", "application"] as const)("the %s channel migrates step by s
 
 test("only the ordering organisation's administrator has to sign", () => {
   const kafka = onKafka("application");
-  const closed = made(stateChange(kafka, "maintenance"));
+  const closed = applyChange(stateChange(kafka, "maintenance"));
   for (const [from, to] of [
     [kafka, closed],
-    [closed, made(typeChange(closed, members))],
+    [closed, applyChange(typeChange(closed, members))],
   ] as const) {
     const update = configUpdate("mychannel", from, to);
     if (!update) throw new Error("nothing differs");
@@ -60,16 +60,16 @@ test("only the ordering organisation's administrator has to sign", () => {
 });
 
 test("the changes are idempotent", () => {
-  const closed = made(stateChange(onKafka("system"), "maintenance"));
-  const raft = made(typeChange(closed, members));
+  const closed = applyChange(stateChange(onKafka("system"), "maintenance"));
+  const raft = applyChange(typeChange(closed, members));
   expect(stateChange(closed, "maintenance")).toBeUndefined();
   expect(typeChange(raft, members)).toBeUndefined();
   expect(stateChange(onKafka("system"), "normal")).toBeUndefined();
 });
 
 test("a migrated channel has the same consenters as one created on Raft", () => {
-  const closed = made(stateChange(onKafka("application"), "maintenance"));
-  const open = made(stateChange(made(typeChange(closed, members)), "normal"));
+  const closed = applyChange(stateChange(onKafka("application"), "maintenance"));
+  const open = applyChange(stateChange(applyChange(typeChange(closed, members)), "normal"));
   const bytes = (root: common.ConfigGroup) =>
     root.getGroupsMap().get("Orderer")?.getValuesMap().get("ConsensusType")?.getValue_asB64();
   expect(bytes(open)).toBe(bytes(channelRoot(raftChannel)));
@@ -84,10 +84,12 @@ test("on BFT the consenters, block validation policy and type change together an
   if (ordering.consensus.type !== "BFT") throw new Error("the channel is on BFT");
   const endpoints = Object.fromEntries(ordering.organizations.map((one) => [one.mspId, one.endpoints]));
   const raft = channelRoot({ ...raftChannel, version: "3.1" });
-  const closed = made(stateChange(raft, "maintenance"));
-  const bft = made(typeChange(closed, { consensus: ordering.consensus, batch: ordering.batch, endpoints }));
+  const closed = applyChange(stateChange(raft, "maintenance"));
+  const bft = applyChange(
+    typeChange(closed, { consensus: ordering.consensus, batch: ordering.batch, endpoints }),
+  );
 
-  expect(consensusSeen(bft)).toEqual({ type: "BFT", state: "maintenance" });
+  expect(observedConsensus(bft)).toEqual({ type: "BFT", state: "maintenance" });
   expect(written(closed, bft)).toEqual(expect.arrayContaining(["Orderer/ConsensusType", "Orderer/Orderers"]));
   const blockValidation = (root: common.ConfigGroup) =>
     root
@@ -99,7 +101,7 @@ test("on BFT the consenters, block validation policy and type change together an
       ?.serializeBinary();
   const founded = channelRoot(bftChannel);
   expect(blockValidation(bft)).toEqual(blockValidation(founded));
-  const open = made(stateChange(bft, "normal"));
+  const open = applyChange(stateChange(bft, "normal"));
   expect(nextChange(open, founded, () => true)).toBeUndefined();
 });
 

@@ -10,7 +10,7 @@ import {
 } from "../blocks/index.js";
 
 /** A channel's consensus type and state. */
-export interface ConsensusSeen {
+export interface ObservedConsensus {
   /** `kafka`, `etcdraft` … */
   readonly type: string;
   readonly state: "normal" | "maintenance";
@@ -27,7 +27,7 @@ export interface NextConsensus {
 const { STATE_NORMAL, STATE_MAINTENANCE } = orderer.ConsensusType.State;
 
 /** Reads the consensus type and state from a channel configuration. */
-export function consensusSeen(root: common.ConfigGroup): ConsensusSeen {
+export function observedConsensus(root: common.ConfigGroup): ObservedConsensus {
   const consensus = consensusTypeIn(root);
   return {
     type: consensus.getType(),
@@ -41,9 +41,9 @@ export function consensusSeen(root: common.ConfigGroup): ConsensusSeen {
  */
 export function stateChange(
   present: common.ConfigGroup,
-  state: ConsensusSeen["state"],
+  state: ObservedConsensus["state"],
 ): ChannelChange | undefined {
-  if (consensusSeen(present).state === state) return undefined;
+  if (observedConsensus(present).state === state) return undefined;
   const consensus = consensusTypeIn(present);
   consensus.setState(state === "maintenance" ? STATE_MAINTENANCE : STATE_NORMAL);
   const what = state === "maintenance" ? "it enters maintenance mode" : "it leaves maintenance mode";
@@ -60,17 +60,17 @@ export function typeChange(
   present: common.ConfigGroup,
   { consensus, batch, endpoints }: NextConsensus,
 ): ChannelChange | undefined {
-  const { type, state } = consensusSeen(present);
+  const { type, state } = observedConsensus(present);
   if (type === consensus.type) return undefined;
   if (state !== "maintenance") throw new Error("the channel accepts transactions: it is not in maintenance");
   const to = present.cloneMessage();
   const ordering = to.getGroupsMap().get("Orderer");
   if (!ordering) throw new Error("the channel has no orderers");
-  const wanted = group(consensusPart(consensus, batch));
-  for (const [name, value] of wanted.getValuesMap().entries()) ordering.getValuesMap().set(name, value);
+  const desired = group(consensusPart(consensus, batch));
+  for (const [name, value] of desired.getValuesMap().entries()) ordering.getValuesMap().set(name, value);
   // Raft validates blocks as Kafka does.
   if (consensus.type === "BFT")
-    for (const [name, policy] of wanted.getPoliciesMap().entries())
+    for (const [name, policy] of desired.getPoliciesMap().entries())
       ordering.getPoliciesMap().set(name, policy);
   for (const [mspId, addresses] of Object.entries(endpoints)) {
     const value = ordering.getGroupsMap().get(mspId)?.getValuesMap().get("Endpoints");

@@ -1,19 +1,19 @@
 import { describe, expect, test } from "vitest";
-import { agreedRecord, type Phase, type Progress, phasesLeft, recordOf } from "./phases.js";
+import { agreedRecord, type Phase, type Progress, recordOf, remainingPhases } from "./phases.js";
 
 const at = (way: Progress["way"], phase: Progress["phase"]): Progress => ({ way, phase });
 
 describe("to Raft", () => {
   test("a new migration runs every phase, and an interrupted one repeats its current phase", () => {
     const all = ["maintenance", "copy", "start", "type", "switch", "try", "open", "deliver"];
-    expect(phasesLeft("to raft", undefined)).toEqual({ phases: all });
+    expect(remainingPhases("to raft", undefined)).toEqual({ phases: all });
     for (const [index, phase] of all.entries())
-      expect(phasesLeft("to raft", at("to raft", phase as Phase))).toEqual({ phases: all.slice(index) });
-    expect(phasesLeft("to raft", at("to raft", "done"))).toEqual({ phases: [] });
+      expect(remainingPhases("to raft", at("to raft", phase as Phase))).toEqual({ phases: all.slice(index) });
+    expect(remainingPhases("to raft", at("to raft", "done"))).toEqual({ phases: [] });
   });
 
   test("a migration is refused during a rollback", () => {
-    expect(phasesLeft("to raft", at("back", "start"))).toEqual({
+    expect(remainingPhases("to raft", at("back", "start"))).toEqual({
       refused: "a rollback is in progress; finish that first, with --back",
     });
   });
@@ -21,8 +21,8 @@ describe("to Raft", () => {
 
 test("a migration to BFT has no system channel to test, and restarts the peers at the end", () => {
   const all = ["maintenance", "copy", "start", "type", "switch", "open", "deliver", "peers"];
-  expect(phasesLeft("to bft", undefined)).toEqual({ phases: all });
-  expect(phasesLeft("to bft", at("to raft", "open"))).toEqual({
+  expect(remainingPhases("to bft", undefined)).toEqual({ phases: all });
+  expect(remainingPhases("to bft", at("to raft", "open"))).toEqual({
     refused: "a migration to raft is in progress; finish that first",
   });
 });
@@ -42,22 +42,24 @@ describe("rollback", () => {
     ["switch", ["restore", "start", "reopen"]],
     ["try", ["restore", "start", "reopen"]],
   ] as const)("from %s: %j", (phase, phases) => {
-    expect(phasesLeft("back", at("to raft", phase))).toEqual({ phases });
+    expect(remainingPhases("back", at("to raft", phase))).toEqual({ phases });
   });
 
   test.each(["open", "deliver", "done"] as const)(
     "is refused from %s: peers may be ahead of the backups",
     (phase) => {
-      expect(phasesLeft("back", at("to raft", phase))).toEqual({
+      expect(remainingPhases("back", at("to raft", phase))).toEqual({
         refused: "the channels are open again: peers may have blocks that the backups do not have",
       });
     },
   );
 
   test("an interrupted rollback repeats its current phase", () => {
-    expect(phasesLeft("back", at("back", "restore"))).toEqual({ phases: ["restore", "start", "reopen"] });
-    expect(phasesLeft("back", at("back", "reopen"))).toEqual({ phases: ["reopen"] });
-    expect(phasesLeft("back", undefined)).toEqual({
+    expect(remainingPhases("back", at("back", "restore"))).toEqual({
+      phases: ["restore", "start", "reopen"],
+    });
+    expect(remainingPhases("back", at("back", "reopen"))).toEqual({ phases: ["reopen"] });
+    expect(remainingPhases("back", undefined)).toEqual({
       refused: "there is nothing to roll back: no migration was started",
     });
   });

@@ -1,5 +1,5 @@
 /** The phases of each migration. Every phase can be repeated. */
-const ways = {
+const migrationPhases = {
   /** From Kafka. */
   "to raft": ["maintenance", "copy", "start", "type", "switch", "try", "open", "deliver"],
   /** From Raft. */
@@ -7,56 +7,55 @@ const ways = {
 } as const;
 
 /** The phases of a rollback to the previous consensus. */
-const back = ["restore", "start", "reopen"] as const;
+const rollbackPhases = ["restore", "start", "reopen"] as const;
 
 /** The direction of a forward migration. */
-export type WayThere = keyof typeof ways;
+export type ForwardDirection = keyof typeof migrationPhases;
 
 /** A migration phase. docs/guides/migrate-raft.md describes each one. */
-export type Phase = (typeof ways)[WayThere][number] | (typeof back)[number];
+export type Phase = (typeof migrationPhases)[ForwardDirection][number] | (typeof rollbackPhases)[number];
 
 /** The direction of a migration or rollback. */
-export type Way = WayThere | "back";
+export type MigrationDirection = ForwardDirection | "back";
 
 /** The progress of a migration. */
 export interface Progress {
-  readonly way: Way;
+  readonly way: MigrationDirection;
   /** The last phase started, or `done` after the migration. A completed rollback leaves no record. */
   readonly phase: Phase | "done";
 }
 
 /** The remaining phases, or the reason for refusing that direction. */
-export type Left = { readonly phases: readonly Phase[] } | { readonly refused: string };
+export type RemainingPhases = { readonly phases: readonly Phase[] } | { readonly refused: string };
 
 /** Returns the record, unless it belongs to a completed migration in another direction. */
 export function recordOf<Record extends Progress>(
-  way: WayThere,
+  way: ForwardDirection,
   found: Record | undefined,
 ): Record | undefined {
   return found?.phase === "done" && found.way !== way ? undefined : found;
 }
 
 /** Returns the phases to run, given the progress of earlier runs. */
-export function phasesLeft(way: Way, found: Progress | undefined): Left {
+export function remainingPhases(way: MigrationDirection, found: Progress | undefined): RemainingPhases {
   if (way !== "back") {
-    if (!found) return { phases: ways[way] };
-    if (found.way === "back")
-      return { refused: "a rollback is in progress; finish that first, with --back" };
+    if (!found) return { phases: migrationPhases[way] };
+    if (found.way === "back") return { refused: "a rollback is in progress; finish that first, with --back" };
     if (found.way !== way) return { refused: `a migration ${found.way} is in progress; finish that first` };
-    return { phases: from(ways[way], found.phase) };
+    return { phases: phasesFrom(migrationPhases[way], found.phase) };
   }
   if (!found) return { refused: "there is nothing to roll back: no migration was started" };
-  if (found.way === "back") return { phases: from(back, found.phase) };
+  if (found.way === "back") return { phases: phasesFrom(rollbackPhases, found.phase) };
   switch (found.phase) {
     // The backups may be incomplete, and nothing needs restoring yet.
     case "maintenance":
     case "copy":
     case "start":
-      return { phases: from(back, "start") };
+      return { phases: phasesFrom(rollbackPhases, "start") };
     case "type":
     case "switch":
     case "try":
-      return { phases: back };
+      return { phases: rollbackPhases };
     default:
       return {
         refused: "the channels are open again: peers may have blocks that the backups do not have",
@@ -73,8 +72,8 @@ export function phasesLeft(way: Way, found: Progress | undefined): Left {
  * @param records by server; undefined for one that has none
  */
 export function agreedRecord<Kept extends Progress>(
-  there: WayThere,
-  way: Way,
+  there: ForwardDirection,
+  way: MigrationDirection,
   records: Readonly<Record<string, Kept | undefined>>,
 ): { readonly record: Kept | undefined } | { readonly refused: string } {
   const all = Object.values(records).map((record) => recordOf(there, record));
@@ -102,10 +101,10 @@ export function agreedRecord<Kept extends Progress>(
       return { record: turnsBack ? later : earlier };
     }
   }
-  const said = Object.entries(records).map(([server, record]) => `${server}: ${stateOf(record)}`);
+  const output = Object.entries(records).map(([server, record]) => `${server}: ${stateOf(record)}`);
   return {
     refused:
-      `the servers' migration records disagree or are invalid (${said.join("; ")}). ` +
+      `the servers' migration records disagree or are invalid (${output.join("; ")}). ` +
       "Investigate, then copy /var/lib/consortium/STACK/migration.json from a server with the correct record",
   };
 }
@@ -114,17 +113,21 @@ const stateOf = (record: Progress | undefined) => (record ? `${record.way}, ${re
 
 function isValid({ way, phase }: Progress): boolean {
   const phases: readonly string[] =
-    way === "back" ? back : Object.hasOwn(ways, way) ? [...ways[way], "done"] : [];
+    way === "back"
+      ? rollbackPhases
+      : Object.hasOwn(migrationPhases, way)
+        ? [...migrationPhases[way], "done"]
+        : [];
   return phases.includes(phase);
 }
 
 /** Returns the states that can be recorded directly after this one. */
-function successors(there: WayThere, record: Progress | undefined): string[] {
-  if (!record) return [stateOf({ way: there, phase: ways[there][0] })];
+function successors(there: ForwardDirection, record: Progress | undefined): string[] {
+  if (!record) return [stateOf({ way: there, phase: migrationPhases[there][0] })];
   const { way, phase } = record;
-  const [, next] = from(way === "back" ? back : ways[way], phase);
+  const [, next] = phasesFrom(way === "back" ? rollbackPhases : migrationPhases[way], phase);
   if (way === "back") return [stateOf(next && { way, phase: next })];
-  const left = phasesLeft("back", record);
+  const left = remainingPhases("back", record);
   const turn = "phases" in left ? left.phases.slice(0, 1) : [];
   return [
     stateOf({ way, phase: next ?? "done" }),
@@ -132,6 +135,6 @@ function successors(there: WayThere, record: Progress | undefined): string[] {
   ];
 }
 
-function from(way: readonly Phase[], phase: Progress["phase"]): readonly Phase[] {
+function phasesFrom(way: readonly Phase[], phase: Progress["phase"]): readonly Phase[] {
   return phase === "done" ? [] : way.slice(way.indexOf(phase));
 }

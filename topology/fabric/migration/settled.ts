@@ -1,7 +1,7 @@
-import type { ConsensusSeen } from "./changes.js";
+import type { ObservedConsensus } from "./changes.js";
 
 /** The observed state of a channel on one orderer. */
-export interface ChannelSeen extends ConsensusSeen {
+export interface ObservedOrdererChannel extends ObservedConsensus {
   readonly orderer: string;
   /** Number and hash of its newest block. */
   readonly newest: { readonly number: number; readonly hash: string };
@@ -15,11 +15,15 @@ export interface ChannelSeen extends ConsensusSeen {
  * A channel in maintenance must end with the same configuration block everywhere. A Raft orderer can start a migrated
  * channel only from such a block: after any other, it misreads Kafka's offsets as Raft state.
  */
-export function notSettled(seen: readonly ChannelSeen[], wanted: ConsensusSeen): string | undefined {
-  const other = seen.find(({ type, state }) => type !== wanted.type || state !== wanted.state);
-  if (other) return `${other.orderer} has it on ${words(other)}, not on ${words(wanted)}`;
-  if (wanted.state === "normal") return undefined;
-  const [first, ...rest] = seen;
+export function notSettled(
+  observed: readonly ObservedOrdererChannel[],
+  desired: ObservedConsensus,
+): string | undefined {
+  const other = observed.find(({ type, state }) => type !== desired.type || state !== desired.state);
+  if (other)
+    return `${other.orderer} has it on ${formatConsensus(other)}, not on ${formatConsensus(desired)}`;
+  if (desired.state === "normal") return undefined;
+  const [first, ...rest] = observed;
   if (!first) return "no orderer has it";
   const apart = rest.find(({ newest }) => newest.hash !== first.newest.hash);
   if (apart)
@@ -31,6 +35,6 @@ export function notSettled(seen: readonly ChannelSeen[], wanted: ConsensusSeen):
     : `it ends with block ${first.newest.number}, after its configuration in block ${first.config}`;
 }
 
-function words({ type, state }: ConsensusSeen): string {
+function formatConsensus({ type, state }: ObservedConsensus): string {
   return `${type}, ${state === "normal" ? "open" : "in maintenance"}`;
 }

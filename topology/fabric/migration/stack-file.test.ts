@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import { ordering } from "../../../config/fabric/ordering.js";
-import { manualStack } from "../../testing/stack.js";
+import { referenceStack } from "../../testing/stack.js";
 import { linesToChange, orderingAfter } from "./stack-file.js";
 
 test("a migrated Kafka ordering section is a valid Raft section with the same orderers", () => {
-  const onKafka = { ...manualStack().fabric?.ordering, tls: true, systemChannel: "sys" };
+  const onKafka = { ...referenceStack().fabric?.ordering, tls: true, systemChannel: "sys" };
   const onRaft = ordering.parse(orderingAfter("to raft", onKafka));
   expect(onRaft.type).toBe("etcdraft");
   expect(onRaft.orderers).toEqual(ordering.parse(onKafka).orderers);

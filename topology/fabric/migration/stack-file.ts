@@ -1,5 +1,5 @@
 import { isMap, isScalar, LineCounter, parseDocument } from "yaml";
-import type { WayThere } from "./phases.js";
+import type { ForwardDirection } from "./phases.js";
 
 /** Each target consensus: its type in a stack file, and the settings that it does not support. */
 const targets = {
@@ -9,20 +9,20 @@ const targets = {
   },
   // Raft and BFT options have no keys in common.
   "to bft": { type: "BFT", without: ["options"] },
-} as const satisfies Record<WayThere, { readonly type: string; readonly without: readonly string[] }>;
+} as const satisfies Record<ForwardDirection, { readonly type: string; readonly without: readonly string[] }>;
 
 /** A stack's `fabric.ordering` as it is written. */
 type Written = Readonly<Record<string, unknown>>;
 
 /** Returns the ordering settings as they should be written after a migration. */
-export function orderingAfter(way: WayThere, ordering: Written): Written {
+export function orderingAfter(way: ForwardDirection, ordering: Written): Written {
   const { type, without } = targets[way];
   const kept = Object.entries(ordering).filter(([key]) => !isIn(without, key));
   return { ...Object.fromEntries(kept), type };
 }
 
 /** Returns line-by-line instructions for editing a stack file after a migration. @param text the stack file */
-export function linesToChange(way: WayThere, text: string): string[] {
+export function linesToChange(way: ForwardDirection, text: string): string[] {
   const target = targets[way];
   const lines = new LineCounter();
   const ordering = parseDocument(text, { lineCounter: lines }).getIn(

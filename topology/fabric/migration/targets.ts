@@ -1,4 +1,4 @@
-import type { WayThere } from "./phases.js";
+import type { ForwardDirection } from "./phases.js";
 
 /** The source and target consensus of a migration. */
 export interface Target {
@@ -12,7 +12,7 @@ export interface Target {
 }
 
 /** The targets of `./consortium migrate`. */
-export const targets: Readonly<Record<WayThere, Target>> = {
+export const targets: Readonly<Record<ForwardDirection, Target>> = {
   "to raft": { verb: "migrate raft", type: "kafka", from: "Kafka", to: "Raft" },
   "to bft": { verb: "migrate bft", type: "etcdraft", from: "Raft", to: "BFT" },
 };

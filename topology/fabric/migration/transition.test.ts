@@ -1,40 +1,40 @@
 import { expect, test } from "vitest";
-import { fabricPlanOf, manualStack } from "../../testing/stack.js";
-import { fabricFounding } from "../founding.js";
-import { foundingOf } from "../founding-record.js";
+import { fabricPlanOf, referenceStack } from "../../testing/stack.js";
+import { genesisSettingsOf } from "../genesis-record.js";
+import { fabricGenesisSettings } from "../genesis-settings.js";
 import { kafkaToRaft, raftToBft } from "./transition.js";
 
-const stack = manualStack();
+const stack = referenceStack();
 const { fabric } = stack;
 if (!fabric) throw new Error("the stack has no Fabric network");
 const { organization, orderers } = fabric.ordering;
 
 /** Returns the genesis settings of the same stack after it was edited for Raft. */
 const onRaft = (changed: typeof orderers = orderers) =>
-  foundingOf(
+  genesisSettingsOf(
     fabricPlanOf(
       { ...stack, fabric: { ...fabric, ordering: { type: "etcdraft", organization, orderers: changed } } },
       "prod",
     ),
   );
-const founded = foundingOf(fabricPlanOf(stack, "prod"));
+const initialSettings = genesisSettingsOf(fabricPlanOf(stack, "prod"));
 const at = "2027-03-01T09:00:00.000Z";
 
 /** Returns the findings for a stack file, given the genesis settings and a migration to Raft where one applies. */
-function refused(firstDay: typeof founded, now: typeof founded) {
+function refused(firstDay: typeof initialSettings, now: typeof initialSettings) {
   const transition = kafkaToRaft(firstDay, now, at);
-  return fabricFounding
+  return fabricGenesisSettings
     .compare({ firstDay, transitions: transition ? [transition] : [] }, now)
     .map(({ path, message }) => `${path}: ${message}`);
 }
 
 test("after the migration a Raft stack file is compatible with Kafka genesis settings", () => {
-  expect(refused(founded, onRaft())).toEqual([]);
+  expect(refused(initialSettings, onRaft())).toEqual([]);
 });
 
 test("other conflicts with the genesis settings are still refused", () => {
   const moved = onRaft({ ...orderers, orderer0: "p1" });
-  expect(refused(founded, moved)).toEqual([
+  expect(refused(initialSettings, moved)).toEqual([
     "fabric.ordering.orderers.orderer0.example.com: orderer orderer0.example.com is immutable in a running network",
   ]);
 });
@@ -42,23 +42,28 @@ test("other conflicts with the genesis settings are still refused", () => {
 test("a network that was created on Raft, or stays on Kafka, has no transition", () => {
   const raft = onRaft();
   expect(kafkaToRaft(raft, raft, at)).toBeUndefined();
-  expect(kafkaToRaft(founded, founded, at)).toBeUndefined();
+  expect(kafkaToRaft(initialSettings, initialSettings, at)).toBeUndefined();
 });
 
 test("editing the stack file cannot revert a network to Kafka", () => {
-  const transition = kafkaToRaft(founded, onRaft(), at);
+  const transition = kafkaToRaft(initialSettings, onRaft(), at);
   if (!transition) throw new Error("expected a transition to Raft");
-  const [finding] = fabricFounding.compare({ firstDay: founded, transitions: [transition] }, founded);
+  const [finding] = fabricGenesisSettings.compare(
+    { firstDay: initialSettings, transitions: [transition] },
+    initialSettings,
+  );
   expect(finding?.path).toBe("fabric.ordering.type");
 });
 
 test("a Raft network can migrate to BFT, even if it was created on Kafka", () => {
   const raft = onRaft();
   const bft = { ...raft, consensus: "BFT" as const };
-  const [first, second] = [kafkaToRaft(founded, bft, at), raftToBft(raft, bft, at)];
+  const [first, second] = [kafkaToRaft(initialSettings, bft, at), raftToBft(raft, bft, at)];
   if (!first || !second) throw new Error("expected a transition to BFT");
-  expect(fabricFounding.compare({ firstDay: founded, transitions: [first, second] }, bft)).toEqual([]);
-  expect(fabricFounding.compare({ firstDay: raft, transitions: [second] }, bft)).toEqual([]);
+  expect(
+    fabricGenesisSettings.compare({ firstDay: initialSettings, transitions: [first, second] }, bft),
+  ).toEqual([]);
+  expect(fabricGenesisSettings.compare({ firstDay: raft, transitions: [second] }, bft)).toEqual([]);
   expect(kafkaToRaft(raft, bft, at)).toBeUndefined();
   expect(raftToBft(bft, bft, at)).toBeUndefined();
   expect(raftToBft(raft, raft, at)).toBeUndefined();

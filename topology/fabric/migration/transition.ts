@@ -1,8 +1,8 @@
-import type { Transition } from "../../founding.js";
-import type { FabricFounding } from "../founding-record.js";
+import type { Transition } from "../../genesis-settings.js";
+import type { FabricGenesisSettings } from "../genesis-record.js";
 
 /** The genesis settings that determine whether a network changes its consensus. */
-type Wanted = Pick<FabricFounding, "consensus">;
+type DesiredConsensus = Pick<FabricGenesisSettings, "consensus">;
 
 /**
  * Returns the change of genesis settings for a migration from Kafka to Raft. Returns undefined if the network is not on
@@ -11,10 +11,10 @@ type Wanted = Pick<FabricFounding, "consensus">;
  * @param at time of the migration, ISO 8601
  */
 export function kafkaToRaft(
-  now: FabricFounding,
-  { consensus }: Wanted,
+  now: FabricGenesisSettings,
+  { consensus }: DesiredConsensus,
   at: string,
-): Transition<FabricFounding> | undefined {
+): Transition<FabricGenesisSettings> | undefined {
   if (now.consensus !== undefined || consensus === undefined) return undefined;
   const { zookeeper, kafka } = now;
   return {
@@ -28,10 +28,10 @@ export function kafkaToRaft(
 
 /** Returns the change of genesis settings for a migration from Raft to BFT, or undefined if there is none. */
 export function raftToBft(
-  now: FabricFounding,
-  { consensus }: Wanted,
+  now: FabricGenesisSettings,
+  { consensus }: DesiredConsensus,
   at: string,
-): Transition<FabricFounding> | undefined {
+): Transition<FabricGenesisSettings> | undefined {
   if (now.consensus !== "etcdraft" || consensus !== "BFT") return undefined;
   return { version: 1, kind: "raft-to-bft", at, from: { consensus: "etcdraft" }, to: { consensus: "BFT" } };
 }

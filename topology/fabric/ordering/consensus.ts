@@ -11,7 +11,7 @@ export interface ConsensusPart {
 }
 
 /** The orderer that a `ConsensusPart` is planned for. */
-export interface OrdererPlace {
+export interface OrdererOptions {
   readonly name: string;
   /** The organisation that runs it. */
   readonly organization: string;
@@ -42,7 +42,7 @@ export interface Consensus {
   readonly dialled: readonly PlannedService[];
   /** The dependencies that must be ready before an orderer starts. */
   readonly after: readonly string[];
-  orderer(place: OrdererPlace): ConsensusPart;
+  orderer(place: OrdererOptions): ConsensusPart;
   /** Returns the consensus part of the ordering plan. */
   plan(orderers: readonly PlannedService[]): OrderingPlan["consensus"];
 }

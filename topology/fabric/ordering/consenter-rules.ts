@@ -1,7 +1,7 @@
 import { downMembers, isUp } from "../../quorum/health.js";
-import { heightsOf, tooLow } from "../../quorum/heights.js";
-import type { Health, Quorum, QuorumRules, Unmet } from "../../quorum/rules.js";
-import type { LedgerAnswer } from "../quorums/ledgers.js";
+import { heightsOf, laggingLedgers } from "../../quorum/heights.js";
+import type { Health, Quorum, QuorumRules, UnmetCondition } from "../../quorum/rules.js";
+import type { LedgerResponse } from "../quorums/ledgers.js";
 
 /** A channel's state as reported by one consenter. */
 export interface ChannelView {
@@ -10,7 +10,7 @@ export interface ChannelView {
 }
 
 /** The result of one probe of a Raft or BFT orderer. */
-export interface ConsenterAnswer<View extends ChannelView> extends LedgerAnswer {
+export interface ConsenterResponse<View extends ChannelView> extends LedgerResponse {
   /** The channels of which it is a consenter. */
   readonly consents?: Readonly<Record<string, View>>;
 }
@@ -23,12 +23,12 @@ export interface ConsenterAnswer<View extends ChannelView> extends LedgerAnswer 
  */
 export function consenterRules<View extends ChannelView>(
   own: Pick<
-    QuorumRules<ConsenterAnswer<View>>,
+    QuorumRules<ConsenterResponse<View>>,
     "kind" | "backWhen" | "refill" | "afterLoss" | "lossWithout" | "idle" | "degraded" | "recovery"
   >,
-  apart: (channel: string, views: ReadonlyMap<string, View>, down: number) => readonly Unmet[],
-): QuorumRules<ConsenterAnswer<View>> {
-  const outOfTouch = (quorum: Quorum, health: Health<ConsenterAnswer<View>>) =>
+  apart: (channel: string, views: ReadonlyMap<string, View>, down: number) => readonly UnmetCondition[],
+): QuorumRules<ConsenterResponse<View>> {
+  const outOfTouch = (quorum: Quorum, health: Health<ConsenterResponse<View>>) =>
     channelViews(quorum, health).flatMap(({ channel, views }) =>
       apart(channel, views, downMembers(quorum, health).length),
     );
@@ -52,21 +52,24 @@ export function consenterRules<View extends ChannelView>(
           ? "follower"
           : "without a channel";
     },
-    notBack(quorum, { name }, health, target) {
+    unmetMemberConditions(quorum, { name }, health, target) {
       const heights = heightsOf(health, name);
       const { consents = {} } = health.members[name] ?? {};
       // A non-consenter may receive no blocks until its organisation rejoins the channel.
       const joined = Object.entries(target).filter(([channel]) => channel in heights && channel in consents);
-      return [...tooLow(health, name, heights, Object.fromEntries(joined)), ...outOfTouch(quorum, health)];
+      return [
+        ...laggingLedgers(health, name, heights, Object.fromEntries(joined)),
+        ...outOfTouch(quorum, health),
+      ];
     },
-    notWhole: outOfTouch,
+    unmetSyncConditions: outOfTouch,
   };
 }
 
 /** Returns every channel with the views of its running consenters, by name. */
 export function channelViews<View extends ChannelView>(
   quorum: Quorum,
-  health: Health<ConsenterAnswer<View>>,
+  health: Health<ConsenterResponse<View>>,
 ): { readonly channel: string; readonly views: ReadonlyMap<string, View> }[] {
   const up = quorum.members.filter((member) => isUp(member, health));
   const channels = new Set(up.flatMap(({ name }) => Object.keys(health.members[name]?.consents ?? {})));
@@ -85,7 +88,7 @@ export function channelViews<View extends ChannelView>(
  * Builds the rules for running consenters that do not participate in some or all of their channels.
  * @param channelsOf returns every channel with the names of its participating consenters
  */
-export function participationRules<Answer extends LedgerAnswer>(
+export function participationRules<Answer extends LedgerResponse>(
   channelsOf: (
     quorum: Quorum,
     health: Health<Answer>,
@@ -112,7 +115,7 @@ export function participationRules<Answer extends LedgerAnswer>(
 /** Returns the orderer that leads the most channels, or the first one in a tie. */
 function leaderOfMost<View extends ChannelView>(
   { members }: Quorum,
-  health: Health<ConsenterAnswer<View>>,
+  health: Health<ConsenterResponse<View>>,
 ): string | undefined {
   const leading = members.map(({ name }) => ({
     name,

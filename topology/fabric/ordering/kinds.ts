@@ -5,7 +5,7 @@ import { planKafkaConsensus } from "./kafka/consensus.js";
 import { planRaftConsensus } from "./raft/consensus.js";
 
 /** Plans a network's consensus. */
-export function consensusOf(context: FabricContext): Consensus {
+export function planConsensus(context: FabricContext): Consensus {
   const { fabric } = context;
   const { ordering } = fabric;
   switch (ordering.type) {

@@ -1,7 +1,7 @@
 import { containerOf, dataVolume, limitsOf } from "../../context.js";
 import type { PlannedService } from "../../model/service.js";
 import { nodeName } from "../../names.js";
-import { besideWritten } from "../../ports.js";
+import { secondaryPort } from "../../ports.js";
 import type { FabricContext } from "../context.js";
 import { material, nodeFiles } from "../material.js";
 import { everyOrganization, type WrittenNode, type WrittenOrganization } from "../organizations.js";
@@ -42,7 +42,7 @@ function planOrderer(
   const name = nodeName(short, organization.domain);
   const address = placement.listenAddress(server);
   const own = rolePorts.orderer;
-  const beside = (other: number) => context.ports.allocate(server, besideWritten(port, own.grpc, other));
+  const beside = (other: number) => context.ports.allocate(server, secondaryPort(port, own.grpc, other));
   const grpc = port ?? context.ports.allocate(server, own.grpc);
   const admin = beside(own.admin);
   const operations = beside(own.operations);

@@ -2,10 +2,10 @@ import { expect, test } from "vitest";
 import type { PlannedService } from "../../model/service.js";
 import { mayRestart, obstaclesToStopping } from "../../quorum/may-restart.js";
 import { quorumOf, running } from "../../quorum/testing.js";
-import { type PeerAnswer, peerRules } from "./ledgers.js";
+import { type PeerResponse, peerRules } from "./ledgers.js";
 
 /** @param packages ids; a leading `-` marks a container that is down */
-const peer = (packages: string[], channel = "mychannel"): PeerAnswer => ({
+const peer = (packages: string[], channel = "mychannel"): PeerResponse => ({
   container: running,
   serves: true,
   heights: { [channel]: 5 },
@@ -50,9 +50,9 @@ test.each([
   );
 });
 
-const stopped: PeerAnswer = { container: { status: "exited", restarts: 0 }, serves: false, heights: {} };
-const unreachable: PeerAnswer = { ...stopped, container: { status: "unknown", restarts: 0 } };
-const lagging: PeerAnswer = { ...peer(["cc_1:a"]), heights: { mychannel: 4 } };
+const stopped: PeerResponse = { container: { status: "exited", restarts: 0 }, serves: false, heights: {} };
+const unreachable: PeerResponse = { ...stopped, container: { status: "unknown", restarts: 0 } };
+const lagging: PeerResponse = { ...peer(["cc_1:a"]), heights: { mychannel: 4 } };
 
 test.each([
   ["another peer has its blocks", peer([]), [lagging, peer(["cc_1:a"])], undefined],

@@ -1,34 +1,34 @@
 import { downMembers, isUp } from "../../quorum/health.js";
-import { heightsOf, tooLow } from "../../quorum/heights.js";
+import { heightsOf, laggingLedgers } from "../../quorum/heights.js";
 import {
-  type Answer,
   type Health,
   type Heights,
   interruption,
   type Loss,
-  left,
+  type MemberProbeResult,
   noLoss,
   type Quorum,
   type QuorumRules,
+  type RestartSimulation,
   refusal,
-  type Unmet,
-  type Walk,
+  remainingMembers,
+  type UnmetCondition,
 } from "../../quorum/rules.js";
 
 /** The result of one probe of an orderer or peer: whether it accepts connections, and its heights by channel. */
-export interface LedgerAnswer extends Answer {
+export interface LedgerResponse extends MemberProbeResult {
   readonly serves: boolean;
   readonly heights: Heights;
 }
 
 /** An orderer. */
-export interface OrdererAnswer extends LedgerAnswer {
+export interface OrdererResponse extends LedgerResponse {
   /** On Kafka: channels to whose topic it has not posted since it started. It rejects messages for these. */
   readonly starting?: readonly string[];
 }
 
 /** A peer. */
-export interface PeerAnswer extends LedgerAnswer {
+export interface PeerResponse extends LedgerResponse {
   /** The number of other peers discovered through gossip, by channel. */
   readonly peersKnown?: Readonly<Record<string, number>>;
   /** Its existing chaincode containers, not the planned ones: new ones are created after the peers are updated. */
@@ -36,19 +36,21 @@ export interface PeerAnswer extends LedgerAnswer {
 }
 
 /** Builds the rules for interchangeable nodes that serve independently, so one is enough. */
-function anyServes(node: "orderer" | "peer"): Pick<QuorumRules<LedgerAnswer>, "lossWithout" | "notWhole"> {
+function anyServes(
+  node: "orderer" | "peer",
+): Pick<QuorumRules<LedgerResponse>, "lossWithout" | "unmetSyncConditions"> {
   return {
-    lossWithout(away, walk) {
-      if (left(walk, away).length > 0) return noLoss;
+    lossWithout(unreachable, walk) {
+      if (remainingMembers(walk, unreachable).length > 0) return noLoss;
       const size = walk.quorum.members.length;
       return size === 1 ? interruption(size, `${node}s`) : refusal(`no other ${node} is up`);
     },
-    notWhole: () => [],
+    unmetSyncConditions: () => [],
   };
 }
 
 /** A Kafka-based orderer is in sync when it accepts messages for every channel and has caught up on each. */
-export const ordererRules: QuorumRules<OrdererAnswer> = {
+export const ordererRules: QuorumRules<OrdererResponse> = {
   kind: "orderer",
   members: "orderers",
   refillsExternally: true,
@@ -59,19 +61,20 @@ export const ordererRules: QuorumRules<OrdererAnswer> = {
     const { serves, starting = [] } = members[name] ?? { serves: false };
     return serves && starting.length === 0;
   },
-  trouble({ name }, { members }) {
+  notReadyReason({ name }, { members }) {
     const { serves = false, starting = [] } = members[name] ?? {};
     return serves ? `is running but has not posted to Kafka yet for ${starting.join(", ")}` : undefined;
   },
   ...anyServes("orderer"),
-  notBack: (_quorum, { name }, health, target) => tooLow(health, name, heightsOf(health, name), target),
+  unmetMemberConditions: (_quorum, { name }, health, target) =>
+    laggingLedgers(health, name, heightsOf(health, name), target),
 };
 
 /**
  * A peer is in sync when it has caught up on its channels and has discovered as many peers through gossip as the other
  * members. A new peer without a channel only has to serve.
  */
-export const peerRules: QuorumRules<PeerAnswer> = {
+export const peerRules: QuorumRules<PeerResponse> = {
   kind: "peer",
   members: "peers",
   refillsExternally: true,
@@ -81,8 +84,10 @@ export const peerRules: QuorumRules<PeerAnswer> = {
   ledger: "channel ",
   serves: ({ name }, { members }) => members[name]?.serves ?? false,
   ...anyServes("peer"),
-  lossWithout: (away, walk) =>
-    left(walk, away).length > 0 ? chaincodeLoss(away, walk) : anyServes("peer").lossWithout(away, walk),
+  lossWithout: (unreachable, walk) =>
+    remainingMembers(walk, unreachable).length > 0
+      ? chaincodeLoss(unreachable, walk)
+      : anyServes("peer").lossWithout(unreachable, walk),
   obstaclesToRemoval: (quorum, name, health) => [
     ...missingBlocks(quorum, name, health),
     ...missingChaincodes(quorum, name, health),
@@ -103,10 +108,13 @@ export const peerRules: QuorumRules<PeerAnswer> = {
         : [];
     });
   },
-  notBack(quorum, { name }, health, target) {
+  unmetMemberConditions(quorum, { name }, health, target) {
     const heights = heightsOf(health, name);
     const joined = Object.entries(target).filter(([channel]) => channel in heights);
-    return [...tooLow(health, name, heights, Object.fromEntries(joined)), ...alone(quorum, name, health)];
+    return [
+      ...laggingLedgers(health, name, heights, Object.fromEntries(joined)),
+      ...missingGossipPeers(quorum, name, health),
+    ];
   },
 };
 
@@ -114,7 +122,11 @@ export const peerRules: QuorumRules<PeerAnswer> = {
  * Returns the channels in which a peer has discovered fewer peers through gossip than another member. Peers that do not
  * report this are ignored.
  */
-function alone({ members }: Quorum, name: string, health: Health<PeerAnswer>): Unmet[] {
+function missingGossipPeers(
+  { members }: Quorum,
+  name: string,
+  health: Health<PeerResponse>,
+): UnmetCondition[] {
   const own = health.members[name];
   // This peer's CRL keeps it from gossiping with those that still run with a revoked key.
   const rejected = members.filter(
@@ -125,11 +137,11 @@ function alone({ members }: Quorum, name: string, health: Health<PeerAnswer>): U
     const others = members
       .filter((other) => other.name !== name && isUp(other, health))
       .flatMap((other) => health.members[other.name]?.peersKnown?.[channel] ?? []);
-    const wanted = Math.max(0, ...others) - rejected.length;
+    const desired = Math.max(0, ...others) - rejected.length;
     const known = own?.peersKnown?.[channel] ?? 0;
-    return known >= wanted
+    return known >= desired
       ? []
-      : [{ member: name, condition: `channel ${channel}: gossip sees ${known} of ${wanted} other peers` }];
+      : [{ member: name, condition: `channel ${channel}: gossip sees ${known} of ${desired} other peers` }];
   });
 }
 
@@ -140,10 +152,10 @@ const toleratedLag = 50;
 const chaincodeName = (packageId: string) => packageId.replace(/_[^_]*$/, "");
 
 /** Checks for chaincodes that only these peers serve. */
-function chaincodeLoss(away: readonly string[], walk: Walk<PeerAnswer>): Loss {
+function chaincodeLoss(unreachable: readonly string[], walk: RestartSimulation<PeerResponse>): Loss {
   const { quorum, health } = walk;
   const warnings: string[] = [];
-  for (const peer of away.filter((one) => Object.keys(heightsOf(health, one)).length > 0))
+  for (const peer of unreachable.filter((one) => Object.keys(heightsOf(health, one)).length > 0))
     for (const { packageId } of health.members[peer]?.chaincodes?.filter(({ ready }) => ready) ?? []) {
       const name = chaincodeName(packageId);
       const channels = Object.keys(heightsOf(health, peer));
@@ -161,7 +173,7 @@ function chaincodeLoss(away: readonly string[], walk: Walk<PeerAnswer>): Loss {
         );
       // A peer that is down now but recovers earlier in the rollout is checked again at that point.
       if (
-        left(walk, away)
+        remainingMembers(walk, unreachable)
           .filter(current)
           .some((other) => containersAt(other)?.some(({ ready }) => ready) ?? true)
       )
@@ -184,7 +196,7 @@ function chaincodeLoss(away: readonly string[], walk: Walk<PeerAnswer>): Loss {
 }
 
 /** A peer fetches a block's private data when it commits the block, and only from other peers. */
-function missingBlocks(quorum: Quorum, removed: string, health: Health<PeerAnswer>): Unmet[] {
+function missingBlocks(quorum: Quorum, removed: string, health: Health<PeerResponse>): UnmetCondition[] {
   const { container, serves } = health.members[removed] ?? {};
   if (["running", "paused", "unknown"].includes(container?.status ?? "") && !serves)
     return [
@@ -207,7 +219,11 @@ function missingBlocks(quorum: Quorum, removed: string, health: Health<PeerAnswe
 }
 
 /** Returns the chaincodes that have containers on the remaining peers, but no ready one. */
-function missingChaincodes({ members }: Quorum, removed: string, health: Health<PeerAnswer>): Unmet[] {
+function missingChaincodes(
+  { members }: Quorum,
+  removed: string,
+  health: Health<PeerResponse>,
+): UnmetCondition[] {
   const containers = members
     .filter((member) => isUp(member, health))
     .flatMap(({ name }) =>

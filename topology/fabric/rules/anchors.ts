@@ -13,9 +13,7 @@ export const anchorUnknown: Rule<FabricSettings> = {
         if (Object.hasOwn(peers, anchor) && anchors.indexOf(anchor) === index) return [];
         return [
           at(["organizations", name, "anchors", index], {
-            message: Object.hasOwn(peers, anchor)
-              ? "duplicate anchor"
-              : "not a peer of this organisation",
+            message: Object.hasOwn(peers, anchor) ? "duplicate anchor" : "not a peer of this organisation",
             found: anchor,
             allowed: Object.keys(peers).join(", ") || "a peer; the organisation has none",
             remedy: "list one of its peers, once",

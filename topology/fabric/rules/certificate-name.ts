@@ -36,26 +36,26 @@ export const certificateName: Rule<Plan> = {
 
 /** Returns every advertised `name:port` with its recipients. */
 function endpointsOf({ services, networks: { fabric } }: PlanWithFabric) {
-  const told = (by: string, text: string | undefined) =>
+  const reported = (by: string, text: string | undefined) =>
     (text ?? "")
       .split(" ")
       .filter((endpoint) => endpoint !== "")
       .map((endpoint) => ({ endpoint, by }));
   return [
     ...Object.values(fabric.ordering.endpoints).flatMap(({ host, port }) =>
-      told("clients and peers", `${host}:${port}`),
+      reported("clients and peers", `${host}:${port}`),
     ),
     ...fabric.organizations.flatMap(({ name, anchors }) =>
       anchors.flatMap(({ host, port }) =>
-        told(`the other organisations' peers (anchors of ${name})`, `${host}:${port}`),
+        reported(`the other organisations' peers (anchors of ${name})`, `${host}:${port}`),
       ),
     ),
     ...services.flatMap(({ role, name, env }) =>
       role === "peer"
         ? [
-            ...told(name, env.CORE_PEER_GOSSIP_BOOTSTRAP),
-            ...told("other peers", env.CORE_PEER_GOSSIP_EXTERNALENDPOINT),
-            ...told("other peers", env.CORE_PEER_ADDRESS),
+            ...reported(name, env.CORE_PEER_GOSSIP_BOOTSTRAP),
+            ...reported("other peers", env.CORE_PEER_GOSSIP_EXTERNALENDPOINT),
+            ...reported("other peers", env.CORE_PEER_ADDRESS),
           ]
         : [],
     ),

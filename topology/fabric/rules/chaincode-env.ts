@@ -1,5 +1,5 @@
 import type { FabricSettings } from "../../../config/fabric/schema.js";
-import { withoutLogins } from "../../../config/findings.js";
+import { redactCredentials } from "../../../config/findings.js";
 import type { Rule } from "../../rules/rule.js";
 import { serverEnvironment } from "../chaincode-env.js";
 
@@ -32,13 +32,12 @@ export const chaincodeEnv: Rule<FabricSettings> = {
                 remedy: "remove it; the plan shows its value",
               }),
             ];
-          if (!secretName.test(name) && withoutLogins(value) === value) return [];
+          if (!secretName.test(name) && redactCredentials(value) === value) return [];
           return [
             at(path, {
               message: "a variable that holds a secret",
               found: "(not shown)",
-              allowed:
-                "non-sensitive values: they appear in the plan and in the container's environment",
+              allowed: "non-sensitive values: they appear in the plan and in the container's environment",
               remedy: "remove it, and change the secret if this file was committed",
             }),
           ];

@@ -1,12 +1,12 @@
 import type { FabricSettings } from "../../../config/fabric/schema.js";
 import type { Rule } from "../../rules/rule.js";
-import { complaints, signersIn } from "./signature-policy.js";
+import { signaturePolicyFindings, signersIn } from "./signature-policy.js";
 
 /** Roles that a peer's certificate can have: with NodeOUs a peer is never a client or an administrator. */
 const endorsing = ["peer", "member"];
 
 /** Default channel policies that a chaincode may reference by path, in addition to the configured ones. */
-const ofChannel = ["Endorsement", "LifecycleEndorsement"];
+const defaultEndorsementPolicies = ["Endorsement", "LifecycleEndorsement"];
 
 /** Roles that a private data collection may name: an organisation's clients may read it too. */
 const reading = ["peer", "member", "client", "admin"];
@@ -21,7 +21,7 @@ export const chaincodePolicy: Rule<FabricSettings> = {
   check(fabric, at) {
     return Object.entries(fabric.channels).flatMap(([channelName, channel]) => {
       const signers = signersIn(fabric, channel);
-      const named = [...ofChannel, ...Object.keys(channel.policies)].map(
+      const named = [...defaultEndorsementPolicies, ...Object.keys(channel.policies)].map(
         (name) => `/Channel/Application/${name}`,
       );
       return Object.entries(channel.chaincodes).flatMap(([name, { policy, collections }]) => {
@@ -29,14 +29,19 @@ export const chaincodePolicy: Rule<FabricSettings> = {
         return [
           ...(named.includes(policy)
             ? []
-            : complaints(policy, { ...signers, roles: endorsing }, [...path, "policy"], at)),
+            : signaturePolicyFindings(policy, { ...signers, roles: endorsing }, [...path, "policy"], at)),
           ...collections.flatMap((collection, index) => {
             const base = [...path, "collections", index];
             const writers = collection.endorsementPolicy;
             return [
-              ...complaints(collection.policy, { ...signers, roles: reading }, [...base, "policy"], at),
+              ...signaturePolicyFindings(
+                collection.policy,
+                { ...signers, roles: reading },
+                [...base, "policy"],
+                at,
+              ),
               ...(writers && "signaturePolicy" in writers
-                ? complaints(
+                ? signaturePolicyFindings(
                     writers.signaturePolicy,
                     { ...signers, roles: endorsing },
                     [...base, "endorsementPolicy", "signaturePolicy"],

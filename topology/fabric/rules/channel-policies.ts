@@ -1,14 +1,14 @@
 import type { FabricSettings } from "../../../config/fabric/schema.js";
 import { suggestion } from "../../../config/findings.js";
 import type { Rule } from "../../rules/rule.js";
-import { readCounted } from "../blocks/index.js";
-import { complaints, signersIn } from "./signature-policy.js";
+import { parseImplicitMeta } from "../blocks/index.js";
+import { signaturePolicyFindings, signersIn } from "./signature-policy.js";
 
 /** Policies that every organisation of a channel has. */
-const ofOrganizations = ["Readers", "Writers", "Admins", "Endorsement"];
+const organizationPolicyNames = ["Readers", "Writers", "Admins", "Endorsement"];
 
 /** Policies that every channel has. */
-const ofChannels = [...ofOrganizations, "LifecycleEndorsement"];
+const channelPolicyNames = [...organizationPolicyNames, "LifecycleEndorsement"];
 
 /** Peer resources that channel ACLs control (Fabric source, core/aclmgmt/defaultaclprovider.go). */
 const resources = [
@@ -39,18 +39,20 @@ export const channelPolicies: Rule<FabricSettings> = {
     return Object.entries(fabric.channels).flatMap(([name, channel]) =>
       Object.entries(channel.policies).flatMap(([policy, text]) => {
         const path = ["channels", name, "policies", policy];
-        const counted = readCounted(text);
+        const counted = parseImplicitMeta(text);
         if (!counted) {
           const roles = ["admin", "client", "member", "orderer", "peer"];
-          return complaints(text, { ...signersIn(fabric, channel), roles }, path, at);
+          return signaturePolicyFindings(text, { ...signersIn(fabric, channel), roles }, path, at);
         }
-        if (ofOrganizations.includes(counted.subPolicy)) return [];
+        if (organizationPolicyNames.includes(counted.subPolicy)) return [];
         return [
           at(path, {
             message: "references a sub-policy that the organisations do not have",
             found: counted.subPolicy,
-            allowed: ofOrganizations.join(", "),
-            remedy: suggestion(counted.subPolicy, ofOrganizations) || `write it like ${counted.rule} Admins`,
+            allowed: organizationPolicyNames.join(", "),
+            remedy:
+              suggestion(counted.subPolicy, organizationPolicyNames) ||
+              `write it like ${counted.rule} Admins`,
           }),
         ];
       }),
@@ -66,7 +68,7 @@ export const channelAccess: Rule<FabricSettings> = {
   source: "Fabric source, core/aclmgmt: an unknown resource is ignored, an unknown policy denies all access",
   check({ channels }, at) {
     return Object.entries(channels).flatMap(([name, { acls = {}, policies }]) => {
-      const known = [...new Set([...ofChannels, ...Object.keys(policies)])];
+      const known = [...new Set([...channelPolicyNames, ...Object.keys(policies)])];
       return Object.entries(acls).flatMap(([resource, policy]) => {
         const path = ["channels", name, "acls", resource];
         const unknown = !resources.includes(resource);

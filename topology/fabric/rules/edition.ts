@@ -1,10 +1,10 @@
-import type { Edition } from "../../../config/words.js";
+import type { Edition } from "../../../config/enums.js";
 import type { Rule } from "../../rules/rule.js";
 import { everyOrderer } from "../organizations.js";
 import type { FabricStack } from "./stack.js";
 
 /** The limits of each edition. Peers are counted per organisation. */
-const most = {
+const editionLimits = {
   professional: { organisations: 2, peers: 2, orderers: 3, channels: 2 },
   enterprise: { organisations: 5, peers: 2, orderers: 4, channels: 4 },
 } as const satisfies Record<Edition, object>;
@@ -13,18 +13,19 @@ const most = {
 export const editionLimit: Rule<FabricStack> = {
   id: "edition-limit",
   severity: "warning",
-  holds: "in the professional and enterprise tiers, a network is within the limits of that Huawei BCS edition",
+  holds:
+    "in the professional and enterprise tiers, a network is within the limits of that Huawei BCS edition",
   source: "Huawei BCS user guide, table 1-1",
   check({ tier, fabric }, at) {
     if (tier !== "professional" && tier !== "enterprise") return [];
-    const limit = (what: keyof (typeof most)[Edition], path: readonly string[], all: object) => {
+    const limit = (what: keyof (typeof editionLimits)[Edition], path: readonly string[], all: object) => {
       const count = Object.keys(all).length;
-      if (count <= most[tier][what]) return [];
+      if (count <= editionLimits[tier][what]) return [];
       return [
         at(["fabric", ...path], {
           message: `more ${what} than the edition is sized for`,
           found: String(count),
-          allowed: `at most ${most[tier][what]} in tier ${tier}`,
+          allowed: `at most ${editionLimits[tier][what]} in tier ${tier}`,
           remedy: "accept edition-limit, or use tier production",
         }),
       ];

@@ -1,7 +1,7 @@
 import type { FabricSettings } from "../../../config/fabric/schema.js";
 import type { Path } from "../../../config/findings.js";
 import { nodeName } from "../../names.js";
-import { misleading } from "../../rules/host-name.js";
+import { hostNameProblem } from "../../rules/host-name.js";
 import type { Rule } from "../../rules/rule.js";
 import { clustersOf } from "../ordering/clusters.js";
 import { everyOrganization, type WrittenOrganization } from "../organizations.js";
@@ -31,7 +31,7 @@ export const hostName: Rule<FabricSettings> = {
       ...everyOrganization(fabric).flatMap(namesBelow),
     ];
     return names.flatMap(({ name, path, instead }) => {
-      const reason = misleading(name);
+      const reason = hostNameProblem(name);
       return reason === undefined
         ? []
         : [
@@ -48,7 +48,7 @@ export const hostName: Rule<FabricSettings> = {
 
 /** Returns the names of an organisation's nodes, or only the domain if it makes all of them invalid. */
 function namesBelow({ domain, path, nodes }: WrittenOrganization): HostName[] {
-  if (misleading(nodeName("node", domain)) !== undefined)
+  if (hostNameProblem(nodeName("node", domain)) !== undefined)
     return [{ name: nodeName("node", domain), path: [...path, "domain"], instead: "org1.example.com" }];
   return nodes.map((node) => ({
     name: nodeName(node.name, domain),

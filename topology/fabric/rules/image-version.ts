@@ -1,6 +1,6 @@
 import type { FabricSettings } from "../../../config/fabric/schema.js";
 import type { Rule } from "../../rules/rule.js";
-import { speaksTls } from "../ordering/kafka/messaging.js";
+import { usesMessagingTls } from "../ordering/kafka/messaging.js";
 import type { FabricStack } from "./stack.js";
 
 /** The versions allowed in a reference's tag. Applies only to repositories whose tags are product versions. */
@@ -13,7 +13,7 @@ interface Expectation {
   allowed(fabric: FabricSettings["version"]): string;
 }
 
-const ofFabric = (image: string): Expectation => ({
+const fabricImageExpectation = (image: string): Expectation => ({
   image,
   repository: image,
   fits: ([major, minor], fabric) => `${major}.${minor}` === fabric,
@@ -31,8 +31,8 @@ const kafkaWithTls: Expectation = {
 };
 
 const expectations: readonly Expectation[] = [
-  ofFabric("fabric-orderer"),
-  ofFabric("fabric-peer"),
+  fabricImageExpectation("fabric-orderer"),
+  fabricImageExpectation("fabric-peer"),
   {
     image: "fabric-kafka",
     repository: "kafka",
@@ -51,7 +51,8 @@ const expectations: readonly Expectation[] = [
     image: "fabric-zookeeper",
     repository: "fabric-zookeeper",
     fits: isNotHyperledgerBaseImage,
-    allowed: () => "zookeeper:3.8; Hyperledger's image is ZooKeeper 3.4, which cannot read the generated configuration",
+    allowed: () =>
+      "zookeeper:3.8; Hyperledger's image is ZooKeeper 3.4, which cannot read the generated configuration",
   },
   {
     image: "couchdb",
@@ -68,7 +69,7 @@ export const imageVersion: Rule<FabricStack> = {
   holds: "a version in an image's tag is compatible with the network",
   source: "Fabric release notes (its tested CouchDB versions); Kafka 4.0 compatibility notes",
   check({ images, fabric, tier }, at) {
-    const tls = fabric.ordering.type === "kafka" && speaksTls(tier, fabric.ordering);
+    const tls = fabric.ordering.type === "kafka" && usesMessagingTls(tier, fabric.ordering);
     return [...expectations, ...(tls ? [kafkaWithTls] : [])].flatMap(
       ({ image, repository, fits, allowed }) => {
         const reference = images.references[image];

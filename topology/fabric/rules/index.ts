@@ -2,10 +2,10 @@ import type { OrderingSettings } from "../../../config/fabric/ordering.js";
 import type { FabricSettings } from "../../../config/fabric/schema.js";
 import type { Finding, RuleDescription } from "../../../config/findings.js";
 import type { LoadedSettings } from "../../../config/load.js";
-import type { KindRules } from "../../kind.js";
 import type { Plan } from "../../model/plan.js";
+import type { NetworkRules } from "../../network-type.js";
 import { type Rule, runRules } from "../../rules/rule.js";
-import { foundingRule } from "../founding.js";
+import { genesisSettingsRule } from "../genesis-settings.js";
 import { organizationInChannel } from "../known-channels.js";
 import { bftFindings, bftRuleGroup } from "../ordering/bft/rules/index.js";
 import { kafkaFindings, kafkaRuleGroup } from "../ordering/kafka/rules/index.js";
@@ -23,28 +23,28 @@ import { channelAccess, channelPolicies } from "./channel-policies.js";
 import { collectionShape } from "./collections.js";
 import { consensusVersion } from "./consensus-version.js";
 import { bftQuorum, consenterSurplus } from "./consenters.js";
+import { duplicateDomain, duplicateMspId } from "./duplicate-identity.js";
 import { editionLimit } from "./edition.js";
+import { explicitPortRequired } from "./explicit-port.js";
 import { hostName } from "./host-name.js";
-import { domainTwice, mspIdTwice } from "./identity-twice.js";
 import { imageVersion } from "./image-version.js";
 import { nameLength } from "./name-length.js";
 import { nameReserved } from "./name-reserved.js";
-import { notBuilt } from "./not-built.js";
 import { ordererCount } from "./orderer-count.js";
 import { ordererNames } from "./orderer-names.js";
 import { organizationPeers } from "./organization-peers.js";
 import { policySatisfiable } from "./policy-satisfiable.js";
-import { portUnwritten } from "./port-unwritten.js";
 import { sharedServer } from "./shared-server.js";
 import type { FabricStack } from "./stack.js";
 import { stateDatabaseMixed } from "./state-database.js";
+import { unsupportedSettings } from "./unsupported.js";
 
 const stackRules: readonly Rule<FabricStack>[] = [
   ordererCount,
   bftQuorum,
   consenterSurplus,
   sharedServer,
-  portUnwritten,
+  explicitPortRequired,
   imageVersion,
   editionLimit,
   certificateLifetime,
@@ -55,12 +55,12 @@ const orderingRules: readonly Rule<OrderingSettings>[] = [batchSizes, batchPrefe
 
 const networkRules: readonly Rule<FabricSettings>[] = [
   consensusVersion,
-  notBuilt,
+  unsupportedSettings,
   organizationPeers,
   anchorUnknown,
   anchorMissing,
-  mspIdTwice,
-  domainTwice,
+  duplicateMspId,
+  duplicateDomain,
   nameLength,
   nameReserved,
   hostName,
@@ -79,17 +79,21 @@ const networkRules: readonly Rule<FabricSettings>[] = [
 
 const planRules: readonly Rule<Plan>[] = [certificateName, ordererNames];
 
-const founding: readonly RuleDescription[] = [foundingRule, ...revocationRules, organizationInChannel];
+const stateRules: readonly RuleDescription[] = [
+  genesisSettingsRule,
+  ...revocationRules,
+  organizationInChannel,
+];
 
 /** Rules about a Fabric network. */
-export const fabricRules: KindRules = {
+export const fabricRules: NetworkRules = {
   groups: [
     { title: "Orderers and images of Fabric", rules: [...stackRules, ...orderingRules] },
     kafkaRuleGroup,
     raftRuleGroup,
     bftRuleGroup,
     { title: "Versions, organisations, channels and chaincodes", rules: networkRules },
-    { title: "Planned and running Fabric networks", rules: [...planRules, ...founding] },
+    { title: "Planned and running Fabric networks", rules: [...planRules, ...stateRules] },
   ],
   settings(settings: LoadedSettings): Finding[] {
     const { fabric } = settings;

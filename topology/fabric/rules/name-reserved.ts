@@ -5,7 +5,7 @@ import { operator } from "../ordering/kafka/messaging.js";
 import { everyOrganization } from "../organizations.js";
 
 /** First labels of an organisation's CA names: ca.example.com, tlsca.example.com, adminca.example.com. */
-const authorities = ["ca", "tlsca", "adminca"];
+const caNames = ["ca", "tlsca", "adminca"];
 
 /**
  * A node must not have the name of its organisation's CA, nor a cluster member that of the health check client. Their
@@ -33,7 +33,7 @@ export const nameReserved: Rule<FabricSettings> = {
           }),
         );
     return [
-      ...complaints(nodes, authorities, "the organisation's CA"),
+      ...complaints(nodes, caNames, "the organisation's CA"),
       ...complaints(members, [operator], "the clusters' health check client"),
     ];
   },

@@ -20,7 +20,7 @@ type Token =
 class Problem extends Error {}
 
 /** Maximum nesting depth of gates. Deeper policies are unreadable, and peers evaluate them recursively. */
-const deepest = 32;
+const maxDepth = 32;
 
 /** Parses a signature policy: AND, OR and OutOf over 'MSP.role' (Fabric docs, endorsement-policies.rst). */
 export function readPolicy(text: string): PolicyReading {
@@ -54,7 +54,7 @@ function tokensOf(text: string): Token[] {
 }
 
 function readTerm(tokens: Token[], depth: number): Principal[] {
-  if (depth > deepest) throw new Problem(`nested deeper than ${deepest} levels`);
+  if (depth > maxDepth) throw new Problem(`nested deeper than ${maxDepth} levels`);
   const token = tokens.shift();
   if (token?.kind === "principal") return [principalOf(token.text)];
   if (token?.kind !== "gate")

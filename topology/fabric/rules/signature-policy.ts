@@ -24,7 +24,7 @@ export function signersIn(fabric: FabricSettings, channel: ChannelSettings): Omi
 }
 
 /** Returns findings for a signature policy that is invalid or unsatisfiable. */
-export function complaints(
+export function signaturePolicyFindings(
   policy: string,
   { mspIds, judged, roles }: Signers,
   path: Path,

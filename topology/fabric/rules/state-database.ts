@@ -16,8 +16,7 @@ export const stateDatabaseMixed: Rule<FabricSettings> = {
       if (new Set(members.map(({ kind }) => kind)).size < 2) return [];
       return [
         at(["channels", name, "organizations"], {
-          message:
-            "a chaincode's rich query succeeds on some of the channel's peers and fails on others",
+          message: "a chaincode's rich query succeeds on some of the channel's peers and fails on others",
           found: members.map(({ member, kind }) => `${member} ${kind}`).join(", "),
           allowed: "goleveldb for all, or couchdb for all",
           remedy:

@@ -1,6 +1,6 @@
 import { isIP } from "node:net";
+import type { Tier } from "../../../config/enums.js";
 import { domain, name } from "../../../config/server-schema.js";
-import type { Tier } from "../../../config/words.js";
 
 /** An organisation that runs peers. */
 export interface StarterOrganization {
@@ -52,7 +52,7 @@ export class AnswerError extends Error {
   }
 }
 
-const most = { organizations: 20, peers: 20, servers: 200 } as const;
+const starterLimits = { organizations: 20, peers: 20, servers: 200 } as const;
 
 /**
  * Reads the answer about organisations, e.g. `Org1, Org5=org5.example.com:2`. The part after `:` is the number of
@@ -69,8 +69,8 @@ export function parseOrganizations(text: string, base: string): StarterOrganizat
       domain: parseDomain(match[2] ?? `${match[1].toLowerCase()}.${base}`),
       peers: Number(match[3] ?? 1),
     };
-    if (organization.peers < 1 || organization.peers > most.peers)
-      throw new AnswerError(`${word}: ${organization.peers} peers; specify 1 to ${most.peers}`);
+    if (organization.peers < 1 || organization.peers > starterLimits.peers)
+      throw new AnswerError(`${word}: ${organization.peers} peers; specify 1 to ${starterLimits.peers}`);
     return organization;
   });
   const twice = found.find(
@@ -79,12 +79,14 @@ export function parseOrganizations(text: string, base: string): StarterOrganizat
       found.some((other, at) => at < index && (other.name === one.name || other.domain === one.domain)),
   );
   if (twice) throw new AnswerError(`${twice.name}: name and domain (${twice.domain}) must be unique`);
-  if (found.length === 0 || found.length > most.organizations)
-    throw new AnswerError(`${found.length} organisations; specify 1 to ${most.organizations}, e.g. Org1,Org2`);
+  if (found.length === 0 || found.length > starterLimits.organizations)
+    throw new AnswerError(
+      `${found.length} organisations; specify 1 to ${starterLimits.organizations}, e.g. Org1,Org2`,
+    );
   return found;
 }
 
-/** Reads a domain. @throws AnswerError */
+/** Reads a domain. @throws RpcResponseError */
 export function parseDomain(text: string): string {
   return checked(domain, text.trim(), "a lower-case DNS domain, e.g. example.com");
 }
@@ -92,7 +94,7 @@ export function parseDomain(text: string): string {
 /**
  * Reads the answer about servers: a number (addresses to be filled in), or addresses separated by commas. Returns
  * undefined for anything else, which is then the name of a file.
- * @throws AnswerError for addresses that cannot be used
+ * @throws RpcResponseError for addresses that cannot be used
  */
 export function parseServers(text: string): StarterServer[] | undefined {
   if (/^\d+$/.test(text.trim())) return placeholders(Number(text));
@@ -105,8 +107,8 @@ export function parseServers(text: string): StarterServer[] | undefined {
 
 /** Returns addresses from the documentation range (RFC 5737), which cannot reach a real machine by mistake. */
 function placeholders(count: number): StarterServer[] {
-  if (count < 1 || count > most.servers)
-    throw new AnswerError(`${count} servers; specify 1 to ${most.servers}`);
+  if (count < 1 || count > starterLimits.servers)
+    throw new AnswerError(`${count} servers; specify 1 to ${starterLimits.servers}`);
   return Array.from({ length: count }, (_, index) => ({ address: `198.51.100.${index + 11}` }));
 }
 
@@ -120,8 +122,8 @@ function words(text: string): string[] {
 function checked(
   schema: { safeParse(value: unknown): { readonly success: boolean } },
   text: string,
-  wanted: string,
+  desired: string,
 ): string {
-  if (!schema.safeParse(text).success) throw new AnswerError(`${text}: not ${wanted}`);
+  if (!schema.safeParse(text).success) throw new AnswerError(`${text}: not ${desired}`);
   return text;
 }

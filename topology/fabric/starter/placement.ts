@@ -29,12 +29,12 @@ export interface StarterPlacement {
 /**
  * Spreads the services over the servers: first so that few of one role share a server, then by the memory still free.
  * If each service has its own server, servers are named after their roles (zk1, k1, o1, p1), otherwise s1, s2, …
- * @throws AnswerError for more servers than services
+ * @throws RpcResponseError for more servers than services
  */
-export function placeStarter(answers: Answers): StarterPlacement {
-  const { tier, organizations, servers } = answers;
+export function placeStarter(responses: Answers): StarterPlacement {
+  const { tier, organizations, servers } = responses;
   const counts = countsFor(
-    answers,
+    responses,
     servers.kind === "listed" ? servers.servers.length : Object.keys(servers.memoryMiB).length,
   );
   const peerCount = organizations.reduce((sum, { peers }) => sum + peers, 0);
@@ -60,7 +60,7 @@ export function placeStarter(answers: Answers): StarterPlacement {
       best.free -= limitsFor(tier, role).memoryMiB;
       return best.name;
     });
-  if (dedicated) return afterRoles(organizations, peerCount, counts);
+  if (dedicated) return dedicatedPlacement(organizations, peerCount, counts);
   // The heaviest services first, so that the light ones even out the difference.
   const kafka = place("kafka", counts.kafka);
   const peers = organizations.map(({ name, peers: count }) => [name, place("peer", count)] as const);
@@ -73,7 +73,7 @@ export function placeStarter(answers: Answers): StarterPlacement {
   };
 }
 
-function afterRoles(
+function dedicatedPlacement(
   organizations: Answers["organizations"],
   peerCount: number,
   counts: Counts,

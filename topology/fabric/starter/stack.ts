@@ -15,7 +15,7 @@ export interface Hardware {
 }
 
 /** Directory of the images that the setup script builds, relative to the project. */
-export const imageFolder = ".cache/images";
+export const starterImageDirectory = ".cache/images";
 
 /** Returns the `consortium:fabric` value of a starter stack. */
 export function starterFabric({ topology, domain, organizations }: Answers, placement: StarterPlacement) {
@@ -67,13 +67,13 @@ export function starterFabric({ topology, domain, organizations }: Answers, plac
 }
 
 /** Returns each server's hardware requirements, as computed by the planner. */
-export function starterHardware(answers: Answers, placement: StarterPlacement): Record<string, Hardware> {
-  const plan = planOf(answers, placement);
+export function starterHardware(responses: Answers, placement: StarterPlacement): Record<string, Hardware> {
+  const plan = planOf(responses, placement);
   const hardware = plan.servers.map(({ name, needs }) => [
     name,
     {
       cpus: Math.ceil(needs.cpus),
-      memoryGiB: Math.ceil((needs.memoryMiB + reserveFor(answers.tier).memoryMiB) / 1024),
+      memoryGiB: Math.ceil((needs.memoryMiB + reserveFor(responses.tier).memoryMiB) / 1024),
       diskGiB: Math.ceil(needs.diskMiB / 1024 / 10) * 10,
       services: plan.services.filter(({ server }) => server === name).map((service) => service.name),
     },
@@ -82,7 +82,7 @@ export function starterHardware(answers: Answers, placement: StarterPlacement): 
 }
 
 /** Plans with placeholder sizes and host keys, which do not affect a server's requirements. */
-function planOf(answers: Answers, placement: StarterPlacement): Plan {
+function planOf(responses: Answers, placement: StarterPlacement): Plan {
   const servers = placement.servers.map((name, index) => [
     name,
     {
@@ -94,11 +94,11 @@ function planOf(answers: Answers, placement: StarterPlacement): Plan {
   ]);
   const { settings } = loadStack(
     {
-      tier: answers.tier,
-      data: answers.data,
+      tier: responses.tier,
+      data: responses.data,
       servers: Object.fromEntries(servers),
-      images: { archives: imageFolder, registry: { server: placement.orderers[0] } },
-      fabric: starterFabric(answers, placement),
+      images: { archives: starterImageDirectory, registry: { server: placement.orderers[0] } },
+      fabric: starterFabric(responses, placement),
     },
     { stack: "starter", directory: "." },
   );

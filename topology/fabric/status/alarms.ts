@@ -13,7 +13,8 @@ export const fabricAlarms = {
       "./consortium restart 'couchdb-PEER'; if it is damaged, ./consortium restart PEER --rebuild-state",
   },
   "ledger-behind": {
-    cause: "it is catching up, or receives no blocks from the orderers; peers do not get blocks through gossip",
+    cause:
+      "it is catching up, or receives no blocks from the orderers; peers do not get blocks through gossip",
     action: "check again; if its height does not increase, ./consortium restart SERVICE",
   },
 } as const satisfies Alarms;

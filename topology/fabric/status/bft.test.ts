@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
 import type { Health } from "../../quorum/rules.js";
-import type { SeenQuorum } from "../../status/seen.js";
-import { plan, seen } from "../../status/testing.js";
-import { type BftAnswer, bftRules } from "../ordering/bft/quorum-rules.js";
+import type { ObservedQuorum } from "../../status/observed.js";
+import { healthyObservation, plan } from "../../status/testing.js";
+import { type BftResponse, bftRules } from "../ordering/bft/quorum-rules.js";
 import { fabricStatus } from "./status.js";
 
 /** Orderers of `mychannel`: `L` leads, `F` follows, `-` is down. */
-function orderers(roles: string): SeenQuorum {
-  const members = [...roles].map((role, index): [string, BftAnswer] => [
+function orderers(roles: string): ObservedQuorum {
+  const members = [...roles].map((role, index): [string, BftResponse] => [
     `orderer${index}`,
     role === "-"
       ? { container: { status: "exited", restarts: 0 }, serves: false, heights: {} }
@@ -18,7 +18,7 @@ function orderers(roles: string): SeenQuorum {
           consents: { mychannel: { leads: role === "L", view: 0 } },
         },
   ]);
-  const health: Health<BftAnswer> = { rules: bftRules, members: Object.fromEntries(members) };
+  const health: Health<BftResponse> = { rules: bftRules, members: Object.fromEntries(members) };
   return { name: "orderers", quorum: { members: members.map(([name]) => ({ name })) }, health };
 }
 
@@ -36,9 +36,9 @@ test.each([
   },
   { roles: "L", line: "1 of 1 orderers; mychannel led by orderer0", says: [] },
 ])("orderers $roles: $line", ({ roles, line, says }) => {
-  const look = seen({ quorums: [orderers(roles)], heights: { mychannel: 9 } });
-  expect(fabricStatus.lines(fabricStatus.parts(plan, look))).toEqual([`BFT: ${line}`]);
+  const observed = healthyObservation({ quorums: [orderers(roles)], heights: { mychannel: 9 } });
+  expect(fabricStatus.lines(fabricStatus.parts(plan, observed))).toEqual([`BFT: ${line}`]);
   expect(
-    fabricStatus.findings(plan, look, new Set()).map((one) => `${one.level} ${one.subject}: ${one.says}`),
+    fabricStatus.findings(plan, observed, new Set()).map((one) => `${one.level} ${one.subject}: ${one.says}`),
   ).toEqual(says);
 });

@@ -1,8 +1,8 @@
 import { isUp } from "../../quorum/health.js";
 import type { Health } from "../../quorum/rules.js";
+import type { ObservedQuorum } from "../../status/observed.js";
 import type { StatusFinding } from "../../status/report.js";
-import type { SeenQuorum } from "../../status/seen.js";
-import { type BftAnswer, bftRules } from "../ordering/bft/quorum-rules.js";
+import { type BftResponse, bftRules } from "../ordering/bft/quorum-rules.js";
 import { bftQuorum } from "../ordering/quorum-size.js";
 
 /** The status of a BFT ordering service. */
@@ -17,19 +17,19 @@ export interface BftStatus {
 }
 
 /** Returns the status of the BFT orderers, or undefined if they were not probed. */
-export function bftOf(quorums: readonly SeenQuorum[]): BftStatus | undefined {
-  const seen = quorums.find(({ health }) => health.rules.kind === bftRules.kind);
-  if (!seen) return undefined;
-  const { members } = seen.quorum;
-  const answers = (seen.health as Health<BftAnswer>).members;
-  const up = members.filter((member) => isUp(member, seen.health));
+export function bftOf(quorums: readonly ObservedQuorum[]): BftStatus | undefined {
+  const observed = quorums.find(({ health }) => health.rules.kind === bftRules.kind);
+  if (!observed) return undefined;
+  const { members } = observed.quorum;
+  const responses = (observed.health as Health<BftResponse>).members;
+  const up = members.filter((member) => isUp(member, observed.health));
   return {
     orderers: up.length,
     planned: members.length,
     needed: bftQuorum(members.length),
     leaders: Object.fromEntries(
       up.flatMap(({ name }) =>
-        Object.entries(answers[name]?.consents ?? {}).flatMap(([channel, { leads }]) =>
+        Object.entries(responses[name]?.consents ?? {}).flatMap(([channel, { leads }]) =>
           leads ? [[channel, name]] : [],
         ),
       ),

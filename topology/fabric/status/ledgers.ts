@@ -1,7 +1,7 @@
 import type { Plan } from "../../model/plan.js";
 import { isUp } from "../../quorum/health.js";
-import { heightsOf, tooLow } from "../../quorum/heights.js";
-import type { SeenQuorums } from "../../status/kind.js";
+import { heightsOf, laggingLedgers } from "../../quorum/heights.js";
+import type { ObservedQuorums } from "../../status/network-status.js";
 import type { StatusFinding } from "../../status/report.js";
 import { bftRules } from "../ordering/bft/quorum-rules.js";
 import { raftRules } from "../ordering/raft/quorum-rules.js";
@@ -10,7 +10,7 @@ import { ordererRules, peerRules } from "../quorums/ledgers.js";
 const withLedgers = [ordererRules, raftRules, bftRules, peerRules].map(({ kind }) => kind);
 
 /** Reports peers that have not joined a planned channel, and ledgers that lag behind other nodes. */
-export function ledgersBehind(plan: Plan, { quorums, heights: target }: SeenQuorums): StatusFinding[] {
+export function ledgersBehind(plan: Plan, { quorums, heights: target }: ObservedQuorums): StatusFinding[] {
   const ledgers = quorums.filter(({ health: { rules } }) => withLedgers.includes(rules.kind));
   return ledgers.flatMap(({ quorum, health }) =>
     quorum.members
@@ -20,10 +20,10 @@ export function ledgersBehind(plan: Plan, { quorums, heights: target }: SeenQuor
         const heights = heightsOf(health, name);
         // A node cannot lag in a channel that it has not joined. Orderers on Kafka are in all channels.
         const inAll = health.rules.kind === ordererRules.kind;
-        const wanted = Object.entries(target).filter(([channel]) => inAll || channel in heights);
+        const desired = Object.entries(target).filter(([channel]) => inAll || channel in heights);
         return [
           ...(isPeer ? notJoined(plan, name, heights) : []),
-          ...tooLow(health, name, heights, Object.fromEntries(wanted)).map(
+          ...laggingLedgers(health, name, heights, Object.fromEntries(desired)).map(
             ({ condition }): StatusFinding => ({
               level: "bad",
               subject: name,

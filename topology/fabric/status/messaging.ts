@@ -1,9 +1,9 @@
 import { isUp, leaderOf } from "../../quorum/health.js";
 import type { Health } from "../../quorum/rules.js";
+import type { ObservedQuorum } from "../../status/observed.js";
 import type { StatusFinding } from "../../status/report.js";
-import type { SeenQuorum } from "../../status/seen.js";
-import { agreedPartitions, brokerRules, type KafkaAnswer } from "../ordering/kafka/broker-rules.js";
-import { type ZooKeeperAnswer, zookeeperRules } from "../ordering/kafka/zookeeper-rules.js";
+import { agreedPartitions, brokerRules, type KafkaResponse } from "../ordering/kafka/broker-rules.js";
+import { type ZooKeeperResponse, zookeeperRules } from "../ordering/kafka/zookeeper-rules.js";
 
 /** The leader and the followers of an ensemble. */
 export interface ZooKeeperStatus {
@@ -26,23 +26,23 @@ export interface KafkaStatus {
 }
 
 /** Returns the status of the ensemble, or undefined if it was not probed. */
-export function zookeeperOf(quorums: readonly SeenQuorum[]): ZooKeeperStatus | undefined {
-  const seen = quorums.find(({ health }) => health.rules.kind === zookeeperRules.kind);
-  if (!seen) return undefined;
-  const { members } = seen.health as Health<ZooKeeperAnswer>;
-  const leader = leaderOf(seen.quorum, seen.health);
-  const followers = seen.quorum.members
+export function zookeeperOf(quorums: readonly ObservedQuorum[]): ZooKeeperStatus | undefined {
+  const observed = quorums.find(({ health }) => health.rules.kind === zookeeperRules.kind);
+  if (!observed) return undefined;
+  const { members } = observed.health as Health<ZooKeeperResponse>;
+  const leader = leaderOf(observed.quorum, observed.health);
+  const followers = observed.quorum.members
     .map(({ name }) => name)
     .filter((name) => members[name]?.mode === "follower");
   return { ...(leader === undefined ? {} : { leader }), followers };
 }
 
 /** Returns the status of the brokers, or undefined if they were not probed. */
-export function kafkaOf(quorums: readonly SeenQuorum[]): KafkaStatus | undefined {
-  const seen = quorums.find(({ health }) => health.rules.kind === brokerRules.kind);
-  if (!seen) return undefined;
-  const { quorum, health } = seen;
-  const partitions = agreedPartitions(quorum, health as Health<KafkaAnswer>);
+export function kafkaOf(quorums: readonly ObservedQuorum[]): KafkaStatus | undefined {
+  const observed = quorums.find(({ health }) => health.rules.kind === brokerRules.kind);
+  if (!observed) return undefined;
+  const { quorum, health } = observed;
+  const partitions = agreedPartitions(quorum, health as Health<KafkaResponse>);
   const minInSync = quorum.minInSync ?? 1;
   const controller = leaderOf(quorum, health);
   const named = (chosen: typeof partitions) => chosen.map(({ topic, partition }) => `${topic}-${partition}`);

@@ -1,10 +1,13 @@
 import type { Plan } from "../../model/plan.js";
+import type { Observation } from "../../status/observed.js";
 import type { StatusFinding } from "../../status/report.js";
-import type { Seen } from "../../status/seen.js";
 import { targets } from "../migration/targets.js";
 
 /** Reports a migration that is in progress, or complete but not yet reflected in the stack file. */
-export function onTheWay({ networks }: Plan, { servers }: Pick<Seen, "servers">): StatusFinding[] {
+export function migrationFindings(
+  { networks }: Plan,
+  { servers }: Pick<Observation, "servers">,
+): StatusFinding[] {
   const type = networks.fabric?.ordering.consensus.type;
   const found = Object.entries(targets).find(([, target]) => target.type === type);
   if (!found) return [];

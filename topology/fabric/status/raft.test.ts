@@ -1,14 +1,14 @@
 import { expect, test } from "vitest";
 import type { Health } from "../../quorum/rules.js";
-import type { SeenQuorum } from "../../status/seen.js";
-import { plan, seen } from "../../status/testing.js";
-import { type RaftAnswer, raftRules } from "../ordering/raft/quorum-rules.js";
+import type { ObservedQuorum } from "../../status/observed.js";
+import { healthyObservation, plan } from "../../status/testing.js";
+import { type RaftResponse, raftRules } from "../ordering/raft/quorum-rules.js";
 import { fabricStatus } from "./status.js";
 
 /** Three orderers, of which all running ones are connected to the leader. `L` leads, `F` follows, `-` is down. */
-function orderers(roles: string, height = 9): SeenQuorum {
+function orderers(roles: string, height = 9): ObservedQuorum {
   const active = roles.replaceAll("-", "").length;
-  const members = [...roles].map((role, index): [string, RaftAnswer] => [
+  const members = [...roles].map((role, index): [string, RaftResponse] => [
     `orderer${index}`,
     role === "-"
       ? { container: { status: "exited", restarts: 0 }, serves: false, heights: {} }
@@ -26,16 +26,19 @@ function orderers(roles: string, height = 9): SeenQuorum {
           },
         },
   ]);
-  const health: Health<RaftAnswer> = { rules: raftRules, members: Object.fromEntries(members) };
+  const health: Health<RaftResponse> = { rules: raftRules, members: Object.fromEntries(members) };
   return { name: "orderers", quorum: { members: members.map(([name]) => ({ name })) }, health };
 }
 
-function judged(quorum: SeenQuorum): { readonly line: readonly string[]; readonly says: readonly string[] } {
-  const look = seen({ quorums: [quorum], heights: { mychannel: 9 } });
+function evaluateStatus(quorum: ObservedQuorum): {
+  readonly line: readonly string[];
+  readonly says: readonly string[];
+} {
+  const observed = healthyObservation({ quorums: [quorum], heights: { mychannel: 9 } });
   return {
-    line: fabricStatus.lines(fabricStatus.parts(plan, look)),
+    line: fabricStatus.lines(fabricStatus.parts(plan, observed)),
     says: fabricStatus
-      .findings(plan, look, new Set())
+      .findings(plan, observed, new Set())
       .map(({ level, subject, says }) => `${level} ${subject}: ${says}`),
   };
 }
@@ -54,18 +57,18 @@ test.each([
   },
   { roles: "---", line: "0 of 3 orderers; no channel", says: [] },
 ])("orderers $roles: $line", ({ roles, line, says }) => {
-  expect(judged(orderers(roles))).toEqual({ line: [`Raft: ${line}`], says });
+  expect(evaluateStatus(orderers(roles))).toEqual({ line: [`Raft: ${line}`], says });
 });
 
 test("a lagging orderer is reported as behind, and one without the channel as a non-consenter", () => {
-  expect(judged(orderers("LFF", 7)).says).toEqual([
+  expect(evaluateStatus(orderers("LFF", 7)).says).toEqual([
     "bad orderer1: channel mychannel: height 7 of 9",
     "bad orderer2: channel mychannel: height 7 of 9",
   ]);
   const quorum = orderers("LFF");
-  const without = { ...quorum.health.members.orderer2, heights: {}, consents: {} } as RaftAnswer;
+  const without = { ...quorum.health.members.orderer2, heights: {}, consents: {} } as RaftResponse;
   const health = { ...quorum.health, members: { ...quorum.health.members, orderer2: without } };
-  expect(judged({ ...quorum, health }).says).toEqual([
+  expect(evaluateStatus({ ...quorum, health }).says).toEqual([
     "warn orderer2: is not a consenter of channel mychannel; ./consortium replace orderer2 adds it",
   ]);
 });

@@ -1,10 +1,10 @@
 import { byName } from "../../names.js";
 import { downMembers, isUp } from "../../quorum/health.js";
 import type { Health } from "../../quorum/rules.js";
+import type { ObservedQuorum } from "../../status/observed.js";
 import type { StatusFinding } from "../../status/report.js";
-import type { SeenQuorum } from "../../status/seen.js";
 import { raftQuorum } from "../ordering/quorum-size.js";
-import { type RaftAnswer, raftRules } from "../ordering/raft/quorum-rules.js";
+import { type RaftResponse, raftRules } from "../ordering/raft/quorum-rules.js";
 
 /** A channel's status as reported by its leader. */
 export interface RaftChannelStatus {
@@ -25,15 +25,15 @@ export interface RaftStatus {
 }
 
 /** Returns the status of the Raft orderers, or undefined if they were not probed. */
-export function raftOf(quorums: readonly SeenQuorum[]): RaftStatus | undefined {
-  const seen = orderersIn(quorums);
-  if (!seen) return undefined;
-  const { members } = seen.quorum;
-  const answers = (seen.health as Health<RaftAnswer>).members;
-  const up = members.filter((member) => isUp(member, seen.health));
+export function raftOf(quorums: readonly ObservedQuorum[]): RaftStatus | undefined {
+  const observed = orderersIn(quorums);
+  if (!observed) return undefined;
+  const { members } = observed.quorum;
+  const responses = (observed.health as Health<RaftResponse>).members;
+  const up = members.filter((member) => isUp(member, observed.health));
   const channels = new Map<string, RaftChannelStatus>();
   for (const { name } of up)
-    for (const [channel, { leads, active, size }] of Object.entries(answers[name]?.consents ?? {}))
+    for (const [channel, { leads, active, size }] of Object.entries(responses[name]?.consents ?? {}))
       if (leads) channels.set(channel, { leader: name, active, size });
       else if (!channels.has(channel)) channels.set(channel, { active: 0, size });
   return {
@@ -43,15 +43,15 @@ export function raftOf(quorums: readonly SeenQuorum[]): RaftStatus | undefined {
   };
 }
 
-function orderersIn(quorums: readonly SeenQuorum[]): SeenQuorum | undefined {
+function orderersIn(quorums: readonly ObservedQuorum[]): ObservedQuorum | undefined {
   return quorums.find(({ health }) => health.rules.kind === raftRules.kind);
 }
 
 /** Reports channels without a leader, and channels that one more orderer failure would stop. */
-export function channelsAtRisk(quorums: readonly SeenQuorum[]): StatusFinding[] {
-  const seen = orderersIn(quorums);
+export function channelsAtRisk(quorums: readonly ObservedQuorum[]): StatusFinding[] {
+  const observed = orderersIn(quorums);
   // While all orderers are up, the quorum rules already report a channel without a leader.
-  const someDown = seen !== undefined && downMembers(seen.quorum, seen.health).length > 0;
+  const someDown = observed !== undefined && downMembers(observed.quorum, observed.health).length > 0;
   return Object.entries(raftOf(quorums)?.channels ?? {}).flatMap(
     ([channel, { leader, active, size }]): StatusFinding[] => {
       const subject = `channel ${channel}`;
@@ -71,10 +71,10 @@ export function channelsAtRisk(quorums: readonly SeenQuorum[]): StatusFinding[] 
 }
 
 /** Reports running orderers that are not consenters of a channel, e.g. after an interrupted update. */
-export function orderersWithoutVote(quorums: readonly SeenQuorum[]): StatusFinding[] {
-  const seen = orderersIn(quorums);
-  if (!seen) return [];
-  const { quorum, health } = seen;
+export function orderersWithoutVote(quorums: readonly ObservedQuorum[]): StatusFinding[] {
+  const observed = orderersIn(quorums);
+  if (!observed) return [];
+  const { quorum, health } = observed;
   return quorum.members
     .filter((member) => isUp(member, health))
     .flatMap((member) =>

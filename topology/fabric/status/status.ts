@@ -1,4 +1,4 @@
-import type { KindStatus } from "../../status/kind.js";
+import type { NetworkStatusRules } from "../../status/network-status.js";
 import { fabricAlarms } from "./alarms.js";
 import { type BftStatus, bftLine, bftOf, orderersAtRisk } from "./bft.js";
 import { ledgersBehind } from "./ledgers.js";
@@ -11,7 +11,7 @@ import {
   zookeeperLine,
   zookeeperOf,
 } from "./messaging.js";
-import { onTheWay } from "./migration.js";
+import { migrationFindings } from "./migration.js";
 import { channelsAtRisk, orderersWithoutVote, type RaftStatus, raftLine, raftOf } from "./raft.js";
 
 /** Fabric's parts of a status report. */
@@ -23,7 +23,7 @@ export interface FabricStatus {
 }
 
 /** The status of a Fabric network's ordering and ledgers. */
-export const fabricStatus: KindStatus = {
+export const fabricStatus: NetworkStatusRules = {
   parts(_plan, { quorums }) {
     const zookeeper = zookeeperOf(quorums);
     const kafka = kafkaOf(quorums);
@@ -45,16 +45,16 @@ export const fabricStatus: KindStatus = {
       ...(bft ? [bftLine(bft)] : []),
     ];
   },
-  findings(plan, seen) {
-    const kafka = kafkaOf(seen.quorums);
-    const bft = bftOf(seen.quorums);
+  findings(plan, observed) {
+    const kafka = kafkaOf(observed.quorums);
+    const bft = bftOf(observed.quorums);
     return [
-      ...onTheWay(plan, seen),
+      ...migrationFindings(plan, observed),
       ...(kafka ? partitionsAtRisk(kafka) : []),
-      ...channelsAtRisk(seen.quorums),
-      ...orderersWithoutVote(seen.quorums),
+      ...channelsAtRisk(observed.quorums),
+      ...orderersWithoutVote(observed.quorums),
       ...(bft ? orderersAtRisk(bft) : []),
-      ...ledgersBehind(plan, seen),
+      ...ledgersBehind(plan, observed),
     ];
   },
   alarms: fabricAlarms,

@@ -8,7 +8,7 @@ import type { Signer } from "./signer.js";
 import type { SubjectName } from "./subject.js";
 
 /** A validity period. The start is stored in the state, so that certificates do not change daily. */
-export interface Term {
+export interface ValidityPeriod {
   readonly notBefore: Date;
   readonly validityDays: number;
 }
@@ -20,7 +20,7 @@ export interface CertificateRequest {
   /** Key of the certificate's holder. */
   readonly holder: Pick<Signer, "publicKey">;
   readonly issuer: { readonly subject: SubjectName; readonly key: Signer };
-  readonly term: Term;
+  readonly term: ValidityPeriod;
 }
 
 const dayMs = 86_400_000;

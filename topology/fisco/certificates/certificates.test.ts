@@ -15,14 +15,14 @@ function issuedFor(sdkCertificate: "rsa" | "ec"): ReadonlyMap<string, Issued> {
 const rsa = issuedFor("rsa");
 const ec = issuedFor("ec");
 
-function of(issued: ReadonlyMap<string, Issued>, id: string): Issued {
+function getIssued(issued: ReadonlyMap<string, Issued>, id: string): Issued {
   const one = issued.get(id);
   if (!one) throw new Error(`no certificate ${id}`);
   return one;
 }
 
 /** Returns the output of `openssl x509 -text` for a certificate. */
-const textOf = ({ certificate }: Issued) =>
+const runOpensslText = ({ certificate }: Issued) =>
   openssl(["x509", "-in", "one.crt", "-noout", "-text", "-nameopt", "RFC2253"], { "one.crt": certificate });
 
 /** Returns the text after an extension's heading. */
@@ -116,7 +116,7 @@ describe("openssl reads", () => {
       signature: "sha256WithRSAEncryption",
     },
   ])("$id", ({ id, subject, issuer, constraints, usage, signature }) => {
-    const text = textOf(of(rsa, id));
+    const text = runOpensslText(getIssued(rsa, id));
     expect(text).toContain("Version: 3 (0x2)");
     expect(text).toContain(`Signature Algorithm: ${signature}`);
     expect(text).toContain(`Subject: ${subject}\n`);
@@ -128,7 +128,7 @@ describe("openssl reads", () => {
   });
 
   test("an SDK certificate on secp256k1, which has a node's profile", () => {
-    const text = textOf(of(ec, "sdk/union"));
+    const text = runOpensslText(getIssued(ec, "sdk/union"));
     expect(text).toContain("Subject: OU=sdk,O=fisco-bcos,CN=sdk\n");
     expect(text).toContain("Issuer: OU=agency,O=fisco-bcos,CN=union\n");
     expect(text).toContain("ASN1 OID: secp256k1");
@@ -137,9 +137,9 @@ describe("openssl reads", () => {
 });
 
 describe("openssl verifies", () => {
-  const verify = (leaf: string, authority: string, ...args: readonly string[]) =>
+  const verify = (leaf: string, ca: string, ...args: readonly string[]) =>
     openssl(["verify", "-x509_strict", ...args, "-CAfile", "ca.crt", "-untrusted", "leaf.crt", "leaf.crt"], {
-      "ca.crt": authority,
+      "ca.crt": ca,
       "leaf.crt": leaf,
     });
   // Verify at a fixed time within the validity period, independent of the system clock.
@@ -149,21 +149,27 @@ describe("openssl verifies", () => {
     "%s from its bundle, up to the chain certificate",
     (id) => {
       for (const purpose of ["sslserver", "sslclient"])
-        expect(verify(of(rsa, id).bundle, of(rsa, "chain").bundle, ...now, "-purpose", purpose)).toBe(
-          "leaf.crt: OK\n",
-        );
+        expect(
+          verify(getIssued(rsa, id).bundle, getIssued(rsa, "chain").bundle, ...now, "-purpose", purpose),
+        ).toBe("leaf.crt: OK\n");
     },
   );
 
   test.each(["sdk/union", "sdk/bank"])("%s on secp256k1", (id) => {
-    expect(verify(of(ec, id).bundle, of(ec, "chain").bundle, ...now)).toBe("leaf.crt: OK\n");
+    expect(verify(getIssued(ec, id).bundle, getIssued(ec, "chain").bundle, ...now)).toBe("leaf.crt: OK\n");
   });
 
   test.each(["channel-node/node0", "sdk/union"])("%s against its agency's channel CA", (id) => {
     for (const purpose of ["sslserver", "sslclient"])
-      expect(verify(of(rsa, id).bundle, of(rsa, "channel/union").bundle, ...now, "-purpose", purpose)).toBe(
-        "leaf.crt: OK\n",
-      );
+      expect(
+        verify(
+          getIssued(rsa, id).bundle,
+          getIssued(rsa, "channel/union").bundle,
+          ...now,
+          "-purpose",
+          purpose,
+        ),
+      ).toBe("leaf.crt: OK\n");
   });
 
   test("no node certificate against another chain's CA", () => {
@@ -171,16 +177,20 @@ describe("openssl verifies", () => {
     const sources = keySources(fisco);
     const random = { ...sources.random, chain: "77".repeat(32) };
     const other = issueAll(fisco.certificates, { ...sources, random }, term);
-    expect(() => verify(of(rsa, "node/node0").bundle, of(other, "chain").bundle, ...now)).toThrow();
+    expect(() =>
+      verify(getIssued(rsa, "node/node0").bundle, getIssued(other, "chain").bundle, ...now),
+    ).toThrow();
   });
 
   test("no expired certificate", () => {
     const late = String(Date.parse("2036-02-28T00:00:00Z") / 1000);
-    expect(() => verify(of(rsa, "node/node0").bundle, of(rsa, "chain").bundle, "-attime", late)).toThrow();
+    expect(() =>
+      verify(getIssued(rsa, "node/node0").bundle, getIssued(rsa, "chain").bundle, "-attime", late),
+    ).toThrow();
   });
 
   test("that a key matches its certificate and the node ID", () => {
-    const { certificate, key } = of(rsa, "node/node0");
+    const { certificate, key } = getIssued(rsa, "node/node0");
     const fromKey = openssl(["pkey", "-in", "node.key", "-pubout"], { "node.key": key });
     expect(openssl(["x509", "-in", "node.crt", "-pubkey", "-noout"], { "node.crt": certificate })).toBe(
       fromKey,
@@ -193,15 +203,17 @@ describe("openssl verifies", () => {
 });
 
 test("node.crt is the node's certificate, its agency's and the chain's, in this order", () => {
-  const { bundle } = of(rsa, "node/node2");
+  const { bundle } = getIssued(rsa, "node/node2");
   expect(bundle).toBe(
-    of(rsa, "node/node2").certificate + of(rsa, "agency/bank").certificate + of(rsa, "chain").certificate,
+    getIssued(rsa, "node/node2").certificate +
+      getIssued(rsa, "agency/bank").certificate +
+      getIssued(rsa, "chain").certificate,
   );
-  expect(of(rsa, "chain").bundle).toBe(of(rsa, "chain").certificate);
+  expect(getIssued(rsa, "chain").bundle).toBe(getIssued(rsa, "chain").certificate);
 });
 
 test("on the RSA channel the bundle contains only the certificate", () => {
-  expect(of(rsa, "sdk/union").bundle).toBe(of(rsa, "sdk/union").certificate);
+  expect(getIssued(rsa, "sdk/union").bundle).toBe(getIssued(rsa, "sdk/union").certificate);
 });
 
 test("the same keys and validity period produce the same certificates, byte for byte", () => {
@@ -223,14 +235,14 @@ test("a renewed certificate has the same key", () => {
     ...term,
     notBefore: new Date("2027-03-01T00:00:00Z"),
   });
-  expect(of(renewed, "node/node0").key).toBe(of(rsa, "node/node0").key);
-  expect(of(renewed, "node/node0").certificate).not.toBe(of(rsa, "node/node0").certificate);
+  expect(getIssued(renewed, "node/node0").key).toBe(getIssued(rsa, "node/node0").key);
+  expect(getIssued(renewed, "node/node0").certificate).not.toBe(getIssued(rsa, "node/node0").certificate);
 });
 
 test("validity beyond 2049 is encoded as RFC 5280 requires", () => {
   const { fisco } = planOf(settingsOf(fourNodes));
   const long = issueAll(fisco.certificates, keySources(fisco), { ...term, validityDays: 36_500 });
-  expect(textOf(of(long, "node/node0"))).toContain("Not After : Feb  5 00:00:00 2126 GMT");
+  expect(runOpensslText(getIssued(long, "node/node0"))).toContain("Not After : Feb  5 00:00:00 2126 GMT");
 });
 
 test.each([

@@ -1,7 +1,7 @@
 import { createPrivateKey } from "node:crypto";
 import { chainKey, keyPem } from "../keys.js";
 import type { PlannedFiscoCertificate } from "../types.js";
-import { issueCertificate, type Term } from "./certificate.js";
+import { issueCertificate, type ValidityPeriod } from "./certificate.js";
 import { ecSigner, rsaSigner, type Signer } from "./signer.js";
 
 /** Key material of a chain, by certificate ID. Secret. */
@@ -38,20 +38,20 @@ interface Holder {
 export function issueAll(
   planned: readonly PlannedFiscoCertificate[],
   sources: KeySources,
-  term: Term,
+  term: ValidityPeriod,
 ): ReadonlyMap<string, Issued> {
   const holders = new Map(planned.map((one) => [one.id, holderOf(one, sources)]));
   const issued = new Map<string, Issued>();
   for (const { id, subject, use, issuer } of planned) {
     const signing = planned.find((one) => one.id === issuer);
     const holder = holders.get(id);
-    const authority = holders.get(issuer);
-    if (!signing || !holder || !authority) throw new Error(`certificate ${id}: unknown CA ${issuer}`);
+    const ca = holders.get(issuer);
+    if (!signing || !holder || !ca) throw new Error(`certificate ${id}: unknown CA ${issuer}`);
     const certificate = issueCertificate({
       subject,
       use,
       holder: holder.signer,
-      issuer: { subject: signing.subject, key: authority.signer },
+      issuer: { subject: signing.subject, key: ca.signer },
       term,
     });
     const above = use === "channel" || issuer === id ? "" : (issued.get(issuer)?.bundle ?? "");

@@ -22,15 +22,15 @@ export function planCertificates({
   sdkCertificate,
 }: Pick<FiscoPlan, "agencies" | "sdkCertificate">): PlannedFiscoCertificate[] {
   return [
-    authority(certificateId.chain, "secp256k1", subjects.chain(), certificateId.chain),
+    planCa(certificateId.chain, "secp256k1", subjects.chain(), certificateId.chain),
     ...agencies.flatMap(({ name, nodes }) => {
       const agency = certificateId.agency(name);
       return [
-        authority(agency, "secp256k1", subjects.agency(name), certificateId.chain),
-        ...nodes.map((node) => leaf(certificateId.node(node), "secp256k1", subjects.node(node), agency)),
+        planCa(agency, "secp256k1", subjects.agency(name), certificateId.chain),
+        ...nodes.map((node) => planLeaf(certificateId.node(node), "secp256k1", subjects.node(node), agency)),
         ...(sdkCertificate === "ec"
-          ? [leaf(certificateId.sdk(name), "secp256k1", subjects.sdk(), agency)]
-          : channelOf(name, nodes)),
+          ? [planLeaf(certificateId.sdk(name), "secp256k1", subjects.sdk(), agency)]
+          : planChannelCertificates(name, nodes)),
       ];
     }),
   ];
@@ -49,22 +49,22 @@ export function identityIds({ agencies }: Pick<FiscoPlan, "agencies">): string[]
   ];
 }
 
-function channelOf(agency: string, nodes: readonly string[]): PlannedFiscoCertificate[] {
+function planChannelCertificates(agency: string, nodes: readonly string[]): PlannedFiscoCertificate[] {
   const issuer = certificateId.channelAuthority(agency);
   return [
-    authority(issuer, "rsa-2048", subjects.channelAuthority(agency), issuer),
-    ...nodes.map((node) => leaf(certificateId.channelNode(node), "rsa-2048", subjects.channel(), issuer)),
-    leaf(certificateId.sdk(agency), "rsa-2048", subjects.channel(), issuer),
+    planCa(issuer, "rsa-2048", subjects.channelAuthority(agency), issuer),
+    ...nodes.map((node) => planLeaf(certificateId.channelNode(node), "rsa-2048", subjects.channel(), issuer)),
+    planLeaf(certificateId.sdk(agency), "rsa-2048", subjects.channel(), issuer),
   ];
 }
 
 type Kind = PlannedFiscoCertificate["key"];
 type Subject = PlannedFiscoCertificate["subject"];
 
-function authority(id: string, key: Kind, subject: Subject, issuer: string): PlannedFiscoCertificate {
+function planCa(id: string, key: Kind, subject: Subject, issuer: string): PlannedFiscoCertificate {
   return { id, key, subject, use: "authority", issuer };
 }
 
-function leaf(id: string, key: Kind, subject: Subject, issuer: string): PlannedFiscoCertificate {
+function planLeaf(id: string, key: Kind, subject: Subject, issuer: string): PlannedFiscoCertificate {
   return { id, key, subject, use: key === "secp256k1" ? "node" : "channel", issuer };
 }

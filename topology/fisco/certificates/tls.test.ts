@@ -1,7 +1,7 @@
 import type { AddressInfo } from "node:net";
 import { connect, createServer, type SecureContextOptions } from "node:tls";
 import { describe, expect, test } from "vitest";
-import { makeMaterial } from "../material.js";
+import { generateFiscoMaterial } from "../material.js";
 import { fourNodes, planOf, settingsOf, sourcesOf } from "../testing/chain.js";
 
 // The certificates must be valid now: Node's TLS uses the system clock.
@@ -9,21 +9,21 @@ const notBefore = new Date(Date.now() - 60_000);
 
 function materialFor(sdkCertificate: "rsa" | "ec"): ReadonlyMap<string, string> {
   const { fisco } = planOf(settingsOf({ ...fourNodes, sdkCertificate }));
-  return makeMaterial(fisco, { ...sourcesOf(fisco), notBefore });
+  return generateFiscoMaterial(fisco, { ...sourcesOf(fisco), notBefore });
 }
 
 const rsa = materialFor("rsa");
 const ec = materialFor("ec");
 
 /** Returns a node's TLS options: mutual TLS 1.2 (FISCO-BCOS libinitializer/SecureInitializer.cpp). */
-function end(made: ReadonlyMap<string, string>, id: string, authority: string): SecureContextOptions {
+function tlsOptions(created: ReadonlyMap<string, string>, id: string, ca: string): SecureContextOptions {
   return {
     minVersion: "TLSv1.2",
     maxVersion: "TLSv1.2",
     ecdhCurve: "secp256k1:prime256v1",
-    ca: made.get(`fisco/${authority}/certificate`),
-    cert: made.get(`fisco/${id}/certificate`),
-    key: made.get(`fisco/${id}/key`),
+    ca: created.get(`fisco/${ca}/certificate`),
+    cert: created.get(`fisco/${id}/certificate`),
+    key: created.get(`fisco/${id}/key`),
   };
 }
 
@@ -53,32 +53,32 @@ describe("a handshake", () => {
   test.each([
     {
       between: "nodes of two agencies",
-      server: end(rsa, "node/node0", "chain"),
-      client: end(rsa, "node/node2", "chain"),
+      server: tlsOptions(rsa, "node/node0", "chain"),
+      client: tlsOptions(rsa, "node/node2", "chain"),
       accepted: true,
     },
     {
       between: "an SDK and its agency's node",
-      server: end(rsa, "channel-node/node0", "channel/union"),
-      client: end(rsa, "sdk/union", "channel/union"),
+      server: tlsOptions(rsa, "channel-node/node0", "channel/union"),
+      client: tlsOptions(rsa, "sdk/union", "channel/union"),
       accepted: true,
     },
     {
       between: "an SDK with a key on secp256k1 and a node",
-      server: end(ec, "node/node0", "chain"),
-      client: end(ec, "sdk/union", "chain"),
+      server: tlsOptions(ec, "node/node0", "chain"),
+      client: tlsOptions(ec, "sdk/union", "chain"),
       accepted: true,
     },
     {
       between: "an SDK and another agency's node",
-      server: end(rsa, "channel-node/node0", "channel/union"),
-      client: end(rsa, "sdk/bank", "channel/bank"),
+      server: tlsOptions(rsa, "channel-node/node0", "channel/union"),
+      client: tlsOptions(rsa, "sdk/bank", "channel/bank"),
       accepted: false,
     },
     {
       between: "an SDK and a node's P2P port",
-      server: end(rsa, "node/node0", "chain"),
-      client: end(rsa, "sdk/union", "chain"),
+      server: tlsOptions(rsa, "node/node0", "chain"),
+      client: tlsOptions(rsa, "sdk/union", "chain"),
       accepted: false,
     },
   ])("between $between: accepted $accepted", async ({ server, client, accepted }) => {

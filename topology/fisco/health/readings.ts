@@ -1,5 +1,5 @@
 /** The state that a node reports at one moment. */
-export interface NodeAnswers {
+export interface FiscoNodeState {
   readonly nodeId: string;
   readonly version: string;
   readonly supportedVersion: string;
@@ -22,7 +22,7 @@ export type NodeReading =
       readonly state: string;
     }
   | { readonly kind: "silent" /** Why its JSON-RPC does not respond. */; readonly problem: string }
-  | { readonly kind: "answers"; readonly answers: NodeAnswers };
+  | { readonly kind: "answers"; readonly answers: FiscoNodeState };
 
 /** Readings of all nodes at one moment, by name. */
 export type ChainReading = Readonly<Record<string, NodeReading>>;
@@ -35,7 +35,7 @@ const growth = 1.5;
  * Returns the minimum interval between two readings in which a healthy chain makes progress. Up to `mayFail`
  * consecutive leaders may be down, and the chain waits for each of them.
  */
-export function secondsApart(mayFail: number): number {
+export function progressWindowSeconds(mayFail: number): number {
   const waits = Array.from({ length: mayFail + 1 }, (_, cycle) => viewSeconds * growth ** cycle);
   return Math.ceil(waits.reduce((sum, wait) => sum + wait, 0)) + 1;
 }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { answersOf, type Method, requestBody, resultOf } from "./rpc.js";
+import { type Method, parseNodeState, parseRpcResult, requestBody } from "./rpc.js";
 
 const id = "ab".repeat(64);
 const other = "cd".repeat(64);
@@ -47,7 +47,7 @@ test("requests match those of the node's own scripts", () => {
 });
 
 test("responses are parsed into the node's state", () => {
-  expect(answersOf(responses)).toEqual({
+  expect(parseNodeState(responses)).toEqual({
     nodeId: id,
     version: "2.9.1",
     supportedVersion: "2.9.1",
@@ -61,11 +61,11 @@ test("responses are parsed into the node's state", () => {
 
 test("a hash with 0x, as the documentation shows it, is the same hash", () => {
   const sync = { nodeId: id, genesisHash: `0x${hash}`, isSyncing: true, blockNumber: 0 };
-  expect(resultOf("getSyncStatus", reply(sync)).genesisHash).toBe(hash);
+  expect(parseRpcResult("getSyncStatus", reply(sync)).genesisHash).toBe(hash);
 });
 
 test("the first block is 0x0", () => {
-  expect(resultOf("getBlockNumber", reply("0x0"))).toBe(0);
+  expect(parseRpcResult("getBlockNumber", reply("0x0"))).toBe(0);
 });
 
 describe("an invalid response is rejected", () => {
@@ -119,6 +119,6 @@ describe("an invalid response is rejected", () => {
     // 3.x returns a string that contains JSON.
     { method: "getSyncStatus", response: reply("{}"), says: "getSyncStatus: result: Invalid input" },
   ])("$method: $response", ({ method, response, says }) => {
-    expect(() => resultOf(method, response)).toThrow(says);
+    expect(() => parseRpcResult(method, response)).toThrow(says);
   });
 });

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import type { NodeAnswers } from "./readings.js";
+import type { FiscoNodeState } from "./readings.js";
 
 /** The RPC methods used to probe a node. All except getClientVersion take the group ID. */
 export const methods = [
@@ -22,12 +22,12 @@ export function requestBody(method: AnyMethod, groupId: number, ...more: string[
 }
 
 /** A node's response has an unexpected format. */
-export class AnswerError extends Error {
+export class RpcResponseError extends Error {
   readonly method: AnyMethod;
 
   constructor(method: AnyMethod, problem: string) {
     super(`${method}: ${problem}`);
-    this.name = "AnswerError";
+    this.name = "RpcResponseError";
     this.method = method;
   }
 }
@@ -46,7 +46,7 @@ const hash = z
   .regex(/^(0x)?[0-9a-f]{64}$/, "not a hash")
   .transform((text) => text.replace(/^0x/, ""));
 
-const whole = z.int().min(0);
+const nonNegativeInt = z.int().min(0);
 
 const results = {
   getClientVersion: z.object({ "FISCO-BCOS Version": z.string(), "Supported Version": z.string() }),
@@ -55,7 +55,7 @@ const results = {
   getPbftView: quantity,
   getSealerList: z.array(nodeId),
   getPeers: z.array(z.object({ NodeID: nodeId })),
-  getSyncStatus: z.object({ nodeId, genesisHash: hash, blockNumber: whole }),
+  getSyncStatus: z.object({ nodeId, genesisHash: hash, blockNumber: nonNegativeInt }),
 } as const satisfies Record<AnyMethod, z.ZodType>;
 
 const envelope = z.union([
@@ -63,16 +63,19 @@ const envelope = z.union([
   z.object({ error: z.object({ code: z.int(), message: z.string() }) }),
 ]);
 
-/** Parses the result of a response. @throws AnswerError if it does not match the method's schema */
-export function resultOf<M extends AnyMethod>(method: M, response: string): z.output<(typeof results)[M]> {
-  const answer = envelope.safeParse(jsonOf(method, response));
-  if (!answer.success) throw new AnswerError(method, `not a JSON-RPC response: ${response.slice(0, 80)}`);
-  if ("error" in answer.data)
-    throw new AnswerError(method, `${answer.data.error.message} (${answer.data.error.code})`);
-  const result = results[method].safeParse(answer.data.result);
+/** Parses the result of a response. @throws RpcResponseError if it does not match the method's schema */
+export function parseRpcResult<M extends AnyMethod>(
+  method: M,
+  response: string,
+): z.output<(typeof results)[M]> {
+  const reply = envelope.safeParse(jsonOf(method, response));
+  if (!reply.success) throw new RpcResponseError(method, `not a JSON-RPC response: ${response.slice(0, 80)}`);
+  if ("error" in reply.data)
+    throw new RpcResponseError(method, `${reply.data.error.message} (${reply.data.error.code})`);
+  const result = results[method].safeParse(reply.data.result);
   if (!result.success) {
     const [issue] = result.error.issues;
-    throw new AnswerError(
+    throw new RpcResponseError(
       method,
       `${["result", ...(issue?.path ?? [])].join(".")}: ${issue?.message ?? "wrong"}`,
     );
@@ -80,18 +83,18 @@ export function resultOf<M extends AnyMethod>(method: M, response: string): z.ou
   return result.data as z.output<(typeof results)[M]>;
 }
 
-/** Parses a node's state from its responses. @throws AnswerError */
-export function answersOf(responses: Readonly<Record<Method, string>>): NodeAnswers {
-  const version = resultOf("getClientVersion", responses.getClientVersion);
-  const sync = resultOf("getSyncStatus", responses.getSyncStatus);
+/** Parses a node's state from its responses. @throws RpcResponseError */
+export function parseNodeState(responses: Readonly<Record<Method, string>>): FiscoNodeState {
+  const version = parseRpcResult("getClientVersion", responses.getClientVersion);
+  const sync = parseRpcResult("getSyncStatus", responses.getSyncStatus);
   return {
     nodeId: sync.nodeId,
     version: version["FISCO-BCOS Version"],
     supportedVersion: version["Supported Version"],
-    height: resultOf("getBlockNumber", responses.getBlockNumber),
-    view: resultOf("getPbftView", responses.getPbftView),
-    sealers: resultOf("getSealerList", responses.getSealerList),
-    peers: resultOf("getPeers", responses.getPeers).map(({ NodeID }) => NodeID),
+    height: parseRpcResult("getBlockNumber", responses.getBlockNumber),
+    view: parseRpcResult("getPbftView", responses.getPbftView),
+    sealers: parseRpcResult("getSealerList", responses.getSealerList),
+    peers: parseRpcResult("getPeers", responses.getPeers).map(({ NodeID }) => NodeID),
     genesisHash: sync.genesisHash,
   };
 }
@@ -100,6 +103,6 @@ function jsonOf(method: AnyMethod, text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
-    throw new AnswerError(method, `not JSON: ${text.slice(0, 80) || "empty response"}`);
+    throw new RpcResponseError(method, `not JSON: ${text.slice(0, 80) || "empty response"}`);
   }
 }

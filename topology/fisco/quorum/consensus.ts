@@ -1,12 +1,12 @@
 import { isUp } from "../../quorum/health.js";
-import type { Answer, Health, Heights, Quorum } from "../../quorum/rules.js";
+import type { Health, Heights, MemberProbeResult, Quorum } from "../../quorum/rules.js";
 import { faultTolerance } from "../fault-tolerance.js";
-import { blocksBehind } from "../health/judge.js";
-import type { NodeAnswers } from "../health/readings.js";
+import { maxBlockLag } from "../health/evaluate.js";
+import type { FiscoNodeState } from "../health/readings.js";
 import type { FaultTolerance } from "../types.js";
 
 /** The result of probing a sealer by JSON-RPC. The optional fields are absent while it does not respond. */
-export interface SealerAnswer extends Answer {
+export interface SealerResponse extends MemberProbeResult {
   /** Height of its group's chain, under the key `group 1`. */
   readonly heights: Heights;
   /** Number of other sealers that it is connected to. */
@@ -14,11 +14,11 @@ export interface SealerAnswer extends Answer {
   /** Whether height or view advanced between two readings. In an idle chain only the view advances. */
   readonly moving?: boolean;
   /** The first and the last complete reading. */
-  readonly readings?: { readonly first: NodeAnswers; readonly last: NodeAnswers };
+  readonly readings?: { readonly first: FiscoNodeState; readonly last: FiscoNodeState };
 }
 
 /** The observed state of a chain's sealers. */
-export type SealerHealth = Health<SealerAnswer>;
+export type SealerHealth = Health<SealerResponse>;
 
 /** The members that take part in consensus, according to one probe. */
 export interface Consensus {
@@ -42,18 +42,18 @@ export interface Consensus {
 export function consensusOf({ members }: Quorum, health: SealerHealth): Consensus {
   const answering = members.filter((member) => isUp(member, health)).map(({ name }) => name);
   const heightOf = (name: string) => Math.max(0, ...Object.values(health.members[name]?.heights ?? {}));
-  const said = (name: string): NodeAnswers | undefined => health.members[name]?.readings?.last;
+  const output = (name: string): FiscoNodeState | undefined => health.members[name]?.readings?.last;
   const highest = Math.max(0, ...answering.map(heightOf));
   const sealers = answering
     .filter((name) => heightOf(name) === highest)
-    .map((name) => said(name)?.sealers)
+    .map((name) => output(name)?.sealers)
     .find((list) => list !== undefined);
   const tolerance = faultTolerance(sealers?.length ?? members.length);
   const sealing = new Set(
     members
       .map(({ name }) => name)
       .filter((name) => {
-        const id = said(name)?.nodeId;
+        const id = output(name)?.nodeId;
         return sealers === undefined || id === undefined || sealers.includes(id);
       }),
   );
@@ -64,10 +64,10 @@ export function consensusOf({ members }: Quorum, health: SealerHealth): Consensu
     if (!sealing.has(name)) idle.set(name, "is not among the chain's sealers");
     else if (connected < tolerance.needed - 1)
       idle.set(name, `is connected to ${connected} other sealers, ${tolerance.needed - 1} required`);
-    else if (highest - height > blocksBehind) idle.set(name, `has height ${height} of ${highest}`);
+    else if (highest - height > maxBlockLag) idle.set(name, `has height ${height} of ${highest}`);
   }
-  const known = answering.map((name) => said(name)?.nodeId);
-  const carried = answering.filter((name) => !idle.has(name)).flatMap((name) => said(name)?.peers ?? []);
+  const known = answering.map((name) => output(name)?.nodeId);
+  const carried = answering.filter((name) => !idle.has(name)).flatMap((name) => output(name)?.peers ?? []);
   const unknown = sealers?.filter((id) => !known.includes(id) && carried.includes(id)) ?? [];
   // Each of them may be a member whose RPC does not respond and whose ID is therefore unknown.
   const strangers = Math.max(0, unknown.length - (members.length - answering.length));

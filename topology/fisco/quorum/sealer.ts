@@ -1,23 +1,23 @@
 import { isUp } from "../../quorum/health.js";
-import { heightsOf, tooLow } from "../../quorum/heights.js";
+import { heightsOf, laggingLedgers } from "../../quorum/heights.js";
 import {
   interruption,
-  left,
   noLoss,
   type Quorum,
   type QuorumRules,
   refusal,
-  type Unmet,
+  remainingMembers,
+  type UnmetCondition,
 } from "../../quorum/rules.js";
 import { faultTolerance } from "../fault-tolerance.js";
-import { secondsApart } from "../health/readings.js";
-import { consensusOf, type SealerAnswer, type SealerHealth } from "./consensus.js";
+import { progressWindowSeconds } from "../health/readings.js";
+import { consensusOf, type SealerHealth, type SealerResponse } from "./consensus.js";
 
 /**
  * A chain is available while enough sealers agree on a block. A sealer has recovered when it has caught up, is
  * connected to all other running sealers and, if a quorum is running, consensus makes progress.
  */
-export const sealerRules: QuorumRules<SealerAnswer> = {
+export const sealerRules: QuorumRules<SealerResponse> = {
   kind: "sealer",
   members: "sealers",
   backWhen: "it has caught up, is connected to the other sealers and consensus progresses",
@@ -28,40 +28,40 @@ export const sealerRules: QuorumRules<SealerAnswer> = {
   ledger: "",
   serves: ({ name }, { members }) => members[name]?.connected !== undefined,
   idle: (quorum, health) => consensusOf(quorum, health).idle,
-  lossWithout(away, walk) {
+  lossWithout(unreachable, walk) {
     const { tolerance, sealing, strangers } = consensusOf(walk.quorum, walk.health);
     const { sealers, needed } = tolerance;
-    const rest = left(walk, away);
+    const rest = remainingMembers(walk, unreachable);
     const carrying = rest.filter((name) => !walk.idle.has(name)).length + strangers;
     if (carrying >= needed) return noLoss;
     const others = rest.filter((name) => sealing.has(name)).length;
     if (needed === sealers && others === sealers - 1) return interruption(sealers, sealerRules.members);
     return refusal(`${carrying} of ${sealers} would be left, ${needed} must agree on a block`);
   },
-  notBack: (quorum, { name }, health, target) => [
-    ...tooLow(health, name, heightsOf(health, name), target),
+  unmetMemberConditions: (quorum, { name }, health, target) => [
+    ...laggingLedgers(health, name, heightsOf(health, name), target),
     ...disconnected(quorum, name, health),
-    ...still(quorum, name, health),
+    ...stalled(quorum, name, health),
   ],
-  notWhole: (quorum, health) =>
+  unmetSyncConditions: (quorum, health) =>
     quorum.members.flatMap(({ name }) => [
       ...disconnected(quorum, name, health),
-      ...still(quorum, name, health),
+      ...stalled(quorum, name, health),
     ]),
   // Only a change of height or view proves that the chain works.
-  patienceMs({ members }, health) {
+  probeTimeoutMs({ members }, health) {
     const shown = Object.values(health.members).every(
       ({ readings, moving }) => readings === undefined || moving,
     );
-    return shown ? 0 : 1000 * secondsApart(faultTolerance(members.length).mayFail);
+    return shown ? 0 : 1000 * progressWindowSeconds(faultTolerance(members.length).mayFail);
   },
   // A chain without fault tolerance stalls until all nodes are back. Nodes may also reconnect only after all of them
   // have been updated, e.g. when their server's address changes.
-  provedTogether: (quorum, health) => consensusOf(quorum, health).tolerance.mayFail === 0,
+  verifiedTogether: (quorum, health) => consensusOf(quorum, health).tolerance.mayFail === 0,
 };
 
 /** Reports a sealer that is not connected to all other running sealers. */
-function disconnected(quorum: Quorum, name: string, health: SealerHealth): Unmet[] {
+function disconnected(quorum: Quorum, name: string, health: SealerHealth): UnmetCondition[] {
   const others = sealersUp(quorum, health).filter((other) => other !== name).length;
   const connected = health.members[name]?.connected ?? 0;
   return connected >= others
@@ -70,7 +70,7 @@ function disconnected(quorum: Quorum, name: string, health: SealerHealth): Unmet
 }
 
 /** Reports a sealer whose height and view are stalled although a quorum is running. */
-function still(quorum: Quorum, name: string, health: SealerHealth): Unmet[] {
+function stalled(quorum: Quorum, name: string, health: SealerHealth): UnmetCondition[] {
   const { needed } = consensusOf(quorum, health).tolerance;
   if (sealersUp(quorum, health).length < needed || health.members[name]?.moving) return [];
   return [{ member: name, condition: "does not take part in consensus: height and view are stalled" }];

@@ -26,7 +26,7 @@ export const agencyNodes: Rule<FiscoStack> = {
 };
 
 /** Node names are unique in the chain: a node's container, volume and certificate have its name. */
-export const nodeTwice: Rule<FiscoStack> = {
+export const uniqueNodeNames: Rule<FiscoStack> = {
   id: "fisco-node-twice",
   severity: "error",
   holds: "node names are unique across all agencies, ignoring case",
@@ -74,8 +74,7 @@ export const agencyName: Rule<FiscoStack> = {
   id: "fisco-agency-name",
   severity: "error",
   holds: "with RSA SDK certificates, no agency is named node-NAME, where NAME is a node",
-  source:
-    "own: the agency's SDK CA key and the node's channel key would have the same name in the state",
+  source: "own: the agency's SDK CA key and the node's channel key would have the same name in the state",
   check({ fisco }, at) {
     if (fisco.sdkCertificate !== "rsa") return [];
     const taken = new Map(placementsOf(fisco).map(({ name }) => [`node-${name}`, name]));

@@ -3,7 +3,7 @@ import { type Rule, repeated } from "../../rules/rule.js";
 import { placementsOf } from "../placements.js";
 import type { FiscoStack } from "./subject.js";
 
-interface WrittenPort {
+interface ExplicitPort {
   readonly node: string;
   readonly server: string;
   readonly key: "p2pPort" | "channelPort" | "rpcPort";
@@ -12,7 +12,7 @@ interface WrittenPort {
 }
 
 /** Lists the explicitly configured ports. */
-function written({ fisco }: Pick<FiscoStack, "fisco">): WrittenPort[] {
+function explicitPorts({ fisco }: Pick<FiscoStack, "fisco">): ExplicitPort[] {
   return placementsOf(fisco).flatMap(({ name, settings, path }) =>
     (["p2pPort", "channelPort", "rpcPort"] as const).flatMap((key) => {
       const port = settings[key];
@@ -30,7 +30,7 @@ export const portRange: Rule<FiscoStack> = {
   holds: "the ports of a chain's nodes are 1025 to 65535",
   source: "FISCO-BCOS libinitializer/Common.h: isValidPort, which also rejects 1024",
   check(stack, at) {
-    return written(stack)
+    return explicitPorts(stack)
       .filter(({ port }) => port <= 1024)
       .map(({ port, path }) =>
         at(path, {
@@ -44,21 +44,22 @@ export const portRange: Rule<FiscoStack> = {
 };
 
 /** Explicitly configured ports are unique per server. */
-export const portTwice: Rule<FiscoStack> = {
+export const uniqueNodePorts: Rule<FiscoStack> = {
   id: "fisco-port-twice",
   severity: "error",
   holds: "the configured ports of a chain's nodes are unique per server",
   source: "own",
   check(stack, at) {
-    return repeated(written(stack), ({ server, port }) => `${server} ${port}`).flatMap(([first, ...others]) =>
-      others.map(({ port, server, path }) =>
-        at(path, {
-          message: `the port is already in use on ${server}`,
-          found: String(port),
-          allowed: `a unique port; ${first?.node} uses it as ${first?.key}`,
-          remedy: "use another port, or omit it to get the next free one",
-        }),
-      ),
+    return repeated(explicitPorts(stack), ({ server, port }) => `${server} ${port}`).flatMap(
+      ([first, ...others]) =>
+        others.map(({ port, server, path }) =>
+          at(path, {
+            message: `the port is already in use on ${server}`,
+            found: String(port),
+            allowed: `a unique port; ${first?.node} uses it as ${first?.key}`,
+            remedy: "use another port, or omit it to get the next free one",
+          }),
+        ),
     );
   },
 };

@@ -1,12 +1,12 @@
 import { describe, expect, test } from "vitest";
 import { repeated, runRules } from "../../rules/rule.js";
 import { serversOf } from "../testing/chain.js";
-import { agencyName, agencyNodes, consoleAgency, nodeTwice } from "./agencies.js";
-import { versionBuilt } from "./built.js";
+import { agencyName, agencyNodes, consoleAgency, uniqueNodeNames } from "./agencies.js";
 import { imageVersion } from "./image-version.js";
 import { fiscoStackRules } from "./index.js";
 import { logLevel } from "./log-level.js";
-import { portRange, portTwice } from "./ports.js";
+import { portRange, uniqueNodePorts } from "./ports.js";
+import { supportedFiscoVersion } from "./supported-version.js";
 import { stackWith } from "./testing/stack.js";
 
 test("a fault-tolerant chain on separate servers has no findings", () => {
@@ -28,7 +28,9 @@ test.each([
   { version: "3.16.4", refused: ["FISCO BCOS 3.16.4 is not supported yet"] },
   { version: "2.8.0", refused: ["FISCO BCOS 2.8.0 is not supported yet"] },
 ])("version $version: $refused", ({ version, refused }) => {
-  expect(runRules([versionBuilt], stackWith({ version })).map(({ message }) => message)).toEqual(refused);
+  expect(runRules([supportedFiscoVersion], stackWith({ version })).map(({ message }) => message)).toEqual(
+    refused,
+  );
 });
 
 test.each([
@@ -38,7 +40,7 @@ test.each([
 ])("names of two agencies' nodes $nodes: $paths", ({ nodes, paths }) => {
   const [first = "", second = ""] = nodes;
   const agencies = { bank: { nodes: { [first]: "b1" } }, union: { nodes: { [second]: "u1" } } };
-  expect(runRules([nodeTwice], stackWith({ agencies })).map(({ path }) => path)).toEqual(paths);
+  expect(runRules([uniqueNodeNames], stackWith({ agencies })).map(({ path }) => path)).toEqual(paths);
 });
 
 test.each([
@@ -115,7 +117,7 @@ describe("explicit ports", () => {
       paths: ["fisco.agencies.union.nodes.node1.rpcPort"],
     },
   ])("$node0 on u1 and $node1 on $server: $paths", ({ node0, node1, server, paths }) => {
-    expect(runRules([portTwice], stackOf(node0, node1, server)).map(({ path }) => path)).toEqual(paths);
+    expect(runRules([uniqueNodePorts], stackOf(node0, node1, server)).map(({ path }) => path)).toEqual(paths);
   });
 });
 

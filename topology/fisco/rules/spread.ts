@@ -13,7 +13,7 @@ export function holdsTooMany(spread: Spread, mayFail: number): boolean {
 }
 
 /** Returns a finding for each failure domain that holds too many sealers. */
-function complaints(
+function spreadFindings(
   { fisco }: FiscoStack,
   spread: Spread,
   kind: "server" | "zone",
@@ -41,18 +41,17 @@ export const serverFaults: Rule<FiscoStack> = {
   severity: "error",
   holds: "no server holds more nodes of a chain than may fail, unless acceptNoFaultTolerance is set",
   source: "FISCO BCOS operation manual: consensus nodes in one partition should not exceed F",
-  check: (stack, at) => complaints(stack, byServer(stack), "server", at),
+  check: (stack, at) => spreadFindings(stack, byServer(stack), "server", at),
 };
 
 /** No zone holds more nodes than may fail. */
 export const zoneFaults: Rule<FiscoStack> = {
   id: "fisco-zone-faults",
   severity: "error",
-  holds:
-    "no zone holds more nodes of a chain than may fail, unless acceptNoFaultTolerance is set",
+  holds: "no zone holds more nodes of a chain than may fail, unless acceptNoFaultTolerance is set",
   source:
     "FISCO BCOS operation manual: consensus nodes in one partition should not exceed F; 4 nodes need 4 zones",
-  check: (stack, at) => complaints(stack, byZone(stack), "zone", at),
+  check: (stack, at) => spreadFindings(stack, byZone(stack), "zone", at),
 };
 
 /** A chain on one server is only suitable for the trial tier. */

@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
 import { faultTolerance } from "../fault-tolerance.js";
-import type { NodeAnswers } from "../health/readings.js";
-import type { SealerAnswer } from "../quorum/consensus.js";
+import type { FiscoNodeState } from "../health/readings.js";
+import type { SealerResponse } from "../quorum/consensus.js";
 import { sealerRules } from "../quorum/sealer.js";
 import type { FiscoPlan } from "../types.js";
-import { chainFindings, chainOf } from "./chain.js";
+import { chainFindings, evaluateChainStatus } from "./chain.js";
 
 const names = ["node0", "node1", "node2", "node3"];
 const idOf = (name: string) => name.slice(-1).repeat(128);
@@ -14,7 +14,7 @@ const fisco = { version: "2.9.1", tolerance: faultTolerance(4) } as FiscoPlan;
 /** One letter per sealer: `m` progressing, `s` stalled, `q` unresponsive, `x` container absent, `u` server down. */
 function seen(letters: string) {
   const up = names.filter((_, nth) => "ms".includes(letters[nth] ?? ""));
-  const answers = (name: string, view: number): NodeAnswers => ({
+  const responses = (name: string, view: number): FiscoNodeState => ({
     nodeId: idOf(name),
     version: "2.9.1",
     supportedVersion: "2.9.1",
@@ -24,7 +24,7 @@ function seen(letters: string) {
     peers: up.filter((other) => other !== name).map(idOf),
     genesisHash: "a".repeat(64),
   });
-  const of = (name: string, letter: string): SealerAnswer => {
+  const of = (name: string, letter: string): SealerResponse => {
     const running = { status: "running", restarts: 0 };
     switch (letter) {
       case "q":
@@ -34,7 +34,7 @@ function seen(letters: string) {
       case "u":
         return { container: { status: "unknown", restarts: 0 }, heights: {}, problem: "no route to host" };
       default: {
-        const readings = { first: answers(name, 40), last: answers(name, letter === "m" ? 49 : 40) };
+        const readings = { first: responses(name, 40), last: responses(name, letter === "m" ? 49 : 40) };
         return {
           container: running,
           heights: { "group 1": 7 },
@@ -75,24 +75,24 @@ describe("a chain of four", () => {
       says: ["warn chain: degraded but available: 3 of 4 sealers active, 3 required"],
     },
   ])("$letters is $state", ({ letters, state, says }) => {
-    const chain = chainOf(fisco, { ...seen(letters), outputs: { nodeIds } });
+    const chain = evaluateChainStatus(fisco, { ...seen(letters), outputs: { nodeIds } });
     expect(chain?.state).toBe(state);
     // Services that are down have already been reported.
-    const away = new Set(names.filter((_, nth) => "qxu".includes(letters[nth] ?? "")));
-    const findings = chain ? chainFindings(chain, away) : [];
+    const unreachable = new Set(names.filter((_, nth) => "qxu".includes(letters[nth] ?? "")));
+    const findings = chain ? chainFindings(chain, unreachable) : [];
     expect(findings.map(({ level, subject, says: text }) => `${level} ${subject}: ${text}`)).toEqual(says);
   });
 
   test("reports a node with a different ID if the stack's outputs are available", () => {
     const others = { ...nodeIds, node3: "f".repeat(128) };
-    const known = chainOf(fisco, { ...seen("mmmm"), outputs: { nodeIds: others } });
+    const known = evaluateChainStatus(fisco, { ...seen("mmmm"), outputs: { nodeIds: others } });
     expect(known?.nodes.node3?.problems[0]).toMatch(/^reports ID 33333333…, expected ffffffff…/);
-    expect(chainOf(fisco, seen("mmmm"))?.state).toBe("healthy");
+    expect(evaluateChainStatus(fisco, seen("mmmm"))?.state).toBe("healthy");
   });
 });
 
 test("without the stack's outputs, an unresponsive node is not reported as an undeclared sealer", () => {
-  const chain = chainOf(fisco, seen("mmmq"));
+  const chain = evaluateChainStatus(fisco, seen("mmmq"));
   expect([chain?.state, chain?.working]).toEqual(["degraded", 3]);
   expect(chain && chainFindings(chain, new Set(["node3"]))).toEqual([
     {
@@ -104,6 +104,6 @@ test("without the stack's outputs, an unresponsive node is not reported as an un
 });
 
 test("there is no chain health if the stack has no chain or it was not probed", () => {
-  expect(chainOf(undefined, seen("mmmm"))).toBeUndefined();
-  expect(chainOf(fisco, { quorums: [] })).toBeUndefined();
+  expect(evaluateChainStatus(undefined, seen("mmmm"))).toBeUndefined();
+  expect(evaluateChainStatus(fisco, { quorums: [] })).toBeUndefined();
 });

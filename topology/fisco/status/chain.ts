@@ -1,34 +1,34 @@
+import type { Observation } from "../../status/observed.js";
 import type { StatusFinding } from "../../status/report.js";
-import type { Seen } from "../../status/seen.js";
-import { type ChainHealth, judgeChain } from "../health/judge.js";
+import { type ChainHealth, evaluateChain } from "../health/evaluate.js";
 import type { ChainReading, NodeReading } from "../health/readings.js";
-import type { SealerAnswer, SealerHealth } from "../quorum/consensus.js";
+import type { SealerHealth, SealerResponse } from "../quorum/consensus.js";
 import { sealerRules } from "../quorum/sealer.js";
 import type { FiscoPlan } from "../types.js";
 
 /** Evaluates the chain's health from its sealers' readings. Returns undefined if they were not probed. */
-export function chainOf(
+export function evaluateChainStatus(
   fisco: FiscoPlan | undefined,
-  { quorums, outputs }: Pick<Seen, "quorums" | "outputs">,
+  { quorums, outputs }: Pick<Observation, "quorums" | "outputs">,
 ): ChainHealth | undefined {
   const health = quorums.find((one) => one.health.rules.kind === sealerRules.kind)?.health;
   if (!fisco || !health) return undefined;
   const { members } = health as SealerHealth;
   const reading = (which: "first" | "last"): ChainReading =>
-    Object.fromEntries(Object.entries(members).map(([name, answer]) => [name, readingOf(answer, which)]));
-  const said = Object.fromEntries(
+    Object.fromEntries(Object.entries(members).map(([name, response]) => [name, readingOf(response, which)]));
+  const output = Object.fromEntries(
     Object.entries(members).map(([name, { readings }]) => [name, readings?.last.nodeId]),
   );
   // Without the stack's outputs, the expected node IDs are unknown.
-  return judgeChain(
-    { version: fisco.version, nodes: (outputs?.nodeIds as typeof said | undefined) ?? said },
+  return evaluateChain(
+    { version: fisco.version, nodes: (outputs?.nodeIds as typeof output | undefined) ?? output },
     reading("first"),
     reading("last"),
   );
 }
 
 /** Returns findings for the whole chain, and for nodes that have no finding yet. */
-export function chainFindings(chain: ChainHealth, said: ReadonlySet<string>): StatusFinding[] {
+export function chainFindings(chain: ChainHealth, output: ReadonlySet<string>): StatusFinding[] {
   return [
     ...(chain.state === "healthy"
       ? []
@@ -40,14 +40,14 @@ export function chainFindings(chain: ChainHealth, said: ReadonlySet<string>): St
           },
         ]),
     ...Object.entries(chain.nodes)
-      .filter(([name]) => !said.has(name))
+      .filter(([name]) => !output.has(name))
       .flatMap(([name, { works, problems }]) =>
         problems.map((says): StatusFinding => ({ level: works ? "warn" : "bad", subject: name, says })),
       ),
   ];
 }
 
-function readingOf({ container, problem, readings }: SealerAnswer, which: "first" | "last"): NodeReading {
+function readingOf({ container, problem, readings }: SealerResponse, which: "first" | "last"): NodeReading {
   if (readings) return { kind: "answers", answers: readings[which] };
   if (container.status === "running" || container.status === "unknown")
     return { kind: "silent", problem: problem ?? "no response" };

@@ -6,7 +6,7 @@ import { sha256 } from "../../sha256.js";
 import type { KeySources } from "../certificates/issue.js";
 import type { FiscoContext } from "../context.js";
 import type { FiscoSources } from "../material.js";
-import { claimPorts } from "../place-nodes.js";
+import { claimPorts } from "../node-endpoints.js";
 import { planFisco } from "../plan.js";
 import type { FiscoPlan } from "../types.js";
 
@@ -92,7 +92,7 @@ function rsaKeys(): readonly string[] {
 
 /** Returns test key material for a plan: a digest of each ID, or one of two RSA keys. */
 export function keySources({ certificates }: Pick<FiscoPlan, "certificates">): KeySources {
-  const [authority = "", other = ""] = rsaKeys();
+  const [ca = "", other = ""] = rsaKeys();
   return {
     random: Object.fromEntries(
       certificates.filter(({ key }) => key === "secp256k1").map(({ id }) => [id, sha256(`test ${id}`)]),
@@ -100,7 +100,7 @@ export function keySources({ certificates }: Pick<FiscoPlan, "certificates">): K
     rsa: Object.fromEntries(
       certificates
         .filter(({ key }) => key === "rsa-2048")
-        .map(({ id, use }) => [id, use === "authority" ? authority : other]),
+        .map(({ id, use }) => [id, use === "authority" ? ca : other]),
     ),
   };
 }

@@ -1,6 +1,6 @@
 import type { FabricSettings } from "../../../config/fabric/schema.js";
 import { type LoadedSettings, loadStack } from "../../../config/load.js";
-import { manualStack } from "../../testing/stack.js";
+import { referenceStack } from "../../testing/stack.js";
 import { type Rule, runRules } from "../rule.js";
 
 const hostKey = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIEXAMPLEexampleEXAMPLEexampleEXAMPLEexampleK";
@@ -16,8 +16,8 @@ export const bigServer = (address: string, more: Readonly<Record<string, unknown
 });
 
 /** Returns a valid stack: the reference network on 13 large servers, with production defaults. */
-export function goodStack(): Record<string, unknown> {
-  const { data: _demo, servers = {}, ...manual } = manualStack();
+export function validStack(): Record<string, unknown> {
+  const { data: _demo, servers = {}, ...manual } = referenceStack();
   return {
     ...manual,
     tier: "production",
@@ -32,7 +32,7 @@ export function goodStack(): Record<string, unknown> {
 
 /** Returns the valid stack with values overridden by path, e.g. `{ "servers.k1.cpus": 2 }`. `undefined` removes one. */
 export function stackWith(changes: Readonly<Record<string, unknown>>): Record<string, unknown> {
-  const stack = goodStack();
+  const stack = validStack();
   for (const [path, value] of Object.entries(changes)) {
     const keys = path.split(".");
     const last = keys.pop() ?? "";

@@ -43,8 +43,8 @@ export function parseChecksums(text: string): Checksums {
  * @param folder the checksum file's directory, to which its paths are relative
  */
 export function linesFor({ lines }: Checksums, folder: string, file: string): ChecksumLine[] {
-  const wanted = resolve(file);
-  return lines.filter(({ path }) => resolve(isAbsolute(path) ? path : join(folder, path)) === wanted);
+  const desired = resolve(file);
+  return lines.filter(({ path }) => resolve(isAbsolute(path) ? path : join(folder, path)) === desired);
 }
 
 const escapes: Readonly<Record<string, string>> = { "\\": "\\", n: "\n", r: "\r" };

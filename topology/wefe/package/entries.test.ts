@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { entriesBelow, entryAt, type FoundEntry, hasContent, judgeEntries } from "./entries.js";
+import { entriesBelow, entryAt, type FoundEntry, hasContent, validateEntries } from "./entries.js";
 import { packageOf } from "./testing/package.js";
 
 const found = (path: string, rest: Partial<FoundEntry> = {}): FoundEntry => ({
@@ -33,21 +33,23 @@ describe("an entry that is unsafe to extract is rejected by name", () => {
       message: "is a link that leaves the package",
     },
   ])("$entry.path -> $entry.target: $message", ({ entry, message }) => {
-    const { findings, entries } = judgeEntries([entry]);
+    const { findings, entries } = validateEntries([entry]);
     expect(findings).toMatchObject([{ rule: "package-file", severity: "error", message }]);
     expect(findings[0]?.path).toMatch(/^wefe\.package: /);
     expect(entries.size).toBe(0);
   });
 
   test("a duplicate path", () => {
-    expect(judgeEntries([found("a"), found("./a")]).findings).toMatchObject([
+    expect(validateEntries([found("a"), found("./a")]).findings).toMatchObject([
       { path: "wefe.package: ./a", message: "occurs twice in the package" },
     ]);
   });
 
   test("a file below a link, which unpacking would follow", () => {
-    const link = found("a", { kind: "link", target: "b" });
-    expect(judgeEntries([found("b", { kind: "directory" }), link, found("a/x")]).findings).toMatchObject([
+    const connection = found("a", { kind: "link", target: "b" });
+    expect(
+      validateEntries([found("b", { kind: "directory" }), connection, found("a/x")]).findings,
+    ).toMatchObject([
       { path: "wefe.package: a/x", message: "has a parent that is not a directory", found: "a is a link" },
     ]);
   });
@@ -61,9 +63,9 @@ describe("a single leading directory is stripped", () => {
     { paths: ["mysql/docker-compose.yml"], root: "" },
     { paths: ["a/b/docker-compose.yml", "c"], root: "" },
   ])("$paths: $root", ({ paths, root }) => {
-    const judged = judgeEntries(paths.map((path) => found(path)));
-    expect(judged.root).toBe(root);
-    expect([...judged.entries.keys()].every((path) => !path.startsWith("wefe"))).toBe(true);
+    const evaluated = validateEntries(paths.map((path) => found(path)));
+    expect(evaluated.root).toBe(root);
+    expect([...evaluated.entries.keys()].every((path) => !path.startsWith("wefe"))).toBe(true);
   });
 });
 
@@ -107,7 +109,7 @@ describe("links inside the package are followed", () => {
     { path: "commo", below: [] },
     { path: "loop", below: [] },
   ])("$path holds $below", ({ path, below }) => {
-    const seen = entriesBelow(files, path).filter(({ kind }) => kind === "file");
-    expect(seen.map((entry) => entry.path)).toEqual(below);
+    const observed = entriesBelow(files, path).filter(({ kind }) => kind === "file");
+    expect(observed.map((entry) => entry.path)).toEqual(below);
   });
 });

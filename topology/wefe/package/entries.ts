@@ -20,7 +20,7 @@ export interface FoundEntry {
 }
 
 /** The entries of a package that may be uploaded to a server, and findings about the others. */
-export interface JudgedEntries {
+export interface ValidatedEntries {
   /** The common leading directory that was stripped from all entries; empty if there is none. */
   readonly root: string;
   readonly entries: ReadonlyMap<string, PackageEntry>;
@@ -38,13 +38,13 @@ export const composeFileNames = [
 ] as const;
 
 /** Validates the entries of a directory or tar. None may escape the directory into which it is extracted. */
-export function judgeEntries(found: readonly FoundEntry[]): JudgedEntries {
+export function validateEntries(found: readonly FoundEntry[]): ValidatedEntries {
   const findings: Finding[] = [];
   const kept = new Map<string, PackageEntry>();
   for (const one of found) {
     const path = posix.normalize(one.path).replace(/\/$/, "");
     if (path === "." || path === "") continue;
-    const problem = problemOf(one, path) ?? (kept.has(path) ? again : undefined);
+    const problem = problemOf(one, path) ?? (kept.has(path) ? duplicateEntry : undefined);
     if (problem) findings.push(fileFinding("package-file", showPath(one.path), problem));
     else kept.set(path, entryOf(one, path));
   }
@@ -59,7 +59,7 @@ export function judgeEntries(found: readonly FoundEntry[]): JudgedEntries {
       }),
     );
   }
-  const root = leadingFolder([...kept.keys()]);
+  const root = leadingDirectory([...kept.keys()]);
   const entries = [...kept.values()]
     .filter(({ path }) => root === "" || path.startsWith(`${root}/`))
     .map((entry) => ({ ...entry, path: root === "" ? entry.path : entry.path.slice(root.length + 1) }))
@@ -72,7 +72,7 @@ export function judgeEntries(found: readonly FoundEntry[]): JudgedEntries {
   };
 }
 
-const again = {
+const duplicateEntry = {
   message: "occurs twice in the package",
   remedy: "ask the vendor for a valid package: which entry wins depends on the extraction tool",
 };
@@ -126,7 +126,7 @@ function targetOf(path: string, target: string): string | undefined {
  * Returns the directory that wraps the whole package: the only top-level entry, if it contains service directories.
  * macOS metadata files (`._name`) are ignored.
  */
-function leadingFolder(paths: readonly string[]): string {
+function leadingDirectory(paths: readonly string[]): string {
   const tops = new Set(paths.map((path) => path.split("/")[0] ?? "").filter((top) => !top.startsWith("._")));
   const [only] = tops;
   if (only === undefined || tops.size > 1) return "";
@@ -167,13 +167,13 @@ export function entryAt(files: Pick<PackageFiles, "entries">, path: string): Pac
 function follow({ entries }: Pick<PackageFiles, "entries">, path: string): string | undefined {
   let at = posix.normalize(path).replace(/\/$/, "");
   for (let hops = 0; hops < 20; hops++) {
-    const link = [...parents(at).reverse(), at]
+    const connection = [...parents(at).reverse(), at]
       .map((one) => entries.get(one))
       .find((entry) => entry?.kind === "link");
-    if (link?.kind !== "link") return at;
-    const target = targetOf(link.path, link.target);
+    if (connection?.kind !== "link") return at;
+    const target = targetOf(connection.path, connection.target);
     if (target === undefined) return undefined;
-    at = posix.normalize(target + at.slice(link.path.length));
+    at = posix.normalize(target + at.slice(connection.path.length));
   }
   return undefined;
 }
@@ -183,16 +183,16 @@ function follow({ entries }: Pick<PackageFiles, "entries">, path: string): strin
  * link. Dangling links and links to an ancestor directory are skipped.
  */
 export function entriesBelow(files: Pick<PackageFiles, "entries">, path: string): PackageEntry[] {
-  const look = (at: string, around: readonly string[]): PackageEntry[] => {
+  const walk = (at: string, around: readonly string[]): PackageEntry[] => {
     const real = follow(files, at);
     if (real === undefined || around.includes(real)) return [];
     const entry = files.entries.get(real);
     const own = entry === undefined ? [] : [{ ...entry, path: at }];
     if (entry?.kind === "file") return own;
-    const inside = namesIn(files, real).flatMap((name) => look(posix.join(at, name), [...around, real]));
+    const inside = namesIn(files, real).flatMap((name) => walk(posix.join(at, name), [...around, real]));
     return [...own, ...inside];
   };
-  return look(posix.normalize(path), []).sort((a, b) => (a.path < b.path ? -1 : 1));
+  return walk(posix.normalize(path), []).sort((a, b) => (a.path < b.path ? -1 : 1));
 }
 
 /** Lists the names in a package directory. */

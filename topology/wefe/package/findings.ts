@@ -1,6 +1,6 @@
 import type { Finding, RuleDescription } from "../../../config/findings.js";
 import { isCredential, maskText } from "../credential.js";
-import type { Place } from "./types.js";
+import type { SourceLocation } from "./types.js";
 
 /** Rules for a vendor's package, checked whenever a stack is planned. Only `preview` and `up` check image archives. */
 export const packageRules = [
@@ -21,7 +21,7 @@ export const packageRules = [
     severity: "error",
     holds:
       "the package and each image archive have exactly one checksum, in the stack file or the checksum file",
-      source: "own: only the reviewed package is deployed",
+    source: "own: only the reviewed package is deployed",
   },
   {
     id: "package-file",
@@ -46,8 +46,7 @@ export const packageRules = [
     id: "compose-key",
     severity: "error",
     holds: "every key of a compose file is supported",
-    source:
-      "own: silently dropping a key would change the service; see docs/reference/wefe-compose-keys.md",
+    source: "own: silently dropping a key would change the service; see docs/reference/wefe-compose-keys.md",
   },
   {
     id: "compose-value",
@@ -139,7 +138,7 @@ export const packageRules = [
 export type PackageRule = (typeof packageRules)[number]["id"];
 
 /** The content of a finding, without its path and rule. */
-export interface PackageComplaint {
+export interface PackageProblem {
   readonly message: string;
   readonly found?: string;
   readonly allowed?: string;
@@ -147,27 +146,27 @@ export interface PackageComplaint {
 }
 
 /** Creates a finding for the whole package. */
-export function packageFinding(rule: PackageRule, complaint: PackageComplaint): Finding {
-  return { path: "wefe.package", rule, severity: severityOf(rule), ...shown("", complaint) };
+export function packageFinding(rule: PackageRule, complaint: PackageProblem): Finding {
+  return { path: "wefe.package", rule, severity: severityOf(rule), ...maskFound("", complaint) };
 }
 
 /** Creates a finding for a package file. */
-export function fileFinding(rule: PackageRule, file: string, complaint: PackageComplaint): Finding {
+export function fileFinding(rule: PackageRule, file: string, complaint: PackageProblem): Finding {
   return { ...packageFinding(rule, complaint), path: `wefe.package: ${file}` };
 }
 
 /** Creates a finding for a key in a package file: `wefe.package: FILE:LINE KEY`. */
 export function keyFinding(
   rule: PackageRule,
-  place: Place,
+  place: SourceLocation,
   key: string,
-  complaint: PackageComplaint,
+  complaint: PackageProblem,
 ): Finding {
-  return { ...packageFinding(rule, shown(key, complaint)), path: pathOfKey(place, key) };
+  return { ...packageFinding(rule, maskFound(key, complaint)), path: pathOfKey(place, key) };
 }
 
 /** Masks credentials in the found value, because findings are logged. */
-function shown(key: string, complaint: PackageComplaint): PackageComplaint {
+function maskFound(key: string, complaint: PackageProblem): PackageProblem {
   const { found } = complaint;
   if (found === undefined) return complaint;
   return {
@@ -177,7 +176,7 @@ function shown(key: string, complaint: PackageComplaint): PackageComplaint {
 }
 
 /** Formats the finding path of a key in a package file. */
-export function pathOfKey({ file, line }: Place, key: string): string {
+export function pathOfKey({ file, line }: SourceLocation, key: string): string {
   return `wefe.package: ${file}:${line} ${key}`.trim();
 }
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { VendorArchive } from "../../images/vendor-archive.js";
-import { findVendorImages, type NeededVendorImage, wrongArchive } from "./images.js";
+import { archiveArchitectureFindings, findVendorImages, type NeededVendorImage } from "./images.js";
 
 const idOf = (letter: string) => `sha256:${letter.repeat(64)}`;
 const image = (letter: string, architecture: string, ...tags: string[]) => ({
@@ -134,5 +134,5 @@ test.each([
     ],
   },
 ])("an archive with images $why", ({ archive, findings }) => {
-  expect(wrongArchive(archive)).toEqual(findings);
+  expect(archiveArchitectureFindings(archive)).toEqual(findings);
 });

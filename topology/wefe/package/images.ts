@@ -3,7 +3,7 @@ import { imageName, sameImage } from "../../images/reference.js";
 import type { VendorArchive } from "../../images/vendor-archive.js";
 import { byName } from "../../names.js";
 import { keyFinding, packageFinding } from "./findings.js";
-import type { Place } from "./types.js";
+import type { SourceLocation } from "./types.js";
 
 /** Architectures as Go names them. */
 type Architecture = "amd64" | "arm64";
@@ -14,7 +14,7 @@ export interface NeededVendorImage {
   readonly reference: string;
   /** A service that runs it. `place` is the service's location. */
   readonly service: string;
-  readonly place: Place;
+  readonly place: SourceLocation;
   readonly architectures: readonly Architecture[];
 }
 
@@ -27,14 +27,14 @@ export interface FoundVendorImage {
 }
 
 /** Reports an archive without any image for its architecture. Mixed archives are validated per image. */
-export function wrongArchive({ path, arch, images }: VendorArchive): Finding[] {
+export function archiveArchitectureFindings({ path, arch, images }: VendorArchive): Finding[] {
   const others = [...new Set(images.map(({ architecture }) => architecture))].sort(byName);
   if (images.length === 0 || others.includes(arch)) return [];
   return [
     {
       ...packageFinding("package-image-architecture", {
         message: `the archive ${path} holds no image for ${arch}`,
-        found: `${images.length} images for ${others.join(" and ")}: ${shown(images.flatMap(({ tags }) => tags))}`,
+        found: `${images.length} images for ${others.join(" and ")}: ${formatTags(images.flatMap(({ tags }) => tags))}`,
         allowed: `images for ${arch}`,
         remedy: `get the vendor's archive for ${arch}, or list this one under ${others.join(" or ")}`,
       }),
@@ -44,7 +44,7 @@ export function wrongArchive({ path, arch, images }: VendorArchive): Finding[] {
 }
 
 /** Formats the first three tags. */
-function shown(tags: readonly string[]): string {
+function formatTags(tags: readonly string[]): string {
   return tags.length > 3 ? `${tags.slice(0, 3).join(", ")} …` : tags.join(", ");
 }
 
@@ -88,13 +88,13 @@ function findOne(
     );
   const other = here.find(({ image }) => image.id !== first.image.id);
   if (other !== undefined)
-    return complaint("package-image-twice", need, {
+    return imageFinding("package-image-twice", need, {
       message: `two archives for ${arch} contain different images named ${reference}`,
       found: `${first.path} has ${first.image.id}, ${other.path} has ${other.image.id}`,
       remedy: "remove one of the archives from wefe.package.images",
     });
   if (first.image.architecture !== arch)
-    return complaint("package-image-architecture", need, {
+    return imageFinding("package-image-architecture", need, {
       message: `the image ${reference} is for ${first.image.architecture}`,
       found: `${first.path}, which is listed for ${arch}`,
       allowed: arch,
@@ -109,22 +109,22 @@ function missing(
   tags: readonly string[],
   elsewhere: Architecture | undefined,
 ): Finding {
-  const wanted = imageName(need.reference)?.path;
-  const near = [...new Set(tags.filter((tag) => imageName(tag)?.path === wanted))].sort(byName);
+  const desired = imageName(need.reference)?.path;
+  const near = [...new Set(tags.filter((tag) => imageName(tag)?.path === desired))].sort(byName);
   const found =
     elsewhere !== undefined
       ? `only among the archives for ${elsewhere}`
       : near.length > 0
         ? `other tags: ${near.join(", ")}`
         : undefined;
-  return complaint("package-image-missing", need, {
+  return imageFinding("package-image-missing", need, {
     message: `no archive for ${arch} holds the image ${need.reference}`,
     ...(found === undefined ? {} : { found }),
     remedy: `add the archive that has it to wefe.package.images.${arch} (docker save -o FILE ${need.reference})`,
   });
 }
 
-function complaint(
+function imageFinding(
   rule: "package-image-missing" | "package-image-twice" | "package-image-architecture",
   { service, place }: NeededVendorImage,
   rest: Omit<Finding, "path" | "rule" | "severity">,

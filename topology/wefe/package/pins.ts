@@ -27,9 +27,7 @@ export function pinsOf(settings: PackageSettings, directory: string, checksums: 
   const of = new Map<string, string>();
   const findings: Finding[] = [];
   if (checksums.unreadable.length > 0)
-    findings.push(
-      unusableChecksums(`${file} has invalid lines`, `line ${checksums.unreadable.join(", ")}`),
-    );
+    findings.push(unusableChecksums(`${file} has invalid lines`, `line ${checksums.unreadable.join(", ")}`));
   const folder = join(directory, dirname(file ?? ""));
   for (const one of pinnables(settings)) {
     const lines = linesFor(checksums, folder, join(directory, one.path));
@@ -39,7 +37,7 @@ export function pinsOf(settings: PackageSettings, directory: string, checksums: 
     ];
     const [pin] = pins;
     if (pin === undefined) findings.push(unpinned(one, file));
-    else if (pins.some(({ sha256 }) => sha256 !== pin.sha256)) findings.push(twoPins(one, pins));
+    else if (pins.some(({ sha256 }) => sha256 !== pin.sha256)) findings.push(conflictingPins(one, pins));
     else of.set(one.path, pin.sha256);
   }
   return { of, findings };
@@ -82,7 +80,10 @@ function unpinned({ path, at }: Pinnable, file: string | undefined): Finding {
   };
 }
 
-function twoPins({ path, at }: Pinnable, pins: readonly { sha256: string; where: string }[]): Finding {
+function conflictingPins(
+  { path, at }: Pinnable,
+  pins: readonly { sha256: string; where: string }[],
+): Finding {
   return {
     ...packageFinding("package-pin", {
       message: `${path} is pinned to two checksums`,

@@ -5,7 +5,7 @@
 import type { ContainerOptions, Healthcheck } from "../../model/service.js";
 
 /** A line of one of the package's files. */
-export interface Place {
+export interface SourceLocation {
   /** Path in the package. */
   readonly file: string;
   /** 1-based. */
@@ -102,7 +102,7 @@ export interface VendorService {
   /** Directory of its compose file; empty for the package root. */
   readonly folder: string;
   /** Location of its definition. */
-  readonly place: Place;
+  readonly place: SourceLocation;
   /** As written, e.g. `mysql:5.7.24`. */
   readonly image: string;
   /** Architecture that `platform` names. */
@@ -134,7 +134,7 @@ export interface VendorService {
 /** A network that a compose file defines. */
 export interface VendorNetwork {
   readonly name: string;
-  readonly place: Place;
+  readonly place: SourceLocation;
   /** IPv4 range, e.g. `172.30.0.0/16`. If absent, Docker chooses. */
   readonly subnet?: string;
   /** `external`: defined in another file of the package, or pre-existing. */

@@ -1,6 +1,6 @@
-import { processorOf } from "../../../config/processor.js";
+import { parseCpuType } from "../../../config/cpu-type.js";
 import type { Rule } from "../../rules/rule.js";
-import { madeServices, placedSidesOf } from "../sides.js";
+import { deployedSidesOf, servicesToDeploy } from "../sides.js";
 import { pathOf, type WefeStack } from "./subject.js";
 
 /** Optional parts that exist for x86_64 only are on servers with that architecture. */
@@ -10,12 +10,12 @@ export const partArchitecture: Rule<WefeStack> = {
   holds: "the optional parts flsql and visualfl run on x86_64 servers",
   source: "WeFe's federated SQL and visual learning manuals",
   check(stack, at) {
-    return placedSidesOf(stack).flatMap((side) => {
+    return deployedSidesOf(stack).flatMap((side) => {
       const server = stack.servers[side.server];
       if (server === undefined) return [];
-      const { arch } = processorOf(server.arch);
+      const { arch } = parseCpuType(server.arch);
       const parts = new Set(
-        madeServices(side)
+        servicesToDeploy(side)
           .filter(({ architectures }) => !architectures.includes(arch))
           .map(({ part }) => part),
       );
@@ -38,7 +38,7 @@ export const armLevel: Rule<WefeStack> = {
   holds: "an ARM server that runs WeFe declares whether it is v8.2 or older",
   source: "WeFe deployment manual, 7.9 and 7.10: MongoDB 5 and ClickHouse 22.8 need ARMv8.2-A",
   check(stack, at) {
-    const names = new Set(placedSidesOf(stack).map(({ server }) => server));
+    const names = new Set(deployedSidesOf(stack).map(({ server }) => server));
     return [...names]
       .filter((name) => stack.servers[name]?.arch === "arm64")
       .map((name) =>

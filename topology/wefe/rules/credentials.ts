@@ -1,6 +1,6 @@
 import type { Rule } from "../../rules/rule.js";
 import { defaultCredentials } from "../services.js";
-import { madeServices, placedSidesOf } from "../sides.js";
+import { deployedSidesOf, servicesToDeploy } from "../sides.js";
 import { pathOf, type WefeStack } from "./subject.js";
 
 /** The default logins are public and can only be changed manually, so the user must acknowledge this warning. */
@@ -10,9 +10,9 @@ export const defaultLogins: Rule<WefeStack> = {
   holds: "the user has acknowledged that the package's logins are public and must be changed manually",
   source: "WeFe deployment manual, 5; WeFe federated SQL manual, 6",
   check(stack, at) {
-    return placedSidesOf(stack).flatMap((side) => {
-      const made = new Set(madeServices(side).map(({ name }) => name));
-      const known = defaultCredentials.filter(({ of }) => made.has(of));
+    return deployedSidesOf(stack).flatMap((side) => {
+      const created = new Set(servicesToDeploy(side).map(({ name }) => name));
+      const known = defaultCredentials.filter(({ of }) => created.has(of));
       if (known.length === 0) return [];
       return [
         at(pathOf(side), {

@@ -2,7 +2,7 @@ import { formatSize } from "../../../config/units.js";
 import { wefeNeeds } from "../../../config/wefe/tiers.js";
 import type { Rule } from "../../rules/rule.js";
 import { sideRowName } from "../needs.js";
-import { placedSidesOf } from "../sides.js";
+import { deployedSidesOf } from "../sides.js";
 import type { WefeStack } from "./subject.js";
 
 const MiB = 1024 ** 2;
@@ -21,7 +21,7 @@ export const hardware: Rule<WefeStack> = {
     "a server with a union or a member meets WeFe's hardware requirements; both sides on one server need 32 GiB",
   source: "WeFe deployment manual, 1 and 7.1",
   check(stack, at) {
-    const sides = placedSidesOf(stack);
+    const sides = deployedSidesOf(stack);
     return [...new Set(sides.map(({ server }) => server))].flatMap((name) => {
       const server = stack.servers[name];
       if (server === undefined) return [];

@@ -7,9 +7,9 @@ import { hardware } from "./hardware.js";
 import {
   memberName,
   memberServer,
-  nothingPlaced,
+  nothingDeployed,
   sharedServer,
-  unionPlace,
+  unionLocation,
   unknownServer,
 } from "./placement.js";
 import type { WefeStack } from "./subject.js";
@@ -19,8 +19,8 @@ export type { WefeStack } from "./subject.js";
 /** Rules about a WeFe federation. Their subject is the whole stack, so they run without a base path. */
 export const wefeStackRules: readonly Rule<WefeStack>[] = [
   unknownServer,
-  unionPlace,
-  nothingPlaced,
+  unionLocation,
+  nothingDeployed,
   memberServer,
   memberName,
   sharedServer,

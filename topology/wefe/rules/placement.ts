@@ -1,6 +1,6 @@
-import { notKnown } from "../../rules/not-known.js";
+import { unknownServerViolation } from "../../rules/not-known.js";
 import { type Rule, repeated } from "../../rules/rule.js";
-import { placedSidesOf, unionName } from "../sides.js";
+import { deployedSidesOf, unionName } from "../sides.js";
 import { pathOf, type WefeStack } from "./subject.js";
 
 /** The union and every member run on servers that the stack defines. */
@@ -12,14 +12,14 @@ export const unknownServer: Rule<WefeStack> = {
   needsServers: true,
   check(stack, at) {
     const known = Object.keys(stack.servers);
-    return placedSidesOf(stack)
+    return deployedSidesOf(stack)
       .filter(({ server }) => !known.includes(server))
-      .map((side) => at([...pathOf(side), "server"], notKnown(side.server, known)));
+      .map((side) => at([...pathOf(side), "server"], unknownServerViolation(side.server, known)));
   },
 };
 
 /** A union is either deployed by this stack or already exists. */
-export const unionPlace: Rule<WefeStack> = {
+export const unionLocation: Rule<WefeStack> = {
   id: "wefe-union-place",
   severity: "error",
   holds: "a union has either a server or the URL of an existing union, not both",
@@ -28,11 +28,11 @@ export const unionPlace: Rule<WefeStack> = {
     if ((union.server === undefined) !== (union.url === undefined)) return [];
     return [
       at(["wefe", "union"], {
-        message:
-          union.server === undefined ? "the union has no location" : "the union has two locations",
+        message: union.server === undefined ? "the union has no location" : "the union has two locations",
         found:
           union.server === undefined ? "neither server nor url" : `server ${union.server} and ${union.url}`,
-        allowed: "server: NAME to create one, or url: http://ADDRESS:8086/union-service/ to use an existing one",
+        allowed:
+          "server: NAME to create one, or url: http://ADDRESS:8086/union-service/ to use an existing one",
         remedy: union.server === undefined ? "set one of them" : "remove one of them",
       }),
     ];
@@ -40,7 +40,7 @@ export const unionPlace: Rule<WefeStack> = {
 };
 
 /** A federation needs its own union or a member; otherwise there is nothing to deploy. */
-export const nothingPlaced: Rule<WefeStack> = {
+export const nothingDeployed: Rule<WefeStack> = {
   id: "wefe-nothing-placed",
   severity: "error",
   holds: "the stack deploys a union or at least one member",
@@ -65,7 +65,7 @@ export const memberServer: Rule<WefeStack> = {
   holds: "no two members share a server; a union and a member may",
   source: "WeFe deployment manual, 1",
   check(stack, at) {
-    const members = placedSidesOf(stack).filter(({ side }) => side === "member");
+    const members = deployedSidesOf(stack).filter(({ side }) => side === "member");
     return repeated(members, ({ server }) => server).flatMap(([first, ...others]) =>
       others.map((member) =>
         at([...pathOf(member), "server"], {
@@ -107,7 +107,7 @@ export const sharedServer: Rule<WefeStack> = {
   holds: "outside the trial tier, the union and members run on different servers",
   source: "WeFe deployment manual, 3: better stability, and easier to maintain",
   check(stack, at) {
-    const sides = placedSidesOf(stack);
+    const sides = deployedSidesOf(stack);
     const union = sides.find(({ side }) => side === "union");
     return sides
       .filter(({ side, server, tier }) => side === "member" && server === union?.server && tier !== "trial")

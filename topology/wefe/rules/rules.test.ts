@@ -13,9 +13,9 @@ import { wefeStackRules } from "./index.js";
 import {
   memberName,
   memberServer,
-  nothingPlaced,
+  nothingDeployed,
   sharedServer,
-  unionPlace,
+  unionLocation,
   unknownServer,
 } from "./placement.js";
 import type { WefeStack } from "./subject.js";
@@ -53,8 +53,8 @@ test.each<{ union: WefeInput["union"]; place: string[]; nothing: string[] }>([
   { union: { server: "u1", url }, place: ["wefe.union"], nothing: [] },
   { union: {}, place: ["wefe.union"], nothing: ["wefe.members"] },
 ])("a union $union needs exactly one location: $place", ({ union, place, nothing }) => {
-  expect(pathsOf(unionPlace, stackWith({ union }))).toEqual(place);
-  expect(pathsOf(nothingPlaced, stackWith({ union, members: {} }))).toEqual(nothing);
+  expect(pathsOf(unionLocation, stackWith({ union }))).toEqual(place);
+  expect(pathsOf(nothingDeployed, stackWith({ union, members: {} }))).toEqual(nothing);
 });
 
 test.each<{ members: WefeInput["members"]; union?: string; paths: string[] }>([

@@ -1,12 +1,12 @@
 import type { Path } from "../../../config/findings.js";
 import type { LoadedSettings } from "../../../config/load.js";
 import type { WefeSettings } from "../../../config/wefe/schema.js";
-import { type PlacedSide, unionName } from "../sides.js";
+import { type DeployedSide, unionName } from "../sides.js";
 
 /** A stack that has a WeFe federation. */
 export type WefeStack = LoadedSettings & { readonly wefe: WefeSettings };
 
 /** Returns the path of a side in the stack file. */
-export function pathOf({ side, name }: Pick<PlacedSide, "side" | "name">): Path {
+export function pathOf({ side, name }: Pick<DeployedSide, "side" | "name">): Path {
   return side === "union" ? ["wefe", unionName] : ["wefe", "members", name];
 }

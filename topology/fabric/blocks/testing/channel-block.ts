@@ -21,10 +21,10 @@ export function channelConfig(anchors: Readonly<Record<string, readonly Anchor[]
       MSP: mspConfig(organization(mspId)),
       ...(list.length > 0 ? { AnchorPeers: peers } : {}),
     };
-    const made = group({ values, policies: peerOrganizationPolicies(mspId) });
+    const created = group({ values, policies: peerOrganizationPolicies(mspId) });
     // Simulates an earlier change, so that not all versions are 0.
-    if (list.length > 0) made.setVersion(1);
-    return [mspId, made] as const;
+    if (list.length > 0) created.setVersion(1);
+    return [mspId, created] as const;
   });
   const application = applicationGroup("2.5", Object.fromEntries(members));
   application.setVersion(1);

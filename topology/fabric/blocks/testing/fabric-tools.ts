@@ -2,10 +2,10 @@ import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { cached } from "../../../../ops/checkout.js";
+import { cachePath } from "../../../../ops/checkout.js";
 import type { SigningIdentity } from "../signature.js";
 
-const folder = cached("tools", "bin");
+const folder = cachePath("tools", "bin");
 const tool = (name: string) => join(folder, name);
 
 /** Whether Fabric's tools are installed. */
@@ -18,7 +18,7 @@ export const wantFabricTools = existsSync(folder) || process.env.CI !== undefine
 
 /** Decodes a message to JSON with `configtxlator proto_decode`. */
 export function decode(type: string, bytes: Uint8Array): unknown {
-  return inFolder((work) => {
+  return withTempDirectory((work) => {
     // Files, because the tool opens /dev/stdin and /dev/stdout by name, and a socket cannot be opened that way.
     const [input, output] = [join(work, "message"), join(work, "json")];
     writeFileSync(input, bytes);
@@ -34,7 +34,7 @@ export function decode(type: string, bytes: Uint8Array): unknown {
 
 /** Computes the update between two configurations with `configtxlator compute_update`. */
 export function computeUpdate(channel: string, original: Uint8Array, updated: Uint8Array): Buffer {
-  return inFolder((work) => {
+  return withTempDirectory((work) => {
     const path = (name: string) => join(work, name);
     writeFileSync(path("original"), original);
     writeFileSync(path("updated"), updated);
@@ -56,7 +56,7 @@ export function configtxgen(
   args: (output: string) => readonly string[],
   programs = folder,
 ): Buffer {
-  return inFolder((work) => {
+  return withTempDirectory((work) => {
     // JSON is YAML.
     writeFileSync(join(work, "configtx.yaml"), JSON.stringify(configtx));
     for (const [folderName, files] of Object.entries(folders)) {
@@ -80,7 +80,7 @@ export function signedByPeer(
   mspId: string,
   envelope: Uint8Array,
 ): { admin: SigningIdentity; signed: Buffer } {
-  return inFolder((work) => {
+  return withTempDirectory((work) => {
     const path = (...names: string[]) => join(work, ...names);
     const organization = { Name: mspId, Domain: "org", EnableNodeOUs: true };
     writeFileSync(path("crypto.yaml"), JSON.stringify({ PeerOrgs: [organization] }));
@@ -103,7 +103,7 @@ export function signedByPeer(
   });
 }
 
-function inFolder<T>(use: (folder: string) => T): T {
+function withTempDirectory<T>(use: (folder: string) => T): T {
   const work = mkdtempSync(join(tmpdir(), "fabric-tools-"));
   try {
     return use(work);

@@ -1,6 +1,6 @@
 import type { BftOrderingSettings } from "../../../../config/fabric/ordering.js";
-import { amongOrderers } from "../among-orderers.js";
 import type { Consensus } from "../consensus.js";
+import { planEmbeddedConsensus } from "../embedded-consensus.js";
 import { bftRules } from "./quorum-rules.js";
 
 /**
@@ -8,7 +8,7 @@ import { bftRules } from "./quorum-rules.js";
  * separate directory.
  */
 export function planBftConsensus({ options }: BftOrderingSettings): Consensus {
-  return amongOrderers({
+  return planEmbeddedConsensus({
     quorumKind: bftRules.kind,
     env: (data) => ({ ORDERER_CONSENSUS_WALDIR: `${data}/smartbft/wal` }),
     plan: () => ({ type: "BFT", options }),

@@ -3,29 +3,29 @@ import { notInSync } from "../../../quorum/in-sync.js";
 import { mayRestart } from "../../../quorum/may-restart.js";
 import { restartOrder } from "../../../quorum/restart-order.js";
 import type { Health } from "../../../quorum/rules.js";
-import { type BftAnswer, bftRules } from "./quorum-rules.js";
+import { type BftResponse, bftRules } from "./quorum-rules.js";
 
 const names = ["orderer0", "orderer1", "orderer2", "orderer3"];
 const quorum = { members: names.map((name) => ({ name })) };
 
 /** An orderer of `mychannel`. */
-const orderer = ({ height = 9, leads = false, view = 0 } = {}): BftAnswer => ({
+const orderer = ({ height = 9, leads = false, view = 0 } = {}): BftResponse => ({
   container: { status: "running", restarts: 0 },
   serves: true,
   heights: { mychannel: height },
   consents: { mychannel: { leads, view } },
 });
-const down: BftAnswer = { container: { status: "exited", restarts: 0 }, serves: false, heights: {} };
+const down: BftResponse = { container: { status: "exited", restarts: 0 }, serves: false, heights: {} };
 
-const health = (...answers: readonly BftAnswer[]): Health =>
+const health = (...responses: readonly BftResponse[]): Health =>
   ({
     rules: bftRules,
-    members: Object.fromEntries(answers.map((answer, index) => [`orderer${index}`, answer])),
+    members: Object.fromEntries(responses.map((response, index) => [`orderer${index}`, response])),
   }) as Health;
 
 test("the leader restarts last", () => {
-  const seen = health(orderer({ leads: true }), orderer(), orderer(), orderer());
-  expect(restartOrder(quorum, seen, names).map(({ member }) => member)).toEqual([
+  const observed = health(orderer({ leads: true }), orderer(), orderer(), orderer());
+  expect(restartOrder(quorum, observed, names).map(({ member }) => member)).toEqual([
     ...["orderer1", "orderer2", "orderer3", "orderer0"],
   ]);
 });
@@ -51,8 +51,8 @@ test.each([
   },
 ])("an orderer is $title", ({ back, unmet }) => {
   const others = orderer({ view: 1 });
-  const seen = health(orderer({ view: 1, leads: true }), others, others, back);
-  expect(notInSync(quorum, "orderer3", seen, { mychannel: 9 }).map(({ condition }) => condition)).toEqual(
+  const observed = health(orderer({ view: 1, leads: true }), others, others, back);
+  expect(notInSync(quorum, "orderer3", observed, { mychannel: 9 }).map(({ condition }) => condition)).toEqual(
     unmet,
   );
 });

@@ -3,7 +3,7 @@ import { lossBelow } from "../../../quorum/majority.js";
 import type { Health, Quorum } from "../../../quorum/rules.js";
 import {
   type ChannelView,
-  type ConsenterAnswer,
+  type ConsenterResponse,
   channelViews,
   consenterRules,
   participationRules,
@@ -17,13 +17,13 @@ export interface BftView extends ChannelView {
 }
 
 /** The result of one probe of a BFT orderer. */
-export type BftAnswer = ConsenterAnswer<BftView>;
+export type BftResponse = ConsenterResponse<BftView>;
 
 /** Blocks by which the heights of working consenters may differ, since they are not read at the same instant. */
 const toleratedLag = 5;
 
 /** Returns every channel with the consenters that are at its current view and height. */
-function progress(quorum: Quorum, health: Health<BftAnswer>) {
+function progress(quorum: Quorum, health: Health<BftResponse>) {
   const faulty = Math.floor((quorum.members.length - 1) / 3);
   // Faulty orderers cannot fake a value that more than F orderers have reached.
   const confirmed = (values: number[]) => values.sort((a, b) => b - a)[faulty] ?? 0;
@@ -47,11 +47,17 @@ export const bftRules = consenterRules<BftView>(
       "a consenter that lost its record of signed blocks may sign a conflicting one. Remove it from the stack, run pulumi up, and add an orderer with another name.",
     afterLoss: "never starts empty",
     ...participationRules(progress, "is behind the other consenters"),
-    lossWithout(away, walk) {
+    lossWithout(unreachable, walk) {
       const { quorum, health } = walk;
       const needed = bftQuorum(quorum.members.length);
       const loss = (missing: readonly string[]) =>
-        lossBelow(needed, "the number that must sign each block is", [...away, ...missing], walk, "orderers");
+        lossBelow(
+          needed,
+          "the number that must sign each block is",
+          [...unreachable, ...missing],
+          walk,
+          "orderers",
+        );
       // A consenter may be behind in only some of its channels.
       const byChannel = progress(quorum, health).map(({ views, active }) =>
         loss([...views.keys()].filter((name) => !active.includes(name) && !isBroken(quorum, name, health))),

@@ -1,15 +1,15 @@
 import { isBroken, isUp, leaderOf } from "../../../quorum/health.js";
 import {
-  type Answer,
   type Health,
   type Loss,
-  left,
   type Member,
+  type MemberProbeResult,
   type Quorum,
   type QuorumRules,
+  type RestartSimulation,
   refusal,
-  type Unmet,
-  type Walk,
+  remainingMembers,
+  type UnmetCondition,
 } from "../../../quorum/rules.js";
 
 /** One partition of a topic. Replicas are identified by `broker.id`. */
@@ -31,17 +31,17 @@ export interface BrokerView {
 }
 
 /** The result of one probe of a broker: its metadata. */
-export interface KafkaAnswer extends Answer {
+export interface KafkaResponse extends MemberProbeResult {
   readonly view?: BrokerView;
 }
 
-type KafkaHealth = Health<KafkaAnswer>;
+type KafkaHealth = Health<KafkaResponse>;
 
 /**
  * A broker may stop if all out-of-sync replicas are on brokers that are down and enough replicas stay in sync. It has
  * recovered when it is registered with all running brokers and all their replicas are in sync.
  */
-export const brokerRules: QuorumRules<KafkaAnswer> = {
+export const brokerRules: QuorumRules<KafkaResponse> = {
   kind: "kafka",
   members: "brokers",
   backWhen: "registered with every broker, all replicas in sync",
@@ -52,7 +52,7 @@ export const brokerRules: QuorumRules<KafkaAnswer> = {
   leaderTitle: "controller",
   // A newly started broker returns an empty view until the controller has sent it the metadata.
   serves: ({ name, id }, { members }) => members[name]?.view?.brokers.some((one) => one.id === id) ?? false,
-  trouble: ({ name }, { members }) =>
+  notReadyReason: ({ name }, { members }) =>
     members[name]?.view === undefined ? undefined : "is running but not yet registered in its cluster",
   leader({ members }, health) {
     const [controller] = members.flatMap(({ name }) => health.members[name]?.view?.controller ?? []);
@@ -70,7 +70,7 @@ export const brokerRules: QuorumRules<KafkaAnswer> = {
     });
     return new Map(lagging.map(({ name }) => [name, "has no in-sync replica"]));
   },
-  degraded: (quorum, health) => behind(quorum, health).map(({ member }) => member),
+  degraded: (quorum, health) => laggingReplicas(quorum, health).map(({ member }) => member),
   unreplicated(quorum, { id = -1 }, health) {
     const others = quorum.members.filter((one) => one.id !== id && isUp(one, health));
     return agreedPartitions(quorum, health)
@@ -79,22 +79,28 @@ export const brokerRules: QuorumRules<KafkaAnswer> = {
       )
       .map(({ topic, partition }) => `partition ${topic}-${partition}`);
   },
-  lossWithout(away, walk) {
+  lossWithout(unreachable, walk) {
     const size = walk.quorum.members.length;
-    if (size > 1 && left(walk, away).length === 0) return refusal("no other broker is up");
-    return partitionLoss(away, walk);
+    if (size > 1 && remainingMembers(walk, unreachable).length === 0) return refusal("no other broker is up");
+    return partitionLoss(unreachable, walk);
   },
-  notBack: (quorum, member, health) => [...unregistered(quorum, member, health), ...behind(quorum, health)],
-  notWhole: (quorum, health) => [
+  unmetMemberConditions: (quorum, member, health) => [
+    ...unregistered(quorum, member, health),
+    ...laggingReplicas(quorum, health),
+  ],
+  unmetSyncConditions: (quorum, health) => [
     ...quorum.members.flatMap((member) => unregistered(quorum, member, health)),
-    ...behind(quorum, health),
+    ...laggingReplicas(quorum, health),
   ],
 };
 
-function partitionLoss(away: readonly string[], { quorum, health, up, idle }: Walk<KafkaAnswer>): Loss {
+function partitionLoss(
+  unreachable: readonly string[],
+  { quorum, health, up, idle }: RestartSimulation<KafkaResponse>,
+): Loss {
   const minInSync = quorum.minInSync ?? 1;
   const names = new Map(quorum.members.map(({ id, name }) => [id, name]));
-  const goes = (id: number) => away.includes(names.get(id) ?? "");
+  const goes = (id: number) => unreachable.includes(names.get(id) ?? "");
   const isLive = (id: number) => up.has(names.get(id) ?? "");
   const replaced = [...up].filter((name) => !idle.has(name) && isBroken(quorum, name, health));
   const warnings: string[] = [];
@@ -125,17 +131,20 @@ function partitionLoss(away: readonly string[], { quorum, health, up, idle }: Wa
 export function agreedPartitions(quorum: Quorum, health: KafkaHealth): Partition[] {
   const agreed = new Map<string, Partition>();
   for (const member of quorum.members.filter((one) => isUp(one, health))) {
-    for (const seen of health.members[member.name]?.view?.partitions ?? []) {
-      const key = `${seen.topic}-${seen.partition}`;
+    for (const observed of health.members[member.name]?.view?.partitions ?? []) {
+      const key = `${observed.topic}-${observed.partition}`;
       const known = agreed.get(key);
-      agreed.set(key, known ? { ...seen, isr: seen.isr.filter((id) => known.isr.includes(id)) } : seen);
+      agreed.set(
+        key,
+        known ? { ...observed, isr: observed.isr.filter((id) => known.isr.includes(id)) } : observed,
+      );
     }
   }
   return [...agreed.entries()].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, partition]) => partition);
 }
 
 /** Returns a condition for each running broker whose view lacks this broker. */
-function unregistered(quorum: Quorum, { id, name }: Member, health: KafkaHealth): Unmet[] {
+function unregistered(quorum: Quorum, { id, name }: Member, health: KafkaHealth): UnmetCondition[] {
   return quorum.members
     .filter(
       (other) =>
@@ -148,7 +157,7 @@ function unregistered(quorum: Quorum, { id, name }: Member, health: KafkaHealth)
 }
 
 /** Returns a condition for each out-of-sync replica on a running broker. */
-function behind(quorum: Quorum, health: KafkaHealth): Unmet[] {
+function laggingReplicas(quorum: Quorum, health: KafkaHealth): UnmetCondition[] {
   return agreedPartitions(quorum, health).flatMap(({ topic, partition, replicas, isr }) =>
     quorum.members
       .filter(({ id }) => id !== undefined && replicas.includes(id) && !isr.includes(id))

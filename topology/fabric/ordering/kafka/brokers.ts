@@ -4,7 +4,7 @@ import { sortedEntries } from "../../../names.js";
 import { rolePorts } from "../../roles.js";
 import type { KafkaContext } from "./context.js";
 import { javaServer, propertiesFile } from "./java-server.js";
-import { brokerPart, noPart, speaksTls } from "./messaging.js";
+import { brokerPart, noPart, usesMessagingTls } from "./messaging.js";
 import { connectString, type ZooKeeperMember, zookeeperQuorum } from "./zookeeper.js";
 
 /** Name of the brokers' quorum. */
@@ -60,7 +60,7 @@ export function planKafka(context: KafkaContext, zookeeper: readonly ZooKeeperMe
   const limits = limitsOf(context, "kafka");
   const { heapMiB = 512 } = limits;
 
-  const tls = speaksTls(context.tier, context.fabric.ordering);
+  const tls = usesMessagingTls(context.tier, context.fabric.ordering);
   const names = brokers.map(({ name }) => name);
   const protocol = tls ? "SSL" : "PLAINTEXT";
 

@@ -1,7 +1,7 @@
 import type { Consensus } from "../consensus.js";
 import { kafkaQuorum, planKafka } from "./brokers.js";
 import type { KafkaContext } from "./context.js";
-import { noPart, ordererPart, planCertificates, speaksTls } from "./messaging.js";
+import { noPart, ordererPart, planCertificates, usesMessagingTls } from "./messaging.js";
 import { planZooKeeper, zookeeperQuorum } from "./zookeeper.js";
 
 /** Plans Kafka-based ordering. Kafka stores its own state in ZooKeeper. */
@@ -9,7 +9,7 @@ export function planKafkaConsensus(context: KafkaContext): Consensus {
   const { ordering } = context.fabric;
   const zookeeper = planZooKeeper(context);
   const kafka = planKafka(context, zookeeper);
-  const tls = speaksTls(context.tier, ordering);
+  const tls = usesMessagingTls(context.tier, ordering);
   return {
     quorumKind: "orderer",
     services: [...zookeeper, ...kafka],

@@ -1,12 +1,12 @@
 import { describe, expect, test } from "vitest";
 import type { Plan } from "../../../model/plan.js";
 import type { PlannedFile } from "../../../model/service.js";
-import { fabricPlanOf, manualStack } from "../../../testing/stack.js";
+import { fabricPlanOf, referenceStack } from "../../../testing/stack.js";
 import type { PlanWithFabric } from "../../with-fabric.js";
-import { speaksTls } from "./messaging.js";
+import { usesMessagingTls } from "./messaging.js";
 
 const planWith = (tls: boolean | undefined, logLevel = "info"): PlanWithFabric => {
-  const input = manualStack();
+  const input = referenceStack();
   if (!input.fabric) throw new Error("the stack has no Fabric network");
   if (tls !== undefined) input.fabric.ordering.tls = tls;
   input.fabric.ordering.orderers = {
@@ -30,7 +30,7 @@ test.each([
   { tier: "trial", tls: true, speaks: true },
   { tier: "production", tls: false, speaks: false },
 ] as const)("tier $tier with tls $tls: TLS $speaks", ({ tier, tls, speaks }) => {
-  expect(speaksTls(tier, { tls })).toBe(speaks);
+  expect(usesMessagingTls(tier, { tls })).toBe(speaks);
 });
 
 function consensusOf({ networks }: PlanWithFabric) {
@@ -132,12 +132,12 @@ describe("with TLS", () => {
   );
 
   test("ports are the same as without TLS, and name the CA that they trust", () => {
-    const asked = plan.services.flatMap(({ name, ports }) =>
+    const requested = plan.services.flatMap(({ name, ports }) =>
       ports.flatMap(({ port, authority }) =>
         authority === undefined ? [] : [`${name} ${port} ${authority}`],
       ),
     );
-    expect(asked).toEqual([
+    expect(requested).toEqual([
       "zookeeper1 2181 zookeeper",
       "zookeeper2 2181 zookeeper",
       "zookeeper3 2181 zookeeper",

@@ -1,5 +1,5 @@
+import type { Tier } from "../../../../config/enums.js";
 import type { KafkaOrderingSettings } from "../../../../config/fabric/ordering.js";
-import type { Tier } from "../../../../config/words.js";
 import type { PlannedFile, PlannedPort, PlannedService } from "../../../model/service.js";
 import type { Placement } from "../../../placement/placement.js";
 import { certificateNames } from "../../certificate-names.js";
@@ -13,7 +13,7 @@ import type { MessagingCluster, PlannedCertificate } from "../../types.js";
  */
 
 /** Returns whether the clusters use TLS. Default: in every tier except trial. Immutable once the network exists. */
-export function speaksTls(tier: Tier, ordering: Pick<KafkaOrderingSettings, "tls">): boolean {
+export function usesMessagingTls(tier: Tier, ordering: Pick<KafkaOrderingSettings, "tls">): boolean {
   return ordering.tls ?? tier !== "trial";
 }
 
@@ -31,17 +31,17 @@ export interface MessagingPart {
 /** The part of a service in a cluster without TLS. */
 export const noPart: MessagingPart = { files: [], clientPort: {} };
 
-const zookeeperFolder = "/conf/tls";
-const brokerFolder = "/etc/kafka/tls";
+const zookeeperTlsDirectory = "/conf/tls";
+const brokerTlsDirectory = "/etc/kafka/tls";
 
 /** Configures a ZooKeeper server to use TLS for clients and within its ensemble. */
 export function zookeeperPart(name: string, address: string, clientPort: number): MessagingPart {
-  const pair = `${zookeeperFolder}/server.pem`;
-  const authority = `${zookeeperFolder}/ca.pem`;
+  const pair = `${zookeeperTlsDirectory}/server.pem`;
+  const ca = `${zookeeperTlsDirectory}/ca.pem`;
   const stores = (prefix: string) => ({
     [`${prefix}.keyStore.location`]: pair,
     [`${prefix}.keyStore.type`]: "PEM",
-    [`${prefix}.trustStore.location`]: authority,
+    [`${prefix}.trustStore.location`]: ca,
     [`${prefix}.trustStore.type`]: "PEM",
     [`${prefix}.clientAuth`]: "need",
   });
@@ -54,7 +54,7 @@ export function zookeeperPart(name: string, address: string, clientPort: number)
       sslQuorum: "true",
       ...stores("ssl.quorum"),
     },
-    files: [secret(pair, material.clusterPair("zookeeper", name)), authorityFile(authority, "zookeeper")],
+    files: [secret(pair, material.clusterPair("zookeeper", name)), caFile(ca, "zookeeper")],
     clientPort: { authority: "zookeeper" },
   };
 }
@@ -67,10 +67,10 @@ export function zookeeperPart(name: string, address: string, clientPort: number)
  * @param domain the organisation in their certificates
  */
 export function brokerPart(name: string, brokers: readonly string[], domain: string): MessagingPart {
-  const pair = `${brokerFolder}/broker.pem`;
-  const authority = `${brokerFolder}/kafka-ca.pem`;
-  const zookeeperPair = `${brokerFolder}/zookeeper-client.pem`;
-  const zookeeperAuthority = `${brokerFolder}/zookeeper-ca.pem`;
+  const pair = `${brokerTlsDirectory}/broker.pem`;
+  const ca = `${brokerTlsDirectory}/kafka-ca.pem`;
+  const zookeeperPair = `${brokerTlsDirectory}/zookeeper-client.pem`;
+  const zookeeperAuthority = `${brokerTlsDirectory}/zookeeper-ca.pem`;
   return {
     properties: {
       "security.inter.broker.protocol": "SSL",
@@ -81,7 +81,7 @@ export function brokerPart(name: string, brokers: readonly string[], domain: str
       "ssl.keystore.type": "PEM",
       "ssl.keystore.location": pair,
       "ssl.truststore.type": "PEM",
-      "ssl.truststore.location": authority,
+      "ssl.truststore.location": ca,
       "zookeeper.ssl.client.enable": "true",
       "zookeeper.ssl.keystore.type": "PEM",
       "zookeeper.ssl.keystore.location": zookeeperPair,
@@ -91,9 +91,9 @@ export function brokerPart(name: string, brokers: readonly string[], domain: str
     },
     files: [
       secret(pair, material.clusterPair("kafka", name)),
-      authorityFile(authority, "kafka"),
+      caFile(ca, "kafka"),
       secret(zookeeperPair, material.clusterPair("zookeeper", name)),
-      authorityFile(zookeeperAuthority, "zookeeper"),
+      caFile(zookeeperAuthority, "zookeeper"),
     ],
     clientPort: { authority: "kafka" },
   };
@@ -116,8 +116,8 @@ export function ordererPart(name: string, directory: string, logLevel: string): 
     },
     files: [
       secret(`${folder}/client.key`, material.clusterKey("kafka", name)),
-      open(`${folder}/client.crt`, material.clusterCertificate("kafka", name)),
-      authorityFile(`${folder}/ca.crt`, "kafka"),
+      publicFile(`${folder}/client.crt`, material.clusterCertificate("kafka", name)),
+      caFile(`${folder}/ca.crt`, "kafka"),
     ],
     clientPort: {},
   };
@@ -166,10 +166,10 @@ const secret = (path: string, name: string): PlannedFile => ({
   source: { kind: "material", name },
 });
 
-const open = (path: string, name: string): PlannedFile => ({
+const publicFile = (path: string, name: string): PlannedFile => ({
   path,
   mode: "0644",
   source: { kind: "material", name },
 });
 
-const authorityFile = (path: string, cluster: MessagingCluster) => open(path, material.clusterCa(cluster));
+const caFile = (path: string, cluster: MessagingCluster) => publicFile(path, material.clusterCa(cluster));

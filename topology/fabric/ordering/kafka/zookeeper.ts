@@ -1,11 +1,11 @@
 import { containerOf, dataVolume, limitsOf } from "../../../context.js";
 import type { PlannedService } from "../../../model/service.js";
 import { sortedEntries } from "../../../names.js";
-import { besideWritten } from "../../../ports.js";
+import { secondaryPort } from "../../../ports.js";
 import { rolePorts } from "../../roles.js";
 import type { KafkaContext } from "./context.js";
 import { javaServer } from "./java-server.js";
-import { noPart, speaksTls, zookeeperPart } from "./messaging.js";
+import { noPart, usesMessagingTls, zookeeperPart } from "./messaging.js";
 
 /** Name of the ensemble's quorum. */
 export const zookeeperQuorum = "zookeeper";
@@ -42,7 +42,7 @@ export function planZooKeeper(context: KafkaContext): ZooKeeperMember[] {
     .map(([name, { server, id, port }]) => {
       const own = rolePorts.zookeeper;
       const beside = (other: number) =>
-        context.ports.allocate(server, besideWritten(port, own.client, other));
+        context.ports.allocate(server, secondaryPort(port, own.client, other));
       return {
         name,
         server,
@@ -54,7 +54,7 @@ export function planZooKeeper(context: KafkaContext): ZooKeeperMember[] {
       };
     });
 
-  const tls = speaksTls(context.tier, context.fabric.ordering);
+  const tls = usesMessagingTls(context.tier, context.fabric.ordering);
   const servers = Object.fromEntries(
     members.map((m) => [
       `server.${m.id}`,

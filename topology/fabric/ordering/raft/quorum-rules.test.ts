@@ -1,15 +1,15 @@
 import { describe, expect, test } from "vitest";
-import { notFormed, notInSync, plannedAfter } from "../../../quorum/in-sync.js";
+import { notInSync, plannedAfter, unmetQuorumConditions } from "../../../quorum/in-sync.js";
 import { mayRestart } from "../../../quorum/may-restart.js";
 import { restartOrder } from "../../../quorum/restart-order.js";
 import { mayRollOut, rolloutOrder } from "../../../quorum/rollout.js";
 import type { Health } from "../../../quorum/rules.js";
-import { type ConsenterView, type RaftAnswer, raftRules } from "./quorum-rules.js";
+import { type ConsenterView, type RaftResponse, raftRules } from "./quorum-rules.js";
 
 const quorum = { members: ["orderer0", "orderer1", "orderer2"].map((name) => ({ name })) };
 
 /** An orderer that leads or follows `mychannel` at a height. */
-function orderer(height: number, view: Partial<ConsenterView> = {}): RaftAnswer {
+function orderer(height: number, view: Partial<ConsenterView> = {}): RaftResponse {
   return {
     container: { status: "running", restarts: 0 },
     serves: true,
@@ -17,8 +17,8 @@ function orderer(height: number, view: Partial<ConsenterView> = {}): RaftAnswer 
     consents: { mychannel: { leads: false, hasSeenLeader: true, active: 0, size: 3, ...view } },
   };
 }
-const down: RaftAnswer = { container: { status: "exited", restarts: 0 }, serves: false, heights: {} };
-const without: RaftAnswer = {
+const down: RaftResponse = { container: { status: "exited", restarts: 0 }, serves: false, heights: {} };
+const without: RaftResponse = {
   container: { status: "running", restarts: 0 },
   serves: true,
   heights: {},
@@ -26,10 +26,10 @@ const without: RaftAnswer = {
 };
 const leader = (active = 3) => orderer(9, { leads: true, active });
 
-const health = (...answers: readonly RaftAnswer[]): Health =>
+const health = (...responses: readonly RaftResponse[]): Health =>
   ({
     rules: raftRules,
-    members: Object.fromEntries(answers.map((answer, index) => [`orderer${index}`, answer])),
+    members: Object.fromEntries(responses.map((response, index) => [`orderer${index}`, response])),
   }) as Health;
 
 test("the leader restarts last", () => {
@@ -107,8 +107,8 @@ describe("an orderer is in sync", () => {
       unmet: [],
     },
   ])("$title", ({ back, leads, unmet }) => {
-    const seen = health(leads, orderer(9), back);
-    const conditions = notInSync(quorum, "orderer2", seen, { mychannel: 9 }).map(
+    const observed = health(leads, orderer(9), back);
+    const conditions = notInSync(quorum, "orderer2", observed, { mychannel: 9 }).map(
       ({ condition }) => condition,
     );
     expect(conditions).toEqual(unmet);
@@ -116,8 +116,8 @@ describe("an orderer is in sync", () => {
 });
 
 test("a new quorum without channels is bootstrapped as soon as all orderers serve", () => {
-  expect(notFormed(quorum, health(without, without, without))).toEqual([]);
-  expect(notFormed(quorum, health(without, without, down))).toHaveLength(1);
+  expect(unmetQuorumConditions(quorum, health(without, without, without))).toEqual([]);
+  expect(unmetQuorumConditions(quorum, health(without, without, down))).toHaveLength(1);
 });
 
 test.each([
@@ -130,7 +130,7 @@ test.each([
   { title: "they report a former leader's stale count", view: { size: 3, active: 3 }, whole: false },
 ])("three followers, and $title: healthy $whole", ({ view, whole }) => {
   const follower = orderer(9, view);
-  expect(notFormed(quorum, health(follower, follower, follower)).length === 0).toBe(whole);
+  expect(unmetQuorumConditions(quorum, health(follower, follower, follower)).length === 0).toBe(whole);
 });
 
 test("a leader that has just gone down is not mistaken for one outside the stack", () => {
@@ -144,14 +144,14 @@ describe("a rollout", () => {
   const all = { changing: ["orderer0", "orderer1", "orderer2"], joining: [] };
 
   test("starts with an orderer that is down and ends with the leader", () => {
-    const seen = health(leader(2), orderer(9), down);
-    expect(rolloutOrder(quorum, seen)).toEqual(["orderer2", "orderer1", "orderer0"]);
-    expect(mayRollOut(quorum, seen, all).ok).toBe(true);
+    const observed = health(leader(2), orderer(9), down);
+    expect(rolloutOrder(quorum, observed)).toEqual(["orderer2", "orderer1", "orderer0"]);
+    expect(mayRollOut(quorum, observed, all).ok).toBe(true);
     expect(plannedAfter(quorum, "orderer1", ["orderer2", "orderer1", "orderer0"])).toEqual(["orderer0"]);
   });
 
-  const absent: RaftAnswer = { ...down, container: { status: "absent", restarts: 0 } };
-  const unseen: RaftAnswer = { ...down, container: { status: "unknown", restarts: 0 } };
+  const absent: RaftResponse = { ...down, container: { status: "absent", restarts: 0 } };
+  const unseen: RaftResponse = { ...down, container: { status: "unknown", restarts: 0 } };
 
   test.each([
     { third: orderer(9), fourth: absent, changing: ["orderer3"], ok: true },
@@ -206,9 +206,9 @@ test("neither of two consenters may stop while the third is being rebuilt", () =
 });
 
 test("an orderer without a leader in one of two channels restarts first, and is named in the remedy", () => {
-  const inBoth = (answer: RaftAnswer, other: RaftAnswer): RaftAnswer => ({
-    ...answer,
-    consents: { ...answer.consents, second: other.consents?.mychannel as ConsenterView },
+  const inBoth = (response: RaftResponse, other: RaftResponse): RaftResponse => ({
+    ...response,
+    consents: { ...response.consents, second: other.consents?.mychannel as ConsenterView },
   });
   const follower = orderer(9, { active: 3 });
   const observed = health(

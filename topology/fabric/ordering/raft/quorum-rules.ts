@@ -1,9 +1,15 @@
 import { downMembers, isBroken } from "../../../quorum/health.js";
 import { majorityLoss } from "../../../quorum/majority.js";
-import { type Health, type Loss, type Quorum, refusal, type Walk } from "../../../quorum/rules.js";
+import {
+  type Health,
+  type Loss,
+  type Quorum,
+  type RestartSimulation,
+  refusal,
+} from "../../../quorum/rules.js";
 import {
   type ChannelView,
-  type ConsenterAnswer,
+  type ConsenterResponse,
   channelViews,
   consenterRules,
   participationRules,
@@ -23,7 +29,7 @@ export interface ConsenterView extends ChannelView {
 }
 
 /** The result of one probe of a Raft orderer. */
-export type RaftAnswer = ConsenterAnswer<ConsenterView>;
+export type RaftResponse = ConsenterResponse<ConsenterView>;
 
 /**
  * Returns the leader's view of a channel. If the leader is a consenter that is leaving the stack, it is not probed, so
@@ -36,7 +42,7 @@ function leadersView(views: readonly ConsenterView[], down: number): ConsenterVi
 }
 
 /** Returns every channel with the consenters that are connected to its leader, or were until an election started. */
-function connections(quorum: Quorum, health: Health<RaftAnswer>) {
+function connections(quorum: Quorum, health: Health<RaftResponse>) {
   return channelViews(quorum, health).map(({ channel, views }) => {
     const size = Math.max(...[...views.values()].map((view) => view.size));
     const majority = Math.floor(size / 2) + 1;
@@ -53,8 +59,8 @@ function connections(quorum: Quorum, health: Health<RaftAnswer>) {
  * this uses the leader's count of connected consenters instead of the number of running orderers.
  */
 function withoutMajority(
-  away: readonly string[],
-  { quorum, health, up, idle }: Walk<RaftAnswer>,
+  unreachable: readonly string[],
+  { quorum, health, up, idle }: RestartSimulation<RaftResponse>,
 ): Loss | undefined {
   const down = downMembers(quorum, health).length;
   const back = [...up].filter((name) => !idle.has(name) && isBroken(quorum, name, health));
@@ -63,7 +69,7 @@ function withoutMajority(
     const outside = Math.max(0, size - quorum.members.length);
     // The leader counts a consenter for some seconds after it has stopped.
     const voting = leader ? Math.min(leader.active, active.length + outside) : active.length;
-    const going = away.filter((name) => back.includes(name) || active.includes(name));
+    const going = unreachable.filter((name) => back.includes(name) || active.includes(name));
     const left = Math.min(size, voting + back.length) - going.length;
     // One or two consenters never have a spare. That is accepted unless a third is about to join.
     const expectsSpare = size > 2 || (quorum.members.length > 2 && going.some((name) => views.has(name)));
@@ -83,9 +89,9 @@ export const raftRules = consenterRules<ConsenterView>(
     afterLoss: "let in by the others",
     recovery: (survivor) => `./consortium recover-quorum --from ${survivor}`,
     ...participationRules(connections, "has no connection to a Raft leader"),
-    lossWithout(away, walk) {
-      const loss = majorityLoss(away, walk, "orderers");
-      return loss.refused === undefined ? (withoutMajority(away, walk) ?? loss) : loss;
+    lossWithout(unreachable, walk) {
+      const loss = majorityLoss(unreachable, walk, "orderers");
+      return loss.refused === undefined ? (withoutMajority(unreachable, walk) ?? loss) : loss;
     },
   },
   (channel, views, down) => {

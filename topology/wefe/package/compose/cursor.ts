@@ -1,6 +1,6 @@
 import { type Finding, showValue, suggestion } from "../../../../config/findings.js";
-import { keyFinding, type PackageComplaint, type PackageRule } from "../findings.js";
-import type { Place } from "../types.js";
+import { keyFinding, type PackageProblem, type PackageRule } from "../findings.js";
+import type { SourceLocation } from "../types.js";
 import { composeKey, composeKeys, type MappedKey, type Section } from "./keys.js";
 import type { Located, LocatedEntry } from "./located.js";
 import { composeSeconds, dockerBytes } from "./units.js";
@@ -11,10 +11,10 @@ export class Cursor {
   /** Key path: `services.mysql.healthcheck.interval`. */
   readonly key: string;
   /** Line of its key, or of the item. */
-  readonly at: Place;
+  readonly at: SourceLocation;
   readonly findings: Finding[];
 
-  constructor(value: Located, key: string, at: Place, findings: Finding[]) {
+  constructor(value: Located, key: string, at: SourceLocation, findings: Finding[]) {
     this.value = value;
     this.key = key;
     this.at = at;
@@ -22,16 +22,16 @@ export class Cursor {
   }
 
   /** Adds a finding about this value. Returns undefined, so that a reader can return the result. */
-  complain(rule: PackageRule, complaint: PackageComplaint): undefined {
+  report(rule: PackageRule, complaint: PackageProblem): undefined {
     this.findings.push(keyFinding(rule, this.at, this.key, complaint));
     return undefined;
   }
 
   /** Reports the value as invalid or unsupported. */
   refuse(message: string, remedy: string, allowed?: string): undefined {
-    return this.complain("compose-value", {
+    return this.report("compose-value", {
       message,
-      found: showValue(plain(this.value)),
+      found: showValue(stripLocations(this.value)),
       ...(allowed === undefined ? {} : { allowed }),
       remedy,
     });
@@ -68,20 +68,20 @@ export class Cursor {
    * Returns the mapped keys of a section, and reports unsupported and unknown keys. Extensions (`x-…`) are skipped only
    * here, where Compose defines the keys.
    */
-  known<S extends Section>(section: S): Partial<Record<MappedKey<S>, Cursor>> {
+  mappedKeys<S extends Section>(section: S): Partial<Record<MappedKey<S>, Cursor>> {
     const mapped: Record<string, Cursor> = {};
     for (const [key, cursor] of this.entries().filter(([name]) => !name.startsWith("x-"))) {
       const known = composeKey(section, key);
       if (known === undefined) {
         const near = suggestion(key, Object.keys(composeKeys[section]));
-        cursor.complain("compose-key", {
+        cursor.report("compose-key", {
           message: `unknown key ${key}`,
           remedy: near ?? "remove or correct it; see docs/reference/wefe-compose-keys.md",
         });
       } else if ("refused" in known)
-        cursor.complain("compose-key", {
+        cursor.report("compose-key", {
           message: `${key} is not supported: ${known.refused}`,
-          found: showValue(plain(cursor.value)),
+          found: showValue(stripLocations(cursor.value)),
           remedy: known.remedy,
         });
       else if ("to" in known) mapped[key] = cursor;
@@ -127,7 +127,7 @@ export class Cursor {
   }
 
   /** Reads a non-negative integer. */
-  whole(): number | undefined {
+  integer(): number | undefined {
     if (this.value.kind === "scalar" && /^\d+$/.test(this.value.text)) return Number(this.value.text);
     return this.refuse("is not an integer", "write a number");
   }
@@ -163,18 +163,18 @@ export class Cursor {
   }
 
   /** Returns a cursor with the same key path for another value, whose findings use that value's location. */
-  over({ value, at }: LocatedEntry): Cursor {
+  withValue({ value, at }: LocatedEntry): Cursor {
     return new Cursor(value, this.key, at, this.findings);
   }
 
-  #below(value: Located, key: string, at: Place): Cursor {
+  #below(value: Located, key: string, at: SourceLocation): Cursor {
     return new Cursor(value, `${this.key}${key}`.replace(/^\./, ""), at, this.findings);
   }
 }
 
 /** Strips the source locations from a value. */
-export function plain(value: Located): unknown {
+export function stripLocations(value: Located): unknown {
   if (value.kind === "scalar") return value.value;
-  if (value.kind === "list") return value.items.map(plain);
-  return Object.fromEntries([...value.entries].map(([key, entry]) => [key, plain(entry.value)]));
+  if (value.kind === "list") return value.items.map(stripLocations);
+  return Object.fromEntries([...value.entries].map(([key, entry]) => [key, stripLocations(entry.value)]));
 }

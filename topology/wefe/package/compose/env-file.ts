@@ -1,5 +1,5 @@
 import { type InterpolationProblem, interpolate, type Lookup } from "./interpolate.js";
-import type { Written } from "./variable.js";
+import type { VariableSource } from "./variable.js";
 
 /** The variables of an `.env` file, and the lines that cannot be read. */
 export interface EnvFile {
@@ -13,7 +13,7 @@ export type EnvFileProblem =
   | {
       readonly kind: "variable";
       readonly line: number;
-      readonly written: Written;
+      readonly written: VariableSource;
       readonly problem: InterpolationProblem;
     };
 

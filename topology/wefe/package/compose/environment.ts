@@ -1,11 +1,11 @@
 import { posix } from "node:path";
 import type { Finding } from "../../../../config/findings.js";
 import { keyFinding } from "../findings.js";
-import type { PackageFiles, Place } from "../types.js";
+import type { PackageFiles, SourceLocation } from "../types.js";
 import type { Cursor } from "./cursor.js";
 import { type EnvFormat, parseEnvFile } from "./env-file.js";
 import type { Lookup } from "./interpolate.js";
-import { variableComplaint } from "./variable.js";
+import { describeVariableProblem } from "./variable.js";
 
 /**
  * Reads a service's environment: its env files in order, then `environment`. Variables in an env file resolve from
@@ -48,7 +48,7 @@ function envFilesOf(cursor: Cursor | undefined): EnvFileItem[] {
       const path = item.text();
       return path === undefined ? [] : [{ cursor: item, path, missing: "refused", format: "compose" }];
     }
-    const { path, required, format } = item.known("services.NAME.env_file[]");
+    const { path, required, format } = item.mappedKeys("services.NAME.env_file[]");
     const text = path?.text();
     return text === undefined
       ? []
@@ -68,11 +68,11 @@ function readEnvFile(
   files: Pick<PackageFiles, "text">,
   lookup: Lookup,
 ): Readonly<Record<string, string>> {
-  const file = inFolderOf(cursor.at, path);
+  const file = resolveInPackage(cursor.at, path);
   const text = file === undefined ? undefined : files.text(file);
   if (file === undefined || text === undefined) {
     if (missing === "refused")
-      cursor.complain("compose-value", {
+      cursor.report("compose-value", {
         message: "references a file that is not in the package",
         found: path,
         remedy: "add the file, or remove the line",
@@ -99,14 +99,14 @@ export function readVariables(
       "",
       one.kind === "syntax"
         ? { message: `the line cannot be read: ${one.message}`, remedy: "write NAME=value" }
-        : variableComplaint(one.problem, file, one.written),
+        : describeVariableProblem(one.problem, file, one.written),
     ),
   );
   return { values, findings };
 }
 
 /** Resolves a path relative to a package file. Returns undefined if it leaves the package. */
-export function inFolderOf({ file }: Place, path: string): string | undefined {
+export function resolveInPackage({ file }: SourceLocation, path: string): string | undefined {
   if (path.startsWith("/")) return undefined;
   const resolved = posix.normalize(posix.join(posix.dirname(file), path));
   return resolved === ".." || resolved.startsWith("../") ? undefined : resolved;

@@ -1,15 +1,15 @@
 import { posix } from "node:path";
 import type { Cursor } from "./cursor.js";
-import { inFolderOf } from "./environment.js";
+import { resolveInPackage } from "./environment.js";
 import type { Located, LocatedEntry, LocatedMap, LocatedScalar } from "./located.js";
 
 /** Returns a compose file's services by name, for `extends`. Undefined if the file does not exist. */
-export type ServicesOf = (file: string) => ReadonlyMap<string, LocatedEntry> | undefined;
+export type ServiceLoader = (file: string) => ReadonlyMap<string, LocatedEntry> | undefined;
 
 /** Resolves a service's `extends` (Compose specification, 05-services.md). Findings go to the cursor. */
-export function extended(
+export function resolveExtends(
   service: Cursor,
-  servicesOf: ServicesOf,
+  servicesOf: ServiceLoader,
   above: readonly string[] = [],
 ): LocatedMap | undefined {
   if (service.value.kind !== "map")
@@ -21,24 +21,24 @@ export function extended(
   if (cursor === undefined) return own;
   const { service: named, file } =
     cursor.value.kind === "map"
-      ? cursor.known("services.NAME.extends")
+      ? cursor.mappedKeys("services.NAME.extends")
       : { service: cursor, file: undefined };
   const written = file?.text();
-  const from = written === undefined ? entry.at.file : inFolderOf(entry.at, written);
-  const name = named === undefined ? cursor.refuse("specifies no service", "add `service: NAME`") : named.text();
+  const from = written === undefined ? entry.at.file : resolveInPackage(entry.at, written);
+  const name =
+    named === undefined ? cursor.refuse("specifies no service", "add `service: NAME`") : named.text();
   const services = from === undefined ? undefined : servicesOf(from);
   if (name === undefined) return own;
   if (services === undefined || from === undefined)
     return (
-      cursor.refuse("references a file that is not in the package", "add the file, or inline its keys") ??
-      own
+      cursor.refuse("references a file that is not in the package", "add the file, or inline its keys") ?? own
     );
   const base = services.get(name);
   if (base === undefined)
     return cursor.refuse(`references a service that is not in ${from}`, "correct the name") ?? own;
   const way = `${from} ${name}`;
   if (above.includes(way)) return cursor.refuse("is circular", "remove one `extends`") ?? own;
-  const below = extended(service.over(base), servicesOf, [...above, way]);
+  const below = resolveExtends(service.withValue(base), servicesOf, [...above, way]);
   return below === undefined ? own : mergeServices(below, own);
 }
 

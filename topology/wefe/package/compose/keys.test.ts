@@ -123,31 +123,34 @@ describe("each supported service key is mapped", () => {
 });
 
 /** Builds a compose file with a key in the given section. */
-const placed: Readonly<Record<Section, (line: string) => string>> = {
+const fileWithKey: Readonly<Record<Section, (line: string) => string>> = {
   file: (line) => `${line}\nservices: {}`,
-  service: (line) => of(line),
+  service: (line) => serviceWith(line),
   "services.NAME.extends": (line) =>
-    of("extends:", "service: base", "file: ../common/docker-compose.yml", line),
-  "services.NAME.env_file[]": (line) => of("env_file:", "- path: board.env", `  ${line}`),
-  "services.NAME.depends_on.NAME": (line) => of("depends_on:", "board:", `  ${line}`),
-  "services.NAME.healthcheck": (line) => of("healthcheck:", "test: [CMD, 'true']", line),
-  "services.NAME.ports[]": (line) => of("ports:", "- target: 80", '  published: "80"', `  ${line}`),
-  "services.NAME.volumes[]": (line) => of("volumes:", "- type: volume", "  target: /data", `  ${line}`),
+    serviceWith("extends:", "service: base", "file: ../common/docker-compose.yml", line),
+  "services.NAME.env_file[]": (line) => serviceWith("env_file:", "- path: board.env", `  ${line}`),
+  "services.NAME.depends_on.NAME": (line) => serviceWith("depends_on:", "board:", `  ${line}`),
+  "services.NAME.healthcheck": (line) => serviceWith("healthcheck:", "test: [CMD, 'true']", line),
+  "services.NAME.ports[]": (line) => serviceWith("ports:", "- target: 80", '  published: "80"', `  ${line}`),
+  "services.NAME.volumes[]": (line) =>
+    serviceWith("volumes:", "- type: volume", "  target: /data", `  ${line}`),
   "services.NAME.volumes[].bind": (line) =>
-    of("volumes:", "- type: bind", "  source: ./config", "  target: /c", "  bind:", `    ${line}`),
+    serviceWith("volumes:", "- type: bind", "  source: ./config", "  target: /c", "  bind:", `    ${line}`),
   "services.NAME.volumes[].volume": (line) =>
-    of("volumes:", "- type: volume", "  target: /data", "  volume:", `    ${line}`),
+    serviceWith("volumes:", "- type: volume", "  target: /data", "  volume:", `    ${line}`),
   "services.NAME.volumes[].tmpfs": (line) =>
-    of("volumes:", "- type: tmpfs", "  target: /data", "  tmpfs:", `    ${line}`),
-  "services.NAME.deploy": (line) => of("deploy:", line),
-  "services.NAME.deploy.resources": (line) => of("deploy:", "resources:", `  ${line}`),
-  "services.NAME.deploy.resources.limits": (line) => of("deploy:", "resources:", "  limits:", `    ${line}`),
+    serviceWith("volumes:", "- type: tmpfs", "  target: /data", "  tmpfs:", `    ${line}`),
+  "services.NAME.deploy": (line) => serviceWith("deploy:", line),
+  "services.NAME.deploy.resources": (line) => serviceWith("deploy:", "resources:", `  ${line}`),
+  "services.NAME.deploy.resources.limits": (line) =>
+    serviceWith("deploy:", "resources:", "  limits:", `    ${line}`),
   "services.NAME.deploy.resources.reservations": (line) =>
-    of("deploy:", "resources:", "  reservations:", `    ${line}`),
-  "services.NAME.deploy.restart_policy": (line) => of("deploy:", "restart_policy:", `  ${line}`),
-  "services.NAME.ulimits.NAME": (line) => of("ulimits:", "nproc:", "  soft: 1", "  hard: 2", `  ${line}`),
-  "services.NAME.devices[]": (line) => of("devices:", "- source: /dev/fuse", `  ${line}`),
-  "services.NAME.networks.NAME": (line) => of("networks:", "wefe:", `  ${line}`),
+    serviceWith("deploy:", "resources:", "  reservations:", `    ${line}`),
+  "services.NAME.deploy.restart_policy": (line) => serviceWith("deploy:", "restart_policy:", `  ${line}`),
+  "services.NAME.ulimits.NAME": (line) =>
+    serviceWith("ulimits:", "nproc:", "  soft: 1", "  hard: 2", `  ${line}`),
+  "services.NAME.devices[]": (line) => serviceWith("devices:", "- source: /dev/fuse", `  ${line}`),
+  "services.NAME.networks.NAME": (line) => serviceWith("networks:", "wefe:", `  ${line}`),
   "networks.NAME": (line) => `networks:\n  wefe:\n    ${line}`,
   "networks.NAME.ipam": (line) => `networks:\n  wefe:\n    ipam:\n      ${line}`,
   "networks.NAME.ipam.config[]": (line) =>
@@ -156,7 +159,7 @@ const placed: Readonly<Record<Section, (line: string) => string>> = {
   "include[]": (line) => `include:\n  - path: ../common/docker-compose.yml\n    ${line}`,
 };
 
-function of(first: string, ...rest: string[]): string {
+function serviceWith(first: string, ...rest: string[]): string {
   return `services:\n  board:\n    image: a\n    ${[first, ...rest.map((line) => `  ${line}`)].join("\n    ")}`;
 }
 
@@ -172,7 +175,7 @@ describe("an unsupported key is reported with its line and a remedy", () => {
   test.each(everyKey.filter(({ known }) => "refused" in known))(
     "$section: $key",
     ({ section, key, known }) => {
-      const text = placed[section](`${key}: x`);
+      const text = fileWithKey[section](`${key}: x`);
       const line = text.split("\n").findIndex((one) => one.trim() === `${key}: x`) + 1;
       const about = readText(text, files).findings.filter(({ rule }) => rule === "compose-key");
       expect(about).toHaveLength(1);
@@ -187,7 +190,7 @@ describe("an unsupported key is reported with its line and a remedy", () => {
 
 describe("a key without effect is ignored", () => {
   test.each(everyKey.filter(({ known }) => "idle" in known))("$section: $key", ({ section, key }) => {
-    expect(readText(placed[section](`${key}: "1"`), files).findings).toEqual([]);
+    expect(readText(fileWithKey[section](`${key}: "1"`), files).findings).toEqual([]);
   });
 });
 
@@ -197,7 +200,7 @@ describe("an unknown key is rejected with a suggestion", () => {
     ({ section }) => {
       const [known = ""] = Object.keys(composeKeys[section]);
       const typo = `${known}y`;
-      const about = readText(placed[section](`${typo}: x`), files).findings;
+      const about = readText(fileWithKey[section](`${typo}: x`), files).findings;
       expect(about).toMatchObject([
         { rule: "compose-key", message: `unknown key ${typo}`, remedy: `did you mean "${known}"?` },
       ]);
@@ -206,6 +209,6 @@ describe("an unknown key is rejected with a suggestion", () => {
 
   test("extension keys are ignored", () => {
     for (const section of Object.keys(composeKeys) as Section[])
-      expect(readText(placed[section]("x-note: 1"), files).findings).toEqual([]);
+      expect(readText(fileWithKey[section]("x-note: 1"), files).findings).toEqual([]);
   });
 });

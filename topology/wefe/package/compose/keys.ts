@@ -13,7 +13,7 @@ export type ComposeKey =
   | { readonly refused: string; readonly remedy: string };
 
 const swarm = { idle: "only Docker Swarm reads it" } as const;
-const ours = {
+const ignoredLabels = {
   idle: "the stack sets its own labels; services cannot read labels, because the Docker socket is not allowed",
 } as const;
 const windows = { refused: "it applies only to Windows", remedy: "remove it" } as const;
@@ -25,7 +25,7 @@ const fixedAddress = {
   refused: "Docker assigns the container addresses",
   remedy: "remove it and dial the service by an extra_hosts name",
 } as const;
-const notPlanned = {
+const notSupported = {
   refused: "no WeFe service is known to need it",
   remedy: "remove it if the service runs without it; otherwise file a feature request",
 } as const;
@@ -33,7 +33,7 @@ const scheduler = {
   refused: "only `cpus` controls resource scheduling",
   remedy: "use cpus or deploy.resources.limits.cpus",
 } as const;
-const lookOnly = { refused: "it is a server-wide network setting", remedy: "remove it" } as const;
+const serverWideSetting = { refused: "it is a server-wide network setting", remedy: "remove it" } as const;
 
 /** Keys by section of the file. */
 export const composeKeys = {
@@ -52,17 +52,17 @@ export const composeKeys = {
       refused: "Docker without Swarm has no secrets",
       remedy: "mount the file with `volumes`, or set the value in the stack's overlay",
     },
-    models: notPlanned,
+    models: notSupported,
   },
   service: {
-    annotations: ours,
+    annotations: ignoredLabels,
     attach: { idle: "containers run detached" },
     blkio_config: scheduler,
     build: { refused: "images are loaded from archives", remedy: "set `image`" },
     cap_add: { to: "capabilities beyond Docker's default" },
     cap_drop: { to: "dropped capabilities" },
-    cgroup: notPlanned,
-    cgroup_parent: notPlanned,
+    cgroup: notSupported,
+    cgroup_parent: notSupported,
     command: { to: "the command; a string is split into words as Compose does" },
     configs: {
       refused: "Docker without Swarm has no configs",
@@ -82,12 +82,12 @@ export const composeKeys = {
     depends_on: { to: "the start order: started or healthy" },
     deploy: { to: "limits and restart policy; the other keys apply only to Swarm" },
     develop: { idle: "only `docker compose watch` reads it" },
-    device_cgroup_rules: notPlanned,
+    device_cgroup_rules: notSupported,
     devices: { to: "host devices" },
     dns: { to: "name servers" },
-    dns_opt: notPlanned,
-    dns_search: notPlanned,
-    domainname: notPlanned,
+    dns_opt: notSupported,
+    dns_search: notSupported,
+    domainname: notSupported,
     entrypoint: { to: "the entrypoint; a string is split into words as Compose does" },
     env_file: { to: "environment, from files of the package" },
     environment: { to: "environment" },
@@ -104,10 +104,10 @@ export const composeKeys = {
     hostname: { to: "the container's host name" },
     image: { to: "the image, from the package's archives" },
     init: { to: "an init process that reaps children" },
-    ipc: notPlanned,
+    ipc: notSupported,
     isolation: windows,
-    label_file: ours,
-    labels: ours,
+    label_file: ignoredLabels,
+    labels: ignoredLabels,
     links: {
       refused: "links are a legacy Docker feature",
       remedy: "dial the service by its name or by extra_hosts",
@@ -123,26 +123,26 @@ export const composeKeys = {
       refused: "containers of the stack never swap",
       remedy: "remove it; raise mem_limit if the service needs more memory",
     },
-    models: notPlanned,
+    models: notSupported,
     network_mode: { to: "host network, no network, or Docker's default bridge" },
     networks: { to: "names on the server's bridge network" },
     oom_kill_disable: {
       refused: "a service that runs out of memory would hang instead of restarting",
       remedy: "remove it",
     },
-    oom_score_adj: notPlanned,
-    pid: notPlanned,
-    pids_limit: notPlanned,
+    oom_score_adj: notSupported,
+    pid: notSupported,
+    pids_limit: notSupported,
     platform: { to: "the architecture of the servers it may run on" },
     ports: { to: "ports published on the server, TCP only" },
-    post_start: notPlanned,
-    pre_stop: notPlanned,
+    post_start: notSupported,
+    pre_stop: notSupported,
     privileged: { to: "a privileged container" },
     profiles: {
       refused: "the stack file selects the services",
       remedy: "remove it; list optional services in wefe.members.NAME.optional",
     },
-    provider: notPlanned,
+    provider: notSupported,
     pull_policy: { idle: "images are delivered before anything starts" },
     pull_refresh_after: { idle: "images are delivered before anything starts" },
     read_only: { to: "a read-only root file system" },
@@ -158,15 +158,15 @@ export const composeKeys = {
     stdin_open: { to: "an open stdin" },
     stop_grace_period: { to: "time between SIGTERM and SIGKILL" },
     stop_signal: { to: "the stop signal" },
-    storage_opt: notPlanned,
+    storage_opt: notSupported,
     sysctls: { to: "kernel settings of the container" },
     tmpfs: { to: "tmpfs mounts" },
     tty: { to: "a terminal" },
     ulimits: { to: "process limits; `nofile` sets the open file limit" },
     use_api_socket: { refused: "the Docker socket grants root on the server", remedy: "remove it" },
     user: { to: "the user it runs as" },
-    userns_mode: notPlanned,
-    uts: notPlanned,
+    userns_mode: notSupported,
+    uts: notSupported,
     volumes: { to: "content of the package, data volumes, or one of the system's time zone files" },
     volumes_from: {
       refused: "it shares another container's mounts",
@@ -215,7 +215,7 @@ export const composeKeys = {
     volume: { to: "see below" },
     tmpfs: { to: "see below" },
     consistency: { idle: "Docker on Linux ignores it" },
-    image: notPlanned,
+    image: notSupported,
   },
   "services.NAME.volumes[].bind": {
     propagation: {
@@ -223,11 +223,11 @@ export const composeKeys = {
       remedy: "remove it: rprivate is Docker's default",
     },
     create_host_path: { idle: "bind sources are uploaded first, and all other paths become volumes" },
-    recursive: notPlanned,
+    recursive: notSupported,
     selinux: { refused: "SELinux labels are not set", remedy: "remove it" },
   },
   "services.NAME.volumes[].volume": {
-    labels: ours,
+    labels: ignoredLabels,
     nocopy: { refused: "a new volume is always initialised from the image", remedy: "remove it" },
     subpath: { refused: "volumes are mounted whole", remedy: "use a separate volume for the subpath" },
   },
@@ -253,7 +253,7 @@ export const composeKeys = {
   "services.NAME.deploy.resources.limits": {
     cpus: { to: "the CPU limit" },
     memory: { to: "the memory limit" },
-    pids: notPlanned,
+    pids: notSupported,
   },
   "services.NAME.deploy.resources.reservations": {
     cpus: swarm,
@@ -284,8 +284,8 @@ export const composeKeys = {
     ipv6_address: fixedAddress,
     link_local_ips: fixedAddress,
     mac_address: fixedAddress,
-    interface_name: notPlanned,
-    driver_opts: notPlanned,
+    interface_name: notSupported,
+    driver_opts: notSupported,
     priority: { idle: "a service has one network" },
     gw_priority: { idle: "a service has one network" },
   },
@@ -296,21 +296,21 @@ export const composeKeys = {
     name: { to: "no effect: the stack names networks" },
     attachable: swarm,
     driver_opts: { refused: "the stack configures the network driver", remedy: "remove it" },
-    enable_ipv4: notPlanned,
+    enable_ipv4: notSupported,
     enable_ipv6: { refused: "container networks are IPv4 only", remedy: "remove it" },
     internal: { refused: "published ports would not work", remedy: "remove it" },
-    labels: ours,
+    labels: ignoredLabels,
   },
   "networks.NAME.ipam": {
     config: { to: "subnet" },
     driver: { to: "validated only: must be `default`" },
-    options: notPlanned,
+    options: notSupported,
   },
   "networks.NAME.ipam.config[]": {
     subnet: { to: "the network's range" },
     gateway: { to: "validated only: must be Docker's default, the first address of the range" },
-    ip_range: lookOnly,
-    aux_addresses: lookOnly,
+    ip_range: serverWideSetting,
+    aux_addresses: serverWideSetting,
   },
   "volumes.NAME": {
     driver: { to: "validated only: must be `local`" },
@@ -320,11 +320,14 @@ export const composeKeys = {
       refused: "the stack manages data volumes",
       remedy: "remove it; set the data location with servers.NAME.dataRoot",
     },
-    labels: ours,
+    labels: ignoredLabels,
   },
   "include[]": {
     path: { to: "compose files of the package" },
-    env_file: { refused: "each file uses the `.env` in its own directory", remedy: "put the variables there" },
+    env_file: {
+      refused: "each file uses the `.env` in its own directory",
+      remedy: "put the variables there",
+    },
     project_directory: {
       refused: "paths are relative to their own file's directory",
       remedy: "make the paths relative to that directory",

@@ -12,9 +12,9 @@ import {
 } from "yaml";
 import type { Finding } from "../../../../config/findings.js";
 import { keyFinding } from "../findings.js";
-import type { Place } from "../types.js";
+import type { SourceLocation } from "../types.js";
 import { yamlProblem } from "../yaml-problem.js";
-import type { Written } from "./variable.js";
+import type { VariableSource } from "./variable.js";
 
 /** A YAML value with its source location. Anchors and merges (`<<`) are resolved. */
 export type Located = LocatedScalar | LocatedList | LocatedMap;
@@ -24,24 +24,24 @@ export interface LocatedScalar {
   readonly value: string | number | boolean | null;
   /** The string form that Compose uses: integers as written, other numbers in shortest form (`1.10` is `1.1`). */
   readonly text: string;
-  readonly at: Place;
+  readonly at: SourceLocation;
 }
 
 export interface LocatedList {
   readonly kind: "list";
   readonly items: readonly Located[];
-  readonly at: Place;
+  readonly at: SourceLocation;
 }
 
 export interface LocatedMap {
   readonly kind: "map";
   readonly entries: ReadonlyMap<string, LocatedEntry>;
-  readonly at: Place;
+  readonly at: SourceLocation;
 }
 
 export interface LocatedEntry {
   /** Line of the key. */
-  readonly at: Place;
+  readonly at: SourceLocation;
   readonly value: Located;
 }
 
@@ -53,16 +53,19 @@ export interface LocatedFile {
 }
 
 /** Interpolates variables into a string. Problems are reported at the given location. */
-export type Substitute = (written: Written, at: Place) => string;
+export type Substitute = (written: VariableSource, at: SourceLocation) => string;
 
 /** Limit on the number of values, against exponential alias expansion. */
-const mostValues = 100_000;
+const maxValues = 100_000;
 
 /** Parses a YAML file of the package. Variables are interpolated into values, never keys, before merging. */
 export function locateYaml(file: string, text: string, substitute: Substitute): LocatedFile {
   const lines = new LineCounter();
   const document = parseDocument(text, { lineCounter: lines, prettyErrors: false });
-  const lineAt = (offset: number): Place => ({ file, line: Math.max(1, lines.linePos(offset).line) });
+  const lineAt = (offset: number): SourceLocation => ({
+    file,
+    line: Math.max(1, lines.linePos(offset).line),
+  });
   if (document.errors.length > 0)
     return {
       findings: document.errors.map((error) =>
@@ -73,23 +76,23 @@ export function locateYaml(file: string, text: string, substitute: Substitute): 
         }),
       ),
     };
-  const reading = new Reading(document, lineAt, substitute);
+  const reading = new YamlLocator(document, lineAt, substitute);
   const value = document.contents === null ? undefined : reading.locate(document.contents);
   if (value === undefined || reading.findings.length > 0) return { findings: reading.findings };
   return { value, findings: [] };
 }
 
-class Reading {
+class YamlLocator {
   readonly findings: Finding[] = [];
   /** Nodes currently being read. An alias to one of them is circular. */
   readonly #open = new Set<Node>();
   #values = 0;
 
   readonly document: Document;
-  readonly lineAt: (offset: number) => Place;
+  readonly lineAt: (offset: number) => SourceLocation;
   readonly substitute: Substitute;
 
-  constructor(document: Document, lineAt: (offset: number) => Place, substitute: Substitute) {
+  constructor(document: Document, lineAt: (offset: number) => SourceLocation, substitute: Substitute) {
     this.document = document;
     this.lineAt = lineAt;
     this.substitute = substitute;
@@ -99,8 +102,8 @@ class Reading {
   locate(node: Node, key = ""): Located {
     const at = this.lineAt(node.range?.[0] ?? 0);
     const nothing: Located = { kind: "scalar", value: null, text: "", at };
-    if (++this.#values > mostValues) {
-      if (this.#values === mostValues + 1)
+    if (++this.#values > maxValues) {
+      if (this.#values === maxValues + 1)
         this.#refuse(at, "aliases expand to too many values", "inline the values");
       return nothing;
     }
@@ -130,17 +133,13 @@ class Reading {
     }
   }
 
-  #scalar({ value, source = "" }: Scalar, key: string, at: Place): Located {
+  #scalar({ value, source = "" }: Scalar, key: string, at: SourceLocation): Located {
     if (typeof value === "string") {
       const text = this.substitute({ key, text: value }, at);
       return { kind: "scalar", value: text, text, at };
     }
     if (typeof value === "number" && /^[-+]?0\d/.test(source))
-      this.#refuse(
-        at,
-        "a number with a leading 0 differs between YAML 1.1 and 1.2",
-        "put it in quotes",
-      );
+      this.#refuse(at, "a number with a leading 0 differs between YAML 1.1 and 1.2", "put it in quotes");
     if (typeof value === "number" || typeof value === "boolean")
       return { kind: "scalar", value, text: /^-?\d+$/.test(source) ? source : String(value), at };
     return { kind: "scalar", value: null, text: "", at };
@@ -168,7 +167,7 @@ class Reading {
     return new Map([...merged, ...own]);
   }
 
-  #merge(node: Node | null, at: Place): [string, LocatedEntry][] {
+  #merge(node: Node | null, at: SourceLocation): [string, LocatedEntry][] {
     const value = node === null ? undefined : this.locate(node);
     const maps = value?.kind === "list" ? value.items : [value];
     return maps.flatMap((one) => {
@@ -178,7 +177,7 @@ class Reading {
     });
   }
 
-  #refuse(at: Place, message: string, remedy: string): void {
+  #refuse(at: SourceLocation, message: string, remedy: string): void {
     this.findings.push(keyFinding("compose-yaml", at, "", { message, remedy }));
   }
 }

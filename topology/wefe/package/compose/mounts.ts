@@ -72,15 +72,15 @@ function shortForm(item: Cursor, context: MountContext): Mount | undefined {
 }
 
 function longForm(item: Cursor, context: MountContext): Mount | undefined {
-  const { type, source, target, read_only, bind, volume, tmpfs } = item.known("services.NAME.volumes[]");
-  bind?.known("services.NAME.volumes[].bind");
-  volume?.known("services.NAME.volumes[].volume");
+  const { type, source, target, read_only, bind, volume, tmpfs } = item.mappedKeys("services.NAME.volumes[]");
+  bind?.mappedKeys("services.NAME.volumes[].bind");
+  volume?.mappedKeys("services.NAME.volumes[].volume");
   const kind = type?.oneOf(["bind", "volume", "tmpfs"], "use a bind or a volume");
   const path =
     target === undefined ? item.refuse("has no target", "set the path in the container") : target.text();
   if (kind === undefined || path === undefined) return undefined;
   if (kind === "tmpfs") {
-    const { size, mode } = tmpfs?.known("services.NAME.volumes[].tmpfs") ?? {};
+    const { size, mode } = tmpfs?.mappedKeys("services.NAME.volumes[].tmpfs") ?? {};
     const options = [
       ...(size === undefined ? [] : [`size=${size.bytes() ?? 0}`]),
       ...(mode === undefined ? [] : [`mode=${mode.text() ?? ""}`]),
@@ -105,7 +105,8 @@ function classify(
   context: MountContext,
 ): VendorMount | undefined {
   const path = withoutSlash(posix.normalize(target));
-  if (!path.startsWith("/")) return item.refuse("has a target that is not an absolute path", "start it with /");
+  if (!path.startsWith("/"))
+    return item.refuse("has a target that is not an absolute path", "start it with /");
   if (path === "/") return item.refuse("hides the whole image", "mount it below /");
   const data = (identity: string): VendorMount => ({
     kind: "data",
@@ -117,7 +118,7 @@ function classify(
   if (source === "") return data(`${posix.dirname(item.at.file)} ${item.key.split(".")[1] ?? ""} ${path}`);
   if (!/^[./~]/.test(source)) return data(context.volumeIdentity(source));
   if (source.startsWith("~"))
-    return item.complain("compose-mount", {
+    return item.report("compose-mount", {
       message: "is in the home directory of the user who runs Compose",
       found: source,
       remedy: "use a path in the package, or a volume",
@@ -142,13 +143,13 @@ function classifyPath(
       one !== undefined && one !== "" && all.indexOf(one) === at && hasContent(files, one),
   );
   if (inPackage === "")
-    return item.complain("compose-mount", {
+    return item.report("compose-mount", {
       message: "mounts the whole package",
       found: source,
       remedy: "mount only the directories that the service needs",
     });
   if (found.length > 1)
-    item.complain("compose-source-twice", {
+    item.report("compose-source-twice", {
       message: `matches both ${found.join(" and ")} in the package; the first is used`,
       found: source,
       remedy: "make the path unambiguous",
@@ -161,7 +162,7 @@ function classifyPath(
   const why = absolute === "/" ? "the whole server" : refused?.why;
   // A path inside the package is identified relatively, so that its volume does not depend on the vendor root.
   if (why === undefined) return data(inPackage ?? absolute);
-  return item.complain("compose-mount", {
+  return item.report("compose-mount", {
     message: `${absolute} exposes ${why}`,
     found: source,
     allowed: `content of the package, data, ${systemFiles.join(", ")}`,

@@ -8,8 +8,7 @@ export function readAttachment(
   networks: Cursor | undefined,
 ): VendorAttachment | undefined {
   if (networkMode !== undefined) {
-    if (networks !== undefined)
-      networkMode.refuse("cannot be combined with `networks`", "keep one of them");
+    if (networks !== undefined) networkMode.refuse("cannot be combined with `networks`", "keep one of them");
     const mode = networkMode.oneOf(["host", "none", "bridge"], "use the networks of the package");
     if (mode === undefined) return undefined;
     return mode === "bridge" ? { kind: "bridge", network: "bridge", aliases: [] } : { kind: mode };
@@ -24,7 +23,7 @@ export function readAttachment(
       "keep one: each server has a single network for the package",
     );
   const [network, cursor] = first;
-  const settings = cursor?.empty === false ? cursor.known("services.NAME.networks.NAME") : {};
+  const settings = cursor?.empty === false ? cursor.mappedKeys("services.NAME.networks.NAME") : {};
   return { kind: "bridge", network, aliases: settings.aliases?.texts() ?? [] };
 }
 
@@ -35,7 +34,7 @@ function nameOf(item: Cursor): [string, Cursor | undefined] {
 /** Reads the networks that a compose file defines. */
 export function readNetworks(networks: Cursor | undefined): VendorNetwork[] {
   return (networks?.entries() ?? []).map(([name, cursor]): VendorNetwork => {
-    const { driver, ipam, external } = cursor.known("networks.NAME");
+    const { driver, ipam, external } = cursor.mappedKeys("networks.NAME");
     driver?.oneOf(["bridge", "default"], "use the driver bridge");
     const isExternal = external?.value.kind === "map" || external?.flag() === true;
     const subnet = ipam === undefined ? undefined : readIpam(ipam);
@@ -49,12 +48,12 @@ export function readNetworks(networks: Cursor | undefined): VendorNetwork[] {
 }
 
 function readIpam(cursor: Cursor): string | undefined {
-  const { config, driver } = cursor.known("networks.NAME.ipam");
+  const { config, driver } = cursor.mappedKeys("networks.NAME.ipam");
   driver?.oneOf(["default"], "remove it");
   const [only, second] = config?.items() ?? [];
   if (only === undefined) return undefined;
   if (second !== undefined) return second.refuse("is a second range", "keep the IPv4 one");
-  const { subnet, gateway } = only.known("networks.NAME.ipam.config[]");
+  const { subnet, gateway } = only.mappedKeys("networks.NAME.ipam.config[]");
   const range = subnet?.text();
   if (subnet !== undefined && range !== undefined && !isIpv4Range(range))
     return subnet.refuse("is not an IPv4 range", "write it as 172.30.0.0/16");

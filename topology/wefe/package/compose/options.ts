@@ -7,17 +7,17 @@ import { readCommand } from "./process.js";
 export type ServiceKeys = Partial<Record<MappedKey<"service">, Cursor>>;
 
 /** Options that are read separately. */
-export interface ReadApart {
+export interface SeparateOptions {
   /** tmpfs mounts from `volumes`. */
   readonly tmpfs: Readonly<Record<string, string>>;
   readonly ulimits: NonNullable<ContainerOptions["ulimits"]>;
 }
 
 /** Reads a service's additional container options. */
-export function readOptions(keys: ServiceKeys, { tmpfs, ulimits }: ReadApart): ContainerOptions {
+export function readOptions(keys: ServiceKeys, { tmpfs, ulimits }: SeparateOptions): ContainerOptions {
   const capabilities = { add: keys.cap_add?.texts() ?? [], drop: keys.cap_drop?.texts() ?? [] };
   const sysctls = (keys.sysctls?.keyed() ?? []).map(([name, , value]) => [name, value ?? ""]);
-  return present<ContainerOptions>({
+  return definedFields<ContainerOptions>({
     entrypoint: keys.entrypoint && readCommand(keys.entrypoint),
     workingDir: keys.working_dir?.text(),
     user: keys.user?.text(),
@@ -28,30 +28,30 @@ export function readOptions(keys: ServiceKeys, { tmpfs, ulimits }: ReadApart): C
     stdin: keys.stdin_open?.flag() || undefined,
     readOnly: keys.read_only?.flag() || undefined,
     capabilities: capabilities.add.length + capabilities.drop.length > 0 ? capabilities : undefined,
-    devices: some(keys.devices?.items().flatMap((item) => readDevice(item) ?? [])),
-    securityOptions: some(keys.security_opt?.texts()),
+    devices: nonEmptyList(keys.devices?.items().flatMap((item) => readDevice(item) ?? [])),
+    securityOptions: nonEmptyList(keys.security_opt?.texts()),
     shmMiB: keys.shm_size?.mebibytes(),
     stopSignal: keys.stop_signal?.text(),
-    sysctls: filled(Object.fromEntries(sysctls)),
-    tmpfs: filled({ ...readTmpfs(keys.tmpfs), ...tmpfs }),
-    ulimits: filled(ulimits),
-    dns: some(keys.dns?.texts()),
-    groups: some(keys.group_add?.texts()),
+    sysctls: nonEmptyMap(Object.fromEntries(sysctls)),
+    tmpfs: nonEmptyMap({ ...readTmpfs(keys.tmpfs), ...tmpfs }),
+    ulimits: nonEmptyMap(ulimits),
+    dns: nonEmptyList(keys.dns?.texts()),
+    groups: nonEmptyList(keys.group_add?.texts()),
   });
 }
 
 /** Drops undefined fields. */
-export function present<T extends object>(fields: { readonly [K in keyof T]: T[K] | undefined }): T {
+export function definedFields<T extends object>(fields: { readonly [K in keyof T]: T[K] | undefined }): T {
   return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined)) as T;
 }
 
 /** Returns the map, or undefined if it is empty. */
-function filled<T extends object>(map: T): T | undefined {
+function nonEmptyMap<T extends object>(map: T): T | undefined {
   return Object.keys(map).length === 0 ? undefined : map;
 }
 
 /** Returns the list, or undefined if it is empty. */
-function some<T>(list: readonly T[] | undefined): readonly T[] | undefined {
+function nonEmptyList<T>(list: readonly T[] | undefined): readonly T[] | undefined {
   return list === undefined || list.length === 0 ? undefined : list;
 }
 
@@ -72,7 +72,7 @@ function readDevice(item: Cursor): Device | undefined {
       ? { from, path, permissions }
       : item.refuse("is not a host device", "write it as /dev/NAME:/dev/NAME:rwm");
   if (item.value.kind === "map") {
-    const { source, target, permissions } = item.known("services.NAME.devices[]");
+    const { source, target, permissions } = item.mappedKeys("services.NAME.devices[]");
     const from = source?.text() ?? "";
     return device(from, target?.text() ?? from, permissions?.text() ?? "rwm");
   }
@@ -90,7 +90,7 @@ export function readUlimits(cursor: Cursor | undefined): {
     const both = limit.value.kind === "map" ? undefined : unlimitedOr(limit);
     const { soft, hard } =
       limit.value.kind === "map"
-        ? limit.known("services.NAME.ulimits.NAME")
+        ? limit.mappedKeys("services.NAME.ulimits.NAME")
         : { soft: undefined, hard: undefined };
     const [low, high] = [both ?? (soft && unlimitedOr(soft)), both ?? (hard && unlimitedOr(hard))];
     if (low === undefined || high === undefined) {
@@ -106,5 +106,5 @@ export function readUlimits(cursor: Cursor | undefined): {
 
 /** Reads a limit; -1 means unlimited. */
 function unlimitedOr(cursor: Cursor): number | undefined {
-  return cursor.value.kind === "scalar" && cursor.value.text === "-1" ? -1 : cursor.whole();
+  return cursor.value.kind === "scalar" && cursor.value.text === "-1" ? -1 : cursor.integer();
 }

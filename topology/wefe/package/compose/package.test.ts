@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { packageOf } from "../testing/package.js";
-import { composeFolders, readComposePackage } from "./package.js";
+import { composeDirectories, readComposePackage } from "./package.js";
 import { findingsOf, readKeys, readText, serviceText } from "./testing.js";
 
 const reading = { vendorRoot: "/opt/wefe" };
@@ -73,7 +73,7 @@ test("explicit variables override those from files", () => {
 
 test("directories of unused services are not read", () => {
   const broken = packageOf({ ...files, "broken/docker-compose.yml": "services: [" });
-  expect(composeFolders(broken)).toEqual(["", "broken", "mysql", "wefe-board-service"]);
+  expect(composeDirectories(broken)).toEqual(["", "broken", "mysql", "wefe-board-service"]);
   expect(readComposePackage(broken, reading).findings).toMatchObject([{ rule: "compose-yaml" }]);
   expect(readComposePackage(broken, { ...reading, folders: ["mysql"] })).toMatchObject({
     findings: [],

@@ -3,19 +3,19 @@ import type { Finding } from "../../../../config/findings.js";
 import { byName } from "../../../names.js";
 import { composeFileNames } from "../entries.js";
 import { fileFinding, keyFinding } from "../findings.js";
-import type { PackageFiles, Place, VendorMount, VendorNetwork, VendorService } from "../types.js";
+import type { PackageFiles, SourceLocation, VendorMount, VendorNetwork, VendorService } from "../types.js";
 import { Cursor } from "./cursor.js";
-import { inFolderOf, readVariables } from "./environment.js";
-import { extended } from "./extends.js";
+import { readVariables, resolveInPackage } from "./environment.js";
+import { resolveExtends } from "./extends.js";
 import { interpolate, type Lookup } from "./interpolate.js";
 import { type Located, type LocatedEntry, locateYaml } from "./located.js";
 import { within, withoutSlash } from "./mounts.js";
 import { readNetworks } from "./network.js";
 import { readService } from "./service.js";
-import { variableComplaint } from "./variable.js";
+import { describeVariableProblem } from "./variable.js";
 
 /** Options for reading a package's compose files. */
-export interface ComposeReading {
+export interface ComposeReadOptions {
   /** The vendor's installation directory: `/opt/wefe` (WeFe deployment manual, 2.1). */
   readonly vendorRoot: string;
   /** Directories to read besides the root, so that unused services need not be valid. Default: all. */
@@ -33,7 +33,7 @@ export interface ComposePackage {
 }
 
 /** Returns the sorted directories that contain a compose file. The package root is the empty string. */
-export function composeFolders({ entries }: Pick<PackageFiles, "entries">): string[] {
+export function composeDirectories({ entries }: Pick<PackageFiles, "entries">): string[] {
   const folders = [...entries.values()]
     .filter(({ path, kind }) => kind !== "directory" && isComposeFile(posix.basename(path)))
     .map(({ path }) => posix.dirname(path))
@@ -43,9 +43,9 @@ export function composeFolders({ entries }: Pick<PackageFiles, "entries">): stri
 }
 
 /** Reads the compose files at the package root and in each service directory, collecting all findings. */
-export function readComposePackage(files: PackageFiles, reading: ComposeReading): ComposePackage {
+export function readComposePackage(files: PackageFiles, reading: ComposeReadOptions): ComposePackage {
   const reader = new PackageReader(files, reading);
-  const chosen = composeFolders(files).filter(
+  const chosen = composeDirectories(files).filter(
     (folder) => folder === "" || reading.folders === undefined || reading.folders.includes(folder),
   );
   for (const folder of chosen) reader.readFolder(folder);
@@ -54,7 +54,7 @@ export function readComposePackage(files: PackageFiles, reading: ComposeReading)
 
 class PackageReader {
   readonly #files: PackageFiles;
-  readonly #reading: ComposeReading;
+  readonly #reading: ComposeReadOptions;
   readonly #findings: Finding[] = [];
   readonly #services: VendorService[] = [];
   readonly #networks: VendorNetwork[] = [];
@@ -62,7 +62,7 @@ class PackageReader {
   readonly #located = new Map<string, Located | undefined>();
   readonly #lookups = new Map<string, Lookup>();
 
-  constructor(files: PackageFiles, reading: ComposeReading) {
+  constructor(files: PackageFiles, reading: ComposeReadOptions) {
     this.#files = files;
     this.#reading = reading;
   }
@@ -94,7 +94,7 @@ class PackageReader {
       networks: this.#networks,
       findings: [
         ...this.#findings,
-        ...namedTwice(services),
+        ...duplicateServiceFindings(services),
         ...dependencyFindings(services),
         ...nestedData(services),
       ],
@@ -107,14 +107,14 @@ class PackageReader {
     const value = this.#locate(file);
     if (value === undefined) return;
     const top = new Cursor(value, "", { file, line: 1 }, this.#findings);
-    const { services, networks, volumes, include } = top.known("file");
+    const { services, networks, volumes, include } = top.mappedKeys("file");
     for (const item of include?.value.kind === "scalar" ? [include] : (include?.items() ?? []))
       this.#include(item);
     this.#networks.push(...readNetworks(networks));
     const folder = folderOf(file);
     const volumeIdentity = readVolumes(volumes, folder);
     for (const [name, cursor] of services?.entries() ?? []) {
-      const whole = extended(cursor, (other) => this.#servicesOf(other));
+      const whole = resolveExtends(cursor, (other) => this.#servicesOf(other));
       const service =
         whole &&
         readService(name, new Cursor(whole, cursor.key, cursor.at, this.#findings), {
@@ -129,12 +129,12 @@ class PackageReader {
   }
 
   #include(item: Cursor): void {
-    const { path } = item.value.kind === "map" ? item.known("include[]") : { path: item };
+    const { path } = item.value.kind === "map" ? item.mappedKeys("include[]") : { path: item };
     for (const written of path?.texts() ?? []) {
-      const file = inFolderOf(item.at, written);
+      const file = resolveInPackage(item.at, written);
       if (file !== undefined && this.#files.text(file) !== undefined) this.#readFile(file);
       else
-        item.complain("compose-value", {
+        item.report("compose-value", {
           message: "references a file that is not in the package",
           found: written,
           remedy: "add the file, or remove the line",
@@ -155,7 +155,7 @@ class PackageReader {
     const { value, findings } = locateYaml(file, text ?? "", (written, at) => {
       const { text: result, problems } = interpolate(written.text, this.#lookupIn(folder));
       for (const problem of problems) {
-        const complaint = variableComplaint(problem, posix.join(folder, ".env"), written);
+        const complaint = describeVariableProblem(problem, posix.join(folder, ".env"), written);
         this.#findings.push(keyFinding("compose-variable", at, "", complaint));
       }
       return result;
@@ -188,7 +188,7 @@ class PackageReader {
 function readVolumes(volumes: Cursor | undefined, folder: string): (name: string) => string {
   const names = new Map<string, string>();
   for (const [name, cursor] of volumes?.entries() ?? []) {
-    const { driver, external, name: given } = cursor.known("volumes.NAME");
+    const { driver, external, name: given } = cursor.mappedKeys("volumes.NAME");
     driver?.oneOf(["local"], "use the driver local");
     const common = external !== undefined && external.value.kind === "scalar" ? external.flag() : false;
     if (given !== undefined || common === true) names.set(name, given?.text() ?? name);
@@ -209,7 +209,7 @@ function folderOf(file: string): string {
   return folder === "." ? "" : folder;
 }
 
-function namedTwice(services: readonly VendorService[]): Finding[] {
+function duplicateServiceFindings(services: readonly VendorService[]): Finding[] {
   return services.flatMap((service, at) => {
     const before = services.slice(0, at).find(({ name }) => name === service.name);
     if (before === undefined) return [];
@@ -258,4 +258,4 @@ function nestedData(services: readonly VendorService[]): Finding[] {
   });
 }
 
-const show = ({ file, line }: Place) => `${file}:${line}`;
+const show = ({ file, line }: SourceLocation) => `${file}:${line}`;

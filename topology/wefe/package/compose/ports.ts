@@ -22,7 +22,7 @@ function shortForm(item: Cursor): VendorPort[] {
   const [address, published] = host === undefined ? [undefined, ""] : lastColon(host);
   const [outside, inside] = [published === "" ? [] : range(published), range(target)];
   if (outside === undefined || inside === undefined) return item.refuse(...unreadable) ?? [];
-  return together(item, outside, inside, protocol, address?.replace(/^\[(.*)\]$/, "$1"));
+  return pairPorts(item, outside, inside, protocol, address?.replace(/^\[(.*)\]$/, "$1"));
 }
 
 /** Splits at the last colon. The first part is undefined if there is no colon. */
@@ -34,19 +34,19 @@ function lastColon(text: string): [string | undefined, string] {
 const unreadable = ["is not a valid port", "write it as PUBLISHED:TARGET"] as const;
 
 function longForm(item: Cursor): VendorPort[] {
-  const { target, published, host_ip, protocol, name } = item.known("services.NAME.ports[]");
+  const { target, published, host_ip, protocol, name } = item.mappedKeys("services.NAME.ports[]");
   const inside =
-    target === undefined ? item.refuse("has no target", "set the port in the container") : target.whole();
+    target === undefined ? item.refuse("has no target", "set the port in the container") : target.integer();
   if (inside === undefined) return [];
   const outside = published === undefined || published.empty ? [] : range(published.text() ?? "");
   if (outside === undefined) return published?.refuse(...unreadable) ?? [];
   const called = name?.text();
-  return together(item, outside, [inside], protocol?.text(), host_ip?.text()).map((port) =>
+  return pairPorts(item, outside, [inside], protocol?.text(), host_ip?.text()).map((port) =>
     called === undefined ? port : { ...port, name: called },
   );
 }
 
-function together(
+function pairPorts(
   item: Cursor,
   published: readonly number[],
   targets: readonly number[],
@@ -56,12 +56,7 @@ function together(
   if (protocol !== undefined && protocol.toLowerCase() !== "tcp")
     return item.refuse(`publishes ${protocol}`, "remove it: only TCP is supported", "tcp") ?? [];
   if (published.length === 0)
-    return (
-      item.refuse(
-        "lets Docker choose a random host port",
-        "write PUBLISHED:TARGET",
-      ) ?? []
-    );
+    return item.refuse("lets Docker choose a random host port", "write PUBLISHED:TARGET") ?? [];
   if (published.length !== targets.length)
     return item.refuse("has ranges of different length", "publish as many ports as the container has") ?? [];
   if ([...published, ...targets].some((port) => port < 1 || port > 65_535))

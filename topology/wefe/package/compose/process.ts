@@ -19,12 +19,12 @@ function split(cursor: Cursor): readonly string[] | undefined {
 }
 
 /** Docker's health check defaults (docs.docker.com/reference/dockerfile, HEALTHCHECK). */
-const unsaid = { intervalSeconds: 30, timeoutSeconds: 30, retries: 3, startSeconds: 0 } as const;
+const healthcheckDefaults = { intervalSeconds: 30, timeoutSeconds: 30, retries: 3, startSeconds: 0 } as const;
 
 /** Reads a health check. Returns `disabled` if the file disables it. */
 export function readHealthcheck(cursor: Cursor): Healthcheck | "disabled" | undefined {
   const { test, interval, timeout, retries, start_period, disable } =
-    cursor.known("services.NAME.healthcheck");
+    cursor.mappedKeys("services.NAME.healthcheck");
   if (disable?.flag() === true) return "disabled";
   if (test === undefined || test.empty)
     return cursor.refuse(
@@ -34,12 +34,16 @@ export function readHealthcheck(cursor: Cursor): Healthcheck | "disabled" | unde
   const words = test.value.kind === "list" ? test.texts() : ["CMD-SHELL", test.text() ?? ""];
   if (words[0] === "NONE") return "disabled";
   if ((words[0] !== "CMD" && words[0] !== "CMD-SHELL") || words.length < 2)
-    return test.refuse("is not a valid health check", 'start the list with "CMD" or "CMD-SHELL"', "CMD, CMD-SHELL, NONE");
+    return test.refuse(
+      "is not a valid health check",
+      'start the list with "CMD" or "CMD-SHELL"',
+      "CMD, CMD-SHELL, NONE",
+    );
   return {
     test: words,
-    intervalSeconds: interval?.seconds() ?? unsaid.intervalSeconds,
-    timeoutSeconds: timeout?.seconds() ?? unsaid.timeoutSeconds,
-    retries: retries?.whole() ?? unsaid.retries,
-    startSeconds: start_period?.seconds() ?? unsaid.startSeconds,
+    intervalSeconds: interval?.seconds() ?? healthcheckDefaults.intervalSeconds,
+    timeoutSeconds: timeout?.seconds() ?? healthcheckDefaults.timeoutSeconds,
+    retries: retries?.integer() ?? healthcheckDefaults.retries,
+    startSeconds: start_period?.seconds() ?? healthcheckDefaults.startSeconds,
   };
 }

@@ -40,11 +40,11 @@ function titleOf(section: string): string {
 function keysTable(keys: Readonly<Record<string, ComposeKey>>): string {
   const rows = Object.entries(keys)
     .sort(([a], [b]) => a.localeCompare(b, "en"))
-    .map(([key, known]) => `| \`${key}\` | ${becomes(known).map(cell).join(" | ")} |`);
+    .map(([key, known]) => `| \`${key}\` | ${handlingCells(known).map(cell).join(" | ")} |`);
   return ["| Key | Mapped to | Reason and remedy |", "|-|-|-|", ...rows].join("\n");
 }
 
-function becomes(key: ComposeKey): [string, string] {
+function handlingCells(key: ComposeKey): [string, string] {
   if ("to" in key) return [key.to, ""];
   if ("idle" in key) return ["(ignored)", key.idle];
   return ["**rejected**", `${key.refused}; ${key.remedy}`];

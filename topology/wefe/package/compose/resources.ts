@@ -8,14 +8,15 @@ export interface Resources {
 
 /** Reads the limits in `deploy`. Rejects multiple replicas and disabled restarts. */
 export function readDeploy(cursor: Cursor): Resources {
-  const { resources, restart_policy, replicas, mode } = cursor.known("services.NAME.deploy");
-  if (replicas !== undefined) onlyOne(replicas);
+  const { resources, restart_policy, replicas, mode } = cursor.mappedKeys("services.NAME.deploy");
+  if (replicas !== undefined) requireSingleReplica(replicas);
   mode?.oneOf(["replicated"], "remove it");
-  const { limits, reservations } = resources?.known("services.NAME.deploy.resources") ?? {};
-  reservations?.known("services.NAME.deploy.resources.reservations");
-  const { cpus, memory } = limits?.known("services.NAME.deploy.resources.limits") ?? {};
-  const { condition } = restart_policy?.known("services.NAME.deploy.restart_policy") ?? {};
-  if (condition?.oneOf(["none", "on-failure", "any"], "use one of these") === "none") staysDown(condition);
+  const { limits, reservations } = resources?.mappedKeys("services.NAME.deploy.resources") ?? {};
+  reservations?.mappedKeys("services.NAME.deploy.resources.reservations");
+  const { cpus, memory } = limits?.mappedKeys("services.NAME.deploy.resources.limits") ?? {};
+  const { condition } = restart_policy?.mappedKeys("services.NAME.deploy.restart_policy") ?? {};
+  if (condition?.oneOf(["none", "on-failure", "any"], "use one of these") === "none")
+    rejectNoRestart(condition);
   return limitsOf(memory, cpus);
 }
 
@@ -29,8 +30,8 @@ export function limitsOf(memory: Cursor | undefined, cpus: Cursor | undefined): 
 }
 
 /** Rejects any replica count other than 1. */
-export function onlyOne(cursor: Cursor): void {
-  const count = cursor.whole();
+export function requireSingleReplica(cursor: Cursor): void {
+  const count = cursor.integer();
   if (count !== undefined && count !== 1)
     cursor.refuse(
       "requests a replica count other than 1",
@@ -40,16 +41,15 @@ export function onlyOne(cursor: Cursor): void {
 }
 
 /** Rejects a `restart` policy that could leave the container stopped. The stack always restarts containers. */
-export function judgeRestart(cursor: Cursor): void {
+export function validateRestart(cursor: Cursor): void {
   const text = cursor.text();
   if (text === undefined) return;
-  if (/^on-failure:\d+$/.test(text))
-    cursor.refuse("limits the number of restarts", "use on-failure");
+  if (/^on-failure:\d+$/.test(text)) cursor.refuse("limits the number of restarts", "use on-failure");
   else if (cursor.oneOf(["no", "on-failure", "always", "unless-stopped"], "use one of these") === "no")
-    staysDown(cursor);
+    rejectNoRestart(cursor);
 }
 
-function staysDown(cursor: Cursor): void {
+function rejectNoRestart(cursor: Cursor): void {
   cursor.refuse(
     "disables restarts, but the stack always restarts containers: a one-off job would run in a loop",
     "use always for a service; otherwise remove it and run it manually",

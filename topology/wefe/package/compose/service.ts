@@ -4,10 +4,10 @@ import { readEnvironment } from "./environment.js";
 import type { Lookup } from "./interpolate.js";
 import { type MountContext, readMounts } from "./mounts.js";
 import { readAttachment } from "./network.js";
-import { present, readOptions, readUlimits } from "./options.js";
+import { definedFields, readOptions, readUlimits } from "./options.js";
 import { readPorts } from "./ports.js";
 import { readCommand, readHealthcheck } from "./process.js";
-import { judgeRestart, limitsOf, onlyOne, readDeploy } from "./resources.js";
+import { limitsOf, readDeploy, requireSingleReplica, validateRestart } from "./resources.js";
 
 /** Context for reading a service. */
 export interface ServiceContext extends MountContext {
@@ -27,20 +27,20 @@ export function readService(
   cursor: Cursor,
   context: ServiceContext,
 ): VendorService | undefined {
-  const keys = cursor.known("service");
+  const keys = cursor.mappedKeys("service");
   const { mounts, tmpfs } = keys.volumes ? readMounts(keys.volumes, context) : { mounts: [], tmpfs: {} };
   const deploy = keys.deploy ? readDeploy(keys.deploy) : {};
   const older = limitsOf(keys.mem_limit, keys.cpus);
   const { ulimits, openFiles } = readUlimits(keys.ulimits);
-  if (keys.scale) onlyOne(keys.scale);
-  if (keys.restart) judgeRestart(keys.restart);
+  if (keys.scale) requireSingleReplica(keys.scale);
+  if (keys.restart) validateRestart(keys.restart);
   const image = keys.image === undefined ? noImage(cursor) : keys.image.text();
   const attachment = readAttachment(keys.network_mode, keys.networks);
   const ports = keys.ports ? readPorts(keys.ports) : [];
   if (attachment?.kind === "host" && ports.length > 0)
     keys.ports?.refuse("publishes ports of a service on the host network", "remove the ports");
   const options = readOptions(keys, { tmpfs, ulimits });
-  const service = present<Omit<VendorService, "image" | "attachment">>({
+  const service = definedFields<Omit<VendorService, "image" | "attachment">>({
     name,
     folder: context.folder,
     place: cursor.at,
@@ -64,7 +64,7 @@ export function readService(
 function noImage(cursor: Cursor): undefined {
   // `build` has already been reported.
   if (cursor.value.kind === "map" && cursor.value.entries.has("build")) return undefined;
-  return cursor.complain("compose-value", {
+  return cursor.report("compose-value", {
     message: "the service has no image",
     remedy: "set `image`: images are loaded from archives",
   });
@@ -74,8 +74,7 @@ function readHosts(cursor: Cursor | undefined): Record<string, string> {
   const hosts: Record<string, string> = {};
   for (const [name, item, address] of cursor?.keyed(["=", ":"]) ?? []) {
     const bare = (address ?? "").replace(/^\[(.*)\]$/, "$1");
-    if (bare === "" || bare.includes(","))
-      item.refuse("must have exactly one address", "write NAME:ADDRESS");
+    if (bare === "" || bare.includes(",")) item.refuse("must have exactly one address", "write NAME:ADDRESS");
     else if (hosts[name] !== undefined && hosts[name] !== bare)
       item.refuse(`gives ${name} a second address`, "keep one of them");
     else hosts[name] = bare;
@@ -88,7 +87,7 @@ function readDependencies(cursor: Cursor | undefined): VendorDependency[] {
   if (cursor.value.kind !== "map")
     return cursor.texts().map((service) => ({ service, condition: "started", missing: "refused" }));
   return cursor.entries().flatMap(([service, entry]): VendorDependency[] => {
-    const { condition, required } = entry.empty ? {} : entry.known("services.NAME.depends_on.NAME");
+    const { condition, required } = entry.empty ? {} : entry.mappedKeys("services.NAME.depends_on.NAME");
     const words = { service_started: "started", service_healthy: "healthy" } as const;
     const word = condition?.oneOf(
       ["service_started", "service_healthy"],

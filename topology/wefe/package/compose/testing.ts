@@ -2,10 +2,10 @@ import { expect } from "vitest";
 import type { Finding } from "../../../../config/findings.js";
 import { packageOf } from "../testing/package.js";
 import type { VendorService } from "../types.js";
-import { type ComposePackage, type ComposeReading, readComposePackage } from "./package.js";
+import { type ComposePackage, type ComposeReadOptions, readComposePackage } from "./package.js";
 
 /** Files that the test samples reference. */
-export const around = {
+export const supportingFiles = {
   "board/config/application.properties": "a=1\n",
   "board/app.jar": "jar",
   "board/board.env": "FROM_FILE=1\n",
@@ -17,8 +17,8 @@ export const around = {
 /** Reads a compose file in the directory `board`, with supporting files. */
 export function readText(
   text: string,
-  files: Readonly<Record<string, string>> = around,
-  reading: Partial<ComposeReading> = {},
+  files: Readonly<Record<string, string>> = supportingFiles,
+  reading: Partial<ComposeReadOptions> = {},
 ): ComposePackage {
   return readComposePackage(packageOf({ ...files, "board/docker-compose.yml": text }), {
     vendorRoot: "/opt/wefe",

@@ -1,9 +1,9 @@
 import { maskText, namesCredential } from "../../credential.js";
-import type { PackageComplaint } from "../findings.js";
+import type { PackageProblem } from "../findings.js";
 import type { InterpolationProblem } from "./interpolate.js";
 
 /** The key and the string in which a variable occurs. */
-export interface Written {
+export interface VariableSource {
   readonly key: string;
   readonly text: string;
 }
@@ -12,11 +12,11 @@ export interface Written {
  * Describes an unset or invalid variable. The text after a dollar sign may be part of a password, so it is never
  * quoted, and the variable is named only if the value is not a credential.
  */
-export function variableComplaint(
+export function describeVariableProblem(
   problem: InterpolationProblem,
   envFile: string,
-  { key, text }: Written,
-): PackageComplaint {
+  { key, text }: VariableSource,
+): PackageProblem {
   if (problem.kind === "invalid")
     return {
       message: "invalid variable after a dollar sign",

@@ -86,9 +86,7 @@ test.each(["server a:85; server b:85;", "server unix:/run/web.sock;", "", "serve
     const written = `upstream web { ${servers} }\nserver { location /a/ { proxy_pass http://web/a/; } }`;
     const result = overlayNginx(file, written, [{ location: "a", host: "10.0.0.9", port: "kept" }]);
     expect(result.text).toBe(written);
-    expect(result.findings).toMatchObject([
-      { rule: "overlay-place", message: "has no replaceable host" },
-    ]);
+    expect(result.findings).toMatchObject([{ rule: "overlay-place", message: "has no replaceable host" }]);
   },
 );
 
@@ -107,8 +105,11 @@ test.each([
   },
   { written: "location /manager-service/ { return 404; }", message: /^the file has no proxy_pass/ },
   { written: "location /manager-service/ { proxy_pass $backend; }", message: /^has no replaceable host/ },
-  { written: "location /manager-service/ { proxy_pass http://${backend}:80; }", message: /^has no replaceable host/ },
-  ])("$written is reported", ({ written, message }) => {
+  {
+    written: "location /manager-service/ { proxy_pass http://${backend}:80; }",
+    message: /^has no replaceable host/,
+  },
+])("$written is reported", ({ written, message }) => {
   const result = overlayNginx(file, written, [{ location: "manager-service", host: "10.0.0.9", port: 8085 }]);
   expect(result.text).toBe(written);
   expect(result.findings).toMatchObject([{ rule: "overlay-place", severity: "error" }]);

@@ -118,7 +118,7 @@ const line = fc.oneof(
 const fileText = fc.array(line, { maxLength: 8 }).map((lines) => lines.map((one) => `${one}\n`).join(""));
 
 describe("for any file and value", () => {
-test("a value that is set can be read back, and other keys are unchanged", () => {
+  test("a value that is set can be read back, and other keys are unchanged", () => {
     fc.assert(
       fc.property(fileText, key, anyText, (text, name, value) => {
         const before = readProperties(text);

@@ -38,7 +38,7 @@ export function overlayProperties(
   for (const [key, value] of Object.entries(values)) {
     const same = found.filter((one) => one.key === key);
     const last = same.at(-1);
-    if (same.length > 1) findings.push(twice(file, key, same));
+    if (same.length > 1) findings.push(duplicateKey(file, key, same));
     if (last === undefined) {
       findings.push(missing(file, key, value));
       added.push(`${escapedKey(key)}=${escapedValue(value)}`);
@@ -52,12 +52,13 @@ export function overlayProperties(
   for (const edit of edits.sort((a, b) => b.from - a.from))
     result = result.slice(0, edit.from) + edit.text + result.slice(edit.to);
   const end = /\r\n/.test(text) ? "\r\n" : "\n";
-  if (added.length > 0) result = `${closed(result, end)}# Added by consortium.${end}${added.join(end)}${end}`;
+  if (added.length > 0)
+    result = `${terminateLastLine(result, end)}# Added by consortium.${end}${added.join(end)}${end}`;
   return { text: result, changes, findings };
 }
 
 /** Terminates the last line, so that it does not continue into appended text. */
-function closed(text: string, end: string): string {
+function terminateLastLine(text: string, end: string): string {
   if (text === "") return "";
   const whole = /[\r\n]$/.test(text) ? text : `${text}${end}`;
   // A trailing backslash would continue into the next line.
@@ -174,7 +175,7 @@ function missing(file: string, key: string, value: string): Finding {
   });
 }
 
-function twice(file: string, key: string, same: readonly Property[]): Finding {
+function duplicateKey(file: string, key: string, same: readonly Property[]): Finding {
   const [last] = same.slice(-1);
   return keyFinding("overlay-twice", { file, line: last?.line ?? 1 }, key, {
     message: `the key ${key} occurs ${same.length} times; the last occurrence takes effect and is set`,

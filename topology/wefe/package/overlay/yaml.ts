@@ -31,7 +31,7 @@ export function overlayYaml(file: string, text: string, settings: readonly YamlS
     const found = document.contents === null ? [] : scalarsAt(document.contents, path, "");
     if (found.length === 0)
       findings.push(
-        keyFinding("overlay-place", { file, line: 1 }, shown(path), {
+        keyFinding("overlay-place", { file, line: 1 }, formatPath(path), {
           message: "the file has no such value",
           remedy: "check whether this release of the package renamed the key",
         }),
@@ -40,8 +40,8 @@ export function overlayYaml(file: string, text: string, settings: readonly YamlS
       const [from, to] = scalar.range ?? [0, 0];
       const before = scalar.value === null ? "" : String(scalar.value);
       if (before === String(value)) continue;
-      const put = written(scalar, value);
-      edits.push({ from, to, text: from === to ? apart(text, from, put) : put });
+      const put = formatValue(scalar, value);
+      edits.push({ from, to, text: from === to ? padValue(text, from, put) : put });
       changes.push({ file, key, from: before, to: String(value) });
     }
   }
@@ -72,19 +72,19 @@ function scalarsAt(node: Node, path: readonly (string | number)[], key: string):
 }
 
 /** Formats a value in the quoting style of the old one. */
-function written(scalar: Scalar, value: YamlSetting["value"]): string {
+function formatValue(scalar: Scalar, value: YamlSetting["value"]): string {
   if (scalar.type === "QUOTE_SINGLE") return `'${String(value).replaceAll("'", "''")}'`;
   if (scalar.type === "QUOTE_DOUBLE") return JSON.stringify(String(value));
   return stringify(value, { lineWidth: 0 }).trimEnd();
 }
 
 /** Pads a value that replaces an empty one, which may directly follow the colon or precede a comment. */
-function apart(text: string, at: number, value: string): string {
+function padValue(text: string, at: number, value: string): string {
   const before = /\s/.test(text[at - 1] ?? " ") ? "" : " ";
   return `${before}${value}${text[at] === "#" ? " " : ""}`;
 }
 
-function shown(path: readonly (string | number)[]): string {
+function formatPath(path: readonly (string | number)[]): string {
   return path
     .map((one) => (one === "[]" ? "[]" : typeof one === "number" ? `[${one}]` : `.${one}`))
     .join("")

@@ -2,7 +2,7 @@ import { posix } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { extract } from "tar-stream";
 import { sha256 } from "../../../sha256.js";
-import { entryAt, type FoundEntry, judgeEntries, listingDigest } from "../entries.js";
+import { entryAt, type FoundEntry, listingDigest, validateEntries } from "../entries.js";
 import type { PackageEntry, PackageFiles } from "../types.js";
 
 /** Builds an in-memory package from texts by path. `null` is an empty directory, `{ link }` a symbolic link. */
@@ -43,7 +43,7 @@ function filesOf(
   members: readonly Member[],
   digestOf: (found: readonly PackageEntry[]) => string,
 ): PackageFiles {
-  const { root, entries, found, findings } = judgeEntries(
+  const { root, entries, found, findings } = validateEntries(
     members.map(({ content, ...member }) => ({
       ...member,
       size: content.length,

@@ -1,14 +1,14 @@
-import { type ToyAnswer, toyRules } from "../../topology/toy/quorum.js";
-import type { QuorumAsker } from "../gates/asker.js";
-import type { KindSteps } from "../kind.js";
+import { type ToyResponse, toyRules } from "../../topology/toy/quorum.js";
+import type { QuorumProbe } from "../gates/quorum-probe.js";
+import type { NetworkSteps } from "../network-type.js";
 import type { Step } from "../step.js";
 
-const asker: QuorumAsker<ToyAnswer> = { rules: toyRules, silent: {}, ask: async () => ({ count: 1 }) };
+const toyProbe: QuorumProbe<ToyResponse> = { rules: toyRules, silent: {}, query: async () => ({ count: 1 }) };
 
 const greet: Step<{ readonly name: string }> = { run: async ({ name }) => ({ greeted: name }) };
 
 /** The toy network's steps and probes. */
-export const toySteps: KindSteps = {
+export const toySteps: NetworkSteps = {
   steps: { "toy-greet": async () => greet },
-  quorums: { toy: async () => asker },
+  quorums: { toy: async () => toyProbe },
 };

@@ -1,22 +1,22 @@
-import type { Answer } from "../quorum/rules.js";
+import type { MemberProbeResult } from "../quorum/rules.js";
 import { left, noLoss, type QuorumRules, refusal } from "../quorum/rules.js";
 
 /** A member's response with its current count. */
-export interface ToyAnswer extends Answer {
+export interface ToyResponse extends MemberProbeResult {
   readonly count?: number;
 }
 
 /** The toy quorum is available while a majority of members is counting. */
-export const toyRules: QuorumRules<ToyAnswer> = {
+export const toyRules: QuorumRules<ToyResponse> = {
   kind: "toy",
   members: "toys",
   backWhen: "it counts",
   refill: "it restarts at one.",
   serves: ({ name }, { members }) => members[name]?.count !== undefined,
-  lossWithout(away, walk) {
-    const rest = left(walk, away).length;
+  lossWithout(unreachable, walk) {
+    const rest = left(walk, unreachable).length;
     return rest * 2 > walk.quorum.members.length ? noLoss : refusal(`${rest} toys would be left`);
   },
-  notBack: () => [],
-  notWhole: () => [],
+  unmetMemberConditions: () => [],
+  unmetSyncConditions: () => [],
 };

@@ -3,7 +3,7 @@ import type { Finding } from "../../../../../config/findings.js";
 import { type Rule, type RuleGroup, runRules } from "../../../../rules/rule.js";
 import type { FabricStack } from "../../../rules/stack.js";
 import { type KafkaStack, onKafka } from "../context.js";
-import { idTwice } from "./id-twice.js";
+import { duplicateId } from "./duplicate-id.js";
 import { kafkaHeap } from "./kafka-heap.js";
 import { kafkaPlaintext } from "./kafka-plaintext.js";
 import { kafkaProperties } from "./kafka-properties.js";
@@ -23,7 +23,11 @@ const stackRules: readonly Rule<KafkaStack>[] = [
   kafkaPlaintext,
 ];
 
-const orderingRules: readonly Rule<KafkaOrderingSettings>[] = [idTwice, kafkaReplication, kafkaProperties];
+const orderingRules: readonly Rule<KafkaOrderingSettings>[] = [
+  duplicateId,
+  kafkaReplication,
+  kafkaProperties,
+];
 
 /** Rules about ZooKeeper and Kafka. */
 export const kafkaRuleGroup: RuleGroup = {

@@ -1,6 +1,6 @@
 import type { Rule } from "../../../../rules/rule.js";
 import type { KafkaStack } from "../context.js";
-import { speaksTls } from "../messaging.js";
+import { usesMessagingTls } from "../messaging.js";
 
 /** Reports missing TLS between orderers, brokers and ZooKeeper until the operator accepts the finding. */
 export const kafkaPlaintext: Rule<KafkaStack> = {
@@ -9,7 +9,7 @@ export const kafkaPlaintext: Rule<KafkaStack> = {
   holds: "traffic of Kafka and ZooKeeper is encrypted and authenticated",
   source: "Fabric docs, kafka.rst: TLS is highly recommended",
   check({ tier, fabric: { ordering } }, at) {
-    if (speaksTls(tier, ordering)) return [];
+    if (usesMessagingTls(tier, ordering)) return [];
     return [
       at(["fabric", "ordering", "tls"], {
         message: "traffic between orderers, Kafka and ZooKeeper is neither encrypted nor authenticated",

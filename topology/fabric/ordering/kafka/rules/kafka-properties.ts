@@ -1,5 +1,5 @@
 import type { KafkaOrderingSettings } from "../../../../../config/fabric/ordering.js";
-import { withoutLogins } from "../../../../../config/findings.js";
+import { redactCredentials } from "../../../../../config/findings.js";
 import type { Rule } from "../../../../rules/rule.js";
 
 /** Broker properties that the plan sets itself, and where each value comes from. */
@@ -42,7 +42,7 @@ const secretProperty =
 
 /** Checks whether a property is or contains a secret. These properties appear in the committed plan. */
 function isSecret(property: string, value: string): boolean {
-  return secretProperty.test(property) || withoutLogins(value) !== value;
+  return secretProperty.test(property) || redactCredentials(value) !== value;
 }
 
 function originOf(property: string): string | undefined {

@@ -1,0 +1,114 @@
+import type * as command from "@pulumi/command";
+import type * as pulumi from "@pulumi/pulumi";
+import type { PodTemplate } from "../hosts/kubernetes/volume.js";
+import type { HostOrPod } from "../hosts/pod.js";
+import type { TlsClient } from "../steps/tls-over.js";
+import type { PlannedQuorum } from "../topology/model/quorum.js";
+import type { PlannedService } from "../topology/model/service.js";
+import type { NetworkIdentity } from "./network-identity.js";
+import type { Workload } from "./quorum/member.js";
+import type { Material } from "./service/material.js";
+import type { CheckedStack } from "./stack.js";
+import type { StepArgs } from "./step.js";
+
+/** The inputs of a deployment target. */
+export interface DeploymentTargetArgs {
+  readonly stack: CheckedStack;
+  /**
+   * Returns the stack's random id once every network's configuration is validated against its genesis record. No server
+   * is changed before that.
+   */
+  readonly founded: (id: pulumi.Output<string>) => pulumi.Output<string>;
+  /** Records the update once the preflight has printed `checked`. */
+  readonly revision: (id: pulumi.Output<string>, checked: pulumi.Output<string>) => pulumi.Resource;
+}
+
+/** The parent of the deployment target's resources in the Pulumi state. */
+export interface StateParent {
+  /** Prefix of the names of resources that belong to the whole stack. */
+  readonly name: string;
+  /** The parent component: the Fabric network if the stack has one. Undefined means the root stack resource. */
+  readonly parent?: pulumi.Resource;
+  /** The previous parent, if the stack started without Fabric. An undefined `parent` means the root stack resource. */
+  readonly before?: { readonly parent: pulumi.Resource | undefined };
+}
+
+/** The options of a service that belongs to no quorum: its material, parent, dependencies and hooks. */
+export interface ServiceOptions {
+  readonly material: Material;
+  readonly parent: pulumi.Resource;
+  /** Gates that must pass before it starts. */
+  readonly after: readonly pulumi.Resource[] | Promise<readonly pulumi.Input<pulumi.Resource>[]>;
+  /** Its previous parent in the state, if different. Used as an alias. */
+  readonly movedFrom?: pulumi.Resource;
+  /** Hooks that run when its container is created. */
+  readonly hooks?: pulumi.ResourceHookBinding;
+}
+
+/**
+ * A sidecar of one quorum member, such as a peer's state database. Both are updated together: the member stops, the
+ * sidecar is replaced, and the member restarts.
+ */
+export interface PlannedSidecar {
+  readonly service: PlannedService;
+  /** Creates the sidecar's readiness gate. The member is not ready until it passes. */
+  readonly prove: (container: Workload) => pulumi.Resource;
+}
+
+/** The options of a quorum. */
+export interface QuorumOptions extends Omit<ServiceOptions, "after" | "hooks"> {
+  /** Gates that must pass before its members start. */
+  readonly after: readonly pulumi.Resource[];
+  /** Certificate and key that the gates present to members that require a client certificate. Secret. */
+  readonly client?: pulumi.Input<TlsClient>;
+  /** A step that must pass before any member starts. It is not a resource, so it leaves no state. */
+  readonly startCheck?: StepArgs | undefined;
+  /** Sidecars, which the quorum creates and updates together with their members. Default: none. */
+  readonly companions?: readonly PlannedSidecar[];
+}
+
+/**
+ * The date on which each member was rebuilt after data loss. Undefined if none was. As a step input, it reruns the step
+ * after each data loss.
+ */
+export type RebuildDates = pulumi.Output<Readonly<Record<string, string>> | undefined>;
+
+/** A server or pod that is ready for services. */
+export interface PreparedServer {
+  /** The server, with the addresses and login that steps use. */
+  readonly forSteps: HostOrPod;
+  /** The resource that prepares it. Work on the server that does not go through Docker must wait for it. */
+  readonly prepared: pulumi.Resource;
+}
+
+/**
+ * The base that all networks of a stack share: the stack's identity, checked and prepared servers, their images, and
+ * the teardown. Network types create their services through this interface, independently of Docker or Kubernetes.
+ */
+export interface DeploymentTarget {
+  readonly network: NetworkIdentity;
+  /** The teardown. All services and volumes depend on it, so it is deleted last. */
+  readonly end: pulumi.Resource;
+  /** Returns a server by name. @throws Error if it is not in the plan */
+  server(name: string): PreparedServer;
+  /** Returns the id of a service's image on its server. @throws Error if the image is not delivered there */
+  imageOf(service: PlannedService): pulumi.Output<string>;
+  /** Returns a service's pod template. Kubernetes only. */
+  templateOf?(service: PlannedService): PodTemplate;
+  /** Creates a service that belongs to no quorum, with its data volumes. */
+  service(service: PlannedService, place: ServiceOptions): Workload;
+  /** Records a service's readiness gate, so that its Docker network is replaced one server at a time. Docker only. */
+  recordGate?(service: PlannedService, gate: command.local.Command): void;
+  /** External `host:port` by service name, if it differs from the service's own address. */
+  readonly outside: pulumi.Output<Readonly<Record<string, string>>>;
+  /**
+   * Creates the members of a quorum. They depend on each other and are replaced one at a time.
+   * @param type the component's Pulumi type, e.g. `consortium:fabric:Kafka`
+   * @returns the quorum's health gate, the members that were rebuilt, and whether the quorum is created in this run
+   */
+  quorum(
+    type: string,
+    quorum: PlannedQuorum,
+    place: QuorumOptions,
+  ): { readonly formed: pulumi.Resource; readonly refilled: RebuildDates; readonly isNew: Promise<boolean> };
+}

@@ -1,0 +1,272 @@
+import type * as command from "@pulumi/command";
+import type * as docker from "@pulumi/docker";
+import * as pulumi from "@pulumi/pulumi";
+import * as random from "@pulumi/random";
+import { registryAddress } from "../../topology/images/registry.js";
+import type { PlannedQuorum } from "../../topology/model/quorum.js";
+import type { PlannedBridge } from "../../topology/model/server.js";
+import type { PlannedService } from "../../topology/model/service.js";
+import { byName } from "../../topology/names.js";
+import { leafLifetime } from "../../topology/networks.js";
+import type {
+  DeploymentTarget,
+  DeploymentTargetArgs,
+  QuorumOptions,
+  ServiceOptions,
+  StateParent,
+} from "../deployment-target.js";
+import { Images } from "../images/images.js";
+import { RegistryAccess } from "../images/registry.js";
+import type { NetworkIdentity } from "../network-identity.js";
+import { refuseReplacement } from "../previous-state.js";
+import type { Workload } from "../quorum/member.js";
+import { Quorum } from "../quorum/quorum.js";
+import type { Sidecar } from "../quorum/sidecar.js";
+import { onlyAfterAll } from "../revision.js";
+import { bridge, changesSubnet } from "../server/bridge.js";
+import { preflight } from "../server/preflight.js";
+import { type RegistryLogin, Server } from "../server/server.js";
+import { teardown } from "../server/teardown.js";
+import type { Material } from "../service/material.js";
+import {
+  createContainer,
+  type DescribedContainer,
+  dataVolume,
+  describeContainer,
+} from "../service/service.js";
+import { containerMembers } from "./member.js";
+
+/** Prefix of the names in a stack without a Fabric network. */
+const defaultNamePrefix = "network";
+
+/**
+ * Docker servers, accessed over SSH. Not a component resource: its resources were first created under the Fabric
+ * network's component, and moving them would change their URNs.
+ */
+export class DockerTarget implements DeploymentTarget {
+  readonly network: NetworkIdentity;
+  /** Every volume and container depends on it. */
+  readonly end: command.local.Command;
+  readonly outside: DeploymentTarget["outside"] = pulumi.output<Record<string, string>>({});
+  readonly #images: Images;
+  readonly #keep: boolean;
+  readonly #servers: ReadonlyMap<string, Server>;
+  readonly #bridges: ReadonlyMap<string, docker.Network>;
+  readonly #previous: DeploymentTargetArgs["stack"]["previous"];
+  readonly #gates = new Map<PlannedService, command.local.Command>();
+
+  constructor({ stack, founded, revision }: DeploymentTargetArgs, place: StateParent) {
+    this.#previous = stack.previous;
+    const { plan, login } = stack;
+    this.#keep = plan.data === "keep";
+    const id = `${place.name}-id`;
+    this.network = {
+      stack: plan.stack,
+      id: new random.RandomId(
+        id,
+        { byteLength: 8 },
+        { ...stackResourceOptions(place, `${defaultNamePrefix}-id`), protect: this.#keep },
+      ).hex,
+    };
+    const { network } = this;
+
+    const checked = preflight(
+      plan,
+      { ...network, id: founded(network.id) },
+      stackResourceOptions(place, "preflight"),
+    );
+
+    const registryService = plan.services.find((service) => service.role === "registry");
+    const access =
+      registryService &&
+      new RegistryAccess(
+        "registry",
+        {
+          service: registryService,
+          address: registryService.ports[0]?.address ?? "",
+          lifetime: leafLifetime(plan),
+        },
+        stackResourceOptions(place, "registry"),
+      );
+    const ownRegistry = registryService && access && { address: registryAddress(registryService), access };
+    const logins: RegistryLogin[] = [
+      ...(ownRegistry
+        ? [{ address: ownRegistry.address, username: access.username, password: access.password }]
+        : []),
+      ...(login ? [{ ...login, password: pulumi.secret(login.password) }] : []),
+    ];
+    const recorded = revision(network.id, checked.stdout);
+    this.end = teardown(
+      place.name,
+      { plan, network, registry: ownRegistry?.address },
+      {
+        ...stackResourceOptions(place, `${defaultNamePrefix}-teardown`),
+        dependsOn: [recorded],
+        hooks: refuseReplacement(place.name, stack.previous),
+      },
+    );
+    this.#servers = new Map(
+      plan.servers.map((server) => [
+        server.name,
+        new Server(
+          server.name,
+          {
+            server,
+            network,
+            registries: logins,
+            ...(ownRegistry
+              ? { ownRegistry: { address: ownRegistry.address, caPem: ownRegistry.access.caPem } }
+              : {}),
+          },
+          { ...stackResourceOptions(place, server.name), dependsOn: [checked, this.end] },
+        ),
+      ]),
+    );
+    this.#bridges = new Map(
+      (plan.bridges ?? []).map((planned) => [
+        bridgeKey(planned.server, planned.name),
+        bridge(planned, network, this.server(planned.server), { dependsOn: this.#beforeBridge(planned) }),
+      ]),
+    );
+    this.#images = new Images(
+      "images",
+      {
+        images: stack.images,
+        server: this.server.bind(this),
+        network,
+        ...(registryService && access
+          ? { registry: { service: registryService, access, after: [this.end] } }
+          : {}),
+      },
+      stackResourceOptions(place, "images"),
+    );
+  }
+
+  server(name: string): Server {
+    const found = this.#servers.get(name);
+    if (!found) throw new Error(`no server ${name}`);
+    return found;
+  }
+
+  imageOf(service: PlannedService): pulumi.Output<string> {
+    return this.#images.idFor(service);
+  }
+
+  service(service: PlannedService, place: ServiceOptions): Workload {
+    const resource = this.#create(service, this.#describe(service, place.material), place);
+    return { resource, id: resource.id };
+  }
+
+  recordGate(service: PlannedService, gate: command.local.Command): void {
+    this.#gates.set(service, gate);
+  }
+
+  quorum(type: string, quorum: PlannedQuorum, place: QuorumOptions): Quorum {
+    const { material, parent, after, client, companions = [], movedFrom } = place;
+    return new Quorum(
+      type,
+      quorum.name,
+      {
+        quorum,
+        network: this.network,
+        previous: this.#previous,
+        after,
+        ...(client ? { client } : {}),
+        startCheck: place.startCheck,
+        describe: containerMembers({
+          network: this.network,
+          serverOf: (service) => this.server(service.server),
+          imageId: (service) => this.imageOf(service),
+          material,
+          keep: this.#keep,
+          volumesAfter: [this.end],
+          companions: companions.map(({ service, prove }): Sidecar => {
+            const described = this.#describe(service, material);
+            return {
+              service,
+              spec: described.spec,
+              create: (turn) => {
+                const container = this.#create(service, described, { ...place, ...turn });
+                return { container, proof: prove({ resource: container, id: container.id }) };
+              },
+            };
+          }),
+        }),
+      },
+      { parent, ...(movedFrom ? { movedFrom } : {}) },
+    );
+  }
+
+  #describe(service: PlannedService, material: Material): DescribedContainer {
+    const network = this.#bridgeOf(service);
+    return describeContainer({
+      service,
+      network: this.network,
+      imageId: this.imageOf(service),
+      material,
+      ...(network ? { bridge: network.name } : {}),
+    });
+  }
+
+  /** Creates a service that is not a quorum member, with its data volumes. */
+  #create(
+    service: PlannedService,
+    described: DescribedContainer,
+    { parent, after, movedFrom, hooks }: Omit<ServiceOptions, "material">,
+  ): docker.Container {
+    const own = { parent, ...(movedFrom ? { aliases: [{ parent: movedFrom }] } : {}) };
+    const server = this.server(service.server);
+    const volumes = service.volumes.map((volume) =>
+      dataVolume(service, volume, this.network, {
+        ...own,
+        provider: server.provider,
+        keep: this.#keep,
+        dependsOn: [this.end],
+      }),
+    );
+    const waitsFor: Promise<pulumi.Input<pulumi.Resource>[]> = Promise.resolve(after).then((gates) => [
+      this.end,
+      ...volumes,
+      ...gates,
+    ]);
+    return createContainer(service, described, server, {
+      ...own,
+      dependsOn: waitsFor,
+      ...(hooks ? { hooks } : {}),
+    });
+  }
+
+  /** Replacing a Docker network deletes its containers first, so a new subnet waits for those on the earlier servers. */
+  async #beforeBridge(planned: PlannedBridge): Promise<pulumi.Resource[]> {
+    if (changesSubnet(planned, this.#previous)) {
+      // The gates are recorded after this constructor, in the same synchronous run.
+      await Promise.resolve();
+      const earlier = [...this.#gates].filter(
+        ([service]) => service.bridge?.network === planned.name && byName(service.server, planned.server) < 0,
+      );
+      await onlyAfterAll(earlier.map(([, gate]) => gate));
+    }
+    return [this.end];
+  }
+
+  #bridgeOf({ name, server, bridge: planned }: PlannedService): docker.Network | undefined {
+    if (!planned) return undefined;
+    const created = this.#bridges.get(bridgeKey(server, planned.network));
+    if (!created) throw new Error(`${name}: the plan has no Docker network ${planned.network} on ${server}`);
+    return created;
+  }
+}
+
+/** Returns the options of a stack-wide resource, with an alias for its previous parent. */
+function stackResourceOptions({ parent, before }: StateParent, plain: string): pulumi.CustomResourceOptions {
+  return {
+    ...(parent ? { parent } : {}),
+    // When a stack without Fabric gets a Fabric network, these resources move into its component. The alias prevents
+    // their replacement.
+    ...(before ? { aliases: [{ name: plain, parent: before.parent ?? pulumi.rootStackResource }] } : {}),
+  };
+}
+
+function bridgeKey(server: string, name: string): string {
+  return `${server} ${name}`;
+}

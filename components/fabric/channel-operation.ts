@@ -1,0 +1,55 @@
+import type * as command from "@pulumi/command";
+import type * as pulumi from "@pulumi/pulumi";
+import type { PlannedOrganization } from "../../topology/fabric/types.js";
+import type { PlannedService } from "../../topology/model/service.js";
+import type { DeploymentTarget } from "../deployment-target.js";
+import { step } from "../step.js";
+import type { AdminLocationInput } from "./locations.js";
+import type { OrganizationPki } from "./pki/organization-pki.js";
+import type { PublicBundle } from "./pki/public-bundle.js";
+
+/** The public data of a channel's organisation. */
+export interface ChannelMember {
+  readonly pki: PublicBundle;
+  /** Its peers as planned. */
+  readonly peers: readonly PlannedService[];
+}
+
+/** An organisation of a channel with everything its admin needs. */
+export interface ChannelOrganization extends ChannelMember {
+  readonly organization: PlannedOrganization;
+  readonly pki: OrganizationPki;
+  readonly place: AdminLocationInput;
+  /** The readiness gate of its peers, and the peers that restarted with an empty ledger. */
+  readonly running: ReturnType<DeploymentTarget["quorum"]>;
+}
+
+/** An operation on a channel by one organisation's admin. */
+export type ChannelOperation = (
+  name: string,
+  step: string,
+  by: ChannelOrganization,
+  spec: object,
+  dependsOn: readonly pulumi.Resource[],
+  hooks?: pulumi.ResourceHookBinding,
+) => command.local.Command;
+
+/**
+ * Returns a function that registers channel operations. Each operation is idempotent and uses the keys of one
+ * organisation.
+ */
+export function channelOperations(channel: string, parent: pulumi.Resource): ChannelOperation {
+  return (name, kind, { pki, place }, spec, dependsOn, hooks) =>
+    step(
+      name,
+      { step: kind, spec: { place, channel, ...spec }, secrets: adminOf(pki) },
+      { parent, dependsOn: [...dependsOn], ...(hooks ? { hooks } : {}) },
+    );
+}
+
+/** Returns the secrets for a step that runs as an organisation's admin. */
+export function adminOf(pki: OrganizationPki) {
+  const admin = pki.people.get("Admin");
+  if (!admin) throw new Error("a managed organisation must have an admin");
+  return { adminCert: admin.certificatePem, adminKey: admin.keyPem };
+}

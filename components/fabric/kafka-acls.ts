@@ -1,0 +1,23 @@
+import type * as pulumi from "@pulumi/pulumi";
+import { gateMember } from "../../steps/gates/member.js";
+import type { TlsClient } from "../../steps/tls-over.js";
+import type { PlannedQuorum } from "../../topology/model/quorum.js";
+import type { DeploymentTarget } from "../deployment-target.js";
+import { step } from "../step.js";
+
+/**
+ * Sets the brokers' ACLs for certificate holders. The orderers depend on this step.
+ * @param client the operator's certificate. Secret
+ */
+export function kafkaAclStep(
+  quorum: PlannedQuorum,
+  target: DeploymentTarget,
+  client: pulumi.Input<TlsClient>,
+  opts: pulumi.CustomResourceOptions,
+): pulumi.Resource {
+  const members = quorum.members.map((service) =>
+    gateMember(service, target.server(service.server).forSteps),
+  );
+  const spec = { step: "kafka-rights", members };
+  return step("kafka-rights", { step: "kafka-rights", spec, secrets: { client } }, opts);
+}

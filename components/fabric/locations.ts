@@ -1,0 +1,59 @@
+import type * as pulumi from "@pulumi/pulumi";
+import type { AdminContext, FabricNode } from "../../steps/fabric/specs.js";
+import { serverOf } from "../../steps/gates/member.js";
+import type { PlannedOrganization } from "../../topology/fabric/types.js";
+import type { Plan } from "../../topology/model/plan.js";
+import type { PlannedService } from "../../topology/model/service.js";
+import { bundleSpec, type PublicBundle } from "./pki/public-bundle.js";
+
+/** Timeout of an admin operation, including waits. The first start on a slow machine needs most of it. */
+export const adminDeadlineSeconds = 600;
+
+/** A step spec whose strings may be unresolved Pulumi inputs. */
+type WithInputs<T> = {
+  readonly [K in keyof T]: T[K] extends string
+    ? pulumi.Input<T[K]>
+    : T[K] extends number | readonly unknown[]
+      ? T[K]
+      : WithInputs<T[K]>;
+};
+
+/** The location of an admin operation. The certificates are Pulumi inputs. */
+export type AdminLocationInput = WithInputs<AdminContext>;
+
+/** Returns the connection details of a peer or an orderer. */
+export function fabricNode(service: PlannedService): FabricNode {
+  const grpc = service.ports.find((port) => port.name === "grpc");
+  if (!grpc) throw new Error(`${service.name} has no grpc port`);
+  return { name: service.name, port: grpc.port, address: grpc.address, server: service.server };
+}
+
+/** Returns the connection details of all orderers. */
+export function ordererNodes(plan: Plan): FabricNode[] {
+  return plan.services.filter((s) => s.role === "orderer").map((service) => fabricNode(service));
+}
+
+/** Returns the services of an organisation's peers, in plan order. */
+export function peerServices(plan: Plan, organization: PlannedOrganization): PlannedService[] {
+  return plan.services.filter((service) => organization.peers.includes(service.name));
+}
+
+/** Returns the location of an organisation's admin operations: a container on its first peer's server. */
+export function adminLocation(
+  plan: Plan,
+  organization: PlannedOrganization,
+  bundle: PublicBundle,
+  ordererTlsCa: pulumi.Input<string>,
+  imageFor: (service: PlannedService) => pulumi.Input<string>,
+): AdminLocationInput {
+  const [peer] = peerServices(plan, organization);
+  if (!peer) throw new Error(`organisation ${organization.name} has no peer for admin operations`);
+  return {
+    stack: plan.stack,
+    organization: { name: organization.name, ...bundleSpec(bundle) },
+    server: serverOf(plan, peer),
+    image: imageFor(peer),
+    orderers: { tlsCaCertificate: ordererTlsCa, nodes: ordererNodes(plan) },
+    deadlineSeconds: adminDeadlineSeconds,
+  };
+}

@@ -1,0 +1,19 @@
+import { checkFormerChannels } from "../../topology/fabric/known-channels.js";
+import { issuedIn } from "../../topology/fabric/pki/issued.js";
+import { reconcileRevocations } from "../../topology/fabric/pki/revocation.js";
+import { hasFabric } from "../../topology/fabric/with-fabric.js";
+import type { NetworkComponents } from "../network-type.js";
+import { FabricNetwork } from "./fabric-network.js";
+
+/** Hyperledger Fabric. */
+export const fabricComponents: NetworkComponents = {
+  key: "fabric",
+  reconcile(plan, previous) {
+    if (!hasFabric(plan)) return { plan, findings: [] };
+    const reconciled = reconcileRevocations(plan, issuedIn(previous));
+    return { ...reconciled, findings: [...reconciled.findings, ...checkFormerChannels(plan, previous)] };
+  },
+  create: (plan, parent, previous) =>
+    hasFabric(plan) ? new FabricNetwork("fabric", plan, previous, parent && { parent }) : undefined,
+  holdsGround: true,
+};

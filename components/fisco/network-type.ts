@@ -1,0 +1,9 @@
+import type { NetworkComponents } from "../network-type.js";
+import { FiscoChain, hasFisco } from "./fisco-chain.js";
+
+/** FISCO BCOS. */
+export const fiscoComponents: NetworkComponents = {
+  key: "fisco",
+  create: (plan, parent) =>
+    hasFisco(plan) ? new FiscoChain("fisco", plan, parent && { parent }) : undefined,
+};

@@ -1,0 +1,157 @@
+import type * as command from "@pulumi/command";
+import * as pulumi from "@pulumi/pulumi";
+import type { Finding } from "../config/findings.js";
+import { ConfigurationError, throwOnErrors } from "../config/load.js";
+import {
+  currentGenesisSettings,
+  type GenesisHistory as FoundingRecord,
+  type GenesisRules,
+  readTransition,
+  type Transition,
+} from "../topology/genesis-settings.js";
+import type { Plan } from "../topology/model/plan.js";
+import { runStep } from "./quorum/run-step.js";
+import { type StepArgs, step } from "./step.js";
+
+/** The genesis handling that is specific to a network type. */
+export interface GenesisStateArgs<Values extends Wanted, Wanted = Values> {
+  readonly plan: Plan;
+  readonly kind: GenesisRules<Values, Wanted>;
+  /** Completes the desired values with those known only at deployment, such as values derived from a key. */
+  readonly record: (desired: Wanted) => pulumi.Output<Values>;
+  /** The bootstrap step: its resource name and its spec, to which the record is added. */
+  readonly first: {
+    readonly name: string;
+    readonly step: string;
+    readonly spec: Readonly<Record<string, unknown>>;
+  };
+  /** Changes to genesis settings that a running network supports, in the order in which they can occur. */
+  readonly transitions: readonly PossibleTransition<Values, Wanted>[];
+}
+
+/**
+ * A change to genesis settings. The recorded values determine whether it applies, so every later run registers its step
+ * again. Like the bootstrap step, the step is protected and ignores input changes.
+ */
+export interface PossibleTransition<Values, Wanted = Values> {
+  /**
+   * Returns the transition from the current values to the desired ones, or undefined if it does not apply. Previews use
+   * this result, because the step has no output yet.
+   */
+  readonly foreseen: (now: Values, desired: Wanted) => Transition<Values> | undefined;
+  /** Returns the step that verifies that the transition was performed, and prints it. */
+  readonly proof: (foreseen: Transition<Values>) => Pick<StepArgs, "step" | "spec">;
+}
+
+/**
+ * A network's immutable genesis settings in the state: the bootstrap result and record, and later transitions.
+ * A configuration that conflicts with them is rejected during preview.
+ */
+export class GenesisState<Values extends Wanted, Wanted = Values> extends pulumi.ComponentResource {
+  /** The output of the bootstrap step. */
+  readonly result: pulumi.Output<string>;
+  /** The values recorded at bootstrap. */
+  readonly firstDay: pulumi.Output<Values>;
+  /** The kinds of the applied transitions. Usually empty. */
+  readonly taken: pulumi.Output<readonly string[]>;
+  readonly #accepted: pulumi.Output<boolean>;
+
+  constructor(
+    type: string,
+    name: string,
+    { plan, kind, record, first, transitions }: GenesisStateArgs<Values, Wanted>,
+    opts?: pulumi.ComponentResourceOptions,
+  ) {
+    super(type, name, {}, opts);
+    const planned = kind.of(plan);
+    if (planned === undefined) throw new Error(`the plan has no network for ${name}`);
+    const desired = record(planned);
+    const frozen = { parent: this, protect: plan.data === "keep", ignoreChanges: ["create", "environment"] };
+    const created = step(
+      first.name,
+      { step: first.step, spec: { ...first.spec, founding: desired } },
+      frozen,
+    );
+    this.result = created.stdout;
+    this.firstDay = bootstrapValues<Values>(created);
+    const history = this.firstDay.apply((firstDay) => {
+      const foreseen: Transition<Values>[] = [];
+      const taken: command.local.Command[] = [];
+      for (const one of transitions) {
+        const next = one.foreseen(currentGenesisSettings({ firstDay, transitions: foreseen }), planned);
+        if (!next) continue;
+        foreseen.push(next);
+        const proof = one.proof(next);
+        const named = `${name}-transition-${foreseen.length}`;
+        const hooks = { beforeCreate: [verifyInPreview(named, proof)] };
+        taken.push(step(named, proof, { ...frozen, hooks }));
+      }
+      return { firstDay, foreseen, taken };
+    });
+    this.taken = history.apply(({ foreseen }) => foreseen.map(({ kind }) => kind));
+    this.#accepted = history
+      .apply((known) => recordedGenesis<Values>(known))
+      .apply((recorded) => {
+        // The key of a newly added node is unknown during preview, but conflicts must still be rejected.
+        rejectGenesisConflicts(plan.stack, kind.compare(recorded, planned));
+        return desired.apply((complete) => {
+          rejectGenesisConflicts(plan.stack, kind.compare(recorded, complete));
+          return true;
+        });
+      });
+    this.registerOutputs({});
+  }
+
+  /**
+   * Returns the value once the configuration is validated against the genesis record. Resources that use the value wait
+   * for that check.
+   */
+  checked<T>(value: pulumi.Output<T>): pulumi.Output<T> {
+    return pulumi.all([value, this.#accepted]).apply(([known]) => known as T);
+  }
+}
+
+/** Returns a hook that verifies a new transition during preview, and rejects one that was not performed. */
+function verifyInPreview(name: string, proof: StepArgs): pulumi.ResourceHook {
+  const query = async () => {
+    if (pulumi.runtime.isDryRun()) await runStep(proof);
+  };
+  return new pulumi.ResourceHook(`${name}-done`, query, { onDryRun: true });
+}
+
+/** Returns the bootstrap record from the inputs that `ignoreChanges` preserves. */
+function bootstrapValues<Values>(created: command.local.Command): pulumi.Output<Values> {
+  return created.environment.apply((environment) => {
+    const spec = environment?.CONSORTIUM_STEP;
+    if (spec === undefined)
+      throw new Error("the network's bootstrap step in the state has no genesis record");
+    return (JSON.parse(spec) as { readonly founding: Values }).founding;
+  });
+}
+
+/** Returns the genesis record with the transitions that the steps printed, or the expected ones during preview. */
+function recordedGenesis<Values>({
+  firstDay,
+  foreseen,
+  taken,
+}: {
+  readonly firstDay: Values;
+  readonly foreseen: readonly Transition<Values>[];
+  readonly taken: readonly command.local.Command[];
+}): pulumi.Output<FoundingRecord<Values>> {
+  const printed = pulumi.runtime.isDryRun() ? [] : taken.map(({ stdout }) => stdout);
+  return pulumi.all(printed).apply((texts) => ({
+    firstDay,
+    transitions: pulumi.runtime.isDryRun() ? foreseen : texts.map((text) => readTransition<Values>(text)),
+  }));
+}
+
+/** Fails the preview or update if the configuration conflicts with the genesis settings. @throws pulumi.RunError */
+export function rejectGenesisConflicts(stack: string, findings: readonly Finding[]): void {
+  try {
+    throwOnErrors(stack, findings);
+  } catch (error) {
+    // The engine prints a RunError without a stack trace.
+    throw error instanceof ConfigurationError ? new pulumi.RunError(error.message) : error;
+  }
+}

@@ -1,0 +1,171 @@
+import * as k8s from "@pulumi/kubernetes";
+import * as pulumi from "@pulumi/pulumi";
+import * as random from "@pulumi/random";
+import type { PodTemplate } from "../../hosts/kubernetes/volume.js";
+import { serverOf } from "../../steps/gates/member.js";
+import { clusterCheckSpec } from "../../steps/kubernetes/preflight/spec.js";
+import { resolvedImages } from "../../topology/kubernetes/images.js";
+import { podOf, podsOf } from "../../topology/kubernetes/pods.js";
+import { budgetSpec, deploymentSpec, guestBudget, loginSecret } from "../../topology/kubernetes/workloads.js";
+import type { ClusterPlan } from "../../topology/model/plan.js";
+import type { PlannedQuorum } from "../../topology/model/quorum.js";
+import type { PlannedService } from "../../topology/model/service.js";
+import { objectName } from "../../topology/placement/kubernetes.js";
+import type {
+  DeploymentTarget,
+  DeploymentTargetArgs,
+  PreparedServer,
+  QuorumOptions,
+  ServiceOptions,
+  StateParent,
+} from "../deployment-target.js";
+import { Gates } from "../gates.js";
+import type { NetworkIdentity } from "../network-identity.js";
+import { refuseReplacement } from "../previous-state.js";
+import type { Workload } from "../quorum/member.js";
+import { Quorum } from "../quorum/quorum.js";
+import type { RegistryLogin } from "../server/server.js";
+import { step } from "../step.js";
+import { exposePod } from "./external-access.js";
+import { podMembers } from "./member.js";
+import { Namespace } from "./namespace.js";
+import { describePod, type PodContext } from "./pod.js";
+
+/** A Kubernetes namespace as deployment target. Needs no operator and defines no custom resources. */
+export class KubernetesTarget implements DeploymentTarget {
+  readonly network: NetworkIdentity;
+  readonly end: pulumi.Resource;
+  readonly #around: PodContext;
+  /** The gate of each member's quorum, by member. */
+  readonly #formed = new Gates();
+  readonly outside: DeploymentTarget["outside"];
+  readonly #previous: DeploymentTargetArgs["stack"]["previous"];
+
+  constructor(
+    plan: ClusterPlan,
+    { stack, founded, revision }: DeploymentTargetArgs,
+    { name, parent }: StateParent,
+  ) {
+    this.#previous = stack.previous;
+    const options = parent ? { parent } : {};
+    const id = new random.RandomId(
+      `${name}-id`,
+      { byteLength: 8 },
+      { ...options, protect: plan.data === "keep" },
+    ).hex;
+    const images = resolvedImages(stack.images, stack.login);
+    const checked = step(
+      "preflight",
+      {
+        step: "cluster-preflight",
+        spec: founded(id).apply((network) => clusterCheckSpec(plan, images, network)),
+        previousResult: "in PULUMI_COMMAND_STDOUT",
+      },
+      options,
+    );
+    this.network = { stack: plan.stack, id };
+    const namespace = new Namespace(
+      plan,
+      this.network,
+      {
+        checked,
+        recorded: revision(id, checked.stdout),
+        claimHooks: refuseReplacement(name, stack.previous),
+      },
+      options,
+    );
+    this.end = namespace.claim;
+    this.#around = {
+      plan,
+      namespace,
+      images,
+      login: stack.login ? [pullSecret(stack.login, namespace)] : [],
+    };
+    const opened = podsOf(plan).flatMap((pod) => {
+      const address = exposePod(this.#around, pod);
+      return address ? [[pod.main.name, address] as const] : [];
+    });
+    this.outside = pulumi.output(Object.fromEntries(opened));
+  }
+
+  server(name: string): PreparedServer {
+    return { forSteps: serverOf(this.#around.plan, { server: name }), prepared: this.end };
+  }
+
+  imageOf(service: PlannedService): pulumi.Output<string> {
+    return pulumi.output(this.#around.images.of(service).image);
+  }
+
+  templateOf(service: PlannedService): PodTemplate {
+    const { plan, images } = this.#around;
+    return deploymentSpec(plan, podOf(plan, service.server), images, "").template;
+  }
+
+  service(service: PlannedService, { material, parent, after }: ServiceOptions): Workload {
+    const { plan, namespace, images } = this.#around;
+    const pod = podOf(plan, service.server);
+    const { hash, createDependencies: equip } = describePod(this.#around, pod, material, { parent });
+    // A sidecar is scheduled on its member's node.
+    const served = service.belongsTo === undefined ? [] : [this.#formed.of(service.belongsTo)];
+    const resource = new k8s.apps.v1.Deployment(
+      pod.name,
+      { metadata: namespace.metadata(pod.name, pod.labels), spec: deploymentSpec(plan, pod, images, hash) },
+      namespace.options({
+        parent,
+        dependsOn: equip(Promise.resolve(after).then((gates) => [...gates, ...served])),
+      }),
+    );
+    const budget = guestBudget(plan, service);
+    if (budget)
+      new k8s.policy.v1.PodDisruptionBudget(
+        budget.name,
+        { metadata: namespace.metadata(`consortium-${budget.name}`), spec: budget.spec },
+        namespace.options({ parent }),
+      );
+    return { resource, id: pulumi.interpolate`${resource.metadata.uid}/${hash}` };
+  }
+
+  quorum(type: string, quorum: PlannedQuorum, place: QuorumOptions): Quorum {
+    const { namespace } = this.#around;
+    const { parent, after, client } = place;
+    const describe = podMembers(this.#around, place);
+    const created = new Quorum(
+      type,
+      quorum.name,
+      {
+        quorum,
+        network: this.network,
+        previous: this.#previous,
+        describe,
+        after,
+        startCheck: place.startCheck,
+        ...(client ? { client } : {}),
+      },
+      { parent },
+    );
+    for (const { name } of quorum.members) this.#formed.set(name, created.formed);
+    // A budget for a single member would block every drain.
+    if (quorum.members.length > 1)
+      new k8s.policy.v1.PodDisruptionBudget(
+        quorum.name,
+        { metadata: namespace.metadata(`consortium-${objectName(quorum.name)}`), spec: budgetSpec(quorum) },
+        namespace.options({ parent: created }),
+      );
+    return created;
+  }
+}
+
+function pullSecret({ address, username, password }: RegistryLogin, namespace: Namespace): pulumi.Resource {
+  const config = pulumi.jsonStringify({
+    auths: { [address]: { username, password: pulumi.secret(password) } },
+  });
+  return new k8s.core.v1.Secret(
+    loginSecret,
+    {
+      metadata: namespace.metadata(loginSecret),
+      type: "kubernetes.io/dockerconfigjson",
+      data: { ".dockerconfigjson": config.apply((text) => Buffer.from(text).toString("base64")) },
+    },
+    namespace.options({ parent: namespace }),
+  );
+}

@@ -1,0 +1,72 @@
+import type * as pulumi from "@pulumi/pulumi";
+import type { Finding } from "../config/findings.js";
+import type { NetworkKey } from "../config/networks.js";
+import type { Plan } from "../topology/model/plan.js";
+import type { StoredResource } from "../topology/model/stored-resource.js";
+import type { PackageSecrets } from "../topology/package-secrets.js";
+import type { DeploymentTarget } from "./deployment-target.js";
+import type { Material } from "./service/material.js";
+
+/**
+ * Stack outputs that are specific to a network type, such as connection profiles. Each type augments this interface.
+ * A stack without that network omits the key, because the engine warns about undefined outputs.
+ */
+// biome-ignore lint/suspicious/noEmptyInterface: network types augment it
+export interface NetworkTypeOutputs {}
+
+/** The outputs of a network that was created. */
+export interface DeployedNetwork {
+  readonly version?: string;
+  /** `name → address` of the services that external clients connect to. */
+  readonly endpoints: Readonly<Record<string, string>>;
+  /** Expiry date by certificate, ISO 8601. */
+  readonly certificates?: pulumi.Output<Readonly<Record<string, string>>>;
+  /** Inputs for day-2 commands. Secret. */
+  readonly operations?: pulumi.Output<unknown>;
+  readonly own: Partial<NetworkTypeOutputs>;
+  /** Exports for the stack's other networks: resources to depend on, and files by the names that plans use. */
+  readonly offers?: { readonly ready: readonly pulumi.Resource[]; readonly material: Material };
+}
+
+/** A network's inputs in addition to its plan. */
+export interface NetworkInputs {
+  /** Passwords of vendors' packages, under the names that the plan uses. */
+  readonly secrets: PackageSecrets;
+  /** Networks that were created before this one, by network type. */
+  readonly made: ReadonlyMap<string, DeployedNetwork>;
+}
+
+/** A network's component. Its constructor creates its keys and genesis record. */
+export interface NetworkComponent extends pulumi.Resource {
+  /**
+   * Returns the value once the configuration is validated against the genesis record. Resources that use the value wait
+   * for that check.
+   */
+  afterGenesisCheck?<T>(value: pulumi.Output<T>): pulumi.Output<T>;
+  /** Creates the network's services and returns its outputs. Call it once. */
+  deployTo(target: DeploymentTarget, around: NetworkInputs): DeployedNetwork;
+}
+
+/** The components of a network type. */
+export interface NetworkComponents {
+  readonly key: NetworkKey;
+  /** Completes the plan from the state. An error finding stops the run before any resource changes. */
+  reconcile?(
+    plan: Plan,
+    previous: readonly StoredResource[],
+  ): { readonly plan: Plan; readonly findings: readonly Finding[] };
+  /**
+   * Creates its component. Returns undefined when the stack has no such network.
+   * @param parent the common parent of all networks, if any
+   */
+  create(
+    plan: Plan,
+    parent: pulumi.Resource | undefined,
+    previous: readonly StoredResource[],
+  ): NetworkComponent | undefined;
+  /**
+   * The stack's shared resources are children of this type's component and use its key as their name prefix. Required
+   * for compatibility with states that predate the other network types.
+   */
+  readonly holdsGround?: true;
+}

@@ -1,0 +1,148 @@
+import * as pulumi from "@pulumi/pulumi";
+import * as tls from "@pulumi/tls";
+import type { Lifetime } from "../../topology/model/lifetime.js";
+import { caHours, type LeafProfile } from "./profiles.js";
+
+const p256 = { algorithm: "ECDSA", ecdsaCurve: "P256" };
+
+/** The subject and settings of a CA. */
+export interface CertificateAuthorityArgs {
+  /** Common name, e.g. `ca.org1.example.com`. */
+  readonly commonName: string;
+  /** Organisation in the subject: the domain, as in Fabric's cryptogen. */
+  readonly organization: string;
+  /** Protects the key from deletion. */
+  readonly protect: boolean;
+  /** Validity of the leaf certificates. */
+  readonly lifetime: Lifetime;
+}
+
+/** A certificate and its key. */
+export interface KeyPair {
+  readonly certificatePem: pulumi.Output<string>;
+  /** Secret. */
+  readonly keyPem: pulumi.Output<string>;
+  /** The same key as PKCS#8, the only form that the JVM's PEM key stores read. Secret. */
+  readonly keyPkcs8Pem: pulumi.Output<string>;
+  readonly notAfter: pulumi.Output<string>;
+}
+
+/** The subject and extensions of a leaf certificate. */
+export interface LeafArgs {
+  readonly commonName: string;
+  /** Exactly one role, or none for TLS. Fabric rejects identities with two roles. */
+  readonly organizationalUnit?: string;
+  readonly organization: string;
+  /** Allowed uses. */
+  readonly profile: LeafProfile;
+  readonly dnsNames?: readonly string[];
+  readonly ipAddresses?: readonly string[];
+  /** Increase it to generate a new key. Default 1. */
+  readonly generation?: number;
+}
+
+/** A CA managed by the stack. Its key is stored in the encrypted state and never sent to a server. */
+export class CertificateAuthority extends pulumi.ComponentResource {
+  /** The CA certificate (PEM). */
+  readonly certificatePem: pulumi.Output<string>;
+  readonly notAfter: pulumi.Output<string>;
+  readonly #keyPem: pulumi.Output<string>;
+  readonly #protect: boolean;
+  readonly #lifetime: Lifetime;
+
+  constructor(name: string, args: CertificateAuthorityArgs, opts?: pulumi.ComponentResourceOptions) {
+    super("consortium:pki:Authority", name, {}, opts);
+    this.#protect = args.protect;
+    this.#lifetime = args.lifetime;
+    const key = new tls.PrivateKey(`${name}-key`, p256, { parent: this, protect: args.protect });
+    const certificate = new tls.SelfSignedCert(
+      `${name}-cert`,
+      {
+        privateKeyPem: key.privateKeyPem,
+        subject: { commonName: args.commonName, organization: args.organization },
+        isCaCertificate: true,
+        setSubjectKeyId: true,
+        allowedUses: ["digital_signature", "key_encipherment", "cert_signing", "crl_signing"],
+        validityPeriodHours: caHours,
+        earlyRenewalHours: 0,
+      },
+      { parent: this, protect: args.protect },
+    );
+    this.#keyPem = key.privateKeyPem;
+    this.certificatePem = certificate.certPem;
+    this.notAfter = certificate.validityEndTime;
+    this.registerOutputs({ certificatePem: this.certificatePem, notAfter: this.notAfter });
+  }
+
+  /** Retains an unused key in the state. Deleting it while it is protected would fail the run. */
+  retire(resource: string): void {
+    new tls.PrivateKey(resource, p256, { parent: this, protect: false });
+  }
+
+  /** Returns a public document that `signer` signs with the CA's certificate and key (PEM). */
+  sign(
+    signer: (ca: { readonly certificate: string; readonly key: string }) => string,
+  ): pulumi.Output<string> {
+    return pulumi.unsecret(
+      pulumi.output({ certificate: this.certificatePem, key: this.#keyPem }).apply(signer),
+    );
+  }
+
+  /** Issues a certificate. Renewal reuses the key, so that no channel needs an update. */
+  issue(name: string, args: LeafArgs): KeyPair {
+    const { generation = 1 } = args;
+    const key = new tls.PrivateKey(generation === 1 ? `${name}-key` : `${name}-key-${generation}`, p256, {
+      parent: this,
+      protect: this.#protect,
+    });
+    const request = new tls.CertRequest(
+      `${name}-request`,
+      {
+        privateKeyPem: key.privateKeyPem,
+        subject: {
+          commonName: args.commonName,
+          organization: args.organization,
+          ...(args.organizationalUnit === undefined ? {} : { organizationalUnit: args.organizationalUnit }),
+        },
+        ...(args.dnsNames ? { dnsNames: [...args.dnsNames] } : {}),
+        ...(args.ipAddresses ? { ipAddresses: [...args.ipAddresses] } : {}),
+      },
+      { parent: this },
+    );
+    const certificate = new tls.LocallySignedCert(
+      `${name}-cert`,
+      {
+        certRequestPem: request.certRequestPem,
+        caCertPem: this.certificatePem,
+        caPrivateKeyPem: this.#keyPem,
+        allowedUses: args.profile,
+        validityPeriodHours: this.#lifetime.durationHours,
+        earlyRenewalHours: this.#lifetime.renewBeforeHours,
+      },
+      { parent: this },
+    );
+    return {
+      certificatePem: Number.isInteger(this.#lifetime.durationHours)
+        ? certificate.certPem
+        : rejectZeroValidity(certificate),
+      keyPem: key.privateKeyPem,
+      keyPkcs8Pem: key.privateKeyPemPkcs8,
+      notAfter: certificate.validityEndTime,
+    };
+  }
+}
+
+/** Rejects a certificate whose validity the official provider rounded down to zero hours. */
+function rejectZeroValidity({
+  certPem,
+  validityStartTime,
+  validityEndTime,
+}: tls.LocallySignedCert): pulumi.Output<string> {
+  return pulumi.all([certPem, validityStartTime, validityEndTime]).apply(([pem, start, end]) => {
+    if (Date.parse(end) - Date.parse(start) < 2000)
+      throw new pulumi.RunError(
+        "certificates.duration: this TLS provider supports only whole hours; use 1h or more",
+      );
+    return pem;
+  });
+}

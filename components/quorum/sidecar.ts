@@ -1,0 +1,57 @@
+import * as pulumi from "@pulumi/pulumi";
+import type { PlannedService } from "../../topology/model/service.js";
+import type { ServiceOptions } from "../deployment-target.js";
+import type { Server } from "../server/server.js";
+import type { DescribedContainer } from "../service/service.js";
+import { runStep } from "./run-step.js";
+
+/** A member's sidecar, which is created when that member is updated. */
+export interface Sidecar {
+  readonly service: PlannedService;
+  /** Hash of its container's specification. */
+  readonly spec: pulumi.Input<string>;
+  /** Creates the sidecar with its volumes and readiness gate. */
+  create(turn: Pick<ServiceOptions, "after" | "hooks">): CreatedSidecar;
+}
+
+/** A sidecar's container and readiness gate. */
+export interface CreatedSidecar {
+  readonly container: pulumi.CustomResource;
+  readonly proof: pulumi.Resource;
+}
+
+/**
+ * Adds the ids of a member's sidecars to its container as labels. Because of this input dependency, the engine deletes
+ * the member before it replaces a sidecar. When a lost sidecar is recreated, its new id also replaces the member.
+ */
+export function withSidecarLabels(
+  sidecars: readonly CreatedSidecar[],
+  { args, spec }: DescribedContainer,
+): DescribedContainer {
+  if (sidecars.length === 0) return { args, spec };
+  const ids = sidecars.map(({ container }) => ({ label: "consortium.companion", value: container.id }));
+  const labels = pulumi.output(args.labels).apply((own = []) => own);
+  return { spec, args: { ...args, labels: pulumi.all([labels, ids]).apply((all) => all.flat()) } };
+}
+
+/**
+ * Returns hooks that stop a member before its sidecar is created. The engine does this for a replaced sidecar, but not
+ * for a lost one. A running peer would write a partial state database to the empty sidecar and then fail to start.
+ * @param checkCreation throws if the quorum cannot be changed now
+ * @param isNew whether the quorum is created in this run, in which case the hooks do nothing
+ */
+export function stopMemberHooks(
+  sidecar: Sidecar,
+  { name, container, stopSeconds }: PlannedService,
+  { forSteps }: Pick<Server, "forSteps">,
+  checkCreation: () => Promise<void>,
+  isNew: Promise<boolean>,
+): pulumi.ResourceHookBinding {
+  const stop = new pulumi.ResourceHook(`${sidecar.service.name}-may-be-made`, async () => {
+    if (await isNew) return;
+    await checkCreation();
+    const spec = { step: "stop-member", name, container, stopSeconds, server: forSteps };
+    await runStep({ step: "stop-member", spec });
+  });
+  return { beforeCreate: [stop] };
+}

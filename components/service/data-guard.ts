@@ -1,0 +1,40 @@
+import * as pulumi from "@pulumi/pulumi";
+import type { PlannedService } from "../../topology/model/service.js";
+import type { PreparedServer } from "../deployment-target.js";
+import type { NetworkIdentity } from "../network-identity.js";
+import { runStep } from "../quorum/run-step.js";
+
+/** One server's data volumes of services outside any quorum. They have no replicas to be rebuilt from. */
+export interface GuardedData {
+  readonly stack: string;
+  readonly network: pulumi.Input<string>;
+  readonly volumes: readonly string[];
+}
+
+/** Returns the services' data volumes, or undefined if they have none. */
+export function guardedData(
+  services: readonly PlannedService[],
+  { stack, id }: NetworkIdentity,
+): GuardedData | undefined {
+  const volumes = services.flatMap((service) => service.volumes.map(({ name }) => name));
+  return volumes.length === 0 ? undefined : { stack, network: id, volumes };
+}
+
+/**
+ * Returns hooks that check, before the first container on a server is created, that its services' data still exists.
+ * Otherwise, the engine would recreate a lost volume and the service would start with no data. A run that creates no
+ * container skips the check.
+ * @param name unique in the program, because all hooks share one registry.
+ */
+export function dataGuard(
+  name: string,
+  server: PreparedServer,
+  data: GuardedData,
+): pulumi.ResourceHookBinding {
+  let requested: Promise<void> | undefined;
+  const query = new pulumi.ResourceHook(name, () => {
+    requested ??= runStep({ step: "data-kept", spec: { step: "data-kept", server: server.forSteps, data } });
+    return requested;
+  });
+  return { beforeCreate: [query] };
+}

@@ -1,0 +1,17 @@
+/** Descriptions of the test environments. */
+export const environmentDescriptions = {
+  kafka: "Fabric on Kafka, 4 hosts",
+  raft: "Fabric on Raft, 4 hosts",
+  small: "Fabric on Raft, 2 hosts",
+  onePeer: "Fabric on Raft with one peer and frequent snapshots, 2 hosts",
+  couchdb: "Fabric on Raft with CouchDB, 4 hosts",
+  bft: "Fabric 3.1 on BFT, 4 hosts",
+  kafkaTls: "Fabric on Kafka with TLS and retained data, 5 hosts",
+  raftKept: "Fabric on Raft with retained data, 2 hosts",
+  kafka13: "Fabric on Kafka, 13 hosts",
+  kubernetes: "Fabric on Raft with CouchDB, a cluster of 3 nodes",
+  kubernetesSmall: "Fabric on Raft, a cluster of 1 node",
+  kubernetesKafka: "Fabric on Kafka with TLS and retained data, a cluster of 4 nodes",
+} as const;
+
+export type EnvironmentName = keyof typeof environmentDescriptions;

@@ -1,0 +1,18 @@
+import { expect, test } from "vitest";
+import { creatingResource } from "./interrupt.js";
+
+test.each([
+  {
+    line: " +  docker:index:Container kafka1 creating (0s) ",
+    resource: "docker:index:Container kafka1",
+  },
+  {
+    line: " +  command:local:Command preflight creating (0s) ",
+    resource: "command:local:Command preflight",
+  },
+  { line: " +  docker:index:Container kafka1 created (3s) ", resource: undefined },
+  { line: " +  tls:index:PrivateKey Org1-ca-key creating (0s) ", resource: undefined },
+  { line: " +- docker:index:Container kafka1 replacing (0s) ", resource: undefined },
+])("only the start of a server resource's creation is detected: $line", ({ line, resource }) => {
+  expect(creatingResource(line)).toBe(resource);
+});

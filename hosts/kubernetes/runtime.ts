@@ -1,0 +1,50 @@
+import type { V1Deployment } from "@kubernetes/client-node";
+import { readLines, withoutStacks } from "../docker/container.js";
+import type { Pod } from "../pod.js";
+import type { ServiceHandle } from "../runtime.js";
+import { connectApi } from "./api.js";
+import { lastFailureEvent } from "./events.js";
+import { podLogText } from "./logs.js";
+import { label } from "./names.js";
+import { pathOf } from "./paths.js";
+import { stateIn, statusIn } from "./pod-state.js";
+import { findPod, livePod } from "./pods.js";
+import { forwardPort, runInPod } from "./streams.js";
+
+/** Returns a handle for a pod's container. It uses the API server, so the operator needs no route into the cluster. */
+export function podServiceHandle(pod: Pod, container: string): ServiceHandle {
+  const isReady = async () => statusIn(await livePod(pod), container)?.ready === true;
+  const suffix = pod.address.slice(pod.name.length);
+  return {
+    state: async () => stateIn(await findPod(pod), container),
+    checkPasses: isReady,
+    failedCheck: async () => undefined,
+    // A port forward targets one pod, so another pod's address needs a forward to that pod.
+    dial: (host, port) =>
+      forwardPort(host.endsWith(suffix) ? { ...pod, name: host.slice(0, -suffix.length) } : pod, port),
+    listens: isReady,
+    dialInside: () =>
+      Promise.reject(new Error("connecting from inside a container is supported only on servers")),
+    run: (words, options) => runInPod(pod, container, words, options),
+    async auxiliaryContainers(role) {
+      const api = await connectApi(pod.cluster);
+      const labels = { [label.serves]: pod.name, [label.role]: role };
+      const found = await api.list<V1Deployment>(pathOf(pod.cluster.namespace, "Deployment"), labels);
+      return found.map(({ spec, status }) => ({
+        ready: Boolean(spec?.replicas && status?.readyReplicas),
+        env: (spec?.template.spec?.containers[0]?.env ?? []).map(({ name, value }) => `${name}=${value}`),
+      }));
+    },
+    async lastLines() {
+      const found = await findPod(pod);
+      if (stateIn(found, container).status === "waiting")
+        return `(it has not started: ${(await lastFailureEvent(pod.cluster, found)) ?? "the cluster gives no reason"})`;
+      return withoutStacks(await podLogText(pod, container, { tail: readLines }));
+    },
+    searchLog: async (words) =>
+      (await podLogText(pod, container, {}))
+        .split("\n")
+        .filter((line) => line.includes(words))
+        .join("\n"),
+  };
+}

@@ -1,0 +1,47 @@
+import type { Duplex, Readable } from "node:stream";
+
+/** The result of a remote command. */
+export interface ExecResult {
+  /** Exit status; 128 + signal number if a signal terminated the command. */
+  readonly code: number;
+  /** All of standard output, decoded as UTF-8; empty when `onStdout` was given. */
+  readonly stdout: string;
+  /** All of standard error, decoded as UTF-8; empty when `onStderr` was given. */
+  readonly stderr: string;
+}
+
+export interface ExecOptions {
+  /** Standard input. Without it the command reads end-of-file immediately. */
+  readonly stdin?: string | Uint8Array | Readable;
+  /**
+   * Environment variables, sent as SSH requests. The server silently drops those that its `AcceptEnv` does not name.
+   */
+  readonly env?: Readonly<Record<string, string>>;
+  /**
+   * The call always fails after this time, and the command is killed (TERM, then KILL). Includes the wait for a free
+   * session. Default: `limits.commandSeconds`. Use `noLimit` to disable it.
+   */
+  readonly timeoutSeconds?: number;
+  /** Kills the command (TERM, then KILL) when aborted. */
+  readonly signal?: AbortSignal;
+  /** Receives standard output as it arrives, instead of buffering it. Return a promise to apply backpressure. */
+  readonly onStdout?: (chunk: Buffer) => unknown;
+  /** Receives standard error in the same way. */
+  readonly onStderr?: (chunk: Buffer) => unknown;
+}
+
+/** A connection to one server. Any number of operations may run at the same time. */
+export interface Connection {
+  /**
+   * Runs a command line with the login shell of the user. A non-zero exit status is a result, not an error.
+   * @throws SshError if the command cannot be started, times out or writes more than `limits.outputBytes`, or if the
+   * connection is lost.
+   */
+  exec(command: string, options?: ExecOptions): Promise<ExecResult>;
+  /** Opens TCP from the server to host:port (direct-tcpip), within `limits.openSeconds`. @throws SshError */
+  connectTcp(host: string, port: number): Promise<Duplex>;
+  /** Opens a Unix socket on the server (direct-streamlocal), within `limits.openSeconds`. @throws SshError */
+  connectUnix(path: string): Promise<Duplex>;
+  /** Releases the connection, and closes it unless it is shared. */
+  close(): Promise<void>;
+}

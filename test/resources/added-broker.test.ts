@@ -1,0 +1,17 @@
+import { expect, test } from "vitest";
+import { genesisSettingsOf } from "../../topology/fabric/genesis-record.js";
+import { fabricPlanOf } from "../../topology/testing/stack.js";
+import { runProgram } from "./program.js";
+import { referencedStack } from "./stack.js";
+
+test("a broker added after bootstrap gets partitions once the orderers can resolve its name", async () => {
+  const stack = referencedStack();
+  const today = genesisSettingsOf(fabricPlanOf(stack, "test"));
+  const { kafka4: _later, ...kafka } = today.kafka;
+
+  const all = await runProgram("test", stack, {
+    "fabric-genesis": { environment: { CONSORTIUM_STEP: JSON.stringify({ founding: { ...today, kafka } }) } },
+  });
+
+  expect(all.find(({ name }) => name === "kafka-partitions")?.dependsOn).toEqual(["orderers-formed"]);
+}, 120_000);

@@ -1,0 +1,27 @@
+import { expect, test, vi } from "vitest";
+import { loadStack } from "../../config/load.js";
+import { checkStack } from "../../topology/check.js";
+import { genesisSettingsOf } from "../../topology/fabric/genesis-record.js";
+import { hasFabric } from "../../topology/fabric/with-fabric.js";
+import { type Registration, runProgram } from "./program.js";
+import { collectRejections } from "./rejections.js";
+import { referencedStack } from "./stack.js";
+
+const rejections = collectRejections();
+
+test("a system channel that differs from the genesis settings is rejected before any server is changed", async () => {
+  const stack = referencedStack();
+  const { good } = checkStack(loadStack({ ...stack }, { stack: "test", directory: "." }));
+  if (!good || !hasFabric(good.plan)) throw new Error("the stack must be valid");
+  const founded = genesisSettingsOf(good.plan);
+  const other = { ...founded, systemChannel: "other-channel" };
+  const old = { "fabric-genesis": { environment: { CONSORTIUM_STEP: JSON.stringify({ founding: other }) } } };
+
+  // A rejected program never exits under mocks: dependents of the rejected value wait forever.
+  const registered: Registration[] = [];
+  void runProgram("test", stack, old, registered);
+  await vi.waitUntil(() => rejections().length > 0, { timeout: 60_000, interval: 100 });
+
+  expect(rejections().join("\n")).toMatch(/fabric\.ordering\.systemChannel/);
+  expect(registered.filter(({ type }) => /^(docker:|command:remote:)/.test(type))).toEqual([]);
+}, 120_000);

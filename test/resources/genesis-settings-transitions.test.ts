@@ -1,0 +1,70 @@
+import * as pulumi from "@pulumi/pulumi";
+import { expect, test, vi } from "vitest";
+import { GenesisState } from "../../components/genesis-state.js";
+import { type FabricGenesisSettings, genesisSettingsOf } from "../../topology/fabric/genesis-record.js";
+import { fabricGenesisSettings } from "../../topology/fabric/genesis-settings.js";
+import type { Transition } from "../../topology/genesis-settings.js";
+import { fabricPlanOf, referenceStack } from "../../topology/testing/stack.js";
+import { underMocks } from "./program.js";
+import { collectRejections } from "./rejections.js";
+
+const rejections = collectRejections();
+
+/** Returns the reference network's plan with the given system channel name. */
+function planWith(systemChannel: string) {
+  const { fabric, ...stack } = referenceStack();
+  if (!fabric) throw new Error("the reference stack must have a Fabric network");
+  const ordering = { ...fabric.ordering, systemChannel };
+  return fabricPlanOf({ ...stack, fabric: { ...fabric, ordering } }, "prod");
+}
+
+const founded = genesisSettingsOf(planWith("first"));
+const transition: Transition<FabricGenesisSettings> = {
+  version: 1,
+  kind: "renamed",
+  at: "2027-03-01T09:00:00Z",
+  from: { systemChannel: "first" },
+  to: { systemChannel: "second" },
+};
+
+/** Registers genesis settings with a recorded rename of the system channel, configured with `systemChannel`. */
+function network(name: string, systemChannel: string) {
+  return new GenesisState("consortium:fabric:Founding", name, {
+    plan: planWith(systemChannel),
+    kind: fabricGenesisSettings,
+    record: (desired) => pulumi.output(desired),
+    first: { name: `${name}-genesis`, step: "genesis", spec: {} },
+    transitions: [{ foreseen: () => transition, proof: () => ({ step: "renamed", spec: {} }) }],
+  });
+}
+
+const stateOf = (name: string) => ({
+  [`${name}-genesis`]: { environment: { CONSORTIUM_STEP: JSON.stringify({ founding: founded }) } },
+  [`${name}-transition-1`]: { stdout: JSON.stringify(transition) },
+});
+
+test("a configuration must match the genesis settings after all transitions, not the original ones", async () => {
+  const passed: string[] = [];
+  const pass = (one: GenesisState<FabricGenesisSettings>) => one.checked(pulumi.output("passed"));
+  // A rejected program never exits under mocks: dependents of the rejected value wait forever.
+  void underMocks(
+    "prod",
+    async () => {
+      pass(network("followed", "second")).apply(() => passed.push("followed"));
+      pass(network("went-back", "first")).apply(() => passed.push("went-back"));
+    },
+    { ...stateOf("followed"), ...stateOf("went-back") },
+  );
+  await vi.waitUntil(() => rejections().length > 0 && passed.length > 0, { timeout: 60_000, interval: 100 });
+
+  expect(passed).toEqual(["followed"]);
+  expect(rejections()[0]).toBe(
+    `the configuration of prod has 1 error, 0 warnings
+
+error fabric.ordering.systemChannel: fixed by the genesis block [founded]
+  found:   first
+  allowed: second
+  remedy:  put back: second
+`,
+  );
+});

@@ -1,0 +1,59 @@
+import { beforeAll, expect, test, vi } from "vitest";
+import { isSecret, maskSecrets, type Registration, runProgram } from "./program.js";
+import { referencedStack } from "./stack.js";
+
+let registered: Registration[];
+const ofKind = (kind: string) =>
+  registered.filter(({ type }) => type.startsWith("kubernetes:") && type.endsWith(`:${kind}`));
+const before = (name: string) =>
+  registered.filter((one) => one.name === name).map(({ dependsOn }) => dependsOn);
+
+beforeAll(async () => {
+  vi.stubEnv("KUBECONFIG", "/home/ann/kubeconfig");
+  const { servers: _, images, ...stack } = referencedStack();
+  registered = await runProgram("prod", {
+    ...stack,
+    data: "keep",
+    cluster: { context: "bank", namespace: "ledger", createNamespace: true },
+    images: {
+      ...images,
+      credentials: { address: "registry.example.com", username: "reader", password: "hunter22" },
+    },
+  });
+});
+
+test("no deletion loses data: claims are protected and retained, and the namespace is retained", () => {
+  expect(
+    ofKind("PersistentVolumeClaim").map(({ protect, retainOnDelete }) => protect && retainOnDelete),
+  ).toEqual(Array(16).fill(true));
+  expect(ofKind("Namespace")).toMatchObject([{ retainOnDelete: true }]);
+});
+
+test("no input contains a plaintext secret or a path on the operator's machine", () => {
+  expect(ofKind("Secret").map(({ inputs }) => isSecret(inputs.data))).toEqual(Array(14).fill(true));
+  expect(JSON.stringify(registered.map(({ inputs }) => maskSecrets(inputs)))).not.toMatch(
+    /KEY of|hunter22|home\/ann/,
+  );
+});
+
+test("no resource of a member changes before the previous member is in sync", () => {
+  expect(before("kafka2-revision")).toEqual([expect.arrayContaining(["kafka1-in-sync"])]);
+  expect(
+    before("kafka2").map((names) => names.includes("kafka2-revision") || names.includes("kafka2")),
+  ).toEqual([true, true, true, true]);
+  expect(before("kafka2-pod")).toEqual([expect.arrayContaining(["kafka2"])]);
+  expect(before("kafka2-in-sync")).toEqual([expect.arrayContaining(["kafka2-pod"])]);
+});
+
+test("images are pulled by digest, with the registry credentials", () => {
+  const spec = {
+    imagePullSecrets: [{ name: "consortium-registry" }],
+    containers: [
+      {
+        image: expect.stringContaining("registry.example.com/mycc@sha256:"),
+        imagePullPolicy: "IfNotPresent",
+      },
+    ],
+  };
+  expect(ofKind("Deployment")[0]?.inputs).toMatchObject({ spec: { template: { spec } } });
+});

@@ -1,0 +1,21 @@
+import { expect, test } from "vitest";
+import { runProgram } from "./program.js";
+import { referencedStack } from "./stack.js";
+
+// Steps re-run when their input changes. A peer that lost its ledger has no channels and no chaincode.
+test("a rebuilt peer rejoins, gets its chaincodes and is smoke-tested; other organisations are unchanged", async () => {
+  const refilled = { "bar.org5.example.com": "2026-05-05T00:00:00.000Z" };
+  const all = await runProgram("test", referencedStack(), {
+    "peers-Org5-formed": { stdout: JSON.stringify({ quorum: "peers-Org5", members: [], refilled }) },
+  });
+  const reported = all.flatMap(({ name, inputs }) => {
+    const { CONSORTIUM_STEP: spec = "{}" } = (inputs.environment ?? {}) as Readonly<Record<string, string>>;
+    const { refilled: observed } = JSON.parse(spec) as { readonly refilled?: unknown };
+    return observed === undefined ? [] : [[name, observed]];
+  });
+  expect(Object.fromEntries(reported)).toEqual({
+    "mychannel-join-Org5": refilled,
+    "mychannel-mycc-install-Org5": refilled,
+    "mychannel-smoke": refilled,
+  });
+}, 120_000);

@@ -1,0 +1,178 @@
+import type { Finding, RuleDescription } from "../../config/findings.js";
+import { currentGenesisSettings, type GenesisRules } from "../genesis-settings.js";
+import { type FabricGenesisSettings, genesisSettingsOf } from "./genesis-record.js";
+import { hasFabric } from "./with-fabric.js";
+
+/** Changes to a running network must be compatible with its data. */
+export const genesisSettingsRule = {
+  id: "founded",
+  severity: "error",
+  holds: "the genesis settings that a network's data depends on do not change",
+  source: "own: the genesis block, ids and ledgers are created once",
+} as const satisfies RuleDescription;
+
+/** A type of network member, and the changes allowed while the network runs. */
+interface MemberType {
+  readonly path: string;
+  readonly what: string;
+  readonly article: "a" | "an";
+  /** Members may be added. */
+  readonly grows?: true;
+  /** Members may be removed. */
+  readonly shrinks?: true;
+  /** Part of the record that may differ. */
+  readonly free?: RegExp;
+  /** The workaround for an unsupported change. */
+  readonly instead: string;
+}
+
+const memberTypes: Record<"zookeeper" | "kafka" | "orderers" | "organizations" | "peers", MemberType> = {
+  zookeeper: {
+    path: "fabric.ordering.zookeeper",
+    what: "ZooKeeper server",
+    article: "a",
+    instead:
+      "use ZooKeeper 3.8's `reconfig` manually, or a rolling restart with the new list; keep the original members in the stack",
+  },
+  kafka: {
+    path: "fabric.ordering.kafka",
+    what: "broker",
+    article: "a",
+    grows: true,
+    instead: "partitions reference a broker by its id; to replace its machine, use ./consortium forget",
+  },
+  orderers: {
+    path: "fabric.ordering.orderers",
+    what: "orderer",
+    article: "an",
+    grows: true,
+    shrinks: true,
+    instead: "an orderer cannot change servers; add one with another name, then remove the old one",
+  },
+  organizations: {
+    path: "fabric.organizations",
+    what: "organisation",
+    article: "an",
+    grows: true,
+    shrinks: true,
+    instead: "its members' certificates contain both values; add an organisation with another name instead",
+  },
+  peers: {
+    path: "fabric.organizations.*.peers",
+    what: "peer",
+    article: "a",
+    grows: true,
+    shrinks: true,
+    // A peer rebuilds its state database from its blocks.
+    free: /, state database .*$/,
+    instead: "a peer cannot change servers; add one with another name, then remove the old one",
+  },
+};
+
+/**
+ * Returns the conflicts between the desired network and its genesis settings: values that its data depends on, and
+ * changes that are not supported on a running network.
+ */
+export function compareGenesisSettings(
+  founded: FabricGenesisSettings,
+  desired: FabricGenesisSettings,
+): Finding[] {
+  const findings: Finding[] = [];
+  const refuse = (path: string, message: string, found: string, allowed: string, remedy: string) =>
+    findings.push({
+      path,
+      rule: genesisSettingsRule.id,
+      severity: genesisSettingsRule.severity,
+      message,
+      found,
+      allowed,
+      remedy,
+    });
+
+  if (founded.ground !== desired.ground) {
+    const [stood, stands] = [founded.ground ?? "servers", desired.ground ?? "servers"];
+    refuse(
+      "cluster",
+      "a running network cannot move: its ledgers stay in place, and its channels contain its addresses",
+      stands,
+      stood,
+      `restore ${stood}; create the new network in a separate stack (docs/networks/kubernetes.md)`,
+    );
+    return findings;
+  }
+  const { consensus: ran = "kafka" } = founded;
+  const { consensus: runs = "kafka" } = desired;
+  if (ran !== runs) {
+    refuse(
+      "fabric.ordering.type",
+      "the consensus type of a running network changes only through a migration",
+      runs,
+      ran,
+      `restore type: ${ran}; use ./consortium migrate raft for Kafka to Raft, and ./consortium migrate bft for Raft to BFT`,
+    );
+    return findings;
+  }
+  for (const [field, kind] of Object.entries(memberTypes) as [keyof typeof memberTypes, MemberType][]) {
+    const [was, is] = [founded[field], desired[field]];
+    const { what, article, instead, free = /^$/ } = kind;
+    for (const name of new Set([...Object.keys(was), ...Object.keys(is)])) {
+      const path = `${kind.path}.${name}`;
+      const [before, now] = [was[name]?.replace(free, ""), is[name]?.replace(free, "")];
+      if (before === now) continue;
+      if (now === undefined) {
+        if (kind.shrinks) continue;
+        refuse(
+          path,
+          `${what} ${name} of the running network is missing from the stack; its data would be orphaned`,
+          "absent",
+          before ?? "",
+          `restore it; removing ${article} ${what} is not supported (${instead})`,
+        );
+      } else if (before === undefined) {
+        if (kind.grows) continue;
+        refuse(
+          path,
+          `adding ${article} ${what} to a running network is not supported`,
+          name,
+          Object.keys(was).join(", "),
+          `remove it; ${instead}`,
+        );
+      } else
+        refuse(
+          path,
+          `${what} ${name} is immutable in a running network`,
+          now,
+          before,
+          `restore ${before}; ${instead}`,
+        );
+    }
+  }
+  // The remaining values apply to Kafka only. A migrated network retains its original ones.
+  if (runs !== "kafka") return findings;
+  const scalars = [
+    ["fabric.ordering.systemChannel", "systemChannel"],
+    ["fabric.ordering.organization.mspId", "ordererMspId"],
+  ] as const;
+  for (const [path, field] of scalars) {
+    const { [field]: was = "" } = founded;
+    const { [field]: is = "" } = desired;
+    if (was !== is) refuse(path, "fixed by the genesis block", is, was, `restore ${was}`);
+  }
+  const { messaging: was = "plain" } = founded;
+  const { messaging: is = "plain" } = desired;
+  if (was !== is)
+    refuse(
+      "fabric.ordering.tls",
+      "members with and without TLS cannot communicate, so a rolling update is not possible",
+      is,
+      was,
+      `restore tls: ${was === "mutual TLS"}; changing it requires stopping ZooKeeper, the brokers and the orderers together, which is not supported (a new network can use either; docs/networks/fabric-kafka.md)`,
+    );
+  return findings;
+}
+
+/** Reads and compares the genesis settings of Fabric networks. */
+export const fabricGenesisSettings: GenesisRules<FabricGenesisSettings> = {
+  of: (plan) => (hasFabric(plan) ? genesisSettingsOf(plan) : undefined),
+  compare: (recorded, desired) => compareGenesisSettings(currentGenesisSettings(recorded), desired),
+};

@@ -1,0 +1,47 @@
+import { type Rule, repeated } from "../../rules/rule.js";
+import { placementsOf, type ServiceOnServer } from "../placements.js";
+import { rolePorts } from "../roles.js";
+import type { FabricStack } from "./stack.js";
+
+const mainPort: Readonly<Record<ServiceOnServer["role"], number>> = {
+  zookeeper: rolePorts.zookeeper.client,
+  kafka: rolePorts.kafka.client,
+  orderer: rolePorts.orderer.grpc,
+  peer: rolePorts.peer.grpc,
+};
+
+/**
+ * Services of one role that share a server need explicit ports. The planner allocates ports in name order, so a new
+ * service with an earlier name would shift the ports of the existing ones.
+ */
+export const explicitPortRequired: Rule<FabricStack> = {
+  id: "port-unwritten",
+  needsServers: true,
+  severity: "error",
+  holds: "outside the trial tier, services of one role on one server have explicit ports",
+  source: "own: allocated ports depend on all service names, and channels and clients store them",
+  check({ tier, fabric }, at) {
+    if (tier === "trial") return [];
+    return repeated(placementsOf(fabric), ({ role, server }) => `${role} ${server}`).flatMap((group) => {
+      const taken = new Set(group.flatMap(({ port }) => port ?? []));
+      return group
+        .filter(({ port }) => port === undefined)
+        .map(({ name, server, role, path }) => {
+          const free = nextFree(mainPort[role], taken);
+          return at([...path, "port"], {
+            message: `another ${role} on ${server} could move ${name} to a different port`,
+            found: "nothing",
+            allowed: "an explicit port",
+            remedy: `set it, e.g. { server: ${server}, port: ${free} }; its other ports keep their offsets from it`,
+          });
+        });
+    });
+  },
+};
+
+function nextFree(first: number, taken: Set<number>): number {
+  let port = first;
+  while (taken.has(port)) port += 1000;
+  taken.add(port);
+  return port;
+}

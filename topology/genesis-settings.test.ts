@@ -1,0 +1,96 @@
+import { describe, expect, test } from "vitest";
+import { fourNodes } from "./fisco/testing/chain.js";
+import { currentGenesisSettings, readTransition, type Transition } from "./genesis-settings.js";
+import { networkTypes } from "./networks.js";
+import { planNetwork } from "./plan.js";
+import { planWithoutFabric } from "./testing/bridged.js";
+import { referenceStack, settingsOf, thirteenServers } from "./testing/stack.js";
+
+interface Values {
+  readonly ordering: string;
+  readonly brokers: Readonly<Record<string, string>>;
+  readonly consenters?: Readonly<Record<string, string>>;
+}
+
+const firstDay: Values = { ordering: "kafka", brokers: { kafka1: "on k1" } };
+
+const toRaft: Transition<Values> = {
+  version: 1,
+  kind: "kafka-to-raft",
+  at: "2027-03-01T09:00:00Z",
+  from: { ordering: "kafka", brokers: { kafka1: "on k1" } },
+  to: { ordering: "raft", brokers: {}, consenters: { orderer0: "on o1" } },
+};
+
+const toBft: Transition<Values> = {
+  version: 1,
+  kind: "raft-to-bft",
+  at: "2028-03-01T09:00:00Z",
+  from: { ordering: "raft" },
+  to: { ordering: "bft" },
+};
+
+describe("the current genesis settings", () => {
+  test.each<{ after: string; transitions: Transition<Values>[]; hold: Values }>([
+    { after: "bootstrap", transitions: [], hold: firstDay },
+    {
+      after: "one transition",
+      transitions: [toRaft],
+      hold: { ordering: "raft", brokers: {}, consenters: { orderer0: "on o1" } },
+    },
+    {
+      after: "two consecutive transitions",
+      transitions: [toRaft, toBft],
+      hold: { ordering: "bft", brokers: {}, consenters: { orderer0: "on o1" } },
+    },
+  ])("after $after", ({ transitions, hold }) => {
+    expect(currentGenesisSettings({ firstDay, transitions })).toEqual(hold);
+  });
+
+  test.each<{ what: string; transitions: Transition<Values>[] }>([
+    { what: "a transition without its predecessor", transitions: [toBft] },
+    { what: "the same transition twice", transitions: [toRaft, toRaft] },
+  ])("$what is an error", ({ transitions }) => {
+    expect(() => currentGenesisSettings({ firstDay, transitions })).toThrow(
+      /^transition \S+ of \S+ does not match the preceding state: it starts from a different ordering$/,
+    );
+  });
+});
+
+describe("a transition record", () => {
+  test("is parsed", () => {
+    expect(readTransition(JSON.stringify(toRaft))).toEqual(toRaft);
+  });
+
+  test("is rejected if its format is from a later release", () => {
+    expect(() => readTransition(JSON.stringify({ ...toRaft, version: 2 }))).toThrow(
+      "the state holds transition kafka-to-raft in format version 2, but this release reads only version 1: use the release that wrote it, or a later one",
+    );
+  });
+});
+
+describe("genesis settings", () => {
+  const servers = { ...thirteenServers(), ...serversLike("u1", "u2", "b1", "b2") };
+  const both = planNetwork(settingsOf({ ...referenceStack(), servers, fisco: fourNodes }), { stack: "prod" });
+  const founded = networkTypes.flatMap(({ key, founding }) => (founding ? [{ key, founding }] : []));
+
+  test("exist for Fabric and FISCO BCOS", () => {
+    expect(founded.map(({ key }) => key)).toEqual(["fabric", "fisco"]);
+  });
+
+  test.each(founded)("$key: are undefined without such a network", ({ founding }) => {
+    expect(founding.of(planWithoutFabric())).toBeUndefined();
+  });
+
+  test.each(founded)("$key: survive a round trip through the state", ({ founding }) => {
+    const values = founding.of(both);
+    expect(values).toBeDefined();
+    expect(JSON.parse(JSON.stringify(values))).toEqual(values);
+  });
+});
+
+function serversLike(...names: readonly string[]) {
+  const { zk1 } = thirteenServers();
+  if (!zk1) throw new Error("the reference stack has no server zk1");
+  return Object.fromEntries(names.map((name, index) => [name, { ...zk1, address: `10.0.1.${index + 1}` }]));
+}

@@ -1,0 +1,125 @@
+import type { Finding, Path } from "../config/findings.js";
+import type { LoadedSettings } from "../config/load.js";
+import type { NetworkKey } from "../config/networks.js";
+import type { StackSettings } from "../config/schema.js";
+import type { Packages, Shared, SourceText, StackContext } from "./context.js";
+import type { EngineRange } from "./engine-range.js";
+import type { GenesisRules } from "./genesis-settings.js";
+import type { Identity, PlannedIdentity } from "./identities.js";
+import type { VendorArchive } from "./images/vendor-archive.js";
+import type { KnownReason } from "./model/known-reason.js";
+import type { Lifetime } from "./model/lifetime.js";
+import type { Networks, Plan } from "./model/plan.js";
+import type { PlannedQuorum } from "./model/quorum.js";
+import type { RoleTraits } from "./model/role-traits.js";
+import type { PlannedBridge } from "./model/server.js";
+import type { Limits, PlannedService } from "./model/service.js";
+import type { StoredResource } from "./model/stored-resource.js";
+import type { OwnNeeds } from "./need.js";
+import type { PackageSecrets } from "./package-secrets.js";
+import type { NetworkText } from "./plan-text/text.js";
+import type { QuorumRules } from "./quorum/rules.js";
+import type { Named, RequiredImage, RuleGroup } from "./rules/rule.js";
+import type { NetworkStatusRules } from "./status/network-status.js";
+
+/** A network's contribution to the plan: services, quorums, bridge networks and its type-specific part. */
+export interface NetworkPart {
+  readonly services: readonly PlannedService[];
+  readonly quorums: readonly PlannedQuorum[];
+  readonly bridges: readonly PlannedBridge[];
+  readonly own: Networks;
+  /** Connections between servers that no host entry implies. */
+  readonly dials?: readonly (readonly [from: string, to: string])[];
+  /** Passwords from locally read files, by their names in the plan. */
+  readonly secrets?: PackageSecrets;
+  /** Findings for files other than the stack file, such as a vendor package. */
+  readonly findings?: readonly Finding[];
+}
+
+/** The planner of one network. */
+export interface NetworkPlanner {
+  /** Claims the explicitly configured ports. */
+  readonly claimPorts: () => void;
+  /** @param before the type-specific parts of the networks planned earlier, in registry order */
+  readonly plan: (before: Networks) => NetworkPart;
+}
+
+/** A server reference in the settings, with its path. */
+export interface ServerReference {
+  readonly server: string;
+  readonly path: Path;
+}
+
+/** The validation rules of one network type. */
+export interface NetworkRules {
+  /** Rule groups for the reference page, including rules that run elsewhere, e.g. while a package is read. */
+  readonly groups: readonly RuleGroup[];
+  /** Validates the settings. */
+  settings(settings: LoadedSettings): Finding[];
+  /** Validates the plan. */
+  plan?(plan: Plan): Finding[];
+}
+
+/**
+ * The planning interface of a network type. Hooks that take settings or a plan return undefined or an empty list if the
+ * stack has no such network.
+ */
+export interface NetworkType {
+  /** Key of its settings, and of its part of the plan. */
+  readonly key: NetworkKey;
+  readonly rules: NetworkRules;
+  /** Returns all server references in the settings. */
+  servers(settings: LoadedSettings): readonly ServerReference[];
+  /** Returns groups of names that must be unique, ignoring case. */
+  names?(settings: LoadedSettings): readonly (readonly Named[])[];
+  /** Returns the required images by catalogue name, excluding those from a vendor package. */
+  images(settings: LoadedSettings): readonly RequiredImage[];
+  /** Checks whether a vendor package includes image archives for its services. */
+  hasOwnArchives?(settings: LoadedSettings): boolean;
+  /** Returns the vendor archives that were read. */
+  archives?(packages: Packages): readonly VendorArchive[];
+  /** Returns its settings without the services on unknown servers. Empty if the rest cannot be planned. */
+  onKnownServers(settings: LoadedSettings): Partial<LoadedSettings>;
+  /**
+   * Returns its settings with each service reassigned to another server. Absent if it cannot run on a cluster.
+   * @param serverOf maps a service name to its server
+   */
+  reassignServers?(settings: StackSettings, serverOf: (service: string) => string): Partial<StackSettings>;
+  /** Returns its planner. Also undefined if a required package was not read. */
+  planner(context: StackContext): NetworkPlanner | undefined;
+  /** Returns the sources of the contracts that it deploys on another network of the stack. */
+  contracts?(context: Pick<StackContext, "settings" | "packages">): readonly SourceText[];
+  /** Returns the limits left for another network's service on a server that this type allocates entirely. */
+  share?(limits: Limits, settings: StackSettings, place: Shared): Limits;
+  readonly roles: Readonly<Record<string, RoleTraits>>;
+  /** Its phases, in order. Services of one phase may start together. */
+  readonly phases: readonly string[];
+  readonly quorums: readonly QuorumRules[];
+  /** Set if the network's data depends on its genesis settings. */
+  readonly founding?: GenesisRules<unknown>;
+  /** Returns the identities that cannot be renamed or moved after deployment. */
+  identities?(settings: LoadedSettings, plan: Plan): readonly PlannedIdentity[];
+  /** Returns the identities whose keys are stored in a state. */
+  storedIdentities?(state: readonly StoredResource[]): readonly Identity[];
+  /** Returns the short image IDs of the active builds, by image name. */
+  servingBuilds?(state: readonly Partial<StoredResource>[]): Readonly<Record<string, string>>;
+  /** Returns findings for other changes that cannot be applied safely to the deployed network. */
+  unsafeChanges?(plan: Plan, state: readonly StoredResource[]): readonly Finding[];
+  /** Returns its total requirements for a server, if its services have no tier rows. */
+  needs?(plan: Pick<Plan, "networks" | "services">, server: string): OwnNeeds | undefined;
+  /** Returns type-specific preflight input for a server. */
+  preflight?(plan: Plan, server: string): Readonly<Record<string, unknown>>;
+  /** Returns the supported Docker Engine versions. Default: all tested versions. */
+  engines?(plan: Plan): EngineRange | undefined;
+  readonly status?: NetworkStatusRules;
+  /** Known exit causes whose log messages are misleading. */
+  readonly reasons?: readonly KnownReason[];
+  /** Returns the stack output name of the certificate in this material. Undefined for other networks. */
+  certificate?(material: string): string | undefined;
+  /** Returns the configured validity of the leaf certificates that `pulumi up` renews. */
+  lifetime?(plan: Plan): Lifetime | undefined;
+  /** Returns the instructions for renewing a certificate. Undefined for other networks. */
+  renewal?(certificate: string): string | undefined;
+  /** Returns this network's sections of the plan overview page. */
+  text(plan: Plan): NetworkText | undefined;
+}

@@ -1,0 +1,30 @@
+import type { PlannedService } from "./model/service.js";
+
+/**
+ * Returns the sidecars of a service: dedicated services that it needs to run, such as a peer's state database. They are
+ * updated as a unit: the service stops before them and starts after them. A chaincode is not a sidecar, because the
+ * peer runs without it.
+ */
+export function sidecarsOf<Service extends PlannedService>(
+  { name, after = [] }: Pick<PlannedService, "name" | "after">,
+  services: readonly Service[],
+): Service[] {
+  return services.filter((other) => other.belongsTo === name && after.includes(other.name));
+}
+
+/** Adds the members whose sidecars are selected: a sidecar never stops without its member. */
+export function withMembers(
+  chosen: readonly PlannedService[],
+  services: readonly PlannedService[],
+): PlannedService[] {
+  return services.filter((service) => chosen.includes(service) || sidecarsOf(service, chosen).length > 0);
+}
+
+/** Adds the sidecars of the selected services: a member never starts without them. */
+export function withSidecars(
+  chosen: readonly PlannedService[],
+  services: readonly PlannedService[],
+): PlannedService[] {
+  const needed = chosen.flatMap((service) => sidecarsOf(service, services));
+  return services.filter((service) => chosen.includes(service) || needed.includes(service));
+}

@@ -1,0 +1,229 @@
+import { renewalOf, warningDays } from "../drift/certificates.js";
+import type { Plan } from "../model/plan.js";
+import type { PlannedService } from "../model/service.js";
+import { leafLifetime } from "../networks.js";
+import { unmetQuorumConditions } from "../quorum/in-sync.js";
+import { heightsOf } from "./heights.js";
+import { hibernationOf } from "./hibernation.js";
+import { machinesAtRisk } from "./machines.js";
+import type { Observation, ObservedQuorum } from "./observed.js";
+import type {
+  CertificateStatus,
+  DiskStatus,
+  Level,
+  ServiceStatus,
+  StatusFinding,
+  StatusReport,
+} from "./report.js";
+import { serviceStatus } from "./services.js";
+import { alarms, networkStatusRules } from "./statuses.js";
+
+/** Disk usage thresholds in percent: `warn` needs attention, and at `bad` the service is about to stop. */
+export const diskPercent = { warn: 85, bad: 95 } as const;
+
+const dayMs = 24 * 3600 * 1000;
+
+/**
+ * Evaluates the status of a network from one observation.
+ * @param services the selected services. A quorum is evaluated as a whole if any of its members is selected.
+ * @param examined findings from inspecting and probing the services
+ */
+export function statusOf(
+  plan: Plan,
+  services: readonly PlannedService[],
+  observed: Observation,
+  examined: readonly StatusFinding[] = [],
+): StatusReport {
+  const statuses = services.map((service) => serviceStatus(service, observed));
+  const certificates = certificatesOf(plan, observed);
+  const disks = disksOf(observed);
+  const hibernated = hibernationOf(observed);
+  // In a hibernated network, all quorums are expected to be down.
+  const quorums = hibernated ? [] : observed.quorums;
+  const awake = { ...observed, quorums };
+  // After a fork, a lower height is not lag that waiting or a restart would fix.
+  const forked = examined.some(({ alarm }) => alarm === "ledger-fork");
+  const findings = [
+    ...Object.entries(observed.away).map(
+      ([server, reason]): StatusFinding => ({
+        level: "bad",
+        subject: server,
+        says: reason,
+        alarm: "unreachable",
+      }),
+    ),
+    ...enginesDown(observed),
+    ...unhealthyServiceFindings(statuses, observed),
+    ...quorumFindings(quorums, statuses),
+    ...networkStatusRules
+      .flatMap((kind) => kind.findings(plan, awake, badServices(statuses)))
+      .filter(({ alarm }) => !forked || alarm !== "ledger-behind"),
+    ...examined,
+    ...machinesAtRisk(observed),
+    ...disksFull(disks),
+    ...expiryFindings(certificates),
+    ...unplannedContainerFindings(plan, observed),
+  ];
+  return {
+    stack: plan.stack,
+    good:
+      hibernated === undefined &&
+      notShown(observed).length === 0 &&
+      findings.every(({ level }) => level !== "bad"),
+    ...(hibernated ? { hibernated } : {}),
+    services: statuses,
+    ...Object.assign({}, ...networkStatusRules.map((kind) => kind.parts(plan, awake))),
+    heights: heightsOf(quorums),
+    certificates,
+    disks,
+    findings,
+    alarms: Object.fromEntries(
+      Object.entries(alarms).filter(([name]) => findings.some(({ alarm }) => alarm === name)),
+    ),
+    notShown: notShown(observed),
+  };
+}
+
+function enginesDown({ servers }: Observation): StatusFinding[] {
+  return Object.entries(servers).flatMap(([server, { engineProblem }]) =>
+    engineProblem === undefined
+      ? []
+      : [
+          {
+            level: "bad",
+            subject: server,
+            says: `Docker does not respond: ${engineProblem}`,
+            alarm: "node-down",
+          },
+        ],
+  );
+}
+
+/** Reports unhealthy services. An unresponsive server or Docker daemon is reported once elsewhere, not per service. */
+function unhealthyServiceFindings(
+  statuses: readonly ServiceStatus[],
+  { servers }: Observation,
+): StatusFinding[] {
+  return statuses
+    .filter(({ server }) => servers[server] !== undefined && servers[server].engineProblem === undefined)
+    .flatMap(({ service, server, level, says, alarm }) =>
+      level === "good"
+        ? []
+        : [{ level, subject: `${service} on ${server}`, says, ...(alarm === undefined ? {} : { alarm }) }],
+    );
+}
+
+function quorumFindings(
+  quorums: readonly ObservedQuorum[],
+  statuses: readonly ServiceStatus[],
+): StatusFinding[] {
+  const output = badServices(statuses);
+  const evaluated = networkStatusRules.flatMap(({ judges = [] }) => judges);
+  const others = quorums.filter(({ health }) => !evaluated.includes(health.rules.kind));
+  return others.flatMap(({ name, quorum, health }) =>
+    unmetQuorumConditions(quorum, health)
+      .filter(({ member }) => !output.has(member))
+      .map(({ member, condition }) => ({
+        level: "bad" as const,
+        subject: `${name}: ${member}`,
+        says: condition,
+      })),
+  );
+}
+
+/** Returns the services that already have a `bad` finding. */
+function badServices(statuses: readonly ServiceStatus[]): ReadonlySet<string> {
+  return new Set(statuses.filter(({ level }) => level === "bad").map(({ service }) => service));
+}
+
+function disksOf({ servers }: Observation): DiskStatus[] {
+  return Object.entries(servers).flatMap(([server, { disks }]) =>
+    disks.map(({ path, sizeKiB, freeKiB, usedPercent }) => ({
+      server,
+      path,
+      sizeKiB,
+      freeKiB,
+      usedPercent,
+      level: usedPercent >= diskPercent.bad ? "bad" : usedPercent >= diskPercent.warn ? "warn" : "good",
+    })),
+  );
+}
+
+function disksFull(disks: readonly DiskStatus[]): StatusFinding[] {
+  return disks.flatMap(({ server, path, usedPercent, freeKiB, level }) =>
+    level === "good"
+      ? []
+      : [
+          {
+            level,
+            subject: server,
+            says: `${path} is ${usedPercent} % full, ${Math.floor(freeKiB / 1024)} MiB free: free up space or expand it`,
+            alarm: "disk-full",
+          },
+        ],
+  );
+}
+
+/** Returns the certificates found on the servers, plus those only in the outputs, such as user certificates. */
+function certificatesOf(plan: Plan, { servers, outputs, now }: Observation): CertificateStatus[] {
+  const ends = new Map(Object.entries(outputs?.certificates ?? {}));
+  const held = new Map<string, string>();
+  for (const { certificates } of Object.values(servers))
+    for (const { name, notAfter } of certificates) {
+      const other = held.get(name);
+      if (other === undefined || notAfter < other) held.set(name, notAfter);
+    }
+  return [...new Map([...ends, ...held])]
+    .map(([name, notAfter]): CertificateStatus => {
+      const left = (Date.parse(notAfter) - now.getTime()) / dayMs;
+      const daysLeft = Math.floor(left);
+      const level: Level =
+        daysLeft < 0 ? "bad" : left < warningDays(name, leafLifetime(plan)) ? "warn" : "good";
+      return { name, notAfter, daysLeft, level };
+    })
+    .sort((a, b) => a.daysLeft - b.daysLeft || (a.name < b.name ? -1 : 1));
+}
+
+function expiryFindings(certificates: readonly CertificateStatus[]): StatusFinding[] {
+  return certificates.flatMap(({ name, notAfter, daysLeft, level }) =>
+    level === "good"
+      ? []
+      : [
+          {
+            level,
+            subject: `certificate ${name}`,
+            says: `${level === "bad" ? "expired" : `expires in ${daysLeft} days,`} ${notAfter}; ${renewalOf(name)}`,
+          },
+        ],
+  );
+}
+
+/** Reports containers with the stack's label that are not in the plan. Ignores temporary admin containers. */
+function unplannedContainerFindings({ services }: Plan, { servers }: Observation): StatusFinding[] {
+  const planned = new Set(services.map(({ server, container }) => `${server} ${container}`));
+  return Object.entries(servers).flatMap(([server, { containers }]) =>
+    containers
+      .filter(({ name, role }) => role !== "admin" && !planned.has(`${server} ${name}`))
+      .map(
+        ({ name }): StatusFinding => ({
+          level: "warn",
+          subject: `${name} on ${server}`,
+          says: "has the stack's label but is not in the plan; see ./consortium drift",
+        }),
+      ),
+  );
+}
+
+function notShown({ outputs, servers, away, notAsked = [] }: Observation): string[] {
+  const noEngine = Object.entries(servers)
+    .filter(([, { engineProblem }]) => engineProblem !== undefined)
+    .map(([server]) => server);
+  const silent = [...Object.keys(away), ...noEngine];
+  return [
+    ...(outputs?.certificates
+      ? []
+      : ["user and CA certificates that are not on any server: the stack's outputs could not be read"]),
+    ...notAsked,
+    ...(silent.length === 0 ? [] : [`data from ${silent.join(", ")} (no response)`]),
+  ];
+}

@@ -1,0 +1,73 @@
+import { describe, expect, test } from "vitest";
+import { ensemble } from "../quorum/testing.js";
+import { statusOf } from "./evaluate.js";
+import type { ObservedQuorum } from "./observed.js";
+import { findings, healthyObservation, healthyServers, plan, quorum } from "./testing.js";
+
+describe("a hibernated network", () => {
+  const sleep = { since: "2026-01-02T03:04:05.000Z", by: "anna@desk" };
+  /** Returns all servers with stopped containers and the hibernation record. */
+  const hibernated = () =>
+    Object.fromEntries(
+      Object.entries(healthyServers()).map(([name, one]) => [
+        name,
+        {
+          ...one,
+          sleep,
+          containers: one.containers.map(({ upSeconds, ...rest }) => ({
+            ...rest,
+            status: "exited",
+            exitCode: 143,
+          })),
+        },
+      ]),
+    );
+  const stopped: ObservedQuorum = quorum("zookeeper", ensemble("xxx"));
+
+  test("has no findings but is not healthy", () => {
+    const report = statusOf(
+      plan,
+      plan.services,
+      healthyObservation({ servers: hibernated(), quorums: [stopped] }),
+    );
+    expect(report.findings).toEqual([]);
+    expect(report).toMatchObject({ good: false, hibernated: sleep });
+    expect(report.zookeeper).toBeUndefined();
+    expect(new Set(report.services.map(({ says, level, state }) => `${says} ${level} ${state}`))).toEqual(
+      new Set(["asleep good exited"]),
+    );
+  });
+
+  test("still reports absent containers, running containers and unreachable servers", () => {
+    const { k1, k2, p1, ...servers } = hibernated();
+    if (!k2 || !p1) throw new Error("no such servers");
+    expect(
+      findings({
+        servers: {
+          ...servers,
+          k2: { ...k2, containers: [] },
+          p1: { ...p1, containers: p1.containers.map((one) => ({ ...one, status: "running" })) },
+        },
+        away: { k1: "cannot be reached" },
+      }),
+    ).toEqual([
+      "bad k1: cannot be reached",
+      "bad kafka2 on k2: its container is absent",
+      "bad peer0.org1.example.com on p1: is running although the network is hibernated; run ./consortium wake",
+      "bad mycc-mychannel-peer0.org1.example.com on p1: is running although the network is hibernated; run ./consortium wake",
+    ]);
+  });
+
+  test("uses the latest record if the servers disagree", () => {
+    const { k1, ...servers } = hibernated();
+    if (!k1) throw new Error("no such server");
+    const later = { since: "2026-02-02T03:04:05.000Z", by: "ben@desk" };
+    expect(
+      statusOf(
+        plan,
+        plan.services,
+        healthyObservation({ servers: { ...servers, k1: { ...k1, sleep: later } } }),
+      ).hibernated,
+    ).toEqual(later);
+  });
+});

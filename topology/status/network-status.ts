@@ -1,0 +1,23 @@
+import type { Plan } from "../model/plan.js";
+import type { Alarms } from "./alarms.js";
+import type { Observation } from "./observed.js";
+import type { StatusFinding } from "./report.js";
+
+/** The observed state of the quorums only. */
+export type ObservedQuorums = Pick<Observation, "quorums" | "heights">;
+
+/** A network type's contribution to the stack status. All functions are pure. */
+export interface NetworkStatusRules {
+  /** Quorum types that it evaluates as a whole, where one member being down is not necessarily `bad`. */
+  readonly judges?: readonly string[];
+  /** The alarms that only its findings raise. */
+  readonly alarms?: Alarms;
+  /** Returns its parts of the report by key, e.g. `kafka`. Empty if the stack has no such network. */
+  parts(plan: Plan, observed: Observation): Readonly<Record<string, unknown>>;
+  /** Renders those parts as text, one line each. */
+  lines(parts: Readonly<Record<string, unknown>>): readonly string[];
+  /** Returns its findings. @param said services that already have a `bad` finding */
+  findings(plan: Plan, observed: Observation, output: ReadonlySet<string>): readonly StatusFinding[];
+  /** Reports lagging ledgers. Under load, a second probe may show that they have caught up. */
+  behind?(plan: Plan, observed: ObservedQuorums): readonly StatusFinding[];
+}

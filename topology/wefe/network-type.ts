@@ -1,0 +1,77 @@
+import type { NetworkType } from "../network-type.js";
+import { placedOn } from "../placed-on.js";
+import { runRules } from "../rules/rule.js";
+import { limitsOnUnionServer } from "./chain-limits.js";
+import { contractFilesOf } from "./contract-files.js";
+import { wefePlanRules } from "./findings.js";
+import { wefeNeedsOf } from "./needs.js";
+import { packageRules } from "./package/findings.js";
+import { wefePlanner } from "./plan.js";
+import { wefeRoles } from "./roles.js";
+import { wefeStackRules } from "./rules/index.js";
+import { wefeText } from "./text.js";
+
+/** The WeFe network type. It has its own rule for unknown servers, and its images come from the package's archives. */
+export const wefeNetworkType: NetworkType = {
+  key: "wefe",
+  rules: {
+    groups: [
+      { title: "WeFe federations", rules: wefeStackRules },
+      {
+        title: "Vendor packages (image archives are checked only by pulumi preview and up)",
+        rules: [...packageRules, ...wefePlanRules],
+      },
+    ],
+    settings(settings) {
+      const { wefe } = settings;
+      return wefe ? runRules(wefeStackRules, { ...settings, wefe }) : [];
+    },
+  },
+  servers: () => [],
+  images: () => [],
+  hasOwnArchives({ wefe }) {
+    const archives = wefe?.package.images;
+    return archives !== undefined && archives.amd64.length + archives.arm64.length > 0;
+  },
+  archives: ({ wefe }) => wefe?.archives ?? [],
+  onKnownServers({ servers, wefe }) {
+    // Without its union, nothing in a federation can be planned.
+    const union = wefe?.union.server;
+    if (!wefe || (union !== undefined && !Object.hasOwn(servers, union))) return {};
+    return { wefe: { ...wefe, members: placedOn(servers, wefe.members) } };
+  },
+  planner(context) {
+    const { wefe } = context.settings;
+    // Without the package, the services are unknown, so only the settings are validated.
+    const vendorPackage = context.packages.wefe;
+    return wefe && vendorPackage && wefePlanner({ ...context, wefe, vendorPackage });
+  },
+  contracts: ({ settings, packages }) => contractFilesOf(settings.wefe, packages.wefe).contracts,
+  share: limitsOnUnionServer,
+  roles: wefeRoles,
+  phases: ["wefe-data", "wefe-service", "wefe-follower", "wefe-website"],
+  quorums: [],
+  identities: (_settings, { networks: { wefe } }) =>
+    [...(wefe?.union.kind === "placed" ? [wefe.union] : []), ...(wefe?.members ?? [])].map(
+      ({ side, name, server }) => ({
+        id: side === "union" ? "the union" : `member ${name}`,
+        path: side === "union" ? "wefe.union" : `wefe.members.${name}`,
+        fixed: { server },
+        traits: [`${side} on ${server}`],
+        within: [`server ${server}`],
+        reason: "it would start with empty databases",
+        instead: "if its server is lost, see docs/guides/teardown.md",
+      }),
+    ),
+  needs: ({ networks: { wefe }, services }, server) => wefe && wefeNeedsOf(wefe, services, server),
+  preflight({ services, networks: { wefe } }, server) {
+    const ours = services.some(
+      (service) => service.server === server && Object.hasOwn(wefeRoles, service.role),
+    );
+    if (!ours) return {};
+    // Every member has a flow service, a union has none.
+    const flow = wefe?.members.some((member) => member.server === server);
+    return { vendorPackage: "wefe", ...(flow ? { wefeFlow: true } : {}) };
+  },
+  text: ({ networks: { wefe }, services }) => wefe && wefeText(wefe, services),
+};
