@@ -21,11 +21,11 @@ function isFresh() {
 
 /**
  * Loads a program.
- * @param {"index" | "ops/main" | "steps/main"} program its source without `.ts`
+ * @param {"index" | "cli/main" | "steps/main"} program its source without `.ts`
  */
 export async function load(program) {
   if (isFresh()) return import(new URL(`${program.replace("/", "-")}.mjs`, bundle).href);
   const { register } = await import("tsx/esm/api");
   register();
-  return import(`./${program}.ts`);
+  return import(program === "index" ? "./index.ts" : `./src/${program}.ts`);
 }

@@ -1,6 +1,6 @@
 import { createNetworks } from "./components/networks.js";
 import { loadCheckedStack } from "./components/stack.js";
-import { flowsOutput } from "./topology/flows.js";
+import { flowsOutput } from "./src/topology/flows.js";
 
 const stack = await loadCheckedStack();
 // The SDK captures a stack trace for every promise to report leaks. Source-mapping them took a third of a preview's

@@ -1,17 +1,17 @@
 import { join } from "node:path";
 import { defineConfig } from "vitest/config";
-import { temporaryFiles } from "./test/temporary-files.js";
+import { temporaryFiles } from "./test/support/temporary-files.js";
 
 /** Against hanging only: a machine that is taken away for half of the time is no failure. */
 const limits = { testTimeout: 60_000, hookTimeout: 60_000 };
 
 /** For the fast tests only: what the lab makes, such as its ssh agent, outlives a run. */
-const ownTemporaryFiles = { globalSetup: "test/temporary-files.ts", env: { TMPDIR: temporaryFiles } };
+const ownTemporaryFiles = { globalSetup: "test/support/temporary-files.ts", env: { TMPDIR: temporaryFiles } };
 
 const notOurs = ["node_modules/**", ".cache/**", "dist/**"];
 
 /** What needs the lab: Docker and root. */
-const onTheLab = ["test/e2e/**/*.test.ts", "plugins/conformance/**/*.test.ts"];
+const onTheLab = ["test/e2e/**/*.test.ts", "dev/providers/conformance/**/*.test.ts"];
 
 /** Files that make Pulumi's program under mocks: those are of the whole process. */
 const programs = "test/resources/**/*.test.ts";

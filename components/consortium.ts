@@ -1,7 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
-import type { Finding } from "../config/findings.js";
-import { type LoadedStack, loadStack } from "../config/load.js";
-import { type FlowOutput, flowsOutput } from "../topology/flows.js";
+import type { Finding } from "../src/config/findings.js";
+import { type LoadedStack, loadStack } from "../src/config/load.js";
+import { type FlowOutput, flowsOutput } from "../src/topology/flows.js";
 import { createNetworks, type StackOutputs } from "./networks.js";
 import { type ConsortiumSettings, plainSettings } from "./settings.js";
 import { type CheckedStack, checkedStack } from "./stack.js";

@@ -1,10 +1,10 @@
 import type * as command from "@pulumi/command";
 import type * as pulumi from "@pulumi/pulumi";
-import type { PodTemplate } from "../hosts/kubernetes/volume.js";
-import type { HostOrPod } from "../hosts/pod.js";
-import type { TlsClient } from "../steps/tls-over.js";
-import type { PlannedQuorum } from "../topology/model/quorum.js";
-import type { PlannedService } from "../topology/model/service.js";
+import type { PodTemplate } from "../src/runtime/kubernetes/volume.js";
+import type { HostOrPod } from "../src/runtime/pod.js";
+import type { TlsClient } from "../src/steps/tls-over.js";
+import type { PlannedQuorum } from "../src/topology/model/quorum.js";
+import type { PlannedService } from "../src/topology/model/service.js";
 import type { NetworkIdentity } from "./network-identity.js";
 import type { Workload } from "./quorum/member.js";
 import type { Material } from "./service/material.js";

@@ -1,5 +1,5 @@
 import type * as pulumi from "@pulumi/pulumi";
-import type { PlannedService } from "../topology/model/service.js";
+import type { PlannedService } from "../src/topology/model/service.js";
 
 /** A network's gates by their names in the plan. A gate is a resource that verifies a quorum, service or step. */
 export class Gates {

@@ -1,15 +1,15 @@
 import type * as command from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
-import type { Finding } from "../config/findings.js";
-import { ConfigurationError, throwOnErrors } from "../config/load.js";
+import type { Finding } from "../src/config/findings.js";
+import { ConfigurationError, throwOnErrors } from "../src/config/load.js";
 import {
   currentGenesisSettings,
   type GenesisHistory as FoundingRecord,
   type GenesisRules,
   readTransition,
   type Transition,
-} from "../topology/genesis-settings.js";
-import type { Plan } from "../topology/model/plan.js";
+} from "../src/topology/genesis-settings.js";
+import type { Plan } from "../src/topology/model/plan.js";
 import { runStep } from "./quorum/run-step.js";
 import { type StepArgs, step } from "./step.js";
 

@@ -1,6 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
-import { referencesByName } from "../topology/images/catalogue.js";
-import { hasCluster } from "../topology/model/plan.js";
+import { referencesByName } from "../src/topology/images/catalogue.js";
+import { hasCluster } from "../src/topology/model/plan.js";
 import type { DeploymentTarget, DeploymentTargetArgs } from "./deployment-target.js";
 import { DockerTarget } from "./docker/target.js";
 import { fabricComponents } from "./fabric/network-type.js";

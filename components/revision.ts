@@ -1,14 +1,14 @@
 import type * as command from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
-import { messageOf } from "../hosts/ssh/errors.js";
-import { stepServer } from "../steps/gates/member.js";
-import { containerSpecV1 } from "../topology/container-spec.js";
-import type { DeploymentRecord } from "../topology/deployed.js";
-import type { ResolvedImage } from "../topology/images/catalogue.js";
-import type { Plan } from "../topology/model/plan.js";
-import { networkIdIn, storedSteps } from "../topology/model/state.js";
-import type { StoredResource } from "../topology/model/stored-resource.js";
-import { sha256 } from "../topology/sha256.js";
+import { messageOf } from "../src/runtime/ssh/errors.js";
+import { stepServer } from "../src/steps/gates/member.js";
+import { containerSpecV1 } from "../src/topology/container-spec.js";
+import type { DeploymentRecord } from "../src/topology/deployed.js";
+import type { ResolvedImage } from "../src/topology/images/catalogue.js";
+import type { Plan } from "../src/topology/model/plan.js";
+import { networkIdIn, storedSteps } from "../src/topology/model/state.js";
+import type { StoredResource } from "../src/topology/model/stored-resource.js";
+import { sha256 } from "../src/topology/sha256.js";
 import { runStep } from "./quorum/run-step.js";
 import { setStateCheck, step } from "./step.js";
 

@@ -1,6 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
-import { type Finding, formatPath, type Path } from "../config/findings.js";
-import type { StackInput } from "../config/schema.js";
+import { type Finding, formatPath, type Path } from "../src/config/findings.js";
+import type { StackInput } from "../src/config/schema.js";
 
 type Images = NonNullable<StackInput["images"]>;
 type Credentials = NonNullable<Images["credentials"]>;

@@ -1,39 +1,39 @@
 import * as pulumi from "@pulumi/pulumi";
-import type { Finding } from "../config/findings.js";
+import { checkWithPackages } from "../src/artifacts/check.js";
+import { readImageById } from "../src/artifacts/images/archive.js";
+import { findArchives } from "../src/artifacts/images/find.js";
+import { readImageIds } from "../src/artifacts/images/ids.js";
+import type { Finding } from "../src/config/findings.js";
 import {
   ConfigurationError,
   type LoadedSettings,
   type LoadedStack,
   loadStack,
   throwOnErrors,
-} from "../config/load.js";
-import { locate } from "../config/servers.js";
-import { checkWithPackages } from "../packages/check.js";
-import { readImageById } from "../packages/images/archive.js";
-import { findArchives } from "../packages/images/find.js";
-import { readImageIds } from "../packages/images/ids.js";
-import type { Packages } from "../topology/context.js";
+} from "../src/config/load.js";
+import { locate } from "../src/config/servers.js";
+import type { Packages } from "../src/topology/context.js";
 import {
   type DeploymentRecord,
   deployedIdentities,
   plannedBuilds,
   plannedIdentities,
-} from "../topology/deployed.js";
-import { identityChanges } from "../topology/identities.js";
+} from "../src/topology/deployed.js";
+import { identityChanges } from "../src/topology/identities.js";
 import {
   type ArchitectureLookup,
   archivesToRead,
   type ResolvedImage,
   resolveImages,
-} from "../topology/images/catalogue.js";
-import { neededImages } from "../topology/images/needed.js";
-import { registryAddress } from "../topology/images/registry.js";
-import { type VendorImage, vendorImages } from "../topology/images/vendor-images.js";
-import type { Plan } from "../topology/model/plan.js";
-import type { StoredResource } from "../topology/model/stored-resource.js";
-import { networkTypes } from "../topology/networks.js";
-import type { PackageSecrets } from "../topology/package-secrets.js";
-import { checkArchivedImages } from "../topology/rules/archived-images.js";
+} from "../src/topology/images/catalogue.js";
+import { neededImages } from "../src/topology/images/needed.js";
+import { registryAddress } from "../src/topology/images/registry.js";
+import { type VendorImage, vendorImages } from "../src/topology/images/vendor-images.js";
+import type { Plan } from "../src/topology/model/plan.js";
+import type { StoredResource } from "../src/topology/model/stored-resource.js";
+import { networkTypes } from "../src/topology/networks.js";
+import type { PackageSecrets } from "../src/topology/package-secrets.js";
+import { checkArchivedImages } from "../src/topology/rules/archived-images.js";
 import { readPreviousState } from "./previous-state.js";
 import { planDigest, refuseStaleState } from "./revision.js";
 import type { RegistryLogin } from "./server/server.js";

@@ -5,7 +5,7 @@ import * as pulumi from "@pulumi/pulumi";
 
 /** The input of a step. */
 export interface StepArgs {
-  /** Name of the step in steps/main.ts. */
+  /** Name of the step in src/steps/main.ts. */
   readonly step: string;
   /** Non-secret input. Previews show it, and changing it reruns the step. */
   readonly spec: pulumi.Input<unknown>;

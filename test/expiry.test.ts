@@ -2,18 +2,18 @@ import { once } from "node:events";
 import { type AddressInfo, connect } from "node:net";
 import { createServer } from "node:tls";
 import { describe, expect, onTestFinished, test } from "vitest";
-import type { ServiceHandle } from "../hosts/runtime.js";
-import { planReplacement } from "../ops/replacement.js";
-import { observeMembers } from "../steps/gates/observe-members.js";
-import { quorum } from "../steps/gates/testing.js";
-import { loadQuorumProbe } from "../steps/networks.js";
-import { raftRules } from "../topology/fabric/ordering/raft/quorum-rules.js";
-import { sealerRules } from "../topology/fisco/quorum/sealer.js";
-import { isUp } from "../topology/quorum/health.js";
-import { notInSync, rolloutBlockers } from "../topology/quorum/in-sync.js";
-import { mayRestart } from "../topology/quorum/may-restart.js";
-import { mayRollOut, rolloutOrder } from "../topology/quorum/rollout.js";
-import type { Health, MemberProbeResult } from "../topology/quorum/rules.js";
+import { planReplacement } from "../src/cli/operations/replacement.js";
+import type { ServiceHandle } from "../src/runtime/runtime.js";
+import { observeMembers } from "../src/steps/gates/observe-members.js";
+import { quorum } from "../src/steps/gates/testing.js";
+import { loadQuorumProbe } from "../src/steps/networks.js";
+import { raftRules } from "../src/topology/fabric/ordering/raft/quorum-rules.js";
+import { sealerRules } from "../src/topology/fisco/quorum/sealer.js";
+import { isUp } from "../src/topology/quorum/health.js";
+import { notInSync, rolloutBlockers } from "../src/topology/quorum/in-sync.js";
+import { mayRestart } from "../src/topology/quorum/may-restart.js";
+import { mayRollOut, rolloutOrder } from "../src/topology/quorum/rollout.js";
+import type { Health, MemberProbeResult } from "../src/topology/quorum/rules.js";
 import {
   brokers,
   ensemble,
@@ -22,8 +22,8 @@ import {
   quorumOf,
   running,
   sealers,
-} from "../topology/quorum/testing.js";
-import { testCa } from "./test-ca.js";
+} from "../src/topology/quorum/testing.js";
+import { testCa } from "./support/test-ca.js";
 
 const ca = await testCa();
 const expired = { expired: "2026-01-01T00:00:00.000Z" };

@@ -23,7 +23,7 @@ jobs:
             .cache/tools
             .cache/stamps/go-*
             .cache/stamps/pulumi-origin
-          key: tools-${{ runner.os }}-${{ runner.arch }}-${{ hashFiles('tools/**', 'scripts/setup/**') }}
+          key: tools-${{ runner.os }}-${{ runner.arch }}-${{ hashFiles('dev/tools/**', 'dev/scripts/setup/**') }}
       - uses: ./.github/actions/prepare
         with:
           groups: tools,plugins

@@ -59,7 +59,7 @@ jobs:
           PULUMI_ACCESS_TOKEN: ${{ secrets.PULUMI_ACCESS_TOKEN }}
           AWS_ACCESS_KEY_ID: ${{ secrets.AWS_ACCESS_KEY_ID }}
           AWS_SECRET_ACCESS_KEY: ${{ secrets.AWS_SECRET_ACCESS_KEY }}
-        run: node --import tsx scripts/github/main.ts drift --stack "$STACK" --status "$STATUS" --file "$RUNNER_TEMP/drift.json"
+        run: node --import tsx dev/scripts/github/main.ts drift --stack "$STACK" --status "$STATUS" --file "$RUNNER_TEMP/drift.json"
       - name: end the agent
         if: always()
         run: test -z "$SSH_AGENT_PID" || ssh-agent -k

@@ -63,7 +63,7 @@ jobs:
           AWS_ACCESS_KEY_ID: ${{ secrets.AWS_ACCESS_KEY_ID }}
           AWS_SECRET_ACCESS_KEY: ${{ secrets.AWS_SECRET_ACCESS_KEY }}
         run: |
-          node --import tsx scripts/github/main.ts preview --stack "$STACK" --status "$STATUS" \
+          node --import tsx dev/scripts/github/main.ts preview --stack "$STACK" --status "$STATUS" \
             --file "$RUNNER_TEMP/preview.txt" --pull-request "$PULL_REQUEST"
       - name: verdict
         env:

@@ -38,7 +38,7 @@ jobs:
             exit 1
           fi
       - name: its data is to be deleted
-        run: node --import tsx scripts/github/main.ts may-tear-down --stack "$STACK"
+        run: node --import tsx dev/scripts/github/main.ts may-tear-down --stack "$STACK"
   teardown:
     needs: allowed
     runs-on: ${{ fromJSON(vars.RUNNER || '"ubuntu-24.04"') }}

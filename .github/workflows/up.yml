@@ -41,7 +41,7 @@ jobs:
         run: |
           status=0
           pulumi preview --diff --non-interactive --color never --stack "$STACK" > "$RUNNER_TEMP/preview.txt" 2>&1 || status=$?
-          node --import tsx scripts/github/main.ts preview --stack "$STACK" --status "$status" --file "$RUNNER_TEMP/preview.txt"
+          node --import tsx dev/scripts/github/main.ts preview --stack "$STACK" --status "$status" --file "$RUNNER_TEMP/preview.txt"
           exit "$status"
   up:
     needs: preview

@@ -1,5 +1,5 @@
 import type * as pulumi from "@pulumi/pulumi";
-import type { PlannedService } from "../../topology/model/service.js";
+import type { PlannedService } from "../../src/topology/model/service.js";
 import type { NetworkIdentity } from "../network-identity.js";
 import type { DescribeMember } from "../quorum/member.js";
 import { type Sidecar, stopMemberHooks, withSidecarLabels } from "../quorum/sidecar.js";

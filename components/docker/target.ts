@@ -2,12 +2,12 @@ import type * as command from "@pulumi/command";
 import type * as docker from "@pulumi/docker";
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
-import { registryAddress } from "../../topology/images/registry.js";
-import type { PlannedQuorum } from "../../topology/model/quorum.js";
-import type { PlannedBridge } from "../../topology/model/server.js";
-import type { PlannedService } from "../../topology/model/service.js";
-import { byName } from "../../topology/names.js";
-import { leafLifetime } from "../../topology/networks.js";
+import { registryAddress } from "../../src/topology/images/registry.js";
+import type { PlannedQuorum } from "../../src/topology/model/quorum.js";
+import type { PlannedBridge } from "../../src/topology/model/server.js";
+import type { PlannedService } from "../../src/topology/model/service.js";
+import { byName } from "../../src/topology/names.js";
+import { leafLifetime } from "../../src/topology/networks.js";
 import type {
   DeploymentTarget,
   DeploymentTargetArgs,

@@ -1,6 +1,6 @@
 import type * as command from "@pulumi/command";
 import type * as pulumi from "@pulumi/pulumi";
-import type { PlannedChaincode } from "../../topology/fabric/types.js";
+import type { PlannedChaincode } from "../../src/topology/fabric/types.js";
 import type { ChannelMember, ChannelOperation, ChannelOrganization } from "./channel-operation.js";
 import { definitionPreview } from "./definition-preview.js";
 import { fabricNode } from "./locations.js";

@@ -1,18 +1,18 @@
 import * as pulumi from "@pulumi/pulumi";
-import type { ChannelOrderer, ConfigureChannelSpec, ManagedSpec } from "../../steps/fabric/specs.js";
-import { gateMember } from "../../steps/gates/member.js";
-import { channelRoot, settingsOf } from "../../topology/fabric/blocks/index.js";
-import { hashPrintedBy, recordedGenesisHash } from "../../topology/fabric/known-channels.js";
+import type { ChannelOrderer, ConfigureChannelSpec, ManagedSpec } from "../../src/steps/fabric/specs.js";
+import { gateMember } from "../../src/steps/gates/member.js";
+import { channelRoot, settingsOf } from "../../src/topology/fabric/blocks/index.js";
+import { hashPrintedBy, recordedGenesisHash } from "../../src/topology/fabric/known-channels.js";
 import {
   type AnchorRevisions,
   type Applied,
   baselineRevisions,
   type Managed,
-} from "../../topology/fabric/managed.js";
-import { material } from "../../topology/fabric/material.js";
-import type { PlanWithFabric } from "../../topology/fabric/with-fabric.js";
-import type { PlannedService } from "../../topology/model/service.js";
-import type { StoredResource } from "../../topology/model/stored-resource.js";
+} from "../../src/topology/fabric/managed.js";
+import { material } from "../../src/topology/fabric/material.js";
+import type { PlanWithFabric } from "../../src/topology/fabric/with-fabric.js";
+import type { PlannedService } from "../../src/topology/model/service.js";
+import type { StoredResource } from "../../src/topology/model/stored-resource.js";
 import type { DeploymentTarget } from "../deployment-target.js";
 import { runStep } from "../quorum/run-step.js";
 import { step } from "../step.js";

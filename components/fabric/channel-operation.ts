@@ -1,7 +1,7 @@
 import type * as command from "@pulumi/command";
 import type * as pulumi from "@pulumi/pulumi";
-import type { PlannedOrganization } from "../../topology/fabric/types.js";
-import type { PlannedService } from "../../topology/model/service.js";
+import type { PlannedOrganization } from "../../src/topology/fabric/types.js";
+import type { PlannedService } from "../../src/topology/model/service.js";
 import type { DeploymentTarget } from "../deployment-target.js";
 import { step } from "../step.js";
 import type { AdminLocationInput } from "./locations.js";

@@ -1,6 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
-import type { ConfigureChannelSpec } from "../../steps/fabric/specs.js";
-import { type Genesis, unknownCertificate } from "../../topology/fabric/blocks/index.js";
+import type { ConfigureChannelSpec } from "../../src/steps/fabric/specs.js";
+import { type Genesis, unknownCertificate } from "../../src/topology/fabric/blocks/index.js";
 import {
   type ChannelHistory,
   cannotChangeBrokers,
@@ -8,7 +8,7 @@ import {
   cannotSign,
   channelFacts,
   previewUpdate,
-} from "../../topology/fabric/channel-changes.js";
+} from "../../src/topology/fabric/channel-changes.js";
 
 export interface ChannelPreviewArgs extends Pick<ConfigureChannelSpec, "channel" | "kind"> {
   /** A `Genesis` whose certificates and CRLs are Pulumi inputs. */

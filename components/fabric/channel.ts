@@ -1,10 +1,10 @@
 import type * as command from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
-import type { AnchorsSpec, ManagedSpec } from "../../steps/fabric/specs.js";
-import { type AnchorRevisions, nextAnchorRevisions } from "../../topology/fabric/managed.js";
-import type { PlannedChaincode, PlannedChannel } from "../../topology/fabric/types.js";
-import type { PlanWithFabric } from "../../topology/fabric/with-fabric.js";
-import { byName } from "../../topology/names.js";
+import type { AnchorsSpec, ManagedSpec } from "../../src/steps/fabric/specs.js";
+import { type AnchorRevisions, nextAnchorRevisions } from "../../src/topology/fabric/managed.js";
+import type { PlannedChaincode, PlannedChannel } from "../../src/topology/fabric/types.js";
+import type { PlanWithFabric } from "../../src/topology/fabric/with-fabric.js";
+import { byName } from "../../src/topology/names.js";
 import type { DeploymentTarget } from "../deployment-target.js";
 import { onlyAfterAll } from "../revision.js";
 import { serviceReady } from "../service/ready.js";

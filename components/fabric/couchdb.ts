@@ -1,7 +1,7 @@
 import type * as command from "@pulumi/command";
 import type * as pulumi from "@pulumi/pulumi";
-import { couchdbUser } from "../../topology/fabric/couchdb.js";
-import type { PlannedService } from "../../topology/model/service.js";
+import { couchdbUser } from "../../src/topology/fabric/couchdb.js";
+import type { PlannedService } from "../../src/topology/model/service.js";
 import type { PreparedServer } from "../deployment-target.js";
 import type { Workload } from "../quorum/member.js";
 import { step } from "../step.js";

@@ -1,11 +1,11 @@
 import * as pulumi from "@pulumi/pulumi";
-import type { CommitSpec } from "../../steps/fabric/specs.js";
+import type { CommitSpec } from "../../src/steps/fabric/specs.js";
 import {
   cannotFollow,
   type DefinedChaincode,
   definitionChanges,
   desiredDefinition,
-} from "../../topology/fabric/definition.js";
+} from "../../src/topology/fabric/definition.js";
 
 /**
  * Returns a hook that previews the changes of a chaincode definition and rejects one that cannot follow the committed

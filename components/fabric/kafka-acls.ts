@@ -1,7 +1,7 @@
 import type * as pulumi from "@pulumi/pulumi";
-import { gateMember } from "../../steps/gates/member.js";
-import type { TlsClient } from "../../steps/tls-over.js";
-import type { PlannedQuorum } from "../../topology/model/quorum.js";
+import { gateMember } from "../../src/steps/gates/member.js";
+import type { TlsClient } from "../../src/steps/tls-over.js";
+import type { PlannedQuorum } from "../../src/topology/model/quorum.js";
 import type { DeploymentTarget } from "../deployment-target.js";
 import { step } from "../step.js";
 

@@ -1,9 +1,9 @@
 import type * as pulumi from "@pulumi/pulumi";
-import { watchedQuorum } from "../../steps/gates/member.js";
-import type { TlsClient } from "../../steps/tls-over.js";
-import type { FabricGenesisSettings } from "../../topology/fabric/genesis-record.js";
-import { kafkaQuorum } from "../../topology/fabric/ordering/kafka/brokers.js";
-import type { Plan } from "../../topology/model/plan.js";
+import { watchedQuorum } from "../../src/steps/gates/member.js";
+import type { TlsClient } from "../../src/steps/tls-over.js";
+import type { FabricGenesisSettings } from "../../src/topology/fabric/genesis-record.js";
+import { kafkaQuorum } from "../../src/topology/fabric/ordering/kafka/brokers.js";
+import type { Plan } from "../../src/topology/model/plan.js";
 import { step } from "../step.js";
 
 /**

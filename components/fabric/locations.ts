@@ -1,9 +1,9 @@
 import type * as pulumi from "@pulumi/pulumi";
-import type { AdminContext, FabricNode } from "../../steps/fabric/specs.js";
-import { serverOf } from "../../steps/gates/member.js";
-import type { PlannedOrganization } from "../../topology/fabric/types.js";
-import type { Plan } from "../../topology/model/plan.js";
-import type { PlannedService } from "../../topology/model/service.js";
+import type { AdminContext, FabricNode } from "../../src/steps/fabric/specs.js";
+import { serverOf } from "../../src/steps/gates/member.js";
+import type { PlannedOrganization } from "../../src/topology/fabric/types.js";
+import type { Plan } from "../../src/topology/model/plan.js";
+import type { PlannedService } from "../../src/topology/model/service.js";
 import { bundleSpec, type PublicBundle } from "./pki/public-bundle.js";
 
 /** Timeout of an admin operation, including waits. The first start on a slow machine needs most of it. */

@@ -1,8 +1,8 @@
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
-import { material } from "../../topology/fabric/material.js";
-import type { PlanWithFabric } from "../../topology/fabric/with-fabric.js";
-import type { Plan } from "../../topology/model/plan.js";
+import { material } from "../../src/topology/fabric/material.js";
+import type { PlanWithFabric } from "../../src/topology/fabric/with-fabric.js";
+import type { Plan } from "../../src/topology/model/plan.js";
 import { MessagingPki } from "./pki/messaging-pki.js";
 
 /** Creates the CAs and certificates of the ZooKeeper and Kafka clusters, if they use TLS. */

@@ -1,10 +1,10 @@
 import type * as pulumi from "@pulumi/pulumi";
-import { stepServer, watchedQuorum } from "../../steps/gates/member.js";
-import type { FabricGenesisSettings } from "../../topology/fabric/genesis-record.js";
-import type { ForwardDirection } from "../../topology/fabric/migration/phases.js";
-import { kafkaToRaft, raftToBft } from "../../topology/fabric/migration/transition.js";
-import { ordererQuorum } from "../../topology/fabric/ordering/orderer.js";
-import type { PlanWithFabric } from "../../topology/fabric/with-fabric.js";
+import { stepServer, watchedQuorum } from "../../src/steps/gates/member.js";
+import type { FabricGenesisSettings } from "../../src/topology/fabric/genesis-record.js";
+import type { ForwardDirection } from "../../src/topology/fabric/migration/phases.js";
+import { kafkaToRaft, raftToBft } from "../../src/topology/fabric/migration/transition.js";
+import { ordererQuorum } from "../../src/topology/fabric/ordering/orderer.js";
+import type { PlanWithFabric } from "../../src/topology/fabric/with-fabric.js";
 import type { DeploymentTarget } from "../deployment-target.js";
 import type { PossibleTransition } from "../genesis-state.js";
 import { step } from "../step.js";

@@ -1,11 +1,11 @@
 import * as pulumi from "@pulumi/pulumi";
-import { material } from "../../topology/fabric/material.js";
-import { domainOf, type IdentityKey } from "../../topology/fabric/pki/issued.js";
-import type { PlannedOrganization } from "../../topology/fabric/types.js";
-import type { PlanWithFabric } from "../../topology/fabric/with-fabric.js";
-import type { PlannedService } from "../../topology/model/service.js";
-import { addressesOf } from "../../topology/placement/addresses.js";
-import { sidecarsOf } from "../../topology/sidecars.js";
+import { material } from "../../src/topology/fabric/material.js";
+import { domainOf, type IdentityKey } from "../../src/topology/fabric/pki/issued.js";
+import type { PlannedOrganization } from "../../src/topology/fabric/types.js";
+import type { PlanWithFabric } from "../../src/topology/fabric/with-fabric.js";
+import type { PlannedService } from "../../src/topology/model/service.js";
+import { addressesOf } from "../../src/topology/placement/addresses.js";
+import { sidecarsOf } from "../../src/topology/sidecars.js";
 import type { DeploymentTarget } from "../deployment-target.js";
 import type { Gates } from "../gates.js";
 import type { Material } from "../service/material.js";

@@ -1,7 +1,11 @@
 import * as pulumi from "@pulumi/pulumi";
-import { connectionProfile, privateProfile, withExternalEndpoints } from "../../topology/fabric/profile.js";
-import type { PlanWithFabric } from "../../topology/fabric/with-fabric.js";
-import type { Plan } from "../../topology/model/plan.js";
+import {
+  connectionProfile,
+  privateProfile,
+  withExternalEndpoints,
+} from "../../src/topology/fabric/profile.js";
+import type { PlanWithFabric } from "../../src/topology/fabric/with-fabric.js";
+import type { Plan } from "../../src/topology/model/plan.js";
 import type { DeploymentTarget } from "../deployment-target.js";
 import type { DeployedNetwork } from "../network-type.js";
 import { administrators } from "./channel-configuration.js";

@@ -1,7 +1,7 @@
 import type * as pulumi from "@pulumi/pulumi";
-import { watchedQuorum } from "../../steps/gates/member.js";
-import { ordererQuorum } from "../../topology/fabric/ordering/orderer.js";
-import type { PlanWithFabric } from "../../topology/fabric/with-fabric.js";
+import { watchedQuorum } from "../../src/steps/gates/member.js";
+import { ordererQuorum } from "../../src/topology/fabric/ordering/orderer.js";
+import type { PlanWithFabric } from "../../src/topology/fabric/with-fabric.js";
 import type { DeploymentTarget } from "../deployment-target.js";
 import { step } from "../step.js";
 import { administrators, ordererInputs } from "./channel-configuration.js";

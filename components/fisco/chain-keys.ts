@@ -1,10 +1,10 @@
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
 import * as tls from "@pulumi/tls";
-import type { KeySources } from "../../topology/fisco/certificates/issue.js";
-import { identityIds } from "../../topology/fisco/certificates/planned.js";
-import { generateFiscoMaterial, materialNames, nodeIds } from "../../topology/fisco/material.js";
-import type { FiscoPlan } from "../../topology/fisco/types.js";
+import type { KeySources } from "../../src/topology/fisco/certificates/issue.js";
+import { identityIds } from "../../src/topology/fisco/certificates/planned.js";
+import { generateFiscoMaterial, materialNames, nodeIds } from "../../src/topology/fisco/material.js";
+import type { FiscoPlan } from "../../src/topology/fisco/types.js";
 import type { Material } from "../service/material.js";
 
 export interface ChainKeysArgs {

@@ -1,16 +1,16 @@
 import * as pulumi from "@pulumi/pulumi";
-import type { FiscoGenesisResult } from "../../steps/fisco/genesis-settings.js";
-import { gateMember, watchedQuorum } from "../../steps/gates/member.js";
-import { fiscoGenesisSettings } from "../../topology/fisco/genesis-changes.js";
+import type { FiscoGenesisResult } from "../../src/steps/fisco/genesis-settings.js";
+import { gateMember, watchedQuorum } from "../../src/steps/gates/member.js";
+import { fiscoGenesisSettings } from "../../src/topology/fisco/genesis-changes.js";
 import {
   type DesiredFiscoGenesis,
   type FiscoGenesisSettings,
   withNodeIds,
-} from "../../topology/fisco/genesis-record.js";
-import { certificateName } from "../../topology/fisco/material.js";
-import type { FiscoPlan, FiscoSdk } from "../../topology/fisco/types.js";
-import type { Networks, Plan } from "../../topology/model/plan.js";
-import type { PlannedQuorum } from "../../topology/model/quorum.js";
+} from "../../src/topology/fisco/genesis-record.js";
+import { certificateName } from "../../src/topology/fisco/material.js";
+import type { FiscoPlan, FiscoSdk } from "../../src/topology/fisco/types.js";
+import type { Networks, Plan } from "../../src/topology/model/plan.js";
+import type { PlannedQuorum } from "../../src/topology/model/quorum.js";
 import type { DeploymentTarget } from "../deployment-target.js";
 import { Gates } from "../gates.js";
 import { GenesisState } from "../genesis-state.js";

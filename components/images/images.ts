@@ -1,10 +1,10 @@
 import type * as command from "@pulumi/command";
 import * as docker from "@pulumi/docker";
 import * as pulumi from "@pulumi/pulumi";
-import { loadImageSpec, pushImagesSpec, type RegistryEndpoint } from "../../steps/images/specs.js";
-import type { ResolvedImage } from "../../topology/images/catalogue.js";
-import { deliveryName, imageResourceName } from "../../topology/images/delivery-name.js";
-import type { PlannedService } from "../../topology/model/service.js";
+import { loadImageSpec, pushImagesSpec, type RegistryEndpoint } from "../../src/steps/images/specs.js";
+import type { ResolvedImage } from "../../src/topology/images/catalogue.js";
+import { deliveryName, imageResourceName } from "../../src/topology/images/delivery-name.js";
+import type { PlannedService } from "../../src/topology/model/service.js";
 import type { NetworkIdentity } from "../network-identity.js";
 import type { Server } from "../server/server.js";
 import { createContainer, dataVolume, describeContainer } from "../service/service.js";

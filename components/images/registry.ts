@@ -1,8 +1,8 @@
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
-import { registryMaterial, registryUsername } from "../../topology/images/registry.js";
-import type { Lifetime } from "../../topology/model/lifetime.js";
-import type { PlannedService } from "../../topology/model/service.js";
+import { registryMaterial, registryUsername } from "../../src/topology/images/registry.js";
+import type { Lifetime } from "../../src/topology/model/lifetime.js";
+import type { PlannedService } from "../../src/topology/model/service.js";
 import { CertificateAuthority } from "../pki/certificate-authority.js";
 import { profiles } from "../pki/profiles.js";
 import type { Material } from "../service/material.js";

@@ -1,9 +1,9 @@
 import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
-import { endpoint } from "../../hosts/endpoint.js";
-import { resources } from "../../hosts/kubernetes/paths.js";
-import type { PlannedPod } from "../../topology/kubernetes/pods.js";
-import { clientPort, routeSpec, serviceSpec } from "../../topology/kubernetes/traffic.js";
+import { endpoint } from "../../src/runtime/endpoint.js";
+import { resources } from "../../src/runtime/kubernetes/paths.js";
+import type { PlannedPod } from "../../src/topology/kubernetes/pods.js";
+import { clientPort, routeSpec, serviceSpec } from "../../src/topology/kubernetes/traffic.js";
 import type { PodContext } from "./pod.js";
 
 /**

@@ -1,9 +1,9 @@
 import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
-import { serverOf } from "../../steps/gates/member.js";
-import { podOf } from "../../topology/kubernetes/pods.js";
-import { statefulSetSpec } from "../../topology/kubernetes/workloads.js";
+import { serverOf } from "../../src/steps/gates/member.js";
+import { podOf } from "../../src/topology/kubernetes/pods.js";
+import { statefulSetSpec } from "../../src/topology/kubernetes/workloads.js";
 import type { QuorumOptions } from "../deployment-target.js";
 import type { DescribeMember } from "../quorum/member.js";
 import { step } from "../step.js";

@@ -1,10 +1,10 @@
 import * as command from "@pulumi/command";
 import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
-import { label } from "../../hosts/kubernetes/names.js";
-import type { NamespaceSpec } from "../../steps/kubernetes/namespace.js";
-import { labelValue } from "../../topology/kubernetes/pods.js";
-import type { ClusterPlan } from "../../topology/model/plan.js";
+import { label } from "../../src/runtime/kubernetes/names.js";
+import type { NamespaceSpec } from "../../src/steps/kubernetes/namespace.js";
+import { labelValue } from "../../src/topology/kubernetes/pods.js";
+import type { ClusterPlan } from "../../src/topology/model/plan.js";
 import type { NetworkIdentity } from "../network-identity.js";
 import { onlyAfter } from "../revision.js";
 import { stepCommand } from "../step.js";

@@ -1,16 +1,21 @@
 import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
-import type { PodTemplate } from "../../hosts/kubernetes/volume.js";
-import { serverOf } from "../../steps/gates/member.js";
-import { clusterCheckSpec } from "../../steps/kubernetes/preflight/spec.js";
-import { resolvedImages } from "../../topology/kubernetes/images.js";
-import { podOf, podsOf } from "../../topology/kubernetes/pods.js";
-import { budgetSpec, deploymentSpec, guestBudget, loginSecret } from "../../topology/kubernetes/workloads.js";
-import type { ClusterPlan } from "../../topology/model/plan.js";
-import type { PlannedQuorum } from "../../topology/model/quorum.js";
-import type { PlannedService } from "../../topology/model/service.js";
-import { objectName } from "../../topology/placement/kubernetes.js";
+import type { PodTemplate } from "../../src/runtime/kubernetes/volume.js";
+import { serverOf } from "../../src/steps/gates/member.js";
+import { clusterCheckSpec } from "../../src/steps/kubernetes/preflight/spec.js";
+import { resolvedImages } from "../../src/topology/kubernetes/images.js";
+import { podOf, podsOf } from "../../src/topology/kubernetes/pods.js";
+import {
+  budgetSpec,
+  deploymentSpec,
+  guestBudget,
+  loginSecret,
+} from "../../src/topology/kubernetes/workloads.js";
+import type { ClusterPlan } from "../../src/topology/model/plan.js";
+import type { PlannedQuorum } from "../../src/topology/model/quorum.js";
+import type { PlannedService } from "../../src/topology/model/service.js";
+import { objectName } from "../../src/topology/placement/kubernetes.js";
 import type {
   DeploymentTarget,
   DeploymentTargetArgs,

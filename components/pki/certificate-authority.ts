@@ -1,6 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import * as tls from "@pulumi/tls";
-import type { Lifetime } from "../../topology/model/lifetime.js";
+import type { Lifetime } from "../../src/topology/model/lifetime.js";
 import { caHours, type LeafProfile } from "./profiles.js";
 
 const p256 = { algorithm: "ECDSA", ecdsaCurve: "P256" };

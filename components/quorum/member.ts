@@ -1,6 +1,6 @@
 import type * as pulumi from "@pulumi/pulumi";
-import type { HostOrPod } from "../../hosts/pod.js";
-import type { PlannedService } from "../../topology/model/service.js";
+import type { HostOrPod } from "../../src/runtime/pod.js";
+import type { PlannedService } from "../../src/topology/model/service.js";
 import type { StepArgs } from "../step.js";
 import type { CreationGuard } from "./creation-guard.js";
 import type { InPlaceUpdates } from "./updates.js";

@@ -1,11 +1,11 @@
 import type * as command from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
-import { deadlineSeconds, gateMember, heldMembers } from "../../steps/gates/member.js";
-import type { TlsClient } from "../../steps/tls-over.js";
-import type { PlannedQuorum } from "../../topology/model/quorum.js";
-import type { StoredResource } from "../../topology/model/stored-resource.js";
-import { quorumRulesOf } from "../../topology/networks.js";
-import { unavoidableOutage } from "../../topology/quorum/may-restart.js";
+import { deadlineSeconds, gateMember, heldMembers } from "../../src/steps/gates/member.js";
+import type { TlsClient } from "../../src/steps/tls-over.js";
+import type { PlannedQuorum } from "../../src/topology/model/quorum.js";
+import type { StoredResource } from "../../src/topology/model/stored-resource.js";
+import { quorumRulesOf } from "../../src/topology/networks.js";
+import { unavoidableOutage } from "../../src/topology/quorum/may-restart.js";
 import type { RebuildDates } from "../deployment-target.js";
 import type { NetworkIdentity } from "../network-identity.js";
 import { requireCurrentState, type StepArgs, step } from "../step.js";

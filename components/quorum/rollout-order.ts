@@ -1,7 +1,7 @@
 import type * as command from "@pulumi/command";
 import type * as pulumi from "@pulumi/pulumi";
-import type { PlannedQuorum } from "../../topology/model/quorum.js";
-import { inRolloutOrder } from "../../topology/quorum/rollout.js";
+import type { PlannedQuorum } from "../../src/topology/model/quorum.js";
+import { inRolloutOrder } from "../../src/topology/quorum/rollout.js";
 import { Gates } from "../gates.js";
 import { resolvedValue } from "./run-step.js";
 

@@ -1,5 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
-import type { PlannedService } from "../../topology/model/service.js";
+import type { PlannedService } from "../../src/topology/model/service.js";
 import type { ServiceOptions } from "../deployment-target.js";
 import type { Server } from "../server/server.js";
 import type { DescribedContainer } from "../service/service.js";

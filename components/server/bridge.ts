@@ -1,8 +1,8 @@
 import * as docker from "@pulumi/docker";
 import type * as pulumi from "@pulumi/pulumi";
-import { gatewayOf } from "../../topology/ipv4.js";
-import type { PlannedBridge } from "../../topology/model/server.js";
-import type { StoredResource } from "../../topology/model/stored-resource.js";
+import { gatewayOf } from "../../src/topology/ipv4.js";
+import type { PlannedBridge } from "../../src/topology/model/server.js";
+import type { StoredResource } from "../../src/topology/model/stored-resource.js";
 import type { NetworkIdentity } from "../network-identity.js";
 import type { Server } from "./server.js";
 

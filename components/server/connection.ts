@@ -1,9 +1,9 @@
 import { relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import type * as command from "@pulumi/command";
-import { endpoint } from "../../hosts/endpoint.js";
-import { quote } from "../../hosts/ssh/quote.js";
-import type { SshTarget } from "../../hosts/ssh/target.js";
+import { endpoint } from "../../src/runtime/endpoint.js";
+import { quote } from "../../src/runtime/ssh/quote.js";
+import type { SshTarget } from "../../src/runtime/ssh/target.js";
 
 /** Connection attempts before a server is considered down. The provider spreads 10 attempts over 11 s. */
 const dialAttempts = 10;

@@ -1,7 +1,7 @@
 import type * as command from "@pulumi/command";
 import type * as pulumi from "@pulumi/pulumi";
-import { preflightSpec } from "../../steps/preflight/specs.js";
-import type { Plan } from "../../topology/model/plan.js";
+import { preflightSpec } from "../../src/steps/preflight/specs.js";
+import type { Plan } from "../../src/topology/model/plan.js";
 import type { NetworkIdentity } from "../network-identity.js";
 import { step } from "../step.js";
 

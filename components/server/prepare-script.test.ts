@@ -13,8 +13,8 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { removeScript } from "../../steps/teardown/remove-script.js";
-import { markerHashOf } from "../../topology/drift/marker.js";
+import { removeScript } from "../../src/steps/teardown/remove-script.js";
+import { markerHashOf } from "../../src/topology/drift/marker.js";
 import { prepareScript } from "./prepare-script.js";
 
 const target = { host: "10.0.1.11", port: 22, user: "root", hostKey: "ssh-ed25519 AAAA" };

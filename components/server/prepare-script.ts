@@ -1,7 +1,7 @@
-import { quote } from "../../hosts/ssh/quote.js";
-import type { RemoveArgs } from "../../steps/teardown/remove-script.js";
-import { markerDirectory, writeMarkerCommands } from "../../topology/drift/marker.js";
-import { sha256 } from "../../topology/sha256.js";
+import { quote } from "../../src/runtime/ssh/quote.js";
+import type { RemoveArgs } from "../../src/steps/teardown/remove-script.js";
+import { markerDirectory, writeMarkerCommands } from "../../src/topology/drift/marker.js";
+import { sha256 } from "../../src/topology/sha256.js";
 
 export interface PrepareArgs extends RemoveArgs {
   /** Random id of the network that claims the server for this stack. */

@@ -1,11 +1,11 @@
 import * as command from "@pulumi/command";
 import * as docker from "@pulumi/docker";
 import * as pulumi from "@pulumi/pulumi";
-import type { Host } from "../../hosts/host.js";
-import { rootShell } from "../../hosts/shell.js";
-import { stepServer } from "../../steps/gates/member.js";
-import { removeScript } from "../../steps/teardown/remove-script.js";
-import type { PlannedServer } from "../../topology/model/server.js";
+import type { Host } from "../../src/runtime/host.js";
+import { rootShell } from "../../src/runtime/shell.js";
+import { stepServer } from "../../src/steps/gates/member.js";
+import { removeScript } from "../../src/steps/teardown/remove-script.js";
+import type { PlannedServer } from "../../src/topology/model/server.js";
 import type { NetworkIdentity } from "../network-identity.js";
 import { connection, dockerHost, dockerSshOptions } from "./connection.js";
 import { prepareScript } from "./prepare-script.js";

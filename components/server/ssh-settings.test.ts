@@ -5,11 +5,11 @@ import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import ssh2 from "ssh2";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
-import { type ProcessResult, run, tryRun } from "../../hosts/process.js";
-import { dial } from "../../hosts/ssh/index.js";
-import type { SshTarget } from "../../hosts/ssh/target.js";
-import { newKey, type RecordingServer, startServer } from "../../hosts/ssh/test-server.js";
-import { startSshAgent } from "../../hosts/ssh/test-sshd.js";
+import { type ProcessResult, run, tryRun } from "../../src/runtime/process.js";
+import { dial } from "../../src/runtime/ssh/index.js";
+import type { SshTarget } from "../../src/runtime/ssh/target.js";
+import { newKey, type RecordingServer, startServer } from "../../src/runtime/ssh/test-server.js";
+import { startSshAgent } from "../../src/runtime/ssh/test-sshd.js";
 import { dockerSshOptions } from "./connection.js";
 import { harmfulSettings, refuseHarmfulSettings } from "./ssh-settings.js";
 

@@ -1,7 +1,7 @@
 import { fileURLToPath } from "node:url";
 import * as pulumi from "@pulumi/pulumi";
-import { tryRun } from "../../hosts/process.js";
-import type { SshTarget } from "../../hosts/ssh/target.js";
+import { tryRun } from "../../src/runtime/process.js";
+import type { SshTarget } from "../../src/runtime/ssh/target.js";
 import { dockerSshOptions } from "./connection.js";
 
 /**

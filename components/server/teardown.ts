@@ -1,7 +1,7 @@
 import * as command from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
-import { stepServer } from "../../steps/gates/member.js";
-import type { Plan } from "../../topology/model/plan.js";
+import { stepServer } from "../../src/steps/gates/member.js";
+import type { Plan } from "../../src/topology/model/plan.js";
 import type { NetworkIdentity } from "../network-identity.js";
 import { stepCommand } from "../step.js";
 

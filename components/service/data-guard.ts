@@ -1,5 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
-import type { PlannedService } from "../../topology/model/service.js";
+import type { PlannedService } from "../../src/topology/model/service.js";
 import type { PreparedServer } from "../deployment-target.js";
 import type { NetworkIdentity } from "../network-identity.js";
 import { runStep } from "../quorum/run-step.js";

@@ -1,14 +1,14 @@
 import type * as docker from "@pulumi/docker";
 import type * as pulumi from "@pulumi/pulumi";
-import { capabilityNames } from "../../topology/docker-format.js";
-import { goDuration } from "../../topology/go-duration.js";
+import { capabilityNames } from "../../src/topology/docker-format.js";
+import { goDuration } from "../../src/topology/go-duration.js";
 import type {
   ContainerOptions,
   Healthcheck,
   PlannedPort,
   PlannedService,
-} from "../../topology/model/service.js";
-import { byName, sortedEntries } from "../../topology/names.js";
+} from "../../src/topology/model/service.js";
+import { byName, sortedEntries } from "../../src/topology/names.js";
 
 /** Returns the additional container arguments of a service from a vendor's package. */
 export function packageArgs(

@@ -1,6 +1,6 @@
 import type * as docker from "@pulumi/docker";
 import * as pulumi from "@pulumi/pulumi";
-import type { Healthcheck, PlannedService } from "../../topology/model/service.js";
+import type { Healthcheck, PlannedService } from "../../src/topology/model/service.js";
 import type { Material } from "./material.js";
 import { healthcheckArgs } from "./package-args.js";
 

@@ -1,9 +1,9 @@
 import * as pulumi from "@pulumi/pulumi";
 import { describe, expect, test } from "vitest";
-import type { PlannedService } from "../../topology/model/service.js";
-import { planNetwork } from "../../topology/plan.js";
-import { bridgedService } from "../../topology/testing/bridged.js";
-import { referenceStack, settingsOf } from "../../topology/testing/stack.js";
+import type { PlannedService } from "../../src/topology/model/service.js";
+import { planNetwork } from "../../src/topology/plan.js";
+import { bridgedService } from "../../src/topology/testing/bridged.js";
+import { referenceStack, settingsOf } from "../../src/topology/testing/stack.js";
 import { describeContainer } from "./service.js";
 
 const network = { stack: "prod", id: pulumi.output("3f9a") };

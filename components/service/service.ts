@@ -1,12 +1,12 @@
 import { createHash } from "node:crypto";
 import * as docker from "@pulumi/docker";
 import * as pulumi from "@pulumi/pulumi";
-import { containerDefaults } from "../../topology/container.js";
-import { containerSpecV1 } from "../../topology/container-spec.js";
-import { cpusText } from "../../topology/docker-format.js";
-import type { PlannedFile, PlannedService, PlannedVolume } from "../../topology/model/service.js";
-import { byName } from "../../topology/names.js";
-import { sha256 } from "../../topology/sha256.js";
+import { containerDefaults } from "../../src/topology/container.js";
+import { containerSpecV1 } from "../../src/topology/container-spec.js";
+import { cpusText } from "../../src/topology/docker-format.js";
+import type { PlannedFile, PlannedService, PlannedVolume } from "../../src/topology/model/service.js";
+import { byName } from "../../src/topology/names.js";
+import { sha256 } from "../../src/topology/sha256.js";
 import type { NetworkIdentity } from "../network-identity.js";
 import type { Server } from "../server/server.js";
 import { withStateCheck } from "../step.js";

@@ -1,9 +1,9 @@
 import type * as command from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
-import type { Networks, Plan } from "../../topology/model/plan.js";
-import type { PlannedService } from "../../topology/model/service.js";
-import { contractsStep, contractVersion, unionContracts } from "../../topology/wefe/contracts.js";
-import type { WefePlan, WefeRootOrganization } from "../../topology/wefe/types.js";
+import type { Networks, Plan } from "../../src/topology/model/plan.js";
+import type { PlannedService } from "../../src/topology/model/service.js";
+import { contractsStep, contractVersion, unionContracts } from "../../src/topology/wefe/contracts.js";
+import type { WefePlan, WefeRootOrganization } from "../../src/topology/wefe/types.js";
 import type { DeploymentTarget } from "../deployment-target.js";
 import { Gates } from "../gates.js";
 import type { DeployedNetwork, NetworkComponent, NetworkInputs } from "../network-type.js";

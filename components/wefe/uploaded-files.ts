@@ -1,8 +1,8 @@
 import * as command from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
-import type { UploadText } from "../../steps/wefe/place/specs.js";
-import { isPackageSecret } from "../../topology/wefe/secrets.js";
-import type { GeneratedConfig, WefePlacement } from "../../topology/wefe/types.js";
+import type { UploadText } from "../../src/steps/wefe/place/specs.js";
+import { isPackageSecret } from "../../src/topology/wefe/secrets.js";
+import type { GeneratedConfig, WefePlacement } from "../../src/topology/wefe/types.js";
 import type { PreparedServer } from "../deployment-target.js";
 import type { NetworkIdentity } from "../network-identity.js";
 import type { Material } from "../service/material.js";

@@ -1,4 +1,4 @@
-# Plan of server s2, stack bft, from test/stacks/bft.yaml and plans/bft.inventory.yaml. Made by ./consortium plan.
+# Plan of server s2, stack bft, from test/snapshots/stacks/bft.yaml and plans/bft.inventory.yaml. Made by ./consortium plan.
 server: s2
 address: 10.231.0.12
 login: root@10.231.0.12:22

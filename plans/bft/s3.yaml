@@ -1,4 +1,4 @@
-# Plan of server s3, stack bft, from test/stacks/bft.yaml and plans/bft.inventory.yaml. Made by ./consortium plan.
+# Plan of server s3, stack bft, from test/snapshots/stacks/bft.yaml and plans/bft.inventory.yaml. Made by ./consortium plan.
 server: s3
 address: 10.231.0.13
 login: root@10.231.0.13:22

@@ -1,4 +1,4 @@
-# Plan of server s4, stack bft, from test/stacks/bft.yaml and plans/bft.inventory.yaml. Made by ./consortium plan.
+# Plan of server s4, stack bft, from test/snapshots/stacks/bft.yaml and plans/bft.inventory.yaml. Made by ./consortium plan.
 server: s4
 address: 10.231.0.14
 login: root@10.231.0.14:22

@@ -1,4 +1,4 @@
-# Plan of server p1, stack lab13, from test/stacks/lab13.yaml and plans/lab13.inventory.yaml. Made by ./consortium plan.
+# Plan of server p1, stack lab13, from test/snapshots/stacks/lab13.yaml and plans/lab13.inventory.yaml. Made by ./consortium plan.
 server: p1
 address: 10.231.0.21
 login: root@10.231.0.21:22

@@ -1,4 +1,4 @@
-# Plan of server zk2, stack lab13, from test/stacks/lab13.yaml and plans/lab13.inventory.yaml. Made by ./consortium plan.
+# Plan of server zk2, stack lab13, from test/snapshots/stacks/lab13.yaml and plans/lab13.inventory.yaml. Made by ./consortium plan.
 server: zk2
 address: 10.231.0.12
 login: root@10.231.0.12:22

@@ -1,4 +1,4 @@
-# Plan of server zk3, stack lab13, from test/stacks/lab13.yaml and plans/lab13.inventory.yaml. Made by ./consortium plan.
+# Plan of server zk3, stack lab13, from test/snapshots/stacks/lab13.yaml and plans/lab13.inventory.yaml. Made by ./consortium plan.
 server: zk3
 address: 10.231.0.13
 login: root@10.231.0.13:22

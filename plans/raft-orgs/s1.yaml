@@ -1,4 +1,4 @@
-# Plan of server s1, stack raft-orgs, from test/stacks/raft-orgs.yaml and plans/raft-orgs.inventory.yaml. Made by ./consortium plan.
+# Plan of server s1, stack raft-orgs, from test/snapshots/stacks/raft-orgs.yaml and plans/raft-orgs.inventory.yaml. Made by ./consortium plan.
 server: s1
 address: 10.231.0.11
 login: root@10.231.0.11:22

@@ -1,4 +1,4 @@
-# Plan of server s2, stack raft-orgs, from test/stacks/raft-orgs.yaml and plans/raft-orgs.inventory.yaml. Made by ./consortium plan.
+# Plan of server s2, stack raft-orgs, from test/snapshots/stacks/raft-orgs.yaml and plans/raft-orgs.inventory.yaml. Made by ./consortium plan.
 server: s2
 address: 10.231.0.12
 login: root@10.231.0.12:22

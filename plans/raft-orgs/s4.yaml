@@ -1,4 +1,4 @@
-# Plan of server s4, stack raft-orgs, from test/stacks/raft-orgs.yaml and plans/raft-orgs.inventory.yaml. Made by ./consortium plan.
+# Plan of server s4, stack raft-orgs, from test/snapshots/stacks/raft-orgs.yaml and plans/raft-orgs.inventory.yaml. Made by ./consortium plan.
 server: s4
 address: 10.231.0.14
 login: root@10.231.0.14:22

@@ -1,8 +1,8 @@
-import { driftText } from "../../ops/drift.js";
-import { desiredFromState } from "../../ops/drift-desired.js";
-import type { StateExport } from "../../ops/state.js";
-import { serverDrift } from "../../topology/drift/compare.js";
-import type { ActualServer, ContainerSettings, Desired } from "../../topology/drift/types.js";
+import { driftText } from "../../src/cli/commands/drift.js";
+import { desiredFromState } from "../../src/cli/operations/drift-desired.js";
+import type { StateExport } from "../../src/cli/operations/state.js";
+import { serverDrift } from "../../src/topology/drift/compare.js";
+import type { ActualServer, ContainerSettings, Desired } from "../../src/topology/drift/types.js";
 import { isSecret, type Registration, revealed } from "../resources/program.js";
 
 /** Returns the text and JSON output of `./consortium drift` when every setting of every container differs. */

@@ -4,13 +4,13 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { z } from "zod";
-import { renderFindingsAsJson } from "../../config/findings.js";
-import { ConfigurationError, loadStack } from "../../config/load.js";
-import { stackSchema } from "../../config/schema.js";
-import { metaOf, schemaAt, unwrap } from "../../config/schema-walk.js";
-import { parseYaml } from "../../config/yaml-file.js";
-import { checkStack } from "../../topology/check.js";
-import { bigServer } from "../../topology/rules/testing/stack.js";
+import { renderFindingsAsJson } from "../../src/config/findings.js";
+import { ConfigurationError, loadStack } from "../../src/config/load.js";
+import { stackSchema } from "../../src/config/schema.js";
+import { metaOf, schemaAt, unwrap } from "../../src/config/schema-walk.js";
+import { parseYaml } from "../../src/config/yaml-file.js";
+import { checkStack } from "../../src/topology/check.js";
+import { bigServer } from "../../src/topology/rules/testing/stack.js";
 
 /*
  * A password in the wrong field of a stack file is rejected, and no error message echoes it. Public values, such as

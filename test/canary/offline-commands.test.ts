@@ -2,9 +2,9 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "n
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { planReports } from "../../ops/plan.js";
-import { spawnCli, writeStackFile } from "../../ops/testing.js";
-import { validateFile } from "../../ops/validate.js";
+import { planReports } from "../../src/cli/commands/plan.js";
+import { validateFile } from "../../src/cli/commands/validate.js";
+import { spawnCli, writeStackFile } from "../../src/cli/testing.js";
 import { canaryOf, newCanaryValue } from "./canary.js";
 
 /* No offline command prints a plaintext password from the stack file, whether or not it is in the right field. */

@@ -1,14 +1,14 @@
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { renderFindingsAsJson } from "../../config/findings.js";
-import { ConfigurationError, loadStack, readStackFile } from "../../config/load.js";
-import { stackSchema } from "../../config/schema.js";
-import { driftText } from "../../ops/drift.js";
-import { checkStack } from "../../topology/check.js";
-import { serverDrift } from "../../topology/drift/compare.js";
-import { desiredByPlan } from "../../topology/drift/from-plan.js";
-import { planFiles } from "../../topology/plan-text/plan-text.js";
-import { bigServer } from "../../topology/rules/testing/stack.js";
+import { driftText } from "../../src/cli/commands/drift.js";
+import { renderFindingsAsJson } from "../../src/config/findings.js";
+import { ConfigurationError, loadStack, readStackFile } from "../../src/config/load.js";
+import { stackSchema } from "../../src/config/schema.js";
+import { checkStack } from "../../src/topology/check.js";
+import { serverDrift } from "../../src/topology/drift/compare.js";
+import { desiredByPlan } from "../../src/topology/drift/from-plan.js";
+import { planFiles } from "../../src/topology/plan-text/plan-text.js";
+import { bigServer } from "../../src/topology/rules/testing/stack.js";
 import { withSecrets } from "./secret-fields.js";
 
 /*

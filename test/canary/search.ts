@@ -1,4 +1,4 @@
-import { quote } from "../../hosts/ssh/quote.js";
+import { quote } from "../../src/runtime/ssh/quote.js";
 import type { Canary } from "./canary.js";
 
 /** The search result for one location on one machine. */

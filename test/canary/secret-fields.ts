@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { assumeValid } from "../../config/placeholders.js";
-import { metaOf, type Schema, unwrap } from "../../config/schema-walk.js";
+import { assumeValid } from "../../src/config/placeholders.js";
+import { metaOf, type Schema, unwrap } from "../../src/config/schema-walk.js";
 import { newCanaryValue } from "./canary.js";
 
 /** Returns the paths of all secret fields of a schema, in every union variant. `*` matches any key or index. */

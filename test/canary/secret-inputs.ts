@@ -1,4 +1,4 @@
-import { stackSchema } from "../../config/schema.js";
+import { stackSchema } from "../../src/config/schema.js";
 import { secretPaths } from "./secret-fields.js";
 
 /** A secret that a stack receives or generates. */

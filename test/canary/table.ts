@@ -1,5 +1,5 @@
-import { sizeText } from "../../ops/size.js";
-import { table } from "../../ops/table.js";
+import { sizeText } from "../../src/cli/output/size.js";
+import { table } from "../../src/cli/output/table.js";
 import { containerFilesLocation, serviceOfKey } from "./host.js";
 import type { SearchResult } from "./search.js";
 

@@ -3,11 +3,11 @@
  * destroy. The tests depend on each other and run in order.
  */
 import { beforeAll, describe, expect, test } from "vitest";
-import { healFaults, injectFault } from "../../lab/faults/index.js";
-import { up as labUp } from "../../lab/hosts.js";
-import { currentLab } from "../../lab/lab.js";
-import { referenceHostNames } from "../../lab/names.js";
-import { readEvents } from "../../ops/event-file.js";
+import { healFaults, injectFault } from "../../dev/lab/faults/index.js";
+import { up as labUp } from "../../dev/lab/hosts.js";
+import { currentLab } from "../../dev/lab/lab.js";
+import { referenceHostNames } from "../../dev/lab/names.js";
+import { readEvents } from "../../src/cli/operations/event-file.js";
 import { newCanaryValue } from "../canary/canary.js";
 import {
   changedContainers,
@@ -64,7 +64,7 @@ beforeAll(async () => {
     promise: undefined,
     logProgress: (line) => console.log(line),
   });
-  stack = await LabStack.create("e2e", "test/stacks/lab13.yaml");
+  stack = await LabStack.create("e2e", "test/snapshots/stacks/lab13.yaml");
   await stack.plantRegistryLogin(registryLogin);
 });
 

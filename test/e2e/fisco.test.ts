@@ -4,12 +4,12 @@
  * other and run in order.
  */
 import { beforeAll, describe, expect, test } from "vitest";
-import { up as labUp } from "../../lab/hosts.js";
-import { ensureImages } from "../../lab/images/build.js";
-import { currentLab } from "../../lab/lab.js";
-import { parseCapacityOption } from "../../lab/simulated-capacity.js";
-import type { ChainHealth } from "../../topology/fisco/health/evaluate.js";
-import type { StatusReport } from "../../topology/status/report.js";
+import { up as labUp } from "../../dev/lab/hosts.js";
+import { ensureImages } from "../../dev/lab/images/build.js";
+import { currentLab } from "../../dev/lab/lab.js";
+import { parseCapacityOption } from "../../dev/lab/simulated-capacity.js";
+import type { ChainHealth } from "../../src/topology/fisco/health/evaluate.js";
+import type { StatusReport } from "../../src/topology/status/report.js";
 import {
   changedContainers,
   containers,

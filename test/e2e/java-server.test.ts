@@ -3,9 +3,9 @@ import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { run, tryRun } from "../../hosts/process.js";
-import { cachePath } from "../../ops/checkout.js";
-import { fabricPlanOf, referenceStack } from "../../topology/testing/stack.js";
+import { cachePath } from "../../src/cli/checkout.js";
+import { run, tryRun } from "../../src/runtime/process.js";
+import { fabricPlanOf, referenceStack } from "../../src/topology/testing/stack.js";
 
 /** Runs `script` in a service's container, whose volumes each hold a private file `old` that belongs to `owner`. */
 async function start(name: string, image: string, owner: number, script: string) {

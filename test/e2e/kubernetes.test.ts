@@ -1,24 +1,24 @@
 /**
  * Fabric on the lab's Kubernetes cluster, from stack file validation to teardown. The tests depend on each other and
- * run in order. Scenarios under load are in faults/trials/kubernetes.
+ * run in order. Scenarios under load are in test/faults/scenarios/kubernetes.
  */
 import { readdir, readFile } from "node:fs/promises";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { tryRun } from "../../hosts/process.js";
-import { down } from "../../lab/kubernetes/down.js";
-import { cluster, kubeconfigFile } from "../../lab/kubernetes/folder.js";
-import { startGateway } from "../../lab/kubernetes/gateway.js";
-import { kubectl, tryKubectl } from "../../lab/kubernetes/kubectl.js";
-import { controlPlane } from "../../lab/kubernetes/machines.js";
-import { switchName } from "../../lab/kubernetes/network.js";
-import { findMachineProcesses } from "../../lab/kubernetes/power.js";
-import { status } from "../../lab/kubernetes/status.js";
-import { up } from "../../lab/kubernetes/up.js";
-import type { DriftReport } from "../../ops/drift.js";
-import type { StatsReport } from "../../ops/stats.js";
-import type { PreflightReport } from "../../steps/preflight/report.js";
-import { hasMicromamba } from "../../tools/conda.js";
-import type { StatusReport } from "../../topology/status/report.js";
+import { down } from "../../dev/lab/kubernetes/down.js";
+import { cluster, kubeconfigFile } from "../../dev/lab/kubernetes/folder.js";
+import { startGateway } from "../../dev/lab/kubernetes/gateway.js";
+import { kubectl, tryKubectl } from "../../dev/lab/kubernetes/kubectl.js";
+import { controlPlane } from "../../dev/lab/kubernetes/machines.js";
+import { switchName } from "../../dev/lab/kubernetes/network.js";
+import { findMachineProcesses } from "../../dev/lab/kubernetes/power.js";
+import { status } from "../../dev/lab/kubernetes/status.js";
+import { up } from "../../dev/lab/kubernetes/up.js";
+import { hasMicromamba } from "../../dev/tools/conda.js";
+import type { DriftReport } from "../../src/cli/commands/drift.js";
+import type { StatsReport } from "../../src/cli/commands/stats.js";
+import { tryRun } from "../../src/runtime/process.js";
+import type { PreflightReport } from "../../src/steps/preflight/report.js";
+import type { StatusReport } from "../../src/topology/status/report.js";
 import { callWithBundle } from "./support/sdk.js";
 import { type Configuration, LabStack } from "./support/stack.js";
 

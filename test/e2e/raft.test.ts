@@ -3,11 +3,11 @@
  * and then a leader's disk, and destroy. The tests depend on each other and run in order.
  */
 import { beforeAll, describe, expect, test } from "vitest";
-import { up as labUp } from "../../lab/hosts.js";
-import { currentLab } from "../../lab/lab.js";
-import type { ReplaceReport } from "../../ops/replace.js";
-import type { RaftStatus } from "../../topology/fabric/status/raft.js";
-import type { StatusReport } from "../../topology/status/report.js";
+import { up as labUp } from "../../dev/lab/hosts.js";
+import { currentLab } from "../../dev/lab/lab.js";
+import type { ReplaceReport } from "../../src/cli/commands/replace.js";
+import type { RaftStatus } from "../../src/topology/fabric/status/raft.js";
+import type { StatusReport } from "../../src/topology/status/report.js";
 import {
   changedContainers,
   containers,

@@ -6,13 +6,13 @@
 import { writeFile } from "node:fs/promises";
 import { relative } from "node:path";
 import { beforeAll, describe, expect, test } from "vitest";
-import { up as labUp } from "../../lab/hosts.js";
-import { type Inventory, renderInventory } from "../../lab/inventory.js";
-import { currentLab } from "../../lab/lab.js";
-import { parseCapacityOption } from "../../lab/simulated-capacity.js";
-import { ensureWefePackage } from "../../lab/wefe-package/build.js";
-import { cachePath, root } from "../../ops/checkout.js";
-import type { StatusReport } from "../../topology/status/report.js";
+import { up as labUp } from "../../dev/lab/hosts.js";
+import { type Inventory, renderInventory } from "../../dev/lab/inventory.js";
+import { currentLab } from "../../dev/lab/lab.js";
+import { parseCapacityOption } from "../../dev/lab/simulated-capacity.js";
+import { ensureWefePackage } from "../../dev/lab/wefe-package/build.js";
+import { cachePath, root } from "../../src/cli/checkout.js";
+import type { StatusReport } from "../../src/topology/status/report.js";
 import {
   changedContainers,
   containers,

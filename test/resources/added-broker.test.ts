@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { genesisSettingsOf } from "../../topology/fabric/genesis-record.js";
-import { fabricPlanOf } from "../../topology/testing/stack.js";
+import { genesisSettingsOf } from "../../src/topology/fabric/genesis-record.js";
+import { fabricPlanOf } from "../../src/topology/testing/stack.js";
 import { runProgram } from "./program.js";
 import { referencedStack } from "./stack.js";
 

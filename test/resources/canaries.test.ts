@@ -1,10 +1,10 @@
 import * as pulumi from "@pulumi/pulumi";
 import { beforeAll, describe, expect, test } from "vitest";
-import { loadStack } from "../../config/load.js";
-import { stackSchema } from "../../config/schema.js";
-import { checkStack } from "../../topology/check.js";
-import { planFiles } from "../../topology/plan-text/plan-text.js";
-import type { ReferenceStack } from "../../topology/testing/stack.js";
+import { loadStack } from "../../src/config/load.js";
+import { stackSchema } from "../../src/config/schema.js";
+import { checkStack } from "../../src/topology/check.js";
+import { planFiles } from "../../src/topology/plan-text/plan-text.js";
+import type { ReferenceStack } from "../../src/topology/testing/stack.js";
 import { fullDriftReport } from "../canary/full-drift.js";
 import { withSecrets } from "../canary/secret-fields.js";
 import { secretGeneratedBy, secretInputs } from "../canary/secret-inputs.js";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { ChainKeys } from "../../components/fisco/chain-keys.js";
-import { fourNodes, planOf, settingsOf } from "../../topology/fisco/testing/chain.js";
+import { fourNodes, planOf, settingsOf } from "../../src/topology/fisco/testing/chain.js";
 import { underMocks } from "./program.js";
 
 test("with data: keep a chain's identities are protected, but its SDK channel keys can be regenerated", async () => {

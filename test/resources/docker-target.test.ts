@@ -1,7 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import { beforeAll, expect, test } from "vitest";
 import { DockerTarget } from "../../components/docker/target.js";
-import { planWithoutFabric } from "../../topology/testing/bridged.js";
+import { planWithoutFabric } from "../../src/topology/testing/bridged.js";
 import { type Registration, underMocks } from "./program.js";
 
 let all: Registration[] = [];

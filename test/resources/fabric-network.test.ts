@@ -1,6 +1,6 @@
 import { homedir } from "node:os";
 import { beforeAll, describe, expect, test } from "vitest";
-import { withCouchdb } from "../../topology/testing/stack.js";
+import { withCouchdb } from "../../src/topology/testing/stack.js";
 import { maskSecrets, type Registration, runProgram } from "./program.js";
 import { referencedStack } from "./stack.js";
 

@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from "vitest";
-import { planNetwork } from "../../topology/plan.js";
-import { gateOf } from "../../topology/plan-text/gates.js";
-import { settingsOf, withCouchdb } from "../../topology/testing/stack.js";
+import { planNetwork } from "../../src/topology/plan.js";
+import { gateOf } from "../../src/topology/plan-text/gates.js";
+import { settingsOf, withCouchdb } from "../../src/topology/testing/stack.js";
 import { type Registration, runProgram } from "./program.js";
 import { referencedStack } from "./stack.js";
 

@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import { generateGolden } from "./golden.js";
 import { expectPins } from "./pins.js";
 
-test("test/stacks/raft-orgs.yaml matches plans/raft-orgs/resources.md and test/pins/raft-orgs.yaml", async () => {
-  const { resources, pins } = await generateGolden("test/stacks/raft-orgs.yaml");
+test("test/snapshots/stacks/raft-orgs.yaml matches plans/raft-orgs/resources.md and test/snapshots/raft-orgs.yaml", async () => {
+  const { resources, pins } = await generateGolden("test/snapshots/stacks/raft-orgs.yaml");
   await expect(resources).toMatchFileSnapshot("../../plans/raft-orgs/resources.md");
-  expectPins("test/pins/raft-orgs.yaml", pins);
+  expectPins("test/snapshots/raft-orgs.yaml", pins);
 }, 120_000);

@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import { generateGolden } from "./golden.js";
 import { expectPins } from "./pins.js";
 
-test("Pulumi.wefe-prod.yaml matches plans/wefe-prod/resources.md and test/pins/wefe-prod.yaml", async () => {
+test("Pulumi.wefe-prod.yaml matches plans/wefe-prod/resources.md and test/snapshots/wefe-prod.yaml", async () => {
   const { resources, pins } = await generateGolden("Pulumi.wefe-prod.yaml");
   await expect(resources).toMatchFileSnapshot("../../plans/wefe-prod/resources.md");
-  expectPins("test/pins/wefe-prod.yaml", pins);
+  expectPins("test/snapshots/wefe-prod.yaml", pins);
 }, 120_000);

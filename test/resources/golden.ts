@@ -2,12 +2,12 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
 import { stringify } from "yaml";
-import { readStackFile } from "../../config/load.js";
-import { deployTar } from "../../lab/wefe-package/build.js";
-import { packageTags } from "../../lab/wefe-package/tags.js";
-import { writeManyImages, writeOciArchive } from "../../packages/images/testing/archives.js";
-import { byName } from "../../topology/names.js";
-import { sha256 } from "../../topology/sha256.js";
+import { deployTar } from "../../dev/lab/wefe-package/build.js";
+import { packageTags } from "../../dev/lab/wefe-package/tags.js";
+import { writeManyImages, writeOciArchive } from "../../src/artifacts/images/testing/archives.js";
+import { readStackFile } from "../../src/config/load.js";
+import { byName } from "../../src/topology/names.js";
+import { sha256 } from "../../src/topology/sha256.js";
 import { pinsOf } from "./pins.js";
 import { type Registration, runProgram } from "./program.js";
 
@@ -29,7 +29,7 @@ const archived = [
 export interface Golden {
   /** The human-readable `plans/<stack>/resources.md`. */
   readonly resources: string;
-  /** `test/pins/<stack>.yaml`. */
+  /** `test/snapshots/<stack>.yaml`. */
   readonly pins: string;
 }
 

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import * as pulumi from "@pulumi/pulumi";
 import { Consortium, type ConsortiumSettings, SettingsError } from "consortium";
 import { beforeAll, expect, test } from "vitest";
-import { readStackFile } from "../../config/load.js";
+import { readStackFile } from "../../src/config/load.js";
 import { pinsOf } from "./pins.js";
 import { type Registration, underMocks } from "./program.js";
 
@@ -85,7 +85,7 @@ test("all resources are descendants of the component, which has the given parent
 
 test("every resource has the inputs that the stack file's program gives it", () => {
   const own = all.filter(({ type }) => !type.startsWith("test:"));
-  expect(pinsOf(own, [])).toBe(readFileSync(join(project, "test/pins/prod.yaml"), "utf8"));
+  expect(pinsOf(own, [])).toBe(readFileSync(join(project, "test/snapshots/prod.yaml"), "utf8"));
 });
 
 test("the component exposes the stack's outputs and the flows", () => {

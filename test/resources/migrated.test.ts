@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { genesisSettingsOf } from "../../topology/fabric/genesis-record.js";
-import { kafkaToRaft } from "../../topology/fabric/migration/transition.js";
-import { fabricPlanOf } from "../../topology/testing/stack.js";
+import { genesisSettingsOf } from "../../src/topology/fabric/genesis-record.js";
+import { kafkaToRaft } from "../../src/topology/fabric/migration/transition.js";
+import { fabricPlanOf } from "../../src/topology/testing/stack.js";
 import { runProgram } from "./program.js";
 import { collectRejections } from "./rejections.js";
 import { referencedStack } from "./stack.js";

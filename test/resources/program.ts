@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import * as pulumi from "@pulumi/pulumi";
 import { MockMonitor } from "@pulumi/pulumi/runtime/mocks.js";
-import { sha256 } from "../../topology/sha256.js";
+import { sha256 } from "../../src/topology/sha256.js";
 import { testRsaKey } from "./rsa-key.js";
 
 /** A resource as the program registered it. */

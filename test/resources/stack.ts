@@ -1,4 +1,4 @@
-import { type ReferenceStack, referenceStack } from "../../topology/testing/stack.js";
+import { type ReferenceStack, referenceStack } from "../../src/topology/testing/stack.js";
 
 const digest = `sha256:${"0123456789abcdef".repeat(4)}`;
 const images = [

@@ -1,5 +1,5 @@
 import { beforeAll, expect, test, vi } from "vitest";
-import type { GateMember } from "../../steps/specs.js";
+import type { GateMember } from "../../src/steps/specs.js";
 import { type Registration, runProgram } from "./program.js";
 import { referencedStack } from "./stack.js";
 

@@ -2,12 +2,12 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { deployTar } from "../../lab/wefe-package/build.js";
-import { packageTags } from "../../lab/wefe-package/tags.js";
-import { readImages } from "../../packages/images/archive.js";
-import { writeManyImages } from "../../packages/images/testing/archives.js";
-import { sha256 } from "../../topology/sha256.js";
-import { wefeStack } from "../../topology/wefe/testing/stack.js";
+import { deployTar } from "../../dev/lab/wefe-package/build.js";
+import { packageTags } from "../../dev/lab/wefe-package/tags.js";
+import { readImages } from "../../src/artifacts/images/archive.js";
+import { writeManyImages } from "../../src/artifacts/images/testing/archives.js";
+import { sha256 } from "../../src/topology/sha256.js";
+import { wefeStack } from "../../src/topology/wefe/testing/stack.js";
 import { type Registration, runProgram } from "./program.js";
 
 /* A federation with its union on x86_64 and its member on ARM. Both run the package's nginx. */

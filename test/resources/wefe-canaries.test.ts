@@ -1,9 +1,9 @@
 import { beforeAll, describe, expect, test } from "vitest";
 import { createNetworks } from "../../components/networks.js";
-import type { Plan } from "../../topology/model/plan.js";
-import { planFiles } from "../../topology/plan-text/plan-text.js";
-import { planOf, settingsOf, wefeStack } from "../../topology/wefe/testing/stack.js";
-import type { VendorPackage } from "../../topology/wefe/types.js";
+import type { Plan } from "../../src/topology/model/plan.js";
+import { planFiles } from "../../src/topology/plan-text/plan-text.js";
+import { planOf, settingsOf, wefeStack } from "../../src/topology/wefe/testing/stack.js";
+import type { VendorPackage } from "../../src/topology/wefe/types.js";
 import { fullDriftReport } from "../canary/full-drift.js";
 import { maskSecrets, type Registration, underMocks } from "./program.js";
 

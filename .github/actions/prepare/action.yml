@@ -16,8 +16,8 @@ runs:
         cache: npm
     - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
       with:
-        go-version-file: tools/pulumi/go.mod
-        cache-dependency-path: tools/*/go.sum
+        go-version-file: dev/tools/pulumi/go.mod
+        cache-dependency-path: dev/tools/*/go.sum
     - shell: bash
       run: npm ci --no-audit --no-fund
     - shell: bash

@@ -1,5 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
-import { type CaDatabase, caDatabaseName } from "../../../topology/fabric/pki/issued.js";
+import { type CaDatabase, caDatabaseName } from "../../../src/topology/fabric/pki/issued.js";
 
 /** Stores the {@link CaDatabase} in the state for the next run. @param certificates PEM */
 export function caDatabase(

@@ -1,9 +1,9 @@
 import * as pulumi from "@pulumi/pulumi";
-import type { TlsClient } from "../../../steps/tls-over.js";
-import { material } from "../../../topology/fabric/material.js";
-import { operator } from "../../../topology/fabric/ordering/kafka/messaging.js";
-import type { MessagingCluster, PlannedCertificate } from "../../../topology/fabric/types.js";
-import type { Lifetime } from "../../../topology/model/lifetime.js";
+import type { TlsClient } from "../../../src/steps/tls-over.js";
+import { material } from "../../../src/topology/fabric/material.js";
+import { operator } from "../../../src/topology/fabric/ordering/kafka/messaging.js";
+import type { MessagingCluster, PlannedCertificate } from "../../../src/topology/fabric/types.js";
+import type { Lifetime } from "../../../src/topology/model/lifetime.js";
 import { CertificateAuthority } from "../../pki/certificate-authority.js";
 import { profiles } from "../../pki/profiles.js";
 

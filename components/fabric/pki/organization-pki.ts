@@ -1,11 +1,11 @@
 import * as pulumi from "@pulumi/pulumi";
-import type { Revocation } from "../../../config/fabric/certificates.js";
-import type { TlsClient } from "../../../steps/tls-over.js";
-import { certificateNames } from "../../../topology/fabric/certificate-names.js";
-import { material } from "../../../topology/fabric/material.js";
-import { issueCrl } from "../../../topology/fabric/pki/crl.js";
-import { type IdentityKey, latestKey } from "../../../topology/fabric/pki/issued.js";
-import type { Lifetime } from "../../../topology/model/lifetime.js";
+import type { Revocation } from "../../../src/config/fabric/certificates.js";
+import type { TlsClient } from "../../../src/steps/tls-over.js";
+import { certificateNames } from "../../../src/topology/fabric/certificate-names.js";
+import { material } from "../../../src/topology/fabric/material.js";
+import { issueCrl } from "../../../src/topology/fabric/pki/crl.js";
+import { type IdentityKey, latestKey } from "../../../src/topology/fabric/pki/issued.js";
+import type { Lifetime } from "../../../src/topology/model/lifetime.js";
 import { CertificateAuthority, type KeyPair } from "../../pki/certificate-authority.js";
 import { profiles } from "../../pki/profiles.js";
 import type { PublicBundle } from "./public-bundle.js";

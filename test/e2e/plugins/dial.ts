@@ -1,5 +1,5 @@
 /** Connects to the server in `TARGET` as a gate does: through the broker if there is one, otherwise directly. */
-import { dial } from "../../../hosts/ssh/index.js";
+import { dial } from "../../../src/runtime/ssh/index.js";
 
 const connection = await dial(JSON.parse(process.env.TARGET ?? ""));
 process.stdout.write((await connection.exec("echo dialled")).stdout);

@@ -1,9 +1,9 @@
 import { mkdir, rm, stat } from "node:fs/promises";
 import { join } from "node:path";
-import { type ProcessResult, run, tryRun } from "../../../hosts/process.js";
-import { cachePath, checkoutPath } from "../../../ops/checkout.js";
-import { computeChecksum } from "../../../tools/checksum.js";
-import { fetchJars } from "../../../tools/jars.js";
+import { computeChecksum } from "../../../dev/tools/checksum.js";
+import { fetchJars } from "../../../dev/tools/jars.js";
+import { cachePath, checkoutPath } from "../../../src/cli/checkout.js";
+import { type ProcessResult, run, tryRun } from "../../../src/runtime/process.js";
 
 const folder = checkoutPath("tools", "fisco-sdk");
 

@@ -1,8 +1,8 @@
-import { execInHost } from "../../../lab/docker.js";
-import { healFaults, injectFault } from "../../../lab/faults/index.js";
-import { containerOf, currentLab } from "../../../lab/lab.js";
-import { referenceHostNames } from "../../../lab/names.js";
-import { acceptedLogins } from "../../../lab/status.js";
+import { execInHost } from "../../../dev/lab/docker.js";
+import { healFaults, injectFault } from "../../../dev/lab/faults/index.js";
+import { containerOf, currentLab } from "../../../dev/lab/lab.js";
+import { referenceHostNames } from "../../../dev/lab/names.js";
+import { acceptedLogins } from "../../../dev/lab/status.js";
 
 /** A container on a lab host. */
 export interface ObservedContainer {

@@ -7,15 +7,15 @@ import { dirname, join, relative } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { build } from "esbuild";
 import { z } from "zod";
-import { ChannelClient } from "../../../lab/stand-ins/fisco/channel-client.js";
-import { type CnsEntry, cnsAddress, encodeCnsCall } from "../../../lab/stand-ins/fisco/cns.js";
-import { freePorts } from "../../../lab/stand-ins/testing/chain.js";
-import { root } from "../../../ops/checkout.js";
-import { nodeBundle } from "../../../tools/bundle.js";
-import { fiscoMaterial, generateFiscoMaterial } from "../../../topology/fisco/material.js";
-import { planOf, serversOf, settingsOf, sourcesOf } from "../../../topology/fisco/testing/chain.js";
-import type { FiscoSdk } from "../../../topology/fisco/types.js";
-import type { PlannedService } from "../../../topology/model/service.js";
+import { ChannelClient } from "../../../dev/lab/stubs/fisco/channel-client.js";
+import { type CnsEntry, cnsAddress, encodeCnsCall } from "../../../dev/lab/stubs/fisco/cns.js";
+import { freePorts } from "../../../dev/lab/stubs/testing/chain.js";
+import { nodeBundle } from "../../../dev/tools/bundle.js";
+import { root } from "../../../src/cli/checkout.js";
+import { fiscoMaterial, generateFiscoMaterial } from "../../../src/topology/fisco/material.js";
+import { planOf, serversOf, settingsOf, sourcesOf } from "../../../src/topology/fisco/testing/chain.js";
+import type { FiscoSdk } from "../../../src/topology/fisco/types.js";
+import type { PlannedService } from "../../../src/topology/model/service.js";
 
 const loopback = "127.0.0.1";
 
@@ -56,7 +56,7 @@ export class LoopbackChain {
     await build({
       ...nodeBundle,
       absWorkingDir: root,
-      entryPoints: { node: "lab/stand-ins/fisco/main.ts" },
+      entryPoints: { node: "dev/lab/stubs/fisco/main.ts" },
       outdir: this.#folder,
       outExtension: { ".js": ".mjs" },
     });

@@ -1,7 +1,7 @@
 import { readdir, readFile } from "node:fs/promises";
-import { docker } from "../../../lab/docker.js";
-import { containerOf, currentLab } from "../../../lab/lab.js";
-import { parseStat } from "../../../tools/processes.js";
+import { docker } from "../../../dev/lab/docker.js";
+import { containerOf, currentLab } from "../../../dev/lab/lab.js";
+import { parseStat } from "../../../dev/tools/processes.js";
 import { hostOfProcess } from "../../canary/process-tree.js";
 
 /** The operator's machine, which runs the lab. */

@@ -1,8 +1,8 @@
 import { readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect } from "vitest";
-import { tryRun } from "../../../hosts/process.js";
-import { cachePath } from "../../../ops/checkout.js";
+import { cachePath } from "../../../src/cli/checkout.js";
+import { tryRun } from "../../../src/runtime/process.js";
 import type { LabStack } from "./stack.js";
 
 /**

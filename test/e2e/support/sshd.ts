@@ -1,12 +1,12 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { run } from "../../../hosts/process.js";
-import type { SshTarget } from "../../../hosts/ssh/target.js";
-import { freePort, sshdConfig } from "../../../hosts/ssh/test-sshd.js";
-import { docker, tryDocker } from "../../../lab/docker.js";
-import { ensureHostImage } from "../../../lab/host-image.js";
-import { checkoutPath } from "../../../ops/checkout.js";
-import { sha256 } from "../../../topology/sha256.js";
+import { docker, tryDocker } from "../../../dev/lab/docker.js";
+import { ensureHostImage } from "../../../dev/lab/host-image.js";
+import { checkoutPath } from "../../../src/cli/checkout.js";
+import { run } from "../../../src/runtime/process.js";
+import type { SshTarget } from "../../../src/runtime/ssh/target.js";
+import { freePort, sshdConfig } from "../../../src/runtime/ssh/test-sshd.js";
+import { sha256 } from "../../../src/topology/sha256.js";
 
 // Leftovers of a killed run are removed by name, and another checkout's tests may run concurrently.
 const name = `consortium-lab-sshd-${sha256(checkoutPath()).slice(0, 8)}`;

@@ -4,13 +4,13 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Readable } from "node:stream";
 import { parse, stringify } from "yaml";
-import type { StackInput } from "../../../config/schema.js";
-import { type ProcessResult, tryRun } from "../../../hosts/process.js";
-import { labEnvironment } from "../../../lab/environment.js";
-import { checkoutPath } from "../../../ops/checkout.js";
-import { eventFile } from "../../../ops/event-file.js";
-import { stateFolder } from "../../../ops/tool-environment.js";
-import type { ReferenceStack } from "../../../topology/testing/stack.js";
+import { labEnvironment } from "../../../dev/lab/environment.js";
+import { checkoutPath } from "../../../src/cli/checkout.js";
+import { eventFile } from "../../../src/cli/operations/event-file.js";
+import { stateFolder } from "../../../src/cli/tool-environment.js";
+import type { StackInput } from "../../../src/config/schema.js";
+import { type ProcessResult, tryRun } from "../../../src/runtime/process.js";
+import type { ReferenceStack } from "../../../src/topology/testing/stack.js";
 import { createWorkspace } from "./workspace.js";
 
 /** The parts of a stack file's `config:` that tests edit. */

@@ -1,7 +1,7 @@
 import { copyFile, mkdir, readFile, writeFile } from "node:fs/promises";
 import { join, relative } from "node:path";
 import { parse, stringify } from "yaml";
-import { cachePath, checkoutPath, root } from "../../../ops/checkout.js";
+import { cachePath, checkoutPath, root } from "../../../src/cli/checkout.js";
 
 /**
  * Creates a directory under `.cache/` for a test stack, so that tests can edit its stack file without changing the

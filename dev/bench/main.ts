@@ -1,0 +1,159 @@
+/**
+ * Benchmarks Fabric deployments on 1, 4, 6 and 13 lab hosts with preloaded images. Other contenders run on 6 and 13.
+ * Requires the set-up.
+ */
+import { readFile, writeFile } from "node:fs/promises";
+import { availableParallelism, cpus, totalmem } from "node:os";
+import { Command, InvalidArgumentError } from "commander";
+import { cachePath, checkoutPath } from "../../src/cli/checkout.js";
+import { currentLab } from "../lab/lab.js";
+import { consortium, destroy } from "./consortium.js";
+import { ansible, pyinfra, recipe, shell } from "./contenders.js";
+import {
+  type BenchEnvironment,
+  createBenchEnvironment,
+  loadImages,
+  rejectOtherStacks,
+  removeBenchEnvironment,
+} from "./environment.js";
+import { lineOf, measure } from "./measure.js";
+import type { ContenderOperations } from "./operation.js";
+import { parseContenders, parseRuns, parseSizes } from "./options.js";
+import { plotOf } from "./plot.js";
+import { installPython } from "./python-on-hosts.js";
+import { writeRecipe } from "./recipe.js";
+import { reportOf } from "./report.js";
+import { type Results, resumeResults, startResults } from "./results-store.js";
+import {
+  type ContenderName,
+  contenders,
+  isComplete,
+  operationsOf,
+  type Round,
+  roundsOf,
+  type Size,
+  sizes,
+} from "./schedule.js";
+import { setUp } from "./tools.js";
+
+const resultsFile = checkoutPath("bench", "results.csv");
+const reportFile = checkoutPath("bench", "RESULTS.md");
+const plotFile = checkoutPath("bench", "results.svg");
+
+const operationsByContender: Readonly<
+  Record<ContenderName, (target: BenchEnvironment) => ContenderOperations>
+> = {
+  consortium,
+  shell,
+  ansible,
+  pyinfra,
+};
+
+/** Options of the command line. */
+interface Options {
+  readonly servers?: Size[];
+  readonly contenders?: ContenderName[];
+  readonly runs: number;
+  readonly resume?: true;
+}
+
+async function bench({ resume, runs, ...asked }: Options): Promise<void> {
+  const all = roundsOf({ runs, servers: asked.servers ?? sizes, contenders: asked.contenders ?? contenders });
+  if (all.length === 0)
+    throw new InvalidArgumentError(
+      "nothing to measure: shell runs with --servers 6 and 13, ansible and pyinfra with 13",
+    );
+  const results = resume ? await resumeResults(resultsFile) : undefined;
+  const rounds = all.filter((round) => !isComplete(round, results?.measured ?? []));
+  console.log(`${rounds.length} of ${all.length} rounds to measure`);
+  const open = rounds.length === 0 ? results : await measureAll(rounds, results);
+  const measured = open?.measured ?? [];
+  await writeFile(plotFile, plotOf(measured));
+  await writeFile(reportFile, reportOf(measured, await machine()));
+  console.log(`\n${await readFile(reportFile, "utf8")}`);
+}
+
+async function measureAll(rounds: readonly Round[], resumed: Results | undefined): Promise<Results> {
+  const servers = sizes.filter((size) => rounds.some((round) => round.servers === size));
+  await setUp([...new Set(rounds.map(({ contender }) => contender))], console.log);
+  await rejectOtherStacks(servers);
+  // Start the file only after the checks above, so that a failed check keeps the previous results.
+  const results = resumed ?? (await startResults(resultsFile, cachePath("bench", "results-before.csv")));
+  for (const size of servers)
+    await measureSize(
+      size,
+      rounds.filter((round) => round.servers === size),
+      results,
+    );
+  return results;
+}
+
+async function measureSize(size: Size, rounds: readonly Round[], results: Results): Promise<void> {
+  const target = await createBenchEnvironment(size, console.log);
+  const others = rounds.filter(({ contender }) => contender !== "consortium");
+  if (others.some(({ contender }) => contender === "ansible"))
+    await installPython(currentLab(), target.hosts, console.log);
+  if (others.length > 0) {
+    console.log("deploying once to record the recipe (not measured)");
+    await loadImages(target);
+    await target.stack.up();
+    await writeRecipe(recipe, target);
+    await destroy(target.stack);
+  }
+  for (const round of rounds) await measureRound(round, target, results);
+  await removeBenchEnvironment(target, console.log);
+}
+
+async function measureRound(round: Round, target: BenchEnvironment, results: Results): Promise<void> {
+  const works = operationsByContender[round.contender](target);
+  for (const operation of operationsOf(round.contender, round.servers)) {
+    const work = works[operation];
+    if (!work) throw new Error(`${round.contender} has no ${operation}`);
+    await work.before?.();
+    const measured = await measure({ ...round, operation }, target.hosts, work.measured);
+    console.log(lineOf(measured));
+    await results.add(measured);
+    await work.after?.();
+  }
+}
+
+async function machine(): Promise<string> {
+  const release = await readFile("/etc/os-release", "utf8");
+  const system = /^PRETTY_NAME="(.*)"/m.exec(release)?.[1] ?? "unknown system";
+  const memory = Math.round(totalmem() / 1024 ** 3);
+  return (
+    `Run on one machine that is both the operator and all hosts: ${availableParallelism()} CPUs ` +
+    `(${cpus()[0]?.model.trim() ?? "unknown"}), ${memory} GiB, ${system}, Node ${process.version}. ` +
+    "The plugins are the fallback providers in `plugins/`; the images are the lab's."
+  );
+}
+
+const details = `
+Runs on lab hosts that it creates and removes afterwards. It refuses hosts on which another stack runs.
+shell runs on 6 and 13 servers, ansible and pyinfra on 13. Each measurement is written to dev/bench/results.csv immediately.
+At the end, dev/bench/RESULTS.md and dev/bench/results.svg are generated from that file. Requires: npm run setup.
+
+Examples:
+  npm run bench                                                run everything five times
+  npm run bench -- --resume                                    continue after an interruption, or only write the report
+  npm run bench -- --servers 13 --contenders consortium,shell --runs 2
+  npm run bench -- --resume --servers 4                        add the missing results for 4 servers
+
+Exit status: 0 success, 1 failure (earlier measurements are kept: continue with --resume), 2 usage error.`;
+
+const program = new Command("bench")
+  .description(
+    "Measure preview, first up, second run, changes and destroy, compared with other tools that create the same containers.",
+  )
+  .option("--servers <sizes>", `any of ${sizes.join(",")} (default: all)`, parseSizes)
+  .option("--contenders <names>", `any of ${contenders.join(",")} (default: all)`, parseContenders)
+  .option("--runs <number>", "number of runs", parseRuns, 5)
+  .option("--resume", "keep dev/bench/results.csv and run only the missing measurements")
+  .addHelpText("after", details)
+  .exitOverride((end) => process.exit(end.exitCode === 0 ? 0 : 2))
+  .action(bench);
+
+program.parseAsync().catch((error: unknown) => {
+  console.error(`bench: ${error instanceof Error ? error.message : String(error)}`);
+  process.exitCode = error instanceof InvalidArgumentError ? 2 : 1;
+});

@@ -1,0 +1,43 @@
+/**
+ * The single-server benchmark's host. The network needs more CPUs than a small machine has, and the preflight checks
+ * this, so the host over-reports them. Lab hosts share the machine's CPUs anyway, and thirteen report more in total.
+ */
+import { mkdir, writeFile } from "node:fs/promises";
+import { dirname } from "node:path";
+import { cachePath } from "../../src/cli/checkout.js";
+import { type Inventory, renderInventory } from "../lab/inventory.js";
+import type { SimulatedCapacity } from "../lab/simulated-capacity.js";
+
+/** The inventory file that stack-1.yaml refers to. */
+const inventoryFile = cachePath("bench", "inventory.yaml");
+/** The `trial` tier's totals for stack-1.yaml (4.25 CPUs, 5760 MiB), rounded up. */
+const needs = { cpus: 5, memoryGiB: 6 } as const;
+
+/**
+ * Returns the capacity that the single host reports.
+ * @throws Error if this machine has too little memory
+ */
+export function singleHostCapacity(machine: {
+  readonly cpus: number;
+  readonly memoryGiB: number;
+}): SimulatedCapacity {
+  if (machine.memoryGiB < needs.memoryGiB)
+    throw new Error(
+      `1 server: the network needs ${needs.memoryGiB} GiB of memory and this machine has ${machine.memoryGiB}. ` +
+        "Leave it out: --servers 4,13",
+    );
+  return { cpus: Math.max(machine.cpus, needs.cpus), memory: `${needs.memoryGiB}GiB`, disk: undefined };
+}
+
+/** Returns the lab's inventory, reduced to one server. @throws Error if the lab does not have it */
+export function singleHostInventory(host: string, lab: Inventory): Inventory {
+  const server = lab[host];
+  if (!server) throw new Error(`lab host ${host} is not in the lab's inventory`);
+  return { [host]: server };
+}
+
+/** Writes the single-server inventory. */
+export async function writeSingleHostInventory(host: string, lab: Inventory): Promise<void> {
+  await mkdir(dirname(inventoryFile), { recursive: true });
+  await writeFile(inventoryFile, renderInventory(singleHostInventory(host, lab)));
+}

@@ -1,0 +1,57 @@
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { checkoutPath, root } from "../../src/cli/checkout.js";
+import { loadStack, readStackFile } from "../../src/config/load.js";
+import { genesisBlock } from "../../src/topology/fabric/blocks/index.js";
+import { raftChannel } from "../../src/topology/fabric/blocks/testing/network.js";
+import { planNetwork } from "../../src/topology/plan.js";
+import { bigServer } from "../../src/topology/rules/testing/stack.js";
+import { writeRaft } from "./recipe-raft.js";
+
+function raftPlan() {
+  const { raw } = readStackFile(checkoutPath("bench", "stack-6.yaml"));
+  const { inventory: _inventory, ...rest } = raw;
+  const hosts = [1, 2, 3, 4, 5, 6].map((nth) => [`s${nth}`, bigServer(`10.231.0.${10 + nth}`)]);
+  const { settings } = loadStack(
+    { ...rest, servers: Object.fromEntries(hosts) },
+    { stack: "bench6", directory: root },
+  );
+  if (!settings) throw new Error("the stack file must load");
+  return planNetwork(settings, { stack: "bench6" });
+}
+
+test("the recipe includes the genesis block, the anchor peer updates and the operator's certificate", async () => {
+  const block = genesisBlock(raftChannel, { timestamp: new Date(0), nonce: Buffer.alloc(24) });
+  const resource = (name: string, outputs: Readonly<Record<string, string>>) => ({
+    urn: `urn:pulumi:bench6::consortium::x::${name}`,
+    type: "x",
+    outputs,
+  });
+  const folder = mkdtempSync(join(tmpdir(), "recipe-"));
+  try {
+    mkdirSync(join(folder, "admin"));
+    await writeRaft(
+      folder,
+      [
+        resource("mychannel-genesis", {
+          stdout: JSON.stringify({ block: Buffer.from(block).toString("base64") }),
+        }),
+        resource("OrdererOrg-operator-cert", { certPem: "CERTIFICATE" }),
+        resource("OrdererOrg-operator-key", { privateKeyPem: "KEY" }),
+      ],
+      raftPlan(),
+    );
+    expect(readFileSync(join(folder, "admin/channel.block")).equals(block)).toBe(true);
+    expect(readdirSync(join(folder, "admin")).sort()).toEqual([
+      "Org1MSP.anchors.tx",
+      "Org5MSP.anchors.tx",
+      "channel.block",
+    ]);
+    expect(readFileSync(join(folder, "operator/cert.pem"), "utf8")).toBe("CERTIFICATE");
+    expect(readFileSync(join(folder, "operator/key.pem"), "utf8")).toBe("KEY");
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+});

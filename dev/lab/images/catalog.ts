@@ -1,0 +1,44 @@
+import { fabricKafka } from "./fabric-kafka/image.js";
+import { fabricOrderer } from "./fabric-orderer/image.js";
+import { fabricPeer } from "./fabric-peer/image.js";
+import { fabricTools } from "./fabric-tools/image.js";
+import { fabricZookeeper } from "./fabric-zookeeper/image.js";
+import { fiscoBcos } from "./fisco-bcos/image.js";
+import { fiscoConsole } from "./fisco-console/image.js";
+import type { LabImage } from "./image.js";
+import { mariadb } from "./mariadb/image.js";
+import { mycc } from "./mycc/image.js";
+import { nginx } from "./nginx/image.js";
+import { pause } from "./pause/image.js";
+import { redis } from "./redis/image.js";
+import { registry } from "./registry/image.js";
+import { wefeStub } from "./wefe-stub/image.js";
+
+/**
+ * Image groups, built on demand; setup builds only `fabric`. Each network's group includes the registry, which all
+ * stacks use.
+ */
+export const imageGroups = {
+  /** Images of the Fabric demo. */
+  fabric: [registry, mycc, fabricZookeeper, fabricKafka, fabricOrderer, fabricPeer, fabricTools],
+  /** FISCO BCOS stubs. */
+  fisco: [registry, fiscoBcos, fiscoConsole],
+  /** Images of the WeFe package fixture and its chain. */
+  wefe: [registry, mariadb, redis, nginx, wefeStub, fiscoBcos, fiscoConsole],
+  /** Images preloaded on the lab's Kubernetes nodes: Fabric and the pod sandbox. */
+  kubernetes: [pause, mycc, fabricZookeeper, fabricKafka, fabricOrderer, fabricPeer],
+} as const satisfies Readonly<Record<string, readonly LabImage[]>>;
+export type ImageGroup = keyof typeof imageGroups;
+
+/** All lab images, without duplicates. */
+export const images: readonly LabImage[] = [...new Set<LabImage>(Object.values(imageGroups).flat())];
+
+/** Parses a group name. @throws Error that lists the valid groups */
+export function imageGroupOf(name: string): ImageGroup {
+  if (isGroup(name)) return name;
+  throw new Error(`unknown image group ${name}. Valid groups: ${Object.keys(imageGroups).join(", ")}`);
+}
+
+function isGroup(name: string): name is ImageGroup {
+  return Object.hasOwn(imageGroups, name);
+}

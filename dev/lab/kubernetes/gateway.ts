@@ -1,0 +1,38 @@
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { checkoutPath } from "../../../src/cli/checkout.js";
+import { run } from "../../../src/runtime/process.js";
+import { quote } from "../../../src/runtime/ssh/quote.js";
+import { ensureCondaPackages } from "../../tools/conda.js";
+import { kubectl } from "./kubectl.js";
+import { controlPlane } from "./machines.js";
+import { runOnMachine } from "./on-machine.js";
+
+/** The Go module that contains the Gateway API CRDs. */
+const gatewayApi = {
+  module: "sigs.k8s.io/gateway-api@v1.5.1",
+  sum: "h1:RqVRIlkhLhUO8wOHKTLnTJA6o/1un4po4/6M1nRzdd0=",
+};
+
+/** Starts Traefik as the Gateway `default/front` on port 443 of the control plane. It runs until power-off. */
+export async function startGateway(logProgress: (line: string) => void): Promise<void> {
+  const traefik = join(
+    await ensureCondaPackages("traefik", ["traefik=3.7.1"], logProgress),
+    "bin",
+    "traefik",
+  );
+  const downloaded = await run(["go", "mod", "download", "-json", gatewayApi.module], { cwd: tmpdir() });
+  const { Dir, Sum } = JSON.parse(downloaded) as { readonly Dir: string; readonly Sum: string };
+  if (Sum !== gatewayApi.sum)
+    throw new Error(`${gatewayApi.module} has the checksum ${Sum}, not ${gatewayApi.sum}`);
+  await kubectl(["apply", "--server-side", `--filename=${join(Dir, "config", "crd", "standard")}`]);
+  await kubectl(["wait", "--for=condition=Established", "crd", "--all", "--timeout=60s"]);
+  await kubectl(["apply", `--filename=${checkoutPath("lab", "kubernetes", "gateway.yaml")}`]);
+  const options =
+    "--providers.kubernetesgateway --entrypoints.tls.address=:443 --global.checknewversion=false";
+  await runOnMachine(
+    controlPlane,
+    `setsid env -i KUBECONFIG=/run/cluster/kubeconfig ${quote(traefik)} ${options} < /dev/null >> /var/log/traefik.log 2>&1 &`,
+  );
+  await kubectl(["wait", "--for=condition=Programmed", "gateway/front", "--timeout=120s"]);
+}

@@ -1,0 +1,64 @@
+import { mkdir, readFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { Deadline, pollUntil } from "../../../src/steps/fabric/wait.js";
+import { overlaps, parseNetwork } from "../../../src/topology/ipv4.js";
+import { routedNetworks } from "../network.js";
+import { chooseSubnet } from "../subnet.js";
+import { cluster, clusterFolder, diskOf } from "./folder.js";
+import { cutPower, findMachineProcesses, start } from "./power.js";
+
+const subnetFile = join(clusterFolder, "subnet");
+
+/** Machine name of the switch. */
+export const switchName = "switch";
+
+/** The running switch that machines connect to. */
+export interface Switch {
+  /** The /24 of the cluster's machines. */
+  readonly subnet: string;
+  readonly process: number;
+}
+
+/** Reads the /24 assigned at the cluster's first start. Returns undefined if there is no cluster. */
+export async function readSubnet(): Promise<string | undefined> {
+  return readFile(subnetFile, "utf8").catch(() => undefined);
+}
+
+/** Returns the switch if it is running. */
+export async function findSwitch(): Promise<Switch | undefined> {
+  const [process] = await findMachineProcesses(switchName);
+  const subnet = await readSubnet();
+  if (process === undefined || subnet === undefined) return undefined;
+  // The process takes this name once its setup is complete.
+  const line = await readFile(`/proc/${process}/cmdline`, "utf8").catch(() => "");
+  return line.startsWith(diskOf(switchName)) ? { subnet, process } : undefined;
+}
+
+/** Starts the switch and connects this machine. All cluster machines must be off. */
+export async function startSwitch(): Promise<Switch> {
+  await cutPower(switchName);
+  const subnet = await ensureSubnet();
+  await start("switch.sh", switchName, [subnet.replace(/\.0\/24$/, ""), cluster.name], {});
+  return pollUntil(new Deadline(30), "the cluster's switch", async () => {
+    const found = await findSwitch();
+    return found ? { done: found } : { instead: `not started yet, see ${diskOf(switchName)}.log` };
+  });
+}
+
+async function ensureSubnet(): Promise<string> {
+  const taken = await routedNetworks();
+  const before = await readSubnet();
+  if (before === undefined) {
+    const subnet = chooseSubnet(taken);
+    await mkdir(clusterFolder, { recursive: true, mode: 0o700 });
+    await writeFile(subnetFile, subnet);
+    return subnet;
+  }
+  const own = parseNetwork(before);
+  const networks = taken.map(parseNetwork);
+  if (networks.some((other) => own && other && other.bits > 0 && overlaps(own, other)))
+    throw new Error(
+      `the cluster's network ${before} overlaps another network on this machine. Recreate the cluster: npm run lab -- kubernetes down, then up`,
+    );
+  return before;
+}

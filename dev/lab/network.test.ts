@@ -1,0 +1,21 @@
+import { expect, test } from "vitest";
+import { root } from "../../src/cli/checkout.js";
+import { determineOwner } from "./network.js";
+
+const lab = { name: "consortium-lab" };
+
+test.each([
+  { home: root, hosts: "some", owner: "us" },
+  { home: root, hosts: "none", owner: "us" },
+  { home: "/elsewhere", hosts: "none", owner: "nobody" },
+] as const)("a lab created by $home with hosts=$hosts has the owner $owner", ({ home, hosts, owner }) => {
+  expect(determineOwner(lab, { home, hosts })).toBe(owner);
+});
+
+test.each([
+  { home: "/elsewhere", hosts: "some", says: "belongs to the checkout /elsewhere" },
+  { home: undefined, hosts: "none", says: "exists and does not belong to a lab" },
+  { home: undefined, hosts: "some", says: "exists and does not belong to a lab" },
+] as const)("a lab created by $home with hosts=$hosts is rejected", ({ home, hosts, says }) => {
+  expect(() => determineOwner(lab, { home, hosts })).toThrow(says);
+});

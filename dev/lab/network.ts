@@ -1,0 +1,99 @@
+import { root } from "../../src/cli/checkout.js";
+import { tryRun } from "../../src/runtime/process.js";
+import { docker, tryDocker } from "./docker.js";
+import { homeLabel, type Lab, labLabel } from "./lab.js";
+import { chooseSubnet } from "./subnet.js";
+
+interface NetworkInspection {
+  readonly Labels?: Readonly<Record<string, string>> | null;
+  readonly IPAM: { readonly Config?: readonly { readonly Subnet?: string }[] | null };
+}
+
+/** Finds the lab's network, or creates it on an unused subnet. Returns the subnet. */
+export async function ensureNetwork(lab: Lab): Promise<string> {
+  const present = await inspect(lab);
+  if (present && (await inspectOwner(lab, present)) === "us") {
+    const subnet = present.IPAM.Config?.[0]?.Subnet;
+    if (subnet === undefined) throw new Error(`network ${lab.name} has no subnet`);
+    return subnet;
+  }
+  if (present) await docker(["network", "rm", lab.name]);
+  const subnet = chooseSubnet(await takenNetworks());
+  await docker([
+    "network",
+    "create",
+    "--driver=bridge",
+    `--subnet=${subnet}`,
+    `--label=${labLabel}=${lab.name}`,
+    `--label=${homeLabel}=${root}`,
+    lab.name,
+  ]);
+  return subnet;
+}
+
+/**
+ * Throws if the lab belongs to another checkout (which has a different key and inventory), or if an unrelated network
+ * has the lab's name.
+ */
+export async function requireLabOwnership(lab: Lab): Promise<void> {
+  const present = await inspect(lab);
+  if (present) await inspectOwner(lab, present);
+}
+
+async function inspect(lab: Lab): Promise<NetworkInspection | undefined> {
+  const { code, stdout } = await tryDocker(["network", "inspect", lab.name]);
+  if (code !== 0) return undefined;
+  const [network] = JSON.parse(stdout) as NetworkInspection[];
+  return network;
+}
+
+async function inspectOwner(lab: Lab, network: NetworkInspection): Promise<"us" | "nobody"> {
+  const hosts = await docker([
+    "container",
+    "ls",
+    "--all",
+    "--quiet",
+    `--filter=label=${labLabel}=${lab.name}`,
+  ]);
+  return determineOwner(lab, {
+    home: network.Labels?.[homeLabel],
+    hosts: hosts.trim() === "" ? "none" : "some",
+  });
+}
+
+/**
+ * Determines the owner of the lab's network. Another checkout's network without hosts counts as abandoned.
+ * @param found the checkout that created the network, if any, and whether the lab has hosts, including stopped ones
+ * @throws Error if the network has another owner
+ */
+export function determineOwner(
+  lab: Lab,
+  found: { readonly home: string | undefined; readonly hosts: "none" | "some" },
+): "us" | "nobody" {
+  if (found.home === root) return "us";
+  if (found.home === undefined)
+    throw new Error(
+      `a Docker network named ${lab.name} exists and does not belong to a lab. Set CONSORTIUM_LAB=<suffix> to use another name`,
+    );
+  if (found.hosts === "none") return "nobody";
+  throw new Error(
+    `the lab ${lab.name} belongs to the checkout ${found.home}. Remove it there (npm run lab -- down), or set CONSORTIUM_LAB=<suffix> for a second lab`,
+  );
+}
+
+async function takenNetworks(): Promise<string[]> {
+  const ids = (await docker(["network", "ls", "-q"])).split("\n").filter((id) => id !== "");
+  const networks = JSON.parse(await docker(["network", "inspect", ...ids])) as NetworkInspection[];
+  return [
+    ...(await routedNetworks()),
+    ...networks.flatMap((network) => (network.IPAM.Config ?? []).flatMap((config) => config.Subnet ?? [])),
+  ];
+}
+
+/** Lists the networks that this machine has a route to or an address on. */
+export async function routedNetworks(): Promise<string[]> {
+  const routes = await tryRun(["ip", "-4", "-o", "route", "show", "table", "all"]);
+  const addresses = await tryRun(["ip", "-4", "-o", "addr"]);
+  const words = `${routes.stdout} ${addresses.stdout}`.split(/\s+/);
+  return words.filter((word) => /^\d+\.\d+\.\d+\.\d+(\/\d+)?$/.test(word) && word !== "0.0.0.0/0");
+}

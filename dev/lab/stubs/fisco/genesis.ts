@@ -1,0 +1,93 @@
+import { sha256 } from "../../../../src/topology/sha256.js";
+import { type Ini, parseIni } from "./ini.js";
+import {
+  flag,
+  integerInRange,
+  nodeId,
+  numbered,
+  oneOf,
+  optional,
+  required,
+  requireSettings,
+  type Settings,
+  setting,
+} from "./settings.js";
+
+/** Keys of group.N.genesis. The stub does not support upstream's other consensus and state types. */
+const settings: Settings = {
+  consensus: {
+    consensus_type: required(oneOf("pbft")),
+    max_trans_num: required(integerInRange(1)),
+    consensus_timeout: required(integerInRange(3)),
+    epoch_sealer_num: optional(integerInRange(1)),
+    epoch_block_num: optional(integerInRange(1)),
+    "node.N": optional(nodeId),
+  },
+  state: { type: required(oneOf("storage")) },
+  tx: { gas_limit: required(integerInRange(1)) },
+  group: { id: required(integerInRange(1, 32767)), timestamp: required(integerInRange(1)) },
+  evm: { enable_free_storage: optional(flag) },
+};
+
+/** A group's genesis block, as defined by its file. */
+export interface Genesis {
+  readonly groupId: number;
+  /** Sorted sealer ids. A node's index is its position in this list. */
+  readonly sealers: readonly string[];
+  readonly maxTransactions: number;
+  readonly timeoutSeconds: number;
+  /** Marker that a node stores at its first start and compares at each later start. Excludes the timestamp. */
+  readonly mark: string;
+  /** Hash of block 0. Includes the timestamp. */
+  readonly hash: string;
+}
+
+/** Parses group.N.genesis. @throws Error with one finding per line */
+export function parseGenesis(name: string, file: string): Genesis {
+  const ini = parseIni(name, file);
+  requireSettings(name, ini, settings);
+  const sealers = numbered(ini, "consensus", "node");
+  if (sealers.length === 0) throw new Error(`${name}: [consensus] has no node.0`);
+  const twice = sealers.find((id, index) => sealers.indexOf(id) !== index);
+  if (twice !== undefined) throw new Error(`${name}: [consensus] lists node ${shortNodeId(twice)} twice`);
+  const groupId = Number(setting(ini, "group", "id"));
+  if (name !== `group.${groupId}.genesis`)
+    throw new Error(`${name}: [group] id=${groupId} does not match the file name`);
+  const mark = genesisMarker(ini, [...sealers].sort());
+  return {
+    groupId,
+    sealers: [...sealers].sort(),
+    maxTransactions: Number(setting(ini, "consensus", "max_trans_num")),
+    timeoutSeconds: Number(setting(ini, "consensus", "consensus_timeout")),
+    mark,
+    hash: `0x${sha256(`${mark} ${setting(ini, "group", "timestamp")}`)}`,
+  };
+}
+
+/** Joins the immutable settings: group, nodes, consensus, state, EVM flags and limits (libledger). */
+function genesisMarker(ini: Ini, sealers: readonly string[]): string {
+  return [
+    setting(ini, "group", "id"),
+    sealers.join(","),
+    setting(ini, "consensus", "consensus_type"),
+    setting(ini, "state", "type"),
+    setting(ini, "evm", "enable_free_storage", "false"),
+    setting(ini, "consensus", "max_trans_num"),
+    setting(ini, "tx", "gas_limit"),
+    setting(ini, "consensus", "consensus_timeout"),
+  ].join("-");
+}
+
+/** Returns an error message if the genesis differs from the marker stored at an earlier start. */
+export function genesisMismatch(genesis: Genesis, noted: string | undefined): string | undefined {
+  if (noted === undefined || noted === genesis.mark) return undefined;
+  return (
+    `The Genesis Data is inconsistent with the initial Genesis Data: group.${genesis.groupId}.genesis was changed after ` +
+    `the first start\n  first start: ${noted}\n  now:         ${genesis.mark}`
+  );
+}
+
+/** Abbreviates a node id for log lines. */
+export function shortNodeId(id: string): string {
+  return `${id.slice(0, 8)}...`;
+}

@@ -1,0 +1,81 @@
+import { limits } from "../../../src/runtime/limits.js";
+import { CollectedOutput } from "../../../src/runtime/ssh/output.js";
+import type { SshPool } from "../../../src/runtime/ssh/pool.js";
+import { describeTarget } from "../../../src/runtime/ssh/target.js";
+import type { Connection } from "../../../src/runtime/ssh/types.js";
+import { Fields } from "../rpc/fields.js";
+import type { Kind } from "../rpc/kind.js";
+import { checkConnection, getPooledConnection } from "./connection.js";
+import { type CommandOutcome, commandKind, type Run } from "./run.js";
+
+/** Implements command.remote.Command over the shared SSH connections. */
+export function remoteKind(pool: SshPool): Kind {
+  return {
+    required: ["connection"],
+    optional: [
+      "addPreviousOutputInEnv",
+      "create",
+      "delete",
+      "environment",
+      "logging",
+      "stdin",
+      "triggers",
+      "update",
+    ],
+    check: (inputs) => checkConnection(inputs.object("connection")),
+    ...commandKind((run) => runRemotely(pool, run)),
+  };
+}
+
+async function runRemotely(pool: SshPool, run: Run): Promise<CommandOutcome> {
+  const connection = run.inputs.object("connection") ?? new Fields({});
+  const conn = getPooledConnection(pool, connection);
+  const environment = run.inputs.textMap("environment") ?? {};
+  await checkEnvironment(conn, server(connection), environment);
+  const stdin = run.inputs.text("stdin");
+  const collected = new CollectedOutput(server(connection));
+  const { code } = await conn.exec(run.command, {
+    env: { ...run.previous, ...environment },
+    signal: run.operation.signal,
+    timeoutSeconds: limits.installSeconds,
+    onStdout: (chunk) => {
+      collected.stdout(chunk);
+      run.onStdout(chunk.toString());
+    },
+    onStderr: (chunk) => {
+      collected.stderr(chunk);
+      run.onStderr(chunk.toString());
+    },
+    ...(stdin === undefined ? {} : { stdin }),
+  });
+  const ended = { code, ...collected.text() };
+  if (code !== 0) ended.stderr = `${ended.stderr.trimEnd()}\n(on ${server(connection)})`;
+  return ended;
+}
+
+/** Fails, like the official provider, if sshd silently dropped variables that its AcceptEnv does not list. */
+async function checkEnvironment(
+  connection: Connection,
+  at: string,
+  environment: Readonly<Record<string, string>>,
+): Promise<void> {
+  const names = Object.keys(environment);
+  if (names.length === 0) return;
+  const probe = names.map((name) => `[ "\${${name}+x}" ] || echo ${name}`).join("; ");
+  const { stdout } = await connection.exec(probe, { env: environment });
+  const missing = stdout.split("\n").filter((line) => line !== "");
+  if (missing.length > 0)
+    throw new Error(
+      `${at}: the server does not accept the environment variables ${missing.join(", ")}. ` +
+        `Add them to AcceptEnv in its sshd_config, or pass the values on standard input`,
+    );
+}
+
+function server(connection: Fields): string {
+  return describeTarget({
+    host: connection.text("host") ?? "",
+    port: connection.number("port") ?? 22,
+    user: connection.text("user") ?? "root",
+    hostKey: "",
+  });
+}

@@ -1,0 +1,27 @@
+import { readFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { run } from "../../src/runtime/process.js";
+
+/** The context for running `pulumi` in a demo: the checkout with the stack files, and environment overrides. */
+export interface DemoContext {
+  readonly checkout: string;
+  readonly env: Readonly<Record<string, string>>;
+}
+
+/**
+ * Checks whether the demo's state has a stack. If not, removes the salt from the stack file: it belongs to a stack that
+ * was deleted with the cache and its passphrase, and Pulumi would refuse to create a new stack with it.
+ */
+export async function findStack(stack: string, place: DemoContext): Promise<boolean> {
+  const stdout = await run(["pulumi", "stack", "ls", "--json"], { cwd: place.checkout, env: place.env });
+  const found = (JSON.parse(stdout) as { name: string }[]).some(({ name }) => name === stack);
+  if (!found) await removeSalt(stack, place);
+  return found;
+}
+
+/** Removes the encryption salt of a deleted stack from its stack file. */
+export async function removeSalt(stack: string, { checkout }: DemoContext): Promise<void> {
+  const file = join(checkout, `Pulumi.${stack}.yaml`);
+  const text = await readFile(file, "utf8");
+  await writeFile(file, text.replace(/^encryptionsalt:.*\n?/m, ""));
+}

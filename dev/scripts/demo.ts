@@ -1,0 +1,150 @@
+/**
+ * Runs a local demo: set-up, lab hosts, one `pulumi up`, and a check that the network works.
+ * `npm run demo -- down` removes everything again.
+ */
+import { spawn } from "node:child_process";
+import { existsSync } from "node:fs";
+import { mkdir } from "node:fs/promises";
+import { Argument, Command } from "commander";
+import { checkoutPath } from "../../src/cli/checkout.js";
+import { stateFolder } from "../../src/cli/tool-environment.js";
+import { labEnvironment } from "../lab/environment.js";
+import { presentHosts } from "../lab/hosts.js";
+import { kubeconfigFile } from "../lab/kubernetes/folder.js";
+import { currentLab } from "../lab/lab.js";
+import { type DemoContext, findStack, removeSalt } from "./demo-stack.js";
+import { type Demo, demos } from "./demos.js";
+
+interface Timed {
+  readonly title: string;
+  readonly seconds: number;
+}
+
+const lab = currentLab();
+const done: Timed[] = [];
+
+/** Runs a program attached to the terminal. If it fails, the demo stops and reports its exit status. */
+function show(
+  argv: readonly [string, ...string[]],
+  env: Readonly<Record<string, string>> = {},
+): Promise<void> {
+  const [program, ...args] = argv;
+  return new Promise((resolve, reject) => {
+    const child = spawn(program, args, {
+      cwd: checkoutPath(),
+      env: { ...process.env, ...env },
+      stdio: "inherit",
+    });
+    child.on("error", reject);
+    child.on("close", (code) => {
+      if (code === 0) resolve();
+      else reject(new Error(`${argv.join(" ")}: exit status ${code ?? "by signal"}`));
+    });
+  });
+}
+
+async function timed(title: string, work: () => Promise<void>): Promise<void> {
+  const begun = Date.now();
+  console.log(`\n== ${title}`);
+  await work();
+  done.push({ title, seconds: (Date.now() - begun) / 1000 });
+}
+
+function report(): void {
+  console.log("");
+  for (const { title, seconds } of done)
+    console.log(`${title.padEnd(60)} ${seconds.toFixed(1).padStart(7)} s`);
+  const total = done.reduce((sum, { seconds }) => sum + seconds, 0);
+  console.log(`${"total".padEnd(60)} ${total.toFixed(1).padStart(7)} s`);
+}
+
+const node = [process.execPath, "--import", "tsx"] as const;
+
+/** Returns the context for `pulumi`. The lab must have been started once, because the agent holds its key. */
+async function demoContext(): Promise<DemoContext> {
+  await mkdir(stateFolder, { recursive: true });
+  return { checkout: checkoutPath(), env: await labEnvironment() };
+}
+
+async function up(name: string): Promise<void> {
+  const { stack, hosts, promise, needs, proof } = demoByName(name);
+  await timed("set-up: tools, plugins, engine, images", async () => {
+    await show([...node, "dev/scripts/setup.ts"]);
+    for (const need of needs) await show([...node, "dev/lab/main.ts", ...need]);
+  });
+  const promised = promise === undefined ? [] : ["--promise", promise];
+  const created = hosts.length === 0 ? ["kubernetes", "up"] : ["up", "--names", hosts.join(","), ...promised];
+  await timed(`lab: ${hosts.join(" ") || "a Kubernetes cluster"}`, () =>
+    show([...node, "dev/lab/main.ts", ...created]),
+  );
+  const place = await demoContext();
+  const { env } = place;
+  await timed("pulumi up: deploy the network", async () => {
+    await findStack(stack, place);
+    await show(["pulumi", "stack", "select", "--create", stack], env);
+    // The outputs include certificates and are meant for programs. `pulumi stack output` shows them.
+    await show(["pulumi", "up", "--yes", "--suppress-outputs", "--stack", stack], env);
+  });
+  await timed(proof.title, () => show(["./consortium", ...proof.args, "--stack", stack], env));
+  report();
+  console.log(`\nInspect it: eval "$(./consortium env)" && ./consortium status`);
+  console.log(`Remove it:  npm run demo -- down${name === defaultDemo ? "" : ` ${name}`}`);
+}
+
+async function down(name: string): Promise<void> {
+  const { stack, hosts } = demoByName(name);
+  const place = await demoContext();
+  const { env } = place;
+  await timed("pulumi destroy", async () => {
+    if (!(await findStack(stack, place))) return console.log(`there is no stack ${stack}`);
+    await show(["pulumi", "destroy", "--yes", "--stack", stack], env);
+    await show(["pulumi", "stack", "rm", "--yes", "--preserve-config", "--stack", stack], env);
+    await removeSalt(stack, place);
+  });
+  if (hosts.length === 0)
+    await timed("cluster down", () => show([...node, "dev/lab/main.ts", "kubernetes", "down"]));
+  const hasCluster = existsSync(kubeconfigFile);
+  const present = (await presentHosts(lab)).map((host) => host.name);
+  const other = Object.values(demos).find(
+    (demo) =>
+      demo.stack !== stack && (demo.hosts[0] === undefined ? hasCluster : present.includes(demo.hosts[0])),
+  );
+  if (other && (await findStack(other.stack, place)))
+    await show(["pulumi", "stack", "select", other.stack], env);
+  const own = present.filter((host) => hosts.includes(host));
+  // If no other demo is running, also remove the lab's network, SSH agent and engine.
+  const which = hasCluster || own.length < present.length ? own : ["--engine"];
+  if (which.length > 0) await timed("lab down", () => show([...node, "dev/lab/main.ts", "down", ...which]));
+  report();
+}
+
+const defaultDemo = "fabric";
+
+function demoByName(name: string): Demo {
+  const demo = demos[name];
+  if (!demo) throw new Error(`unknown demo ${name}`);
+  return demo;
+}
+
+const which = () => new Argument("[network]").choices(Object.keys(demos)).default(defaultDemo);
+const listed = Object.entries(demos).map(([name, { shows }]) => `  ${name.padEnd(10)} ${shows}`);
+
+const program = new Command("demo")
+  .description("Run a demo network on local lab hosts.")
+  .addHelpText("after", `\nNetworks:\n${listed.join("\n")}`)
+  .showHelpAfterError();
+program
+  .command("up", { isDefault: true })
+  .description("Run the set-up, create hosts, run pulumi up, and verify the network")
+  .addArgument(which())
+  .action(up);
+program
+  .command("down")
+  .description("Run pulumi destroy and remove the hosts, but keep the cache")
+  .addArgument(which())
+  .action(down);
+
+program.parseAsync().catch((error: unknown) => {
+  console.error(`demo: ${error instanceof Error ? error.message : String(error)}`);
+  process.exitCode = 1;
+});

@@ -1,0 +1,69 @@
+import { readFileSync } from "node:fs";
+import type { Command } from "commander";
+import { checkoutPath } from "../../src/cli/checkout.js";
+import { createProgram } from "../../src/cli/program.js";
+import { stackFileJsonSchema } from "../../src/config/json-schema.js";
+import { configurationReference } from "../../src/config/reference.js";
+import { stackSchema } from "../../src/config/schema.js";
+import { wefeTierTable } from "../../src/config/wefe/tier-table.js";
+import { checkTable, clusterChecks } from "../../src/steps/preflight/catalogue.js";
+import { code, markdownTable } from "../../src/topology/plan-text/markdown.js";
+import { ruleGroups } from "../../src/topology/rules/index.js";
+import { rulesReference } from "../../src/topology/rules/reference.js";
+import { alarms } from "../../src/topology/status/statuses.js";
+import { composeKeysReference } from "../../src/topology/wefe/package/compose/reference.js";
+
+/** Returns the expected content of the generated files, by path relative to the project. */
+export function generatedFiles(): Readonly<Record<string, string>> {
+  return {
+    "consortium.schema.json": `${JSON.stringify(stackFileJsonSchema(), null, 2)}\n`,
+    "docs/reference/configuration.md": configurationReference(stackSchema),
+    "docs/reference/commands.md": commandReference(),
+    "docs/reference/rules.md": rulesReference(ruleGroups),
+    "docs/reference/wefe-compose-keys.md": composeKeysReference(),
+    "docs/networks/wefe.md": withPart("docs/networks/wefe.md", "shares of a row", wefeTierTable()),
+    "docs/networks/kubernetes.md": withPart(
+      "docs/networks/kubernetes.md",
+      "cluster checks",
+      checkTable(clusterChecks),
+    ),
+    "docs/reference/alarms.md": withPart("docs/reference/alarms.md", "alarms", alarmTable()),
+    "docs/reference/checks.md": withPart("docs/reference/checks.md", "preflight checks", checkTable()),
+  };
+}
+
+function commandReference(): string {
+  const sections = (command: Command, name: string): string[] => {
+    let help = "";
+    command
+      .configureOutput({
+        writeOut: (text) => {
+          help += text;
+        },
+        getOutHelpWidth: () => 120,
+        getOutHasColors: () => false,
+      })
+      .outputHelp();
+    return [
+      `## ${name}\n\n\`\`\`text\n${help.trimEnd()}\n\`\`\`\n`,
+      ...command.commands.flatMap((one) => sections(one, `${name} ${one.name()}`)),
+    ];
+  };
+  const title = "# Commands\n\nGenerated from `--help` by `npm run generate`.\n";
+  const program = createProgram(() => {});
+  return [title, ...sections(program, "consortium")].join("\n");
+}
+
+function alarmTable(): string {
+  const rows = Object.entries(alarms).map(([name, { cause, action }]) => [code(name), cause, action]);
+  return markdownTable(["Alarm", "Cause", "Action"], rows).trimEnd();
+}
+
+/** Returns a docs page with one generated section replaced. @throws Error if the page has no such section */
+function withPart(page: string, name: string, text: string): string {
+  const [begin, end] = [`<!-- generated: ${name} -->\n`, "<!-- end -->"];
+  const [before, rest] = readFileSync(checkoutPath(page), "utf8").split(begin);
+  const after = rest?.split(end).slice(1).join(end);
+  if (after === undefined) throw new Error(`${page} has no section ${begin}`);
+  return `${before}${begin}${text}\n${end}${after}`;
+}

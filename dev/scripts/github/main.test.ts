@@ -1,0 +1,92 @@
+import { spawnSync } from "node:child_process";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { checkoutPath } from "../../../src/cli/checkout.js";
+
+let directory = "";
+beforeAll(() => {
+  directory = mkdtempSync(join(tmpdir(), "consortium-github-"));
+});
+afterAll(() => rmSync(directory, { recursive: true }));
+
+function run(args: readonly string[], env: Readonly<Record<string, string>> = {}) {
+  const { status, stdout, stderr } = spawnSync(
+    process.execPath,
+    ["--import", "tsx", checkoutPath("dev/scripts/github/main.ts"), ...args],
+    {
+      encoding: "utf8",
+      cwd: checkoutPath(),
+      env: {
+        PATH: process.env.PATH ?? "",
+        // Nothing listens on this port, so any write to GitHub fails the run.
+        GITHUB_API_URL: "http://127.0.0.1:9",
+        GITHUB_SERVER_URL: "https://github.example",
+        GITHUB_REPOSITORY: "o/r",
+        GITHUB_RUN_ID: "5",
+        GITHUB_SHA: "0123456789abcdef",
+        GITHUB_TOKEN: "t0ken-of-the-run",
+        ...env,
+      },
+    },
+  );
+  return { status, stdout, stderr };
+}
+
+function file(name: string, text: string): string {
+  const path = join(directory, name);
+  writeFileSync(path, text);
+  return path;
+}
+
+test("a preview outside a pull request goes to the run's summary, with secrets redacted there and in the log", () => {
+  const summary = file("summary.md", "");
+  const printed = file("preview.txt", "wrong passphrase hunter22\nResources:\n    + 3 to create\n");
+  const { status, stdout } = run(["preview", "--stack", "prod", "--status", "0", "--file", printed], {
+    GITHUB_STEP_SUMMARY: summary,
+    PULUMI_CONFIG_PASSPHRASE: "hunter22",
+  });
+  expect([status, stdout.split("\n")[0]]).toEqual([0, "wrong passphrase [redacted]"]);
+  const text = readFileSync(summary, "utf8");
+  expect(text).toContain("### Preview of `prod`: + 3 to create");
+  expect(text).not.toContain("hunter22");
+});
+
+test("runner commands and bidirectional controls in a server's output are escaped", () => {
+  const summary = file("summary.md", "");
+  const printed = file("preview.txt", "  ::add-mask::hunter\nerror ##[stop-commands]x\nkafka\u202e1\n");
+  const { stdout } = run(["preview", "--stack", "prod", "--status", "0", "--file", printed], {
+    GITHUB_STEP_SUMMARY: summary,
+  });
+  expect(stdout).toBe("  \\u003a:add-mask::hunter\nerror \\u0023#[stop-commands]x\nkafka\\u202e1\n");
+  expect(readFileSync(summary, "utf8")).toContain("kafka\\u202e1");
+});
+
+test.each([
+  {
+    title: "the issue is unchanged when servers are unreachable",
+    drift: { status: "2", notShown: [] },
+    says: "the drift check of prod is incomplete (exit status 2); its issue is unchanged",
+  },
+  {
+    title: "a partial comparison without drift does not close the issue",
+    drift: { status: "0", notShown: ["images: the state cannot be read"] },
+    says: "not compared: images: the state cannot be read",
+  },
+])("$title", ({ drift: { status, notShown }, says }) => {
+  const printed = file("drift.json", JSON.stringify({ stack: "prod", drift: [], notAsked: [], notShown }));
+  const ended = run(["drift", "--stack", "prod", "--status", status, "--file", printed]);
+  expect(ended.status).toBe(1);
+  expect(ended.stderr).toContain(says);
+});
+
+test("an invalid stack name is rejected before any file is read", () => {
+  const { status, stderr } = run(["may-tear-down", "--stack", "../x"]);
+  expect([status, stderr.includes("a stack's name, e.g. prod")]).toEqual([1, true]);
+});
+
+test("a workflow may tear down the demo, but not the production example", () => {
+  expect(run(["may-tear-down", "--stack", "prod"]).stderr).toContain('consortium:data is "keep"');
+  expect(run(["may-tear-down", "--stack", "dev"]).status).toBe(0);
+});

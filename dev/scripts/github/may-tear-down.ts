@@ -1,0 +1,16 @@
+import { readStackFile } from "../../../src/config/load.js";
+import { stackSchema } from "../../../src/config/schema.js";
+
+/**
+ * Returns the reason why a workflow must not tear down a stack, or undefined if it may. Only stacks with `data: delete`
+ * qualify, because their data is disposable.
+ */
+export function teardownRefusal(file: string): string | undefined {
+  const { raw, findings } = readStackFile(file);
+  const [mistake] = findings;
+  if (mistake) return `${mistake.path}: ${mistake.message}; ${mistake.remedy}`;
+  const data = stackSchema.shape.data.safeParse(raw.data);
+  if (data.success && data.data === "delete") return undefined;
+  const found = raw.data === undefined ? "not set, which means keep" : JSON.stringify(raw.data);
+  return `${file}: consortium:data is ${found}, and this workflow tears down only stacks with data: delete. Tear down other stacks manually: docs/guides/teardown.md`;
+}

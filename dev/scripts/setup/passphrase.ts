@@ -1,0 +1,18 @@
+import { randomBytes } from "node:crypto";
+import { access, mkdir, writeFile } from "node:fs/promises";
+import { passphraseFile, stateFolder } from "../../../src/cli/tool-environment.js";
+
+/** Creates the demo stacks' passphrase (mode 0600) and state directory, if they do not exist. */
+export async function ensurePassphrase(): Promise<{ readonly outcome: "found" | "made" }> {
+  await mkdir(stateFolder, { recursive: true });
+  try {
+    await access(passphraseFile);
+    return { outcome: "found" };
+  } catch {
+    await writeFile(passphraseFile, `${randomBytes(32).toString("base64url")}\n`, {
+      mode: 0o600,
+      flag: "wx",
+    });
+    return { outcome: "made" };
+  }
+}

@@ -1,0 +1,84 @@
+import { mkdir, readFile, writeFile } from "node:fs/promises";
+import { z } from "zod";
+import { cachePath, checkoutPath } from "../../../src/cli/checkout.js";
+import { pulumiHome, toolEnvironment } from "../../../src/cli/tool-environment.js";
+import { buildPlugins, installPlugins, packageNames } from "../../providers/build.js";
+import { readCacheKey, writeCacheKey } from "../../tools/cache-key.js";
+import { computeChecksum } from "../../tools/checksum.js";
+import { toolFolder } from "../../tools/go-tools.js";
+import { installOfficialPlugins } from "./official.js";
+import { hasLanguageHost } from "./pulumi-cli.js";
+
+const record = z.strictObject({ kind: z.enum(["official", "stand-in"]) });
+/** The source of the installed provider plugins. */
+export type PluginKind = z.infer<typeof record>["kind"];
+
+/** The requested source. `any` prefers the official plugins if they are available. */
+export type PluginChoice = PluginKind | "any";
+
+const recordFile = cachePath("plugins", "kind.json");
+
+/** Installs provider plugins that match the SDK versions into the checkout's PULUMI_HOME. */
+export async function ensurePlugins(
+  wish: PluginChoice,
+): Promise<{ readonly outcome: "found" | "made"; readonly detail: string }> {
+  const sources = [
+    "dev/providers",
+    "src/runtime",
+    "src/steps/parent.ts",
+    "src/topology/kubernetes/as-applied.ts",
+    "package-lock.json",
+  ];
+  const inputs = await computeChecksum(sources.map((name) => checkoutPath(name)));
+  const there = await installedKind();
+  if (
+    there &&
+    (wish === "any" || wish === there) &&
+    (await readCacheKey("plugins")) === `${there} ${inputs}`
+  ) {
+    return { outcome: "found", detail: there };
+  }
+  const kind = await install(wish === "any" && there ? there : wish);
+  await mkdir(cachePath("plugins"), { recursive: true });
+  await writeFile(recordFile, `${JSON.stringify({ kind })}\n`);
+  await writeCacheKey("plugins", `${kind} ${inputs}`);
+  return { outcome: "made", detail: kind };
+}
+
+async function install(wish: PluginChoice): Promise<PluginKind> {
+  const official =
+    wish !== "stand-in" && (await installOfficialPlugins(await pluginVersions(), toolEnvironment()));
+  if (!official && wish === "official") {
+    throw new Error(
+      "the official plugins cannot be downloaded here. Run: npm run setup -- --plugins stand-in",
+    );
+  }
+  // An official CLI includes its language host. The fallback host is installed only beside a CLI built from source.
+  const ownHost = !(await hasLanguageHost());
+  if (!official || ownHost) {
+    const built = await buildPlugins(cachePath("plugins"));
+    const pulumiDirectory = ownHost ? toolFolder : cachePath("plugins", "unused");
+    await installPlugins(
+      { ...built, providers: official ? [] : built.providers },
+      { pulumiHome, pulumiDirectory },
+    );
+  }
+  return official ? "official" : "stand-in";
+}
+
+/** Returns the plugin versions that the SDKs require, from package.json. */
+async function pluginVersions(): Promise<Record<string, string>> {
+  const text = await readFile(checkoutPath("package.json"), "utf8");
+  const { dependencies } = z
+    .object({ dependencies: z.record(z.string(), z.string()) })
+    .parse(JSON.parse(text));
+  return Object.fromEntries(packageNames.map((name) => [name, dependencies[`@pulumi/${name}`] ?? ""]));
+}
+
+/** Returns the kind recorded by the last set-up, or undefined before the first. */
+export async function installedKind(): Promise<PluginKind | undefined> {
+  const text = await readFile(recordFile, "utf8").catch(() => undefined);
+  if (text === undefined) return undefined;
+  const parsed = record.safeParse(JSON.parse(text));
+  return parsed.success ? parsed.data.kind : undefined;
+}

@@ -1,0 +1,91 @@
+import { mkdir, readFile, rm, stat, writeFile } from "node:fs/promises";
+import { relative } from "node:path";
+import { build, type Plugin } from "esbuild";
+import { z } from "zod";
+import { cachePath, checkoutPath, root } from "../../../src/cli/checkout.js";
+import { nodeBundle } from "../../tools/bundle.js";
+import { readCacheKey, writeCacheKey } from "../../tools/cache-key.js";
+import { computeChecksum } from "../../tools/checksum.js";
+
+const folder = cachePath("bundle");
+/** Read by bundle.mjs. */
+const inputsFile = cachePath("bundle", "inputs.json");
+const inputs = z.array(z.object({ path: z.string() }));
+
+/** Sources that locate neighbouring files with `import.meta.url`, which in a bundle is the bundle's URL. */
+const ownSources = /\/(components|src\/cli)\/.*\.ts$/;
+
+/** Rewrites `import.meta.url` to the original source file's URL. */
+const besideSources: Plugin = {
+  name: "beside sources",
+  setup({ onLoad }) {
+    onLoad({ filter: ownSources }, async ({ path }) => {
+      const text = await readFile(path, "utf8");
+      if (path.includes("node_modules") || !text.includes("import.meta.url")) return undefined;
+      const url = `new URL(${JSON.stringify(relative(folder, path))}, import.meta.url).href`;
+      return { contents: text.replaceAll("import.meta.url", url), loader: "ts" };
+    });
+  },
+};
+
+/** Omits the gRPC clients in Fabric's protos. They load a whole library, and calls use src/runtime/grpc.ts instead. */
+const messagesOnly: Plugin = {
+  name: "messages only",
+  setup({ onLoad }) {
+    onLoad({ filter: /\/fabric-protos\/.*_grpc_pb\.js$/ }, () => ({ contents: "" }));
+  },
+};
+
+/**
+ * Bundles the Pulumi program, the CLI and the steps into `.cache/bundle/` for bundle.mjs. Each entry point loads only
+ * the code that it uses.
+ */
+export async function ensureProgramsBundle(): Promise<{
+  readonly outcome: "found" | "made";
+  readonly detail: string;
+}> {
+  const sources = [
+    "components",
+    "src",
+    "index.ts",
+    "dev/scripts/setup/programs-bundle.ts",
+    "dev/tools/bundle.ts",
+    "package-lock.json",
+  ];
+  const checksum = await computeChecksum(sources.map((name) => checkoutPath(name)));
+  if ((await readCacheKey("bundle")) === checksum) {
+    // Files may have been rewritten with the same content, e.g. by a git checkout.
+    await recordInputs(inputs.parse(JSON.parse(await readFile(inputsFile, "utf8"))).map(({ path }) => path));
+    return { outcome: "found", detail: "" };
+  }
+  await rm(folder, { recursive: true, force: true });
+  await mkdir(folder, { recursive: true });
+  const { metafile } = await build({
+    ...nodeBundle,
+    // Pulumi's process has already loaded the SDK, and there must be only one copy.
+    external: [...nodeBundle.external, "@pulumi/*"],
+    absWorkingDir: root,
+    // `besideSources` requires all output to be in one directory.
+    entryPoints: { index: "index.ts", "cli-main": "src/cli/main.ts", "steps-main": "src/steps/main.ts" },
+    outdir: folder,
+    outExtension: { ".js": ".mjs" },
+    splitting: true,
+    plugins: [besideSources, messagesOnly],
+    metafile: true,
+  });
+  const own = Object.keys(metafile.inputs).filter((path) => !path.startsWith("node_modules/"));
+  await recordInputs([...own, "package-lock.json"]);
+  await writeCacheKey("bundle", checksum);
+  return { outcome: "made", detail: "" };
+}
+
+/** Records the current size and modification time of the bundle's inputs. */
+async function recordInputs(paths: readonly string[]): Promise<void> {
+  const observed = await Promise.all(
+    paths.map(async (path) => {
+      const { size, mtimeMs } = await stat(checkoutPath(path));
+      return { path, size, modified: mtimeMs };
+    }),
+  );
+  await writeFile(inputsFile, `${JSON.stringify(observed)}\n`);
+}

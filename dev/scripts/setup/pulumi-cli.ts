@@ -1,0 +1,56 @@
+import { tryRun } from "../../../src/runtime/process.js";
+import { readCacheKey, writeCacheKey } from "../../tools/cache-key.js";
+import { ensureGoTools, pulumiTool, pulumiVersion, toolFolder } from "../../tools/go-tools.js";
+import { downloadOfficialCli } from "./official.js";
+
+/** Checks for the wanted version or a newer one of the same major version. The engine protocol is additive. */
+export function isUsable(version: string, desired: string): boolean {
+  const [major, minor, patch] = numbers(version);
+  const [wantedMajor, wantedMinor, wantedPatch] = numbers(desired);
+  if (major === undefined || minor === undefined || patch === undefined) return false;
+  if (wantedMinor === undefined || wantedPatch === undefined) return false;
+  if (major !== wantedMajor) return false;
+  return minor > wantedMinor || (minor === wantedMinor && patch >= wantedPatch);
+}
+
+function numbers(version: string): number[] {
+  const match = /^v?(\d+)\.(\d+)\.(\d+)/.exec(version.trim());
+  return match ? match.slice(1).map(Number) : [];
+}
+
+/** Provides the Pulumi CLI from the cache, the PATH, the official download, or a Go build (5 minutes). */
+export async function ensurePulumi(
+  onLine: (line: string) => void,
+): Promise<{ readonly outcome: "found" | "made"; readonly detail: string }> {
+  const kept = await tryRun([`${toolFolder}/pulumi`, "version"]);
+  const origin = await readCacheKey("pulumi-origin");
+  if (kept.code === 0 && origin === `official ${pulumiVersion}`) return { outcome: "found", detail: origin };
+  if (kept.code !== 0) {
+    const onPath = await tryRun(["pulumi", "version"], { env: { PULUMI_SKIP_UPDATE_CHECK: "true" } });
+    if (onPath.code === 0 && isUsable(onPath.stdout, pulumiVersion) && (await pathCliHasLanguageHost())) {
+      return { outcome: "found", detail: `${onPath.stdout.trim()} on the PATH` };
+    }
+  }
+  if (kept.code !== 0 && (await downloadOfficialCli())) {
+    await writeCacheKey("pulumi-origin", `official ${pulumiVersion}`);
+    return { outcome: "made", detail: `official ${pulumiVersion}` };
+  }
+  const outcome = await ensureGoTools(pulumiTool, onLine);
+  return { outcome, detail: `${pulumiVersion}, built from its Go module` };
+}
+
+/** Checks whether the CLI in use includes the official Node language host. Only a Go build does not. */
+export async function hasLanguageHost(): Promise<boolean> {
+  const kept = await tryRun(["test", "-x", `${toolFolder}/pulumi`]);
+  if (kept.code !== 0) return true;
+  return (await readCacheKey("pulumi-origin")) === `official ${pulumiVersion}`;
+}
+
+async function pathCliHasLanguageHost(): Promise<boolean> {
+  const place = await tryRun([
+    "sh",
+    "-c",
+    'test -x "$(dirname "$(readlink -f "$(command -v pulumi)")")/pulumi-language-nodejs"',
+  ]);
+  return place.code === 0;
+}

@@ -1,0 +1,170 @@
+import { copyFile, cp, mkdir, readFile, rename, rm, stat, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { cachePath, checkoutPath } from "../../src/cli/checkout.js";
+import { run, tryRun } from "../../src/runtime/process.js";
+import { readCacheKey, writeCacheKey } from "./cache-key.js";
+import { computeChecksum } from "./checksum.js";
+
+/** Pulumi CLI: the newest whose Go module verifies and whose SDK runs on Node 20. */
+export const pulumiVersion = "3.245.0";
+/** The version that the Fabric binaries report. The pinned commit follows 2.5.0 on release-2.5. */
+export const fabricVersion = "2.5.0";
+/** CNCF distribution registry. */
+export const registryVersion = "3.0.0";
+/** Linter for GitHub workflow files. */
+export const actionlintVersion = "1.7.12";
+
+/** Programs built from one pinned go.mod under `tools/`. */
+export interface GoTools {
+  /** Directory under `tools/`. */
+  readonly name: string;
+  readonly packages: readonly string[];
+  readonly ldflags: string;
+  /** Bug fixes backported from later versions. */
+  readonly mended?: readonly SourcePatch[];
+}
+
+/** A patch: a line of a module's source, and its replacement. */
+export interface SourcePatch {
+  readonly module: string;
+  /** Path in the module. */
+  readonly file: string;
+  readonly line: string;
+  readonly by: string;
+}
+
+/**
+ * An orderer of Fabric 2.5.0 to 2.5.2 can deadlock when it reads a consenter change from its log. Since 2.5.3, the
+ * goroutine that writes the log also syncs it (hyperledger/fabric#4201).
+ */
+const raftLogPatches: readonly SourcePatch[] = [
+  {
+    module: "github.com/hyperledger/fabric",
+    file: "orderer/consensus/etcdraft/chain.go",
+    line: "c.Node.storage.WALSyncC <- struct{}{}",
+    by: "",
+  },
+  {
+    module: "github.com/hyperledger/fabric",
+    file: "orderer/consensus/etcdraft/node.go",
+    line: "n.chain.applyC <- apply{rd.CommittedEntries, rd.SoftState}",
+    by: `for _, entry := range rd.CommittedEntries {
+					if entry.Type != raftpb.EntryNormal {
+						if err := n.storage.Sync(); err != nil {
+							n.logger.Errorf("Failed to sync raft log: %s", err)
+						}
+						break
+					}
+				}
+				n.chain.applyC <- apply{rd.CommittedEntries, rd.SoftState}`,
+  },
+];
+
+export const pulumiTool: GoTools = {
+  name: "pulumi",
+  packages: ["github.com/pulumi/pulumi/pkg/v3/cmd/pulumi"],
+  ldflags: `-X github.com/pulumi/pulumi/sdk/v3/go/common/version.Version=v${pulumiVersion}`,
+};
+
+export const fabricTools: GoTools = {
+  name: "fabric",
+  packages: ["configtxgen", "configtxlator", "cryptogen", "orderer", "osnadmin", "peer"].map(
+    (program) => `github.com/hyperledger/fabric/cmd/${program}`,
+  ),
+  ldflags: `-X github.com/hyperledger/fabric/common/metadata.Version=${fabricVersion}`,
+  mended: raftLogPatches,
+};
+
+export const registryTool: GoTools = {
+  name: "registry",
+  packages: ["github.com/distribution/distribution/v3/cmd/registry"],
+  ldflags: `-X github.com/distribution/distribution/v3/version.version=v${registryVersion}`,
+};
+
+export const actionlintTool: GoTools = {
+  name: "actionlint",
+  packages: ["github.com/rhysd/actionlint/cmd/actionlint"],
+  // By default, it reports the version of the main module, which here is the wrapper in tools/.
+  ldflags: `-X github.com/rhysd/actionlint.version=v${actionlintVersion}`,
+};
+
+/** The directory of the built binaries. */
+export const toolFolder: string = cachePath("tools", "bin");
+
+/**
+ * Builds a group of programs (static, two compilers at a time) unless the same inputs were built before.
+ * Returns whether they already existed. Go verifies the module checksums in go.sum.
+ */
+export async function ensureGoTools(
+  tools: GoTools,
+  onLine: (line: string) => void,
+): Promise<"found" | "made"> {
+  const folder = checkoutPath("tools", tools.name);
+  const inputs = await computeChecksum(
+    ["go.mod", "go.sum"].map((file) => join(folder, file)),
+    [tools.ldflags, process.arch, ...(tools.mended ? [JSON.stringify(tools.mended)] : [])],
+  );
+  const programs = tools.packages.map((path) => path.split("/").at(-1) ?? path);
+  const present = await Promise.all(
+    programs.map((program) => stat(join(toolFolder, program)).catch(() => undefined)),
+  );
+  if (present.every((file) => file) && (await readCacheKey(`go-${tools.name}`)) === inputs) return "found";
+  if ((await tryRun(["go", "version"])).code !== 0) {
+    throw new Error(
+      "no Go compiler: install Go 1.21 or later (e.g. unpack the official download to /usr/local/go) and run: npm run setup -- --only tools",
+    );
+  }
+  const partial = cachePath("tools", "partial");
+  await mkdir(partial, { recursive: true });
+  await mkdir(toolFolder, { recursive: true });
+  const modfile = tools.mended ? ["-modfile", await patchModules(tools.mended, folder, partial)] : [];
+  await run(
+    [
+      "go",
+      "build",
+      ...modfile,
+      "-v",
+      "-p",
+      "2",
+      "-trimpath",
+      "-ldflags",
+      `-s -w ${tools.ldflags}`,
+      "-o",
+      `${partial}/`,
+      ...tools.packages,
+    ],
+    { cwd: folder, env: { CGO_ENABLED: "0", GOFLAGS: "-mod=readonly -buildvcs=false" }, onLine },
+  );
+  for (const program of programs) await rename(join(partial, program), join(toolFolder, program));
+  await writeCacheKey(`go-${tools.name}`, inputs);
+  return "made";
+}
+
+/**
+ * Copies the modules and patches the copies, because Go does not build modified files in its module cache.
+ * @returns the path of a go.mod that uses the copies
+ */
+async function patchModules(mended: readonly SourcePatch[], folder: string, work: string): Promise<string> {
+  const own = join(work, "go.mod");
+  await copyFile(join(folder, "go.mod"), own);
+  await copyFile(join(folder, "go.sum"), join(work, "go.sum"));
+  for (const module of new Set(mended.map((one) => one.module))) {
+    await run(["go", "mod", "download", module], { cwd: folder });
+    const original = await run(["go", "list", "-m", "-f", "{{.Dir}}", module], { cwd: folder });
+    const copy = join(work, module.replaceAll("/", "-"));
+    await rm(copy, { recursive: true, force: true });
+    await cp(original.trim(), copy, { recursive: true });
+    await run(["chmod", "-R", "u+w", copy]);
+    await run(["go", "mod", "edit", "-replace", `${module}=${copy}`, own]);
+    for (const { file, line, by } of mended.filter((one) => one.module === module)) {
+      const text = await readFile(join(copy, file), "utf8");
+      if (text.split(line).length !== 2)
+        throw new Error(`${module}: ${file} must contain exactly one occurrence of ${line}`);
+      await writeFile(
+        join(copy, file),
+        text.replace(line, () => by),
+      );
+    }
+  }
+  return own;
+}

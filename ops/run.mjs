@@ -1,4 +1,0 @@
-/** Entry point of the CLI, run by ./consortium. */
-import { load } from "../bundle.mjs";
-
-await load("ops/main");

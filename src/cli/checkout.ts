@@ -1,0 +1,18 @@
+import { dirname, join } from "node:path";
+import { fileURLToPath } from "node:url";
+
+/** The checkout that contains this file. */
+export const root: string = dirname(dirname(dirname(fileURLToPath(import.meta.url))));
+
+/** Generated files that may be deleted; never committed. */
+export const cache: string = join(root, ".cache");
+
+/** Returns a path under `.cache/`. */
+export function cachePath(...parts: string[]): string {
+  return join(cache, ...parts);
+}
+
+/** Returns a path in the checkout. */
+export function checkoutPath(...parts: string[]): string {
+  return join(root, ...parts);
+}

@@ -1,0 +1,93 @@
+import type { Runtime } from "../runtime/runtime.js";
+import type { OpenVolume } from "../runtime/volume.js";
+import type { TlsClient } from "../steps/tls-over.js";
+import type { Drift } from "../topology/drift/types.js";
+import type { HeightsByService } from "../topology/heights.js";
+import type { Plan } from "../topology/model/plan.js";
+import type { PlannedQuorum } from "../topology/model/quorum.js";
+import type { PlannedService } from "../topology/model/service.js";
+import type { StatusFinding } from "../topology/status/report.js";
+import type { FailedQuery } from "./operations/drift-read.js";
+import type { StackRef } from "./operations/stack-ref.js";
+import type { StateExport } from "./operations/state.js";
+
+/** Client certificates for members of quorums that require one, by the kind of quorum. */
+export type QuorumClients = Readonly<Record<string, TlsClient>>;
+
+/** Drift in the network's own resources, such as channels. */
+export interface NetworkDrift {
+  readonly drift: readonly Drift[];
+  readonly notAsked: readonly FailedQuery[];
+  /** Skipped comparisons, each with its reason. */
+  readonly notShown: readonly string[];
+}
+
+/** Drift of the servers or the cluster. */
+export interface TargetDrift extends NetworkDrift {
+  /** Names of the running services. */
+  readonly running: readonly string[];
+}
+
+/** The results of client calls to services. */
+export interface CallResults {
+  /** Services that responded. */
+  readonly answered: readonly string[];
+  /** Errors by service. */
+  readonly unanswered: Readonly<Record<string, string>>;
+  /** Skipped calls, each with its reason. */
+  readonly notShown: readonly string[];
+}
+
+/** A member that is about to be rebuilt. */
+export interface LeavingMember {
+  readonly service: PlannedService;
+  readonly quorum: PlannedQuorum;
+  /** The ledgers of the remaining members. */
+  readonly ledgers: readonly string[];
+  readonly plan: Plan;
+  readonly runtime: Runtime;
+  readonly place: StackRef;
+}
+
+/** The operation that deletes a stopped service's derived state. */
+export interface DropOperation {
+  /** Runs as root on its server. */
+  readonly script: string;
+  /** Runs in its pod instead of the service's command. */
+  readonly command: readonly string[];
+}
+
+/** The hooks with which a network type extends the generic commands. */
+export interface CommandHooks {
+  /** Returns the command that deletes a stopped service's derived state; undefined if it has none. */
+  dropDerived?(stack: string, service: PlannedService): DropOperation | undefined;
+  /** Returns a service's data that no `running` service replicates, e.g. `collection prices of mycc`. */
+  unreplicated?(plan: Plan, service: PlannedService, running: HeightsByService): readonly string[];
+  /** Removes a member from the network before it is rebuilt with new keys. */
+  removeMember?(leaving: LeavingMember): Promise<void>;
+  /** Reads the members' client certificates from the stack outputs; undefined if no member requires one. */
+  clients?(plan: Plan, place: StackRef): Promise<QuorumClients | undefined>;
+  /**
+   * Calls services, such as chaincodes, as a client of the network. Returns undefined if the plan has none.
+   * @param running services whose containers are running
+   */
+  call?(
+    plan: Plan,
+    place: StackRef,
+    running: Promise<readonly PlannedService[]>,
+  ): Promise<CallResults> | undefined;
+  /** Inspects services for problems that their gates do not detect. */
+  examine?(
+    plan: Plan,
+    services: readonly PlannedService[],
+    runtime: Runtime,
+    open: OpenVolume,
+  ): Promise<StatusFinding[]>;
+  /** Names the resources that {@link drift} compares, e.g. `channels`; undefined if the stack has no such network. */
+  driftSubject?(plan: Plan): string | undefined;
+  /**
+   * Compares those resources with the applied configuration in the state and the decrypted stack outputs.
+   * @param running names of the running services
+   */
+  drift?(plan: Plan, state: StateExport, outputs: unknown, running: readonly string[]): Promise<NetworkDrift>;
+}

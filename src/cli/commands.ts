@@ -1,0 +1,58 @@
+import type { CliCommand } from "./cli-command.js";
+import { check } from "./commands/check.js";
+import { drift } from "./commands/drift.js";
+import { env } from "./commands/env.js";
+import { events } from "./commands/events.js";
+import { exec } from "./commands/exec.js";
+import { firewall } from "./commands/firewall.js";
+import { forget } from "./commands/forget.js";
+import { hibernate } from "./commands/hibernate.js";
+import { images } from "./commands/images.js";
+import { logs } from "./commands/logs.js";
+import { plan } from "./commands/plan.js";
+import { ps } from "./commands/ps.js";
+import { purge } from "./commands/purge.js";
+import { repair } from "./commands/repair.js";
+import { replace } from "./commands/replace.js";
+import { restart } from "./commands/restart.js";
+import { start } from "./commands/start.js";
+import { stats } from "./commands/stats.js";
+import { status } from "./commands/status.js";
+import { stop } from "./commands/stop.js";
+import { validate } from "./commands/validate.js";
+import { wake } from "./commands/wake.js";
+import { authoringCommands, clientCommands, networkChangeCommands } from "./networks.js";
+import { withCommandContext } from "./operations/with-command-context.js";
+
+/** All commands, in the order of `--help`. */
+export const cliCommands: readonly CliCommand[] = [
+  ...authoringCommands,
+  validate,
+  check,
+  plan,
+  ...clientCommands,
+  status,
+  ps,
+  logs,
+  exec,
+  stats,
+  images,
+  drift,
+  restart,
+  stop,
+  start,
+  hibernate,
+  wake,
+  ...networkChangeCommands.map(
+    ({ register }): CliCommand => ({
+      register: (program, finish) => register(program, finish, withCommandContext),
+    }),
+  ),
+  repair,
+  replace,
+  purge,
+  forget,
+  events,
+  firewall,
+  env,
+];

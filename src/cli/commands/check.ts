@@ -1,0 +1,145 @@
+import type { Command } from "commander";
+import { stackOfFile } from "../../config/stack-name.js";
+import { lastLines } from "../../runtime/process.js";
+import { checkCluster } from "../../steps/kubernetes/preflight/run.js";
+import { clusterCheckSpec } from "../../steps/kubernetes/preflight/spec.js";
+import {
+  columns,
+  countReports,
+  type PreflightReport,
+  reportCells,
+  type Verdict,
+  worst,
+} from "../../steps/preflight/report.js";
+import { configuredPodImages } from "../../topology/kubernetes/images.js";
+import { hasCluster } from "../../topology/model/plan.js";
+import { type CliCommand, type ExitStatus, type SetExitStatus, UsageError } from "../cli-command.js";
+import { attemptPulumi } from "../operations/pulumi.js";
+import { selectionHelp, selectServices, servicesArgument } from "../operations/selection.js";
+import { loadPlanAndSettings, resolveStack, type StackRef } from "../operations/stack-ref.js";
+import { networkOf, type StateExport } from "../operations/state.js";
+import { type Paint, paintFor, plain, type Style, table } from "../output/table.js";
+
+const details = `
+Runs the preflight checks of pulumi up on the servers of the selected services (default: all): login, operating
+system, capacity, clock, Docker, and conflicts over ports, names and data. On a cluster it checks the version,
+namespace, RBAC, nodes, storage and quota. Works before and after the first deployment and changes nothing.
+Failures are listed first, each with a remedy. All checks are described in docs/reference/checks.md.
+${selectionHelp}
+
+Examples:
+  ./consortium check --stack prod
+  ./consortium check --file Pulumi.prod.yaml 'server:k*'
+  ./consortium check --stack prod --json | jq '.servers[].rows[] | select(.verdict != "pass")'
+
+Exit status: 0 passed, possibly with warnings; 1 a check failed or the stack file has errors; 2 the checks could not run.`;
+
+/** Parsed command-line options. */
+interface CheckOptions {
+  readonly stack?: string;
+  readonly file?: string;
+  readonly json?: true;
+}
+
+export const check: CliCommand = {
+  register(program: Command, finish: SetExitStatus): void {
+    program
+      .command("check")
+      .summary("Run preflight checks")
+      .description("Run the preflight checks of pulumi up without changing anything.")
+      .argument(...servicesArgument)
+      .option("--stack <name>", "stack name (default: from the file name, else the selected stack)")
+      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
+      .option("--json", "print the report as JSON {stack, network, result, servers}")
+      .addHelpText("after", details)
+      .action(async (patterns: string[], options: CheckOptions) => {
+        const place = await resolveStack(withStackFromFileName(options));
+        const { plan, settings } = await loadPlanAndSettings(place);
+        const chosen = new Set(selectServices(plan, patterns).map(({ server }) => server));
+        const network = await readNetworkId(place);
+        // Loaded on demand, so that other commands do not load SSH.
+        const { runPreflight } = await import("../../steps/preflight/run.js");
+        const { preflightSpec } = await import("../../steps/preflight/specs.js");
+        const reports = hasCluster(plan)
+          ? [await checkCluster(clusterCheckSpec(plan, configuredPodImages(settings.images), network))]
+          : await Promise.all(
+              plan.servers
+                .filter(({ name }) => chosen.has(name))
+                .map((server) => runPreflight(preflightSpec(plan, server, network))),
+            );
+        process.stdout.write(
+          options.json
+            ? preflightJson(place.label, network, reports)
+            : preflightText(place.label, reports, paintFor(process.stdout)),
+        );
+        finish(preflightExitStatus(reports));
+      });
+  },
+};
+
+/** Takes the stack's name from the file name, so that `--file` is enough before the stack exists. */
+export function withStackFromFileName(options: CheckOptions): CheckOptions {
+  const named = options.file === undefined ? undefined : stackOfFile(options.file);
+  return options.stack !== undefined || named === undefined ? options : { ...options, stack: named };
+}
+
+/**
+ * Reads the network ID from the state. Returns undefined before the first `up` or if the stack does not exist.
+ * @throws UsageError when the state cannot be read, because ownership of containers and volumes is then unknown
+ */
+async function readNetworkId({ stack, folder }: StackRef): Promise<string | undefined> {
+  const { code, stdout, stderr } = await attemptPulumi(["stack", "export", "--non-interactive"], {
+    stack,
+    folder,
+    timeoutSeconds: 120,
+  });
+  if (code === 0) return networkOf(JSON.parse(stdout) as StateExport);
+  if (isNoStack(stderr)) return undefined;
+  throw new UsageError(
+    `cannot read the state of stack ${stack}, which identifies its containers and volumes\n${lastLines(stderr, 5)}`,
+  );
+}
+
+/** Checks whether Pulumi reports that the stack does not exist, which means that nothing is deployed yet. */
+export function isNoStack(stderr: string): boolean {
+  return /no stack named|stack .* (not found|does not exist)/i.test(stderr);
+}
+
+/** Returns the exit status for the worst result. A warning is not a failure. */
+export function preflightExitStatus(reports: readonly PreflightReport[]): ExitStatus {
+  return worst(reports) === "fail" ? 1 : 0;
+}
+
+const styles: Readonly<Record<Verdict, Style>> = { pass: "good", warn: "warn", fail: "bad" };
+
+/** Formats the report as text. */
+export function preflightText(
+  stack: string,
+  reports: readonly PreflightReport[],
+  paint: Paint = plain,
+): string {
+  const rows = reportCells(reports).map(([server, verdict, ...rest]) => [
+    server,
+    { text: verdict, style: styles[verdict] },
+    ...rest,
+  ]);
+  const head = columns.map((title) => title.toUpperCase());
+  return [...table([head, ...rows], { paint }), "", `stack ${stack}, ${countReports(reports)}`, ""].join(
+    "\n",
+  );
+}
+
+/** Formats the report as JSON. */
+export function preflightJson(
+  stack: string,
+  network: string | undefined,
+  reports: readonly PreflightReport[],
+): string {
+  const report = {
+    stack,
+    network: network ?? null,
+    result: worst(reports),
+    servers: reports.map((one) => ({ server: one.server, result: worst([one]), rows: one.rows })),
+  };
+  return `${JSON.stringify(report, null, 2)}\n`;
+}

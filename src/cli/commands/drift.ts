@@ -1,0 +1,217 @@
+import type { Command } from "commander";
+import { lastLines } from "../../runtime/process.js";
+import { sanitize } from "../../runtime/sanitize.js";
+import { certificateDrift } from "../../topology/drift/certificates.js";
+import { serverDrift, sortDrift } from "../../topology/drift/compare.js";
+import { desiredByPlan } from "../../topology/drift/from-plan.js";
+import type { ActualServers, Desired, Drift } from "../../topology/drift/types.js";
+import { hasCluster, type Plan } from "../../topology/model/plan.js";
+import { byName } from "../../topology/names.js";
+import { leafLifetime } from "../../topology/networks.js";
+import { type CliCommand, type ExitStatus, type SetExitStatus, UsageError } from "../cli-command.js";
+import type { NetworkDrift, TargetDrift } from "../command-hooks.js";
+import { clusterDrift } from "../kubernetes/drift.js";
+import { commandHooks } from "../networks.js";
+import { refuseStaleComparison } from "../operations/current-state.js";
+import { desiredFromState } from "../operations/drift-desired.js";
+import { type FailedQuery, observeServers } from "../operations/drift-read.js";
+import { attemptPulumi } from "../operations/pulumi.js";
+import { loadPlan, resolveStack, type StackRef } from "../operations/stack-ref.js";
+import { networkOf, type StateExport } from "../operations/state.js";
+import { revealSecrets } from "../operations/state-secrets.js";
+import { type Paint, paintFor, plain, table } from "../output/table.js";
+
+const details = `
+Compares the deployed resources with the state of the last pulumi up. Changes nothing.
+
+  containers     missing, stopped, recreated manually, not in the state; changed limits, privileges or restart policy
+  files          uploaded files, compared by hash; their contents never leave the server
+  images         missing, or the reference points to a different image
+  volumes        missing, or owned by another network
+  bridges        Docker networks: missing, different subnet, not in the state
+  hosts          ownership claim, preparation marker and files, held packages, bootstrap markers
+  objects        on a cluster, instead of the above: missing, changed, stopped, not in the state
+  channels       organisations, anchor peers, joined peers, installed and committed chaincodes
+  certificates   overdue for renewal (default: expiring within 30 days)
+
+Unapplied changes to the stack file are not drift; use pulumi preview to see them. If the state cannot be read, only
+containers, public files and volumes are compared, against the stack file. The report lists what was skipped and why.
+
+Examples:
+  ./consortium drift --stack prod
+  ./consortium drift --stack prod --json | jq -r '.drift[] | [.server, .kind, .name] | @tsv'
+
+Exit status: 0 no drift, 1 drift, 2 the state is stale or a query failed (partial results are shown).`;
+
+/** Parsed command-line options. */
+interface DriftOptions {
+  readonly stack?: string;
+  readonly file?: string;
+  readonly json?: true;
+}
+
+/** The result of drift detection. */
+export interface DriftReport {
+  readonly stack: string;
+  readonly network: string | null;
+  readonly drift: readonly Drift[];
+  readonly notAsked: readonly FailedQuery[];
+  /** Skipped comparisons, each with its reason. */
+  readonly notShown: readonly string[];
+}
+
+export const drift: CliCommand = {
+  register(program: Command, finish: SetExitStatus): void {
+    program
+      .command("drift")
+      .summary("Detect drift from the last update")
+      .description("Detect drift between the deployed resources and the last pulumi up.")
+      .option("--stack <name>", "stack name (default: the selected stack)")
+      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
+      .option("--json", "print the report as JSON {stack, network, drift, notAsked, notShown}")
+      .addHelpText("after", details)
+      .action(async (options: DriftOptions) => {
+        const report = await detectDrift(await resolveStack(options));
+        process.stdout.write(
+          options.json ? `${JSON.stringify(report, null, 2)}\n` : driftText(report, paintFor(process.stdout)),
+        );
+        finish(driftExitStatus(report));
+      });
+  },
+};
+
+async function detectDrift(place: StackRef): Promise<DriftReport> {
+  const plan = await loadPlan(place);
+  const { state, missing } = await exportDecryptedState(place);
+  if (plan.cluster && !state)
+    throw new UsageError(`drift detection on a cluster requires the state, but ${missing}`);
+  if (state) await refuseStaleComparison(plan, state);
+  const target = await (hasCluster(plan) && state
+    ? clusterDrift(plan, state)
+    : detectServerDrift(plan, state));
+  const outputs = state ? outputsOf(state) : {};
+  const networks = state
+    ? await Promise.all(
+        commandHooks.map(({ drift: compared }) => compared?.(plan, state, outputs, target.running) ?? none),
+      )
+    : [];
+  const notShown = [
+    ...target.notShown,
+    ...(missing === undefined
+      ? []
+      : [
+          `${["images", "keys", ...commandHooks.flatMap((kind) => kind.driftSubject?.(plan) ?? [])].join(", ")} and certificates: ${missing}`,
+        ]),
+    ...networks.flatMap((one) => one.notShown),
+  ];
+  return {
+    stack: place.stack,
+    network: (state && networkOf(state)) ?? null,
+    drift: sortDrift([
+      ...target.drift,
+      ...networks.flatMap((one) => one.drift),
+      ...certificateDrift(outputs.certificates ?? {}, new Date(), leafLifetime(plan)),
+    ]),
+    notAsked: [...target.notAsked, ...networks.flatMap((one) => one.notAsked)].sort((a, b) =>
+      byName(a.what, b.what),
+    ),
+    notShown,
+  };
+}
+
+async function detectServerDrift(plan: Plan, state: StateExport | undefined): Promise<TargetDrift> {
+  const desired = state ? desiredFromState(plan.stack, state) : desiredByPlan(plan);
+  const known = new Map(plan.servers.map((server) => [server.name, server]));
+  const expected = serversOf(desired);
+  const { seen, notAsked } = await observeServers(
+    desired,
+    expected.flatMap((name) => known.get(name) ?? []),
+  );
+  const forgotten = expected
+    .filter((name) => !known.has(name))
+    .map((name) => ({
+      what: `server ${name}`,
+      reason: `no longer in the stack file; run pulumi up to remove it, or ./consortium forget ${name} if it is permanently lost`,
+    }));
+  return {
+    drift: serverDrift(desired, seen),
+    notAsked: [...notAsked, ...forgotten],
+    notShown: intentionalStops(seen),
+    running: Object.values(seen)
+      .flatMap(({ containers }) => Object.entries(containers))
+      .flatMap(([name, { status }]) => (status === "running" ? name.slice(plan.stack.length + 1) : [])),
+  };
+}
+
+/** Returns the reasons why stopped containers are not reported as drift. */
+function intentionalStops(observed: ActualServers): string[] {
+  const reasons = {
+    hibernated: "the network is hibernated; ./consortium wake",
+    migrating: "a migration is in progress; ./consortium status shows the command that resumes it",
+  };
+  return (["hibernated", "migrating"] as const).flatMap((power) => {
+    const servers = Object.keys(observed).filter((name) => observed[name]?.power === power);
+    return servers.length === 0
+      ? []
+      : [`stopped containers on ${servers.sort(byName).join(", ")}: ${reasons[power]}`];
+  });
+}
+
+/** Returns the servers that have desired resources. */
+function serversOf({ containers, images, volumes, hosts }: Desired): string[] {
+  const names = [...containers, ...images, ...volumes, ...hosts].map(({ server }) => server);
+  return [...new Set(names)].sort(byName);
+}
+
+/** Exports the state with secrets in plain text, in memory only. Returns the reason if it cannot be read. */
+async function exportDecryptedState({
+  stack,
+  folder,
+}: StackRef): Promise<{ state?: StateExport; missing?: string }> {
+  const { code, stdout, stderr } = await attemptPulumi(
+    ["stack", "export", "--show-secrets", "--non-interactive"],
+    { stack, folder, timeoutSeconds: 120 },
+  );
+  if (code !== 0) return { missing: `the state cannot be read (${lastLines(stderr, 1).trim()})` };
+  const state = JSON.parse(stdout) as StateExport;
+  return (state.deployment?.resources ?? []).length > 0
+    ? { state }
+    : { missing: "the state is empty: pulumi up was not run" };
+}
+
+const none: NetworkDrift = { drift: [], notAsked: [], notShown: [] };
+
+interface Outputs {
+  readonly certificates?: Readonly<Record<string, string>>;
+}
+
+function outputsOf({ deployment }: StateExport): Outputs {
+  const stack = deployment?.resources?.find(({ type }) => type === "pulumi:pulumi:Stack");
+  return (revealSecrets(stack?.outputs) ?? {}) as Outputs;
+}
+
+/** Returns the exit status. An incomplete report gives 2, whether or not drift was found. */
+export function driftExitStatus({ drift: found, notAsked }: DriftReport): ExitStatus {
+  return notAsked.length > 0 ? 2 : found.length > 0 ? 1 : 0;
+}
+
+/** Formats the report as text. */
+export function driftText(
+  { stack, drift: found, notAsked, notShown }: DriftReport,
+  paint: Paint = plain,
+): string {
+  const rows = found.map(({ server, kind, name, expected, found: observed, remedy }) => [
+    ...[server, kind, name, expected],
+    { text: observed, style: "bad" } as const,
+    remedy,
+  ]);
+  return [
+    ...(rows.length > 0
+      ? table([["SERVER", "KIND", "NAME", "EXPECTED", "FOUND", "REMEDY"], ...rows], { paint })
+      : []),
+    ...notAsked.map(({ what, reason }) => sanitize(`${what} could not be queried: ${reason}`)),
+    ...notShown.map((line) => sanitize(`not shown: ${line}`)),
+    `stack ${stack}: ${found.length === 0 ? "no drift" : `${found.length} ${found.length === 1 ? "difference" : "differences"}`}${notAsked.length > 0 ? " (incomplete)" : ""}`,
+    "",
+  ].join("\n");
+}

@@ -1,0 +1,101 @@
+import type { Command } from "commander";
+import type { CliCommand, SetExitStatus } from "../cli-command.js";
+import { eventFile, type OperationEvent, readEvents } from "../operations/event-file.js";
+import { readClusterEvents, readServerEvents, type ServerEvent } from "../operations/server-events.js";
+import { loadPlan, resolveStack } from "../operations/stack-ref.js";
+import { sinceOption } from "../output/since.js";
+import { type Paint, paintFor, plain, table } from "../output/table.js";
+
+const details = `
+Mutating commands (such as repair, purge, forget, restart, stop, start, hibernate, wake, exec and verify --write) append
+a JSON line to .consortium/events.jsonl next to the stack file: time, user, host, stack, command, arguments and result.
+Secrets are never recorded; exec records only the program name. For Pulumi's own operations, run pulumi stack history.
+
+--servers reads the log on the servers or in the namespace instead. It shows who started a change to which quorum,
+from any machine, including pulumi up.
+
+Examples:
+  ./consortium events --stack prod
+  ./consortium events --stack prod --since 24h
+  ./consortium events --stack prod --json | jq 'select(.verb == "exec")'
+  ./consortium events --stack prod --servers
+
+Exit status: 0 success, 2 the file cannot be read or a server could not be queried.`;
+
+/** Parsed command-line options. */
+interface EventsOptions {
+  readonly stack?: string;
+  readonly file?: string;
+  readonly since?: Date;
+  readonly servers?: true;
+  readonly json?: true;
+}
+
+export const events: CliCommand = {
+  register(program: Command, finish: SetExitStatus): void {
+    program
+      .command("events")
+      .summary("Show the audit log")
+      .description("Show the audit log: which commands changed the stack, who ran them and when.")
+      .option("--stack <name>", "stack name (default: the selected stack)")
+      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
+      .addOption(sinceOption())
+      .option("--servers", "read the server-side log of quorum changes from all machines")
+      .option("--json", "print one JSON object per event")
+      .addHelpText("after", details)
+      .action(async (options: EventsOptions) => {
+        const place = await resolveStack(options);
+        const isRecent = ({ time }: { readonly time: string }) =>
+          options.since === undefined || new Date(time) >= options.since;
+        if (options.servers) {
+          const { cluster, servers } = await loadPlan(place);
+          const { events, errors } = cluster
+            ? await readClusterEvents(cluster.target)
+            : await readServerEvents(place.label, servers);
+          const shown = events.filter(isRecent);
+          process.stdout.write(options.json ? linesOf(shown) : serverEventsText(shown));
+          for (const error of errors) process.stderr.write(`${error}\n`);
+          return errors.length > 0 ? finish(2) : undefined;
+        }
+        const { events: all, unreadable } = await readEvents(place);
+        const shown = all.filter((event) => event.stack === place.label && isRecent(event));
+        if (unreadable > 0)
+          process.stderr.write(`${eventFile(place)}: skipped ${unreadable} malformed lines\n`);
+        if (options.json) process.stdout.write(linesOf(shown));
+        else if (shown.length === 0)
+          process.stderr.write(`no events for stack ${place.label} in ${eventFile(place)}\n`);
+        else process.stdout.write(eventsText(shown, paintFor(process.stdout)));
+      });
+  },
+};
+
+function linesOf(events: readonly object[]): string {
+  return events.map((event) => `${JSON.stringify(event)}\n`).join("");
+}
+
+/** Formats server-side events as a table, oldest first. */
+export function serverEventsText(shown: readonly ServerEvent[], paint: Paint = plain): string {
+  const rows = shown.map(({ time, user, host, verb, quorums, servers }) => [
+    time.replace(/\.\d+Z$/, "Z"),
+    `${user}@${host}`,
+    verb,
+    quorums.join(" "),
+    servers.join(" "),
+  ]);
+  return `${table([["TIME", "USER", "COMMAND", "QUORUMS", "RECORDED ON"], ...rows], { paint }).join("\n")}\n`;
+}
+
+/** Formats events as a table, oldest first. */
+export function eventsText(shown: readonly OperationEvent[], paint: Paint = plain): string {
+  const rows = shown.map((event) => [
+    event.time.replace(/\.\d+Z$/, "Z"),
+    `${event.user}@${event.host}`,
+    event.verb,
+    Object.entries(event.arguments)
+      .map(([name, value]) => `${name}=${Array.isArray(value) ? value.join(",") : String(value)}`)
+      .join(" "),
+    `${event.seconds} s`,
+    event.result === "done" ? event.result : ({ text: event.result, style: "warn" } as const),
+  ]);
+  return `${table([["TIME", "USER", "COMMAND", "ARGUMENTS", "DURATION", "RESULT"], ...rows], { paint }).join("\n")}\n`;
+}

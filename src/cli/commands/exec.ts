@@ -1,0 +1,109 @@
+import type { Command } from "commander";
+import { FailFastPool } from "../../runtime/fail-fast-pool.js";
+import { runInPod } from "../../runtime/kubernetes/streams.js";
+import { noLimit } from "../../runtime/limits.js";
+import { isPod } from "../../runtime/pod.js";
+import { dockerOf } from "../../runtime/shell.js";
+import { messageOf } from "../../runtime/ssh/errors.js";
+import { commandLine } from "../../runtime/ssh/index.js";
+import { serverOf } from "../../steps/gates/member.js";
+import type { Plan } from "../../topology/model/plan.js";
+import type { PlannedService } from "../../topology/model/service.js";
+import { type CliCommand, type SetExitStatus, UsageError } from "../cli-command.js";
+import { requireOwnNamespace } from "../kubernetes/own-namespace.js";
+import { recordEvent } from "../operations/record-event.js";
+import { selectionHelp, selectService } from "../operations/selection.js";
+import { loadPlan, resolveStack } from "../operations/stack-ref.js";
+
+const details = `
+Standard input, output and error are passed through unchanged; no TTY is allocated. Ctrl-C or a closed output pipe
+(| head) closes the connection, but may leave the process running in the container. The audit log (./consortium events)
+records the service and the program name, not its arguments.
+${selectionHelp}
+
+Examples:
+  ./consortium exec --stack prod peer0.org1.example.com -- peer channel list
+  ./consortium exec --stack prod 'server:k1' -- df -h /var/lib/kafka/data
+  ./consortium exec --stack prod kafka1 -- sh -c 'cat > /tmp/probe' <probe
+
+Exit status: that of the program; 2 if the service is unreachable, 130 after Ctrl-C, 141 after a closed output pipe.`;
+
+/** The shell's exit statuses for SIGINT and SIGPIPE. */
+const [interrupted, unread] = [130, 141];
+
+/** Parsed command-line options. */
+interface ExecOptions {
+  readonly stack?: string;
+  readonly file?: string;
+}
+
+export const exec: CliCommand = {
+  register(program: Command, finish: SetExitStatus): void {
+    program
+      .command("exec")
+      .summary("Run a program in a service's container")
+      .description("Run a program in a service's container.")
+      .usage("[options] <service> -- <program> [arguments...]")
+      .argument("<service>", "service name or a pattern that matches one service")
+      .argument("<program...>", "the program and its arguments, after --")
+      .option("--stack <name>", "stack name (default: the selected stack)")
+      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
+      .addHelpText("after", details)
+      .action(async (pattern: string, words: readonly string[], options: ExecOptions) => {
+        const place = await resolveStack(options);
+        const plan = await loadPlan(place);
+        const service = selectService(plan, pattern);
+        await requireOwnNamespace(plan);
+        const act = { verb: "exec", arguments: { service: service.name, program: words[0] ?? "" } };
+        finish(await recordEvent(place, act, () => runInContainer(plan, service, words)));
+      });
+  },
+};
+
+/** Runs a program in a container, attached to this process's standard streams, and returns its exit status. */
+async function runInContainer(
+  plan: Plan,
+  service: PlannedService,
+  words: readonly string[],
+): Promise<number> {
+  const stop = new AbortController();
+  const onInterrupt = () => stop.abort(interrupted);
+  // The program's exit status is then unknown and must not be reported as 0.
+  const onUnread = () => stop.abort(unread);
+  process.once("SIGINT", onInterrupt);
+  process.stdout.once("error", onUnread);
+  process.stderr.once("error", onUnread);
+  try {
+    return await FailFastPool.during(async (round) => {
+      const server = serverOf(plan, service);
+      const streams = {
+        stdin: process.stdin,
+        signal: stop.signal,
+        timeoutSeconds: noLimit,
+        onStdout: (chunk: Buffer) => process.stdout.write(chunk),
+        onStderr: (chunk: Buffer) => process.stderr.write(chunk),
+      };
+      const { code } = isPod(server)
+        ? await runInPod(server, service.container, words, streams)
+        : await (await round.to(server)).exec(
+            execCommand(server.ssh.user, service.container, words),
+            streams,
+          );
+      return code;
+    });
+  } catch (error) {
+    if (stop.signal.aborted) return Number(stop.signal.reason);
+    throw new UsageError(messageOf(error));
+  } finally {
+    process.off("SIGINT", onInterrupt);
+    process.stdout.off("error", onUnread);
+    process.stderr.off("error", onUnread);
+    // An open stdin would keep this process alive after the program exits.
+    process.stdin.destroy();
+  }
+}
+
+/** Returns the `docker exec` command line for the server. */
+export function execCommand(user: string, container: string, words: readonly string[]): string {
+  return `${dockerOf(user)} ${commandLine(["exec", "-i", container, ...words])}`;
+}

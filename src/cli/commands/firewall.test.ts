@@ -1,0 +1,83 @@
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { firewallsOf } from "../../topology/firewall/openings.js";
+import { planWithoutFabric } from "../../topology/testing/bridged.js";
+import { checkoutPath } from "../checkout.js";
+import { renderFirewalls, selectFirewalls, warningOf } from "./firewall.js";
+
+const place = {
+  stack: "prod",
+  label: "prod",
+  file: checkoutPath("Pulumi.prod.yaml"),
+  folder: checkoutPath(),
+};
+const options = { server: [], operator: [], clients: [] };
+const print = { format: "table", policy: "accept", operator: [] } as const;
+
+test("the table shows the ports and allowed sources of each selected server", async () => {
+  const shown = renderFirewalls(await selectFirewalls(place, { ...options, server: ["zk1", "o?"] }), print);
+  expect(shown).toBe(`SERVER  ADDRESS        PORT  SERVICE                    FROM
+o1      198.51.100.18  22    ssh                        operator (any), p1, p2, p3
+                       7050  orderer0.example.com grpc  clients (any), p1, p2, p3
+o2      198.51.100.19  22    ssh                        operator (any), p1, p2, p3
+                       7050  orderer1.example.com grpc  clients (any), p1, p2, p3
+o3      198.51.100.20  22    ssh                        operator (any), p1, p2, p3
+                       7050  orderer2.example.com grpc  clients (any), p1, p2, p3
+zk1     198.51.100.11  22    ssh                        operator (any), k1, k2, k3, k4, zk2, zk3
+                       2181  zookeeper1 client          k1, k2, k3, k4, zk2, zk3
+                       2888  zookeeper1 quorum          zk2, zk3
+                       3888  zookeeper1 election        zk2, zk3
+`);
+});
+
+test("a glob that matches no server is rejected with the list of servers", async () => {
+  await expect(selectFirewalls(place, { ...options, server: ["x*"] })).rejects.toThrow(
+    "k1, k2, k3, k4, o1, o2, o3",
+  );
+});
+
+test.each([
+  {
+    title: "the rules of several servers cannot be printed to stdout",
+    server: ["k*"],
+    print: { ...print, format: "nftables" },
+    says: "4 servers are selected and each needs its own file; select one with --server, or pass --out DIRECTORY",
+  },
+  {
+    title: "--policy drop requires --operator",
+    server: ["k1"],
+    print: { ...print, format: "ufw", policy: "drop" },
+    says: "--policy drop without --operator",
+  },
+  {
+    title: "--out is rejected for the table format",
+    server: [],
+    print: { ...print, out: "somewhere" },
+    says: "--out requires --format nftables or ufw, not table",
+  },
+] as const)("$title", async ({ server, print: how, says }) => {
+  const firewalls = await selectFirewalls(place, { ...options, server });
+  expect(() => renderFirewalls(firewalls, how)).toThrow(says);
+});
+
+test("--out writes one file per server and prints the paths", async () => {
+  const out = mkdtempSync(join(tmpdir(), "consortium-firewall-"));
+  try {
+    const firewalls = await selectFirewalls(place, { ...options, server: ["o*"] });
+    const output = renderFirewalls(firewalls, { ...print, format: "nftables", out });
+    expect(output).toBe(`${out}/o1.nft\n${out}/o2.nft\n${out}/o3.nft\n`);
+    expect(readdirSync(out)).toEqual(["o1.nft", "o2.nft", "o3.nft"]);
+    expect(readFileSync(join(out, "o2.nft"), "utf8")).toContain("# Firewall of server o2 (198.51.100.19)");
+  } finally {
+    rmSync(out, { recursive: true });
+  }
+});
+
+test("only servers with ports published by Docker get a warning", async () => {
+  expect(warningOf(firewallsOf(planWithoutFabric(), { operator: [], clients: [] }))).toBe(
+    "warning: server p1: Published by Docker, whose own rules let these in from outside whatever stands here: 13306. Restrict them in Docker's chain DOCKER-USER, or in front of the server.\n",
+  );
+  expect(warningOf(await selectFirewalls(place, options))).toBe("");
+});

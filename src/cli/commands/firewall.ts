@@ -1,0 +1,200 @@
+import { mkdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { type Command, InvalidArgumentError, Option } from "commander";
+import { readStackFile } from "../../config/load.js";
+import { addressOrNetwork } from "../../topology/firewall/network.js";
+import { nftablesOf } from "../../topology/firewall/nftables.js";
+import {
+  firewallsOf,
+  type Opening,
+  publishedPorts,
+  type ServerFirewall,
+} from "../../topology/firewall/openings.js";
+import { type Policy, policies, publishedText } from "../../topology/firewall/policy.js";
+import { ufwOf } from "../../topology/firewall/ufw.js";
+import { type CliCommand, UsageError } from "../cli-command.js";
+import { selectServices } from "../operations/selection.js";
+import { loadPlan, requireServerTarget, resolveStack, type StackRef } from "../operations/stack-ref.js";
+import { table } from "../output/table.js";
+
+const details = `
+Derives each server's inbound rules from the plan. No server is contacted or changed.
+--format nftables generates a file for nft -f that replaces only the stack's own table. --format ufw generates a shell
+script. Sources are IP addresses, never host names; loopback stays open.
+
+--policy accept (default) restricts the network's ports to their listed sources and leaves all other ports, including
+SSH, unchanged. --policy drop allows only the listed traffic and requires --operator, so that you are not locked out.
+For a server behind a jump host, the operator address is the jump host's internal address.
+
+Applications may connect from any address unless you pass --clients.
+
+Ports that Docker publishes from a bridge network bypass these rules and are listed in a warning on stderr. Restrict
+them in the DOCKER-USER chain or in an upstream firewall.
+
+Examples:
+  ./consortium firewall --file Pulumi.prod.yaml
+  ./consortium firewall --stack prod --server k1 --format nftables | ssh root@198.51.100.14 nft -c -f -
+  ./consortium firewall --stack prod --format nftables --policy drop --operator 203.0.113.0/28 --out firewalls
+
+Exit status: 0 done, 1 the stack file has errors, 2 invalid usage.`;
+
+const formats = ["table", "nftables", "ufw", "json"] as const;
+type Format = (typeof formats)[number];
+/** Formats with one file per server, and their file extensions. */
+const scripts = {
+  nftables: { ending: "nft", render: nftablesOf },
+  ufw: { ending: "ufw.sh", render: ufwOf },
+} as const;
+
+/** Parsed command-line options. */
+export interface FirewallOptions {
+  readonly stack?: string;
+  readonly file?: string;
+  readonly server: readonly string[];
+  readonly format: Format;
+  readonly json?: true;
+  readonly policy: Policy;
+  readonly operator: readonly string[];
+  readonly clients: readonly string[];
+  readonly out?: string;
+}
+
+export const firewall: CliCommand = {
+  register(program: Command): void {
+    program
+      .command("firewall")
+      .summary("Generate firewall rules for each server")
+      .description("Generate each server's inbound firewall rules as a table, nftables, ufw or JSON.")
+      .option("--stack <name>", "stack name (default: from the file name, else the selected stack)")
+      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
+      .option("--server <glob>", "only these servers (repeatable)", appendValue, [])
+      .addOption(new Option("--format <format>", "output format").choices(formats).default("table"))
+      .option("--json", "same as --format json")
+      .addOption(
+        new Option("--policy <policy>", "default policy for all other traffic")
+          .choices(policies)
+          .default("accept"),
+      )
+      .option("--operator <network>", "source address or CIDR of SSH logins (repeatable)", appendNetwork, [])
+      .option("--clients <network>", "source address or CIDR of applications (repeatable)", appendNetwork, [])
+      .option("--out <directory>", "write one file per server to this directory (nftables, ufw)")
+      .addHelpText("after", details)
+      .action(async (options: FirewallOptions) => {
+        const firewalls = await selectFirewalls(await resolveFirewallStack(options), options);
+        process.stdout.write(renderFirewalls(firewalls, options));
+        process.stderr.write(warningOf(firewalls));
+      });
+  },
+};
+
+/** Returns the firewalls of the selected servers. @throws UsageError when a glob matches no server */
+export async function selectFirewalls(
+  place: StackRef,
+  { server, operator, clients }: Pick<FirewallOptions, "server" | "operator" | "clients">,
+): Promise<ServerFirewall[]> {
+  const plan = requireServerTarget(
+    await loadPlan(place),
+    "pulumi up creates NetworkPolicies instead; ./consortium plan shows them",
+  );
+  const chosen = selectServices(
+    plan,
+    server.map((glob) => `server:${glob}`),
+  );
+  const names = new Set(chosen.map((service) => service.server));
+  return firewallsOf(plan, { operator, clients }).filter((one) => names.has(one.server));
+}
+
+/**
+ * Returns the command's output. With `out` it writes files and returns their paths.
+ * @throws UsageError for the rules of several servers in one stream, and for a policy that would lock the operator out
+ */
+export function renderFirewalls(
+  firewalls: readonly ServerFirewall[],
+  {
+    format: desired,
+    json,
+    policy,
+    operator,
+    out,
+  }: Pick<FirewallOptions, "format" | "json" | "policy" | "operator" | "out">,
+): string {
+  const format = json ? "json" : desired;
+  if (format === "table" || format === "json") {
+    if (out !== undefined)
+      throw new UsageError(`--out requires --format ${Object.keys(scripts).join(" or ")}, not ${format}`);
+    return format === "table" ? tableOf(firewalls) : `${JSON.stringify(firewalls, null, 2)}\n`;
+  }
+  if (policy === "drop" && operator.length === 0)
+    throw new UsageError(
+      "--policy drop without --operator would either leave SSH open to everyone or lock you out; pass your source address, e.g. --operator 203.0.113.7",
+    );
+  const { ending, render } = scripts[format];
+  if (out !== undefined) {
+    mkdirSync(out, { recursive: true });
+    return firewalls
+      .map((one) => {
+        const path = join(out, `${one.server}.${ending}`);
+        writeFileSync(path, render(one, policy));
+        return `${path}\n`;
+      })
+      .join("");
+  }
+  const [only, ...others] = firewalls;
+  if (!only || others.length > 0)
+    throw new UsageError(
+      `${firewalls.length} servers are selected and each needs its own file; select one with --server, or pass --out DIRECTORY`,
+    );
+  return render(only, policy);
+}
+
+/** Returns a warning for each server with Docker-published ports, which these rules do not restrict. */
+export function warningOf(firewalls: readonly ServerFirewall[]): string {
+  return firewalls
+    .flatMap((one) => {
+      const text = publishedText(publishedPorts(one));
+      return text.length === 0 ? [] : [`warning: server ${one.server}: ${text.join(" ")}\n`];
+    })
+    .join("");
+}
+
+function tableOf(firewalls: readonly ServerFirewall[]): string {
+  const rows = firewalls.flatMap(({ server, address, ssh, services }) =>
+    [ssh, ...services].map((opening, index) => [
+      ...(index === 0 ? [server, address] : ["", ""]),
+      String(opening.port),
+      opening.service,
+      callersOf(opening),
+    ]),
+  );
+  return `${table([["SERVER", "ADDRESS", "PORT", "SERVICE", "FROM"], ...rows]).join("\n")}\n`;
+}
+
+/** Formats the sources: servers by name (the table shows their addresses), external sources with their network. */
+function callersOf({ from }: Opening): string {
+  const callers = from.map(({ name, network: where }) =>
+    name === "operator" || name === "clients" ? `${name} (${where})` : name,
+  );
+  return callers.length === 0 ? "no other server" : callers.join(", ");
+}
+
+/** Takes the stack's name from its file name, so that no stack has to be selected. */
+function resolveFirewallStack({ stack, file }: FirewallOptions): Promise<StackRef> {
+  const name = stack ?? (file === undefined ? undefined : readStackFile(file).stack);
+  return resolveStack({
+    ...(name === undefined ? {} : { stack: name }),
+    ...(file === undefined ? {} : { file }),
+  });
+}
+
+function appendValue(value: string, before: readonly string[]): string[] {
+  return [...before, value];
+}
+
+function appendNetwork(value: string, before: readonly string[]): string[] {
+  const parsed = addressOrNetwork(value);
+  if (parsed === undefined)
+    throw new InvalidArgumentError(
+      "Expected an IP address or CIDR, e.g. 203.0.113.7 or 10.0.0.0/8. Host names are not resolved.",
+    );
+  return appendValue(parsed, before);
+}

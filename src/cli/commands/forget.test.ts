@@ -1,0 +1,59 @@
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
+import { startAgent, startServer } from "../../runtime/ssh/test-server.js";
+import { useLimits } from "../../runtime/testing.js";
+import { runForget } from "./forget.js";
+
+useLimits({ openSeconds: 1, dialSeconds: 3 });
+
+let printed = "";
+beforeEach(() => {
+  printed = "";
+  vi.spyOn(process.stderr, "write").mockReturnValue(true);
+  vi.spyOn(process.stdout, "write").mockImplementation((text) => {
+    printed += String(text);
+    return true;
+  });
+});
+afterEach(() => {
+  vi.restoreAllMocks();
+  vi.unstubAllEnvs();
+});
+
+test("a refusal is reported as JSON with its reasons", async () => {
+  const place = { stack: "acme/prod", label: "prod", file: "Pulumi.prod.yaml", folder: "." };
+  const meant = { place, server: "k9", named: undefined };
+  expect(await runForget({}, meant, { yes: true, json: true })).toBe(1);
+  expect(JSON.parse(printed)).toEqual({
+    stack: "acme/prod",
+    server: "k9",
+    refused: ["server k9 is not in the state"],
+    removed: [],
+  });
+
+  printed = "";
+  expect(await runForget({}, meant, { yes: true })).toBe(1);
+  expect(printed).toBe("");
+});
+
+test("a server that its jump host cannot reach is not forgotten while another server reaches it", async () => {
+  const agent = await startAgent();
+  const authorized = agent.publicKey;
+  const [lost, other, jump] = await Promise.all([
+    startServer({ authorized }),
+    startServer({ authorized }),
+    startServer({ authorized, fault: "no-channel" }),
+  ]);
+  onTestFinished(async () => void (await Promise.all([agent, lost, other, jump].map((one) => one.close()))));
+  vi.stubEnv("SSH_AUTH_SOCK", agent.socket);
+  const servers = [
+    { name: "k1", ssh: { ...lost.target, jump: jump.target } },
+    { name: "k2", ssh: other.target },
+  ];
+  const inputs = { delete: "run teardown", environment: { CONSORTIUM_STEP: JSON.stringify({ servers }) } };
+  const state = { deployment: { resources: [{ urn: "::teardown", type: "command:local:Command", inputs }] } };
+  const place = { stack: "prod", label: "prod", file: "Pulumi.prod.yaml", folder: "." };
+  expect(await runForget(state, { place, server: "k1", named: undefined }, { yes: true, json: true })).toBe(
+    1,
+  );
+  expect(printed).toContain("k2 still receives an SSH banner");
+});

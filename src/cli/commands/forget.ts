@@ -1,0 +1,234 @@
+import { once } from "node:events";
+import { mkdirSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import type { Command } from "commander";
+import { limits } from "../../runtime/limits.js";
+import { dial, SshError, type SshTarget } from "../../runtime/ssh/index.js";
+import type { CliCommand, ExitStatus, SetExitStatus } from "../cli-command.js";
+import { readCurrentState } from "../operations/current-state.js";
+import { forgetRefusals, type ServerProbeResult } from "../operations/forget-refusal.js";
+import { type ForgetResult, forgetServer, serversIn } from "../operations/forget-state.js";
+import { recordEvent } from "../operations/record-event.js";
+import {
+  importState,
+  loadPlan,
+  requireServerTarget,
+  resolveStack,
+  type StackRef,
+} from "../operations/stack-ref.js";
+import { nameIn, type StateExport } from "../operations/state.js";
+import { confirm } from "../output/confirm.js";
+
+const details = `
+Use this when a server is permanently lost, so that pulumi up and destroy do not wait for it. Edit the stack file first:
+
+  to move or drop its services    remove them from the server
+  to use a replacement machine    set hostKey to the new machine's key; keep the name and address
+
+The command removes the server's preparation, images, volumes, containers and dependent steps from the state and saves
+a backup of the previous state. The server's disks are not touched. Protected volumes require --with-volumes.
+It refuses if the server responds, if the stack file still assigns services to the lost machine, or if no other server
+responds (this machine may be offline).
+
+Then run pulumi up. If a member of a bootstrapped quorum would start empty, the update fails and prints the command that
+accepts the data loss; see docs/guides/teardown.md.
+
+Examples:
+  ./consortium forget k4 --stack prod
+  ./consortium forget k4 --stack prod --with-volumes --yes --json
+
+Exit status: 0 forgotten, 1 refused, 2 the state could not be read or written.`;
+
+const lostNode =
+  "For a lost node, run kubectl delete node NAME, then ./consortium replace SERVICE --with-data";
+
+/** Parsed command-line options. */
+interface ForgetOptions {
+  readonly stack?: string;
+  readonly file?: string;
+  readonly withVolumes?: true;
+  readonly yes?: true;
+  readonly json?: true;
+}
+
+/** The removed resources, or the reasons for a refusal. */
+export interface ForgetReport {
+  readonly stack: string;
+  readonly server: string;
+  /** URNs of the removed resources. */
+  readonly removed: readonly string[];
+  /** Empty when the server is forgotten. */
+  readonly refused: readonly string[];
+  /** Path of the backup of the previous state. */
+  readonly backup?: string;
+}
+
+export const forget: CliCommand = {
+  register(program: Command, finish: SetExitStatus): void {
+    program
+      .command("forget")
+      .summary("Remove a lost server from the state")
+      .description("Remove a permanently lost server from the state. Needs no SSH access to it.")
+      .argument("<server>", "server name in the stack file")
+      .option("--stack <name>", "stack name (default: the selected stack)")
+      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
+      .option("--with-volumes", "also remove its protected volumes from the state; their data is lost")
+      .option("--yes", "skip the confirmation prompt")
+      .option("--json", "print the result as JSON {stack, server, removed, refused, backup}")
+      .addHelpText("after", details)
+      .action(async (server: string, options: ForgetOptions) => {
+        const place = await resolveStack(options);
+        const plan = requireServerTarget(await loadPlan(place), lostNode);
+        const named = plan.servers.find(({ name }) => name === server)?.ssh;
+        const state = await readCurrentState(place, {
+          ...plan,
+          servers: plan.servers.filter(({ name }) => name !== server),
+        });
+        const status = await runForget(state, { place, server, named }, options);
+        if (status !== 0) finish(status);
+      });
+  },
+};
+
+/** The stack and the server to forget. */
+interface ForgetTarget {
+  readonly place: StackRef;
+  readonly server: string;
+  /** The address of a server of this name in the stack file, if it has services. */
+  readonly named: SshTarget | undefined;
+}
+
+/** Removes a server from the state, or reports the reasons for refusing. Returns the exit status. */
+export async function runForget(
+  state: StateExport,
+  { place, server, named }: ForgetTarget,
+  options: Pick<ForgetOptions, "withVolumes" | "yes" | "json">,
+): Promise<ExitStatus> {
+  const known = serversIn(state).find(({ name }) => name === server)?.ssh;
+  const forgotten = forgetServer(state, server);
+  const reasons = forgetRefusals({
+    server,
+    known,
+    named,
+    answering: known ? await probeLostServer(state, server, known) : { kind: "nothing" },
+    protectedNames: forgotten.removed
+      .filter((resource) => resource.protect === true)
+      .map(({ urn }) => nameIn(urn)),
+    protectedToo: options.withVolumes ? "yes" : "no",
+  });
+  process.stderr.write(intentText(place, server, forgotten, reasons));
+  const print = (more: Pick<ForgetReport, "removed" | "backup">) => {
+    const report: ForgetReport = { stack: place.stack, server, refused: reasons, ...more };
+    process.stdout.write(`${JSON.stringify(report, null, 2)}\n`);
+  };
+  if (reasons.length > 0) {
+    if (options.json) print({ removed: [] });
+    return 1;
+  }
+  if (!options.yes && !(await confirm("Type the server's name to forget it:", server))) return 1;
+
+  return recordEvent(place, { verb: "forget", arguments: { server } }, async () => {
+    const backup = saveStateBackup(place, server, state);
+    await importState(place, forgotten.state);
+    if (options.json) print({ removed: forgotten.removed.map(({ urn }) => urn), backup });
+    else process.stdout.write(doneText(place, server, backup));
+    return 0;
+  });
+}
+
+/** Probes the server's last known address. A missing response is conclusive only if another server responds. */
+async function probeLostServer(
+  state: StateExport,
+  server: string,
+  target: SshTarget,
+): Promise<ServerProbeResult> {
+  if (target.jump && (await tryLogin(target.jump)) !== undefined)
+    return { kind: "unknown", reason: `cannot log in to its jump host ${target.jump.host}` };
+  const failure = await tryLogin(target);
+  if (failure === undefined) return { kind: "the server" };
+  if (failure.failure === "host-key") return { kind: "another machine" };
+  if (!["unreachable", "handshake", "lost", "timeout"].includes(failure.failure))
+    return { kind: "unknown", reason: failure.message };
+  const others = serversIn(state).filter(({ name }) => name !== server);
+  if (others.length === 0) return { kind: "nothing" };
+  const found = await Promise.all(others.map(({ ssh }) => canReachSsh(ssh, target)));
+  const witness = others[found.indexOf(true)];
+  if (witness)
+    return {
+      kind: "unknown",
+      reason: `${witness.name} still receives an SSH banner from ${target.host}; only this machine or its jump host cannot reach it`,
+    };
+  return found.includes(false)
+    ? { kind: "nothing" }
+    : {
+        kind: "unknown",
+        reason: "no other server of the stack responds either; this machine may be offline",
+      };
+}
+
+/** Checks from another server whether SSH responds at the target's address. Undefined if that server is down. */
+async function canReachSsh(from: SshTarget, { host, port }: SshTarget): Promise<boolean | undefined> {
+  const connection = await dial(from).catch(() => undefined);
+  if (!connection) return undefined;
+  try {
+    const signal = AbortSignal.timeout(limits.openSeconds * 1000);
+    const [greeting] = await once(await connection.connectTcp(host, port), "data", { signal });
+    return String(greeting).startsWith("SSH-");
+  } catch {
+    return false;
+  } finally {
+    await connection.close();
+  }
+}
+
+/** Tries to log in to a server and returns the error, if any. */
+async function tryLogin(target: SshTarget): Promise<SshError | undefined> {
+  try {
+    await (await dial(target)).close();
+    return undefined;
+  } catch (error) {
+    if (error instanceof SshError) return error;
+    throw error;
+  }
+}
+
+/** Formats the planned changes, or the reasons for a refusal. */
+export function intentText(
+  { stack }: Pick<StackRef, "stack">,
+  server: string,
+  { removed }: Pick<ForgetResult, "removed">,
+  reasons: readonly string[],
+): string {
+  if (reasons.length > 0)
+    return [
+      `cannot forget server ${server} of stack ${stack}:`,
+      ...reasons.map((one) => `  ${one}`),
+      "",
+    ].join("\n");
+  return [
+    `stack ${stack}: remove from the state, without touching the disks of ${server}:`,
+    ...removed.map(
+      ({ urn, type, protect }) =>
+        `  ${type.split(":").at(-1)} ${nameIn(urn)}${protect === true ? ", protected" : ""}`,
+    ),
+    "",
+  ].join("\n");
+}
+
+/** Saves the previous state, with its secrets encrypted, next to the audit log. */
+function saveStateBackup({ file, label }: StackRef, server: string, state: StateExport): string {
+  const folder = join(dirname(file), ".consortium");
+  mkdirSync(folder, { recursive: true });
+  const time = new Date().toISOString().replace(/[:.]/g, "-");
+  const backup = join(folder, `${label}-before-forget-${server}-${time}.json`);
+  writeFileSync(backup, JSON.stringify(state), { mode: 0o600 });
+  return backup;
+}
+
+function doneText({ stack }: StackRef, server: string, backup: string): string {
+  return [
+    `Removed ${server} from the state. Backup of the previous state: ${backup}`,
+    `Next: pulumi up --stack ${stack}`,
+    "",
+  ].join("\n");
+}

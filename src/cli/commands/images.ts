@@ -1,0 +1,150 @@
+import type { Command } from "commander";
+import { FailFastPool } from "../../runtime/fail-fast-pool.js";
+import { limits } from "../../runtime/limits.js";
+import { outputOf, rootShell } from "../../runtime/shell.js";
+import { messageOf } from "../../runtime/ssh/errors.js";
+import type { Plan } from "../../topology/model/plan.js";
+import type { PlannedService } from "../../topology/model/service.js";
+import type { CliCommand, SetExitStatus } from "../cli-command.js";
+import { inspectPods } from "../kubernetes/inspect.js";
+import { imagesScript, parseImages, type ServerImage, type ServerImages } from "../operations/images-read.js";
+import { serversOf } from "../operations/inspect.js";
+import { selectionHelp, selectServices, servicesArgument } from "../operations/selection.js";
+import { loadPlan, resolveStack } from "../operations/stack-ref.js";
+import { reportUnanswered } from "../operations/unreachable.js";
+import { sizeText } from "../output/size.js";
+import { type Cell, type Paint, paintFor, plain, table } from "../output/table.js";
+
+const details = `
+Shows each container's planned image name, pull digest, image ID, architecture and size. Services share images and
+images share layers, so the sizes do not add up to the disk usage.
+${selectionHelp}
+
+Examples:
+  ./consortium images --stack prod
+  ./consortium images --stack prod 'role:peer' --json | jq '.[] | {service, id}'
+
+Exit status: 0 success, 2 a server could not be queried.`;
+
+/** Parsed command-line options. */
+interface ImagesOptions {
+  readonly stack?: string;
+  readonly file?: string;
+  readonly json?: true;
+}
+
+/** The image of one container, or of a planned container that is missing. */
+export interface ImageRow extends Partial<Omit<ServerImage, "id">> {
+  readonly server: string;
+  /** Planned name; undefined for a container that is not in the plan. */
+  readonly service?: string;
+  readonly container: string;
+  /** The image in the plan: a name in the catalogue, or a reference. */
+  readonly planned?: string;
+  /** ID of the container's image; undefined if the container is missing or its server is unreachable. */
+  readonly id?: string;
+}
+
+export const images: CliCommand = {
+  register(program: Command, finish: SetExitStatus): void {
+    program
+      .command("images")
+      .summary("List container images")
+      .description("List the images of the stack's containers on all servers.")
+      .argument(...servicesArgument)
+      .option("--stack <name>", "stack name (default: the selected stack)")
+      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
+      .option("--json", "print the images as a JSON array, with sizes in bytes")
+      .addHelpText("after", details)
+      .action(async (patterns: readonly string[], options: ImagesOptions) => {
+        const plan = await loadPlan(await resolveStack(options));
+        const services = selectServices(plan, patterns);
+        const { held, away } = await readServers(plan, services);
+        const rows = imageRows(plan, services, held, patterns.length === 0 ? "all" : "selected");
+        process.stdout.write(
+          options.json ? `${JSON.stringify(rows, null, 2)}\n` : imagesText(rows, paintFor(process.stdout)),
+        );
+        reportUnanswered(Object.fromEntries(away), finish);
+      });
+  },
+};
+
+async function readServers(plan: Plan, services: readonly PlannedService[]) {
+  const held = new Map<string, ServerImages>();
+  const unreachable = new Map<string, string>();
+  if (plan.cluster) {
+    const observed = await inspectPods(plan.cluster, services, []);
+    for (const [pod, { containers }] of Object.entries(observed.servers))
+      held.set(pod, {
+        containers: new Map(containers.filter(({ image }) => image).map(({ name, image }) => [name, image])),
+        images: new Map(),
+      });
+    return { held, away: new Map(Object.entries(observed.away)) };
+  }
+  await FailFastPool.during((round) =>
+    Promise.all(
+      serversOf(plan, services).map(async (server) => {
+        try {
+          const connection = await round.to(server);
+          const result = await connection.exec(rootShell(server.ssh.user), {
+            stdin: imagesScript(plan.stack),
+            timeoutSeconds: limits.lookSeconds,
+          });
+          held.set(server.name, parseImages(outputOf(server.name, "listing images", result)));
+        } catch (error) {
+          unreachable.set(server.name, messageOf(error));
+        }
+      }),
+    ),
+  );
+  return { held, away: unreachable };
+}
+
+/** Returns the services' images in plan order. `all` adds the images of unplanned containers. */
+export function imageRows(
+  plan: Pick<Plan, "services">,
+  services: readonly PlannedService[],
+  held: ReadonlyMap<string, ServerImages>,
+  which: "all" | "selected",
+): ImageRow[] {
+  const imageOf = (server: string, container: string) => {
+    const id = held.get(server)?.containers.get(container);
+    return id === undefined ? {} : { ...held.get(server)?.images.get(id), id };
+  };
+  const rows = services.map(
+    ({ name, server, container, image }): ImageRow => ({
+      ...{ server, service: name, container, planned: image },
+      ...imageOf(server, container),
+    }),
+  );
+  if (which === "selected") return rows;
+  const planned = new Set(plan.services.map(({ server, container }) => `${server} ${container}`));
+  const others = [...held].flatMap(([server, { containers }]) =>
+    [...containers.keys()]
+      .filter((container) => !planned.has(`${server} ${container}`))
+      .map((container): ImageRow => ({ server, container, ...imageOf(server, container) })),
+  );
+  return [...rows, ...others];
+}
+
+/** Formats the images as a table. */
+export function imagesText(rows: readonly ImageRow[], paint: Paint = plain): string {
+  const lines = rows.map((row): Cell[] => [
+    row.service ?? `${row.container} (not planned)`,
+    row.server,
+    nameOf(row),
+    short(row.digests?.[0]?.split("@")[1]),
+    short(row.id),
+    row.architecture ?? "-",
+    row.bytes === undefined ? "-" : sizeText(row.bytes),
+  ]);
+  return `${table([["SERVICE", "SERVER", "IMAGE", "DIGEST", "ID", "ARCH", "SIZE"], ...lines], { paint }).join("\n")}\n`;
+}
+
+function nameOf({ planned, digests = [], tags = [] }: ImageRow): string {
+  return (planned ?? tags[0] ?? digests[0] ?? "-").replace(/@sha256:.*$/, "");
+}
+
+function short(digest: string | undefined): string {
+  return digest === undefined ? "-" : digest.replace(/^sha256:/, "").slice(0, 12);
+}

@@ -1,0 +1,215 @@
+import { type Command, InvalidArgumentError } from "commander";
+import { ConnectionPool } from "../../runtime/connection-pool.js";
+import { dockerLogs, type LogLine, type LogRange } from "../../runtime/docker/logs.js";
+import { interactiveDialPolicy } from "../../runtime/fail-fast-pool.js";
+import { podLogs } from "../../runtime/kubernetes/logs.js";
+import { type HostOrPod, isPod } from "../../runtime/pod.js";
+import { messageOf } from "../../runtime/ssh/errors.js";
+import { serverOf } from "../../steps/gates/member.js";
+import type { Plan } from "../../topology/model/plan.js";
+import type { PlannedService } from "../../topology/model/service.js";
+import type { CliCommand, SetExitStatus } from "../cli-command.js";
+import { followLog } from "../operations/log-follow.js";
+import { selectionHelp, selectServices, servicesArgument } from "../operations/selection.js";
+import { loadPlan, resolveStack } from "../operations/stack-ref.js";
+import { byTime, logPrefix, logRenderer, matches, type SourcedLine } from "../output/log-text.js";
+import { sinceOption } from "../output/since.js";
+
+const details = `
+Each line is prefixed with its server and service. Without --tail or --since, shows the last 50 lines of each service;
+--grep alone searches the entire logs. -f streams new lines across container restarts and reconnects, until Ctrl-C.
+${selectionHelp}
+
+Examples:
+  ./consortium logs --stack prod --since 10m 'kafka*'
+  ./consortium logs --stack prod -f --grep 'ERRO|PANI' 'role:orderer' 'role:peer'
+  ./consortium logs --stack prod --tail 1000 --json peer0.org1.example.com | jq -r .text
+
+Exit status: 0 success, 2 a log could not be read.`;
+
+/** Parsed command-line options. */
+interface LogsOptions {
+  readonly stack?: string;
+  readonly file?: string;
+  readonly follow?: true;
+  readonly grep?: RegExp;
+  readonly since?: Date;
+  readonly tail?: number;
+  readonly timestamps?: true;
+  readonly json?: true;
+}
+
+/** Default number of lines for each service. */
+const defaultTail = 50;
+
+/** How long followed lines are buffered, so that lines from several servers can be sorted. */
+const holdMs = 300;
+
+export const logs: CliCommand = {
+  register(program: Command, finish: SetExitStatus): void {
+    program
+      .command("logs")
+      .summary("Show service logs")
+      .description("Show service logs from all servers, merged by time.")
+      .argument(...servicesArgument)
+      .option("--stack <name>", "stack name (default: the selected stack)")
+      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
+      .option("-f, --follow", "stream new lines until Ctrl-C")
+      .option("--grep <regex>", "show only lines that match a JavaScript regular expression", pattern)
+      .addOption(sinceOption())
+      .option("--tail <lines>", "number of most recent lines per service", parseLineCount)
+      .option("--timestamps", "show timestamps")
+      .option("--json", "print one JSON object {time, server, service, stream, text} per line")
+      .addHelpText("after", details)
+      .action(async (patterns: readonly string[], options: LogsOptions) => {
+        const plan = await loadPlan(await resolveStack(options));
+        const sources = sourcesOf(plan, selectServices(plan, patterns));
+        const write = writerOf(sources, options);
+        await ConnectionPool.during(async (connections) => {
+          const { lines, problems } = await readAll(connections, sources, rangeOf(options), options.grep);
+          for (const line of lines) write(line);
+          for (const problem of problems) process.stderr.write(`${problem}\n`);
+          if (options.follow)
+            await followAll(connections, sources, { before: lines, write, grep: options.grep });
+          else if (problems.length > 0) finish(2);
+        }, interactiveDialPolicy);
+      });
+  },
+};
+
+interface Source {
+  readonly service: PlannedService;
+  readonly server: HostOrPod;
+}
+
+/** Pairs each service with its server. */
+function sourcesOf(plan: Plan, services: readonly PlannedService[]): Source[] {
+  return services.map((service) => ({ service, server: serverOf(plan, service) }));
+}
+
+/** Returns the range to read before following starts. */
+export function rangeOf({ since, tail, grep }: Pick<LogsOptions, "since" | "tail" | "grep">): LogRange {
+  const limited = tail ?? (since === undefined && grep === undefined ? defaultTail : undefined);
+  return {
+    ...(since === undefined ? {} : { since: since.toISOString() }),
+    ...(limited === undefined ? {} : { tail: limited }),
+  };
+}
+
+function sourcePrefix({ service, server }: Source): string {
+  return logPrefix({ server: server.name, service: service.name });
+}
+
+function withSource({ service, server }: Source, line: LogLine): SourcedLine {
+  return { ...line, server: server.name, service: service.name };
+}
+
+async function readAll(
+  connections: ConnectionPool,
+  sources: readonly Source[],
+  range: LogRange,
+  grep: RegExp | undefined,
+): Promise<{ readonly lines: SourcedLine[]; readonly problems: string[] }> {
+  const problems: string[] = [];
+  const lines: SourcedLine[] = [];
+  await Promise.all(
+    sources.map(async (source) => {
+      try {
+        for await (const line of openLog(connections, source, range, "read"))
+          if (matches(grep, line)) lines.push(withSource(source, line));
+      } catch (error) {
+        problems.push(`${sourcePrefix(source)}: ${messageOf(error)}`);
+      }
+    }),
+  );
+  return { lines: byTime(lines), problems };
+}
+
+interface FollowAllOptions {
+  /** Lines that were already shown. */
+  readonly before: readonly SourcedLine[];
+  readonly write: (line: SourcedLine) => void;
+  readonly grep: RegExp | undefined;
+}
+
+/** Follows all logs from their last lines until Ctrl-C or an output error. */
+async function followAll(
+  connections: ConnectionPool,
+  sources: readonly Source[],
+  { before, write, grep }: FollowAllOptions,
+): Promise<void> {
+  const stop = new AbortController();
+  const end = () => stop.abort();
+  process.once("SIGINT", end);
+  process.once("SIGTERM", end);
+  process.stdout.once("error", end);
+  const begun = new Date().toISOString();
+  let held: { readonly at: number; readonly line: SourcedLine }[] = [];
+  const flush = (until: number) => {
+    const due = held.filter(({ at }) => at <= until);
+    held = held.filter(({ at }) => at > until);
+    for (const line of byTime(due.map((one) => one.line))) write(line);
+  };
+  const timer = setInterval(() => flush(Date.now() - holdMs), holdMs / 2);
+  try {
+    await Promise.all(
+      sources.map(async (source) => {
+        const own = before.filter((line) => logPrefix(line) === sourcePrefix(source));
+        const follow = followLog({
+          since: own.at(-1)?.time ?? begun,
+          shown: own,
+          signal: stop.signal,
+          open: (since) => openLog(connections, source, { since }, "follow", stop.signal),
+          onBreak: (reason) => process.stderr.write(`${sourcePrefix(source)}: ${reason}; retrying\n`),
+        });
+        for await (const line of follow)
+          if (matches(grep, line)) held.push({ at: Date.now(), line: withSource(source, line) });
+      }),
+    );
+  } finally {
+    clearInterval(timer);
+    flush(Number.POSITIVE_INFINITY);
+    process.off("SIGINT", end);
+    process.off("SIGTERM", end);
+    process.stdout.off("error", end);
+  }
+}
+
+async function* openLog(
+  connections: ConnectionPool,
+  { server, service }: Source,
+  range: LogRange,
+  mode: "read" | "follow",
+  signal?: AbortSignal,
+) {
+  if (isPod(server)) yield* podLogs(server, service.container, range, mode, signal);
+  else yield* dockerLogs(await connections.to(server), service.container, range, mode, signal);
+}
+
+function writerOf(
+  sources: readonly Source[],
+  { json, timestamps }: LogsOptions,
+): (line: SourcedLine) => void {
+  if (json)
+    return ({ time, server, service, stream, text }) =>
+      process.stdout.write(`${JSON.stringify({ time, server, service, stream, text })}\n`);
+  const render = logRenderer({
+    places: sources.map(({ server, service }) => logPrefix({ server: server.name, service: service.name })),
+    times: timestamps ? "shown" : "hidden",
+    stream: process.stdout,
+  });
+  return (line) => process.stdout.write(render(line));
+}
+
+function pattern(text: string): RegExp {
+  try {
+    return new RegExp(text);
+  } catch (error) {
+    throw new InvalidArgumentError(messageOf(error));
+  }
+}
+
+function parseLineCount(text: string): number {
+  if (!/^\d{1,7}$/.test(text)) throw new InvalidArgumentError("Expected a non-negative integer.");
+  return Number(text);
+}

@@ -1,0 +1,138 @@
+import type { Command } from "commander";
+import { FailFastPool } from "../../runtime/fail-fast-pool.js";
+import type { Plan } from "../../topology/model/plan.js";
+import type { PlannedService } from "../../topology/model/service.js";
+import type { Observation, ObservedContainer } from "../../topology/status/observed.js";
+import type { CliCommand, SetExitStatus } from "../cli-command.js";
+import { inspectServers } from "../operations/inspect.js";
+import { selectionHelp, selectServices, servicesArgument } from "../operations/selection.js";
+import { loadPlan, resolveStack } from "../operations/stack-ref.js";
+import { reportUnanswered } from "../operations/unreachable.js";
+import { formatDuration } from "../output/duration.js";
+import { type Cell, type Paint, paintFor, plain, table } from "../output/table.js";
+
+const details = `
+Lists the planned services and any unplanned containers that have the stack's label. For health checks, use
+./consortium status.
+${selectionHelp}
+
+Examples:
+  ./consortium ps --stack prod
+  ./consortium ps --stack prod 'org:Org5' --json
+
+Exit status: 0 success, 2 a server could not be queried.`;
+
+/** Parsed command-line options. */
+interface PsOptions {
+  readonly stack?: string;
+  readonly file?: string;
+  readonly json?: true;
+}
+
+/** One container, or a planned container that is missing. */
+export interface PsRow {
+  readonly server: string;
+  /** Planned name; undefined for a container that is not in the plan. */
+  readonly service?: string;
+  readonly role?: string;
+  readonly container: string;
+  /** Docker's status, `absent`, or `unknown` if the server or its Docker daemon does not respond. */
+  readonly state: string;
+  readonly exitCode?: number;
+  readonly upSeconds?: number;
+  readonly restarts?: number;
+  /** Image id. */
+  readonly image?: string;
+}
+
+export const ps: CliCommand = {
+  register(program: Command, finish: SetExitStatus): void {
+    program
+      .command("ps")
+      .summary("List containers")
+      .description("List the stack's containers on all servers.")
+      .argument(...servicesArgument)
+      .option("--stack <name>", "stack name (default: the selected stack)")
+      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
+      .option("--json", "print the containers as a JSON array")
+      .addHelpText("after", details)
+      .action(async (patterns: readonly string[], options: PsOptions) => {
+        const plan = await loadPlan(await resolveStack(options));
+        const services = selectServices(plan, patterns);
+        const observed = await FailFastPool.during((round) => inspectServers(round, plan, services, []));
+        const rows = psRows(plan, services, observed, patterns.length === 0 ? "all" : "selected");
+        process.stdout.write(
+          options.json ? `${JSON.stringify(rows, null, 2)}\n` : psText(rows, paintFor(process.stdout)),
+        );
+        reportUnanswered(unansweredIn(observed), finish);
+      });
+  },
+};
+
+/** Returns the errors of servers that did not respond, or whose Docker daemon did not. */
+function unansweredIn({ servers, away }: Pick<Observation, "servers" | "away">): Record<string, string> {
+  const engines = Object.entries(servers).flatMap(([server, { engineProblem }]) =>
+    engineProblem === undefined ? [] : [[server, `Docker daemon: ${engineProblem}`]],
+  );
+  return { ...away, ...Object.fromEntries(engines) };
+}
+
+/** Returns the services' containers in plan order. `all` adds unplanned containers. */
+export function psRows(
+  plan: Plan,
+  services: readonly PlannedService[],
+  { servers }: Pick<Observation, "servers">,
+  which: "all" | "selected",
+): PsRow[] {
+  const rows = services.map(({ name: service, role, server, container }): PsRow => {
+    const probe = servers[server];
+    const found = probe?.containers.find(({ name }) => name === container);
+    const silent = probe === undefined || probe.engineProblem !== undefined;
+    const place = { server, service, role, container };
+    return found ? { ...place, ...stateOf(found) } : { ...place, state: silent ? "unknown" : "absent" };
+  });
+  if (which === "selected") return rows;
+  const planned = new Set(plan.services.map(({ server, container }) => `${server} ${container}`));
+  const others = Object.entries(servers).flatMap(([server, { containers }]) =>
+    containers
+      .filter(({ name }) => !planned.has(`${server} ${name}`))
+      .map(
+        (found): PsRow => ({
+          server,
+          ...(found.role === undefined ? {} : { role: found.role }),
+          container: found.name,
+          ...stateOf(found),
+        }),
+      ),
+  );
+  return [...rows, ...others];
+}
+
+function stateOf({ status, exitCode, upSeconds, restarts, image }: ObservedContainer) {
+  return {
+    state: status,
+    ...(status === "running" ? {} : { exitCode }),
+    ...(upSeconds === undefined ? {} : { upSeconds }),
+    restarts,
+    image,
+  };
+}
+
+/** Formats the containers as a table. */
+export function psText(rows: readonly PsRow[], paint: Paint = plain): string {
+  const lines = rows.map(
+    ({ server, role, container, state, exitCode, upSeconds, restarts, image, service }): Cell[] => [
+      server,
+      container,
+      service === undefined ? `${role ?? "-"} (not planned)` : (role ?? "-"),
+      {
+        text: exitCode === undefined ? state : `${state} (${exitCode})`,
+        style: state === "running" ? "good" : "bad",
+      },
+      upSeconds === undefined ? "-" : formatDuration(upSeconds),
+      restarts === undefined ? "-" : String(restarts),
+      image === undefined ? "-" : image.replace(/^sha256:/, "").slice(0, 12),
+    ],
+  );
+  return `${table([["SERVER", "CONTAINER", "ROLE", "STATE", "UP", "RESTARTS", "IMAGE ID"], ...lines], { paint }).join("\n")}\n`;
+}

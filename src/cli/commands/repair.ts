@@ -1,0 +1,188 @@
+import type { Command } from "commander";
+import { type CliCommand, type SetExitStatus, UsageError } from "../cli-command.js";
+import { acceptStaleState, readCurrentState } from "../operations/current-state.js";
+import { listStackBridges, listStackContainers, removeLabelled } from "../operations/labelled.js";
+import { type Orphans, orphans, stuckImageDeletes } from "../operations/orphans.js";
+import { attemptPulumi, runPulumi } from "../operations/pulumi.js";
+import { recordEvent } from "../operations/record-event.js";
+import { rerunPreparation } from "../operations/rerun-preparation.js";
+import { exportState, importState, loadPlan, resolveStack, type StackRef } from "../operations/stack-ref.js";
+import { networkOf, type StateExport } from "../operations/state.js";
+import { confirm } from "../output/confirm.js";
+
+const details = `
+A killed update can leave the state locked, and orphaned containers whose names make the next pulumi up fail.
+This command:
+
+  1. compares the stack's containers on all servers with the state,
+  2. shows the planned changes and prompts for confirmation,
+  3. releases the state lock (pulumi cancel),
+  4. removes this network's orphaned containers and Docker networks, and short-lived admin containers;
+     other orphans are only listed, and volumes are never touched,
+  5. reruns each server's idempotent preparation script (claim, registry certificate, markers),
+  6. runs pulumi refresh, and clears pending creates and pending deletes of images in use.
+
+On a cluster only steps 3 and 6 are needed: the next update adopts orphaned objects.
+
+It refuses a state that is older than the network; see "Stale state" in docs/guides/troubleshooting.md.
+
+Make sure that no other Pulumi process is using the stack, because its lock is released. Afterwards, run pulumi up.
+
+Examples:
+  ./consortium repair --stack dev
+  ./consortium repair --file Pulumi.prod.yaml --stack prod --yes --json
+
+Exit status: 0 done, 1 refused, 2 a server or the state could not be queried.`;
+
+/** Parsed command-line options. */
+interface RepairOptions {
+  readonly stack?: string;
+  readonly file?: string;
+  readonly acceptStaleState?: true;
+  readonly dryRun?: true;
+  readonly yes?: true;
+  readonly json?: true;
+}
+
+export const repair: CliCommand = {
+  register(program: Command, finish: SetExitStatus): void {
+    program
+      .command("repair")
+      .summary("Repair a stack after an interrupted update")
+      .description("Repair a stack after an interrupted update, so that pulumi up can continue.")
+      .option("--stack <name>", "stack name (default: the selected stack)")
+      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
+      .option("--accept-stale-state", "continue from a stale state; removes containers that are not in it")
+      .option("--dry-run", "show the planned changes without applying them")
+      .option("--yes", "skip the confirmation prompt")
+      .option("--json", "print the result as JSON {stack, network, removed, left}; progress goes to stderr")
+      .addHelpText("after", details)
+      .action(async (options: RepairOptions) => {
+        const place = await resolveStack(options);
+        const plan = await loadPlan(place);
+        const { servers } = plan;
+        const state = await (options.acceptStaleState ? exportState(place) : readCurrentState(place, plan));
+        const [containers, bridges] = await Promise.all([
+          listStackContainers(place.label, servers),
+          listStackBridges(place.label, servers),
+        ]);
+        const found: FoundOrphans = {
+          container: orphans(state, "container", containers),
+          network: orphans(state, "network", bridges),
+        };
+        process.stderr.write(intentText(place, found));
+        const { acceptStaleState: accepted = false } = options;
+        if (accepted)
+          process.stderr.write(
+            "  accept this state as current; keys that exist only in a newer state remain lost\n",
+          );
+        if (options.dryRun) {
+          if (options.json) process.stdout.write(jsonOf(place, state, found));
+          return;
+        }
+        if (!options.yes && !(await confirm("Continue? Type yes:", "yes"))) return finish(1);
+
+        const removed = [...found.container.remove, ...found.network.remove].map(
+          ({ server, name }) => `${server}/${name}`,
+        );
+        await recordEvent(
+          place,
+          { verb: "repair", arguments: { removed, ...(accepted ? { staleState: "accepted" } : {}) } },
+          async () => {
+            await releaseLock(place);
+            await removeLabelled("container", found.container.remove, servers);
+            await removeLabelled("network", found.network.remove, servers);
+            await rerunPreparation(state, servers);
+            await refresh(place);
+            if (stuckImageDeletes(state).length > 0) await retainImagesInUse(place);
+            if (accepted) await acceptStaleState(plan, state);
+            return 0;
+          },
+        );
+        process.stdout.write(
+          options.json ? jsonOf(place, state, found) : `${place.stack} is repaired; run: pulumi up\n`,
+        );
+      });
+  },
+};
+
+/** The orphans of a killed update, by kind. */
+type FoundOrphans = Readonly<Record<"container" | "network", Orphans>>;
+
+/** Names in messages. "network" alone means the consortium's network. */
+const kindNames: Readonly<Record<keyof FoundOrphans, string>> = {
+  container: "container",
+  network: "Docker network",
+};
+const kinds = ["container", "network"] as const;
+
+/** Formats the planned changes. */
+export function intentText(place: Pick<StackRef, "stack">, found: FoundOrphans): string {
+  return [
+    `stack ${place.stack}:`,
+    "  release the state lock",
+    ...kinds.flatMap((kind) =>
+      found[kind].remove.map(({ server, name }) => `  remove ${kindNames[kind]} ${name} on ${server}`),
+    ),
+    ...(found.container.remove.length === 0 ? ["  no container to remove"] : []),
+    ...kinds.flatMap((kind) =>
+      found[kind].leave.map(
+        ({ found: { server, name }, reason }) => `  skip ${kindNames[kind]} ${name} on ${server}: ${reason}`,
+      ),
+    ),
+    "  rerun the preparation script on every server",
+    "  refresh the state and clear pending creates",
+    "",
+  ].join("\n");
+}
+
+async function releaseLock({ stack, folder }: StackRef): Promise<void> {
+  const { code, stderr } = await attemptPulumi(["cancel", "--yes", "--non-interactive"], {
+    folder,
+    timeoutSeconds: 120,
+    stack,
+  });
+  if (code !== 0 && !/not (currently )?locked|no (active )?update|not being updated/i.test(stderr))
+    throw new UsageError(`the state lock could not be released\n${stderr.trim()}`);
+}
+
+async function refresh({ stack, folder }: StackRef): Promise<void> {
+  await runPulumi(
+    ["refresh", "--yes", "--clear-pending-creates", "--non-interactive", "--suppress-outputs"],
+    {
+      stack,
+      folder,
+      onLine: (line) => process.stderr.write(`  ${line}\n`),
+    },
+  );
+}
+
+async function retainImagesInUse(place: StackRef): Promise<void> {
+  const state = await exportState(place);
+  const stuck = stuckImageDeletes(state);
+  const resources = (state.deployment?.resources ?? []).map((one) =>
+    stuck.includes(one) ? { ...one, retainOnDelete: true } : one,
+  );
+  await importState(place, { ...state, deployment: { ...state.deployment, resources } });
+}
+
+function jsonOf({ stack }: StackRef, state: StateExport, found: FoundOrphans): string {
+  // Container entries have no `kind`, for backward compatibility.
+  const kindOf = (kind: keyof FoundOrphans) => (kind === "container" ? {} : { kind });
+  const report = {
+    stack,
+    network: networkOf(state) ?? null,
+    removed: kinds.flatMap((kind) =>
+      found[kind].remove.map(({ server, name }) => ({ ...kindOf(kind), server, name })),
+    ),
+    left: kinds.flatMap((kind) =>
+      found[kind].leave.map(({ found: { server, name }, reason }) => ({
+        ...kindOf(kind),
+        server,
+        name,
+        reason,
+      })),
+    ),
+  };
+  return `${JSON.stringify(report, null, 2)}\n`;
+}

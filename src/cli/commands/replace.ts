@@ -1,0 +1,266 @@
+import type { Command } from "commander";
+import { messageOf } from "../../runtime/ssh/errors.js";
+import { heldVariable } from "../../steps/gates/member.js";
+import { observe, observeBeforeStop } from "../../steps/gates/observe.js";
+import { membersWithDataLoss, refuseDataLoss, refuseMigrating } from "../../steps/gates/ready.js";
+import { bootstrapMarkersIn, readStoredState, refuseHibernated } from "../../steps/gates/stored-state.js";
+import type { PlannedQuorum } from "../../topology/model/quorum.js";
+import type { PlannedService } from "../../topology/model/service.js";
+import { isBroken, isUp } from "../../topology/quorum/health.js";
+import { heightsOf } from "../../topology/quorum/heights.js";
+import { wavesOf } from "../../topology/waves.js";
+import { type CliCommand, type SetExitStatus, UsageError } from "../cli-command.js";
+import { requireClaims } from "../kubernetes/claims.js";
+import { commandHooks } from "../networks.js";
+import { type CommandContext, quorumWithClient, withQuorumLock } from "../operations/command-context.js";
+import { readCurrentState } from "../operations/current-state.js";
+import { streamPulumi } from "../operations/pulumi.js";
+import { prepareRebuild, waitUntilRebuilt } from "../operations/rebuild-member.js";
+import { recordEvent } from "../operations/record-event.js";
+import { planReplacement, type Replacement } from "../operations/replacement.js";
+import { selectService } from "../operations/selection.js";
+import { resolveStack, type StackRef } from "../operations/stack-ref.js";
+import { networkOf } from "../operations/state.js";
+import { withCommandContext } from "../operations/with-command-context.js";
+import { confirm } from "../output/confirm.js";
+
+const details = `
+Rebuilds a quorum member whose disk or volume is lost. The member restarts under the same name with an empty volume and
+replicates its data from the other members. This command:
+
+  1. checks that the data is missing and that the quorum can operate without the member,
+  2. shows the planned changes and prompts for confirmation,
+  3. removes a Raft orderer from its channels and marks its keys for replacement, so that it rejoins as a new consenter,
+  4. records on the server that the data loss is accepted,
+  5. runs pulumi up --refresh, which recreates the volume and container and rejoins the member,
+  6. waits until the member is in sync.
+
+Other pending changes to the stack file are applied too; --dry-run shows them. After an interruption, run the command
+again; if it was killed, run ./consortium repair first. Existing data is deleted only with --with-data.
+
+Examples:
+  ./consortium replace orderer1.example.com --stack prod --dry-run
+  ./consortium replace orderer1.example.com --stack prod
+  ./consortium replace kafka2 --stack prod --yes --json
+
+Exit status: 0 rebuilt, 1 refused, 2 a query or pulumi up failed.`;
+
+/** Parsed command-line options. */
+interface ReplaceOptions {
+  readonly stack?: string;
+  readonly file?: string;
+  readonly withData?: true;
+  readonly dryRun?: true;
+  readonly yes?: true;
+  readonly json?: true;
+}
+
+/** The result of `replace`. */
+export interface ReplaceReport extends Replacement {
+  readonly stack: string;
+  readonly service: string;
+  readonly server: string;
+  readonly volumes: readonly string[];
+  /** A description of how the member recovers its data. */
+  readonly refill: string;
+  /** Other members that have lost their data. `pulumi up` continues only when all losses are accepted. */
+  readonly alsoLost: readonly string[];
+  /** Whether the rebuild is complete. */
+  readonly done: boolean;
+}
+
+export const replace: CliCommand = {
+  register(program: Command, finish: SetExitStatus): void {
+    program
+      .command("replace")
+      .summary("Rebuild a node after data loss")
+      .description("Rebuild a quorum member after data loss, from the data of the other members.")
+      .argument("<service>", "service name")
+      .option("--stack <name>", "stack name (default: the selected stack)")
+      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
+      .option("--with-data", "delete the member's existing data, e.g. if it is corrupt")
+      .option("--dry-run", "show the planned changes and the Pulumi preview without applying them")
+      .option("--yes", "skip the confirmation prompt")
+      .option("--json", "print the result as JSON; progress goes to stderr")
+      .addHelpText("after", details)
+      .action(async (pattern: string, options: ReplaceOptions) => {
+        const place = await resolveStack(options);
+        await withCommandContext(place, async (context) => {
+          const service = selectService(context.plan, pattern);
+          const quorum = quorumOf(service, context);
+          await requireClaims(context.plan, [service]);
+          const found = await assessMember(service, quorum, context, place, options);
+          const print = (done: boolean) => {
+            const report: ReplaceReport = { stack: place.stack, ...found, done };
+            if (options.json) process.stdout.write(`${JSON.stringify(report, null, 2)}\n`);
+          };
+          logProgress(intentText(place.stack, found));
+          if (found.refused.length > 0) {
+            print(false);
+            return finish(1);
+          }
+          if (options.dryRun) {
+            await streamPulumi(place, ["preview", "--refresh"]);
+            return print(false);
+          }
+          if (!options.yes && !(await confirm("Continue? Type yes:", "yes"))) return finish(1);
+
+          const act = { verb: "replace", arguments: { service: service.name, way: found.way } };
+          await recordEvent(place, act, async () => {
+            if (found.way !== "go on")
+              await withQuorumLock("replace", wavesOf(context.plan, [service]), context, async () => {
+                // Check again: the quorum may have changed during the confirmation prompt.
+                const now = await assessMember(service, quorum, context, place, options);
+                if (now.refused.length > 0) throw new UsageError(intentText(place.stack, now));
+                await prepareRebuild(service, quorum, found, { context, place });
+              });
+            if (found.alsoLost.length > 0) return 0;
+            const held = await otherVoters(service, quorum, context);
+            await streamPulumi(place, ["up", "--yes", "--skip-preview", "--refresh"], {
+              [heldVariable]: held.join(","),
+            });
+            await waitUntilRebuilt(service, quorum, context);
+            if (held.length > 0) await streamPulumi(place, ["up", "--yes", "--skip-preview"]);
+            return 0;
+          });
+          print(found.alsoLost.length === 0);
+          logProgress(resultText(place.stack, found));
+        });
+      });
+  },
+};
+
+type ReplaceAssessment = Omit<ReplaceReport, "stack" | "done">;
+
+/** Inspects a member's volumes and its quorum. @throws UsageError if its server is down or nothing is deployed */
+async function assessMember(
+  service: PlannedService,
+  planned: PlannedQuorum,
+  context: CommandContext,
+  place: StackRef,
+  { withData = false }: { readonly withData?: boolean },
+): Promise<ReplaceAssessment> {
+  const network = networkOf(await readCurrentState(place, context.plan));
+  if (network === undefined) throw new UsageError(`stack ${place.stack} has no network yet; run pulumi up`);
+  const quorum = { ...quorumWithClient(planned, context), stack: context.plan.stack, network };
+  const [health, kept] = await Promise.all([
+    observeBeforeStop(quorum, [service.name], () => observe(quorum, context.runtime)),
+    readStoredState(quorum, context.connections),
+  ]);
+  const own = kept.kept.get(service.server);
+  if (!own)
+    throw new UsageError(
+      `${service.server} does not respond; if it is permanently lost, see ./consortium forget`,
+    );
+  const volumes = quorum.members.find(({ name }) => name === service.name)?.volumes ?? [];
+  const replacement = planReplacement({
+    name: service.name,
+    quorum,
+    health,
+    data: volumes.every((volume) => own.volumes[volume] === "data") ? "there" : "gone",
+    accepted: own.accepted.includes(service.name),
+    withData,
+    lost: membersWithDataLoss(quorum, kept),
+    unreplicated: withData ? await unreplicated(service, context) : [],
+  });
+  // Evaluate the gates as if every loss were already accepted.
+  const emptying = replacement.way === "delete and begin" ? { volumes: {} } : {};
+  const servers = new Map([...kept.kept, [service.server, { ...own, ...emptying }]]);
+  const lost = membersWithDataLoss(quorum, { ...kept, kept: servers });
+  const accepted = new Map([...servers].map(([name, one]) => [name, { ...one, accepted: lost }]));
+  const gates = [
+    () => refuseHibernated(quorum, kept),
+    () => refuseMigrating(quorum, kept),
+    () => refuseDataLoss(quorum, { ...kept, kept: accepted }, health.rules),
+    () => {
+      if (bootstrapMarkersIn(kept).length === 0)
+        throw new Error(`${quorum.name} was never bootstrapped; run pulumi up`);
+    },
+  ].flatMap(refusalOf);
+  const known = [...kept.kept.values()].flatMap((one) => one.accepted);
+  return {
+    ...replacement,
+    refused: [...replacement.refused, ...gates],
+    service: service.name,
+    server: service.server,
+    volumes,
+    refill: health.rules.refill,
+    alsoLost: lost.filter((name) => name !== service.name && !known.includes(name)),
+  };
+}
+
+async function unreplicated(service: PlannedService, context: CommandContext): Promise<string[]> {
+  const up = await Promise.all(
+    context.plan.quorums.map(async (planned) => {
+      const quorum = quorumWithClient(planned, context);
+      const health = await observe(quorum, context.runtime);
+      return quorum.members
+        .filter((member) => isUp(member, health))
+        .map(({ name }) => [name, heightsOf(health, name)] as const);
+    }),
+  );
+  return commandHooks.flatMap(
+    (kind) => kind.unreplicated?.(context.plan, service, Object.fromEntries(up.flat())) ?? [],
+  );
+}
+
+/** Returns the members whose updates must wait, because their votes are needed until the rebuilt member can vote. */
+async function otherVoters(
+  service: PlannedService,
+  planned: PlannedQuorum,
+  context: CommandContext,
+): Promise<string[]> {
+  const quorum = quorumWithClient(planned, context);
+  const health = await observe(quorum, context.runtime);
+  if (health.rules.afterLoss !== "let in by the others") return [];
+  return quorum.members
+    .map(({ name }) => name)
+    .filter((name) => name !== service.name && !isBroken(quorum, name, health));
+}
+
+function quorumOf(service: PlannedService, { plan }: CommandContext): PlannedQuorum {
+  const found = plan.quorums.find(({ members }) => members.some(({ name }) => name === service.name));
+  if (found) return found;
+  throw new UsageError(
+    `${service.name} has no replicas to rebuild from: pulumi up --refresh recreates it and reports any data loss that must be accepted`,
+  );
+}
+
+function refusalOf(gate: () => void): string[] {
+  try {
+    gate();
+    return [];
+  } catch (error) {
+    return [messageOf(error)];
+  }
+}
+
+/** Formats the planned changes, or the reasons for a refusal. */
+export function intentText(stack: string, found: ReplaceAssessment): string {
+  const { service, server, volumes, way, refill, refused, warnings } = found;
+  if (refused.length > 0)
+    return [
+      `stack ${stack}: cannot replace ${service} on ${server}:`,
+      ...refused.map((one) => `  ${one}`),
+      "",
+    ].join("\n");
+  const data = way === "begin" ? "its data is missing" : "delete its data";
+  return [
+    `stack ${stack}: ${way === "go on" ? "finish replacing" : "replace"} ${service} on ${server}`,
+    ...(way === "go on" ? [] : [`  ${data}: ${volumes.join(", ")}`, `  it starts empty: ${refill}`]),
+    "  run pulumi up --refresh",
+    ...warnings.map((warning) => `warning: ${warning}`),
+    "",
+  ].join("\n");
+}
+
+function resultText(stack: string, { service, alsoLost: [next] }: ReplaceAssessment): string {
+  return next === undefined
+    ? `${service} is rebuilt\n`
+    : `${service} will be rebuilt together with ${next}, which has also lost its data.\nNext: ./consortium replace ${next} --stack ${stack}\n`;
+}
+
+/** Progress goes to stderr, so that --json prints one document. */
+function logProgress(text: string): void {
+  process.stderr.write(text);
+}

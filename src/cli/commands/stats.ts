@@ -1,0 +1,137 @@
+import type { Command } from "commander";
+import { FailFastPool } from "../../runtime/fail-fast-pool.js";
+import { limits } from "../../runtime/limits.js";
+import { outputOf, rootShell } from "../../runtime/shell.js";
+import { messageOf } from "../../runtime/ssh/errors.js";
+import { hasCluster, type Plan } from "../../topology/model/plan.js";
+import type { PlannedService } from "../../topology/model/service.js";
+import type { CliCommand, SetExitStatus } from "../cli-command.js";
+import { measurePods } from "../kubernetes/stats.js";
+import { serversOf } from "../operations/inspect.js";
+import { selectionHelp, selectServices, servicesArgument } from "../operations/selection.js";
+import { loadPlan, resolveStack } from "../operations/stack-ref.js";
+import { parseStats, type ServerStats, type ServiceStats, statsScript } from "../operations/stats-read.js";
+import { reportUnanswered } from "../operations/unreachable.js";
+import { sizeText } from "../output/size.js";
+import { type Cell, type Paint, paintFor, plain, table } from "../output/table.js";
+
+const details = `
+Shows CPU, memory and disk I/O per service with its limits, and load, memory and network traffic per server. Network
+traffic is not available per service, because most use host networking. Disk I/O is counted since the container started,
+network traffic since the server booted.
+${selectionHelp}
+
+Examples:
+  ./consortium stats --stack prod
+  ./consortium stats --stack prod 'role:kafka' --json | jq '.services[] | {service, memoryBytes}'
+
+Exit status: 0 success, 2 a server could not be queried.`;
+
+/** Parsed command-line options. */
+interface StatsOptions {
+  readonly stack?: string;
+  readonly file?: string;
+  readonly json?: true;
+}
+
+/** Resource usage, with sizes in bytes. */
+export interface StatsReport {
+  readonly stack: string;
+  readonly services: readonly (ServiceStats & { readonly service: string })[];
+  readonly servers: readonly ServerStats[];
+  /** Errors of the servers that could not be queried. */
+  readonly away: Readonly<Record<string, string>>;
+}
+
+export const stats: CliCommand = {
+  register(program: Command, finish: SetExitStatus): void {
+    program
+      .command("stats")
+      .summary("Show resource usage")
+      .description("Show the current CPU, memory, disk and network usage of services and servers.")
+      .argument(...servicesArgument)
+      .option("--stack <name>", "stack name (default: the selected stack)")
+      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
+      .option("--json", "print the statistics as JSON, with sizes in bytes")
+      .addHelpText("after", details)
+      .action(async (patterns: readonly string[], options: StatsOptions) => {
+        const plan = await loadPlan(await resolveStack(options));
+        const report = await measure(plan, selectServices(plan, patterns));
+        process.stdout.write(
+          options.json ? `${JSON.stringify(report, null, 2)}\n` : statsText(report, paintFor(process.stdout)),
+        );
+        reportUnanswered(report.away, finish);
+      });
+  },
+};
+
+async function measure(plan: Plan, services: readonly PlannedService[]): Promise<StatsReport> {
+  if (hasCluster(plan)) return { stack: plan.stack, servers: [], ...(await measurePods(plan, services)) };
+  const unreachable: Record<string, string> = {};
+  const measured = await FailFastPool.during((round) =>
+    Promise.all(
+      serversOf(plan, services).map(async (server) => {
+        try {
+          const connection = await round.to(server);
+          const result = await connection.exec(rootShell(server.ssh.user), {
+            stdin: statsScript(plan.stack),
+            timeoutSeconds: limits.lookSeconds,
+          });
+          return [parseStats(server.name, outputOf(server.name, "measuring", result))];
+        } catch (error) {
+          unreachable[server.name] = messageOf(error);
+          return [];
+        }
+      }),
+    ),
+  );
+  const all = measured.flat();
+  const known = all.flatMap((one) => one.services);
+  return {
+    stack: plan.stack,
+    services: services.flatMap(({ name, server, container }) =>
+      known
+        .filter((one) => one.server === server && one.container === container)
+        .map((one) => ({ service: name, ...one })),
+    ),
+    servers: all.map(({ server }) => server),
+    away: unreachable,
+  };
+}
+
+/** Fraction of the memory or CPU limit from which usage is highlighted. */
+const near = 0.9;
+
+/** Formats the statistics as tables. */
+export function statsText({ services, servers }: StatsReport, paint: Paint = plain): string {
+  const rows = services.map((one): Cell[] => [
+    one.service,
+    one.server,
+    limited(`${one.cpuPercent.toFixed(1)} %`, one.cpuPercent / 100, one.cpusLimit),
+    one.cpusLimit === 0 ? "-" : String(one.cpusLimit),
+    limited(sizeText(one.memoryBytes), one.memoryBytes, one.memoryLimitBytes),
+    one.memoryLimitBytes === 0 ? "-" : sizeText(one.memoryLimitBytes),
+    `${sizeText(one.blockReadBytes)} / ${sizeText(one.blockWrittenBytes)}`,
+    String(one.processes),
+  ]);
+  const hosts = servers.map((one) => [
+    one.server,
+    `${one.load.toFixed(2)} of ${one.processors}`,
+    `${sizeText(one.memoryBytes - one.memoryFreeBytes)} of ${sizeText(one.memoryBytes)}`,
+    `${sizeText(one.networkInBytes)} / ${sizeText(one.networkOutBytes)}`,
+  ]);
+  return [
+    ...table(
+      [["SERVICE", "SERVER", "CPU", "LIMIT", "MEMORY", "LIMIT", "DISK READ / WRITTEN", "PROCESSES"], ...rows],
+      { paint },
+    ),
+    ...(hosts.length === 0
+      ? []
+      : ["", ...table([["SERVER", "LOAD", "MEMORY", "NETWORK IN / OUT"], ...hosts], { paint })]),
+    "",
+  ].join("\n");
+}
+
+function limited(text: string, used: number, limit: number): Cell {
+  return limit > 0 && used >= near * limit ? { text, style: "warn" } : text;
+}

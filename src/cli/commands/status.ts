@@ -1,0 +1,154 @@
+import type { Command } from "commander";
+import { createRuntime } from "../../runtime/create-runtime.js";
+import { FailFastPool } from "../../runtime/fail-fast-pool.js";
+import { withVolumes } from "../../runtime/volume.js";
+import type { Plan } from "../../topology/model/plan.js";
+import type { PlannedService } from "../../topology/model/service.js";
+import { statusOf } from "../../topology/status/evaluate.js";
+import type { Observation } from "../../topology/status/observed.js";
+import type { StatusReport } from "../../topology/status/report.js";
+import type { CliCommand, SetExitStatus } from "../cli-command.js";
+import { claimFindings } from "../kubernetes/claims.js";
+import { externalAccessFindings } from "../kubernetes/external-access.js";
+import { namespaceFindings } from "../kubernetes/own-namespace.js";
+import { commandHooks, readQuorumClients } from "../networks.js";
+import { inspectServers, observeQuorums, probeStandaloneServices } from "../operations/inspect.js";
+import { attemptPulumi } from "../operations/pulumi.js";
+import { selectionHelp, selectServices, servicesArgument } from "../operations/selection.js";
+import { loadPlan, resolveStack, type StackRef } from "../operations/stack-ref.js";
+import { statusText } from "../output/status-text.js";
+import { paintFor } from "../output/table.js";
+
+const details = `
+Queries all servers in parallel for container health, quorum leaders and replication, block heights and hashes, disks
+and certificates, and calls each chaincode's check on every peer. The health rules are the same as in pulumi up.
+Unreachable servers are reported as such.
+
+Works without Pulumi. If the stack outputs are readable, user certificates are checked too. Chaincodes and services that
+require client authentication need a certificate from the secret outputs. Without it the report lists the skipped
+checks, and the exit status is not 0.
+
+For a hibernated network the report shows when and by whom it was hibernated.
+
+Warnings do not affect the exit status: disk usage from 85 %, a certificate that expires within 30 days, a restart in the
+last 10 minutes. Failures are disk usage from 95 %, memory usage above 90 %, an expired certificate and any unavailable
+service. Findings raise alarms, whose causes and remedies are listed in docs/reference/alarms.md.
+${selectionHelp}
+
+Examples:
+  ./consortium status --stack prod
+  ./consortium status --stack prod 'role:kafka' 'server:o?'
+  ./consortium status --stack prod --json | jq '.findings'
+
+Exit status: 0 healthy, 1 unhealthy, 2 a check was skipped, 3 hibernated with no other problem.`;
+
+/** Parsed command-line options. */
+interface StatusOptions {
+  readonly stack?: string;
+  readonly file?: string;
+  readonly json?: true;
+}
+
+/** Timeout for reading the stack outputs, which runs in parallel with the server queries. */
+const outputSeconds = 60;
+
+export const status: CliCommand = {
+  register(program: Command, finish: SetExitStatus): void {
+    program
+      .command("status")
+      .summary("Show network health")
+      .description("Show network health: services, quorums, block heights, disks and certificates.")
+      .argument(...servicesArgument)
+      .option("--stack <name>", "stack name (default: the selected stack)")
+      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
+      .option("--json", "print the report as JSON")
+      .addHelpText("after", details)
+      .action(async (patterns: readonly string[], options: StatusOptions) => {
+        const place = await resolveStack(options);
+        const plan = await loadPlan(place);
+        const report = await collectStatus(place, plan, selectServices(plan, patterns));
+        process.stdout.write(
+          options.json
+            ? `${JSON.stringify(report, null, 2)}\n`
+            : statusText(report, paintFor(process.stdout)),
+        );
+        const status = exitStatusOf(report);
+        if (status !== 0) finish(status);
+      });
+  },
+};
+
+/** 0: healthy. 1: unhealthy. 2: no fault found, but a check was skipped. 3: hibernated and no fault found. */
+export function exitStatusOf({ good, hibernated, findings }: StatusReport): 0 | 1 | 2 | 3 {
+  if (good) return 0;
+  if (findings.some(({ level }) => level === "bad")) return 1;
+  return hibernated ? 3 : 2;
+}
+
+/** Observes the selected services and evaluates their health. */
+export function collectStatus(
+  place: StackRef,
+  plan: Plan,
+  services: readonly PlannedService[],
+): Promise<StatusReport> {
+  return FailFastPool.during(async (round) => {
+    const runtime = createRuntime(round);
+    const inspected = inspectServers(round, plan, services, ["disks", "certificates"]);
+    const running = inspected.then((observed) => services.filter((service) => runs(service, observed)));
+    const published = publicOutputs(place);
+    const [servers, quorums, unanswered, outputs, called, examined] = await Promise.all([
+      inspected,
+      // Without a client certificate, the probes of members that require one report the problem.
+      readQuorumClients(plan, place)
+        .catch(() => ({}))
+        .then((clients) => observeQuorums(runtime, plan, services, clients)),
+      probeStandaloneServices(runtime, plan, services),
+      published,
+      Promise.all(commandHooks.flatMap((kind) => kind.call?.(plan, place, running) ?? [])),
+      Promise.all([
+        ...commandHooks.map((kind) =>
+          withVolumes(round, "inspect", async (open) => kind.examine?.(plan, services, runtime, open) ?? []),
+        ),
+        claimFindings(plan, services),
+        namespaceFindings(plan),
+        published.then(async (known) => externalAccessFindings(await running, known?.outside)),
+      ]),
+    ]);
+    return statusOf(
+      plan,
+      services,
+      {
+        ...servers,
+        ...quorums,
+        unanswered: Object.assign({}, unanswered, ...called.map((one) => one.unanswered)),
+        answered: called.flatMap(({ answered }) => answered),
+        notAsked: [...(servers.notAsked ?? []), ...called.flatMap(({ notShown }) => notShown)],
+        ...(outputs ? { outputs } : {}),
+        away: { ...round.away, ...servers.away },
+        now: new Date(),
+      },
+      examined.flat(),
+    );
+  });
+}
+
+function runs({ server, container }: PlannedService, { servers }: Pick<Observation, "servers">): boolean {
+  return (servers[server]?.containers ?? []).some(
+    ({ name, status: state }) => name === container && state === "running",
+  );
+}
+
+/** Reads the non-secret outputs of the last `pulumi up`. */
+async function publicOutputs({ stack, folder }: StackRef): Promise<Observation["outputs"] | undefined> {
+  try {
+    const { code, stdout } = await attemptPulumi(["stack", "output", "--json", "--non-interactive"], {
+      stack,
+      folder,
+      timeoutSeconds: outputSeconds,
+    });
+    return code === 0 ? (JSON.parse(stdout) as Observation["outputs"]) : undefined;
+  } catch {
+    // Pulumi or its output is unavailable. The report lists the skipped checks.
+    return undefined;
+  }
+}

@@ -1,0 +1,91 @@
+import type { Command } from "commander";
+import { checkWithPackages } from "../../artifacts/check.js";
+import {
+  countFindings,
+  type Finding,
+  hasErrors,
+  renderFindings,
+  renderFindingsAsJson,
+} from "../../config/findings.js";
+import { loadStack, readStackFile } from "../../config/load.js";
+import { sanitize } from "../../runtime/sanitize.js";
+import type { CheckedStack } from "../../topology/check.js";
+import type { CliCommand, ExitStatus, SetExitStatus } from "../cli-command.js";
+import { summaryOf } from "../output/summary.js";
+
+const details = `
+Contacts no server, reads no secrets and does not run Pulumi. A vendor package that the stack file references must be on
+this machine; its image archives are read only by pulumi preview and up. All findings are reported at once, each with
+its path, actual value, allowed values and remedy. Warnings do not fail validation; to suppress one, add its ID to
+consortium:accept.
+
+Examples:
+  ./consortium validate Pulumi.prod.yaml
+  ./consortium validate Pulumi.prod.yaml --json | jq -r '.[] | select(.severity == "error") | .path'
+
+Exit status: 0 valid, 1 errors, 2 the file cannot be read.`;
+
+/** The output and exit status of `validate`. */
+export interface Verdict {
+  readonly output: string;
+  readonly status: ExitStatus;
+}
+
+/**
+ * Validates a stack file with its inventory and the vendor's package that it references. Writes only the package's
+ * checksums, to `.cache/`.
+ */
+export async function validateFile(file: string, format: "text" | "json"): Promise<Verdict> {
+  const { checked, readable } = await check(file);
+  const { findings } = checked;
+  const status = !readable ? 2 : hasErrors(findings) ? 1 : 0;
+  if (format === "json") return { output: `${renderFindingsAsJson(findings)}\n`, status };
+  return { output: validationText(file, checked), status };
+}
+
+async function check(file: string): Promise<{ readonly checked: CheckedStack; readonly readable: boolean }> {
+  const { stack, directory, raw, findings } = readStackFile(file);
+  const unreadable = findings.some(({ rule }) => rule === "file");
+  if (Object.keys(raw).length === 0) return { checked: { findings, good: undefined }, readable: !unreadable };
+  const loaded = loadStack(raw, { stack, directory });
+  const checked = await checkWithPackages(
+    { ...loaded, findings: [...findings, ...loaded.findings] },
+    directory,
+    "package",
+  );
+  return { checked, readable: true };
+}
+
+function validationText(file: string, { findings, good }: CheckedStack): string {
+  const blocks: string[] = [];
+  if (findings.length > 0) blocks.push(renderFindings(findings));
+  if (good) blocks.push(`${summaryOf(good.plan)}\n`);
+  blocks.push(`${sanitize(file)}: ${verdictOf(findings)}\n`);
+  return blocks.join("\n");
+}
+
+function verdictOf(findings: readonly Finding[]): string {
+  return findings.length === 0
+    ? "valid"
+    : `${hasErrors(findings) ? "invalid" : "valid"}, ${countFindings(findings)}`;
+}
+
+export const validate: CliCommand = {
+  register(program: Command, finish: SetExitStatus): void {
+    program
+      .command("validate")
+      .summary("Validate a stack file offline")
+      .description("Validate a stack file offline against the schema and all rules.")
+      .argument("<file>", "a stack file, e.g. Pulumi.prod.yaml")
+      .option(
+        "--json",
+        "print the findings as JSON [{path, rule, severity, message, found, allowed, remedy}]",
+      )
+      .addHelpText("after", details)
+      .action(async (file: string, { json }: { json?: boolean }) => {
+        const { output, status } = await validateFile(file, json ? "json" : "text");
+        process.stdout.write(output);
+        finish(status);
+      });
+  },
+};

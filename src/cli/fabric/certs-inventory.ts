@@ -1,0 +1,119 @@
+import { X509Certificate } from "node:crypto";
+import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
+import { homedir } from "node:os";
+import { join, resolve } from "node:path";
+import { gunzipSync } from "node:zlib";
+import {
+  type CertificateSummary,
+  type Issued,
+  isPkiResource,
+  issuedIn,
+  summarize,
+} from "../../topology/fabric/pki/issued.js";
+import { organizationOf } from "../../topology/fabric/pki/revocation.js";
+import type { FabricPlan } from "../../topology/fabric/types.js";
+import { UsageError } from "../cli-command.js";
+import { runPulumi } from "../operations/pulumi.js";
+import { loadPlan, type StackRef } from "../operations/stack-ref.js";
+import { nameIn, type StateExport } from "../operations/state.js";
+import { revealSecrets } from "../operations/state-secrets.js";
+
+/** The certificates of a stack. */
+export interface CertificateInventory {
+  readonly fabric: FabricPlan;
+  readonly issued: Issued;
+  /** Certificates in use, including CA and TLS certificates. */
+  readonly current: readonly CertificateSummary[];
+  /** Every known certificate of a user, an admin or a node. */
+  readonly identities: readonly CertificateSummary[];
+  /** When each resource was created, by logical name. ISO 8601. */
+  readonly created: ReadonlyMap<string, string | undefined>;
+}
+
+/**
+ * Reads a stack's certificates. Releases without a CA database kept no record of renewed or removed certificates, so
+ * the history of a local backend is searched too.
+ * @param from additional files or directories to search
+ * @throws UsageError when the state or a path cannot be read, or the stack has no Fabric network
+ */
+export async function readInventory(place: StackRef, from: readonly string[]): Promise<CertificateInventory> {
+  const { fabric } = (await loadPlan(place)).networks;
+  if (!fabric)
+    throw new UsageError(
+      `stack ${place.stack} has no Fabric network. For expiry dates run: pulumi stack output certificates. For a stolen key see docs/guides/revocation.md`,
+    );
+  const exported = await runPulumi(["stack", "export", "--show-secrets", "--non-interactive"], {
+    ...place,
+    timeoutSeconds: 120,
+  });
+  const state = ((JSON.parse(exported) as StateExport).deployment?.resources ?? [])
+    .filter((one) => one.delete !== true)
+    .map((one) => ({
+      ...one,
+      name: nameIn(one.urn),
+      outputs: revealSecrets(one.outputs ?? {}) as Record<string, unknown>,
+    }));
+  const issued = issuedIn(state);
+  const current = new Map(
+    state
+      .filter(isPkiResource)
+      .flatMap(({ name, outputs: { certPem } }) =>
+        typeof certPem === "string" ? [[name, certPem] as const] : [],
+      ),
+  );
+  const search = (path: string) =>
+    findCertificates(path).filter((certificate) => {
+      const ca = current.get(
+        `${organizationOf(fabric, summarize(certificate.toString()).name)?.name}-ca-cert`,
+      );
+      return ca !== undefined && !certificate.ca && certificate.verify(new X509Certificate(ca).publicKey);
+    });
+  const given = from.flatMap((path) => {
+    const found = existsSync(path) ? search(path) : [];
+    if (found.length === 0)
+      throw new UsageError(`--from ${path}: contains no certificate issued by this stack's identity CAs`);
+    return found;
+  });
+  const history = (await findHistoryDirectories(place, state[0]?.urn.split("::")[1] ?? "")).flatMap(search);
+  const identities = [...issued.certificates, ...[...given, ...history].map(String)].map(summarize);
+  return {
+    fabric,
+    issued,
+    current: [...current.values()].map(summarize),
+    identities: [...new Map(identities.map((one) => [one.serial, one])).values()].filter(({ name }) =>
+      organizationOf(fabric, name),
+    ),
+    created: new Map(state.map(({ name, created }) => [name, created])),
+  };
+}
+
+async function findHistoryDirectories({ folder, label }: StackRef, project: string): Promise<string[]> {
+  const { url } = JSON.parse(await runPulumi(["whoami", "--json"], { folder, timeoutSeconds: 120 })) as {
+    readonly url: string;
+  };
+  const backend = /^file:\/\/([^?]*)/.exec(url)?.[1]?.replace(/^~/, homedir());
+  if (backend === undefined) return [];
+  return [join(project, label), label]
+    .map((stack) => resolve(folder, backend, ".pulumi", "history", stack))
+    .filter(existsSync);
+}
+
+/** Finds PEM certificates in a file or directory tree, including inside JSON strings and gzip files. */
+function findCertificates(path: string): X509Certificate[] {
+  const files = statSync(path).isDirectory()
+    ? readdirSync(path, { recursive: true, encoding: "utf8" }).map((name) => join(path, name))
+    : [path];
+  const found = new Map<string, X509Certificate>();
+  for (const file of files.filter((one) => statSync(one).isFile())) {
+    const text = (file.endsWith(".gz") ? gunzipSync(readFileSync(file)) : readFileSync(file)).toString();
+    for (const [, body = ""] of text.matchAll(/-----BEGIN CERTIFICATE-----([^-]+)-----END/g)) {
+      const base64 = body.replace(/\\+[rn]|\s/g, "");
+      try {
+        if (!found.has(base64)) found.set(base64, new X509Certificate(Buffer.from(base64, "base64")));
+      } catch {
+        // Text that only looks like a certificate, such as a placeholder in a README.
+      }
+    }
+  }
+  return [...found.values()];
+}

@@ -1,0 +1,181 @@
+import { readFileSync, realpathSync, renameSync, statSync, writeFileSync } from "node:fs";
+import { isDeepStrictEqual } from "node:util";
+import { isAlias, isMap, isNode, isScalar, parseDocument, stringify } from "yaml";
+import type { Revocation } from "../../config/fabric/certificates.js";
+import { suggestion } from "../../config/findings.js";
+import { latestKey } from "../../topology/fabric/pki/issued.js";
+import {
+  consenterRemedy,
+  identitiesOf,
+  isConsenterKey,
+  mergeRevocations,
+  organizationOf,
+} from "../../topology/fabric/pki/revocation.js";
+import { type ExitStatus, UsageError } from "../cli-command.js";
+import { recordEvent } from "../operations/record-event.js";
+import { loadPlan, resolveStack } from "../operations/stack-ref.js";
+import { confirm } from "../output/confirm.js";
+import { type CertificateInventory, readInventory } from "./certs-inventory.js";
+
+/** Options of `certs revoke`. */
+export interface RevokeOptions {
+  readonly stack?: string;
+  readonly file?: string;
+  readonly from?: readonly string[];
+  readonly key?: string;
+  readonly dryRun?: true;
+  readonly yes?: true;
+  readonly json?: true;
+}
+
+/** The planned effect of revoking an identity. */
+export interface RevocationPlan {
+  /** The reason if the revocation is refused. */
+  readonly refused?: string;
+  readonly organization?: string;
+  /** The identity's entries for `fabric.revoked`. */
+  readonly revoked: readonly Revocation[];
+  readonly warnings: readonly string[];
+}
+
+/** Records a revocation in the stack file. Contacts no server, so no lease is needed. */
+export async function revoke(identity: string, options: RevokeOptions): Promise<ExitStatus> {
+  const place = await resolveStack(options);
+  const inventory = await readInventory(place, options.from ?? []);
+  const planned = planRevocation(inventory, identity, options.key ?? "", new Date());
+  const logProgress = (line: string) => process.stderr.write(`${line}\n`);
+  const end = (status: ExitStatus, result = { written: false }) => {
+    if (options.json)
+      process.stdout.write(`${JSON.stringify({ identity, ...planned, ...result }, null, 2)}\n`);
+    return status;
+  };
+  if (planned.refused !== undefined) {
+    logProgress(`${identity} was not revoked: ${planned.refused}`);
+    return end(1);
+  }
+  const serials = planned.revoked.flatMap((one) => one.serials);
+  logProgress(`stack ${place.stack}: revoke ${identity}`);
+  for (const { serial, notAfter } of inventory.identities)
+    if (serials.includes(serial))
+      logProgress(`  certificate ${serial}, valid until ${notAfter.slice(0, 10)}`);
+  logProgress(
+    `  pulumi up restarts the nodes of ${planned.organization} one at a time and updates the channels; its preview warns of any outage`,
+  );
+  for (const warning of planned.warnings) logProgress(`warning: ${warning}`);
+  if (options.dryRun) return end(0);
+
+  const entries = mergeRevocations([...inventory.fabric.revoked, ...planned.revoked], []);
+  const written = !isDeepStrictEqual(entries, inventory.fabric.revoked);
+  if (written) {
+    if (
+      !options.yes &&
+      !(await confirm("A revocation is permanent. Type the identity to confirm:", identity))
+    )
+      return 1;
+    await recordEvent(place, { verb: "certs revoke", arguments: { identity, serials } }, async () => {
+      // Read again: another revocation may have been recorded while this one waited for confirmation.
+      const present = (await loadPlan(place)).networks.fabric?.revoked ?? [];
+      const file = realpathSync(place.file);
+      const text = withRevoked(
+        readFileSync(file, "utf8"),
+        mergeRevocations([...present, ...planned.revoked], []),
+      );
+      writeFileSync(`${file}.${process.pid}`, text, { mode: statSync(file).mode });
+      renameSync(`${file}.${process.pid}`, file);
+      return 0;
+    });
+  }
+  logProgress(
+    `${written ? "Recorded" : "Already recorded"} in ${place.file}. To apply it: pulumi up --stack ${place.stack}`,
+  );
+  return end(0, { written });
+}
+
+/** A key's first certificate is issued within seconds. After a longer gap, the oldest known one may be a renewal. */
+const issuingMs = 5 * 60_000;
+
+/** Plans a revocation. @param keyPrefix fingerprint prefix of the key to revoke; empty for all keys */
+export function planRevocation(
+  { fabric, issued, identities, created }: CertificateInventory,
+  identity: string,
+  keyPrefix: string,
+  now: Date,
+): RevocationPlan {
+  const refuse = (refused: string) => ({ refused, revoked: [], warnings: [] });
+  const own = identities.filter(({ name }) => name === identity);
+  const organization = organizationOf(fabric, identity);
+  if (own.length === 0 || !organization) {
+    const names = identities.map(({ name }) => name);
+    const near = suggestion(names.find((name) => name.split(/[@.]/)[0] === identity) ?? identity, names);
+    return refuse(
+      `the state has no such user, admin, peer or orderer; ${near ?? "see ./consortium certs list"}`,
+    );
+  }
+  const keys = [...new Set(own.map(({ key }) => key))];
+  const chosen = keys.filter((key) => key.startsWith(keyPrefix));
+  if (keyPrefix !== "" && chosen.length !== 1)
+    return refuse(`--key ${keyPrefix} must match one of its keys: ${keys.join(", ")}`);
+  const date = now.toISOString().replace(/\.\d+/, "");
+  const revoked = mergeRevocations(
+    [
+      ...[...issued.revoked, ...fabric.revoked].filter(({ key }) => chosen.includes(key)),
+      ...chosen.map((key) => ({ identity, key, date, serials: [] })),
+    ],
+    own,
+  );
+  if (revoked.some((entry) => isConsenterKey(fabric, issued, entry)))
+    return refuse(`a BFT consenter cannot change its key; ${consenterRemedy}`);
+
+  const warnings = issued.keys
+    .filter(({ fingerprint }) => chosen.includes(fingerprint))
+    .flatMap(({ fingerprint, resource }) => {
+      const since = created.get(resource) ?? "";
+      const [oldest = ""] = own
+        .filter(({ key }) => key === fingerprint)
+        .map(({ notBefore }) => notBefore)
+        .sort();
+      return Date.parse(oldest) - Date.parse(since) > issuingMs
+        ? `the key dates from ${since.slice(0, 10)}, its oldest known certificate from ${oldest.slice(0, 10)}. Earlier certificates are NOT revoked. To include them, repeat this command with --key ${fingerprint.slice(0, 19)} --from PATH (docs/guides/revocation.md)`
+        : [];
+    });
+  const inUse = latestKey(issued, identity)?.fingerprint ?? "";
+  if (identitiesOf(organization).includes(identity) && chosen.includes(inUse)) {
+    const isUser = organization.users.some((user) => identity.startsWith(`${user}@`));
+    const removal = `. To remove it instead, delete it from fabric.organizations.${organization.name}.users before pulumi up`;
+    warnings.push(`${identity} is still in the stack file, so it gets a new key${isUser ? removal : ""}`);
+  }
+  if (!identity.includes("@"))
+    warnings.push("its TLS certificate stays valid until it expires: Fabric checks no CRL for TLS");
+  return { organization: organization.name, revoked, warnings };
+}
+
+/** Sets `fabric.revoked` in the text of a stack file and preserves all other lines. */
+export function withRevoked(text: string, revoked: readonly Revocation[]): string {
+  const document = parseDocument(text);
+  const node = document.getIn(["config", "consortium:fabric"], true);
+  const fabric = isAlias(node) ? node.resolve(document) : node;
+  const startOf = (part: unknown) => (isNode(part) ? part.range?.[0] : undefined);
+  const endOf = (part: unknown) => text.slice(0, isNode(part) ? part.range?.[1] : undefined).trimEnd().length;
+  const splice = (start: number, end: number, insert: string) =>
+    text.slice(0, start) + insert + text.slice(end);
+  const start = startOf(fabric) ?? 0;
+  // `pulumi config set` stores a map as JSON text.
+  if (isScalar(fabric))
+    return splice(
+      start,
+      endOf(fabric),
+      JSON.stringify(JSON.stringify({ ...JSON.parse(String(fabric.value)), revoked })),
+    );
+  const inline = `"revoked": ${JSON.stringify(revoked)}`;
+  if (!isMap(fabric)) throw new UsageError(`cannot edit consortium:fabric; add this to it: ${inline}`);
+
+  const newline = `\n${" ".repeat(start - text.lastIndexOf("\n", start) - 1)}`;
+  // Unquoted, Pulumi would read the date as a timestamp and some serials as numbers.
+  const style = { defaultStringType: "QUOTE_DOUBLE", defaultKeyType: "PLAIN", lineWidth: 0 } as const;
+  const pair = fabric.flow ? inline : stringify({ revoked }, style).trimEnd().replaceAll("\n", newline);
+  const present = fabric.items.find(({ key }) => isScalar(key) && key.value === "revoked");
+  if (present) return splice(startOf(present.key) ?? start, endOf(present.value), pair);
+  return fabric.flow
+    ? splice(start + 1, start + 1, `${pair}, `)
+    : splice(endOf(fabric), endOf(fabric), newline + pair);
+}

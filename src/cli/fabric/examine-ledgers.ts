@@ -1,0 +1,61 @@
+import type { Runtime } from "../../runtime/runtime.js";
+import type { OpenVolume, ServiceVolume } from "../../runtime/volume.js";
+import type { LedgerVolumes } from "../../steps/fabric/ledger-volumes.js";
+import { readNodes } from "../../steps/fabric/stored-nodes.js";
+import type { StatusFinding } from "../../topology/status/report.js";
+import { findForks } from "../operations/forks.js";
+
+/** Compares the block hashes of the selected peers and orderers. Reads block files, because a forked node crashes. */
+export async function examineLedgers(
+  volumes: LedgerVolumes,
+  selected: readonly string[],
+  { runtime, open }: { readonly runtime: Runtime; readonly open: OpenVolume },
+): Promise<StatusFinding[]> {
+  const chosen = (all: readonly ServiceVolume[]) => all.filter(({ name }) => selected.includes(name));
+  const peers = await readNodes("peer", chosen(volumes.peers), open);
+  const orderers = await readNodes("orderer", chosen(volumes.orderers), open);
+  const nodes = [...orderers, ...peers];
+  const channels = new Set(nodes.flatMap(({ ledgers }) => [...ledgers.keys()]));
+  const forks = [...channels].map((channel) =>
+    findForks(
+      `channel ${channel}`,
+      nodes.flatMap(({ name, ledgers }) => {
+        const ledger = ledgers.get(channel);
+        return ledger
+          ? { name, last: ledger.height - 1, hashAt: (number: number) => ledger.hashAt(number) }
+          : [];
+      }),
+    ),
+  );
+  const unread = [...volumes.orderers, ...volumes.peers].map((volume) => {
+    const problem = nodes.find(({ name }) => name === volume.name)?.problem;
+    // An unreachable node already has a finding.
+    return problem ? examineUnreadableLedger(volume, problem, runtime).catch(() => []) : [];
+  });
+  const found = (await Promise.all([...forks, ...unread])).flat();
+  // Kafka-based orderers catch up from the topic. Other orderers can only replicate from each other.
+  if (found.length > 0 || volumes.brokers.length > 0) return found;
+  return peers.flatMap(({ name, ledgers }) =>
+    [...ledgers].flatMap(([channel, { height }]): StatusFinding[] => {
+      const heights = orderers.flatMap((orderer) => orderer.ledgers.get(channel)?.height ?? []);
+      const ordered = Math.max(...heights);
+      if (heights.length < volumes.orderers.length || height <= ordered) return [];
+      const says = `channel ${channel}: no orderer has its blocks ${ordered} to ${height - 1}`;
+      return [{ level: "bad", subject: name, says, alarm: "ledger-fork" }];
+    }),
+  );
+}
+
+async function examineUnreadableLedger(
+  volume: ServiceVolume,
+  problem: string,
+  runtime: Runtime,
+): Promise<StatusFinding[]> {
+  const service = await runtime.to(volume);
+  const { status } = await service.state();
+  const finding = { level: "bad", subject: volume.name } as const;
+  if (status === "running") return [{ ...finding, says: `its block hashes could not be read: ${problem}` }];
+  const log = status === "restarting" ? await service.lastLines() : "";
+  const [says] = /unexpected Previous block hash.{0,220}/.exec(log) ?? [];
+  return says ? [{ ...finding, says, alarm: "ledger-fork" }] : [];
+}

@@ -1,0 +1,189 @@
+import { existsSync, statSync } from "node:fs";
+import { dirname, relative, resolve } from "node:path";
+import { renderFindings } from "../../config/findings.js";
+import { readStackFile } from "../../config/load.js";
+import { readServers } from "../../config/servers.js";
+import {
+  AnswerError,
+  type Answers,
+  parseDomain,
+  parseOrganizations,
+  parseServers,
+  type StarterServers,
+} from "../../topology/fabric/starter/answers.js";
+import { UsageError } from "../cli-command.js";
+import { createPrompt } from "../output/prompt.js";
+
+/** Options of `init`. Missing values are prompted for on a terminal. */
+export interface InitOptions {
+  /** Default: Raft. */
+  readonly topology?: Answers["topology"];
+  readonly tier?: Answers["tier"];
+  readonly data?: Answers["data"];
+  readonly domain?: string;
+  readonly organizations?: string;
+  readonly servers?: string;
+  readonly user?: string;
+  readonly out?: string;
+  readonly scan?: true;
+  readonly force?: true;
+}
+
+/** Prompts the user and returns the input; empty selects the default. */
+export type Prompt = (question: string) => Promise<string>;
+
+/** One question of `init`. */
+interface Question<T> {
+  readonly text: string;
+  readonly option: string;
+  readonly given: string | undefined;
+  /** The default for empty input and non-interactive use. Undefined if the answer is required. */
+  readonly assumed: string | undefined;
+  /** @throws RpcResponseError when the answer is invalid */
+  read(response: string): T;
+}
+
+const tiers = ["trial", "economy", "production"] as const;
+const dataPolicies = ["keep", "delete"] as const;
+
+/** The answers from options and questions, and the file to write. */
+export interface InitAnswers {
+  readonly answers: Answers;
+  readonly out: string;
+}
+
+/**
+ * Takes the answers from the options and prompts for the rest if there is a terminal.
+ * @throws UsageError for an invalid option, or for a missing one without a terminal
+ */
+export async function collectAnswers(options: InitOptions, query: Prompt | undefined): Promise<InitAnswers> {
+  const settle = <T>(question: Question<T>) => resolveAnswer(question, query);
+  const out = await settle({
+    text: "Output file (Pulumi.<stack>.yaml)",
+    option: "--out",
+    given: options.out,
+    assumed: undefined,
+    read: (response) => requireNewFile(stackFile(response), options.force ? "replace" : "keep"),
+  });
+  const tier = await settle({
+    text: `Tier (${tiers.join(", ")})`,
+    option: "--tier",
+    given: options.tier,
+    assumed: "trial",
+    read: oneOf(tiers),
+  });
+  const data = await settle({
+    text: "Data on pulumi destroy (keep, delete)",
+    option: "--data",
+    given: options.data,
+    assumed: tier === "trial" ? "delete" : "keep",
+    read: oneOf(dataPolicies),
+  });
+  const domain = await settle({
+    text: "Domain of the ordering service",
+    option: "--domain",
+    given: options.domain,
+    assumed: "example.com",
+    read: parseDomain,
+  });
+  const organizations = await settle({
+    text: "Organisations (comma-separated NAME or NAME=DOMAIN:PEERS)",
+    option: "--organizations",
+    given: options.organizations,
+    assumed: "Org1,Org2",
+    read: (response) => parseOrganizations(response, domain),
+  });
+  const servers = await settle({
+    text: "Servers (a count, comma-separated addresses or an inventory file)",
+    option: "--servers",
+    given: options.servers,
+    assumed: undefined,
+    read: (response) => readStarterServers(response, out),
+  });
+  const { topology = "raft", user } = options;
+  const responses = { topology, tier, data, domain, organizations, servers };
+  return { out, answers: user === undefined || user === "root" ? responses : { ...responses, user } };
+}
+
+/** Opens a prompt on the terminal that writes to stderr. The caller must close it. */
+export function openTerminalPrompt(): { readonly query: Prompt; close(): void } {
+  const lines = createPrompt();
+  const ended = new AbortController();
+  lines.on("close", () => ended.abort());
+  return {
+    query: (question) =>
+      lines.question(question, { signal: ended.signal }).catch(() => {
+        throw new UsageError("no answer; nothing was written");
+      }),
+    close: () => lines.close(),
+  };
+}
+
+async function resolveAnswer<T>(question: Question<T>, query: Prompt | undefined): Promise<T> {
+  const { text, option, given, assumed, read } = question;
+  if (given !== undefined) return parseOption(() => read(given), option);
+  if (!query) {
+    if (assumed === undefined)
+      throw new UsageError(`${option} is required in non-interactive mode; see ./consortium init --help`);
+    return read(assumed);
+  }
+  for (;;) {
+    const response = (await query(`${text}${assumed === undefined ? "" : ` [${assumed}]`}: `)).trim();
+    try {
+      if (response !== "" || assumed !== undefined) return read(response === "" ? (assumed ?? "") : response);
+    } catch (error) {
+      if (!(error instanceof AnswerError)) throw error;
+      process.stderr.write(`  ${error.message}\n`);
+    }
+  }
+}
+
+function parseOption<T>(work: () => T, option: string): T {
+  try {
+    return work();
+  } catch (error) {
+    throw error instanceof AnswerError ? new UsageError(`${option}: ${error.message}`) : error;
+  }
+}
+
+function stackFile(response: string): string {
+  if (!/(^|\/)Pulumi\.[A-Za-z0-9][A-Za-z0-9_.-]*\.yaml$/.test(response))
+    throw new AnswerError(`${response}: the file name must be Pulumi.<stack>.yaml, e.g. Pulumi.demo.yaml`);
+  const folder = dirname(resolve(response));
+  if (!existsSync(folder) || !statSync(folder).isDirectory())
+    throw new AnswerError(`${folder}: no such directory`);
+  return response;
+}
+
+/** Rejects an existing file before any other prompt. The file is checked again when it is written. */
+function requireNewFile(file: string, existing: "keep" | "replace"): string {
+  if (existing === "keep" && existsSync(file))
+    throw new AnswerError(`${file} already exists; choose another file or overwrite it with --force`);
+  return file;
+}
+
+function oneOf<const T extends string>(allowed: readonly T[]): (response: string) => T {
+  return (response) => {
+    const found = allowed.find((one) => one === response);
+    if (found === undefined) throw new AnswerError(`${response}: choose from ${allowed.join(", ")}`);
+    return found;
+  };
+}
+
+/** Reads the servers from a count, a list of addresses or an inventory file, which must be valid by itself. */
+function readStarterServers(response: string, out: string): StarterServers {
+  const listed = parseServers(response);
+  if (listed) return { kind: "listed", servers: listed };
+  if (!existsSync(response))
+    throw new AnswerError(`${response}: not a number, a list of addresses or an existing file`);
+  // The Pulumi program resolves the path against the project directory.
+  const { directory } = readStackFile(out);
+  const path = relative(directory, resolve(response));
+  const { value, findings } = readServers({ inventory: path }, directory);
+  if (findings.length > 0) throw new AnswerError(`the inventory has errors\n${renderFindings(findings)}`);
+  const memory = Object.entries(value ?? {}).map(([name, server]) => [
+    name,
+    Math.floor(server.memory / 1024 ** 2),
+  ]);
+  return { kind: "inventory", path, memoryMiB: Object.fromEntries(memory) as Record<string, number> };
+}

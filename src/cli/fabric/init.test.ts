@@ -1,0 +1,167 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterEach, beforeEach, expect, test } from "vitest";
+import { stringify } from "yaml";
+import type { Finding } from "../../config/findings.js";
+import { newKey } from "../../runtime/ssh/test-server.js";
+import { thirteenServers } from "../../topology/testing/stack.js";
+import { validateFile } from "../commands/validate.js";
+import { buildInitReport, withHostKeys, writeStarter } from "./init.js";
+import { collectAnswers, type InitOptions } from "./init-answers.js";
+
+let directory = "";
+let out = "";
+beforeEach(() => {
+  directory = mkdtempSync(join(tmpdir(), "consortium-init-"));
+  out = join(directory, "Pulumi.start.yaml");
+});
+afterEach(async () => rmSync(directory, { recursive: true }));
+
+async function written(options: InitOptions): Promise<string> {
+  const { answers } = await collectAnswers({ out, ...options }, undefined);
+  writeStarter(answers, out, "keep");
+  return readFileSync(out, "utf8");
+}
+
+async function errorsOf(file: string): Promise<string[]> {
+  const findings = JSON.parse((await validateFile(file, "json")).output) as Finding[];
+  return findings.filter(({ severity }) => severity === "error").map(({ path, rule }) => `${path} ${rule}`);
+}
+
+test.each([
+  { servers: "1", keys: 1 },
+  { servers: "4", keys: 4 },
+  { servers: "4", tier: "economy", keys: 4 },
+  { servers: "8", tier: "production", organizations: "Org1,Org5=org5.example.org:2", keys: 8 },
+  { topology: "kafka", servers: "1", keys: 1 },
+  { topology: "kafka", servers: "4", tier: "economy", keys: 4 },
+  {
+    topology: "kafka",
+    servers: "13",
+    tier: "production",
+    organizations: "Org1,Org5=org5.example.org:2",
+    keys: 13,
+  },
+  {
+    servers: "10.0.1.11,10.0.1.12,10.0.1.13,10.0.1.14,10.0.1.15",
+    organizations: "Bank:2",
+    user: "deploy",
+    keys: 5,
+  },
+  { servers: "6", organizations: "123,Null=1.2,On", domain: "3.4", keys: 6 },
+  { servers: "60", tier: "production", organizations: "A:20,B:20,C:20", keys: 60 },
+] as const)("the generated file lacks only the host keys: %j", async ({ keys, ...options }) => {
+  await written(options);
+  const errors = await errorsOf(out);
+  expect(errors).toHaveLength(keys);
+  expect(errors.filter((error) => !/^servers\.\w+\.hostKey missing$/.test(error))).toEqual([]);
+});
+
+test.each([
+  { options: {}, says: ["type: etcdraft", "Each orderer is a consenter", "Of 3 one may be away"] },
+  { options: { topology: "kafka" }, says: ["type: kafka", "zookeeper3: {", "kafka4: {"] },
+] as const)("ordering uses Raft unless Kafka is requested: $options", async ({ options, says }) => {
+  const text = await written({ servers: "4", ...options });
+  for (const part of says) expect(text).toContain(part);
+});
+
+test("the file is valid once it has the host keys", async () => {
+  const { answers } = await collectAnswers(
+    { out, servers: "10.0.1.11,10.0.1.12,10.0.1.13,10.0.1.14" },
+    undefined,
+  );
+  const observed = ["11", "12", "13", "14"].map((last) => ({
+    address: `10.0.1.${last}`,
+    hostKey: newKey().public.trim(),
+    fingerprint: `SHA256:of-${last}`,
+  }));
+  writeStarter(withHostKeys(answers, observed), out, "keep");
+  expect(await errorsOf(out)).toEqual([]);
+  const { text, complete } = buildInitReport(out, answers, observed, "asked");
+  expect(complete).toBe(true);
+  expect(text).toContain("Compare each fingerprint with the server's console");
+  expect(text).toContain("  10.0.1.12  SHA256:of-12\n");
+});
+
+test("a server that returned no host key is reported, and the file is incomplete", async () => {
+  const { answers } = await collectAnswers({ out, servers: "10.0.1.11,10.0.1.12" }, undefined);
+  const observed = [{ address: "10.0.1.11", hostKey: newKey().public.trim(), fingerprint: "SHA256:x" }];
+  writeStarter(withHostKeys(answers, observed), out, "keep");
+  const { text, complete } = buildInitReport(out, answers, observed, "asked");
+  expect(complete).toBe(false);
+  expect(text).toContain("10.0.1.12 returned no host key; add it to the stack file manually");
+  expect(await errorsOf(out)).toEqual(["servers.s2.hostKey missing"]);
+});
+
+test("each missing host key has a comment with the command that prints it", async () => {
+  const text = await written({ servers: "10.0.1.11" });
+  expect(text).toContain("# hostKey: ssh-ed25519 AAAA…   from: ssh-keyscan -t ed25519 10.0.1.11");
+});
+
+test("an inventory is referenced, not copied, and gives a valid file", async () => {
+  const hosts = join(directory, "hosts.yaml");
+  writeFileSync(join(directory, "Pulumi.yaml"), "name: x\n");
+  const key = newKey().public.trim();
+  const servers = Object.entries(thirteenServers()).map(([name, server]) => [
+    name,
+    { ...server, hostKey: key },
+  ]);
+  writeFileSync(hosts, stringify(Object.fromEntries(servers)));
+  const text = await written({ servers: hosts });
+  expect(text).toContain('consortium:inventory: "hosts.yaml"');
+  expect(text).not.toContain("consortium:servers:");
+  expect(await errorsOf(out)).toEqual([]);
+});
+
+test("an existing file is overwritten only with --force", async () => {
+  writeFileSync(out, "mine");
+  const servers = "4";
+  await expect(collectAnswers({ out, servers }, undefined)).rejects.toThrow(`--out: ${out} already exists`);
+  const { answers } = await collectAnswers({ out, servers, force: true }, undefined);
+  expect(() => writeStarter(answers, out, "keep")).toThrow("overwrite it with --force");
+  expect(readFileSync(out, "utf8")).toBe("mine");
+  writeStarter(answers, out, "replace");
+  expect(await errorsOf(out)).toHaveLength(4);
+});
+
+test.each([
+  { options: {}, says: "--out is required in non-interactive mode" },
+  { options: { out: "Pulumi.new.yaml" }, says: "--servers is required in non-interactive mode" },
+  { options: { out: "stack.yaml" }, says: "--out: stack.yaml: the file name must be Pulumi.<stack>.yaml" },
+  { options: { out: "/nowhere/Pulumi.a.yaml" }, says: "--out: /nowhere: no such directory" },
+  {
+    options: { out: "Pulumi.new.yaml", servers: "hosts.none" },
+    says: "--servers: hosts.none: not a number, a list of addresses or an existing file",
+  },
+  {
+    options: { out: "Pulumi.new.yaml", servers: "package.json" },
+    says: "--servers: the inventory has errors",
+  },
+] as const)("without a terminal, init fails with: $says", async ({ options, says }) => {
+  await expect(collectAnswers(options, undefined)).rejects.toThrow(says);
+});
+
+test("missing options are prompted for; empty input selects the default, invalid input repeats the prompt", async () => {
+  const requested: string[] = [];
+  const replies = ["production", "", "dlt.example", "Org1:two", "Org1:2", "4"];
+  const { answers } = await collectAnswers({ out }, async (question) => {
+    requested.push(question);
+    return replies.shift() ?? "";
+  });
+  expect(requested).toEqual([
+    "Tier (trial, economy, production) [trial]: ",
+    "Data on pulumi destroy (keep, delete) [keep]: ",
+    "Domain of the ordering service [example.com]: ",
+    "Organisations (comma-separated NAME or NAME=DOMAIN:PEERS) [Org1,Org2]: ",
+    "Organisations (comma-separated NAME or NAME=DOMAIN:PEERS) [Org1,Org2]: ",
+    "Servers (a count, comma-separated addresses or an inventory file): ",
+  ]);
+  expect(answers).toMatchObject({
+    tier: "production",
+    data: "keep",
+    domain: "dlt.example",
+    organizations: [{ name: "Org1", domain: "org1.dlt.example", peers: 2 }],
+    servers: { kind: "listed" },
+  });
+});

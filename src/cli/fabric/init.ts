@@ -1,0 +1,163 @@
+import { writeFileSync } from "node:fs";
+import { basename, dirname, join, relative, resolve } from "node:path";
+import { type Command, Option } from "commander";
+import { countFindings, hasErrors, renderFindings } from "../../config/findings.js";
+import { loadStack, readStackFile } from "../../config/load.js";
+import { checkStack } from "../../topology/check.js";
+import { AnswerError, type Answers, starterTopologies } from "../../topology/fabric/starter/answers.js";
+import { placeStarter } from "../../topology/fabric/starter/placement.js";
+import { starterText } from "../../topology/fabric/starter/text.js";
+import { root } from "../checkout.js";
+import { type CliCommand, type SetExitStatus, UsageError } from "../cli-command.js";
+import { type ScannedHostKey, scanHostKeys } from "../operations/scan.js";
+import { table } from "../output/table.js";
+import { collectAnswers, type InitOptions, openTerminalPrompt } from "./init-answers.js";
+
+const details = `
+Distributes the services of a Fabric network over the servers and states each server's minimum size. The default is
+Raft with 3 orderers, or 5 in the production tier with at least 5 servers. Missing options are prompted for; without a
+terminal the defaults in brackets apply. No server is contacted unless you pass --scan.
+
+  --topology kafka                  Kafka ordering (removed in Fabric 3); adds 3 ZooKeeper servers and 4 brokers
+
+  --servers 4                       4 servers with placeholder addresses from the documentation range
+  --servers 10.0.1.11,10.0.1.12     servers with these addresses
+  --servers hosts.yaml              an inventory: a map of servers with host keys and sizes, e.g. the lab's
+
+The stack file is invalid until it has each server's host key. --scan fetches the keys with ssh-keyscan and prints
+their fingerprints. Verify each one on its server: ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub
+
+Examples:
+  ./consortium init
+  ./consortium init --out Pulumi.demo.yaml --servers 10.0.1.11,10.0.1.12,10.0.1.13,10.0.1.14 --scan
+  ./consortium init --out Pulumi.prod.yaml --tier production --organizations Org1:2,Org5=org5.example.org --servers 8
+
+Exit status: 0 written, 1 written with errors (inventory too small, or --scan got no host key from a server),
+2 nothing was written.`;
+
+export const init: CliCommand = {
+  register(program: Command, finish: SetExitStatus): void {
+    program
+      .command("init")
+      .summary("Create a stack file")
+      .description("Create a commented stack file for a Fabric network.")
+      .addOption(
+        new Option("--topology <kind>", "consensus type of the ordering service")
+          .choices(starterTopologies)
+          .default("raft"),
+      )
+      .option("--out <file>", "output file, named Pulumi.<stack>.yaml")
+      .option("--tier <tier>", "trial, economy or production [trial]")
+      .option("--data <policy>", "keep or delete the data on destroy [delete in trial, else keep]")
+      .option("--domain <domain>", "domain of the ordering service [example.com]")
+      .option("--organizations <list>", "comma-separated NAME, NAME:PEERS or NAME=DOMAIN:PEERS [Org1,Org2]")
+      .option("--servers <servers>", "a count, comma-separated addresses or an inventory file")
+      .option("--user <name>", "login user [root]")
+      .option("--scan", "fetch the servers' host keys and print their fingerprints")
+      .option("--force", "overwrite an existing file")
+      .addHelpText("after", details)
+      .action(async (options: InitOptions) => {
+        const input = process.stdin.isTTY ? openTerminalPrompt() : undefined;
+        try {
+          const { answers, out } = await collectAnswers(options, input?.query);
+          const observed = options.scan ? await scanHostKeys(addressesOf(answers)) : [];
+          writeStarter(withHostKeys(answers, observed), out, options.force ? "replace" : "keep");
+          const { text, complete } = buildInitReport(
+            out,
+            answers,
+            observed,
+            options.scan ? "asked" : "not asked",
+          );
+          process.stdout.write(text);
+          if (!complete) finish(1);
+        } finally {
+          input?.close();
+        }
+      });
+  },
+};
+
+/**
+ * Writes a starter stack file.
+ * @param existing whether an existing file is kept or replaced
+ * @throws UsageError when an existing file must be kept, or when there are more servers than services
+ */
+export function writeStarter(responses: Answers, out: string, existing: "keep" | "replace"): void {
+  const schema = relative(dirname(resolve(out)), join(root, "consortium.schema.json"));
+  const text = starterText(responses, scheduleStarterServices(responses), {
+    file: basename(out),
+    schema: schema.startsWith(".") ? schema : `./${schema}`,
+  });
+  try {
+    writeFileSync(out, text, { flag: existing === "keep" ? "wx" : "w" });
+  } catch (error) {
+    if (!(error instanceof Error && "code" in error && error.code === "EEXIST")) throw error;
+    throw new UsageError(`${out} already exists; choose another file or overwrite it with --force`);
+  }
+}
+
+function scheduleStarterServices(responses: Answers) {
+  try {
+    return placeStarter(responses);
+  } catch (error) {
+    throw error instanceof AnswerError ? new UsageError(error.message) : error;
+  }
+}
+
+/** Adds the scanned host keys to the answers. */
+export function withHostKeys(responses: Answers, observed: readonly ScannedHostKey[]): Answers {
+  if (responses.servers.kind !== "listed") return responses;
+  const servers = responses.servers.servers.map((server) => {
+    const found = observed.find(({ address }) => address === server.address);
+    return found ? { ...server, hostKey: found.hostKey } : server;
+  });
+  return { ...responses, servers: { kind: "listed", servers } };
+}
+
+/** Returns the addresses to scan for host keys. @throws UsageError when there are none */
+function addressesOf({ servers }: Answers): string[] {
+  if (servers.kind === "inventory")
+    throw new UsageError("--scan cannot be used with an inventory, which already contains the host keys");
+  if (servers.servers.some(({ address }) => address.startsWith("198.51.100.")))
+    throw new UsageError("--scan needs the servers' addresses: --servers 10.0.1.11,10.0.1.12,…");
+  return servers.servers.map(({ address }) => address);
+}
+
+/** Builds the report: the written file, its validation result and the next steps. `complete` is false on errors. */
+export function buildInitReport(
+  out: string,
+  { servers }: Answers,
+  observed: readonly ScannedHostKey[],
+  keys: "asked" | "not asked",
+): { readonly text: string; readonly complete: boolean } {
+  const { stack, directory, raw } = readStackFile(out);
+  const { findings } = checkStack(loadStack(raw, { stack, directory }));
+  const missing = findings.filter(({ path, rule }) => path.endsWith(".hostKey") && rule === "missing");
+  const others = findings.filter((finding) => !missing.includes(finding));
+  const silent =
+    keys === "asked" && servers.kind === "listed"
+      ? servers.servers.filter(({ address }) => !observed.some((one) => one.address === address))
+      : [];
+  const lines = [
+    `Created ${out}`,
+    "",
+    ...(observed.length === 0
+      ? []
+      : [
+          "Compare each fingerprint with the server's console (ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub):",
+          ...table(
+            observed.map(({ address, fingerprint }) => [address, fingerprint]),
+            { indent: "  " },
+          ),
+          "",
+        ]),
+    ...silent.map(({ address }) => `${address} returned no host key; add it to the stack file manually`),
+    ...(others.length > 0 ? [renderFindings(others)] : []),
+    ...(missing.length > 0 && keys === "not asked"
+      ? [`Add the host keys of ${missing.length} servers and replace any placeholder addresses`]
+      : []),
+    `Next: ./consortium validate ${out}${hasErrors(findings) ? "" : ` (currently ${countFindings(findings)})`}, then follow docs/guides/getting-started.md`,
+    "",
+  ];
+  return { text: lines.join("\n"), complete: silent.length === 0 && !hasErrors(others) };
+}

@@ -1,0 +1,90 @@
+import { quote } from "../../../runtime/ssh/quote.js";
+import type { ForwardDirection } from "../../../topology/fabric/migration/phases.js";
+
+/** The volumes to back up on one server, and their owner. */
+export interface BackupSpec {
+  readonly stack: string;
+  /** Network ID, so that `./consortium purge` removes the backups with the other volumes. */
+  readonly network: string;
+  /** Part of the backup name, so that backups of different migrations can coexist. */
+  readonly way: ForwardDirection;
+  /** Physical names. */
+  readonly volumes: readonly string[];
+}
+
+/** Returns the name of a volume's backup. */
+export function backupName(volume: string, way: ForwardDirection): string {
+  return `${volume}-before-${way.slice("to ".length)}`;
+}
+
+/**
+ * Shell functions: `at` prints a volume's mount point, `hash` hashes a directory, `copy` copies and verifies a volume.
+ * Paths are assigned before use, because only an assignment makes the script exit when the volume is missing.
+ */
+const tools = `set -eu
+at() { docker volume inspect --format '{{.Mountpoint}}' "$1"; }
+hash() { (cd "$1" && find . -type f -print0 | LC_ALL=C sort -z | xargs -0 -r sha256sum | sha256sum); }
+copy() {
+  from=$(at "$1")
+  to=$(at "$2")
+  find "$to" -mindepth 1 -delete
+  cp -a "$from/." "$to/"
+  sync
+  [ "$(hash "$from")" = "$(hash "$to")" ] || { echo "volume $2 differs from its source $1" >&2; exit 1; }
+}
+`;
+
+/** Returns shell code that waits for an earlier script, which keeps copying even if its caller was killed. */
+function lockScript([first = ""]: readonly string[]): string {
+  return `data=$(at ${quote(first)})\nexec 9<"$data"\nflock 9\n`;
+}
+
+/** Returns a script that backs up and verifies the volumes of stopped services. Replaces older backups. */
+export function backupScript({ stack, network, way, volumes }: BackupSpec): string {
+  const labels = [`consortium.stack=${stack}`, `consortium.network=${network}`, "consortium.role=copy"]
+    .map((label) => `--label ${quote(label)}`)
+    .join(" ");
+  return (
+    tools +
+    lockScript(volumes) +
+    volumes
+      .map((volume) => {
+        const [from, to] = [quote(volume), quote(backupName(volume, way))];
+        return `at ${from} >/dev/null\ndocker volume create ${labels} ${to} >/dev/null\ncopy ${from} ${to}\n`;
+      })
+      .join("")
+  );
+}
+
+/** Returns a script that restores and verifies the backups. It changes no volume unless all backups exist. */
+export function restoreScript({ way, volumes }: Pick<BackupSpec, "way" | "volumes">): string {
+  return (
+    tools +
+    lockScript(volumes) +
+    volumes.map((volume) => `at ${quote(backupName(volume, way))} >/dev/null\n`).join("") +
+    volumes.map((volume) => `copy ${quote(backupName(volume, way))} ${quote(volume)}\n`).join("")
+  );
+}
+
+/** Returns a script that removes any existing backups. */
+export function removeScript({ way, volumes }: Pick<BackupSpec, "way" | "volumes">): string {
+  return `docker volume rm --force ${volumes.map((volume) => quote(backupName(volume, way))).join(" ")} >/dev/null\n`;
+}
+
+/** Returns a script that prints the KiB needed for the backups and the KiB free for Docker volumes. */
+export function freeSpaceScript({ volumes }: Pick<BackupSpec, "volumes">): string {
+  const names = volumes.map(quote);
+  return (
+    tools +
+    `need=0\nfor volume in ${names.join(" ")}; do\n` +
+    `  data=$(at "$volume")\n  size=$(du -sk "$data" | cut -f 1)\n  need=$((need + size))\ndone\n` +
+    `echo "$need $(df -Pk "$data" | awk 'NR == 2 { print $4 }')"\n`
+  );
+}
+
+/** Returns an error message if the backups do not fit on the disk. @param printed output of {@link freeSpaceScript} */
+export function insufficientSpace(server: string, printed: string): string | undefined {
+  const [need = 0, free = 0] = printed.trim().split(" ").map(Number);
+  const mib = (kib: number) => `${Math.ceil(kib / 1024)} MiB`;
+  return free > need ? undefined : `${server}: the backups need ${mib(need)}, but only ${mib(free)} are free`;
+}

@@ -1,0 +1,157 @@
+import { Deadline, pollUntil } from "../../../steps/fabric/wait.js";
+import { tlsExpiry } from "../../../steps/gates/client-port.js";
+import { gateMember, serverOf } from "../../../steps/gates/member.js";
+import { stateChange } from "../../../topology/fabric/migration/changes.js";
+import type { Phase } from "../../../topology/fabric/migration/phases.js";
+import { highest } from "../../../topology/quorum/heights.js";
+import type { Heights } from "../../../topology/quorum/rules.js";
+import { wavesOf } from "../../../topology/waves.js";
+import { isActive, queryContainerStates } from "../../operations/command-context.js";
+import { queryHeights } from "../../operations/hibernation.js";
+import { rollingRestart } from "../../operations/rolling-restart.js";
+import { backupScript, freeSpaceScript, insufficientSpace, removeScript, restoreScript } from "./backups.js";
+import { changeChannels, channelObstacles } from "./channels.js";
+import { consensusChange } from "./consenters.js";
+import { consensusTypes, listOrdererChannels, type Migration, ordererHeights } from "./migration.js";
+import { runOnOrderingVolumes, startSourceOrdering, startTargetOrdering, stopOrdering } from "./power.js";
+
+/** Timeout for peers to receive the blocks of the migration. */
+const deliverSeconds = 300;
+
+/** The implementation of each phase. Every phase can be repeated after an interruption. */
+export const phaseHandlers: Readonly<Record<Phase, (migration: Migration) => Promise<void>>> = {
+  async maintenance(migration) {
+    const edit = (present: Parameters<typeof stateChange>[0]) => stateChange(present, "maintenance");
+    await changeChannels(migration, await listOrdererChannels(migration), edit, {
+      type: consensusTypes(migration).before,
+      state: "maintenance",
+    });
+  },
+
+  async copy(migration) {
+    // A broker that was killed recovers its log on startup.
+    await startSourceOrdering(migration);
+    const ended = await stopOrdering(migration);
+    if (ended.length > 0)
+      throw new Error(
+        `${ended.join(", ")}: killed while stopping, so data may not be on disk. Run the command again`,
+      );
+    const { context, network, way } = migration;
+    await runOnOrderingVolumes(migration, "backing up the volumes", (volumes) =>
+      backupScript({ stack: context.plan.stack, network, way, volumes }),
+    );
+  },
+
+  start: startSourceOrdering,
+
+  async type(migration) {
+    const change = await consensusChange(migration);
+    await changeChannels(migration, await listOrdererChannels(migration), change, {
+      type: consensusTypes(migration).after,
+      state: "maintenance",
+    });
+  },
+
+  async switch(migration) {
+    await stopOrdering(migration);
+    await startTargetOrdering(migration);
+  },
+
+  async try(migration) {
+    const [first] = await listOrdererChannels(migration);
+    if (first !== undefined) await openMigratedChannels(migration, [first]);
+  },
+
+  async open(migration) {
+    await openMigratedChannels(migration, await listOrdererChannels(migration));
+  },
+
+  async deliver(migration) {
+    const { context, target } = migration;
+    const goal = [...(await ordererHeights(migration)).values()].reduce<Heights>(highest, {});
+    const joined = target.networks.fabric.channels.flatMap(({ name, peers }) =>
+      peers.map((peer) => ({ peer, channel: name })),
+    );
+    await pollUntil(
+      new Deadline(deliverSeconds),
+      "every peer to have the blocks of its channels",
+      async () => {
+        const heights = await queryHeights({ ...context, plan: target });
+        const behind = joined.filter(
+          ({ peer, channel }) => (heights[peer]?.[channel] ?? 0) < (goal[channel] ?? 0),
+        );
+        const names = behind.map(({ peer, channel }) => `${peer} in ${channel}`);
+        return names.length === 0 ? { done: true } : { instead: `behind: ${names.join(", ")}` };
+      },
+    );
+  },
+
+  async peers(migration) {
+    const { context, target, logProgress } = migration;
+    const peers = target.services.filter(({ role }) => role === "peer");
+    await rollingRestart(wavesOf(target, peers), { ...context, plan: target }, logProgress, () => {});
+  },
+
+  async restore(migration) {
+    await stopOrdering(migration);
+    await runOnOrderingVolumes(migration, "restoring the backups", (volumes) =>
+      restoreScript({ way: migration.way, volumes }),
+    );
+  },
+
+  async reopen(migration) {
+    await changeChannels(
+      migration,
+      await listOrdererChannels(migration),
+      (present) => stateChange(present, "normal"),
+      { type: consensusTypes(migration).before, state: "normal" },
+    );
+  },
+};
+
+/** Removes the backups, which are not needed after the migration. */
+export async function removeBackups(migration: Migration): Promise<void> {
+  await runOnOrderingVolumes(migration, "removing the backups", (volumes) =>
+    removeScript({ way: migration.way, volumes }),
+  );
+}
+
+function openMigratedChannels(migration: Migration, channels: readonly string[]): Promise<void> {
+  return changeChannels(migration, channels, (present) => stateChange(present, "normal"), {
+    type: consensusTypes(migration).after,
+    state: "normal",
+  });
+}
+
+/** Returns the obstacles to starting a migration. */
+export async function findMigrationObstacles(migration: Migration): Promise<string[]> {
+  const { context, target } = migration;
+  const states = await queryContainerStates(context.plan.services, context);
+  const down = context.plan.services.filter(({ name }) => {
+    const state = states.get(name);
+    return !state || !isActive(state);
+  });
+  if (down.length > 0) return [`not running: ${down.map(({ name }) => name).join(", ")}`];
+  // `pulumi up` cannot renew certificates during a migration.
+  const renewBeforeMs = target.networks.fabric.certificates.renewBeforeHours * 3_600_000;
+  for (const orderer of context.plan.services.filter(({ role }) => role === "orderer")) {
+    const member = gateMember(orderer, serverOf(context.plan, orderer));
+    const expires = await tlsExpiry(await context.runtime.to(member), member);
+    if (expires.getTime() < Date.now() + renewBeforeMs)
+      return [`the certificate of ${orderer.name} is due for renewal: run pulumi up first`];
+  }
+  const before = context.plan.networks.fabric?.ordering.endpoints ?? {};
+  const moved = Object.entries(target.networks.fabric.ordering.endpoints)
+    .filter(([name, { port }]) => before[name]?.port !== port)
+    .map(
+      ([name, { port }]) => `${name} would listen on port ${port}: set its current port in the stack file`,
+    );
+  const room = await runOnOrderingVolumes(migration, "checking free disk space", (volumes) =>
+    freeSpaceScript({ volumes }),
+  );
+  const full = room.flatMap(([server, printed]) => insufficientSpace(server, printed) ?? []);
+  const channels = await listOrdererChannels(migration);
+  const change = await consensusChange(migration);
+  const lacks = await Promise.all(channels.map((channel) => channelObstacles(migration, channel, change)));
+  return [...moved, ...full, ...lacks.flat()];
+}

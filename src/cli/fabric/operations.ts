@@ -1,0 +1,38 @@
+import { lastLines } from "../../runtime/process.js";
+import type { Operations } from "../../steps/fabric/specs.js";
+import { UsageError } from "../cli-command.js";
+import { attemptPulumi } from "../operations/pulumi.js";
+import type { StackRef } from "../operations/stack-ref.js";
+
+/**
+ * Reads the secret stack output `operations`, which day-2 commands need to operate a Fabric network.
+ * @throws UsageError when the stack cannot be read, was never deployed, or has no Fabric network.
+ */
+export async function readOperations(
+  { stack, folder }: Pick<StackRef, "stack" | "folder">,
+  timeoutSeconds = 120,
+): Promise<Operations> {
+  const done = await attemptPulumi(
+    ["stack", "output", "operations", "--json", "--show-secrets", "--non-interactive"],
+    { stack, folder, timeoutSeconds },
+  );
+  if (done.code !== 0)
+    throw new UsageError(
+      `cannot read the output "operations" of stack ${stack}; run pulumi up first\n${lastLines(done.stderr, 5)}`,
+    );
+  return requireFabricOperations(JSON.parse(done.stdout) as StackOperations);
+}
+
+/** The `operations` output of any stack. The Fabric fields are present only if it has a Fabric network. */
+export type StackOperations = Pick<Operations, "stack"> & Partial<Operations>;
+
+/** Narrows the output to that of a Fabric network. @throws UsageError when the stack has none */
+export function requireFabricOperations(reported: StackOperations): Operations {
+  if (hasFabricOperations(reported)) return reported;
+  throw new UsageError(`stack ${reported.stack} has no Fabric network, which this command requires`);
+}
+
+/** Checks whether the output describes a Fabric network. */
+export function hasFabricOperations(reported: StackOperations): reported is Operations {
+  return reported.organizations !== undefined;
+}

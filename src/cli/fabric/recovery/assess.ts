@@ -1,0 +1,112 @@
+import type { OpenVolume } from "../../../runtime/volume.js";
+import type { LedgerVolumes } from "../../../steps/fabric/ledger-volumes.js";
+import { staleQuorums } from "../../../steps/fabric/start-check.js";
+import {
+  findGap,
+  hasEntry,
+  readNodes,
+  type StoredNode,
+  stagingDirectory,
+} from "../../../steps/fabric/stored-nodes.js";
+import { readChannelConfig } from "../../../topology/fabric/blocks/read.js";
+import type { Heights } from "../../../topology/quorum/rules.js";
+
+/** Exists in the survivor's volume from the first copy until the quorum is restored. */
+export const recoveryMarker = ".recovering";
+
+/** A requested recovery. */
+export interface Recovery extends LedgerVolumes {
+  /** Name of the surviving orderer. */
+  readonly from: string;
+  /** The channels of the stack file. */
+  readonly channels: readonly string[];
+}
+
+/** The safety assessment and planned effect of a recovery. */
+export interface Assessment {
+  /** The survivor's heights by channel. */
+  readonly heights: Heights;
+  /** Orderers that get a copy. */
+  readonly rebuilt: readonly string[];
+  readonly refused: readonly string[];
+  /** Whether an earlier recovery from this orderer did not finish. */
+  readonly interrupted: boolean;
+  /** Whether a quorum of the orderers lacks blocks of a peer. */
+  readonly stale: boolean;
+}
+
+/** Compares the survivor's data with that of every other node. Changes nothing. */
+export async function assess(recovery: Recovery, open: OpenVolume): Promise<Assessment> {
+  const { from, endpoints } = recovery;
+  const peers = await readNodes("peer", recovery.peers, open);
+  const orderers = await readNodes("orderer", recovery.orderers, open);
+  const survivor = orderers.find(({ name }) => name === from);
+  if (!survivor?.ledgers.size || (await hasEntry(survivor, stagingDirectory))) {
+    const refused = [
+      `${from} has no complete ledger: ${survivor?.problem ?? "name another orderer with --from"}`,
+    ];
+    return { heights: {}, rebuilt: [], refused, interrupted: false, stale: false };
+  }
+  const others = orderers.filter((one) => one !== survivor);
+  const refused = [
+    ...others
+      .filter(({ problem, shell }) => problem && !shell)
+      .map(
+        ({ name, problem }) =>
+          `${name} cannot be fenced: ${problem}. See "Lost machines" in docs/guides/recover-quorum.md`,
+      ),
+    ...peers
+      .filter(({ problem }) => problem)
+      .map(
+        ({ name, problem }) =>
+          `${name} may be ahead and cannot be read: ${problem}. If it is permanently lost, pass --ignore-peer ${name}`,
+      ),
+    ...(await blocksAtRisk(survivor, { peers, others }, recovery.channels)),
+  ];
+  const voters = new Set<string>();
+  for (const [channel, ledger] of survivor.ledgers) {
+    if (!recovery.channels.includes(channel)) continue;
+    const { type, consenters } = readChannelConfig(await ledger.configAt(ledger.height - 1)).ordering;
+    const hasLog = await hasEntry(survivor, `etcdraft/wal/${channel}`);
+    if (type !== "etcdraft" || !hasLog || !consenters.includes(endpoints[from] ?? ""))
+      refused.push(
+        `channel ${channel}: ${from} is not a Raft consenter with a write-ahead log; name another orderer with --from`,
+      );
+    for (const consenter of consenters) voters.add(consenter);
+  }
+  for (const voter of voters)
+    if (!Object.values(endpoints).includes(voter))
+      refused.push(`the consenter at ${voter} is not in the stack file and cannot be fenced; add it back`);
+  return {
+    heights: Object.fromEntries([...survivor.ledgers].map(([channel, { height }]) => [channel, height])),
+    rebuilt: others.map(({ name }) => name).filter((name) => voters.has(endpoints[name] ?? "")),
+    refused,
+    interrupted: await hasEntry(survivor, recoveryMarker),
+    stale: (await staleQuorums(recovery, { orderers, peers }, open)).length > 0,
+  };
+}
+
+/** Finds blocks that other nodes have and the survivor lacks. */
+async function blocksAtRisk(
+  survivor: StoredNode,
+  { peers, others }: Readonly<Record<"peers" | "others", readonly StoredNode[]>>,
+  channels: readonly string[],
+): Promise<string[]> {
+  const found: string[] = [];
+  for (const node of [...peers, ...others]) {
+    const isPeer = peers.includes(node);
+    const remedy = isPeer
+      ? 'See "A peer is ahead" in docs/guides/recover-quorum.md'
+      : `Use --from ${node.name}`;
+    for (const [channel, { height }] of node.ledgers) {
+      if (!survivor.ledgers.has(channel) && channels.includes(channel))
+        found.push(
+          `channel ${channel}: ${node.name} has blocks 0 to ${height - 1}, which ${survivor.name} lacks. ${remedy}`,
+        );
+      const gap = await findGap(survivor, node, channel);
+      // An orderer's fork that no peer has committed holds no acknowledged transaction.
+      if (gap && (isPeer || !gap.forked)) found.push(`${gap.text}. ${remedy}`);
+    }
+  }
+  return found;
+}

@@ -1,0 +1,132 @@
+import { connectApi } from "../../../runtime/kubernetes/api.js";
+import { deleteAndWait, workloadPath } from "../../../runtime/kubernetes/pods.js";
+import { isPod } from "../../../runtime/pod.js";
+import { dockerOf, outputOf } from "../../../runtime/shell.js";
+import { messageOf } from "../../../runtime/ssh/errors.js";
+import { quote } from "../../../runtime/ssh/quote.js";
+import { type ServiceVolume, type VolumeShell, volumeExists, withVolumes } from "../../../runtime/volume.js";
+import { stagingDirectory } from "../../../steps/fabric/stored-nodes.js";
+import { waitUntilQuorumHealthy } from "../../../steps/gates/bootstrap.js";
+import { requireLease } from "../../../steps/gates/lease.js";
+import { observe } from "../../../steps/gates/observe.js";
+import { refuseMigrating } from "../../../steps/gates/ready.js";
+import { readStoredState, refuseHibernated } from "../../../steps/gates/stored-state.js";
+import { raftQuorum } from "../../../topology/fabric/ordering/quorum-size.js";
+import type { RaftResponse } from "../../../topology/fabric/ordering/raft/quorum-rules.js";
+import type { PlannedQuorum } from "../../../topology/model/quorum.js";
+import { wavesOf } from "../../../topology/waves.js";
+import { UsageError } from "../../cli-command.js";
+import { type CommandContext, quorumWithClient, withQuorumLock } from "../../operations/command-context.js";
+import { readCurrentState } from "../../operations/current-state.js";
+import { stopWaves } from "../../operations/power.js";
+import { runPulumi, streamPulumi } from "../../operations/pulumi.js";
+import type { StackRef } from "../../operations/stack-ref.js";
+import { networkOf } from "../../operations/state.js";
+import { type Assessment, assess, type Recovery, recoveryMarker } from "./assess.js";
+import { cloneVolume } from "./clone.js";
+
+/** A recovery on a deployed stack. */
+export interface RecoveryRun {
+  readonly recovery: Recovery;
+  readonly quorum: PlannedQuorum;
+  readonly context: CommandContext;
+  readonly place: StackRef;
+}
+
+const up = ["up", "--yes", "--skip-preview", "--refresh"];
+const logProgress = (line: string) => process.stderr.write(`${line}\n`);
+
+/** Plans the recovery. A working quorum is never stopped; in that case only an interrupted recovery is completed. */
+export async function planRecovery({ recovery, quorum, context, place }: RecoveryRun): Promise<Assessment> {
+  const network = networkOf(await readCurrentState(place, context.plan));
+  if (network === undefined) throw new UsageError(`stack ${place.stack} has no network yet; run pulumi up`);
+  const gate = { ...quorumWithClient(quorum, context), stack: recovery.stack, network };
+  const kept = await readStoredState(gate, context.connections);
+  try {
+    refuseHibernated(gate, kept);
+    refuseMigrating(gate, kept);
+  } catch (error) {
+    throw new UsageError(messageOf(error));
+  }
+  const found = await withVolumes(context.connections, "read", (open) => assess(recovery, open));
+  const responses = Object.values((await observe(gate, context.runtime)).members) as RaftResponse[];
+  const works = Object.keys(found.heights)
+    .filter((channel) => recovery.channels.includes(channel))
+    .map((channel) => responses.flatMap(({ consents }) => consents?.[channel] ?? []))
+    .every((views) => views.some(({ leads, size }) => leads && views.length >= raftQuorum(size)));
+  if (!works || found.stale || Object.keys(found.heights).length === 0) return found;
+  const refusal = "the orderers have a quorum. To rebuild a single orderer, run ./consortium replace ORDERER";
+  return { ...found, rebuilt: [], refused: found.interrupted ? [] : [refusal] };
+}
+
+/** Runs an assessed recovery. Every step is safe to repeat. @throws Error */
+export async function recover(run: RecoveryRun, { rebuilt }: Assessment): Promise<void> {
+  const { recovery, quorum, context, place } = run;
+  const waves = wavesOf(context.plan, quorum.members);
+  if (rebuilt.length > 0) {
+    await createVolumes(run);
+    await withQuorumLock("recover-quorum", waves, context, async () => {
+      await stopWaves(waves, context, logProgress, () => {});
+      await copySurvivor(run);
+      // `pulumi up` creates absent members without waiting for a leader after each.
+      await Promise.all(recovery.orderers.map((orderer) => removeContainer(orderer, context)));
+    });
+  }
+  logProgress("starting the orderers");
+  await streamPulumi(place, up);
+  await waitUntilQuorumHealthy(quorumWithClient(quorum, context), context.runtime);
+  await withVolumes(context.connections, "inspect", async (open) => {
+    for (const orderer of recovery.orderers) await (await open(orderer))?.(`rm -f ${recoveryMarker}`);
+  });
+}
+
+/** Runs `pulumi up` to prepare new servers and create missing volumes. It is expected to fail at an empty orderer. */
+async function createVolumes({ recovery, context, place }: RecoveryRun): Promise<void> {
+  const allExist = async () =>
+    (await Promise.all(recovery.orderers.map((one) => volumeExists(one, context.connections)))).every(
+      Boolean,
+    );
+  if (await allExist()) return;
+  logProgress("creating the missing volumes");
+  const failure = await runPulumi([...up, "--non-interactive", "--suppress-outputs"], place).then(
+    () => "",
+    messageOf,
+  );
+  if (!(await allExist())) throw new Error(`the missing volumes were not created\n${failure}`);
+}
+
+async function copySurvivor({ recovery, context }: RecoveryRun): Promise<void> {
+  // The comparison is final only now that all orderers are stopped.
+  const { refused, rebuilt } = await withVolumes(context.connections, "read", (open) =>
+    assess(recovery, open),
+  );
+  if (refused.length > 0) throw new Error(refused.join("\n"));
+  await withVolumes(context.connections, "write", async (open) => {
+    const shellOf = async (name: string): Promise<VolumeShell> => {
+      const volume = recovery.orderers.find((one) => one.name === name);
+      const shell = volume && (await open(volume));
+      if (!shell) throw new Error(`the volume of ${name} is missing`);
+      return (...args) => {
+        requireLease();
+        return shell(...args);
+      };
+    };
+    const source = await shellOf(recovery.from);
+    const targets = new Map(
+      await Promise.all(rebuilt.map(async (name) => [name, await shellOf(name)] as const)),
+    );
+    await source(`touch ${recoveryMarker}`);
+    for (const target of targets.values()) await target(`mkdir -p ${stagingDirectory}`);
+    await cloneVolume(source, targets, logProgress);
+  });
+}
+
+async function removeContainer(
+  { name, server, container }: ServiceVolume,
+  { connections }: CommandContext,
+): Promise<void> {
+  if (isPod(server)) return deleteAndWait(await connectApi(server.cluster), workloadPath(server));
+  const connection = await connections.to(server);
+  const result = await connection.exec(`${dockerOf(server.ssh.user)} rm -f -v ${quote(container)}`);
+  if (!result.stderr.includes("No such container")) outputOf(server.name, `removing ${name}`, result);
+}

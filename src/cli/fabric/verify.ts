@@ -1,0 +1,204 @@
+import { type Command, InvalidArgumentError } from "commander";
+import type { Operations } from "../../steps/fabric/specs.js";
+import type { PeerReading, Verification } from "../../steps/fabric/verification.js";
+import { type CliCommand, type ExitStatus, type SetExitStatus, UsageError } from "../cli-command.js";
+import { recordEvent } from "../operations/record-event.js";
+import { resolveStack } from "../operations/stack-ref.js";
+import { table } from "../output/table.js";
+
+const details = `
+Queries two accounts of the classic example chaincode on each of the stack's peers in the channel and compares them.
+Each organisation is queried through its own server as its own user. With --write it first submits a transfer through
+the first organisation's peer and waits until all other peers return the same values.
+
+Examples:
+  ./consortium verify --stack dev
+  ./consortium verify --stack dev --write --amount 1 --json
+
+Exit status: 0 all peers agree, 1 they disagree, 2 they could not be queried.`;
+
+/** Parsed command-line options. */
+export interface VerifyOptions {
+  readonly stack?: string;
+  readonly file?: string;
+  readonly write?: true;
+  readonly json?: true;
+  readonly channel?: string;
+  readonly chaincode?: string;
+  readonly from: string;
+  readonly to: string;
+  readonly amount: number;
+  readonly deadline: number;
+}
+
+/** The result of a verification. */
+export interface VerifyReport {
+  readonly stack: string;
+  readonly channel: string;
+  readonly chaincode: string;
+  readonly transfer?: { readonly from: string; readonly to: string; readonly amount: number };
+  /** Values that all peers must show after a transfer. */
+  readonly expected?: Readonly<Record<string, string>>;
+  readonly readings: readonly PeerReading[];
+  readonly agree: boolean;
+}
+
+export const verify: CliCommand = {
+  register(program: Command, finish: SetExitStatus): void {
+    program
+      .command("verify")
+      .summary("Verify that all Fabric peers return the same values")
+      .description(
+        "Verify that all Fabric peers return the same values, optionally after a test transaction.",
+      )
+      .option("--stack <name>", "stack name (default: the selected stack)")
+      .option(
+        "--file <file>",
+        "stack file; --write is recorded in the audit log next to it (default: Pulumi.<stack>.yaml)",
+      )
+      .option("--write", "submit a transfer first")
+      .option("--json", "print the report as JSON")
+      .option("--channel <name>", "channel (default: the first)")
+      .option("--chaincode <name>", "chaincode (default: the channel's first)")
+      .option("--from <account>", "source account", "A")
+      .option("--to <account>", "destination account", "B")
+      .option("--amount <number>", "amount to transfer", parsePositiveInteger, 1)
+      .option("--deadline <seconds>", "timeout per organisation", parsePositiveInteger, 300)
+      .addHelpText("after", details)
+      .action(async (options: VerifyOptions) => {
+        // Loaded on demand, so that other commands do not load Fabric's protocol.
+        const { readOperations } = await import("./operations.js");
+        const place = await resolveStack(options);
+        const operations = await readOperations(place);
+        const run = async () => {
+          const report = await runVerify(operations, options).catch(asUsageError);
+          process.stdout.write(
+            options.json ? `${JSON.stringify(report, null, 2)}\n` : verificationText(report),
+          );
+          return verifyExitStatus(report);
+        };
+        finish(options.write ? await recordEvent(place, auditEntry(options), run) : await run());
+      });
+  },
+};
+
+function auditEntry({ channel, chaincode, from, to, amount }: VerifyOptions) {
+  const subject = {
+    ...(channel === undefined ? {} : { channel }),
+    ...(chaincode === undefined ? {} : { chaincode }),
+  };
+  return { verb: "verify --write", arguments: { ...subject, from, to, amount } };
+}
+
+/** Turns errors into usage errors, so that one message is shown instead of a stack trace. */
+function asUsageError(error: unknown): never {
+  throw error instanceof Error ? new UsageError(error.message) : error;
+}
+
+function parsePositiveInteger(text: string): number {
+  if (!/^[1-9]\d{0,8}$/.test(text)) throw new InvalidArgumentError("Expected a positive integer.");
+  return Number(text);
+}
+
+/** Reads the accounts; with `write`, transfers and reads again. @throws UsageError without a chaincode to query */
+export async function runVerify(operations: Operations, options: VerifyOptions): Promise<VerifyReport> {
+  const { readEverywhere, transfer } = await import("../../steps/fabric/verification.js");
+  const verification = verificationOf(operations, options);
+  const { from, to, amount } = options;
+  const subject = {
+    stack: operations.stack,
+    channel: verification.channel,
+    chaincode: verification.chaincode.name,
+  };
+  const before = await readEverywhere(verification);
+  if (!options.write) return { ...subject, readings: before, agree: peersAgree(before) };
+  const expected = afterTransfer(before[0]?.values ?? {}, options);
+  await transfer(verification, amount);
+  const readings = await readEverywhere(verification, expected);
+  return {
+    ...subject,
+    transfer: { from, to, amount },
+    expected,
+    readings,
+    agree: peersAgree(readings, expected),
+  };
+}
+
+/** Builds the verification from the options. */
+export function verificationOf(operations: Operations, options: VerifyOptions): Verification {
+  const channel = options.channel
+    ? operations.channels.find(({ name }) => name === options.channel)
+    : operations.channels[0];
+  if (!channel)
+    throw new UsageError(
+      `no channel ${options.channel ?? ""}; the stack has: ${operations.channels.map(({ name }) => name).join(", ") || "none"}`,
+    );
+  const chaincode = options.chaincode
+    ? channel.chaincodes.find(({ name }) => name === options.chaincode)
+    : channel.chaincodes[0];
+  if (!chaincode)
+    throw new UsageError(
+      `no chaincode ${options.chaincode ?? ""} in ${channel.name}; it has: ${channel.chaincodes.map(({ name }) => name).join(", ") || "none"}`,
+    );
+  return {
+    operations,
+    channel: channel.name,
+    chaincode,
+    accounts: [options.from, options.to],
+    deadlineSeconds: options.deadline,
+  };
+}
+
+/** Returns the expected values after a transfer. @throws UsageError when a balance is not a number */
+export function afterTransfer(
+  values: Readonly<Record<string, string>>,
+  { from, to, amount }: Pick<VerifyOptions, "from" | "to" | "amount">,
+): Record<string, string> {
+  const number = (account: string) => {
+    const value = values[account] ?? "";
+    if (!/^-?\d+$/.test(value))
+      throw new UsageError(`account ${account} holds ${JSON.stringify(value)}, not a number`);
+    return BigInt(value);
+  };
+  return { [from]: String(number(from) - BigInt(amount)), [to]: String(number(to) + BigInt(amount)) };
+}
+
+/** Checks that all peers return the same values and, if given, the expected ones. */
+export function peersAgree(
+  readings: readonly PeerReading[],
+  expected?: Readonly<Record<string, string>>,
+): boolean {
+  const desired = expected ?? readings[0]?.values;
+  if (!desired) return false;
+  return readings.every(({ values }) =>
+    Object.entries(desired).every(([account, value]) => values[account] === value),
+  );
+}
+
+function verifyExitStatus({ agree }: VerifyReport): ExitStatus {
+  return agree ? 0 : 1;
+}
+
+/** Formats the report as text. */
+export function verificationText(report: VerifyReport): string {
+  const accounts = Object.keys(report.readings[0]?.values ?? {});
+  const rows = [
+    ["ORGANISATION", "PEER", "HEIGHT", ...accounts],
+    ...report.readings.map(({ organization, peer, height, values }) => [
+      ...[organization, peer, String(height)],
+      ...accounts.map((account) => values[account] ?? ""),
+    ]),
+  ];
+  const { transfer: sent, expected } = report;
+  const desired = expected && Object.entries(expected).map(([account, value]) => `${account}=${value}`);
+  const verdict = report.agree
+    ? `all ${report.readings.length} peers agree`
+    : `the peers do not agree${desired ? `, expected ${desired.join(" ")}` : ""}. On their servers, run: docker logs --tail 50 ${report.stack}-<peer>`;
+  return [
+    `${report.channel} / ${report.chaincode} of stack ${report.stack}`,
+    ...(sent ? [`sent ${sent.amount} from ${sent.from} to ${sent.to}`] : []),
+    ...table(rows),
+    verdict,
+    "",
+  ].join("\n");
+}

@@ -1,0 +1,47 @@
+import { Duplex } from "node:stream";
+import { expect, test } from "vitest";
+import type { Runtime, ServiceHandle } from "../../runtime/runtime.js";
+import { fourNodes, settingsOf } from "../../topology/fisco/testing/chain.js";
+import { planNetwork } from "../../topology/plan.js";
+import { fiscoCommandHooks } from "./command-hooks.js";
+
+/** A JSON-RPC connection to a node. @param chain one hex digit per block, repeated as its hash */
+function rpc(chain: string): Duplex {
+  return new Duplex({
+    read() {},
+    write(chunk: Buffer, _encoding, done) {
+      const { method, params } = JSON.parse(String(chunk).split("\r\n\r\n")[1] ?? "");
+      const results: Record<string, unknown> = {
+        getClientVersion: { "FISCO-BCOS Version": "2.9.1", "Supported Version": "2.9.1" },
+        getBlockNumber: `0x${chain.length - 1}`,
+        getPbftView: "0x1",
+        getSyncStatus: { nodeId: "a".repeat(128), genesisHash: "0".repeat(64), blockNumber: 0 },
+        getBlockHashByNumber: `0x${chain[Number(params[1])]?.repeat(64)}`,
+      };
+      this.push(
+        `HTTP/1.0 200 OK\r\n\r\n${JSON.stringify({ id: 1, jsonrpc: "2.0", result: results[method] ?? [] })}`,
+      );
+      this.push(null);
+      done();
+    },
+  });
+}
+
+test("status reports a node with a different block hash, but not a lagging node", async () => {
+  const plan = planNetwork(settingsOf(fourNodes), { stack: "chain" });
+  const chains = ["0abc", "0a", "0af", "0abc"];
+  const runtime: Runtime = {
+    async to() {
+      const chain = chains.shift() ?? "";
+      return { dial: async () => rpc(chain) } as unknown as ServiceHandle;
+    },
+  };
+  expect(
+    await fiscoCommandHooks.examine?.(plan, plan.services, runtime, async () => undefined),
+  ).toMatchObject([
+    {
+      alarm: "ledger-fork",
+      says: expect.stringContaining("block 2 has hash ffffffffffff, but bbbbbbbbbbbb"),
+    },
+  ]);
+});

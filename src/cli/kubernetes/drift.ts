@@ -1,0 +1,91 @@
+import type { V1StatefulSet } from "@kubernetes/client-node";
+import { connectApi } from "../../runtime/kubernetes/api.js";
+import { terminatingClaims } from "../../runtime/kubernetes/claims.js";
+import { recordsName } from "../../runtime/kubernetes/names.js";
+import { type ObjectHead, pathOfObject } from "../../runtime/kubernetes/paths.js";
+import { stateIn } from "../../runtime/kubernetes/pod-state.js";
+import { findPod } from "../../runtime/kubernetes/pods.js";
+import { readRecords } from "../../runtime/kubernetes/records.js";
+import type { Drift } from "../../topology/drift/types.js";
+import { changedPaths } from "../../topology/kubernetes/as-applied.js";
+import { podsOf } from "../../topology/kubernetes/pods.js";
+import type { ClusterPlan } from "../../topology/model/plan.js";
+import type { TargetDrift } from "../command-hooks.js";
+import type { StateExport } from "../operations/state.js";
+import { revealSecrets } from "../operations/state-secrets.js";
+import { listStackObjects } from "./labelled.js";
+
+/** Compares a cluster with the objects in a state. @param state with its secrets in plain text @throws ClusterError */
+export async function clusterDrift(plan: ClusterPlan, { deployment }: StateExport): Promise<TargetDrift> {
+  const { target } = plan.cluster;
+  const api = await connectApi(target);
+  const drift: Drift[] = [];
+  const running: string[] = [];
+  const differs = (name: string, expected: string, found: string, remedy: string) =>
+    drift.push({ server: target.context, kind: "object", name, expected, found, remedy });
+  const applied = (deployment?.resources ?? [])
+    .filter(({ type }) => type.startsWith("kubernetes:"))
+    .map(({ inputs }) => revealSecrets(inputs) as ObjectHead);
+  const records = await readRecords(target);
+  if (!records)
+    differs(
+      `ConfigMap ${recordsName}`,
+      "present",
+      "missing",
+      'see "Lost records" in docs/networks/kubernetes.md',
+    );
+  for (const { name, remedy } of await terminatingClaims(
+    target,
+    plan.cluster.pods.map((pod) => pod.name),
+  ))
+    differs(`PersistentVolumeClaim ${name}`, "bound", "being deleted", remedy);
+  const hibernated = records?.hibernation !== undefined;
+  await Promise.all([
+    ...applied.map(async (object) => {
+      const name = `${object.kind} ${object.metadata.name}`;
+      const live = await api.get(pathOfObject(object));
+      const changed = live ? changedPaths(object, live) : [];
+      if (!live) differs(name, "present", "missing", "pulumi up --refresh");
+      if (changed.length > 0)
+        differs(
+          name,
+          "as applied",
+          `changed ${changed.join(", ")}`,
+          "pulumi up --refresh; remove added fields manually",
+        );
+    }),
+    ...podsOf(plan).map(async (pod) => {
+      const found = await findPod(pod);
+      const { status } = stateIn(found, pod.main.container);
+      const revision = found.pod?.metadata?.labels?.["controller-revision-hash"];
+      if (status === "running") running.push(pod.main.name);
+      if (status === "exited" && !hibernated)
+        differs(`Pod ${pod.name}`, "running", "stopped", `./consortium start ${pod.main.name}`);
+      if (revision && revision !== (found.workload as V1StatefulSet | undefined)?.status?.updateRevision)
+        differs(
+          `Pod ${pod.name}`,
+          "current StatefulSet revision",
+          "older revision",
+          `pulumi up --refresh; if the drift remains, ./consortium restart ${pod.main.name}`,
+        );
+    }),
+  ]);
+  for (const { name } of await listStackObjects(plan, "StatefulSet", "Deployment"))
+    if (
+      !applied.some(
+        ({ kind, metadata }) => metadata.name === name && (kind === "StatefulSet" || kind === "Deployment"),
+      )
+    )
+      differs(
+        name,
+        "absent",
+        "a workload with the stack's label",
+        "pulumi up adopts it if it is planned; otherwise delete it",
+      );
+  return {
+    drift,
+    running,
+    notAsked: [],
+    notShown: hibernated ? ["stopped pods: the network is hibernated; ./consortium wake"] : [],
+  };
+}

@@ -1,0 +1,26 @@
+import type { KubernetesObject } from "@kubernetes/client-node";
+import { connectApi } from "../../runtime/kubernetes/api.js";
+import { label } from "../../runtime/kubernetes/names.js";
+import { type ObjectKind, pathOf } from "../../runtime/kubernetes/paths.js";
+import { labelValue } from "../../topology/kubernetes/pods.js";
+import type { ClusterPlan } from "../../topology/model/plan.js";
+import type { Labelled } from "../operations/labelled.js";
+
+/** Lists the objects of these kinds that have the stack's label. @throws ClusterError */
+export async function listStackObjects(
+  { stack, cluster: { target } }: ClusterPlan,
+  ...kinds: readonly ObjectKind[]
+): Promise<Labelled[]> {
+  const api = await connectApi(target);
+  const found = await Promise.all(
+    kinds.map((kind) =>
+      api.list<KubernetesObject>(pathOf(target.namespace, kind), { [label.stack]: labelValue(stack) }),
+    ),
+  );
+  return found.flat().map(({ metadata: { name = "", labels = {} } = {} }) => ({
+    server: target.context,
+    name,
+    network: labels[label.network],
+    role: labels[label.role],
+  }));
+}

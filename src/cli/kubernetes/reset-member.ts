@@ -1,0 +1,35 @@
+import type { V1PersistentVolumeClaim } from "@kubernetes/client-node";
+import { connectApi } from "../../runtime/kubernetes/api.js";
+import { pathOf } from "../../runtime/kubernetes/paths.js";
+import { deleteAndWait, workloadPath } from "../../runtime/kubernetes/pods.js";
+import { acceptInCluster } from "../../steps/kubernetes/stored-state.js";
+import { podOf } from "../../topology/kubernetes/pods.js";
+import type { ClusterPlan } from "../../topology/model/plan.js";
+import { objectName } from "../../topology/placement/kubernetes.js";
+import type { Replacement } from "../operations/replacement.js";
+
+/**
+ * Prepares a member's pod for a rebuild. The StatefulSet is deleted first, or the old pod would start with its old keys
+ * once the loss is accepted. Sidecar claims are deleted too: they hold only derived data and pin the pod to their node.
+ */
+export async function resetPodMember(
+  plan: ClusterPlan,
+  name: string,
+  way: Replacement["way"],
+): Promise<void> {
+  const pod = podOf(plan, name);
+  const { main, companions, cluster } = pod;
+  const api = await connectApi(cluster);
+  await deleteAndWait(api, workloadPath(pod));
+  for (const service of [...companions, main])
+    for (const volume of service.volumes) {
+      const path = pathOf(cluster.namespace, "PersistentVolumeClaim", objectName(volume.name));
+      const lost = (await api.get<V1PersistentVolumeClaim>(path))?.status?.phase === "Lost";
+      if (lost || service !== main || way === "delete and begin") await deleteAndWait(api, path);
+    }
+  await acceptInCluster(
+    main.name,
+    main.volumes.map((volume) => volume.name),
+    cluster,
+  );
+}

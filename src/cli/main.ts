@@ -1,0 +1,60 @@
+import { type Command, CommanderError } from "commander";
+import { renderFindingsAsJson } from "../config/findings.js";
+import { ConfigurationError } from "../config/load.js";
+import { ClusterError } from "../runtime/kubernetes/errors.js";
+import { sanitizeStream } from "../runtime/sanitize-stream.js";
+import { messageOf } from "../runtime/ssh/errors.js";
+import { LeaseError } from "../steps/gates/lease.js";
+import { StaleStateError } from "../steps/revision.js";
+import { UsageError } from "./cli-command.js";
+import { handleOutputErrors, quotedText } from "./output/output.js";
+import { createProgram } from "./program.js";
+
+handleOutputErrors();
+sanitizeStream(process.stdout);
+sanitizeStream(process.stderr);
+
+const program = createProgram((status) => {
+  process.exitCode = status;
+});
+
+/** The invoked command. */
+let called: Command | undefined;
+program.hook("preAction", (_program, command) => {
+  called = command;
+});
+
+try {
+  await program.parseAsync();
+} catch (error) {
+  process.exitCode = report(error);
+}
+
+/** Prints the error once and returns the exit status. */
+function report(error: unknown): number {
+  // Commander has already written its message. Exit code 0 is --help.
+  if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : 2;
+  if (error instanceof UsageError || error instanceof ClusterError || error instanceof LeaseError) {
+    process.stderr.write(`consortium: ${quotedText(error.message)}\n`);
+    return 2;
+  }
+  if (error instanceof StaleStateError) {
+    process.stderr.write(`consortium: ${quotedText(error.message)}\n`);
+    return 1;
+  }
+  if (error instanceof ConfigurationError) {
+    process.stderr.write(`consortium: ${error.message}\n`);
+    if (printsJson(called)) process.stdout.write(`${renderFindingsAsJson(error.findings)}\n`);
+    return 1;
+  }
+  const message = quotedText(messageOf(error));
+  const trace = error instanceof Error ? error.stack?.replace(error.message, () => message) : undefined;
+  process.stderr.write(`consortium: ${trace ?? message}\n`);
+  return 2;
+}
+
+/** Checks whether the command prints JSON. */
+function printsJson(command: Command | undefined): boolean {
+  const { json, format } = command?.opts<{ json?: true; format?: string }>() ?? {};
+  return json === true || format === "json";
+}

@@ -1,0 +1,179 @@
+import { closeSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import type { BrokerServer } from "../runtime/ssh/broker.js";
+import { referenceStack } from "../topology/testing/stack.js";
+import { FakeServers } from "./testing/ensemble.js";
+import { spawnCli } from "./testing.js";
+
+/* Runs the CLI against fake servers behind an SSH broker. Their orderers and peers report no block height. */
+
+let folder = "";
+let file = "";
+let servers: FakeServers;
+let broker: BrokerServer;
+beforeEach(async () => {
+  folder = mkdtempSync(join(tmpdir(), "acting-verbs-"));
+  file = join(folder, "Pulumi.dev.yaml");
+  const config = Object.entries(referenceStack()).map(([key, value]) => [`consortium:${key}`, value]);
+  writeFileSync(file, JSON.stringify({ config: Object.fromEntries(config) }));
+  servers = new FakeServers();
+  broker = await servers.serve();
+});
+afterEach(async () => {
+  await broker.close();
+  rmSync(folder, { recursive: true });
+});
+
+function call([command = "", ...args]: readonly string[], stdout?: number) {
+  return spawnCli([command, "--file", file, ...args], { CONSORTIUM_SSH_BROKER: broker.path }, "", stdout);
+}
+
+/** Runs a command with `--json`. Returns its exit status and the printed document. */
+async function runJson(...args: string[]): Promise<{ readonly status: unknown; readonly document: unknown }> {
+  const { ended, printed } = call([...args, "--json"]);
+  const status = await ended;
+  return { status, document: JSON.parse(printed.stdout) };
+}
+
+const ledgers = [
+  "orderer0.example.com",
+  "orderer1.example.com",
+  "orderer2.example.com",
+  "peer0.org1.example.com",
+  "bar.org5.example.com",
+  "foo27.org5.example.com",
+];
+const all = () => servers.context.plan.services.map(({ name }) => name);
+const hibernated = {
+  network: "3f9a",
+  since: "2026-01-02T00:00:00.000Z",
+  by: "anna@desk",
+  heights: { "peer0.org1.example.com": { mychannel: 8 } },
+};
+
+describe("--json prints one document when nothing is changed:", () => {
+  afterEach(() => expect(servers.told).toEqual([]));
+
+  test("hibernate --dry-run lists the services that it would stop", async () => {
+    expect(await runJson("hibernate", "--dry-run", "--force")).toEqual({
+      status: 0,
+      document: { stack: "dev", heights: {}, unread: ledgers, services: all(), stopped: [] },
+    });
+  }, 120_000);
+
+  test("a refused hibernate lists the unreadable heights", async () => {
+    expect(await runJson("hibernate", "--yes")).toEqual({
+      status: 1,
+      document: { stack: "dev", heights: {}, unread: ledgers, services: all(), stopped: [] },
+    });
+  }, 120_000);
+
+  test("hibernate on a hibernated network reports the recorded time and heights", async () => {
+    servers.record = JSON.stringify(hibernated);
+    for (const container of servers.containers.values()) container.status = "exited";
+    expect(await runJson("hibernate", "--yes")).toEqual({
+      status: 0,
+      document: {
+        stack: "dev",
+        since: "2026-01-02T00:00:00.000Z",
+        heights: { "peer0.org1.example.com": { mychannel: 8 } },
+        unread: ledgers.filter((name) => name !== "peer0.org1.example.com"),
+        services: [],
+        stopped: [],
+      },
+    });
+  }, 120_000);
+
+  test("wake reports that the network is not hibernated", async () => {
+    expect(await runJson("wake")).toEqual({
+      status: 1,
+      document: {
+        stack: "dev",
+        started: [],
+        heights: [],
+        awake: false,
+        failed: expect.stringMatching(/^stack dev is not hibernated: no server has a hibernation record\./),
+      },
+    });
+  }, 120_000);
+
+  const chaincode = "mycc-mychannel-bar.org5.example.com";
+
+  test("stop stops nothing with --dry-run or for a stopped service", async () => {
+    servers.containers.set("kafka1", { status: "exited" });
+    expect(
+      await Promise.all([runJson("stop", chaincode, "--dry-run"), runJson("stop", "kafka1", "--yes")]),
+    ).toMatchObject([
+      { status: 0, document: { services: [chaincode], stopped: [] } },
+      { status: 0, document: { services: [], stopped: [] } },
+    ]);
+  }, 120_000);
+
+  test("start starts nothing with --dry-run or for a running service", async () => {
+    servers.containers.set("kafka1", { status: "exited" });
+    expect(
+      await Promise.all([runJson("start", "kafka1", "--dry-run"), runJson("start", chaincode)]),
+    ).toMatchObject([
+      { status: 0, document: { stopped: ["kafka1"], started: [] } },
+      { status: 0, document: { stopped: [], started: [] } },
+    ]);
+  }, 120_000);
+
+  test("restart --dry-run restarts nothing", async () => {
+    expect(await runJson("restart", chaincode, "--dry-run")).toMatchObject({
+      status: 0,
+      document: { order: [{ service: chaincode }], restarted: [] },
+    });
+  }, 120_000);
+});
+
+test("hibernate --json lists the stopped services even if one fails to stop", async () => {
+  servers.refused.add("kafka2");
+  const { status, document } = await runJson("hibernate", "--force", "--yes");
+  const { since, services, stopped, failed } = document as Record<string, unknown>;
+  expect([status, services]).toEqual([1, all()]);
+  expect(JSON.parse(servers.record ?? "")).toMatchObject({ network: "3f9a", since });
+  // Services of one wave stop in any order.
+  expect((stopped as { service: string }[]).map(({ service }) => service).sort()).toEqual(
+    servers.told
+      .map((line) => line.replace("stop ", ""))
+      .filter((name) => name !== "kafka2")
+      .sort(),
+  );
+  expect(failed).toContain("engine is busy");
+}, 120_000);
+
+describe("a mutating command runs to completion when its output", () => {
+  const chaincodes = [
+    "stop mycc-mychannel-bar.org5.example.com",
+    "stop mycc-mychannel-foo27.org5.example.com",
+    "stop mycc-mychannel-peer0.org1.example.com",
+  ];
+  afterEach(() => {
+    expect([...servers.told].sort()).toEqual(chaincodes);
+    const [event, ...more] = readFileSync(join(folder, ".consortium/events.jsonl"), "utf8")
+      .trim()
+      .split("\n");
+    expect([JSON.parse(event ?? ""), more]).toMatchObject([{ verb: "stop", result: "done" }, []]);
+  });
+
+  test.each(["stdout", "stderr"] as const)(
+    "is closed (%s), and exits with 0",
+    async (stream) => {
+      const { child, ended } = call(["stop", "role:chaincode", "--yes"]);
+      child[stream]?.destroy();
+      expect(await ended).toBe(0);
+    },
+    120_000,
+  );
+
+  test("cannot be written, and exits with 2", async () => {
+    const full = openSync("/dev/full", "w");
+    const { ended, printed } = call(["stop", "role:chaincode", "--yes"], full);
+    closeSync(full);
+    expect(await ended).toBe(2);
+    expect(printed.stderr).toMatch(/\nconsortium: the output could not be written: ENOSPC.*\n$/);
+  }, 120_000);
+});

@@ -1,0 +1,35 @@
+import type { Plan } from "../topology/model/plan.js";
+import type { CliCommand } from "./cli-command.js";
+import type { CommandHooks, QuorumClients } from "./command-hooks.js";
+import { certs } from "./fabric/certs.js";
+import { fabricCommandHooks } from "./fabric/command-hooks.js";
+import { init } from "./fabric/init.js";
+import { migrate } from "./fabric/migrate.js";
+import { recoverQuorum } from "./fabric/recover-quorum.js";
+import { sdk } from "./fabric/sdk.js";
+import { verify } from "./fabric/verify.js";
+import { fiscoCommandHooks } from "./fisco/command-hooks.js";
+import type { ContextCommand } from "./operations/command-context.js";
+import type { StackRef } from "./operations/stack-ref.js";
+import { wefePackage } from "./wefe/wefe-package.js";
+
+/** Each network type's hooks for the generic commands. Its own commands are listed below. */
+export const commandHooks: readonly CommandHooks[] = [fabricCommandHooks, fiscoCommandHooks];
+
+/** Network-specific commands that create or complete a stack file. */
+export const authoringCommands: readonly CliCommand[] = [init, wefePackage, certs];
+
+/** Network-specific commands that act as a client application. */
+export const clientCommands: readonly CliCommand[] = [verify, sdk];
+
+/** Network-specific commands that change the whole network. */
+export const networkChangeCommands: readonly ContextCommand[] = [migrate, recoverQuorum];
+
+/**
+ * Reads the client certificates that quorum members require from the stack outputs.
+ * @throws UsageError when they are required and cannot be read
+ */
+export async function readQuorumClients(plan: Plan, place: StackRef): Promise<QuorumClients> {
+  const found = await Promise.all(commandHooks.map((kind) => kind.clients?.(plan, place)));
+  return Object.assign({}, ...found);
+}

@@ -1,0 +1,123 @@
+import type { Command } from "commander";
+import { type ConnectionPool, isUnreachable } from "../../runtime/connection-pool.js";
+import type { ContainerState } from "../../runtime/docker/container-state.js";
+import type { Runtime } from "../../runtime/runtime.js";
+import { messageOf } from "../../runtime/ssh/errors.js";
+import { withClient } from "../../steps/gates/client-port.js";
+import { type Action, runContainerAction } from "../../steps/gates/container-action.js";
+import { createCommandLease, withLease } from "../../steps/gates/lease.js";
+import { serverOf, watchedQuorum } from "../../steps/gates/member.js";
+import type { WatchedQuorum } from "../../steps/specs.js";
+import type { Plan } from "../../topology/model/plan.js";
+import type { PlannedQuorum } from "../../topology/model/quorum.js";
+import type { PlannedService } from "../../topology/model/service.js";
+import type { Wave } from "../../topology/waves.js";
+import { type SetExitStatus, UsageError } from "../cli-command.js";
+import type { QuorumClients } from "../command-hooks.js";
+import type { StackRef } from "./stack-ref.js";
+
+/** A stack's plan and the connections to its servers, for commands that start and stop services. */
+export interface CommandContext {
+  readonly plan: Plan;
+  /** Connections to its servers. */
+  readonly connections: ConnectionPool;
+  /** Access to its services over those connections. */
+  readonly runtime: Runtime;
+  /** Client certificates for members of quorums that require one. */
+  readonly clients: QuorumClients;
+}
+
+/** Runs `work` with connections to a stack's servers, then closes them. */
+export type WithCommandContext = <T>(
+  place: StackRef,
+  work: (context: CommandContext) => Promise<T>,
+) => Promise<T>;
+
+/** A network-specific command that connects to the stack's servers. The context factory is injected. */
+export interface ContextCommand {
+  /** Registers the command with its arguments, options and help. */
+  register(program: Command, finish: SetExitStatus, atSite: WithCommandContext): void;
+}
+
+/** Returns the quorum to observe, including its members' client key. Use it only for probes, never for output. */
+export function quorumWithClient(
+  quorum: PlannedQuorum,
+  { plan, clients }: Pick<CommandContext, "plan" | "clients">,
+): WatchedQuorum {
+  const client = clients[quorum.kind];
+  return withClient(watchedQuorum(plan, quorum), client === undefined ? {} : { client });
+}
+
+/**
+ * Runs `work` while holding the lease on these waves' quorums, which excludes other operators and `pulumi up`.
+ * @throws Error that names the current holder, before `work` starts
+ */
+export function withQuorumLock<T>(
+  command: string,
+  waves: readonly Wave[],
+  context: CommandContext,
+  work: () => Promise<T>,
+): Promise<T> {
+  const quorums = waves.flatMap((wave) =>
+    wave.quorums.map(({ quorum }) => watchedQuorum(context.plan, quorum)),
+  );
+  if (quorums.length === 0) return work();
+  return withLease(
+    createCommandLease(command, { stack: context.plan.stack, quorums }),
+    context.connections,
+    "give back",
+    work,
+  );
+}
+
+/** Starts, stops or restarts a service's container. Returns the elapsed seconds. @throws Error when Docker fails */
+export async function runServiceAction(
+  action: Action,
+  service: PlannedService,
+  { plan, connections }: CommandContext,
+): Promise<number> {
+  const begun = Date.now();
+  await runContainerAction(action, service, serverOf(plan, service), connections);
+  return secondsSince(begun);
+}
+
+/** Returns the seconds since a time in ms, rounded to a tenth. */
+export function secondsSince(begun: number): number {
+  return Math.round((Date.now() - begun) / 100) / 10;
+}
+
+/**
+ * Queries the services' container states in parallel and returns them by service name.
+ * @throws UsageError that lists every unreachable server, because changes require the complete state.
+ */
+export async function queryContainerStates(
+  services: readonly PlannedService[],
+  { plan, runtime }: CommandContext,
+): Promise<ReadonlyMap<string, ContainerState>> {
+  const problems = new Map<string, string>();
+  const states = await Promise.all(
+    services.map(async (service): Promise<[string, ContainerState][]> => {
+      const server = serverOf(plan, service);
+      try {
+        return [[service.name, await (await runtime.to({ ...service, server })).state()]];
+      } catch (error) {
+        if (plan.cluster) throw error;
+        problems.set(
+          server.name,
+          isUnreachable(error) ? messageOf(error) : `${server.name}: ${messageOf(error)}`,
+        );
+        return [];
+      }
+    }),
+  );
+  if (problems.size > 0)
+    throw new UsageError(
+      ["not every server could be queried, so nothing was changed", ...problems.values()].join("\n  "),
+    );
+  return new Map(states.flat());
+}
+
+/** Checks whether Docker or the cluster is running the container or trying to. */
+export function isActive({ status }: ContainerState): boolean {
+  return ["running", "restarting", "paused", "waiting", "unknown"].includes(status);
+}

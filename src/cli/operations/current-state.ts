@@ -1,0 +1,59 @@
+import { messageOf } from "../../runtime/ssh/errors.js";
+import {
+  type RevisionSpec,
+  requireCurrent,
+  StaleStateError,
+  withRevisionStores,
+} from "../../steps/revision.js";
+import type { Plan } from "../../topology/model/plan.js";
+import { storedSteps } from "../../topology/model/state.js";
+import { UsageError } from "../cli-command.js";
+import { exportState, type StackRef } from "./stack-ref.js";
+import { networkOf, type StateExport } from "./state.js";
+
+/**
+ * Exports the stack's state and checks that it is current. Used by commands that make changes based on it.
+ * @throws StaleStateError if the network was updated from a newer state; UsageError if that cannot be checked
+ */
+export async function readCurrentState(place: StackRef, plan: Plan): Promise<StateExport> {
+  const state = await exportState(place);
+  const spec = revisionSpec(plan, state);
+  if (spec)
+    await withRevisionStores(spec, (stores) => requireCurrent(spec, stores)).catch((error: unknown) => {
+      throw error instanceof StaleStateError ? error : new UsageError(messageOf(error));
+    });
+  return state;
+}
+
+/**
+ * Rejects a stale state in commands that report drift. Unreachable servers are ignored: the command reports them.
+ * @throws UsageError if the state is stale, because every remedy would then undo a newer update
+ */
+export async function refuseStaleComparison(plan: Plan, state: StateExport): Promise<void> {
+  const spec = revisionSpec(plan, state);
+  if (spec)
+    await withRevisionStores(spec, (stores) => requireCurrent(spec, stores)).catch((error: unknown) => {
+      if (error instanceof StaleStateError) throw new UsageError(error.message);
+    });
+}
+
+/** Deletes the network's revision, so that this state counts as current. @throws Error if a server is unreachable */
+export async function acceptStaleState(plan: Plan, state: StateExport): Promise<void> {
+  const spec = revisionSpec(plan, state);
+  if (!spec) return;
+  await withRevisionStores(spec, (stores) =>
+    Promise.all(
+      stores.map(async (store) => {
+        if ((await store.read()).network === spec.network) await store.write(undefined);
+      }),
+    ),
+  );
+}
+
+function revisionSpec({ stack, servers, cluster }: Plan, state: StateExport): RevisionSpec | undefined {
+  const network = networkOf(state);
+  const [last] = storedSteps(state.deployment?.resources ?? [], "revision");
+  return network === undefined
+    ? undefined
+    : { stack, network, servers, cluster: cluster?.target, revision: last?.stdout };
+}

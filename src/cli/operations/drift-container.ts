@@ -1,0 +1,168 @@
+import { parseKeyValuePairs } from "../../steps/drift/inspected.js";
+import { bindText } from "../../topology/drift/bind-text.js";
+import { formatPrivileges } from "../../topology/drift/privileges.js";
+import type { ContainerSettings, DesiredContainer } from "../../topology/drift/types.js";
+import { knownRoles, traitsOf } from "../../topology/networks.js";
+import { sha256 } from "../../topology/sha256.js";
+import type { StateResource } from "./state.js";
+import { holdsSecret, revealSecrets } from "./state-secrets.js";
+
+/** Inputs of a container, as `components/service` writes them to the state. */
+interface ContainerInputs {
+  readonly name: string;
+  readonly image?: string;
+  readonly entrypoints?: readonly string[];
+  readonly command?: readonly string[];
+  readonly user?: string;
+  readonly privileged?: boolean;
+  readonly capabilities?: { readonly adds?: readonly string[]; readonly drops?: readonly string[] };
+  readonly devices?: readonly {
+    readonly hostPath: string;
+    readonly containerPath?: string;
+    readonly permissions?: string;
+  }[];
+  readonly securityOpts?: readonly string[];
+  readonly pidMode?: string;
+  readonly envs?: readonly string[];
+  readonly hosts?: readonly { readonly host: string; readonly ip: string }[];
+  /** Data volumes (by name) and bind mounts (by path on the server). */
+  readonly volumes?: readonly {
+    readonly volumeName?: string;
+    readonly hostPath?: string;
+    readonly containerPath: string;
+    readonly readOnly?: boolean;
+  }[];
+  readonly networksAdvanced?: readonly { readonly name: string }[];
+  readonly ports?: readonly { readonly internal: number; readonly external?: number; readonly ip?: string }[];
+  readonly uploads?: readonly {
+    readonly file: string;
+    readonly content?: string;
+    readonly contentBase64?: string;
+  }[];
+  readonly labels?: readonly { readonly label: string; readonly value?: string }[];
+  readonly networkMode?: string;
+  readonly memory?: number;
+  readonly cpus?: string;
+  readonly restart?: string;
+}
+
+/** The inputs from which each compared setting is derived. A setting is secret if any of its inputs is. */
+const settingInputs: Readonly<Record<keyof ContainerSettings, readonly (keyof ContainerInputs)[]>> = {
+  image: ["image"],
+  spec: ["labels"],
+  entrypoint: ["entrypoints"],
+  command: ["command"],
+  user: ["user"],
+  rights: ["privileged", "capabilities", "devices", "securityOpts", "pidMode"],
+  env: ["envs"],
+  hosts: ["hosts"],
+  volumes: ["volumes"],
+  binds: ["volumes"],
+  network: ["networkMode"],
+  bridges: ["networksAdvanced"],
+  ports: ["ports"],
+  memoryMiB: ["memory"],
+  cpus: ["cpus"],
+  restart: ["restart"],
+};
+
+/** Returns the settings that the state marks as secret. */
+function secretSettings(inputs: StateResource["inputs"] = {}): Pick<DesiredContainer, "secret"> {
+  const all = Object.keys(settingInputs) as (keyof ContainerSettings)[];
+  const secret = all.filter((setting) => settingInputs[setting].some((input) => holdsSecret(inputs[input])));
+  return secret.length === 0 ? {} : { secret };
+}
+
+/** Builds the desired container from its inputs in the state. Secrets are in plain text and flagged. */
+export function containerFromState(server: string, { id, inputs }: StateResource): DesiredContainer {
+  const { uploads, ...rest } = inputs ?? {};
+  const {
+    name,
+    image,
+    entrypoints,
+    command,
+    user,
+    privileged,
+    capabilities,
+    devices,
+    securityOpts,
+    pidMode,
+    envs = [],
+    hosts = [],
+    volumes = [],
+    labels = [],
+    networkMode = "default",
+    networksAdvanced = [],
+    ports = [],
+    memory = 0,
+    cpus = "0",
+    restart = "no",
+  } = revealSecrets(rest) as ContainerInputs;
+  const label = (desired: string) => labels.find((one) => one.label === desired)?.value;
+  const spec = label("consortium.spec");
+  return {
+    server,
+    name,
+    ...(id === undefined ? {} : { id }),
+    settings: {
+      ...(image === undefined ? {} : { image }),
+      ...(spec === undefined ? {} : { spec }),
+      ...(entrypoints === undefined ? {} : { entrypoint: entrypoints }),
+      ...(command === undefined ? {} : { command }),
+      ...(user === undefined ? {} : { user }),
+      rights: formatPrivileges({
+        privileged,
+        added: capabilities?.adds,
+        dropped: capabilities?.drops,
+        devices: devices?.map(({ hostPath, containerPath, permissions }) => ({
+          from: hostPath,
+          path: containerPath,
+          permissions,
+        })),
+        securityOptions: securityOpts,
+        pidMode,
+      }),
+      env: parseKeyValuePairs(envs, "="),
+      hosts: Object.fromEntries(hosts.map(({ host, ip }) => [host, ip])),
+      volumes: Object.fromEntries(
+        volumes.flatMap(({ volumeName, containerPath }) =>
+          volumeName === undefined ? [] : [[containerPath, volumeName]],
+        ),
+      ),
+      network: networkMode,
+      ...(networksAdvanced.length > 0
+        ? {
+            bridges: networksAdvanced.map((one) => one.name),
+            ports: Object.fromEntries(
+              ports.map(({ ip, external, internal }) => [`${ip ?? ""}:${external ?? ""}`, String(internal)]),
+            ),
+          }
+        : {}),
+      ...bindsOf(volumes),
+      memoryMiB: memory,
+      cpus: Number(cpus),
+      restart,
+    },
+    ...secretSettings(inputs),
+    files: filesOf(revealSecrets(uploads) as ContainerInputs["uploads"], label("consortium.role") ?? ""),
+  };
+}
+
+function bindsOf(volumes: NonNullable<ContainerInputs["volumes"]>): Pick<ContainerSettings, "binds"> {
+  const binds = volumes.flatMap(({ hostPath, containerPath, readOnly }) =>
+    hostPath === undefined ? [] : [[containerPath, bindText(hostPath, readOnly ? "read" : "write")]],
+  );
+  return binds.length === 0 ? {} : { binds: Object.fromEntries(binds) };
+}
+
+function filesOf(uploads: ContainerInputs["uploads"], role: string): Record<string, string> {
+  // The state may contain roles that this release no longer supports.
+  const rewrites = knownRoles.has(role) ? traitsOf(role).rewrites : undefined;
+  const compared = (uploads ?? []).filter(({ file }) => !rewrites?.includes(file));
+  return Object.fromEntries(
+    compared.flatMap(({ file, content, contentBase64 }) => {
+      if (content !== undefined) return [[file, sha256(content)]];
+      return contentBase64 === undefined ? [] : [[file, sha256(Buffer.from(contentBase64, "base64"))]];
+    }),
+  );
+}

@@ -1,0 +1,106 @@
+import type { Host } from "../../runtime/host.js";
+import { nameIn, type StateExport, type StateResource, serverOf } from "./state.js";
+
+/** The state without a server, and the removed resources. */
+export interface ForgetResult {
+  readonly state: StateExport;
+  readonly removed: readonly StateResource[];
+}
+
+const step = "command:local:Command";
+
+/** Returns the servers in the state, with their last known addresses. */
+export function serversIn(state: StateExport): readonly Host[] {
+  const teardown = state.deployment?.resources?.find(isTeardown);
+  return teardown ? ((specOf(teardown).servers ?? []) as readonly Host[]) : [];
+}
+
+/**
+ * Removes a server's resources from the state: its preparation, its Docker provider with the images, volumes and
+ * containers, and every step that depends on them. The next `up` reruns those steps, so gates are checked again and an
+ * empty peer rejoins its channels. The teardown is retained for the remaining servers. References to removed
+ * resources are pruned.
+ */
+export function forgetServer(state: StateExport, server: string): ForgetResult {
+  const resources = state.deployment?.resources ?? [];
+  const removed = new Set<string>();
+  for (const { urn, type } of resources)
+    if (type === "consortium:server:Server" && nameIn(urn) === server) removed.add(urn);
+  for (const resource of resources)
+    if (removed.has(resource.parent ?? "") || serverOf(resource) === server) removed.add(resource.urn);
+  // A state lists resources after those they refer to, so one pass finds the steps that depend on other steps.
+  for (const resource of resources)
+    if (
+      resource.type === step &&
+      !isTeardown(resource) &&
+      referencesOf(resource).some((urn) => removed.has(urn))
+    )
+      removed.add(resource.urn);
+
+  const { pending_operations: pending, ...deployment } = state.deployment ?? {};
+  return {
+    removed: resources.filter(({ urn }) => removed.has(urn)),
+    state: {
+      ...state,
+      deployment: {
+        ...deployment,
+        resources: resources
+          .filter(({ urn }) => !removed.has(urn))
+          .map((resource) =>
+            pruned(isTeardown(resource) ? withoutTeardownServer(server, resource) : resource, removed),
+          ),
+        ...(pending
+          ? { pending_operations: pending.filter(({ resource }) => !removed.has(resource.urn)) }
+          : {}),
+      },
+    },
+  };
+}
+
+function referencesOf({ dependencies = [], propertyDependencies = {} }: StateResource): string[] {
+  return [...dependencies, ...Object.values(propertyDependencies).flat()];
+}
+
+function pruned(resource: StateResource, removed: ReadonlySet<string>): StateResource {
+  const { deletedWith, dependencies, propertyDependencies, ...rest } = resource;
+  const left = (urns: readonly string[]) => urns.filter((urn) => !removed.has(urn));
+  return {
+    ...rest,
+    ...(dependencies ? { dependencies: left(dependencies) } : {}),
+    ...(propertyDependencies
+      ? {
+          propertyDependencies: Object.fromEntries(
+            Object.entries(propertyDependencies).map(([property, urns]) => [property, left(urns)]),
+          ),
+        }
+      : {}),
+    ...(deletedWith === undefined || removed.has(deletedWith) ? {} : { deletedWith }),
+  };
+}
+
+/**
+ * Checks whether a resource is the teardown, the only step that runs on deletion. It removes the volumes on every
+ * server in its spec.
+ */
+function isTeardown({ type, inputs }: StateResource): boolean {
+  return type === step && typeof inputs?.delete === "string" && inputs.delete.endsWith(" teardown");
+}
+
+function specOf({ inputs }: StateResource): Readonly<Record<string, unknown>> {
+  const environment = inputs?.environment as { readonly CONSORTIUM_STEP?: unknown } | undefined;
+  const text = environment?.CONSORTIUM_STEP;
+  return typeof text === "string" ? (JSON.parse(text) as Readonly<Record<string, unknown>>) : {};
+}
+
+function withoutTeardownServer(server: string, resource: StateResource): StateResource {
+  const { servers = [], ...spec } = specOf(resource);
+  const left = (servers as readonly Host[]).filter(({ name }) => name !== server);
+  const text = JSON.stringify({ ...spec, servers: left });
+  const edited = (properties: StateResource["inputs"]) =>
+    properties && {
+      ...properties,
+      environment: { ...(properties.environment as object), CONSORTIUM_STEP: text },
+    };
+  const [inputs, outputs] = [edited(resource.inputs), edited(resource.outputs)];
+  return { ...resource, ...(inputs ? { inputs } : {}), ...(outputs ? { outputs } : {}) };
+}

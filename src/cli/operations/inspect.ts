@@ -1,0 +1,118 @@
+import type { FailFastPool } from "../../runtime/fail-fast-pool.js";
+import type { Runtime } from "../../runtime/runtime.js";
+import { messageOf } from "../../runtime/ssh/errors.js";
+import { serverOf, watchedQuorum } from "../../steps/gates/member.js";
+import { observe } from "../../steps/gates/observe.js";
+import { probeService } from "../../steps/gates/probe-service.js";
+import { readyChecksOf } from "../../steps/networks.js";
+import type { Plan } from "../../topology/model/plan.js";
+import type { PlannedQuorum } from "../../topology/model/quorum.js";
+import type { PlannedServer } from "../../topology/model/server.js";
+import type { PlannedService } from "../../topology/model/service.js";
+import { highestOf } from "../../topology/status/heights.js";
+import type { Observation, ObservedQuorum, ObservedServer } from "../../topology/status/observed.js";
+import { networkStatusRules } from "../../topology/status/statuses.js";
+import type { QuorumClients } from "../command-hooks.js";
+import { inspectPods } from "../kubernetes/inspect.js";
+import { quorumWithClient } from "./command-context.js";
+import { type InspectionSubject, inspectServer } from "./server-inspection.js";
+
+/** Delay before a lagging ledger is observed again. */
+const catchUpMs = 3000;
+
+/** Inspects the servers of the selected services. An unreachable server does not affect the others. */
+export async function inspectServers(
+  round: FailFastPool,
+  plan: Plan,
+  services: readonly PlannedService[],
+  subjects: readonly InspectionSubject[],
+): Promise<Pick<Observation, "servers" | "away" | "notAsked">> {
+  if (plan.cluster) return inspectPods(plan.cluster, services, subjects);
+  const unreachable: Record<string, string> = {};
+  const probes = await Promise.all(
+    serversOf(plan, services).map(async (server): Promise<[string, ObservedServer][]> => {
+      try {
+        return [[server.name, await inspectServer(round, plan.stack, server, services, subjects)]];
+      } catch (error) {
+        unreachable[server.name] = messageOf(error).replaceAll(/\s*\n\s*/g, ": ");
+        return [];
+      }
+    }),
+  );
+  return { servers: Object.fromEntries(probes.flat()), away: unreachable };
+}
+
+/** Returns the servers of these services in plan order. */
+export function serversOf(plan: Plan, services: readonly PlannedService[]): PlannedServer[] {
+  const used = new Set(services.map(({ server }) => server));
+  return plan.servers.filter(({ name }) => used.has(name));
+}
+
+/**
+ * Observes the quorums of the selected services as their gates do, and determines each ledger's target height. Members
+ * that require a client certificate get one from `clients`. If a ledger lags, all are queried again after a delay,
+ * because heights are never all equal at the same moment under load.
+ */
+export async function observeQuorums(
+  runtime: Runtime,
+  plan: Plan,
+  services: readonly PlannedService[],
+  clients: QuorumClients,
+): Promise<Pick<Observation, "quorums" | "heights">> {
+  const chosen = new Set(services.map(({ name }) => name));
+  const quorums = plan.quorums.filter(({ members }) => members.some(({ name }) => chosen.has(name)));
+  const probe = () =>
+    Promise.all(quorums.map((quorum) => observePlannedQuorum(runtime, plan, quorum, clients)));
+  const first = await pollQuorums(probe);
+  const heights = highestOf(first);
+  const observed = { quorums: first, heights };
+  if (networkStatusRules.every(({ behind }) => !behind?.(plan, observed).length)) return observed;
+  await new Promise((resolve) => setTimeout(resolve, catchUpMs));
+  return { quorums: await probe(), heights };
+}
+
+/** Polls until all members have shown progress or the timeout expires. */
+async function pollQuorums(probe: () => Promise<ObservedQuorum[]>): Promise<ObservedQuorum[]> {
+  const begun = Date.now();
+  for (;;) {
+    const quorums = await probe();
+    const longest = Math.max(
+      0,
+      ...quorums.map(({ quorum, health }) => health.rules.probeTimeoutMs?.(quorum, health) ?? 0),
+    );
+    if (Date.now() - begun >= longest) return quorums;
+    await new Promise((resolve) => setTimeout(resolve, 1000));
+  }
+}
+
+async function observePlannedQuorum(
+  runtime: Runtime,
+  plan: Plan,
+  planned: PlannedQuorum,
+  clients: QuorumClients,
+): Promise<ObservedQuorum> {
+  // The result is printed and recorded, so it must not include the client key used for the probe.
+  const health = await observe(quorumWithClient(planned, { plan, clients }), runtime);
+  return { name: planned.name, quorum: watchedQuorum(plan, planned), health };
+}
+
+/** Runs the gate checks of services outside any quorum and returns the unmet conditions by service. */
+export async function probeStandaloneServices(
+  runtime: Runtime,
+  plan: Plan,
+  services: readonly PlannedService[],
+): Promise<Observation["unanswered"]> {
+  const problems = await Promise.all(
+    services.map(async (service) => {
+      const checks = readyChecksOf(service) ?? [];
+      if (checks.length === 0) return [];
+      const { name, container } = service;
+      const { unmet } = await probeService(
+        { name, container, server: serverOf(plan, service), checks },
+        runtime,
+      );
+      return unmet.map(({ condition }): [string, string] => [name, condition]);
+    }),
+  );
+  return Object.fromEntries(problems.flat());
+}

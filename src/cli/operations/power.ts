@@ -1,0 +1,146 @@
+import { messageOf } from "../../runtime/ssh/errors.js";
+import { waitUntilUp } from "../../steps/gates/in-sync.js";
+import { serverOf } from "../../steps/gates/member.js";
+import { waitUntilServing } from "../../steps/gates/standalone-service.js";
+import { checkStart, prepareStart } from "../../steps/networks.js";
+import type { PlannedService } from "../../topology/model/service.js";
+import type { Heights } from "../../topology/quorum/rules.js";
+import type { Wave } from "../../topology/waves.js";
+import { requireClaims } from "../kubernetes/claims.js";
+import {
+  type CommandContext,
+  isActive,
+  queryContainerStates,
+  quorumWithClient,
+  runServiceAction,
+  secondsSince,
+} from "./command-context.js";
+
+/** Prints a progress line. */
+export type ProgressLogger = (line: string) => void;
+
+/** Exit status of a container that was killed after its stop timeout. */
+export const killedExitCode = 137;
+
+/** The result for a service that was stopped or started. */
+export interface ServiceResult {
+  readonly service: string;
+  readonly server: string;
+  readonly seconds: number;
+  /** Exit code of a stopped service. */
+  readonly exitCode?: number;
+}
+
+/**
+ * Stops the services of each wave in parallel, starting with the last wave. Skips services that are already stopped.
+ * @param told called after each service that is stopped.
+ * @throws Error when a service cannot be stopped; the remaining waves are not touched.
+ */
+export async function stopWaves(
+  waves: readonly Wave[],
+  context: CommandContext,
+  logProgress: ProgressLogger,
+  reported: (done: ServiceResult) => void,
+): Promise<void> {
+  await requireClaims(
+    context.plan,
+    waves.flatMap(({ services }) => services),
+  );
+  for (const wave of [...waves].reverse()) {
+    const running = await listRunningServices(wave.services, context);
+    await awaitAll(
+      running.map(async (service) => {
+        const stopped = await stopOne(service, context);
+        reported(stopped);
+        logProgress(
+          `${service.name} on ${service.server} stopped after ${stopped.seconds} s` +
+            (stopped.exitCode === killedExitCode
+              ? `, killed: it did not exit within ${service.stopSeconds} s`
+              : ""),
+        );
+      }),
+    );
+  }
+}
+
+async function stopOne(service: PlannedService, context: CommandContext): Promise<ServiceResult> {
+  const seconds = await runServiceAction("stop", service, context);
+  const stoppedService = await context.runtime.to({ ...service, server: serverOf(context.plan, service) });
+  const { exitCode } = await stoppedService.state();
+  const stopped = { service: service.name, server: service.server, seconds };
+  return exitCode === undefined ? stopped : { ...stopped, exitCode };
+}
+
+/** How services are started. */
+export interface StartOptions {
+  /** Heights at hibernation, with which stored data is compared before it is used. Default none. */
+  readonly heights?: Readonly<Record<string, Heights>>;
+  /** The retry instruction shown after a failure. */
+  readonly again: string;
+}
+
+/**
+ * Starts the services of each wave in parallel, and waits until they are ready before starting the next wave.
+ * @param told called after each service that is ready.
+ * @throws Error with the log of a service that does not start; the remaining waves are not touched.
+ */
+export async function startWaves(
+  waves: readonly Wave[],
+  context: CommandContext,
+  logProgress: ProgressLogger,
+  reported: (done: ServiceResult) => void,
+  { heights = {}, again }: StartOptions,
+): Promise<void> {
+  for (const wave of waves) {
+    const running = new Set(await listRunningServices(wave.services, context));
+    const stopped = wave.services.filter((service) => !running.has(service));
+    await checkStart(context.plan, stopped, heights);
+    await prepareStart(context.plan, stopped, heights);
+    const begun = Date.now();
+    await awaitAll(
+      stopped.map(async (service) => {
+        await runServiceAction("start", service, context);
+      }),
+    );
+    const ready = async (services: readonly PlannedService[], wait: Promise<void>) => {
+      await wait;
+      const seconds = secondsSince(begun);
+      for (const service of services.filter((one) => !running.has(one))) {
+        reported({ service: service.name, server: service.server, seconds });
+        logProgress(`${service.name} on ${service.server} is ready after ${seconds} s`);
+      }
+    };
+    await awaitAll([
+      ...wave.quorums.map(({ quorum, members }) =>
+        ready(
+          wave.services.filter(({ name }) => members.includes(name)),
+          waitUntilUp({ quorum: quorumWithClient(quorum, context), members, again }, context.runtime),
+        ),
+      ),
+      ...wave.singles.map((service) =>
+        ready([service], waitUntilServing(service, serverOf(context.plan, service), again, context.runtime)),
+      ),
+    ]);
+  }
+}
+
+/** Returns the services whose containers are running. */
+export async function listRunningServices(
+  services: readonly PlannedService[],
+  context: CommandContext,
+): Promise<PlannedService[]> {
+  const states = await queryContainerStates(services, context);
+  return services.filter(({ name }) => {
+    const state = states.get(name);
+    return state !== undefined && isActive(state);
+  });
+}
+
+/** Waits until all promises have settled. @throws Error with every failure */
+async function awaitAll(works: readonly Promise<void>[]): Promise<void> {
+  const results = await Promise.allSettled(works);
+  const failures = results.flatMap((result) =>
+    result.status === "rejected" ? [messageOf(result.reason)] : [],
+  );
+  if (failures.length > 0) throw new Error(failures.join("\n"));
+}

@@ -1,0 +1,91 @@
+import { asHost } from "../../runtime/pod.js";
+import { outputOf, rootShell } from "../../runtime/shell.js";
+import { quote } from "../../runtime/ssh/index.js";
+import { acceptScript } from "../../steps/gates/bootstrap-marker.js";
+import { serverOf } from "../../steps/gates/member.js";
+import { observe } from "../../steps/gates/observe.js";
+import { waitForQuorum } from "../../steps/gates/wait-for-quorum.js";
+import { hasCluster } from "../../topology/model/plan.js";
+import type { PlannedQuorum } from "../../topology/model/quorum.js";
+import type { PlannedService } from "../../topology/model/service.js";
+import { heightsOfOthers } from "../../topology/quorum/heights.js";
+import { notInSync } from "../../topology/quorum/in-sync.js";
+import { resetPodMember } from "../kubernetes/reset-member.js";
+import { commandHooks } from "../networks.js";
+import { type CommandContext, quorumWithClient } from "./command-context.js";
+import { withNewKeys } from "./new-keys.js";
+import { awaitsRenewal, missingLedgers, type Replacement } from "./replacement.js";
+import { exportState, importState, type StackRef } from "./stack-ref.js";
+
+/** Prepares the update that rebuilds a member. Safe to repeat after an interruption. Requires the lease. */
+export async function prepareRebuild(
+  service: PlannedService,
+  planned: PlannedQuorum,
+  { way, volumes }: Pick<Replacement, "way"> & { readonly volumes: readonly string[] },
+  { context, place }: { readonly context: CommandContext; readonly place: StackRef },
+): Promise<void> {
+  const quorum = quorumWithClient(planned, context);
+  const health = await observe(quorum, context.runtime);
+  const emptying = [
+    `docker stop --time ${service.stopSeconds} ${quote(service.container)} >/dev/null 2>&1 || true`,
+    `docker rm -f -v ${quote(service.container)} >/dev/null 2>&1 || true`,
+    ...volumes.map((volume) => `docker volume rm -f ${quote(volume)} >/dev/null`),
+    "",
+  ].join("\n");
+  const accepting = acceptScript({ stack: context.plan.stack, name: quorum.name }, service.name);
+  if (health.rules.afterLoss === "let in by the others") {
+    // Expired members accept no channel update. `pulumi up` then removes the old member after renewing them.
+    const ledgers = awaitsRenewal(health, service.name)
+      ? []
+      : Object.keys(heightsOfOthers(health, service.name));
+    for (const kind of commandHooks)
+      await kind.removeMember?.({
+        service,
+        quorum: planned,
+        ledgers,
+        plan: context.plan,
+        runtime: context.runtime,
+        place,
+      });
+    logProgress(`${service.name} gets new keys in the next update\n`);
+    await importState(place, withNewKeys(await exportState(place), service.name));
+  }
+  logProgress(`recording the accepted data loss on ${service.server}\n`);
+  if (hasCluster(context.plan)) return resetPodMember(context.plan, service.server, way);
+  const server = asHost(serverOf(context.plan, service));
+  const connection = await context.connections.to(server);
+  const result = await connection.exec(rootShell(server.ssh.user), {
+    stdin: `set -eu\n${way === "delete and begin" ? emptying : ""}${accepting}`,
+  });
+  outputOf(server.name, `accepting the loss of ${service.name}'s data`, result);
+}
+
+/** Waits until the member is in sync and has rejoined all its ledgers. @throws Error with the unmet conditions */
+export async function waitUntilRebuilt(
+  service: PlannedService,
+  planned: PlannedQuorum,
+  context: CommandContext,
+): Promise<void> {
+  const quorum = { ...quorumWithClient(planned, context), deadlineSeconds: 60 };
+  await waitForQuorum(
+    {
+      title: `${service.name} is not ready`,
+      goal: `${service.name} is ready`,
+      quorum,
+      evaluate: (health) => [
+        ...notInSync(quorum, service.name, health, {}),
+        ...missingLedgers(quorum, health, service.name).map((ledger) => ({
+          member: service.name,
+          condition: `has not joined ${health.rules.ledger ?? ""}${ledger}`,
+        })),
+      ],
+      again: `./consortium replace ${service.name} --stack ${context.plan.stack} --with-data`,
+    },
+    context.runtime,
+  );
+}
+
+/** Progress goes to stderr, so that --json prints one document. */
+function logProgress(text: string): void {
+  process.stderr.write(text);
+}

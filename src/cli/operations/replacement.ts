@@ -1,0 +1,107 @@
+import { isBroken, isUp } from "../../topology/quorum/health.js";
+import { heightsOf, heightsOfOthers } from "../../topology/quorum/heights.js";
+import { lossWithout } from "../../topology/quorum/may-restart.js";
+import type { Health, Quorum } from "../../topology/quorum/rules.js";
+
+/** The observed state of a member that is to be rebuilt. */
+export interface FoundMember {
+  readonly name: string;
+  readonly quorum: Quorum;
+  readonly health: Health;
+  /** Whether all its volumes hold data. */
+  readonly data: "there" | "gone";
+  /** Whether an interrupted earlier run already accepted the loss. */
+  readonly accepted: boolean;
+  /** Whether existing data may be deleted. */
+  readonly withData: boolean;
+  /** Members of its quorum whose data is missing. Default: none. */
+  readonly lost?: readonly string[];
+  /** Data that no other running node has, as reported by the network type. Default: none. */
+  readonly unreplicated?: readonly string[];
+}
+
+/** The rebuild decision, with its refusals and warnings. */
+export interface Replacement {
+  /**
+   * `begin`: start with empty volumes. `delete and begin`: delete the volumes first. `go on`: resume an interrupted
+   * rebuild.
+   */
+  readonly way: "begin" | "delete and begin" | "go on";
+  readonly refused: readonly string[];
+  readonly warnings: readonly string[];
+}
+
+/** Decides how to rebuild a member, and whether its quorum can operate without it in the meantime. */
+export function planReplacement(found: FoundMember): Replacement {
+  const { name, quorum, health, data, accepted, withData } = found;
+  const { refused, warnings } = lossWithout(quorum, health, name);
+  // If members replicate from each other, an empty one must not join a majority that lacks the data.
+  const harmless =
+    (health.rules.refillsExternally || survivorsRefill(found)) && isBroken(quorum, name, health);
+  // The same update renews the other members first, and this one has no vote until they add it.
+  const renewed =
+    data === "gone" && health.rules.afterLoss === "let in by the others" && awaitsRenewal(health, name);
+  const refusals =
+    refused === undefined || harmless || renewed
+      ? []
+      : [`the quorum cannot operate without ${name}: ${refused}`];
+  if (accepted || (!withData && data === "there" && missingLedgers(quorum, health, name).length > 0))
+    return { way: "go on", refused: refusals, warnings };
+  if (data === "gone") return { way: "begin", refused: refusals, warnings };
+  if (withData) {
+    const last = [...lastCopies(found), ...(found.unreplicated ?? [])].map(
+      (what) => `${name} may hold the last copy of ${what}; another member must have it and be up first`,
+    );
+    return { way: "delete and begin", refused: refusals.length > 0 ? refusals : last, warnings };
+  }
+  return {
+    way: "go on",
+    refused: [
+      `${name} still has its data. If only its container is missing, pulumi up --refresh recreates it. If the data is corrupt, pass --with-data to delete it`,
+    ],
+    warnings: [],
+  };
+}
+
+/** Checks that all members with data are up and have everything that this member lost. */
+function survivorsRefill(found: FoundMember): boolean {
+  const { name, quorum, health, lost = [] } = found;
+  return (
+    lost.includes(name) &&
+    lost.length <= (health.rules.maxEmpty?.(quorum.members.length) ?? 0) &&
+    quorum.members.every((one) => lost.includes(one.name) || isUp(one, health)) &&
+    lastCopies(found).length === 0
+  );
+}
+
+/** Checks whether all other members have expired certificates or are in the crash loop that follows expiry. */
+export function awaitsRenewal({ members }: Health, name: string): boolean {
+  return Object.entries(members).every(
+    ([other, { expired, container }]) => other === name || expired || container.status === "restarting",
+  );
+}
+
+/** Returns the data that would be lost with a member's volumes. */
+function lastCopies({ name, quorum, health }: FoundMember): readonly string[] {
+  const member = quorum.members.find((one) => one.name === name);
+  if (!member || health.rules.refillsExternally) return [];
+  if (!quorum.members.some((one) => one !== member && isUp(one, health))) return ["its data"];
+  const others = heightsOfOthers(health, name);
+  // Under load a member may be read one block later than the others.
+  const ahead = Object.entries(heightsOf(health, name)).filter(
+    ([ledger, height]) => height > (others[ledger] ?? -1) + 1,
+  );
+  return [
+    ...ahead.map(([ledger]) => `blocks of ${health.rules.ledger ?? ""}${ledger}`),
+    ...(health.rules.unreplicated?.(quorum, member, health) ?? []),
+  ];
+}
+
+/** Returns the quorum's ledgers that a running member has not joined or in which it has no vote. */
+export function missingLedgers(quorum: Quorum, health: Health, name: string): readonly string[] {
+  const member = quorum.members.find((one) => one.name === name);
+  if (!member || !isUp(member, health)) return [];
+  const own = heightsOf(health, name);
+  const missing = Object.keys(heightsOfOthers(health, name)).filter((ledger) => !(ledger in own));
+  return [...new Set([...missing, ...(health.rules.voteless?.(member, health) ?? [])])].sort();
+}

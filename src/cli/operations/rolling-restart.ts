@@ -1,0 +1,212 @@
+import { messageOf } from "../../runtime/ssh/errors.js";
+import { waitUntilRecovered } from "../../steps/gates/in-sync.js";
+import { serverOf } from "../../steps/gates/member.js";
+import { observe } from "../../steps/gates/observe.js";
+import { describeReadiness, waitUntilServing } from "../../steps/gates/standalone-service.js";
+import { waitForQuorum } from "../../steps/gates/wait-for-quorum.js";
+import { checkStart, prepareStart } from "../../steps/networks.js";
+import type { WatchedQuorum } from "../../steps/specs.js";
+import type { PlannedService } from "../../topology/model/service.js";
+import { heightsOf } from "../../topology/quorum/heights.js";
+import { mayRestart } from "../../topology/quorum/may-restart.js";
+import { restartOrder } from "../../topology/quorum/restart-order.js";
+import type { Health } from "../../topology/quorum/rules.js";
+import { sidecarsOf } from "../../topology/sidecars.js";
+import type { ChosenMembers, Wave } from "../../topology/waves.js";
+import { requireClaims } from "../kubernetes/claims.js";
+import { type CommandContext, quorumWithClient, runServiceAction, secondsSince } from "./command-context.js";
+import type { ProgressLogger, ServiceResult } from "./power.js";
+
+/** One service's step in a rolling restart. */
+export interface RestartStep {
+  readonly service: string;
+  readonly server: string;
+  /** The quorum it is a member of; `-` for a service outside a quorum. */
+  readonly quorum: string;
+  /** The reason for its position in the order. */
+  readonly reason: string;
+  /** The condition that its gate waits for before the next restart. */
+  readonly backWhen: string;
+}
+
+/** The plan of a rolling restart, based on the current health of the quorums. */
+export interface RestartPlan {
+  readonly order: readonly RestartStep[];
+  /** Warnings about interruptions that cannot be avoided. */
+  readonly warnings: readonly string[];
+  /** Reasons why the restart must not start. */
+  readonly refused: readonly string[];
+}
+
+const again = "run ./consortium restart again";
+
+/** Plans a rolling restart. Observes every affected quorum once and changes nothing. */
+export async function planRestart(waves: readonly Wave[], context: CommandContext): Promise<RestartPlan> {
+  const chosen = waves.flatMap(({ services }) => services);
+  const plans = await Promise.all(
+    waves.map(async ({ services, quorums, singles }): Promise<RestartPlan> => {
+      const place = (
+        service: string,
+        why: Pick<RestartStep, "quorum" | "reason" | "backWhen">,
+      ): RestartStep => ({
+        service,
+        server: services.find(({ name }) => name === service)?.server ?? "",
+        ...why,
+      });
+      const alone = withoutSidecars(singles, chosen).map((service) =>
+        place(service.name, { quorum: "-", reason: "standalone", backWhen: describeReadiness(service) }),
+      );
+      const rolls = await Promise.all(
+        quorums.map(async ({ quorum, members }): Promise<RestartPlan> => {
+          const requested = quorumWithClient(quorum, context);
+          const health = await observe(requested, context.runtime);
+          const turns = restartOrder(requested, health, members);
+          const permission = mayRestart(
+            requested,
+            health,
+            turns.map(({ member }) => member),
+          );
+          return {
+            order: turns.flatMap(({ member, reason }) => [
+              ...selectedSidecars(chosen, member).map((service) => ({
+                service: service.name,
+                server: service.server,
+                quorum: quorum.name,
+                reason: `while ${member} is stopped`,
+                backWhen: describeReadiness(service),
+              })),
+              place(member, { quorum: quorum.name, reason, backWhen: health.rules.backWhen }),
+            ]),
+            warnings: permission.ok ? permission.warnings : [],
+            refused: permission.ok ? [] : [`${quorum.name}: ${permission.refused}; ${permission.remedy}`],
+          };
+        }),
+      );
+      return merged([{ order: alone, warnings: [], refused: [] }, ...rolls]);
+    }),
+  );
+  const checks = await Promise.allSettled([
+    requireClaims(context.plan, chosen),
+    checkStart(context.plan, chosen),
+  ]);
+  const refused = checks.flatMap((check) => (check.status === "rejected" ? messageOf(check.reason) : []));
+  return merged([...plans, { order: [], warnings: [], refused }]);
+}
+
+/** Returns the selected sidecars of a member. */
+function selectedSidecars(chosen: readonly PlannedService[], member: string): PlannedService[] {
+  return chosen.filter(({ name }) => name === member).flatMap((service) => sidecarsOf(service, chosen));
+}
+
+/** Returns the services that restart independently, not as sidecars of a selected member. */
+function withoutSidecars(
+  singles: readonly PlannedService[],
+  chosen: readonly PlannedService[],
+): PlannedService[] {
+  const sidecars = chosen.flatMap((service) => sidecarsOf(service, chosen));
+  return singles.filter((service) => !sidecars.includes(service));
+}
+
+function merged(plans: readonly RestartPlan[]): RestartPlan {
+  return {
+    order: plans.flatMap(({ order }) => order),
+    warnings: plans.flatMap(({ warnings }) => warnings),
+    refused: plans.flatMap(({ refused }) => refused),
+  };
+}
+
+/**
+ * Restarts the services one at a time, wave by wave. In a quorum each member must be in sync before the next restart,
+ * and the order is recomputed from the quorum's health before each one. A member stops before its selected sidecars
+ * restart, and starts after them.
+ * @param told called after each service that is ready again.
+ * @param whileStopped work to run while a service is stopped, by name. The service starts even if the work fails.
+ * @throws Error at the first service that does not recover; the remaining ones are not touched.
+ */
+export async function rollingRestart(
+  waves: readonly Wave[],
+  context: CommandContext,
+  logProgress: ProgressLogger,
+  reported: (done: ServiceResult) => void,
+  whileStopped: ReadonlyMap<string, () => Promise<void>> = new Map(),
+): Promise<void> {
+  const chosen = waves.flatMap(({ services }) => services);
+  const restart = async (service: PlannedService, back: () => Promise<void>) => {
+    logProgress(`${service.name} on ${service.server}: restarting`);
+    const begun = Date.now();
+    // In a pod, sidecars stop and start with their member.
+    const sidecars = context.plan.cluster ? [] : sidecarsOf(service, chosen);
+    const work = whileStopped.get(service.name);
+    if (sidecars.length === 0 && !work) await runServiceAction("restart", service, context);
+    else {
+      await runServiceAction("stop", service, context);
+      for (const sidecar of sidecars) await restartSingle(sidecar);
+      try {
+        await work?.();
+      } finally {
+        await runServiceAction("start", service, context);
+      }
+    }
+    await back();
+    const seconds = secondsSince(begun);
+    logProgress(`${service.name} on ${service.server}: ready after ${seconds} s`);
+    reported({ service: service.name, server: service.server, seconds });
+  };
+  const restartSingle = (service: PlannedService) =>
+    restart(service, () =>
+      waitUntilServing(service, serverOf(context.plan, service), again, context.runtime),
+    );
+  for (const { services, quorums, singles } of waves) {
+    await prepareStart(context.plan, services);
+    const named = new Map(services.map((service) => [service.name, service]));
+    for (const service of withoutSidecars(singles, chosen)) await restartSingle(service);
+    for (const chosen of quorums)
+      await restartQuorum(chosen, context, async (member, back) => {
+        const service = named.get(member);
+        if (service) await restart(service, back);
+      });
+  }
+}
+
+async function restartQuorum(
+  { quorum: planned, members }: ChosenMembers,
+  context: CommandContext,
+  restart: (member: string, back: () => Promise<void>) => Promise<void>,
+): Promise<void> {
+  const quorum = quorumWithClient(planned, context);
+  for (let left = members; left.length > 0; ) {
+    const { order, health } = await nextOrder(quorum, left, context);
+    const [member, ...after] = order;
+    if (member === undefined) return;
+    const before = heightsOf(health, member);
+    await restart(member, () =>
+      waitUntilRecovered({ quorum, member, after, before, again }, context.runtime),
+    );
+    left = after;
+  }
+}
+
+/** Waits until the remaining members may be restarted, and returns their order at that time. */
+async function nextOrder(quorum: WatchedQuorum, left: readonly string[], { runtime }: CommandContext) {
+  let observed: { order: string[]; health: Health } | undefined;
+  await waitForQuorum(
+    {
+      title: `${quorum.name}: the next member cannot be restarted`,
+      goal: `${quorum.name}: the next member can be restarted`,
+      quorum,
+      stopping: left,
+      evaluate: (health) => {
+        const order = restartOrder(quorum, health, left).map(({ member }) => member);
+        observed = { order, health };
+        const permission = mayRestart(quorum, health, order);
+        return permission.ok
+          ? []
+          : [{ member: order[0] ?? quorum.name, condition: `${permission.refused}; ${permission.remedy}` }];
+      },
+      again,
+    },
+    runtime,
+  );
+  if (observed === undefined) throw new Error(`${quorum.name} was not observed`);
+  return observed;
+}

@@ -1,0 +1,95 @@
+import type { Plan } from "../../topology/model/plan.js";
+import type { PlannedService } from "../../topology/model/service.js";
+import { byName } from "../../topology/names.js";
+import { UsageError } from "../cli-command.js";
+
+/** The `services` argument, for commander's `.argument(name, description)`. */
+export const servicesArgument = ["[services...]", "service names or patterns (default: all)"] as const;
+
+/** Help on selectors, shared by all commands that take services. */
+export const selectionHelp = `
+Select services by name or with a selector: role:orderer, server:k1, org:Org5. The wildcards * and ? are supported;
+quote them in the shell. Multiple patterns select every service that matches any of them. org: matches the owner of a
+service: an organisation, an agency, a member's name or "union". The ordering organisation owns all ordering components.`;
+
+const kinds = ["role", "server", "org"] as const;
+
+/** The service property that a pattern matches. */
+type Kind = (typeof kinds)[number] | "service";
+
+/**
+ * Returns the services that match any pattern, in plan order (phase, then name); all if there is no pattern.
+ * @throws UsageError with the available values if a pattern matches nothing.
+ */
+export function selectServices(plan: Plan, patterns: readonly string[]): readonly PlannedService[] {
+  if (patterns.length === 0) return plan.services;
+  const matchers = patterns.map((pattern) => matcherOf(plan, pattern));
+  return plan.services.filter((service) => matchers.some((matches) => matches(service)));
+}
+
+/**
+ * Returns the only service that matches a pattern.
+ * @throws UsageError when it matches none or several.
+ */
+export function selectService(plan: Plan, pattern: string): PlannedService {
+  const [service, ...more] = selectServices(plan, [pattern]);
+  if (service === undefined || more.length > 0)
+    throw new UsageError(
+      `${pattern} matches ${1 + more.length} services, but exactly one is required: ` +
+        [...(service ? [service] : []), ...more].map(({ name }) => name).join(", "),
+    );
+  return service;
+}
+
+function matcherOf(plan: Plan, pattern: string): (service: PlannedService) => boolean {
+  const { kind, glob } = parsed(pattern);
+  const desired = globPattern(glob);
+  const matches = (service: PlannedService) => namesOf(service, kind).some((name) => desired.test(name));
+  if (!plan.services.some(matches)) {
+    const known = new Set(plan.services.flatMap((service) => namesOf(service, kind).slice(0, 1)));
+    throw new UsageError(
+      `no ${kind === "org" ? "organisation's service" : kind} matches ${pattern}; ` +
+        `stack ${plan.stack} has ${plural[kind]}: ${[...known].sort(byName).join(", ")}` +
+        (kind === "service" ? `. Other selectors: ${kinds.map((one) => `${one}:…`).join(" ")}` : ""),
+    );
+  }
+  return matches;
+}
+
+const plural: Readonly<Record<Kind, string>> = {
+  service: "services",
+  role: "roles",
+  server: "servers",
+  org: "organisations",
+};
+
+function parsed(pattern: string): { readonly kind: Kind; readonly glob: string } {
+  const at = pattern.indexOf(":");
+  if (at < 0) return { kind: "service", glob: pattern };
+  const word = pattern.slice(0, at);
+  const kind = kinds.find((one) => one === word);
+  if (!kind)
+    throw new UsageError(
+      `${pattern}: unknown selector ${word}:; use a service name, ${kinds.map((one) => `${one}:…`).join(", ")}`,
+    );
+  return { kind, glob: pattern.slice(at + 1) };
+}
+
+/** Returns the names that a pattern is matched against. Messages show the first one. */
+function namesOf(service: PlannedService, kind: Kind): readonly string[] {
+  switch (kind) {
+    case "service":
+      return [service.name, service.container];
+    case "role":
+      return [service.role];
+    case "server":
+      return [service.server];
+    case "org":
+      return service.owner === undefined ? [] : [service.owner];
+  }
+}
+
+function globPattern(glob: string): RegExp {
+  const escaped = glob.replaceAll(/[.+^${}()|[\]\\]/g, "\\$&");
+  return new RegExp(`^${escaped.replaceAll("*", ".*").replaceAll("?", ".")}$`);
+}

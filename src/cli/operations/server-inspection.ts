@@ -1,0 +1,221 @@
+import { X509Certificate } from "node:crypto";
+import type { FailFastPool } from "../../runtime/fail-fast-pool.js";
+import { limits } from "../../runtime/limits.js";
+import { outputOf, rootShell } from "../../runtime/shell.js";
+import { quote } from "../../runtime/ssh/quote.js";
+import { parseHibernation, readHibernation } from "../../steps/gates/hibernation.js";
+import { type Migration, showMigration } from "../../steps/gates/migration.js";
+import type { PlannedServer } from "../../topology/model/server.js";
+import type { PlannedService } from "../../topology/model/service.js";
+import { networkTypes } from "../../topology/networks.js";
+import type {
+  ObservedCertificate,
+  ObservedContainer,
+  ObservedDisk,
+  ObservedServer,
+} from "../../topology/status/observed.js";
+
+/** Optional inspection targets in addition to the containers. */
+export type InspectionSubject = "disks" | "certificates";
+
+/** Timeout per Docker call. */
+const answerSeconds = 20;
+
+/** Shell function `space VOLUME PATH`, which prints the usage of the file system at that path. */
+export const spaceFunction = `space() { df -Pk "$2" 2>/dev/null | awk -v of="$1" 'NR == 2 { sub(/%/, "", $5); print "disk", of, $2, $4, $5, $6 }'; }`;
+
+/** Shell code that prints the machine's memory usage in percent, also when run in a container. */
+export const showMemory = `awk '/^MemTotal:/ { all = $2 } /^MemAvailable:/ { printf "memory %d\\n", 100 - 100 * $2 / all }' /proc/meminfo`;
+
+/** Inspects a server with a single command. @throws SshError, or Error when the script fails */
+export async function inspectServer(
+  round: FailFastPool,
+  stack: string,
+  server: PlannedServer,
+  services: readonly PlannedService[],
+  subjects: readonly InspectionSubject[],
+): Promise<ObservedServer> {
+  const connection = await round.to(server);
+  const own = services.filter((service) => service.server === server.name);
+  const result = await connection.exec(rootShell(server.ssh.user), {
+    stdin: inspectionScript(stack, server, own, subjects),
+    timeoutSeconds: limits.lookSeconds,
+  });
+  return parseInspection(outputOf(server.name, "inspecting the server", result));
+}
+
+/**
+ * Returns a read-only POSIX script, for `sh -s` as root, that prints a server's state, one fact per line.
+ * @param root path prefix of the stack's records: "" on a server, a temporary directory in tests.
+ */
+export function inspectionScript(
+  stack: string,
+  { dataRoot = "/var/lib/docker" }: Pick<PlannedServer, "dataRoot">,
+  services: readonly PlannedService[],
+  subjects: readonly InspectionSubject[],
+  root = "",
+): string {
+  const docker = `timeout ${answerSeconds} docker`;
+  const volumes = services.flatMap((service) => service.volumes.map(({ name }) => name));
+  const disks = [
+    spaceFunction,
+    `at=${quote(dataRoot)}; until [ -e "$at" ]; do at=$(dirname "$at"); done`,
+    'space - "$at"',
+    ...volumes.map(
+      (volume) =>
+        `if [ -z "$down" ] && at=$(${docker} volume inspect --format '{{.Mountpoint}}' ${quote(volume)} 2>/dev/null); then space ${quote(volume)} "$at"; fi`,
+    ),
+  ];
+  const certificates = certificateFiles(services).map(
+    ({ container, path, name }) =>
+      `[ -n "$down" ] || printf 'certificate %s %s %s\\n' ${quote(container)} ${quote(name)} "$(${docker} cp ${quote(`${container}:${path}`)} - 2>/dev/null | tar -xOf - 2>/dev/null | base64 | tr -d '\\n')"`,
+  );
+  return [
+    "set -u",
+    `export LC_ALL=C PATH="$PATH:/usr/sbin:/sbin"`,
+    "down=",
+    `said=$(${docker} version --format '{{.Server.Version}}' 2>&1 >/dev/null) || { down=yes; printf 'down %s\\n' "$(printf '%s' "\${said:-no response within ${answerSeconds} s}" | tr '\\n' ' ')"; }`,
+    `echo "now $(date +%s)"`,
+    // A subshell, so that its first failure does not abort the script.
+    `(\n${readHibernation(stack, root)})`,
+    showMigration(stack, root),
+    showMemory,
+    // A boot counts as a reboot of the services only if it happened after the server was claimed.
+    `up=$(cut -d. -f1 /proc/uptime); claimed=$(stat -c %Y ${quote(`${root}/var/lib/consortium/${stack}/owner`)} 2>/dev/null) &&`,
+    '  [ "$claimed" -lt "$(($(date +%s) - up))" ] && echo "booted $up"',
+    `[ -n "$down" ] || ${docker} ps -aq --filter ${quote(`label=consortium.stack=${stack}`)} | xargs -r ${docker} inspect --format ${quote(containerFormat)}`,
+    ...(subjects.includes("disks") ? disks : []),
+    ...(subjects.includes("certificates") ? certificates : []),
+    "exit 0",
+    "",
+  ].join("\n");
+}
+
+const containerFormat =
+  'container {"name":{{json .Name}},"state":{{json .State}},"restarts":{{.RestartCount}},"image":{{json .Image}},"labels":{{json .Config.Labels}}}';
+
+/** Returns the services' certificate files: material files that are world-readable. */
+export function certificateFiles(services: readonly PlannedService[]) {
+  return services.flatMap(({ container, files }) =>
+    files.flatMap(({ path, mode, source }) =>
+      source.kind === "material" && mode === "0644" ? [{ container, path, name: source.name }] : [],
+    ),
+  );
+}
+
+interface PrintedContainer {
+  readonly name: string;
+  readonly state: {
+    readonly Status: string;
+    readonly Running: boolean;
+    readonly OOMKilled: boolean;
+    readonly ExitCode: number;
+    readonly Error?: string;
+    readonly StartedAt: string;
+    readonly Health?: { readonly Status: string } | null;
+  };
+  readonly restarts: number;
+  readonly image: string;
+  readonly labels: Readonly<Record<string, string>> | null;
+}
+
+/** Parses the output of {@link inspectionScript}. @throws Error on an unexpected line */
+export function parseInspection(printed: string): ObservedServer {
+  const containers: ObservedContainer[] = [];
+  const disks = new Map<string, ObservedDisk>();
+  const certificates: ObservedCertificate[] = [];
+  const machine: { memoryPercent?: number; bootedSeconds?: number } = {};
+  let now = Number.NaN;
+  let engineProblem: string | undefined;
+  let migration: Migration | undefined;
+  for (const line of printed.split("\n").filter((one) => one !== "")) {
+    const [word, ...rest] = line.split(" ");
+    const text = rest.join(" ");
+    if (word === "now") now = Number(text) * 1000;
+    else if (word === "migration") migration = JSON.parse(text) as Migration;
+    else if (word === "memory") machine.memoryPercent = Number(text);
+    else if (word === "booted") machine.bootedSeconds = Number(text);
+    else if (word === "down") engineProblem = text.trim();
+    else if (word === "container") containers.push(containerOf(JSON.parse(text) as PrintedContainer, now));
+    else if (word === "disk") {
+      const [volume = "-", size, free, used, ...mount] = rest;
+      const path = mount.join(" ");
+      const volumes = [...(disks.get(path)?.volumes ?? []), ...(volume === "-" ? [] : [volume])];
+      disks.set(path, {
+        path,
+        sizeKiB: Number(size),
+        freeKiB: Number(free),
+        usedPercent: Number(used),
+        volumes,
+      });
+    } else if (word === "certificate") {
+      const [container = "", name = "", base64 = ""] = rest;
+      certificates.push(...certificatesIn(container, name, Buffer.from(base64, "base64").toString()));
+    } else if (word !== "network" && word !== "record")
+      throw new Error(`unexpected line in the inspection output: ${line.slice(0, 80)}`);
+  }
+  const { network, record } = parseHibernation(printed);
+  return {
+    ...machine,
+    containers,
+    disks: [...disks.values()],
+    certificates,
+    // Ignore the record of an earlier network on this server.
+    ...(record && record.network === network ? { sleep: { since: record.since, by: record.by } } : {}),
+    ...(migration && migration.network === network
+      ? {
+          migration: {
+            since: migration.since,
+            by: migration.by,
+            way: migration.way,
+            phase: migration.phase,
+          },
+        }
+      : {}),
+    ...(engineProblem === undefined ? {} : { engineProblem }),
+  };
+}
+
+function containerOf(
+  { name, state, restarts, image, labels }: PrintedContainer,
+  now: number,
+): ObservedContainer {
+  const service = labels?.["consortium.service"];
+  const role = labels?.["consortium.role"];
+  return {
+    name: name.replace(/^\//, ""),
+    ...(service === undefined ? {} : { service }),
+    ...(role === undefined ? {} : { role }),
+    status: state.Status,
+    ...(state.Health ? { health: state.Health.Status } : {}),
+    exitCode: state.ExitCode,
+    ...(state.Error ? { startProblem: state.Error } : {}),
+    outOfMemory: state.OOMKilled,
+    restarts,
+    ...(state.Running
+      ? { upSeconds: Math.max(0, Math.round((now - Date.parse(state.StartedAt)) / 1000)) }
+      : {}),
+    image,
+  };
+}
+
+const purposes: Readonly<Record<string, string>> = { "msp/cert": "identity", "tls/cert": "tls" };
+
+/**
+ * Parses the first certificate of a PEM file and names it as in the stack outputs: a CA certificate by the CA's name, a
+ * node certificate by the node's name and its purpose. Other network types define their own names.
+ */
+function certificatesIn(container: string, material: string, pem: string): ObservedCertificate[] {
+  const blocks = pem.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? [];
+  return blocks.slice(0, 1).map((block) => {
+    const certificate = new X509Certificate(block);
+    const notAfter = new Date(certificate.validTo).toISOString();
+    const own = networkTypes.map((kind) => kind.certificate?.(material)).find((name) => name !== undefined);
+    if (own !== undefined) return { name: own, container, notAfter };
+    const [, owner, purpose] = /^(.+?)\/(.+)$/.exec(material) ?? [];
+    const known = purpose === undefined ? undefined : purposes[purpose];
+    const commonName = /^CN=(.*)$/m.exec(certificate.subject)?.[1];
+    const name = known !== undefined && owner !== undefined ? `${owner} ${known}` : (commonName ?? material);
+    return { name, container, notAfter };
+  });
+}

@@ -1,0 +1,126 @@
+import { sanitize } from "../../runtime/sanitize.js";
+import { byName } from "../../topology/names.js";
+import type { CertificateStatus, StatusReport } from "../../topology/status/report.js";
+import { networkStatusRules } from "../../topology/status/statuses.js";
+import { formatDuration } from "./duration.js";
+import { sizeText } from "./size.js";
+import { type Cell, type Paint, plain, table } from "./table.js";
+
+/** Formats the report as text: services, quorums, ledgers, disks, certificates, then findings. */
+export function statusText(report: StatusReport, paint: Paint = plain): string {
+  const blocks = [
+    services(report, paint),
+    [...networkStatusRules.flatMap(({ lines }) => lines(report)), ...certificates(report.certificates)].map(
+      sanitize,
+    ),
+    heights(report, paint),
+    disks(report, paint),
+    findings(report, paint),
+    Object.entries(report.alarms).flatMap(([name, { cause, action }]) => [
+      `alarm ${name}`,
+      `  cause:  ${cause}`,
+      `  action: ${action}`,
+    ]),
+    report.notShown.map((what) => sanitize(`not shown: ${what}`)),
+    [verdict(report, paint)],
+  ];
+  return `${blocks
+    .filter((block) => block.length > 0)
+    .map((block) => block.join("\n"))
+    .join("\n\n")}\n`;
+}
+
+function services({ services: rows }: StatusReport, paint: Paint): string[] {
+  return table(
+    [
+      ["SERVICE", "SERVER", "STATE", "HEALTH", "UP", "RESTARTS", "IMAGE"],
+      ...rows.map(({ service, server, state, level, says, upSeconds, restarts, image }): Cell[] => [
+        service,
+        server,
+        state,
+        { text: says, style: level },
+        upSeconds === undefined ? "-" : formatDuration(upSeconds),
+        restarts === undefined ? "-" : String(restarts),
+        image,
+      ]),
+    ],
+    { paint },
+  );
+}
+
+function certificates([first, ...more]: readonly CertificateStatus[]): string[] {
+  if (!first) return [];
+  return [
+    `Certificates: ${1 + more.length}, the first to expire is ${first.name}, in ${first.daysLeft} days (${first.notAfter.slice(0, 10)})`,
+  ];
+}
+
+function heights({ heights: byChannel }: StatusReport, paint: Paint): string[] {
+  const channels = Object.keys(byChannel).sort(byName);
+  if (channels.length === 0) return [];
+  const ledgers = [...new Set(channels.flatMap((channel) => Object.keys(byChannel[channel] ?? {})))];
+  return table(
+    [
+      ["HEIGHT", ...channels],
+      ...ledgers.map((ledger) => [
+        ledger,
+        ...channels.map((channel) => String(byChannel[channel]?.[ledger] ?? "-")),
+      ]),
+    ],
+    { paint },
+  );
+}
+
+function disks({ disks: rows }: StatusReport, paint: Paint): string[] {
+  if (rows.length === 0) return [];
+  return table(
+    [
+      ["DISK", "MOUNT", "SIZE", "FREE", "USED"],
+      ...rows.map(({ server, path, sizeKiB, freeKiB, usedPercent, level }): Cell[] => [
+        server,
+        path,
+        sizeText(sizeKiB * 1024),
+        sizeText(freeKiB * 1024),
+        { text: `${usedPercent} %`, style: level },
+      ]),
+    ],
+    { paint },
+  );
+}
+
+function findings({ findings: rows }: StatusReport, paint: Paint): string[] {
+  return table(
+    rows.map(({ level, subject, says, alarm }): Cell[] => [
+      { text: level === "bad" ? "unhealthy" : "warning", style: level },
+      subject,
+      alarm === undefined ? says : `${says} [${alarm}]`,
+    ]),
+    { paint },
+  );
+}
+
+function verdict(
+  { stack, good, hibernated, services: rows, findings: all, notShown }: StatusReport,
+  paint: Paint,
+): string {
+  const bad = all.filter(({ level }) => level === "bad").length;
+  const warnings = all.length - bad;
+  const output = warnings === 0 ? "" : `, ${counted(warnings, "warning")}`;
+  if (hibernated)
+    return paint(
+      bad > 0 ? "bad" : "warn",
+      `${stack} is hibernated since ${sanitize(hibernated.since)} by ${sanitize(hibernated.by)}${bad > 0 ? `, and unhealthy: ${counted(bad, "finding")}` : ""}${output}; wake it with: ./consortium wake --stack ${stack}`,
+    );
+  if (!good && bad === 0)
+    return paint(
+      "warn",
+      `the health of ${stack} is unknown: ${counted(notShown.length, "check")} skipped${output}`,
+    );
+  return good
+    ? paint("good", `${stack} is healthy: ${counted(rows.length, "service")}${output}`)
+    : paint("bad", `${stack} is unhealthy: ${counted(bad, "finding")}${output}`);
+}
+
+function counted(count: number, what: string): string {
+  return `${count} ${what}${count === 1 ? "" : "s"}`;
+}

@@ -1,0 +1,52 @@
+import { reserveFor } from "../../config/tiers.js";
+import { podsOf, volumeMiB } from "../../topology/kubernetes/pods.js";
+import { type ClusterPlan, hasCluster, type Plan } from "../../topology/model/plan.js";
+import { needsOf } from "../../topology/needs.js";
+import { describeDeploymentTarget } from "../../topology/placement/addresses.js";
+import { sizeText } from "./size.js";
+import { table } from "./table.js";
+
+const MiB = 1024 ** 2;
+
+/** Returns the system memory reserve in MiB; 0 if the tier rows already include it. */
+function reserveOf(plan: Plan, server: string): number {
+  return needsOf(plan, server).system === "besides" ? reserveFor(plan.tier).memoryMiB : 0;
+}
+
+/** Formats the planned services and resource needs, one line per server. */
+export function summaryOf(plan: Plan): string {
+  if (hasCluster(plan)) return podSummary(plan);
+  const rows = plan.servers
+    .map((server) => ({
+      server,
+      services: plan.services.filter((service) => service.server === server.name),
+    }))
+    .filter(({ services }) => services.length > 0)
+    .map(({ server, services }) => [
+      server.name,
+      server.address,
+      `${server.needs.cpus} of ${server.cpus}`,
+      `${sizeText((server.needs.memoryMiB + reserveOf(plan, server.name)) * MiB)} of ${sizeText(server.memoryMiB * MiB)}`,
+      `${sizeText(server.needs.diskMiB * MiB)} of ${sizeText(server.diskMiB * MiB)}`,
+      services.map(({ name }) => name).join(", "),
+    ]);
+  const title = `stack ${plan.stack}, tier ${plan.tier}, data ${plan.data}: ${plan.services.length} services on ${rows.length} servers`;
+  const head = ["server", "address", "cpus", "memory", "disk", "services"];
+  return [title, ...table([head, ...rows], { indent: "  " })].join("\n");
+}
+
+function podSummary(plan: ClusterPlan): string {
+  const rows = podsOf(plan).flatMap(({ name, main, companions }) =>
+    [main, ...companions].map((service) => [
+      name,
+      String(service.limits.cpus),
+      sizeText(service.limits.memoryMiB * MiB),
+      service.volumes.map(() => sizeText(volumeMiB(plan, service) * MiB)).join(" + ") || "-",
+      service.name,
+    ]),
+  );
+  const title = `stack ${plan.stack}, tier ${plan.tier}, data ${plan.data}: ${plan.services.length} services in ${describeDeploymentTarget(plan)}`;
+  return [title, ...table([["pod", "cpus", "memory", "disk", "service"], ...rows], { indent: "  " })].join(
+    "\n",
+  );
+}

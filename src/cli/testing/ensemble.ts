@@ -1,0 +1,149 @@
+import { Duplex, Readable } from "node:stream";
+import { text } from "node:stream/consumers";
+import type { StackInput } from "../../config/schema.js";
+import { ConnectionPool } from "../../runtime/connection-pool.js";
+import { dockerRuntime } from "../../runtime/docker/runtime.js";
+import { type BrokerServer, serveBroker } from "../../runtime/ssh/broker.js";
+import type { Connection, ExecOptions, ExecResult } from "../../runtime/ssh/index.js";
+import type { SshPool } from "../../runtime/ssh/pool.js";
+import type { SshTarget } from "../../runtime/ssh/target.js";
+import { forgetHibernation, readHibernation } from "../../steps/gates/hibernation.js";
+import { planNetwork } from "../../topology/plan.js";
+import { referenceStack, settingsOf } from "../../topology/testing/stack.js";
+import type { CommandContext } from "../operations/command-context.js";
+
+/** The state of a container and, for a ZooKeeper server, its mode. */
+export interface Container {
+  status: "running" | "exited";
+  mode?: "leader" | "follower";
+}
+
+/** Fake servers of the reference network, with minimal Docker, ZooKeeper and HTTP responses. */
+export class FakeServers {
+  /** Containers by service. A service without an entry has no container. */
+  readonly containers = new Map<string, Container>();
+  /** The commands that Docker received, in order, e.g. `restart zookeeper2`. */
+  readonly told: string[] = [];
+  /** Services that start but never become ready. */
+  readonly broken = new Set<string>();
+  /** Services for which every Docker command fails. */
+  readonly refused = new Set<string>();
+  /** The hibernation record, identical on every server. */
+  record: string | undefined;
+  readonly context: CommandContext;
+
+  constructor(stack: StackInput = referenceStack()) {
+    const plan = planNetwork(settingsOf(stack), { stack: "dev" });
+    const connections = new ConnectionPool();
+    connections.to = async ({ name }) => this.#link(name);
+    this.context = { plan, connections, runtime: dockerRuntime(connections), clients: {} };
+    for (const { name } of plan.services) this.containers.set(name, { status: "running" });
+  }
+
+  /** Sets the modes of the three ZooKeeper servers: `L` leader, `F` follower, `s` running but not serving. */
+  elect(modes: string): void {
+    [...modes].forEach((letter, i) => {
+      const mode = letter === "L" ? "leader" : letter === "F" ? "follower" : undefined;
+      this.containers.set(`zookeeper${i + 1}`, { status: "running", ...(mode ? { mode } : {}) });
+    });
+  }
+
+  /** Exposes these servers to CLI processes through a broker socket. */
+  serve(): Promise<BrokerServer> {
+    const connection = async ({ host }: SshTarget) => {
+      const server = this.context.plan.servers.find(({ ssh }) => ssh.host === host);
+      const connection = this.#link(server?.name ?? "");
+      const exec: Connection["exec"] = async (command, options = {}) => {
+        const result = await connection.exec(command, options);
+        options.onStdout?.(Buffer.from(result.stdout));
+        options.onStderr?.(Buffer.from(result.stderr));
+        return result;
+      };
+      return { ...connection, exec };
+    };
+    // The broker uses no other member of the pool.
+    return serveBroker({ connection } as unknown as SshPool);
+  }
+
+  #link(server: string): Connection {
+    return {
+      exec: async (command, { stdin }: ExecOptions = {}) =>
+        command === "sh -s" && stdin instanceof Readable
+          ? this.#kept(await text(stdin))
+          : this.#docker(command),
+      connectUnix: async () => respondingSocket((request) => this.#inspect(request)),
+      connectTcp: async () => {
+        const own = this.context.plan.services.find((service) => service.server === server);
+        return respondingSocket((word) =>
+          word.startsWith("GET ") ? "HTTP/1.0 200 OK\r\n\r\n" : this.#zookeeper(own?.name ?? "", word),
+        );
+      },
+      close: async () => {},
+    };
+  }
+
+  #docker(command: string): ExecResult {
+    const [, action = "", name = ""] = /^docker (\w+) .*?'?dev-([^' ]+)'?$/.exec(command) ?? [];
+    const container = this.containers.get(name);
+    if (!container) return { code: 1, stdout: "", stderr: `No such container: ${name}` };
+    this.told.push(`${action} ${name}`);
+    if (this.refused.has(name)) return { code: 1, stdout: "", stderr: "engine is busy" };
+    const led = container.mode === "leader";
+    delete container.mode;
+    container.status = action === "stop" ? "exited" : "running";
+    if (led) this.#successor();
+    if (action !== "stop" && name.startsWith("zookeeper") && !this.broken.has(name))
+      container.mode = "follower";
+    return { code: 0, stdout: "", stderr: "" };
+  }
+
+  /** Simulates the hibernation scripts. */
+  #kept(script: string): ExecResult {
+    const { stack } = this.context.plan;
+    const ok = { code: 0, stdout: "", stderr: "" };
+    if (script.includes("lease-")) return ok;
+    if (script === readHibernation(stack)) {
+      const record = this.record === undefined ? "" : `record ${this.record}\n`;
+      return { ...ok, stdout: `network 3f9a\n${record}` };
+    }
+    this.record =
+      script === forgetHibernation(stack) ? undefined : /^printf .* '(\{.*\})' >/m.exec(script)?.[1];
+    return ok;
+  }
+
+  #successor(): void {
+    for (const container of this.containers.values())
+      if (container.mode === "follower") {
+        container.mode = "leader";
+        return;
+      }
+  }
+
+  #inspect(request: string): string {
+    const name = /\/containers\/dev-([^/]+)\/json/.exec(request)?.[1] ?? "";
+    const container = this.containers.get(decodeURIComponent(name));
+    if (!container) return "HTTP/1.0 404 Not Found\r\n\r\n{}";
+    const running = container.status === "running";
+    const state = { Status: container.status, ExitCode: running ? 0 : 143, Running: running };
+    return `HTTP/1.0 200 OK\r\n\r\n${JSON.stringify({ State: state, RestartCount: 0, Config: { Labels: {} } })}`;
+  }
+
+  #zookeeper(name: string, word: string): string {
+    const mode = this.containers.get(name)?.mode;
+    if (mode === undefined) return "This ZooKeeper instance is not currently serving requests\n";
+    return word === "srvr" ? `Mode: ${mode}\n` : "";
+  }
+}
+
+/** Creates a socket that responds to a request and closes. */
+function respondingSocket(response: (request: string) => string): Duplex {
+  const socket: Duplex = new Duplex({
+    read() {},
+    write(chunk: Buffer, _encoding, done) {
+      socket.push(response(chunk.toString()));
+      socket.push(null);
+      done();
+    },
+  });
+  return socket;
+}

@@ -1,0 +1,54 @@
+import { dirname, relative, resolve } from "node:path";
+import type { Command } from "commander";
+import { hasErrors } from "../../config/findings.js";
+import { root } from "../checkout.js";
+import type { CliCommand, ExitStatus, SetExitStatus } from "../cli-command.js";
+import { paintFor } from "../output/table.js";
+import { readWefePackage } from "./wefe-package-read.js";
+import { packageText } from "./wefe-package-text.js";
+
+const details = `
+Needs no stack or server. Lists the services in the Compose files with their images, ports and data, the networks, any
+unsupported settings with file and line, and the checksums to pin in the stack file or in a package.checksums file.
+With --images it also lists the images in each archive. Writes only a checksum cache, so large files are hashed once.
+
+Examples:
+  ./consortium wefe-package vendor/wefe-deploy-v3.8.6.tar
+  ./consortium wefe-package vendor/wefe-deploy --images vendor/x86_64/allImages.tar vendor/aarch64/allImages.tar
+  ./consortium wefe-package vendor/wefe-deploy-v3.8.6.tar --json | jq '.services[] | {name, image}'
+
+Exit status: 0 no errors, 1 errors, 2 the package cannot be read.`;
+
+/** Parsed command-line options. */
+interface WefePackageOptions {
+  readonly images?: readonly string[];
+  readonly json?: true;
+}
+
+export const wefePackage: CliCommand = {
+  register(program: Command, finish: SetExitStatus): void {
+    program
+      .command("wefe-package")
+      .summary("Inspect a WeFe vendor package and print its checksums")
+      .description("Inspect a WeFe vendor package and print the checksums that pin it.")
+      .argument("<path>", "the package as a tar file or an extracted directory")
+      .option("--images <file...>", "the package's image archives (docker save)")
+      .option(
+        "--json",
+        "print the report as JSON {path, kind, sha256, services, networks, archives, findings, pins}",
+      )
+      .addHelpText("after", details)
+      .action(async (path: string, { images = [], json }: WefePackageOptions) => {
+        const read = await readWefePackage(path, images, {
+          project: root,
+          inStack: (file) => relative(root, resolve(file)),
+          inChecksums: (file) => relative(dirname(resolve(path)), resolve(file)),
+        });
+        process.stdout.write(
+          json ? `${JSON.stringify(read, null, 2)}\n` : packageText(read, paintFor(process.stdout)),
+        );
+        const status: ExitStatus = read.kind === undefined ? 2 : hasErrors(read.findings) ? 1 : 0;
+        finish(status);
+      });
+  },
+};

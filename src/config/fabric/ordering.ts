@@ -1,0 +1,200 @@
+import { z } from "zod";
+import { bytes, domain, milliseconds, name } from "../server-schema.js";
+import { mspId, numberedMemberSchema, placedNodeSchema } from "./common-schemas.js";
+
+/** Maximum of an unsigned 32-bit field, the type of the counts in a channel configuration. */
+const uint32 = 4_294_967_295;
+
+/** Broker IDs range from 1 to 255, which limits the replication factor. */
+const maxReplicas = 255;
+
+const batch = z
+  .strictObject({
+    timeout: milliseconds
+      .prefault("2s")
+      .meta({ description: "Maximum time to wait before cutting a block." }),
+    maxMessageCount: z
+      .int()
+      .min(1)
+      .max(uint32)
+      .default(10)
+      .meta({ description: "Maximum number of transactions in a block." }),
+    absoluteMaxBytes: bytes.prefault("10MiB").meta({ description: "Maximum block size." }),
+    preferredMaxBytes: bytes.prefault("512KiB").meta({ description: "Size at which a block is cut." }),
+  })
+  .prefault({})
+  .meta({ description: "Block cutting parameters. Changing them updates every channel." });
+
+const organization = z
+  .strictObject({
+    name: name.default("OrdererOrg").meta({ description: "Name of the ordering organisation." }),
+    mspId: mspId.default("OrdererMSP"),
+    domain: domain.meta({
+      description: "Domain of the orderers. The host name of orderer0 is orderer0.<domain>.",
+    }),
+  })
+  .meta({ description: "The organisation that runs the orderers." });
+
+const orderers = z.record(name, placedNodeSchema);
+
+const kafka = z.strictObject({
+  type: z.literal("kafka").meta({ description: "Kafka-based ordering." }),
+  organization,
+  zookeeper: z
+    .record(name, numberedMemberSchema)
+    .default({})
+    .meta({ description: "ZooKeeper servers by name: 3, 5 or 7." }),
+  kafka: z
+    .record(name, numberedMemberSchema)
+    .default({})
+    .meta({ description: "Kafka brokers by name: at least 4." }),
+  orderers: orderers.meta({ description: "Orderers by name." }),
+  batch,
+  replicas: z
+    .int()
+    .min(1)
+    .max(maxReplicas)
+    .default(3)
+    .meta({ description: "Replication factor of each channel's topic (N in M < N < K)." }),
+  minInSync: z.int().min(1).max(maxReplicas).default(2).meta({
+    description: "Minimum number of in-sync replicas that must acknowledge a block (M in M < N < K).",
+  }),
+  kafkaProperties: z
+    .record(
+      z.string().regex(/^[a-z][a-z0-9.]*$/, "a Kafka broker property, e.g. num.io.threads"),
+      z.union([z.string().regex(/^\S+$/), z.number(), z.boolean()], {
+        error: "a string without spaces, a number or a boolean",
+      }),
+    )
+    .default({})
+    .meta({
+      description:
+        "Additional Kafka broker properties, e.g. `num.io.threads: 8`. Properties managed by consortium are rejected.",
+    }),
+  tls: z.boolean().optional().meta({
+    description:
+      "Mutual TLS for all connections among orderers, brokers and ZooKeeper. Default: `false` in the trial tier, otherwise `true`. Immutable.",
+  }),
+  systemChannel: z
+    .string()
+    .regex(/^[a-z][a-z0-9.-]{0,248}$/, "lower-case letters, digits, dots and hyphens")
+    .default("system-channel")
+    .meta({ description: "Name of the orderer system channel. Immutable." }),
+});
+
+/**
+ * Settings shared by Raft and BFT. The ordering organisation is optional if all orderers belong to peer organisations.
+ */
+const consenterFields = {
+  organization: organization.optional().meta({
+    description: "Organisation that runs only orderers. Peer organisations declare their own `orderers`.",
+  }),
+  orderers: orderers.default({}).meta({ description: "Orderers of the ordering organisation, by name." }),
+  batch,
+};
+
+/** Defaults and limits as in Fabric's own configtx.yaml and `orderer/consensus/etcdraft`. */
+const raftOptions = z
+  .strictObject({
+    tickInterval: milliseconds
+      .prefault("500ms")
+      .meta({ description: "Duration of a tick, the unit of `electionTick` and `heartbeatTick`." }),
+    electionTick: z.int().min(2).max(uint32).default(10).meta({
+      description:
+        "Ticks without a message from the leader before an election starts. Must exceed `heartbeatTick`; 10 times its value is recommended.",
+    }),
+    heartbeatTick: z
+      .int()
+      .min(1)
+      .max(uint32)
+      .default(1)
+      .meta({ description: "Ticks between leader heartbeats." }),
+    maxInflightBlocks: z
+      .int()
+      .min(1)
+      .max(uint32)
+      .default(5)
+      .meta({ description: "Maximum number of proposed blocks awaiting consensus." }),
+    snapshotIntervalSize: bytes.prefault("16MiB").meta({
+      description:
+        "Amount of block data after which an orderer takes a snapshot. The write-ahead log grows to a few times this size.",
+    }),
+  })
+  .prefault({})
+  .meta({ description: "Raft options. The defaults suit networks within one continent." });
+
+const raft = z.strictObject({
+  type: z.literal("etcdraft").meta({ description: "Raft-based ordering." }),
+  ...consenterFields,
+  options: raftOptions,
+});
+
+/** Defaults of Fabric's sample configtx.yaml (profile SampleAppChannelSmartBft); limits of SmartBFT's `Configuration`. */
+const bftOptions = z
+  .strictObject({
+    requestForwardTimeout: milliseconds
+      .prefault("5s")
+      .meta({ description: "Time before an orderer forwards a pending transaction to the leader." }),
+    requestComplainTimeout: milliseconds
+      .prefault("20s")
+      .meta({ description: "Time after forwarding before the orderer requests a view change." }),
+    requestAutoRemoveTimeout: milliseconds
+      .prefault("3m")
+      .meta({ description: "Time after the view change request before the orderer drops the transaction." }),
+    requestPoolSize: z.int().min(1).max(uint32).default(100_000).meta({
+      description:
+        "Maximum number of pending transactions per orderer. At least twice `batch.maxMessageCount`.",
+    }),
+    viewChangeResendInterval: milliseconds
+      .prefault("5s")
+      .meta({ description: "Interval at which a view change message is resent." }),
+    viewChangeTimeout: milliseconds
+      .prefault("20s")
+      .meta({ description: "Time before a view change times out and the next orderer is tried as leader." }),
+    // Fabric's default is one minute, but clients time out after 30 s.
+    leaderHeartbeatTimeout: milliseconds
+      .prefault("10s")
+      .meta({ description: "Time without a message from the leader before a view change is requested." }),
+    leaderHeartbeatCount: z
+      .int()
+      .min(1)
+      .max(uint32)
+      .default(10)
+      .meta({ description: "Number of leader heartbeats per `leaderHeartbeatTimeout`." }),
+    collectTimeout: milliseconds.prefault("1s").meta({
+      description: "Time that a recovering orderer waits for state responses from the other orderers.",
+    }),
+    incomingMessageBufferSize: z
+      .int()
+      .min(1)
+      .max(uint32)
+      .default(200)
+      .meta({ description: "Size of the buffer for incoming consensus messages." }),
+  })
+  .prefault({})
+  .meta({ description: "BFT options. The defaults suit networks within one continent." });
+
+const bft = z.strictObject({
+  type: z.literal("BFT").meta({
+    description:
+      "Byzantine fault tolerant ordering: fewer than a third of the orderers may be faulty. Requires Fabric 3.1. Blocks are cut by `batch.timeout`, `maxMessageCount` or `absoluteMaxBytes`; `preferredMaxBytes` has no effect.",
+  }),
+  ...consenterFields,
+  options: bftOptions,
+});
+
+/** The ordering service, discriminated by consensus type. */
+export const ordering = z
+  .discriminatedUnion("type", [kafka, raft, bft])
+  .meta({ description: "The ordering service." });
+
+/** Ordering service settings with defaults applied. */
+export type OrderingSettings = z.output<typeof ordering>;
+/** Kafka ordering settings. */
+export type KafkaOrderingSettings = z.output<typeof kafka>;
+/** Raft ordering settings. */
+export type RaftOrderingSettings = z.output<typeof raft>;
+/** BFT ordering settings. */
+export type BftOrderingSettings = z.output<typeof bft>;
+/** Kafka ordering settings as written in the stack file. */
+export type KafkaOrderingInput = z.input<typeof kafka>;

@@ -1,0 +1,191 @@
+import { z } from "zod";
+import { imageReference } from "../images-schema.js";
+import { bytes, domain, name, port } from "../server-schema.js";
+import { certificates, revocation } from "./certificates.js";
+import { collection } from "./collection.js";
+import { mspId, placedNodeSchema } from "./common-schemas.js";
+import { index } from "./index-schema.js";
+import { ordering } from "./ordering.js";
+
+/** An organisation that runs peers. */
+export const organization = z.strictObject({
+  mspId: mspId.optional().meta({
+    description: "Membership service provider (MSP) ID. Default: the organisation name followed by MSP.",
+  }),
+  domain: domain.meta({ description: "Domain of the peers. The host name of peer0 is peer0.<domain>." }),
+  peers: z.record(name, placedNodeSchema).default({}).meta({ description: "Peers by name." }),
+  orderers: z.record(name, placedNodeSchema).default({}).meta({
+    description:
+      "Orderers run by this organisation, by name, in addition to those of the ordering organisation.",
+  }),
+  anchors: z
+    .array(name)
+    .default([])
+    .meta({ description: "Anchor peers, which other organisations use for gossip discovery." }),
+  stateDatabase: z.enum(["goleveldb", "couchdb"]).default("goleveldb").meta({
+    description: "State database of the peers. After a change, each peer rebuilds its state from its blocks.",
+  }),
+  users: z.array(name).default(["User1"]).meta({
+    description: "Client identities in addition to Admin. Revoke a user before you remove or rename it.",
+  }),
+  foreign: z
+    .strictObject({
+      bundle: z
+        .string()
+        .min(1)
+        .meta({ description: "File with the organisation's MSP certificates and endpoints." }),
+    })
+    .optional()
+    .meta({
+      description:
+        "An externally operated organisation, defined only by its public bundle. Not implemented yet.",
+    }),
+});
+
+const call = z.strictObject({
+  function: z
+    .string()
+    .min(1)
+    .meta({ description: "Chaincode function to call.", examples: ["query"] }),
+  args: z.array(z.string()).default([]).meta({ description: "Arguments, as strings. Quote numbers." }),
+});
+
+/** A chaincode that runs as a service next to each peer of the channel's organisations. */
+export const chaincode = z.strictObject({
+  image: z
+    .union([name, imageReference], { error: "a name in `images`, or registry/name@sha256:digest" })
+    .meta({ description: "Name in `images`, or a reference by digest.", examples: ["mycc"] }),
+  version: z
+    .string()
+    .regex(/^[A-Za-z0-9_.+-]+$/, "letters, digits and _.+-")
+    .meta({ description: "Version in the chaincode definition.", examples: ["1.0"] }),
+  sequence: z.int().min(1).default(1).meta({
+    description: "Sequence number of the chaincode definition. Increment it for each new definition.",
+  }),
+  policy: z
+    .string()
+    .min(1)
+    .meta({
+      description:
+        "Endorsement policy, e.g. OR('Org1MSP.peer','Org5MSP.peer'), or /Channel/Application/Endorsement for a majority of the channel's organisations.",
+      examples: ["OR('Org1MSP.peer','Org5MSP.peer')"],
+    }),
+  init: call
+    .optional()
+    .meta({ description: "Function invoked once after the first commit, e.g. to set initial values." }),
+  check: call.optional().meta({
+    description: "Read-only query that must return the same result on every organisation's peers after `up`.",
+  }),
+  collections: z.array(collection).default([]).meta({
+    description: "Private data collections, in the format of Fabric's collections file.",
+  }),
+  indexes: z
+    .record(
+      z.string().regex(/^[A-Za-z][A-Za-z0-9_-]{0,59}$/, "letters, digits, - and _, starting with a letter"),
+      index,
+    )
+    .default({})
+    .meta({
+      description: "CouchDB indexes for rich queries, by name. Applied on peers that use CouchDB.",
+      examples: [{ byOwner: { fields: ["docType", "owner"] } }],
+    }),
+  env: z
+    .record(
+      z.string().regex(/^[A-Za-z_][A-Za-z0-9_]*$/, "letters, digits and _, not starting with a digit"),
+      z.string(),
+    )
+    .default({})
+    .meta({
+      description: "Environment variables, as strings. They appear in plans, so do not include secrets.",
+      examples: [{ CORE_CHAINCODE_LOGGING_LEVEL: "info" }],
+    }),
+  memory: bytes
+    .refine((size) => size >= 32 * 1024 ** 2, "32MiB or more")
+    .optional()
+    .meta({
+      description:
+        "Memory limit of each chaincode container. Default: set by the tier and sized for Go. Java needs 512MiB.",
+      examples: ["512MiB"],
+    }),
+  port: port.max(65_534).optional().meta({
+    description:
+      "Loopback port on each peer's server. Successive `sequence` values alternate between this port and the next. Default: a separate port for each version, image and environment.",
+  }),
+});
+
+/** An application channel. */
+export const channel = z.strictObject({
+  organizations: z.array(name).min(1).meta({ description: "Organisations in the channel." }),
+  peers: z
+    .record(name, z.array(name).min(1))
+    .default({})
+    .meta({
+      description: "Peers that join the channel, by organisation. Default: all peers.",
+      examples: [{ Org1: ["peer0"] }],
+    }),
+  policies: z
+    .record(z.string().regex(/^[A-Za-z][A-Za-z0-9_-]*$/, "letters, digits, - and _"), z.string().min(1))
+    .default({})
+    .meta({
+      description:
+        "Overrides for the channel policies: `ANY`, `ALL` or `MAJORITY` of the organisations' policies, or a signature policy. Default: `MAJORITY Admins`, `MAJORITY Endorsement` (also for `LifecycleEndorsement`), `ANY Readers`, `ANY Writers`.",
+      examples: [{ Endorsement: "ANY Endorsement" }],
+    }),
+  acls: z
+    .record(z.string(), z.string())
+    .optional()
+    .meta({
+      description:
+        "ACLs that map peer resources to policies. If omitted, Fabric's defaults or manually set ACLs stay in effect. `{}` restores Fabric's defaults.",
+      examples: [{ "event/Block": "Writers" }],
+    }),
+  chaincodes: z
+    .record(z.string().regex(/^[A-Za-z0-9]+([-_][A-Za-z0-9]+)*$/, "letters, digits, - and _"), chaincode)
+    .default({})
+    .meta({
+      description: "Chaincodes by name.",
+    }),
+});
+
+/** A Fabric network. */
+export const fabric = z.strictObject({
+  version: z
+    .enum(["1.4", "2.2", "2.4", "2.5", "3.0", "3.1"])
+    .meta({ description: "Fabric minor version. 2.4, 2.5 and 3.1 are supported." }),
+  ordering,
+  organizations: z.record(name, organization).meta({ description: "Peer organisations by name." }),
+  certificates: certificates.prefault({}).meta({
+    description:
+      "Validity of the certificates of nodes, admins, users, Kafka, ZooKeeper and the stack's registry.",
+  }),
+  revoked: z.array(revocation).default([]).meta({
+    description:
+      "Revoked keys, written by `./consortium certs revoke`. Deleting an applied entry does not undo the revocation.",
+  }),
+  chaincodeSubnet: z
+    .cidrv4()
+    .default("172.29.255.0/24")
+    .meta({
+      description:
+        "Subnet of the Docker network for chaincodes on each server. Changing it recreates the chaincode containers.",
+      examples: ["172.29.255.0/24"],
+    }),
+  channels: z
+    .record(
+      z
+        .string()
+        .regex(
+          /^[a-z][a-z0-9.-]{0,248}$/,
+          "lower-case letters, digits, dots and hyphens, starting with a letter",
+        ),
+      channel,
+    )
+    .default({})
+    .meta({ description: "Application channels by name." }),
+});
+
+/** Fabric network settings with defaults applied. */
+export type FabricSettings = z.output<typeof fabric>;
+export type OrganizationSettings = z.output<typeof organization>;
+export type ChannelSettings = z.output<typeof channel>;
+export type ChaincodeSettings = z.output<typeof chaincode>;

@@ -1,0 +1,71 @@
+import { z } from "zod";
+import { countFindings, type Finding, hasErrors, type Path, renderFindings } from "./findings.js";
+import { parseAll } from "./parse.js";
+import { type ServerSettings, type StackSettings, stackSchema } from "./schema.js";
+import { readServers } from "./servers.js";
+import { formatStackName, stackNameFindings } from "./stack-name.js";
+
+export { readStackFile, type StackFile } from "./stack-file.js";
+
+/** Settings with servers resolved from the stack file or an inventory. */
+export type LoadedSettings = StackSettings & { readonly servers: Record<string, ServerSettings> };
+
+/** A stack configuration after schema validation. */
+export interface LoadedStack {
+  readonly stack: string;
+  /** Usable only without errors: paths in `assumed` hold placeholders. Undefined if the input is unrecoverable. */
+  readonly settings: LoadedSettings | undefined;
+  /** Schema violations. The rules in `src/topology/rules` may add more findings. */
+  readonly findings: readonly Finding[];
+  /** Paths whose invalid values were replaced by placeholders, so that the rules can validate the rest. */
+  readonly assumed: readonly Path[];
+}
+
+/** An invalid configuration. The message lists every finding with its remedy. */
+export class ConfigurationError extends Error {
+  readonly findings: readonly Finding[];
+
+  constructor(stack: string, findings: readonly Finding[]) {
+    super(
+      `the configuration of ${formatStackName(stack)} has ${countFindings(findings)}\n\n${renderFindings(findings)}`,
+    );
+    this.name = "ConfigurationError";
+    this.findings = findings;
+  }
+}
+
+/** @throws ConfigurationError when one of the findings is an error */
+export function throwOnErrors(stack: string, findings: readonly Finding[]): void {
+  if (hasErrors(findings)) throw new ConfigurationError(stack, findings);
+}
+
+// Servers are read separately, because they may be in an inventory.
+const ownSchema = stackSchema.extend({
+  servers: z
+    .unknown()
+    .optional()
+    .transform(() => undefined),
+});
+
+/**
+ * Parses the values under `consortium:`. User errors are returned in `findings`, never thrown.
+ * @param raw the keys and values of the `consortium` namespace
+ * @param where the stack name, and the project directory against which `inventory` is resolved
+ */
+export function loadStack(
+  raw: Readonly<Record<string, unknown>>,
+  where: { readonly stack: string; readonly directory: string },
+): LoadedStack {
+  const own = parseAll(ownSchema, raw);
+  const servers = readServers(raw, where.directory);
+  return {
+    stack: where.stack,
+    settings: own.value && servers.value && joined(own.value, servers.value),
+    findings: [...stackNameFindings(where.stack), ...own.findings, ...servers.findings],
+    assumed: [...own.assumed, ...servers.assumed],
+  };
+}
+
+function joined(own: z.output<typeof ownSchema>, servers: Record<string, ServerSettings>): LoadedSettings {
+  return { ...own, servers };
+}

@@ -1,0 +1,152 @@
+import { z } from "zod";
+import { readPastedKey } from "../runtime/ssh/host-key.js";
+import { cpuTypes } from "./cpu-type.js";
+import { valueAt } from "./issues.js";
+import { parseSize, parseTime, sizePattern, timePattern } from "./units.js";
+
+/** A name used in host entries, container names and certificates: one DNS label in lower or upper case. */
+export const name = z
+  .string()
+  .regex(
+    /^[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?$/,
+    "letters, digits and hyphens, at most 63, e.g. orderer0",
+  );
+
+/** A TCP port that a service may listen on. */
+export const port = z.int().min(1).max(65535);
+
+/** Maximum duration of any setting, in milliseconds. */
+const tenYears = 87_600 * 3_600_000;
+
+/** A size such as `16GiB`, parsed to bytes. */
+export const bytes = z
+  .string()
+  .refine((text) => parseSize(text) !== undefined, {
+    error: "an integer with B, KiB, MiB, GiB or TiB, e.g. 16GiB",
+    abort: true,
+  })
+  .refine((text) => Number.isSafeInteger(parseSize(text)), "less than 8192TiB")
+  .transform((text) => parseSize(text) ?? 0)
+  .meta({ pattern: sizePattern.source, examples: ["16GiB"] });
+
+/** A duration such as `2s`, parsed to milliseconds. */
+export const milliseconds = z
+  .string()
+  .refine((text) => parseTime(text) !== undefined, {
+    error: "an integer with ms, s, m or h, e.g. 2s",
+    abort: true,
+  })
+  .refine((text) => (parseTime(text) ?? 0) <= tenYears, "at most 87600h")
+  .transform((text) => parseTime(text) ?? 0)
+  .meta({ pattern: timePattern.source, examples: ["2s"] });
+
+/** A DNS domain such as `org1.example.com`. */
+export const domain = z
+  .string()
+  .regex(
+    /^([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\.)+[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/,
+    "a lower-case DNS domain, e.g. org1.example.com",
+  )
+  .meta({ examples: ["org1.example.com"] });
+
+/** A host name or address, without characters that a shell or option parser could misinterpret. */
+export const host = z
+  .string()
+  .regex(/^[A-Za-z0-9]([A-Za-z0-9._:-]*[A-Za-z0-9])?$/, "a host name or an IP address")
+  .meta({ examples: ["bastion.example.com"] });
+
+/** A user name. Directory accounts may contain capitals, dots and a domain: `CORP\\ann`, `ann@corp.example`. */
+export const user = z
+  .string()
+  .regex(
+    /^[A-Za-z0-9_]([A-Za-z0-9_.@\\+-]*[A-Za-z0-9_.-])?\$?$/,
+    "a user name: letters, digits and _ . - + @ \\, optionally ending in $",
+  )
+  .meta({ examples: ["root"] });
+
+/** Returns the remedy for a missing host key, with the `ssh-keyscan` command for the machine's SSH settings. */
+function scanRemedy(machine: unknown): string {
+  const first = (...paths: string[]) =>
+    paths.map((path) => valueAt(machine, path.split("."))).find((value) => value !== undefined);
+  const port = first("ssh.port", "port") ?? 22;
+  const jump = first("ssh.jump");
+  return [
+    "set the public host key, e.g. from: ssh-keyscan -t ed25519",
+    ...(port === 22 ? [] : [`-p ${port}`]),
+    first("ssh.host", "host", "address") ?? "ADDRESS",
+    ...(jump === undefined ? [] : [`(on ${jump})`]),
+  ].join(" ");
+}
+
+/** The public host key of a server or jump host, in any commonly pasted format. */
+export const hostKey = z
+  .string()
+  .transform((pasted, context) => {
+    try {
+      return readPastedKey(pasted);
+    } catch (error) {
+      context.addIssue({ code: "custom", message: error instanceof Error ? error.message : String(error) });
+      return z.NEVER;
+    }
+  })
+  .meta({
+    description:
+      "Public SSH host key, or the full output of `ssh-keyscan`. The key is pinned: any other key is rejected.",
+    remedy: scanRemedy,
+    examples: ["ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIEXAMPLEexampleEXAMPLEexampleEXAMPLEexampleK"],
+  });
+
+const ssh = z
+  .strictObject({
+    host: host.optional().meta({ description: "SSH host name or address. Default: the server's `address`." }),
+    port: port.default(22).meta({ description: "SSH port." }),
+    user: user.default("root").meta({
+      description: "SSH user: root, or a member of the docker group with passwordless sudo (`sudo -n`).",
+    }),
+    jump: name.optional().meta({ description: "Name of the `jumpHosts` entry to connect through." }),
+  })
+  .meta({ description: "SSH connection settings." });
+
+/** A declared server. Planning trusts these values; preflight verifies them. */
+export const server = z.strictObject({
+  address: z.union([z.ipv4(), z.ipv6()], { error: "an IP address, e.g. 10.0.1.11" }).meta({
+    examples: ["10.0.1.11"],
+    description:
+      "IP address that other servers use to reach this server's services. Use a private address if available.",
+  }),
+  hostKey,
+  arch: z.enum(cpuTypes).default("amd64").meta({
+    description:
+      "CPU architecture, verified by preflight. `arm64-v8.2` means ARMv8.2-A or later, which the MongoDB 5 and ClickHouse 22.8 images require. `arm64-v8.0` means an older ARM CPU.",
+  }),
+  zone: name.optional().meta({
+    description: "Failure zone, such as a rack or data centre. Kafka spreads replicas across zones.",
+  }),
+  cpus: z
+    .int()
+    .min(1)
+    .meta({ description: "Number of CPUs.", examples: [4] }),
+  memory: bytes.meta({ description: "Total memory, e.g. 16GiB." }),
+  disk: bytes.meta({
+    examples: ["300GiB"],
+    description: "Size of the file system that holds Docker's data, e.g. 300GiB.",
+  }),
+  dataRoot: z
+    .string()
+    .regex(/^(\/(?!\.{1,2}(\/|$))[A-Za-z0-9._-]+)+\/?$/, "an absolute path without . and ..")
+    .refine(isValidDataRoot, "a dedicated directory on a disk, e.g. /data/docker")
+    .optional()
+    .meta({
+      description:
+        "Docker `data-root`, applied only when consortium installs Docker; an existing installation is not changed. Default: /data/docker on WeFe servers, otherwise Docker's default.",
+    }),
+  ssh: ssh.prefault({}),
+});
+
+/** In-memory file systems and system directories. Docker would restrict them to root. */
+const systemPathPattern =
+  /^\/((proc|sys|dev|(var\/)?run|tmp|boot)(\/.*)?|(var\/)?(tmp|lib|log)|bin|sbin|lib\d*|usr|etc|var|home|root|opt)\/?$/;
+
+function isValidDataRoot(path: string): boolean {
+  return !systemPathPattern.test(path);
+}

@@ -1,0 +1,43 @@
+import type { ServiceHandle } from "../../runtime/runtime.js";
+import { type BftResponse, type BftView, bftRules } from "../../topology/fabric/ordering/bft/quorum-rules.js";
+import { tlsExpiry } from "../gates/client-port.js";
+import type { MemberResponse, QuorumProbe } from "../gates/quorum-probe.js";
+import type { GateMember } from "../specs.js";
+import { byLabel, queryFabricNode, readHeights, unreachableResponse } from "./ledger.js";
+
+/** Queries a BFT orderer for its heights and the channels in which it is a consenter. Never throws. */
+function queryBftConsenter(service: ServiceHandle, member: GateMember): Promise<MemberResponse<BftResponse>> {
+  return queryFabricNode(service, member, async (metrics) => ({
+    heights: readHeights(metrics),
+    consents: readBftConsents(metrics),
+  }));
+}
+
+/**
+ * Parses an orderer's metrics for the channels in which it is a consenter. `consensus_BFT` reports the leader at the
+ * time of the last block, `consensus_smartbft` the current leader.
+ */
+export function readBftConsents(metrics: string): Record<string, BftView> {
+  const of = (name: string) => byLabel(metrics, `consensus_${name}`, "channel");
+  const [sizes, led, lastLeader] = [of("BFT_cluster_size"), of("BFT_is_leader"), of("BFT_leader_id")];
+  const [views, leaders] = [of("smartbft_view_number"), of("smartbft_view_leader_id")];
+  return Object.fromEntries(
+    Object.entries(sizes)
+      .filter(([, size]) => size > 0)
+      .map(([channel]) => [
+        channel,
+        {
+          leads: led[channel] === 1 && lastLeader[channel] === leaders[channel],
+          view: views[channel] ?? 0,
+        },
+      ]),
+  );
+}
+
+/** Probes BFT orderers through their operations endpoint. */
+export const bftProbe: QuorumProbe<BftResponse> = {
+  rules: bftRules,
+  silent: unreachableResponse,
+  query: queryBftConsenter,
+  expiry: tlsExpiry,
+};

@@ -1,0 +1,255 @@
+import { randomBytes } from "node:crypto";
+import type { common } from "@hyperledger/fabric-protos";
+import { shortReason } from "../../runtime/exchange.js";
+import type { Runtime } from "../../runtime/runtime.js";
+import {
+  authorizeUpdate,
+  type ChannelChange,
+  configOf,
+  configSignature,
+  consensusTypeIn,
+  consentersOf,
+  type Genesis,
+  membershipIn,
+  mspsOf,
+  type PublicOrganization,
+  updateEnvelope,
+} from "../../topology/fabric/blocks/index.js";
+import { ChannelReader } from "./channel-reader.js";
+import { type MissingOrderer, ordererJoin } from "./join-action.js";
+import { OrdererClient } from "./orderer-client.js";
+import { adminPortOf, type ChannelAtOrderer, type Participation } from "./participation.js";
+import type { ChannelOrderer, ConfigureChannelSecrets, ConfigureChannelSpec } from "./specs.js";
+import { isTransientRejection } from "./through-orderers.js";
+import { Deadline, pollUntil } from "./wait.js";
+
+/** Time allowed for an accepted update to reach a block before it is sent to the next orderer. */
+const resendMs = 5000;
+
+/** The orderers of one channel. Every update is built on a verified configuration and authorised before signing. */
+export class ChannelOrderers {
+  readonly #channel: string;
+  readonly #orderers: readonly ChannelOrderer[];
+  readonly #secrets: ConfigureChannelSecrets;
+  readonly #runtime: Runtime;
+  readonly #deadline: Deadline;
+  readonly #reader: ChannelReader;
+  /** `host:port` of the orderers that this instance added as consenters. */
+  readonly #added: string[] = [];
+  /** The channel's consenters. A follower replicates blocks but does not serve them. */
+  #consenters: readonly ChannelOrderer[];
+
+  constructor(
+    {
+      channel,
+      genesisHash,
+      orderers,
+      deadlineSeconds,
+    }: Pick<ConfigureChannelSpec, "channel" | "genesisHash" | "orderers" | "deadlineSeconds">,
+    secrets: ConfigureChannelSecrets,
+    runtime: Runtime,
+  ) {
+    this.#channel = channel;
+    this.#orderers = orderers;
+    this.#consenters = orderers;
+    this.#secrets = secrets;
+    this.#runtime = runtime;
+    this.#deadline = new Deadline(deadlineSeconds);
+    const clients = orderers.map((orderer) => this.#clientOf(orderer));
+    this.#reader = new ChannelReader({ channel, genesisHash }, clients, this.#deadline);
+  }
+
+  /**
+   * Joins missing orderers to the channel and waits until its consenters serve it. Orderers without an admin port get
+   * their channels from a system channel.
+   * @param firstBlock the channel's genesis block, base64
+   * @param wanted the desired channel configuration
+   * @throws Error for a consenter that has lost the channel
+   */
+  async join(
+    firstBlock: string | undefined,
+    desired: common.ConfigGroup,
+    channel: MissingOrderer["channel"],
+  ): Promise<void> {
+    if (firstBlock === undefined) return;
+    await pollUntil(this.#deadline, `the orderers to serve ${this.#channel}`, async () => {
+      const observed = await Promise.all(this.#orderers.map((orderer) => this.#stateAt(orderer)));
+      const silent = observed.flatMap(({ problem }) => problem ?? []);
+      const canSpare = channel === "founded" && silent.length < observed.length / 2;
+      if (silent.length > 0 && !(canSpare && (await this.#hasConsentersOf(desired))))
+        return { instead: silent.join("; ") };
+      const missing = observed.filter(({ state, problem }) => state === undefined && problem === undefined);
+      const heights = observed.map(({ state }) => state?.height ?? 0);
+      const consenters = observed.filter(({ state }) => state?.consensusRelation === "consenter");
+      if (consenters.length > 0) this.#consenters = consenters.map(({ orderer }) => orderer);
+      if (missing.length > 0) {
+        const newest =
+          Math.max(...heights) > 1 ? await this.configBlock() : Buffer.from(firstBlock, "base64");
+        const known = consentersOf(newest, desired);
+        for (const { orderer } of missing) {
+          const listed = known.includes(`${orderer.host}:${orderer.port}`);
+          const next = ordererJoin({ name: orderer.name, listed, heights, channel });
+          if (next.action === "refuse") throw new Error(`${this.#channel}: ${next.reason}`);
+          await this.#adminPortOf(orderer).join(newest);
+        }
+      }
+      if (missing.length > 0) return { instead: "they are joining" };
+      // A new orderer gets no blocks until its organisation is a member. It is awaited when it becomes a consenter.
+      const behind = observed.filter(
+        ({ state }) => state?.consensusRelation === "consenter" && state.status !== "active",
+      );
+      return behind.length === 0
+        ? { done: true }
+        : { instead: behind.map(({ orderer, state }) => `${orderer.name} is ${state?.status}`).join(", ") };
+    });
+  }
+
+  /** Checks that no consenter has to change. Only then may an update proceed while an orderer is down. */
+  async #hasConsentersOf(desired: common.ConfigGroup): Promise<boolean> {
+    const planned = membershipIn(desired)?.of(desired) ?? [];
+    return (
+      consentersOf(await this.configBlock(), desired)
+        .sort()
+        .join() === planned.sort().join()
+    );
+  }
+
+  /** Returns the channel's latest configuration block, verified. */
+  async configBlock(): Promise<Uint8Array> {
+    const block = await this.#reader.configBlock();
+    if (!block) throw new Error(`channel ${this.#channel} does not exist on the orderers`);
+    return block;
+  }
+
+  /** Restores the previous CRLs of organisations that rejoin the channel, including manually added ones. */
+  async withFormerCrls(desired: Genesis): Promise<Genesis> {
+    const { root, number } = configOf(await this.configBlock());
+    const members = mspsOf(root);
+    const completed = <O extends PublicOrganization>(all: readonly O[]) =>
+      Promise.all(
+        all.map(async (one) => {
+          if (members.has(one.mspId)) return one;
+          return {
+            ...one,
+            crls: [...new Set([...(await this.#reader.formerCrls(one, number)), ...(one.crls ?? [])])],
+          };
+        }),
+      );
+    const { ordering, organizations } = desired;
+    return {
+      ...desired,
+      organizations: await completed(organizations),
+      ordering: { ...ordering, organizations: await completed(ordering.organizations) },
+    };
+  }
+
+  /** Returns the update for a change and its signers. @throws Error on a lockout or missing signatures */
+  authorize(present: common.ConfigGroup, { what, to }: ChannelChange) {
+    const decision = authorizeUpdate(this.#channel, present, to, this.#secrets);
+    if ("refused" in decision) throw new Error(`${this.#channel}: ${what}. ${decision.refused}`);
+    return decision;
+  }
+
+  /** Submits a change and waits until it takes effect. @throws Error when it is unauthorised or rejected */
+  async change(config: common.Config, change: ChannelChange): Promise<void> {
+    const { what, consenter } = change;
+    const present = config.getChannelGroup();
+    if (!present) throw new Error(`the configuration of ${this.#channel} is empty`);
+    const { update, signers } = this.authorize(present, change);
+    if (consenter !== undefined) await this.#untilCaughtUp(consenter);
+    const signatures = signers.map((admin) => configSignature(update, admin, randomBytes(24)));
+    await this.#submit(config, what, updateEnvelope(update, signatures));
+    if (consenter !== undefined) this.#added.push(consenter);
+    for (const added of this.#added) await this.#untilFollowing(added);
+  }
+
+  /**
+   * Sends an update to each orderer in turn until it is in a block: an orderer may lack the channel, or accept the
+   * update and drop it. A duplicate is harmless, because its read and write sets no longer match the configuration.
+   */
+  async #submit(config: common.Config, what: string, envelope: common.ConfigUpdateEnvelope): Promise<void> {
+    const clients = this.#consenters.map((orderer) => this.#clientOf(orderer));
+    const send = (client: OrdererClient) => client.update(this.#channel, envelope);
+    const root = config.getChannelGroup();
+    const responses = new Map<OrdererClient, string>();
+    const refusing = new Set<OrdererClient>();
+    const summary = () => [...responses].map(([{ orderer }, text]) => `${orderer.name}: ${text}`).join("; ");
+    let turn = 0;
+    let acceptedAt: number | undefined;
+    await pollUntil(this.#deadline, `${this.#channel}: ${what}`, async () => {
+      if (acceptedAt !== undefined) {
+        if (configOf(await this.configBlock()).config.getSequence() > config.getSequence())
+          return { done: true };
+        if (Date.now() - acceptedAt < resendMs) return { instead: summary() };
+      }
+      const client = clients[turn++ % clients.length];
+      if (!client) throw new Error(`${this.#channel} has no orderer`);
+      const refusal = await send(client).catch((error: unknown) => ({
+        status: "SERVICE_UNAVAILABLE",
+        info: shortReason(error),
+      }));
+      // "Currently at version": a concurrent update came first, and the caller rereads the configuration.
+      if (!refusal || /currently at version/.test(refusal.info)) {
+        responses.set(client, "accepted, but not in a block yet");
+        // On BFT even a correct orderer that has just restarted may not forward it.
+        if (root && consensusTypeIn(root).getType() === "BFT") await Promise.allSettled(clients.map(send));
+        acceptedAt = Date.now();
+      } else {
+        responses.set(client, refusal.info || refusal.status);
+        if (!isTransientRejection(refusal)) refusing.add(client);
+        if (refusing.size === clients.length && acceptedAt === undefined)
+          throw new Error(`${this.#channel}: ${what}. The orderers rejected the update: ${summary()}`);
+      }
+      return { instead: summary() };
+    });
+  }
+
+  /** Waits until a new consenter has caught up with the other orderers. */
+  async #untilFollowing(address: string): Promise<void> {
+    const orderer = this.#ordererAt(address);
+    const others = this.#orderers.filter((one) => one !== orderer);
+    const observed = await Promise.all(others.map((one) => this.#stateAt(one)));
+    const goal = Math.max(...observed.map(({ state }) => state?.height ?? 0));
+    await pollUntil(this.#deadline, `${orderer.name} to catch up with the other orderers`, async () => {
+      const { state, problem } = await this.#stateAt(orderer);
+      if (state && state.height >= goal && state.consensusRelation === "consenter") return { done: true };
+      // The orderer can deadlock here: hyperledger/fabric#4201.
+      const known = "orderers of Fabric 2.5.0 to 2.5.2 can deadlock here: run 2.5.3 or later";
+      return { instead: problem ?? `height ${state?.height ?? 0} of ${goal}; ${known}` };
+    });
+  }
+
+  #ordererAt(address: string): ChannelOrderer {
+    const orderer = this.#orderers.find(({ host, port }) => `${host}:${port}` === address);
+    if (!orderer) throw new Error(`${this.#channel}: no orderer of the stack is at ${address}`);
+    return orderer;
+  }
+
+  #clientOf(orderer: ChannelOrderer): OrdererClient {
+    return new OrdererClient(orderer, this.#secrets.sender, this.#runtime);
+  }
+
+  async #untilCaughtUp(address: string): Promise<void> {
+    const orderer = this.#ordererAt(address);
+    await pollUntil(this.#deadline, `${orderer.name} to replicate ${this.#channel}`, async () => {
+      const { state, problem } = await this.#stateAt(orderer);
+      return state?.status === "active"
+        ? { done: true }
+        : { instead: problem ?? `${state?.status ?? "absent"}, at height ${state?.height ?? 0}` };
+    });
+  }
+
+  async #stateAt(
+    orderer: ChannelOrderer,
+  ): Promise<{ orderer: ChannelOrderer; state?: ChannelAtOrderer | undefined; problem?: string }> {
+    try {
+      return { orderer, state: await this.#adminPortOf(orderer).channel(this.#channel) };
+    } catch (error) {
+      return { orderer, problem: `${orderer.name}: ${shortReason(error)}` };
+    }
+  }
+
+  #adminPortOf(orderer: ChannelOrderer): Participation {
+    return adminPortOf(orderer, this.#secrets.clients, this.#runtime);
+  }
+}

@@ -1,0 +1,254 @@
+import { shortReason } from "../../runtime/exchange.js";
+import {
+  configOf,
+  crlsSignedBy,
+  hasValidDataHash,
+  lastConfigIn,
+  mspsOf,
+  type PublicOrganization,
+  readBlock,
+  readChannelConfig,
+  verifySuccessor,
+} from "../../topology/fabric/blocks/index.js";
+import type { OrdererClient, OrdererRefusal } from "./orderer-client.js";
+import { type Attempt, type Deadline, pollUntil } from "./wait.js";
+
+/** An orderer's configuration block, whose data matches its hash. */
+interface DeliveredBlock {
+  readonly client: OrdererClient;
+  readonly block: Uint8Array;
+  readonly number: number;
+  readonly hash: string;
+}
+
+/** The orderers' responses to one request. */
+interface OrdererResponses {
+  /** Highest block first. */
+  readonly delivered: readonly DeliveredBlock[];
+  /** The highest block that enough orderers delivered. */
+  readonly agreed: DeliveredBlock | undefined;
+  readonly notFound: number;
+  readonly summary: string;
+}
+
+const serverCount = (clients: readonly OrdererClient[]) =>
+  new Set(clients.map(({ orderer }) => orderer.host)).size;
+
+/** Grace period for the remaining orderers once enough agree. */
+const graceMs = 1000;
+
+/**
+ * Reads a channel's configuration without trusting any single orderer. A block's signature proves nothing here: on
+ * Raft and Kafka each orderer signs alone. So f+1 orderers (at least two) on different servers must deliver the same
+ * block. If the channel has too few orderers, its configuration history is verified from the genesis block.
+ */
+export class ChannelReader {
+  readonly #channel: string;
+  readonly #clients: readonly OrdererClient[];
+  readonly #deadline: Deadline;
+  readonly #genesisHash: string | undefined;
+  readonly #witnesses: number;
+  /** The latest verified configuration. An older one is never returned afterwards. */
+  #newest: DeliveredBlock | undefined;
+
+  /** @param genesisHash hash of block 0, from the state. Without it, a sole orderer is trusted on first use */
+  constructor(
+    { channel, genesisHash }: { readonly channel: string; readonly genesisHash?: string | undefined },
+    clients: readonly OrdererClient[],
+    deadline: Deadline,
+  ) {
+    this.#channel = channel;
+    this.#genesisHash = genesisHash;
+    this.#clients = clients;
+    this.#deadline = deadline;
+    this.#witnesses = Math.max(2, Math.floor((clients.length - 1) / 3) + 1);
+  }
+
+  /**
+   * Returns block 0, or undefined when the orderers do not have the channel.
+   * @param expected a block with this hash is accepted from a single orderer. Default: the hash in the state
+   * @throws TimeoutError
+   */
+  genesisBlock(expected = this.#genesisHash): Promise<Uint8Array | undefined> {
+    return this.#until("genesis block", async () => {
+      const responses = await this.#askAll((client) => client.block(this.#channel, 0));
+      const { delivered, agreed, notFound } = responses;
+      const sole = this.#clients.length <= 2 && delivered.length === 1 && notFound === 0;
+      const known = delivered.find(({ hash }) => hash === expected);
+      const found =
+        this.#genesisHash === undefined ? (agreed ?? known ?? (sole ? delivered[0] : undefined)) : known;
+      if (found?.number === 0) return { done: found.block };
+      if (delivered.length === this.#clients.length && this.#genesisHash !== undefined)
+        throw new Error(`${responses.summary}: ${this.#otherGenesis()}`);
+      const absent = delivered.length === 0 && notFound >= (this.#clients.length <= 2 ? 1 : this.#witnesses);
+      return absent ? { done: undefined } : { instead: responses.summary };
+    });
+  }
+
+  /**
+   * Returns the hash of block 0 that independent orderers agree on, or undefined when they run on too few servers.
+   * @throws TimeoutError
+   */
+  async witnessedGenesisHash(): Promise<string | undefined> {
+    if (serverCount(this.#clients) < this.#witnesses) return undefined;
+    return pollUntil(
+      this.#deadline,
+      `the orderers to agree on the genesis block of ${this.#channel}`,
+      async () => {
+        const { agreed, summary } = await this.#askAll((client) => client.block(this.#channel, 0));
+        return agreed?.number === 0 ? { done: agreed.hash } : { instead: summary };
+      },
+    );
+  }
+
+  /**
+   * Returns the latest configuration block, or undefined when the orderers do not have the channel.
+   * @throws TimeoutError, or Error when a sole orderer delivers a forged block
+   */
+  configBlock(): Promise<Uint8Array | undefined> {
+    return this.#until("configuration", async () => {
+      const responses = await this.#askAll((client) => client.configBlock(this.#channel));
+      const found = responses.agreed ?? this.#withoutWitnesses(responses.delivered);
+      if (responses.notFound === this.#clients.length) return { done: undefined };
+      if (!found || found.number < (this.#newest?.number ?? 0)) return { instead: responses.summary };
+      const independent = responses.agreed && serverCount(this.#clients) >= this.#witnesses;
+      const unverified = independent ? undefined : await this.#verifyHistory(found);
+      if (unverified !== undefined) return { instead: unverified };
+      for (const { client, number, hash } of responses.delivered)
+        if (number === found.number && hash !== found.hash)
+          process.stderr.write(
+            `warning: ${client.orderer.name} delivers a block ${number} of ${this.#channel} that differs from the other orderers'. It is forked or compromised\n`,
+          );
+      this.#newest = found;
+      return { done: found.block };
+    });
+  }
+
+  /**
+   * Returns the CRLs that an organisation had when it was last in the channel, before block `number`. They are signed
+   * by its CA, so the responses of all orderers can be combined. @throws TimeoutError
+   */
+  formerCrls({ mspId, caCertificate }: PublicOrganization, number: number): Promise<string[]> {
+    const search = async (client: OrdererClient, below: number): Promise<string[]> => {
+      if (below === 0) return [];
+      const before = await this.#configBefore(client, below);
+      const msp = mspsOf(configOf(before.block).root).get(mspId);
+      return msp ? crlsSignedBy(msp, caCertificate) : search(client, before.number);
+    };
+    return pollUntil(this.#deadline, `the earlier configurations of ${this.#channel}`, async () => {
+      const responses = await Promise.allSettled(this.#clients.map((client) => search(client, number)));
+      const found = responses.flatMap((one) => (one.status === "fulfilled" ? [one.value] : []));
+      const failed = responses.flatMap((one) => (one.status === "rejected" ? [shortReason(one.reason)] : []));
+      return found.length > 0 ? { done: [...new Set(found.flat())] } : { instead: failed.join("; ") };
+    });
+  }
+
+  #until(what: string, attempt: () => Promise<Attempt<Uint8Array | undefined>>) {
+    return pollUntil(this.#deadline, `the orderers to agree on the ${what} of ${this.#channel}`, attempt);
+  }
+
+  /** Returns an undisputed block from enough orderers, or all but one consenter. New orderers serve no blocks yet. */
+  #withoutWitnesses(delivered: readonly DeliveredBlock[]): DeliveredBlock | undefined {
+    const [first] = delivered;
+    if (!first || delivered.some(({ hash }) => hash !== first.hash)) return undefined;
+    if (this.#genesisHash === undefined && this.#clients.length > 2) return undefined;
+    const { type, consenters } = readChannelConfig(first.block).ordering;
+    const serving = this.#clients.filter(
+      ({ orderer: { host, port } }) => type === "kafka" || consenters.includes(`${host}:${port}`),
+    );
+    return delivered.length >= Math.min(this.#witnesses, serving.length - 1) ? first : undefined;
+  }
+
+  /** Verifies the updates back to a trusted block. @returns the reason for a failure that a retry may resolve */
+  async #verifyHistory(newest: DeliveredBlock): Promise<string | undefined> {
+    const { client } = newest;
+    const forged = (why: string) => {
+      const message = `${client.orderer.name} delivers a configuration of ${this.#channel} that cannot be verified, so nothing is signed: ${why}`;
+      if (this.#clients.length === 1) throw new Error(message);
+      return message;
+    };
+    let at = newest;
+    while (at.hash !== this.#newest?.hash) {
+      if (at.number === 0)
+        return (this.#genesisHash ?? at.hash) === at.hash ? undefined : forged(this.#otherGenesis());
+      if (this.#deadline.left === 0) return `${client.orderer.name}: verified back to block ${at.number}`;
+      let before: DeliveredBlock;
+      try {
+        before = await this.#configBefore(client, at.number);
+      } catch (error) {
+        return `${client.orderer.name}: ${shortReason(error)}`;
+      }
+      try {
+        verifySuccessor(before.block, at.block);
+      } catch (error) {
+        return forged(shortReason(error));
+      }
+      at = before;
+    }
+    return undefined;
+  }
+
+  async #configBefore(client: OrdererClient, number: number): Promise<DeliveredBlock> {
+    const fetch = async (desired: number) => {
+      const response = await client.block(this.#channel, desired);
+      if (response instanceof Uint8Array) return response;
+      throw new Error(`block ${desired}: ${response.status}`);
+    };
+    const before = this.#delivered(client, await fetch(lastConfigIn(await fetch(number - 1))));
+    if (before.number >= number) throw new Error(`block ${before.number} does not precede block ${number}`);
+    return before;
+  }
+
+  #otherGenesis(): string {
+    return (
+      `its genesis block is not the one in the stack's state. Only if you recreated the channel, run: ` +
+      `pulumi up --replace '**::${this.#channel}-genesis-hash'`
+    );
+  }
+
+  /** @throws Error when the block is not a configuration block of this channel */
+  #delivered(client: OrdererClient, block: Uint8Array): DeliveredBlock {
+    if (configOf(block).channel !== this.#channel) throw new Error("a block of another channel");
+    if (!hasValidDataHash(block)) throw new Error("a block whose data does not match its hash");
+    return { client, block, ...readBlock(block) };
+  }
+
+  async #askAll(
+    query: (client: OrdererClient) => Promise<Uint8Array | OrdererRefusal>,
+  ): Promise<OrdererResponses> {
+    const delivered: DeliveredBlock[] = [];
+    const output = new Map(this.#clients.map((client) => [client, "no response"]));
+    const agreed = () =>
+      delivered.find(({ hash }) => {
+        const from = delivered.filter((one) => one.hash === hash).map(({ client }) => client);
+        return (
+          from.length >= this.#witnesses &&
+          serverCount(from) >= Math.min(this.#witnesses, serverCount(this.#clients))
+        );
+      });
+    let timer: NodeJS.Timeout | undefined;
+    await new Promise((done) => {
+      const requested = this.#clients.map(async (client) => {
+        try {
+          const response = await query(client);
+          if (!(response instanceof Uint8Array)) return void output.set(client, response.status);
+          const one = this.#delivered(client, response);
+          delivered.push(one);
+          output.set(client, `block ${one.number} with hash ${one.hash.slice(0, 12)}`);
+          if (agreed()) timer ??= setTimeout(done, graceMs);
+        } catch (error) {
+          output.set(client, shortReason(error));
+        }
+      });
+      void Promise.all(requested).then(done);
+    });
+    clearTimeout(timer);
+    delivered.sort((one, other) => other.number - one.number);
+    return {
+      delivered: [...delivered],
+      agreed: agreed(),
+      notFound: [...output.values()].filter((status) => status === "NOT_FOUND").length,
+      summary: [...output].map(([{ orderer }, text]) => `${orderer.name}: ${text}`).join("; "),
+    };
+  }
+}

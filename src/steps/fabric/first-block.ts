@@ -1,0 +1,80 @@
+import { ConnectionPool } from "../../runtime/connection-pool.js";
+import { createRuntime } from "../../runtime/create-runtime.js";
+import { shortReason } from "../../runtime/exchange.js";
+import { readBlock } from "../../topology/fabric/blocks/index.js";
+import type { Step } from "../step.js";
+import { ChannelReader } from "./channel-reader.js";
+import { genesis } from "./genesis.js";
+import { OrdererClient, type OrdererRefusal } from "./orderer-client.js";
+import type { ConfigureChannelSecrets, FirstBlockSpec } from "./specs.js";
+import { type Attempt, Deadline, pollUntil } from "./wait.js";
+
+/** Fetches a channel's genesis block from the orderers, or creates it when none of them has the channel. */
+export const firstBlock: Step<FirstBlockSpec, Pick<ConfigureChannelSecrets, "sender">> = {
+  run: (spec, { sender }) =>
+    ConnectionPool.during(async (connections) => {
+      const runtime = createRuntime(connections);
+      const { channel } = spec.genesis;
+      const deadline = new Deadline(spec.deadlineSeconds);
+      const clients = spec.orderers.map((orderer) => new OrdererClient(orderer, sender, runtime));
+      const found = await pollUntil(
+        deadline,
+        `the orderers to report whether ${channel} exists`,
+        async () => {
+          try {
+            return firstDeliveredBlock(await Promise.all(clients.map((client) => client.block(channel, 0))));
+          } catch (error) {
+            return { instead: shortReason(error) };
+          }
+        },
+      );
+      if (found === "none") return genesis.run(spec, {});
+      const block = await new ChannelReader({ channel }, clients, deadline).genesisBlock();
+      if (!block) throw new Error(`channel ${channel} no longer exists on the orderers`);
+      return { block: Buffer.from(block).toString("base64"), hash: readBlock(block).hash };
+    }),
+};
+
+/** `genesis-hash`: finds the hash of a channel's block 0, which the state stores as trust anchor. Result `{ hash }`. */
+export interface GenesisHashSpec extends Omit<FirstBlockSpec, "genesis"> {
+  readonly channel: string;
+  /** Hash of the block that the stack created. A channel that is re-added to the stack file keeps its original. */
+  readonly created?: string;
+  /** The hash in the state before this run. Overridden only if independent orderers agree on another hash. */
+  readonly recorded?: string;
+}
+
+export const genesisHash: Step<GenesisHashSpec, Pick<ConfigureChannelSecrets, "sender">> = {
+  run: ({ channel, created, recorded, orderers, deadlineSeconds }, { sender }) =>
+    ConnectionPool.during(async (connections) => {
+      const clients = orderers.map(
+        (orderer) => new OrdererClient(orderer, sender, createRuntime(connections)),
+      );
+      const reader = new ChannelReader({ channel }, clients, new Deadline(deadlineSeconds));
+      const block = await reader.genesisBlock(recorded ?? created);
+      const hash = block ? readBlock(block).hash : created;
+      if (block && recorded !== undefined) {
+        // The channel update then rejects the block. Its remedy is to replace this step, so the step must exist.
+        if (hash === recorded || hash !== (await reader.witnessedGenesisHash())) return { hash: recorded };
+      }
+      if (hash === undefined) throw new Error(`channel ${channel} does not exist on the orderers`);
+      if (created !== undefined && hash !== created)
+        process.stderr.write(
+          `warning: the orderers already have a channel ${channel}; its genesis block ${hash} is trusted from now on\n`,
+        );
+      return { hash };
+    }),
+};
+
+/** Returns the first block delivered, or `none` when every orderer reports that the channel does not exist. */
+export function firstDeliveredBlock(
+  responses: readonly (Uint8Array | OrdererRefusal)[],
+): Attempt<Uint8Array | "none"> {
+  const refused: OrdererRefusal[] = [];
+  for (const response of responses) {
+    if (response instanceof Uint8Array) return { done: response };
+    refused.push(response);
+  }
+  const other = refused.find(({ status }) => status !== "NOT_FOUND");
+  return other ? { instead: other.info || other.status } : { done: "none" };
+}

@@ -1,0 +1,91 @@
+import { ConnectionPool } from "../../runtime/connection-pool.js";
+import { createRuntime } from "../../runtime/create-runtime.js";
+import { shortReason } from "../../runtime/exchange.js";
+import type { Runtime } from "../../runtime/runtime.js";
+import { agreedPartitions, type Partition } from "../../topology/fabric/ordering/kafka/broker-rules.js";
+import { nextReassignment } from "../../topology/fabric/ordering/kafka/reassignment.js";
+import { leaderOf } from "../../topology/quorum/health.js";
+import { unmetQuorumConditions } from "../../topology/quorum/in-sync.js";
+import { type GateSecrets, withClient } from "../gates/client-port.js";
+import { observeMembers } from "../gates/observe-members.js";
+import { waitOrExplain } from "../gates/wait-or-explain.js";
+import type { GateMember, WatchedQuorum } from "../specs.js";
+import type { Step } from "../step.js";
+import { kafkaProbe, send } from "./kafka.js";
+import {
+  listReassignmentsRequest,
+  readReassigned,
+  readReassignmentCount,
+  reassignRequest,
+} from "./kafka-reassignments.js";
+import type { KafkaPartitionsSpec } from "./specs.js";
+
+/**
+ * Reassigns one replica at a time until the brokers are balanced. Kafka drops the old replica only when the new one is
+ * in sync, and completes a reassignment by itself, so an interrupted run needs no cleanup.
+ */
+export const kafkaPartitions: Step<KafkaPartitionsSpec, GateSecrets> = {
+  run: (spec, secrets) =>
+    ConnectionPool.during(async (connections) => {
+      const runtime = createRuntime(connections);
+      const quorum = withClient(spec.quorum, secrets);
+      for (let moved = 0; ; moved += 1) {
+        const { controller, partitions } = await waitForStableReplicas(quorum, runtime);
+        const move = nextReassignment(spec.brokers, partitions);
+        if (!move) return { moved };
+        process.stderr.write(
+          `${move.topic}: moving a replica from broker ${move.from} to broker ${move.to}\n`,
+        );
+        readReassigned(await send(await runtime.to(controller), controller, reassignRequest(1, move)), 1);
+      }
+    }),
+};
+
+interface Cluster {
+  readonly controller: GateMember;
+  readonly partitions: readonly Partition[];
+}
+
+/** Waits until all replicas are in sync and no reassignment is running. A growing replica counts as progress. */
+async function waitForStableReplicas(quorum: WatchedQuorum, runtime: Runtime): Promise<Cluster> {
+  let cluster: Cluster | undefined;
+  const probe = async () => {
+    const health = await observeMembers(kafkaProbe, quorum.members, runtime);
+    const unmet = unmetQuorumConditions(quorum, health);
+    if (unmet.length > 0) return unmet;
+    const controller = quorum.members.find(({ name }) => name === leaderOf(quorum, health));
+    if (!controller) return [{ member: quorum.name, condition: "has no controller" }];
+    const before = cluster;
+    const busy = await findOngoingReassignment(controller, runtime);
+    cluster = busy === undefined ? { controller, partitions: agreedPartitions(quorum, health) } : undefined;
+    // Brokers learn of a completed reassignment after the controller does, so only a later probe counts.
+    return before && cluster ? [] : [{ member: controller.name, condition: busy ?? "awaits a second probe" }];
+  };
+  await waitOrExplain(
+    {
+      title: "the partition replicas have not settled",
+      goal: "the partition replicas have settled",
+      deadlineSeconds: quorum.deadlineSeconds,
+      probe: async () => ({ unmet: await probe(), restarts: {} }),
+      watched: quorum.members,
+    },
+    runtime,
+  );
+  if (!cluster) throw new Error("the brokers were not queried");
+  return cluster;
+}
+
+async function findOngoingReassignment(
+  controller: GateMember,
+  runtime: Runtime,
+): Promise<string | undefined> {
+  try {
+    const moving = readReassignmentCount(
+      await send(await runtime.to(controller), controller, listReassignmentsRequest(1)),
+      1,
+    );
+    return moving === 0 ? undefined : "is still reassigning a replica";
+  } catch (error) {
+    return `cannot list reassignments (requires Kafka 2.4 or later): ${shortReason(error)}`;
+  }
+}

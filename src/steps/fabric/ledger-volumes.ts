@@ -1,0 +1,43 @@
+import type { ServiceVolume } from "../../runtime/volume.js";
+import type { PlanWithFabric } from "../../topology/fabric/with-fabric.js";
+import type { PlannedService } from "../../topology/model/service.js";
+import { objectName } from "../../topology/placement/kubernetes.js";
+import { serverOf } from "../gates/member.js";
+
+/** The volumes that hold a network's blocks. */
+export interface LedgerVolumes {
+  readonly stack: string;
+  readonly orderers: readonly ServiceVolume[];
+  readonly peers: readonly ServiceVolume[];
+  readonly brokers: readonly ServiceVolume[];
+  /** `host:port` by orderer, as consenters are listed in channel configurations. */
+  readonly endpoints: Readonly<Record<string, string>>;
+}
+
+/** Returns the ledger volumes of a plan. @param templateOf see {@link ServiceVolume.template} */
+export function ledgerVolumes(
+  plan: PlanWithFabric,
+  templateOf: (service: PlannedService) => ServiceVolume["template"] = () => undefined,
+): LedgerVolumes {
+  const volumesOf = (role: string) =>
+    plan.services
+      .filter((service) => service.role === role)
+      .flatMap((service) =>
+        service.volumes.slice(0, 1).map(({ name, path }) => ({
+          name: service.name,
+          container: service.container,
+          server: serverOf(plan, service),
+          volume: plan.cluster ? objectName(name) : name,
+          path,
+          template: templateOf(service),
+        })),
+      );
+  const endpoints = Object.entries(plan.networks.fabric.ordering.endpoints);
+  return {
+    stack: plan.stack,
+    orderers: volumesOf("orderer"),
+    peers: volumesOf("peer"),
+    brokers: volumesOf("kafka"),
+    endpoints: Object.fromEntries(endpoints.map(([name, { host, port }]) => [name, `${host}:${port}`])),
+  };
+}

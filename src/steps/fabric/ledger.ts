@@ -1,0 +1,144 @@
+import { httpGet, shortReason } from "../../runtime/exchange.js";
+import type { ServiceHandle } from "../../runtime/runtime.js";
+import {
+  type LedgerResponse,
+  type OrdererResponse,
+  ordererRules,
+  type PeerResponse,
+  peerRules,
+} from "../../topology/fabric/quorums/ledgers.js";
+import { tlsExpiry } from "../gates/client-port.js";
+import type { MemberResponse, QuorumProbe } from "../gates/quorum-probe.js";
+import type { GateMember } from "../specs.js";
+import { probeTls } from "../tls-over.js";
+
+/**
+ * Queries an orderer: whether its client port accepts connections, its heights, and the channels for which it has not
+ * posted to Kafka since it started. An orderer listens before its chains are connected, and rejects their messages
+ * until then. Avoids `/healthz`, because on Kafka each such call writes to the topic. Never throws: an unresponsive
+ * orderer is reported as a finding.
+ */
+export function queryOrderer(
+  service: ServiceHandle,
+  member: GateMember,
+): Promise<MemberResponse<OrdererResponse>> {
+  return queryFabricNode(service, member, async (metrics) => {
+    const waiting = channelsNotConnected(metrics);
+    // These metrics are updated only once a minute, so also check the log since the last start.
+    const done = waiting.length === 0 ? [] : readStarted(await service.searchLog(started));
+    return {
+      heights: readHeights(metrics),
+      starting: waiting.filter((channel) => !done.includes(channel)),
+    };
+  });
+}
+
+/**
+ * Queries a peer: whether it serves, its heights, and its gossip membership count. A peer listens, reports heights and
+ * responds to `/healthz` while it is still rebuilding its state database. It completes TLS handshakes only afterwards.
+ */
+export async function queryPeer(
+  service: ServiceHandle,
+  member: GateMember,
+): Promise<MemberResponse<PeerResponse>> {
+  try {
+    await probeTls(await service.dial(member.server.address, member.port), "h2");
+  } catch (error) {
+    return { ...unreachableResponse, problem: shortReason(error) };
+  }
+  return queryFabricNode(service, member, async (metrics) => ({
+    heights: readHeights(metrics),
+    peersKnown: byLabel(metrics, "gossip_membership_total_peers_known", "channel"),
+  }));
+}
+
+/** Checks that a node's client port accepts connections, and parses its metrics with `read`. Never throws. */
+export async function queryFabricNode<Read extends Pick<LedgerResponse, "heights">>(
+  service: ServiceHandle,
+  member: GateMember,
+  read: (metrics: string) => Promise<Read>,
+): Promise<MemberResponse<LedgerResponse> | (Read & Pick<LedgerResponse, "serves">)> {
+  if (!member.operations) throw new Error(`${member.name}: its gate needs the operations endpoint`);
+  const { host, port } = member.operations;
+  try {
+    (await service.dial(member.server.address, member.port)).destroy();
+    const { status, body } = await httpGet(await service.dial(host, port), host, "/metrics");
+    if (status !== 200)
+      return {
+        serves: false,
+        heights: {},
+        problem: `/metrics returned ${status}; is the metrics provider prometheus?`,
+      };
+    return { serves: true, ...(await read(body)) };
+  } catch (error) {
+    return { serves: false, heights: {}, problem: shortReason(error) };
+  }
+}
+
+/** Parses heights by channel from Prometheus text, e.g. `ledger_blockchain_height{channel="mychannel"} 5`. */
+export function readHeights(metrics: string): Record<string, number> {
+  return byLabel(metrics, "ledger_blockchain_height", "channel");
+}
+
+/**
+ * Returns the Kafka channels to which an orderer has sent nothing since it started. A chain first posts a CONNECT
+ * message. The Kafka client counts messages by topic, and the topic has the channel's name. The result is empty for
+ * other consensus types.
+ */
+export function channelsNotConnected(metrics: string): string[] {
+  const posted = byLabel(metrics, "consensus_kafka_records_per_request", "topic");
+  return Object.keys(byLabel(metrics, "consensus_kafka_last_offset_persisted", "channel")).filter(
+    // In metric names the client writes the dots of a topic as underscores.
+    (channel) => !(channel.replaceAll(".", "_") in posted),
+  );
+}
+
+/** The orderer's log message when a chain has started. Not logged when the log level is above info. */
+const started = "Start phase completed successfully";
+
+/** Parses the started channels from an orderer's log. */
+export function readStarted(log: string): string[] {
+  return [...log.matchAll(/\[channel: ([^\]]+)\] Start phase completed successfully/g)].flatMap(
+    ([, channel]) => channel ?? [],
+  );
+}
+
+/** Parses a metric's values from Prometheus text, keyed by one of its labels. */
+export function byLabel(metrics: string, name: string, label: string): Record<string, number> {
+  const lines = metrics.matchAll(new RegExp(`^${name}\\{(?:[^}]*,)?${label}="([^"]+)"[^}]*\\} (\\S+)`, "gm"));
+  const values: Record<string, number> = {};
+  for (const [, value, figure] of lines) if (value !== undefined) values[value] = Number(figure);
+  return values;
+}
+
+/** The probe result of an unreachable node. */
+export const unreachableResponse: MemberResponse<LedgerResponse> = { serves: false, heights: {} };
+
+/** Probes orderers through their operations endpoint. */
+export const ordererProbe: QuorumProbe<OrdererResponse> = {
+  rules: ordererRules,
+  silent: unreachableResponse,
+  query: queryOrderer,
+  expiry: tlsExpiry,
+};
+
+/** Probes peers through their operations endpoint. */
+export const peerProbe: QuorumProbe<PeerResponse> = {
+  rules: peerRules,
+  silent: unreachableResponse,
+  expiry: tlsExpiry,
+  // If the chaincodes cannot be listed, the peer's state is unknown. Reporting it as down would allow stopping it.
+  async query(service, member) {
+    const response = await queryPeer(service, member);
+    if (!response.serves) return response;
+    const [containers, databases] = await Promise.all([
+      service.auxiliaryContainers("chaincode"),
+      service.auxiliaryContainers("couchdb"),
+    ]);
+    const chaincodes = containers.map(({ ready, env }) => ({
+      packageId: env.find((entry) => entry.startsWith("CHAINCODE_ID="))?.split("=")[1] ?? "",
+      ready: ready && databases.every((database) => database.ready),
+    }));
+    return { ...response, chaincodes };
+  },
+};

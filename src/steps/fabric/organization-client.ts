@@ -1,0 +1,237 @@
+import { randomBytes } from "node:crypto";
+import type { common, peer } from "@hyperledger/fabric-protos";
+import { ConnectionPool } from "../../runtime/connection-pool.js";
+import { createRuntime } from "../../runtime/create-runtime.js";
+import { shortReason } from "../../runtime/exchange.js";
+import { GrpcError } from "../../runtime/grpc.js";
+import type { Runtime } from "../../runtime/runtime.js";
+import { readBlock } from "../../topology/fabric/blocks/block.js";
+import {
+  type ChaincodeCall,
+  configSignature,
+  proposalOf,
+  type SigningIdentity,
+  transactionOf,
+  unexpectedLifecycleWrites,
+  updateEnvelope,
+} from "../../topology/fabric/blocks/index.js";
+import { ChannelReader } from "./channel-reader.js";
+import { AdminError, logsHint } from "./errors.js";
+import { classify, type Failure } from "./failures.js";
+import { OrdererClient, type OrdererRefusal } from "./orderer-client.js";
+import { PeerClient } from "./peer-client.js";
+import type { AdminContext, FabricNode, PinnedChannel, Secrets } from "./specs.js";
+import type { Target } from "./targets.js";
+import { sendToAnyOrderer } from "./through-orderers.js";
+import { Deadline, pollUntil, TimeoutError } from "./wait.js";
+
+/** A failed request. */
+export interface RequestFailure {
+  readonly failure: Failure;
+  /** The message from the peer or the orderer. */
+  readonly reason: string;
+}
+
+/** A chaincode response. */
+export type ChaincodeResponse = { readonly payload: Buffer } | RequestFailure;
+
+/** Timeout for a call to a peer. The slowest case is installing a package on a machine that is starting. */
+const callSeconds = 60;
+/** Timeout for a transaction to be committed. */
+const blockSeconds = 60;
+
+/**
+ * A client for the network's peers and orderers that acts as one identity of an organisation. It connects through the
+ * organisation's own server; the private key stays in this process.
+ */
+export class OrganizationClient {
+  readonly place: AdminContext;
+  readonly deadline: Deadline;
+  readonly #identity: SigningIdentity;
+  readonly #runtime: Runtime;
+  /** Number of messages sent. Each starts at the next orderer, because a BFT orderer may not forward a message. */
+  #turn = 0;
+
+  private constructor(place: AdminContext, { adminCert, adminKey }: Secrets, runtime: Runtime) {
+    this.place = place;
+    this.deadline = new Deadline(place.deadlineSeconds);
+    this.#identity = { mspId: place.organization.mspId, certificate: adminCert, privateKey: adminKey };
+    this.#runtime = runtime;
+  }
+
+  /** Runs `work` as an identity, then closes all connections. @throws AdminError, SshError */
+  static use<T>(
+    place: AdminContext,
+    identity: Secrets,
+    work: (client: OrganizationClient) => Promise<T>,
+  ): Promise<T> {
+    return ConnectionPool.during(async (connections) => {
+      const client = new OrganizationClient(place, identity, createRuntime(connections));
+      try {
+        return await work(client);
+      } catch (error) {
+        throw error instanceof TimeoutError ? client.error(error.message) : error;
+      }
+    });
+  }
+
+  /** Creates an error that names the organisation and the server. */
+  error(what: string, ...details: readonly string[]): AdminError {
+    return new AdminError(this.place, what, details);
+  }
+
+  /** Evaluates a chaincode call once on this peer. Submits no transaction. */
+  async query(
+    target: Target,
+    call: ChaincodeCall,
+    seconds: number = callSeconds,
+  ): Promise<ChaincodeResponse> {
+    const { response, refused } = await this.#endorse(target, this.#propose(call), seconds);
+    return refused ?? { payload: Buffer.from(response.getResponse()?.getPayload_asU8() ?? []) };
+  }
+
+  /** Evaluates a chaincode call, retrying while the peer is unreachable. */
+  queryWithRetry(target: Target, call: ChaincodeCall): Promise<ChaincodeResponse> {
+    return pollUntil(this.deadline, `peer ${target.node.name}`, async () => {
+      const response = await this.query(target, call);
+      return "payload" in response || response.failure !== "unreachable"
+        ? { done: response }
+        : { instead: `${response.reason} (${logsHint(this.place, target.node)})` };
+    });
+  }
+
+  /**
+   * Collects endorsements from these peers, submits the transaction, and waits until all of them have committed it.
+   * @returns the failure, if any
+   */
+  async order(endorsers: readonly Target[], call: ChaincodeCall): Promise<RequestFailure | undefined> {
+    const proposal = this.#propose(call);
+    const endorsed = await Promise.all(endorsers.map((one) => this.#endorse(one, proposal, callSeconds)));
+    const responses: peer.ProposalResponse[] = [];
+    for (const [index, { response, refused }] of endorsed.entries()) {
+      if (refused) return refused;
+      const foreign = unexpectedLifecycleWrites(call, this.#identity.mspId, response);
+      if (foreign)
+        throw this.error(
+          `peer ${endorsers[index]?.node.name} may be compromised; the transaction is not signed`,
+          foreign,
+        );
+      responses.push(response);
+    }
+    const transaction = transactionOf(proposal, responses, this.#identity);
+    if (!transaction) return { failure: "conflict", reason: "the peers' results differ" };
+    const sent = await this.#send(`order a transaction of ${call.chaincode}`, (orderer) =>
+      orderer.broadcast(transaction),
+    );
+    if (sent) return sent;
+    const evaluated = await Promise.all(
+      endorsers.map((one) =>
+        this.#clientOf(one)
+          .commitStatus(call.channel, proposal.transactionId, blockSeconds)
+          .catch((error: unknown) => ({ unseen: `${one.node.name}: ${shortReason(error)}` })),
+      ),
+    );
+    for (const one of evaluated) {
+      if (typeof one === "object")
+        return { failure: "unknown-outcome", reason: `submitted, but not in a block yet (${one.unseen})` };
+      if (one !== "VALID") return { failure: classify(one), reason: `the peers marked it invalid: ${one}` };
+    }
+    return undefined;
+  }
+
+  /** Signs and sends a channel update. @returns the orderers' rejection, or undefined when one accepted it */
+  async change(channel: string, update: common.ConfigUpdate): Promise<RequestFailure | undefined> {
+    const envelope = updateEnvelope(update, [configSignature(update, this.#identity, randomBytes(24))]);
+    return this.#send(`change channel ${channel}`, (orderer) => orderer.update(channel, envelope));
+  }
+
+  /** Reads a channel's verified genesis block and configuration from the orderers. */
+  reader(channel: PinnedChannel): ChannelReader {
+    return new ChannelReader(channel, this.#orderers(), this.deadline);
+  }
+
+  /** Returns a channel's height: the median of the responding orderers, so that one of three cannot inflate it. */
+  orderedHeight(channel: string): Promise<number> {
+    return pollUntil(this.deadline, `an orderer to report the height of ${channel}`, async () => {
+      const responses = await Promise.allSettled(this.#orderers().map((one) => one.block(channel, "newest")));
+      const heights = responses
+        .flatMap((one) =>
+          one.status === "fulfilled" && one.value instanceof Uint8Array
+            ? readBlock(one.value).number + 1
+            : [],
+        )
+        .sort((a, b) => a - b);
+      const median = heights[(heights.length - 1) >> 1];
+      return median === undefined ? { instead: "no orderer delivers its latest block" } : { done: median };
+    });
+  }
+
+  #propose(call: ChaincodeCall) {
+    return proposalOf(call, this.#identity, { timestamp: new Date(), nonce: randomBytes(24) });
+  }
+
+  async #endorse(
+    target: Target,
+    proposal: ReturnType<typeof proposalOf>,
+    seconds: number,
+  ): Promise<Endorsed> {
+    try {
+      const response = await this.#clientOf(target).endorse(proposal, seconds);
+      const { status, message } = response.getResponse()?.toObject() ?? { status: 500, message: "no result" };
+      // Fabric treats a status of 400 or above as an error.
+      return status < 400 ? { response } : { refused: { failure: classify(message), reason: message } };
+    } catch (error) {
+      const reason = shortReason(error);
+      const answered = error instanceof GrpcError && error.status !== unavailable;
+      return { refused: { failure: answered ? classify(reason) : "unreachable", reason } };
+    }
+  }
+
+  async #send(
+    what: string,
+    send: (orderer: OrdererClient) => Promise<OrdererRefusal | undefined>,
+  ): Promise<RequestFailure | undefined> {
+    const how = { deadline: this.deadline, what, first: this.#turn };
+    this.#turn += 1;
+    const response = await sendToAnyOrderer(
+      this.#orderers(),
+      how,
+      async (one) => (await send(one)) ?? "taken",
+    );
+    if (response === "taken" || response instanceof Uint8Array) return undefined;
+    const reason = `${response.status} ${response.info}`.trim();
+    return { failure: classify(reason), reason };
+  }
+
+  #clientOf(target: Target): PeerClient {
+    return new PeerClient(target, this.#identity, async () => {
+      const { address, port } = target.node;
+      return (await this.#runtime.to(this.#located(target.node))).dial(address, port);
+    });
+  }
+
+  #orderers(): OrdererClient[] {
+    const { tlsCaCertificate, nodes } = this.place.orderers;
+    return nodes.map((node) => {
+      const { name, address: host, port } = node;
+      return new OrdererClient(
+        { name, host, port, tlsCaCertificate, ...this.#located(node) },
+        this.#identity,
+        this.#runtime,
+      );
+    });
+  }
+
+  /** Returns the location from which a node is dialled: the organisation's own server. */
+  #located({ name }: FabricNode) {
+    const { stack, server } = this.place;
+    return { container: `${stack}-${name}`, server };
+  }
+}
+
+/** gRPC status UNAVAILABLE: the server is unreachable or shutting down. */
+const unavailable = 14;
+
+type Endorsed =
+  | { readonly response: peer.ProposalResponse; readonly refused?: undefined }
+  | { readonly refused: RequestFailure; readonly response?: undefined };

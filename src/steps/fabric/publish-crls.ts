@@ -1,0 +1,109 @@
+import { ConnectionPool } from "../../runtime/connection-pool.js";
+import { createRuntime } from "../../runtime/create-runtime.js";
+import type { Runtime } from "../../runtime/runtime.js";
+import { messageOf } from "../../runtime/ssh/errors.js";
+import { configOf } from "../../topology/fabric/blocks/index.js";
+import { type PublicOrganization, withCrls } from "../../topology/fabric/blocks/msp.js";
+import { downMembers } from "../../topology/quorum/health.js";
+import { observeMembers } from "../gates/observe-members.js";
+import { waitForHealth } from "../gates/wait-for-health.js";
+import type { WatchedQuorum } from "../specs.js";
+import type { Step } from "../step.js";
+import { ChannelOrderers } from "./channel-orderers.js";
+import { ChannelReader } from "./channel-reader.js";
+import { ordererProbe } from "./ledger.js";
+import { OrdererClient } from "./orderer-client.js";
+import type { ConfigureChannelSecrets, ConfigureChannelSpec } from "./specs.js";
+import { Deadline } from "./wait.js";
+
+export interface PublishCrlsSpec extends Pick<ConfigureChannelSpec, "orderers" | "deadlineSeconds"> {
+  /** The same orderers, which report their channels. */
+  readonly quorum: WatchedQuorum;
+  /** Channels in the stack file. Their own updates cover only the organisations listed for them. */
+  readonly managed: readonly string[];
+  /** Hashes of block 0 by channel, including channels that were removed from the stack file. */
+  readonly genesisHashes: Readonly<Record<string, string | undefined>>;
+  readonly organizations: readonly PublicOrganization[];
+  /** All revoked serial numbers. Once this step has succeeded, `certs list` shows them as revoked. */
+  readonly serials: readonly string[];
+}
+
+/** The last step of a revocation: adds the CRLs to every channel on the orderers that lacks them. */
+export const publishCrls: Step<PublishCrlsSpec, ConfigureChannelSecrets> = {
+  run: (spec, secrets) =>
+    ConnectionPool.during(async (connections) => {
+      const { quorum } = spec;
+      const runtime = createRuntime(connections);
+      let reported: string[] = [];
+      await waitForHealth(
+        {
+          title: "cannot list the orderers' channels",
+          goal: "the orderers list their channels",
+          quorum,
+          evaluate(health) {
+            reported = Object.values(health.members).flatMap(({ heights = {} }) => Object.keys(heights));
+            return downMembers(quorum, health);
+          },
+        },
+        () => observeMembers(ordererProbe, quorum.members, runtime),
+        runtime,
+      );
+      await publishTo(reported, spec, secrets, runtime);
+    }),
+};
+
+/** @throws Error listing the channels that failed, after all others have been updated */
+export async function publishTo(
+  reported: readonly string[],
+  spec: Omit<PublishCrlsSpec, "quorum" | "serials">,
+  secrets: ConfigureChannelSecrets,
+  runtime: Runtime,
+): Promise<void> {
+  const clients = spec.orderers.map((orderer) => new OrdererClient(orderer, secrets.sender, runtime));
+  const failures: string[] = [];
+  for (const channel of new Set([...spec.managed, ...reported])) {
+    try {
+      if (!spec.managed.includes(channel) && (await isRemoved(channel, clients))) continue;
+      const reader = new ChannelReader({ channel }, clients, new Deadline(spec.deadlineSeconds));
+      const genesisHash = Object.hasOwn(spec.genesisHashes, channel)
+        ? spec.genesisHashes[channel]
+        : await reader.witnessedGenesisHash();
+      if (genesisHash === undefined)
+        throw new Error(
+          "its genesis block is not in the state, and too few servers run an orderer to verify it",
+        );
+      await addCrls(
+        new ChannelOrderers({ ...spec, channel, genesisHash }, secrets, runtime),
+        spec.organizations,
+      );
+      process.stderr.write(`${channel}: its CRLs are up to date\n`);
+    } catch (error) {
+      failures.push(`${channel} may still accept revoked certificates: ${messageOf(error)}`);
+    }
+  }
+  if (failures.length > 0)
+    throw new Error(
+      `${failures.join("\n")}\nRepair each channel, add it to the stack file, or remove it from the orderers. Then run pulumi up again.`,
+    );
+}
+
+/** Checks whether a channel was removed. An orderer's metrics list a removed channel until it restarts. */
+async function isRemoved(channel: string, clients: readonly OrdererClient[]): Promise<boolean> {
+  const responses = await Promise.all(
+    clients.map((client) => client.block(channel, 0).catch(() => undefined)),
+  );
+  return responses.every((response) => !(response instanceof Uint8Array) && response?.status === "NOT_FOUND");
+}
+
+/** Adds these organisations' CRLs to a channel, and changes nothing else. */
+export async function addCrls(
+  orderers: ChannelOrderers,
+  organizations: readonly PublicOrganization[],
+): Promise<void> {
+  for (;;) {
+    const { config, root } = configOf(await orderers.configBlock());
+    const to = withCrls(root, organizations);
+    if (!to) return;
+    await orderers.change(config, { what: "CRLs are added", to });
+  }
+}

@@ -1,0 +1,50 @@
+import type { ServiceHandle } from "../../runtime/runtime.js";
+import {
+  type ConsenterView,
+  type RaftResponse,
+  raftRules,
+} from "../../topology/fabric/ordering/raft/quorum-rules.js";
+import { tlsExpiry } from "../gates/client-port.js";
+import type { MemberResponse, QuorumProbe } from "../gates/quorum-probe.js";
+import type { GateMember } from "../specs.js";
+import { byLabel, queryFabricNode, readHeights, unreachableResponse } from "./ledger.js";
+
+/** Queries a Raft orderer for its heights and the channels in which it is a consenter. Never throws. */
+export function queryRaftConsenter(
+  service: ServiceHandle,
+  member: GateMember,
+): Promise<MemberResponse<RaftResponse>> {
+  return queryFabricNode(service, member, async (metrics) => ({
+    heights: readHeights(metrics),
+    consents: readConsents(metrics),
+  }));
+}
+
+/** Parses an orderer's metrics for the channels in which it is a consenter. Omits channels that it has left. */
+export function readConsents(metrics: string): Record<string, ConsenterView> {
+  const of = (name: string) => byLabel(metrics, `consensus_etcdraft_${name}`, "channel");
+  const [leads, active, sizes] = [of("is_leader"), of("active_nodes"), of("cluster_size")];
+  // Reset at each start, and absent until the first leader change.
+  const leaders = of("leader_changes");
+  return Object.fromEntries(
+    Object.entries(sizes)
+      .filter(([, size]) => size > 0)
+      .map(([channel, size]) => [
+        channel,
+        {
+          leads: leads[channel] === 1,
+          hasSeenLeader: (leaders[channel] ?? 0) > 0,
+          active: active[channel] ?? 0,
+          size,
+        },
+      ]),
+  );
+}
+
+/** Probes Raft orderers through their operations endpoint. */
+export const raftProbe: QuorumProbe<RaftResponse> = {
+  rules: raftRules,
+  silent: unreachableResponse,
+  query: queryRaftConsenter,
+  expiry: tlsExpiry,
+};

@@ -1,0 +1,342 @@
+/**
+ * The inputs of a Fabric network's admin operations. Specs are public and appear in previews. Keys are passed
+ * separately as `Secrets` on stdin, for one organisation only.
+ */
+
+import type { Host } from "../../runtime/host.js";
+import type { HostOrPod } from "../../runtime/pod.js";
+import type { ServiceLocation } from "../../runtime/runtime.js";
+import type {
+  Anchor,
+  FabricVersion,
+  Genesis,
+  Identity,
+  SigningIdentity,
+} from "../../topology/fabric/blocks/index.js";
+import type { FabricGenesisSettings } from "../../topology/fabric/genesis-record.js";
+import type { AnchorRevisions, Managed, Revisions } from "../../topology/fabric/managed.js";
+import type { ForwardDirection } from "../../topology/fabric/migration/phases.js";
+import type { PlacedBroker } from "../../topology/fabric/ordering/kafka/reassignment.js";
+import type { MessagingCluster } from "../../topology/fabric/types.js";
+import type { Transition } from "../../topology/genesis-settings.js";
+import type { GateMember, WatchedQuorum } from "../specs.js";
+import type { TlsClient } from "../tls-over.js";
+
+/** A peer or an orderer, with its connection details. */
+export interface FabricNode {
+  /** Name in its certificate; also its service name: the container is `<stack>-<name>`. */
+  readonly name: string;
+  readonly port: number;
+  /** Address to which the name resolves. */
+  readonly address: string;
+  /** Name of the server it runs on, for messages. */
+  readonly server: string;
+}
+
+/** The acting identity: certificate and key in PEM. */
+export interface Secrets {
+  readonly adminCert: string;
+  readonly adminKey: string;
+}
+
+/** The organisation for which an operation runs, and the server through which it connects to peers and orderers. */
+export interface AdminContext {
+  readonly stack: string;
+  readonly organization: {
+    readonly name: string;
+    readonly mspId: string;
+    /** Certificate of its identity CA, PEM. Unused, like `image`. */
+    readonly caCertificate: string;
+    /** Certificate of its TLS CA, PEM. */
+    readonly tlsCaCertificate: string;
+  };
+  readonly server: HostOrPod;
+  /** Unused. Retained so that networks of earlier releases show no diff. */
+  readonly image: string;
+  readonly orderers: {
+    /** Certificate of the ordering organisation's TLS CA, PEM. */
+    readonly tlsCaCertificate: string;
+    readonly nodes: readonly FabricNode[];
+  };
+  /** Timeout of the whole operation, including waits. */
+  readonly deadlineSeconds: number;
+}
+
+/** An organisation's peers, with their connection details. */
+export interface OrganizationPeers {
+  readonly mspId: string;
+  /** Certificate of its TLS CA, PEM. */
+  readonly tlsCaCertificate: string;
+  readonly peers: readonly FabricNode[];
+}
+
+/** A chaincode call. */
+export interface Call {
+  readonly function: string;
+  readonly args: readonly string[];
+}
+
+/** A chaincode definition, as approved by organisations and committed to a channel. */
+export interface ChaincodeDefinition {
+  readonly name: string;
+  readonly version: string;
+  readonly sequence: number;
+  /** A signature policy, e.g. `OR('Org1MSP.peer')`, or a channel policy, e.g. `/Channel/Application/Endorsement`. */
+  readonly policy: string;
+  /** Called only once, after sequence 1 is committed. */
+  readonly init?: Call;
+  /** Collections in the form of Fabric's collections file. */
+  readonly collections: readonly Readonly<Record<string, unknown>>[];
+}
+
+/** `kafka-rights`: creates the Kafka ACLs for orderers. Needs the operator's certificate. Idempotent. */
+export interface KafkaAclsSpec {
+  readonly step: "kafka-rights";
+  /** The brokers. At least one must respond. */
+  readonly members: readonly GateMember[];
+}
+
+/** `kafka-partitions`: balances partition replicas across brokers. Result `{ moved }`: the number of replicas moved. */
+export interface KafkaPartitionsSpec {
+  readonly quorum: WatchedQuorum;
+  readonly brokers: readonly PlacedBroker[];
+}
+
+/** An orderer's client port, with its connection details. */
+export interface DialledOrderer extends ServiceLocation {
+  /** Name in its certificate. */
+  readonly name: string;
+  readonly host: string;
+  readonly port: number;
+  /** Certificate of its organisation's TLS CA, PEM. */
+  readonly tlsCaCertificate: string;
+}
+
+/** An orderer, as needed by steps that update a channel. */
+export interface ChannelOrderer extends DialledOrderer {
+  /** The organisation that runs it. */
+  readonly organization: string;
+  /** Its admin port, reachable only from its own server. Absent for orderers that use a system channel. */
+  readonly admin?: { readonly host: string; readonly port: number };
+}
+
+/** A channel, with the hash of its block 0 as pinned by the `genesis-hash` step. */
+export interface PinnedChannel {
+  readonly channel: string;
+  readonly genesisHash?: string | undefined;
+}
+
+/** `managed`: records the parts of a channel that the stack manages. Result: `Managed`. */
+export interface ManagedSpec {
+  readonly kind: "system" | "application";
+  /** The desired channel, as it would be created today. */
+  readonly wanted: Genesis;
+  /** The settings applied by a release that recorded no revisions. */
+  readonly baseline?: Revisions | undefined;
+  /** Unused by the step. The next run reads it from the state, even if the `anchors` step did not finish. */
+  readonly anchors?: AnchorRevisions;
+}
+
+/** `configure-channel`: applies the stack file's edits to a channel. Result `{ channel, revisions }`. */
+export interface ConfigureChannelSpec extends PinnedChannel, Omit<ManagedSpec, "baseline" | "anchors"> {
+  /** The result of the preceding `managed` step. */
+  readonly managed: Managed;
+  readonly orderers: readonly ChannelOrderer[];
+  /** Timeout of the whole step. */
+  readonly deadlineSeconds: number;
+}
+
+/** The stdin input of `configure-channel`. */
+export interface ConfigureChannelSecrets {
+  /** The genesis block, base64, if orderers join with it. May exceed the size limit of an environment variable. */
+  readonly firstBlock?: string;
+  /** Administrator of an ordering organisation, used to read blocks and submit updates. */
+  readonly sender: SigningIdentity;
+  /** Administrators who sign updates, for every organisation whose keys the stack holds. */
+  readonly admins: readonly SigningIdentity[];
+  /** Enrollment certificates of peers and orderers, which no update may invalidate. */
+  readonly nodes?: readonly Identity[];
+  /** Clients for the admin ports by organisation. */
+  readonly clients: Readonly<Record<string, TlsClient>>;
+}
+
+/** `migrated`: verifies that `./consortium migrate` has completed. Result: the transition. */
+export interface MigratedSpec {
+  readonly stack: string;
+  readonly servers: readonly Host[];
+  readonly way: ForwardDirection;
+  /** The expected transition, without a timestamp. */
+  readonly transition: Transition<FabricGenesisSettings>;
+}
+
+/** `no-system-channel`: removes the system channel from Raft orderers, one at a time. Result `{ orderers }`. */
+export interface NoSystemChannelSpec {
+  readonly orderers: readonly ChannelOrderer[];
+  readonly quorum: WatchedQuorum;
+  /** Timeout for each orderer. */
+  readonly deadlineSeconds: number;
+}
+
+/** `versions`: checks that every node runs at least a given Fabric version, e.g. `2.5`. Result `{ version }`. */
+export interface VersionsSpec {
+  readonly version: FabricVersion;
+  readonly nodes: readonly GateMember[];
+}
+
+/** `genesis`: creates the genesis block offline, without secrets. Result `{ block, hash }`, the block in base64. */
+export interface GenesisSpec {
+  readonly genesis: Genesis;
+}
+
+/** `first-block`: the genesis block of a channel that may predate the migration to Raft. Result as for `genesis`. */
+export interface FirstBlockSpec extends GenesisSpec {
+  readonly orderers: readonly DialledOrderer[];
+  /** Timeout of the whole step. */
+  readonly deadlineSeconds: number;
+}
+
+/** `channel`: creates the channel if it does not exist. Result `{ channel, hash }` of block 0. */
+export interface ChannelSpec {
+  readonly place: AdminContext;
+  readonly channel: string;
+  readonly version: FabricVersion;
+  /** MSP IDs of its organisations. */
+  readonly mspIds: readonly string[];
+}
+
+/**
+ * Peers that lost their ledger, with the date on which they served again. Steps do not read it: a change makes them
+ * run again and restore what the peer lacks.
+ */
+type RebuiltPeers = Readonly<Record<string, string>>;
+
+/** `join`: the organisation's peers join the channel. Result `{ heights }` by peer. */
+export interface JoinSpec extends PinnedChannel {
+  readonly place: AdminContext;
+  readonly peers: readonly FabricNode[];
+  readonly refilled?: RebuiltPeers;
+}
+
+/** `anchors`: the organisation's anchor peers in the channel. Result `{ changed, revision }`. */
+export interface AnchorsSpec extends PinnedChannel {
+  readonly place: AdminContext;
+  readonly anchors: readonly Anchor[];
+  /** Number of times that they were changed in the stack file. Default: 0. */
+  readonly revision?: number;
+}
+
+/** `install-chaincode`: installs on the organisation's peers that lack it. Result `{ packageId, installed }`. */
+export interface InstallSpec {
+  readonly place: AdminContext;
+  readonly peers: readonly FabricNode[];
+  readonly packageId: string;
+  readonly packageBase64: string;
+  readonly refilled?: RebuiltPeers;
+}
+
+/** `approve-chaincode`: approves a definition for the organisation. Result `{ approved }`: `now` or `before`. */
+export interface ApproveSpec {
+  readonly place: AdminContext;
+  readonly channel: string;
+  readonly chaincode: ChaincodeDefinition;
+  readonly packageId: string;
+  /** A peer of the organisation that has joined the channel. */
+  readonly peer: FabricNode;
+}
+
+/**
+ * `commit-chaincode`: commits a definition that all organisations approved and calls `init` once. Result `{ committed,
+ * initialized }`.
+ */
+export interface CommitSpec {
+  readonly place: AdminContext;
+  readonly channel: string;
+  readonly chaincode: ChaincodeDefinition;
+  /**
+   * All organisations of the channel; the acting one comes first and its first peer is queried. One peer of each
+   * endorses.
+   */
+  readonly organizations: readonly OrganizationPeers[];
+}
+
+/** `smoke`: read-only check. Result `{ height, answers }`: chaincode → peer → response. */
+export interface SmokeSpec {
+  readonly place: AdminContext;
+  readonly channel: string;
+  readonly organizations: readonly OrganizationPeers[];
+  readonly chaincodes: readonly {
+    readonly name: string;
+    readonly sequence: number;
+    /** Unused. Makes the step run again when the package changes under the same definition. */
+    readonly packageId: string;
+    readonly check?: Call;
+  }[];
+  readonly refilled?: RebuiltPeers;
+}
+
+/** The stack's secret output `operations`: the data that day-2 commands need to operate the network. */
+export interface Operations {
+  readonly stack: string;
+  /** Client certificates for ZooKeeper and Kafka, if these use TLS. */
+  readonly messaging?: Readonly<Record<MessagingCluster, TlsClient>>;
+  /** No longer used. */
+  readonly image: string;
+  readonly orderers: AdminContext["orderers"];
+  /** The identities that read, sign and submit channel updates. Absent in outputs of earlier releases. */
+  readonly administrators?: Pick<ConfigureChannelSecrets, "sender" | "admins">;
+  readonly organizations: readonly OperatedOrganization[];
+  readonly channels: readonly {
+    readonly name: string;
+    /** Hash of its block 0. Absent in outputs of earlier releases. */
+    readonly genesisHash?: string;
+    /** Names of its organisations. */
+    readonly organizations: readonly string[];
+    /** Names of the peers that join it. Absent in outputs of earlier releases, where all peers join. */
+    readonly peers?: readonly string[];
+    readonly chaincodes: readonly OperatedChaincode[];
+  }[];
+}
+
+/** A chaincode, with the data that day-2 commands need to call it. */
+export interface OperatedChaincode {
+  readonly name: string;
+  readonly sequence: number;
+  /**
+   * Its endorsement policy. A reference to a channel policy that the stack manages is replaced by that policy's text.
+   * Default: a transfer is endorsed by the first organisation alone.
+   */
+  readonly policy?: string;
+  readonly check?: Call;
+}
+
+/** An organisation whose keys this stack holds, with the identities that act for it. */
+export interface OperatedOrganization {
+  readonly name: string;
+  readonly mspId: string;
+  readonly caCertificate: string;
+  readonly tlsCaCertificate: string;
+  /** The server through which its admin connects: that of its first peer. */
+  readonly server: HostOrPod;
+  readonly peers: readonly FabricNode[];
+  /** Identities by name: `Admin`, `User1`. */
+  readonly identities: Readonly<Record<string, { readonly certificate: string; readonly key: string }>>;
+}
+
+/** `couchdb-ready`: waits until CouchDB responds on its own server, and checks that its peer can start on it. */
+export interface CouchDBReadySpec {
+  readonly step: "couchdb-ready";
+  readonly name: string;
+  readonly container: string;
+  readonly server: HostOrPod;
+  /** HTTP port on the server's loopback address. */
+  readonly port: number;
+  /** Login name of its peer. */
+  readonly user: string;
+  /** Its data volume, by physical name. */
+  readonly volume: string;
+  readonly deadlineSeconds: number;
+}
+
+export interface CouchDBSecrets {
+  readonly password: string;
+}

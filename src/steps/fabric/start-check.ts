@@ -1,0 +1,224 @@
+import { ConnectionPool } from "../../runtime/connection-pool.js";
+import { createRuntime } from "../../runtime/create-runtime.js";
+import { interactiveDialPolicy } from "../../runtime/fail-fast-pool.js";
+import { messageOf } from "../../runtime/ssh/errors.js";
+import { type OpenVolume, withVolumes } from "../../runtime/volume.js";
+import { isSignedByOrderer } from "../../topology/fabric/blocks/block-signature.js";
+import { readChannelConfig } from "../../topology/fabric/blocks/read.js";
+import { bftQuorum, raftQuorum } from "../../topology/fabric/ordering/quorum-size.js";
+import type { HeightsByService } from "../../topology/heights.js";
+import { highest } from "../../topology/quorum/heights.js";
+import type { Step } from "../step.js";
+import type { LedgerVolumes } from "./ledger-volumes.js";
+import { isLogged } from "./stored-ledger.js";
+import { findGap, type Gap, hasEntry, readNodes, type StoredNode, stagingDirectory } from "./stored-nodes.js";
+
+/** Orderers that are about to start. */
+export interface StartCheckSpec extends LedgerVolumes {
+  /** Their names. Default: all. */
+  readonly starting?: readonly string[];
+  /** Heights recorded by `hibernate`. Default: none. */
+  readonly recorded?: HeightsByService;
+}
+
+/** Refuses to start orderers that could cut new blocks under numbers that a peer has already committed. */
+export const startCheck: Step<StartCheckSpec> = { run: checkStart };
+
+/** See {@link startCheck}. @throws Error that names the blocks and the remedy */
+export function checkStart(spec: StartCheckSpec): Promise<void> {
+  return ConnectionPool.during(async (connections) => {
+    const runtime = createRuntime(connections);
+    const states = await Promise.allSettled(
+      spec.orderers.map(async (one) => (await runtime.to(one)).state()),
+    );
+    const running = states.filter(
+      (state) => state.status === "fulfilled" && state.value.status === "running",
+    );
+    // An orderer that rejoins a live quorum does not wait for helper pods.
+    const access = running.length >= raftQuorum(states.length) ? "inspect" : "read";
+    const refusal = await withVolumes(connections, access, (open) => startRefusal(spec, open));
+    if (refusal !== undefined) throw new Error(refusal);
+  }, interactiveDialPolicy);
+}
+
+/** Returns the reason why the orderers must not start, with a remedy, or undefined when they may. */
+export async function startRefusal(spec: StartCheckSpec, open: OpenVolume): Promise<string | undefined> {
+  const peers = await readNodes("peer", spec.peers, open);
+  const orderers = await readNodes("orderer", spec.orderers, open);
+  const starts = ({ name }: StoredNode) => spec.starting?.includes(name) ?? true;
+  const refusal = (reason: string, details: readonly string[], next: string) =>
+    [
+      `The orderers were not started: ${reason}.`,
+      ...details.map((line) => `  ${line}`),
+      `Next: ${next}`,
+    ].join("\n");
+
+  for (const orderer of orderers)
+    if (!orderer.problem && (await hasEntry(orderer, stagingDirectory)))
+      return refusal(
+        `the copy into ${orderer.name} is incomplete`,
+        [],
+        "run the same ./consortium recover-quorum again.",
+      );
+  const unreadable = orderers.filter(({ problem }) => problem);
+  if (unreadable.length >= raftQuorum(orderers.length) && unreadable.some(starts))
+    return refusal(
+      "their ledgers cannot be compared with the peers'",
+      unreadable.map(({ name, problem }) => `${name}: ${problem}`),
+      "fix that and run the command again.",
+    );
+  for (const { name, problem } of peers)
+    if (problem) process.stderr.write(`warning: the orderers were not compared with ${name}: ${problem}\n`);
+
+  const stale = await staleQuorums(spec, { orderers, peers }, open);
+  if (stale.some(({ orderer }) => starts(orderer))) {
+    const survivor = orderers.find(
+      (one) => one.ledgers.size > 0 && stale.every(({ orderer }) => orderer !== one),
+    );
+    return refusal(
+      "they lack blocks that a peer has committed, and would fork the chain",
+      [
+        ...new Set(stale.map(({ gap }) => gap.text)),
+        ...unreadable.map(({ name, problem }) => `${name} cannot be read: ${problem}`),
+      ],
+      survivor && stale.every(({ type }) => type === "etcdraft")
+        ? `./consortium recover-quorum --from ${survivor.name} --stack ${spec.stack}`
+        : 'restore newer data of the ordering service, or see "A peer is ahead" in docs/guides/recover-quorum.md.',
+    );
+  }
+
+  const recorded = Object.entries(
+    orderers.map(({ name }) => spec.recorded?.[name] ?? {}).reduce(highest, {}),
+  );
+  const lower = recorded.flatMap(([channel, before]) => {
+    const now = Math.max(...orderers.map(({ ledgers }) => ledgers.get(channel)?.height ?? 0));
+    return now < before ? `channel ${channel}: height ${now}, and ${before} at hibernation` : [];
+  });
+  if (lower.length === 0) return undefined;
+  return refusal(
+    "their data is older than the hibernation",
+    lower,
+    `if you restored a backup and accept losing the later blocks: ./consortium wake --force --stack ${spec.stack}`,
+  );
+}
+
+/** An orderer that lacks a peer's blocks. */
+export interface StaleOrderer {
+  readonly orderer: StoredNode;
+  readonly gap: Gap;
+  /** Consensus type and consenters in the orderer's own configuration, which it follows even if outdated. */
+  readonly type: string;
+  readonly consenters: readonly string[];
+}
+
+/** Returns the stale orderers if they are enough to cut blocks by themselves. A lagging minority is not listed. */
+export async function staleQuorums(
+  { endpoints, brokers }: LedgerVolumes,
+  { orderers, peers }: Readonly<Record<"orderers" | "peers", readonly StoredNode[]>>,
+  open: OpenVolume,
+): Promise<StaleOrderer[]> {
+  const found: StaleOrderer[] = [];
+  // A peer that cannot be read may have every block that an orderer has.
+  const witnesses = peers.some(({ problem }) => problem) ? [...peers, ...orderers] : peers;
+  for (const channel of new Set(witnesses.flatMap(({ ledgers }) => [...ledgers.keys()]))) {
+    const stale = (
+      await Promise.all(orderers.map((one) => findStaleOrderer(channel, one, witnesses)))
+    ).flat();
+    if (brokers.length > 0) stale.push(...(await emptyOnKafka(channel, orderers, peers)));
+    const canOrder = async ({ orderer, gap, type, consenters }: StaleOrderer) => {
+      if (type === "kafka") return gap.forked || !(await isGapInKafka(brokers, channel, gap, open));
+      const votes = ({ name }: StoredNode) => consenters.includes(endpoints[name] ?? "");
+      const quorum = (type === "BFT" ? bftQuorum : raftQuorum)(consenters.length);
+      const voters = orderers.filter(votes);
+      const isStale = (voter: StoredNode) => stale.some((one) => one.orderer === voter);
+      // Unless one orderer is known to have the blocks, an unreadable one may have been restored, too.
+      const known = voters.some((one) => one.ledgers.has(channel) && !isStale(one));
+      return (
+        votes(orderer) && voters.filter((one) => isStale(one) || (!known && one.problem)).length >= quorum
+      );
+    };
+    for (const one of stale)
+      if (await canOrder(one)) {
+        found.push(...stale);
+        break;
+      }
+  }
+  return found;
+}
+
+async function findStaleOrderer(
+  channel: string,
+  orderer: StoredNode,
+  peers: readonly StoredNode[],
+): Promise<StaleOrderer[]> {
+  const own = orderer.ledgers.get(channel);
+  if (!own) return [];
+  const heightOf = ({ ledgers }: StoredNode) => ledgers.get(channel)?.height ?? 0;
+  for (const peer of [...peers].sort((a, b) => heightOf(b) - heightOf(a))) {
+    const gap = await findGap(orderer, peer, channel).catch((error: unknown) => {
+      throw new Error(
+        `channel ${channel}: ${orderer.name} cannot be compared with ${peer.name}: ${messageOf(error)}`,
+      );
+    });
+    if (!gap) continue;
+    const { type, consenters } = readChannelConfig(await own.configAt(own.height - 1)).ordering;
+    return [{ orderer, gap, type, consenters }];
+  }
+  return [];
+}
+
+/** On Kafka, an orderer without a ledger can fork: it replays the topic and orders from its end, even if stale. */
+async function emptyOnKafka(
+  channel: string,
+  orderers: readonly StoredNode[],
+  peers: readonly StoredNode[],
+): Promise<StaleOrderer[]> {
+  const empty = orderers.filter(({ ledgers, problem }) => !problem && !ledgers.has(channel));
+  if (empty.length === 0) return [];
+  const [known] = orderers.flatMap(({ ledgers }) => ledgers.get(channel) ?? []);
+  let gap: Gap | undefined;
+  for (const { name, ledgers } of peers) {
+    const theirs = ledgers.get(channel);
+    // Block 0 comes from the system channel's topic.
+    if (!theirs || theirs.height - 1 <= (gap?.last.number ?? 0)) continue;
+    const last = await theirs.block(theirs.height - 1);
+    if (known && !isSignedByOrderer(last.bytes(), await known.configAt(known.height - 1))) continue;
+    gap = {
+      forked: false,
+      last,
+      text: `channel ${channel}: ${name} has block ${last.number}, which Kafka lacks`,
+    };
+  }
+  return empty.flatMap((orderer) => (gap ? { orderer, gap, type: "kafka", consenters: [] } : []));
+}
+
+/**
+ * Checks that the topic still has the missing transactions, from which an orderer cuts identical blocks. One replica
+ * does not prove this: if the other replicas were restored, it is truncated to their leader's log.
+ */
+async function isGapInKafka(
+  brokers: LedgerVolumes["brokers"],
+  channel: string,
+  { last }: Gap,
+  open: OpenVolume,
+): Promise<boolean> {
+  let [current, behind] = [0, 0];
+  for (const broker of brokers) {
+    const shell = await open(broker).catch(() => undefined);
+    if (!shell) continue;
+    if (await isLogged(shell, `${channel}-0/*.log`, last)) {
+      current++;
+      continue;
+    }
+    // In a record batch of version 2 (byte 16), the low bits of byte 22 name the compression codec.
+    const batch = await shell(
+      `for file in $(ls -r ${channel}-0/*.log 2>/dev/null | head -n 1); do head -c 23 "$file"; done`,
+    );
+    if (batch[16] === 2 && (batch[22] ?? 0) & 7) {
+      process.stderr.write(`warning: topic ${channel} is compressed and was not compared with the peers\n`);
+      return true;
+    }
+    if (batch.length > 0) behind++;
+  }
+  return current > 0 && current >= behind;
+}

@@ -1,0 +1,198 @@
+import { type ChildProcess, execFileSync, spawn } from "node:child_process";
+import { once } from "node:events";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { type AddressInfo, connect, createServer } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { cachePath } from "../../../cli/checkout.js";
+import type { Runtime } from "../../../runtime/runtime.js";
+import type { Genesis, SigningIdentity } from "../../../topology/fabric/blocks/index.js";
+import { raftChannel } from "../../../topology/fabric/blocks/testing/network.js";
+import type { ChannelOrderer, ConfigureChannelSecrets } from "../specs.js";
+
+const host = "127.0.0.1";
+type Organization = "Orderer" | "Org1" | "Org2" | "Org3";
+
+/** Dials from this machine. */
+export const direct = {
+  to: async () => ({
+    async dial(address: string, port: number) {
+      const socket = connect(port, address).setNoDelay();
+      await once(socket, "connect");
+      return socket;
+    },
+  }),
+} as unknown as Runtime;
+
+/** Three real Raft orderers as local processes, with certificates from `cryptogen` and OpenSSL. */
+export class LoopbackOrderers {
+  readonly orderers: ChannelOrderer[] = [];
+  readonly processes: ChildProcess[] = [];
+  readonly #folder = mkdtempSync(join(tmpdir(), "orderers-"));
+
+  async start(): Promise<void> {
+    const organization = (Name: string, Count: number) => ({
+      ...{ Name, Domain: Name.toLowerCase(), EnableNodeOUs: true },
+      ...{ Template: { Count, SANS: [host] }, Users: { Count: 2 } },
+    });
+    const PeerOrgs = ["Org1", "Org2", "Org3"].map((name) => organization(name, 1));
+    const config = join(this.#folder, "crypto.yaml");
+    writeFileSync(config, JSON.stringify({ OrdererOrgs: [organization("Orderer", 3)], PeerOrgs }));
+    execFileSync(cachePath("tools", "bin", "cryptogen"), [
+      "generate",
+      `--config=${config}`,
+      `--output=${this.#folder}`,
+    ]);
+    const ports = await freePorts(6);
+    for (const index of [0, 1, 2]) {
+      const name = `orderer${index}.orderer`;
+      const [port = 0, admin = 0] = ports.slice(index * 2);
+      const at = this.#path("Orderer", "orderers", name);
+      const TLS = {
+        Enabled: true,
+        PrivateKey: `${at}/tls/server.key`,
+        Certificate: `${at}/tls/server.crt`,
+        RootCAs: [`${at}/tls/ca.crt`],
+      };
+      const settings = {
+        General: {
+          ...{ ListenAddress: host, ListenPort: port, TLS, BootstrapMethod: "none" },
+          ...{ LocalMSPDir: `${at}/msp`, LocalMSPID: "OrdererMSP", Cluster: { SendBufferSize: 100 } },
+        },
+        FileLedger: { Location: `${at}/ledger` },
+        Consensus: { WALDir: `${at}/wal`, SnapDir: `${at}/snapshots` },
+        Admin: {
+          ListenAddress: `${host}:${admin}`,
+          TLS: { ...TLS, ClientAuthRequired: true, ClientRootCAs: TLS.RootCAs },
+        },
+        Operations: { ListenAddress: `${host}:0` },
+        Metrics: { Provider: "disabled" },
+        ChannelParticipation: { Enabled: true, MaxRequestBodySize: "1 MB" },
+      };
+      writeFileSync(`${at}/orderer.yaml`, JSON.stringify(settings));
+      const env = { FABRIC_CFG_PATH: at, FABRIC_LOGGING_SPEC: "panic" };
+      this.processes.push(
+        spawn(cachePath("tools", "bin", "orderer"), { env, stdio: ["ignore", "ignore", "inherit"] }),
+      );
+      const { tlsCaCertificate } = this.organization("Orderer");
+      this.orderers.push({
+        name,
+        host,
+        port,
+        tlsCaCertificate,
+        organization: "Orderer",
+        admin: { host, port: admin },
+      } as ChannelOrderer);
+    }
+  }
+
+  stop(): void {
+    for (const process of this.processes) process.kill("SIGKILL");
+    rmSync(this.#folder, { recursive: true, force: true, maxRetries: 5 });
+  }
+
+  organization(name: Organization) {
+    const pem = (kind: string) => this.#read(name, kind, `${kind}.${name.toLowerCase()}-cert.pem`);
+    return { mspId: `${name}MSP`, caCertificate: pem("ca"), tlsCaCertificate: pem("tlsca") };
+  }
+
+  /** @param name `Admin`, `User1`, `User2`, `peer0` or `orderer0` */
+  identity(organization: Organization, name: string): SigningIdentity {
+    const node = /^(peer|orderer)/.exec(name)?.[0];
+    const full = `${name}${node ? "." : "@"}${organization.toLowerCase()}`;
+    const file = (path: string) => this.#read(organization, `${node ?? "user"}s`, full, "msp", path);
+    return {
+      mspId: `${organization}MSP`,
+      certificate: file(`signcerts/${full}-cert.pem`),
+      privateKey: file("keystore/priv_sk"),
+    };
+  }
+
+  get secrets(): ConfigureChannelSecrets {
+    const members = ["Org1", "Org2", "Org3"] as const;
+    const sender = this.identity("Orderer", "Admin");
+    const tls = (file: string) => this.#read("Orderer", "users/Admin@orderer/tls", file);
+    return {
+      sender,
+      admins: [sender, ...members.map((one) => this.identity(one, "Admin"))],
+      nodes: [this.identity("Orderer", "orderer0"), ...members.map((one) => this.identity(one, "peer0"))],
+      clients: { Orderer: { ca: tls("ca.crt"), certificate: tls("client.crt"), key: tls("client.key") } },
+    };
+  }
+
+  /** Returns a channel of Org1 and Org2 on the first `count` orderers. */
+  genesis(channel: string, count: number): Genesis {
+    const consenters = this.orderers.slice(0, count).map(({ name, port }) => ({
+      ...{ host, port },
+      certificate: this.#read("Orderer", "orderers", name, "tls/server.crt"),
+    }));
+    const options = {
+      tickInterval: 100,
+      electionTick: 20,
+      heartbeatTick: 1,
+      maxInflightBlocks: 5,
+      snapshotIntervalSize: 2 ** 27,
+    };
+    return {
+      version: "2.5",
+      channel,
+      ordering: {
+        organizations: [
+          { ...this.organization("Orderer"), endpoints: consenters.map(({ port }) => `${host}:${port}`) },
+        ],
+        consensus: { type: "etcdraft", consenters, options },
+        batch: { ...raftChannel.ordering.batch, absoluteMaxBytes: 49_000_000 },
+      },
+      organizations: [this.organization("Org1"), this.organization("Org2")],
+    };
+  }
+
+  /** Runs OpenSSL in a directory with Org1's `ca.pem` and `ca.key`, and an identity's `own.pem` and `own.key`. */
+  openssl({ certificate, privateKey }: SigningIdentity, ...commands: readonly string[]): string {
+    const cwd = mkdtempSync(join(this.#folder, "openssl-"));
+    const files = {
+      "ca.pem": this.organization("Org1").caCertificate,
+      "ca.key": this.#read("Org1", "ca/priv_sk"),
+      "own.pem": certificate,
+      "own.key": privateKey,
+      index: "",
+      "ca.cnf": [
+        "[ca]\ndefault_ca=own",
+        "[own]\ndatabase=index\nnew_certs_dir=.\nrand_serial=yes\ncertificate=ca.pem\nprivate_key=ca.key",
+        "default_md=sha256\ndefault_crl_days=1\ndefault_days=1\npolicy=any",
+        "[any]\ncommonName=supplied\norganizationalUnitName=optional",
+        "[aki]\nauthorityKeyIdentifier=keyid",
+        "[sub]\nbasicConstraints=critical,CA:true\nsubjectKeyIdentifier=hash\nkeyUsage=keyCertSign,cRLSign\n",
+      ].join("\n"),
+    };
+    for (const [name, content] of Object.entries(files)) writeFileSync(join(cwd, name), content);
+    const run = (command: string) =>
+      execFileSync("openssl", command.replace(/^ca /, "ca -config ca.cnf -batch -notext ").split(" "), {
+        cwd,
+        stdio: "pipe",
+      });
+    return String(commands.map(run).at(-1));
+  }
+
+  /** Returns a CRL that revokes an identity of Org1. */
+  crl(name: string): string {
+    return this.openssl(this.identity("Org1", name), "ca -revoke own.pem", "ca -gencrl -crlexts aki");
+  }
+
+  #path(organization: Organization, ...below: readonly string[]): string {
+    const kind = organization === "Orderer" ? "ordererOrganizations" : "peerOrganizations";
+    return join(this.#folder, kind, organization.toLowerCase(), ...below);
+  }
+
+  #read(organization: Organization, ...below: readonly string[]): string {
+    return readFileSync(this.#path(organization, ...below), "utf8");
+  }
+}
+
+async function freePorts(count: number): Promise<number[]> {
+  const servers = Array.from({ length: count }, () => createServer().listen(0, host));
+  await Promise.all(servers.map((server) => once(server, "listening")));
+  const ports = servers.map((server) => (server.address() as AddressInfo).port);
+  await Promise.all(servers.map((server) => once(server.close(), "close")));
+  return ports;
+}

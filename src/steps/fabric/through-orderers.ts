@@ -1,0 +1,46 @@
+import { shortReason } from "../../runtime/exchange.js";
+import type { OrdererClient, OrdererRefusal } from "./orderer-client.js";
+import { type Attempt, type Deadline, pollUntil } from "./wait.js";
+
+/**
+ * Sends a request to each orderer in turn until one accepts it. A rejection is returned only after all were tried,
+ * because a single orderer may lack the channel or be faulty.
+ * @param what the action, for messages, e.g. `create the channel`
+ * @param first index of the first orderer to try. Default: 0
+ */
+export function sendToAnyOrderer<T extends Uint8Array | "taken">(
+  orderers: readonly OrdererClient[],
+  {
+    deadline,
+    what,
+    first = 0,
+  }: { readonly deadline: Deadline; readonly what: string; readonly first?: number },
+  query: (client: OrdererClient) => Promise<T | OrdererRefusal>,
+): Promise<T | OrdererRefusal> {
+  let turn = first;
+  let refused: { readonly refusal: OrdererRefusal; readonly lastTurn: number } | undefined;
+  return pollUntil(deadline, `an orderer to ${what}`, async (): Promise<Attempt<T | OrdererRefusal>> => {
+    const client = orderers[turn % orderers.length];
+    if (!client) throw new Error(`there is no orderer to ${what}`);
+    turn += 1;
+    const { name } = client.orderer;
+    const response = await query(client).catch((error: unknown) => ({
+      status: "SERVICE_UNAVAILABLE",
+      info: shortReason(error),
+    }));
+    if (response === "taken" || response instanceof Uint8Array) return { done: response };
+    if (!isTransientRejection(response))
+      refused ??= { refusal: response, lastTurn: turn + orderers.length - 1 };
+    return turn === refused?.lastTurn
+      ? { done: refused.refusal }
+      : { instead: `${name}: ${response.info || response.status}` };
+  });
+}
+
+/**
+ * Checks whether a rejection is transient. An orderer that has just lost its leader counts no consenter as alive, and
+ * rejects consenter changes until a new leader reports the count.
+ */
+export function isTransientRejection({ status, info }: OrdererRefusal): boolean {
+  return status === "SERVICE_UNAVAILABLE" || info.includes("configuration will result in quorum loss");
+}

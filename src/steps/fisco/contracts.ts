@@ -1,0 +1,122 @@
+import { ConnectionPool } from "../../runtime/connection-pool.js";
+import { dockerRuntime } from "../../runtime/docker/runtime.js";
+import type { Host } from "../../runtime/host.js";
+import type { ServiceHandle } from "../../runtime/runtime.js";
+import { progress } from "../images/progress.js";
+import type { Step } from "../step.js";
+
+/** `fisco-contracts`: deploys the missing contracts that applications look up by name, using the console. */
+export interface FiscoContractsSpec {
+  readonly step: "fisco-contracts";
+  readonly server: Host;
+  /** The console's container. */
+  readonly container: string;
+  /** Names of contracts in the console's `contracts/solidity/`, in deployment order. */
+  readonly contracts: readonly string[];
+  /** Version under which a missing contract is registered. */
+  readonly version: string;
+}
+
+/** A contract in the chain's name service (CNS). */
+export interface NamedContract {
+  readonly version: string;
+  /** `0x` and 40 hex digits. */
+  readonly address: string;
+}
+
+/**
+ * Deploys the missing contracts and verifies that every name resolves afterwards. A contract that exists in any
+ * version is left unchanged, because a new deployment would not have its data.
+ */
+export const fiscoContracts: Step<FiscoContractsSpec> = {
+  run: (spec) =>
+    ConnectionPool.during(async (connections) => {
+      const service = await dockerRuntime(connections).to(spec);
+      return deployMissing(spec, (...words) => runConsole(service, spec, words));
+    }),
+};
+
+/** Runs a console command and returns its output. */
+export type ConsoleCommand = (...words: string[]) => Promise<string>;
+
+/** Runs the step with the given console. @throws Error with the contract name and the console's output */
+export async function deployMissing(
+  { contracts, version }: Pick<FiscoContractsSpec, "contracts" | "version">,
+  console: ConsoleCommand,
+): Promise<{ readonly deployed: readonly string[]; readonly addresses: Readonly<Record<string, string>> }> {
+  const deployed: string[] = [];
+  let reached = false;
+  const addresses: Record<string, string> = {};
+  for (const contract of contracts) {
+    let found = readNames(await console("queryCNS", contract));
+    if (found.length === 0) {
+      // The console also prints no table when the chain is unreachable, so verify connectivity and query the name
+      // again. Connectivity is verified only once, because each command starts a new console process.
+      if (!reached) await requireChain(contract, console);
+      reached = true;
+      found = readNames(await console("queryCNS", contract));
+    }
+    if (found.length === 0) {
+      const output = await console("deployByCNS", contract, version);
+      found = readNames(await console("queryCNS", contract));
+      if (found.length === 0)
+        throw new Error(`contract ${contract} was not deployed: ${deploymentFailureReason(output)}`);
+      progress(`${contract} ${version} deployed`);
+      deployed.push(contract);
+    }
+    // Applications use the last one.
+    addresses[contract] = found.at(-1)?.address ?? "";
+  }
+  return { deployed, addresses };
+}
+
+/** Verifies that the console can reach the chain. @throws Error with the console's output */
+async function requireChain(contract: string, console: ConsoleCommand): Promise<void> {
+  const output = await console("getBlockNumber");
+  if (/^\s*\d+\s*$/m.test(output)) return;
+  throw new Error(
+    `contract ${contract}: cannot determine whether it exists, so nothing was deployed; the console cannot reach ` +
+      `the chain: ${lastLines(output)}\nSee: ./consortium status. Then run pulumi up again.`,
+  );
+}
+
+/** Parses the rows that `queryCNS` prints: `| version | address |`. Empty for an unregistered name. */
+export function readNames(output: string): NamedContract[] {
+  return [...output.matchAll(/^\s*\|\s*(\S+)\s*\|\s*(0x[0-9a-fA-F]{40})\s*\|\s*$/gm)].map(
+    ([, version = "", address = ""]) => ({ version, address }),
+  );
+}
+
+function deploymentFailureReason(output: string): string {
+  const text = output.trim();
+  if (/receipt timeout/i.test(text))
+    return "Transaction receipt timeout. Too few sealers take part in consensus; see: ./consortium status";
+  return lastLines(text);
+}
+
+function lastLines(text: string): string {
+  return text.trim().split("\n").slice(-3).join("; ");
+}
+
+async function runConsole(
+  service: ServiceHandle,
+  { server, container }: FiscoContractsSpec,
+  words: readonly string[],
+) {
+  const result = await service.run(["./console.sh", ...words], { timeoutSeconds: 300 });
+  return consoleOutput(`${server.name}: ${container}: ${words.join(" ")}`, result);
+}
+
+/**
+ * Returns the console's output. The console always exits with status 0; any other status comes from Docker, e.g. for
+ * a missing container.
+ * @throws Error with the status and the last lines of both outputs, also when the console printed nothing
+ */
+export function consoleOutput(
+  what: string,
+  { code, stdout, stderr }: { readonly code: number; readonly stdout: string; readonly stderr: string },
+): string {
+  if (code === 0 && stdout.trim() !== "") return stdout;
+  const output = [stdout, stderr].map(lastLines).filter((lines) => lines !== "");
+  throw new Error(`${what}: exit status ${code}: ${output.join("; ") || "the console printed nothing"}`);
+}

@@ -1,0 +1,280 @@
+import { dirname } from "node:path/posix";
+import { ConnectionPool } from "../../runtime/connection-pool.js";
+import { createRuntime } from "../../runtime/create-runtime.js";
+import { interactiveDialPolicy } from "../../runtime/fail-fast-pool.js";
+import type { Host } from "../../runtime/host.js";
+import { outputOf, rootShell } from "../../runtime/shell.js";
+import { messageOf } from "../../runtime/ssh/errors.js";
+import { quote } from "../../runtime/ssh/quote.js";
+import { faultTolerance } from "../../topology/fisco/fault-tolerance.js";
+import { nodeDirectory, nodeProgram } from "../../topology/fisco/node.js";
+import { nodeConfigFile } from "../../topology/fisco/node-config.js";
+import { planStart, type StoredHeight } from "../../topology/fisco/quorum/start.js";
+import type { FiscoPlan } from "../../topology/fisco/types.js";
+import type { HeightsByService } from "../../topology/heights.js";
+import { isBroken } from "../../topology/quorum/health.js";
+import { volumeState } from "../gates/bootstrap-marker.js";
+import { createUpLease, withLease } from "../gates/lease.js";
+import { observeMembers } from "../gates/observe-members.js";
+import { readStoredState, refuseHibernated } from "../gates/stored-state.js";
+import { waitUntil } from "../gates/wait.js";
+import type { GateMember, GateQuorum } from "../specs.js";
+import type { Step } from "../step.js";
+import { queryFiscoNode, sealerProbe } from "./sealer.js";
+
+/** The nodes of a chain, some of which are about to start. */
+export interface ChainStart {
+  readonly chain: Pick<FiscoPlan, "version" | "chainId" | "sdkCertificate" | "nodes">;
+  readonly quorum: Omit<GateQuorum, "network">;
+  /** Heights recorded by `hibernate`. Default: none. */
+  readonly recorded?: HeightsByService;
+}
+
+/** The image ID and file contents (by path) of each node. Default: those of its container. */
+export type NodeSources = Readonly<
+  Record<string, { readonly image: string; readonly files: Readonly<Record<string, string>> }>
+>;
+
+/** Runs {@link prepareStart} during `pulumi up`. */
+export const fiscoStartCheck: Step<ChainStart & { readonly quorum: GateQuorum }, NodeSources> = {
+  run: (spec, sources) =>
+    ConnectionPool.during(async (connections) => {
+      const found = await readStoredState(spec.quorum, connections);
+      // The bootstrap marker is unreliable here: servers that were rebuilt and restored have none.
+      const hasData = [...found.kept.values()].some(({ volumes }) => Object.values(volumes).includes("data"));
+      if ((!hasData && found.away.size === 0) || (await isRunning(spec, connections))) return;
+      refuseHibernated(spec.quorum, found);
+      await withLease(createUpLease(spec.quorum), connections, "give back", () =>
+        prepareStart(spec, sources),
+      );
+    }),
+};
+
+/**
+ * Ensures that no quorum can form from nodes that lack committed blocks, which would fork the chain. Only the node
+ * binary can read its RocksDB, so each stopped node runs in a temporary container without peers or clients and reports
+ * its height. Does nothing while a quorum is running.
+ * @throws Error with the remedy when the nodes must not start
+ */
+export function prepareStart(spec: ChainStart, sources: NodeSources = {}): Promise<void> {
+  return ConnectionPool.during(async (connections) => {
+    if (await isRunning(spec, connections)) return;
+    const { members, stack } = spec.quorum;
+    const nodes = members.map((one) => new ProbedNode(spec, one, sources[one.name], connections));
+    try {
+      // A single node cannot fork. Two can: a transaction may have made one of them an observer.
+      if (members.length === 1 && Object.keys(spec.recorded ?? {}).length === 0) return;
+      // Read again after a synchronisation: a node reports a block before it has written it.
+      for (;;) {
+        const heights = await Promise.all(nodes.map((node) => node.read()));
+        const { refused, sync } = planStart(heights, stack, spec.recorded);
+        if (refused) throw new Error(refused);
+        if (!sync) return;
+        await synchronize(nodes, sync, stack);
+      }
+    } finally {
+      await Promise.allSettled(nodes.map((node) => node.release()));
+    }
+  }, interactiveDialPolicy);
+}
+
+/** Checks that all nodes are running, or that a quorum of nodes is connected and in sync. */
+async function isRunning({ quorum }: ChainStart, connections: ConnectionPool): Promise<boolean> {
+  const health = await observeMembers(sealerProbe, quorum.members, createRuntime(connections));
+  const working = quorum.members.filter(({ name }) => !isBroken(quorum, name, health));
+  return (
+    Object.values(health.members).every(({ container }) => container.status === "running") ||
+    working.length >= faultTolerance(quorum.members.length).needed
+  );
+}
+
+async function synchronize(
+  all: readonly ProbedNode[],
+  { source, targets, height }: NonNullable<ReturnType<typeof planStart>["sync"]>,
+  stack: string,
+): Promise<void> {
+  const nodes = all.filter(({ name }) => name === source || targets.includes(name));
+  process.stderr.write(
+    `waiting for ${targets.join(", ")} to fetch blocks up to ${height} from ${source}, so that the chain cannot fork\n`,
+  );
+  await Promise.all(nodes.map((node) => node.connect()));
+  await waitUntil({
+    deadlineSeconds: responseSeconds,
+    logProgress: (line) => process.stderr.write(`waiting ${line}\n`),
+    probe: async () => {
+      const unmet = await Promise.all(
+        nodes.map(async (node) => {
+          const now = await node.query().catch(() => undefined);
+          if (now && now.height >= height) return [];
+          return { member: node.name, condition: now ? `height ${now.height} of ${height}` : "no response" };
+        }),
+      );
+      return { unmet: unmet.flat(), restarts: {} };
+    },
+  }).catch((error: unknown) => {
+    throw new Error(
+      `The nodes were not started: ${targets.join(", ")} did not fetch the blocks up to ${height} from ${source} (${messageOf(error)}).\n` +
+        `Next: check the p2p ports. If one of these nodes still runs with old certificates, stop it: ./consortium stop NODE --force --stack ${stack}\n` +
+        'Then run the command again; see "FISCO BCOS" in docs/guides/recover-quorum.md.',
+    );
+  });
+}
+
+/** Time for a node to open its database, or to fetch another block. */
+const responseSeconds = 120;
+/** A temporary container that an interrupted run left behind exits after this time. */
+const lifetimeSeconds = 1800;
+/** No node dials this loopback address, and no client reaches it. */
+const isolatedAddress = "127.0.0.2";
+
+/** A node that runs in its own container or, if that is stopped, in a temporary one on the same volume. */
+class ProbedNode {
+  readonly name: string;
+  readonly #spec: ChainStart;
+  readonly #member: GateMember;
+  readonly #source: NodeSources[string] | undefined;
+  readonly #connections: ConnectionPool;
+  readonly #probe: string;
+  #status = "unknown";
+  #probing = false;
+  #crashLooping = false;
+
+  constructor(
+    spec: ChainStart,
+    member: GateMember,
+    source: NodeSources[string] | undefined,
+    connections: ConnectionPool,
+  ) {
+    this.name = member.name;
+    this.#spec = spec;
+    this.#member = member;
+    this.#source = source;
+    this.#connections = connections;
+    this.#probe = `${member.container}-start-check`;
+  }
+
+  async read(): Promise<StoredHeight> {
+    const { name, container, server, volumes } = this.#member;
+    const node = () => ({ name, container, server: server.name, running: this.#status === "running" });
+    try {
+      const service = await createRuntime(this.#connections).to(this.#member);
+      // A leftover container from an interrupted run locks the database and puts the node in a crash loop.
+      await this.#exec("removing a temporary container", this.#removal());
+      this.#status = (await service.state()).status;
+      if (this.#status !== "running") {
+        if ((await this.#exec("inspecting its volume", volumeState(volumes[0] ?? ""))).trim() !== "data")
+          return { ...node(), height: 0, empty: true };
+        if (this.#status === "absent" && !this.#source)
+          throw new Error(
+            "its container does not exist. Run pulumi up --refresh, after ./consortium wake --force if hibernated",
+          );
+        if (this.#status === "restarting") {
+          this.#crashLooping = true;
+          await this.#exec("stopping it", `docker stop ${quote(container)}`);
+        }
+        await this.#start("isolated");
+      }
+      return { ...node(), ...(await this.#firstResponse()) };
+    } catch (error) {
+      return { ...node(), problem: messageOf(error) };
+    }
+  }
+
+  async query(): Promise<{ readonly height: number; readonly sealers: number }> {
+    const { height, sealers } = await queryFiscoNode(
+      await createRuntime(this.#connections).to(this.#member),
+      this.#member,
+    );
+    return { height, sealers: sealers.length };
+  }
+
+  /** Restarts its temporary container with the node's peers. */
+  async connect(): Promise<void> {
+    if (this.#probing) await this.#start("connected");
+  }
+
+  /** Removes the temporary container, including one left by an interrupted run, and restores the node's state. */
+  async release(): Promise<void> {
+    await this.#exec("removing a temporary container", this.#removal());
+    if (this.#crashLooping) await this.#exec("starting it", `docker start ${quote(this.#member.container)}`);
+  }
+
+  async #firstResponse(): ReturnType<ProbedNode["query"]> {
+    const container = this.#probing ? this.#probe : this.#member.container;
+    const service = await createRuntime(this.#connections).to({ ...this.#member, container });
+    await waitUntil({
+      deadlineSeconds: responseSeconds,
+      logProgress: (line) => process.stderr.write(`waiting ${line}\n`),
+      probe: async () => {
+        if ((await service.state()).status !== "running") throw new Error("the node exits on start");
+        const silent = [{ member: this.name, condition: "has not reported its height" }];
+        const unmet = await this.query().then(
+          () => [],
+          () => silent,
+        );
+        return { unmet, restarts: {} };
+      },
+    });
+    return this.query();
+  }
+
+  async #start(mode: "isolated" | "connected"): Promise<void> {
+    const { chain, quorum } = this.#spec;
+    const node = chain.nodes.find(({ name }) => name === this.name);
+    if (!node) throw new Error(`no node ${this.name} in the plan`);
+    const log = { level: "warning", maxFileMiB: 200 };
+    const peers = chain.nodes.filter(({ name }) => node.dials.includes(name));
+    const files = {
+      ...this.#source?.files,
+      [`${nodeDirectory}/config.ini`]:
+        mode === "isolated"
+          ? nodeConfigFile(chain, { ...node, address: isolatedAddress }, [], log)
+          : nodeConfigFile(chain, node, peers, log),
+    };
+    const [container, probe] = [quote(this.#member.container), quote(this.#probe)];
+    const volume = quote(this.#member.volumes[0] ?? "");
+    const image = this.#source
+      ? quote(this.#source.image)
+      : `"$(docker inspect -f '{{.Image}}' ${container})"`;
+    this.#probing = true;
+    await this.#exec(
+      "starting a temporary container",
+      [
+        this.#removal(),
+        `umask 077; root=$(mktemp -d); trap 'rm -rf "$root"' EXIT`,
+        // printf is a shell builtin, so no key appears in the process list.
+        ...Object.entries(files).map(
+          ([path, content]) =>
+            `mkdir -p "$root"${quote(dirname(path))}; printf %s ${quote(content)} >"$root"${quote(path)}`,
+        ),
+        ...(this.#source ? [] : [`docker cp ${container}:${nodeDirectory}/conf "$root"${nodeDirectory}`]),
+        // The teardown finds containers by these labels.
+        `network=$(docker volume inspect -f '{{index .Labels "consortium.network"}}' ${volume})`,
+        `docker create --rm --name ${probe} --network host -w ${nodeDirectory} --entrypoint timeout \\
+          --label ${quote(`consortium.stack=${quorum.stack}`)} --label "consortium.network=$network" \\
+          -v ${volume}:${nodeDirectory}/data ${image} ${lifetimeSeconds} ${nodeProgram.join(" ")}`,
+        `docker cp "$root"${nodeDirectory} ${probe}:/`,
+        `docker start ${probe}`,
+      ].join("\n"),
+    );
+  }
+
+  /** SIGKILL can damage RocksDB, so the node gets time to stop. Docker then removes the container in the background. */
+  #removal(): string {
+    const probe = quote(this.#probe);
+    return `docker stop -t 60 ${probe} >/dev/null 2>&1 || true
+while docker container inspect ${probe} >/dev/null 2>&1; do docker rm ${probe} >/dev/null 2>&1 || sleep 1; done`;
+  }
+
+  async #exec(action: string, script: string): Promise<string> {
+    // A chain runs on servers only.
+    const server = this.#member.server as Host;
+    const connection = await this.#connections.to(server);
+    const stdin = `set -eu\n${script}\n`;
+    return outputOf(
+      server.name,
+      action,
+      await connection.exec(rootShell(server.ssh.user), { stdin, timeoutSeconds: 120 }),
+    );
+  }
+}

@@ -1,0 +1,151 @@
+import { quote } from "../../runtime/ssh/quote.js";
+import type { GateMember, GateQuorum } from "../specs.js";
+import { hibernationFile } from "./hibernation.js";
+import { isMigrating } from "./migration.js";
+
+/** A quorum's bootstrap marker, stored on every member's server. Once it exists, members change one at a time. */
+export interface BootstrapMarker {
+  readonly network: string;
+  /** The time at which the quorum was first healthy, ISO 8601. */
+  readonly since: string;
+  readonly members: Readonly<Record<string, MarkerMember>>;
+}
+
+interface MarkerMember {
+  readonly server: string;
+  readonly volumes: readonly string[];
+  /** The time at which the member recovered after an accepted data loss, ISO 8601. */
+  readonly refilled?: string;
+}
+
+/** The state that one server stores about a quorum. */
+export interface StoredQuorumState {
+  readonly stamp?: BootstrapMarker;
+  /** Whether each volume is absent, empty or holds data. */
+  readonly volumes: Readonly<Record<string, "absent" | "empty" | "data">>;
+  /** Members whose empty volume the operator has accepted. */
+  readonly accepted: readonly string[];
+  /** The network is hibernated, and `wake` has not verified it yet. */
+  readonly hibernated?: true;
+  /** A network-wide migration is in progress. */
+  readonly migrating?: true;
+}
+
+function directory(stack: string, root: string): string {
+  return `${root}/var/lib/consortium/${stack}/formed`;
+}
+
+/** Returns a script that records the operator's consent to start a member with an empty volume. */
+export function acceptScript(
+  { stack, name }: Pick<GateQuorum, "stack" | "name">,
+  member: string,
+  root = "",
+): string {
+  const kept = directory(stack, root);
+  return [
+    "set -eu",
+    "umask 077",
+    `mkdir -p ${quote(kept)}`,
+    `touch ${quote(`${kept}/${name}.accept-empty-${member}`)}`,
+    "",
+  ].join("\n");
+}
+
+/**
+ * Returns a script that prints a server's stored state of the quorum, one fact per line.
+ * @param root prefix of the stack's directory: "" on a server, a temporary directory in tests.
+ */
+export function readScript(quorum: GateQuorum, volumes: readonly string[], root = ""): string {
+  const kept = `${directory(quorum.stack, root)}/${quorum.name}`;
+  return [
+    "set -eu",
+    `if [ -f ${quote(`${kept}.json`)} ]; then echo "stamp $(cat ${quote(`${kept}.json`)})"; fi`,
+    `if [ -f ${quote(hibernationFile(quorum.stack, root))} ]; then echo hibernated yes; fi`,
+    `if ${isMigrating(quorum.stack, root)}; then echo migrating yes; fi`,
+    ...quorum.members.map(
+      ({ name }) =>
+        `if [ -e ${quote(`${kept}.accept-empty-${name}`)} ]; then echo accepted ${quote(name)}; fi`,
+    ),
+    ...volumes.map((volume) => `echo "$(${volumeState(volume)})" ${quote(volume)}`),
+    "",
+  ].join("\n");
+}
+
+/** Returns a shell command that prints a volume's state: `absent`, `empty` or `data`. */
+export function volumeState(volume: string): string {
+  return [
+    `if at=$(docker volume inspect --format '{{.Mountpoint}}' ${quote(volume)} 2>/dev/null); then`,
+    `if [ -n "$(ls -A "$at" 2>/dev/null)" ]; then echo data; else echo empty; fi`,
+    "else echo absent; fi",
+  ].join("\n");
+}
+
+/** Parses the output of {@link readScript}. */
+export function parseStoredState(printed: string): StoredQuorumState {
+  const volumes: Record<string, "absent" | "empty" | "data"> = {};
+  const accepted: string[] = [];
+  let stamp: BootstrapMarker | undefined;
+  let hibernated = false;
+  let migrating = false;
+  for (const line of printed.split("\n")) {
+    const at = line.indexOf(" ");
+    const [word, rest] = [line.slice(0, at), line.slice(at + 1)];
+    if (word === "stamp") stamp = JSON.parse(rest) as BootstrapMarker;
+    else if (word === "accepted") accepted.push(rest);
+    else if (word === "hibernated") hibernated = true;
+    else if (word === "migrating") migrating = true;
+    else if (word === "absent" || word === "empty" || word === "data") volumes[rest] = word;
+  }
+  return {
+    volumes,
+    accepted,
+    ...(stamp ? { stamp } : {}),
+    ...(hibernated ? { hibernated } : {}),
+    ...(migrating ? { migrating } : {}),
+  };
+}
+
+/** Returns a script that writes the marker atomically and clears acceptances of empty volumes. */
+export function writeScript(quorum: GateQuorum, stamp: BootstrapMarker, root = ""): string {
+  const kept = `${directory(quorum.stack, root)}/${quorum.name}`;
+  return [
+    "set -eu",
+    "umask 077",
+    `printf '%s\\n' ${quote(JSON.stringify(stamp))} >${quote(`${kept}.json`)}.$$`,
+    `mv ${quote(`${kept}.json`)}.$$ ${quote(`${kept}.json`)}`,
+    ...quorum.members.map(({ name }) => `rm -f ${quote(`${kept}.accept-empty-${name}`)}`),
+    "",
+  ].join("\n");
+}
+
+/**
+ * Builds the marker of a healthy quorum. An already bootstrapped quorum keeps its date.
+ * @param accepted members that the operator has allowed to start with an empty volume
+ */
+export function buildBootstrapMarker(
+  quorum: GateQuorum,
+  before: readonly BootstrapMarker[],
+  now: Date,
+  accepted: readonly string[] = [],
+): BootstrapMarker {
+  const since = [...before.map((stamp) => stamp.since), now.toISOString()].sort()[0] ?? now.toISOString();
+  return {
+    network: quorum.network,
+    since,
+    members: Object.fromEntries(
+      quorum.members.map(({ name, server, volumes }: GateMember) => {
+        const earlier = before.flatMap(({ members }) => members[name]?.refilled ?? []).sort();
+        const refilled = accepted.includes(name) ? now.toISOString() : earlier.at(-1);
+        return [name, { server: server.name, volumes, ...(refilled === undefined ? {} : { refilled }) }];
+      }),
+    ),
+  };
+}
+
+/** Returns the time at which each rebuilt member recovered, or undefined when none ever lost its data. */
+export function rebuildTimes({ members }: BootstrapMarker): Readonly<Record<string, string>> | undefined {
+  const dates = Object.entries(members).flatMap(([name, { refilled }]) =>
+    refilled === undefined ? [] : [[name, refilled] as const],
+  );
+  return dates.length === 0 ? undefined : Object.fromEntries(dates);
+}

@@ -1,0 +1,68 @@
+import { ConnectionPool } from "../../runtime/connection-pool.js";
+import { createRuntime } from "../../runtime/create-runtime.js";
+import type { Runtime } from "../../runtime/runtime.js";
+import { unmetQuorumConditions } from "../../topology/quorum/in-sync.js";
+import type { Health } from "../../topology/quorum/rules.js";
+import type { BootstrapGateSpec, HealthyGateSpec, WatchedQuorum } from "../specs.js";
+import type { Step } from "../step.js";
+import { buildBootstrapMarker, rebuildTimes } from "./bootstrap-marker.js";
+import { type GateSecrets, withClient } from "./client-port.js";
+import { createUpLease, withLease } from "./lease.js";
+import {
+  bootstrapMarkersIn,
+  isBootstrapping,
+  readStoredState,
+  writeBootstrapMarker,
+} from "./stored-state.js";
+import type { QuorumWait } from "./wait-for-health.js";
+import { waitForQuorum } from "./wait-for-quorum.js";
+
+/** Waits until the quorum is healthy, then writes the bootstrap marker on its servers. See {@link BootstrapGateSpec}. */
+export const bootstrapGate: Step<BootstrapGateSpec, GateSecrets> = {
+  run: (spec, secrets) =>
+    ConnectionPool.during(async (connections) => {
+      const quorum = withClient(spec.quorum, secrets);
+      const found = await readStoredState(quorum, connections);
+      const whole = () => waitUntilQuorumHealthy(quorum, createRuntime(connections));
+      // A quorum that is still bootstrapping needs no lease: no other operator acts on it.
+      await (isBootstrapping(found)
+        ? whole()
+        : withLease(createUpLease(quorum), connections, "give back", whole));
+      const accepted = [...found.kept.values()].flatMap((kept) => kept.accepted);
+      const stamp = buildBootstrapMarker(quorum, bootstrapMarkersIn(found), new Date(), accepted);
+      await writeBootstrapMarker(quorum, stamp, connections);
+      const refilled = rebuildTimes(stamp);
+      return {
+        quorum: quorum.name,
+        members: quorum.members.map(({ name }) => name),
+        ...(refilled ? { refilled } : {}),
+      };
+    }),
+};
+
+/** Waits until the quorum is healthy and writes nothing. For restarted members. See {@link HealthyGateSpec}. */
+export const healthyGate: Step<HealthyGateSpec, GateSecrets> = {
+  run: (spec, secrets) =>
+    ConnectionPool.during((connections) =>
+      waitUntilQuorumHealthy(withClient(spec.quorum, secrets), createRuntime(connections)),
+    ),
+};
+
+/** Waits until every member is up and, if it replicates, in sync. @throws Error with the unmet conditions */
+export function waitUntilQuorumHealthy(
+  quorum: WatchedQuorum,
+  runtime: Runtime,
+  options: Pick<QuorumWait, "again"> = {},
+): Promise<void> {
+  const evaluate = (health: Health) => unmetQuorumConditions(quorum, health);
+  return waitForQuorum(
+    {
+      title: `${quorum.name} is not healthy`,
+      goal: `${quorum.name} is healthy`,
+      quorum,
+      evaluate,
+      ...options,
+    },
+    runtime,
+  );
+}

@@ -1,0 +1,41 @@
+import type { Duplex } from "node:stream";
+import type { ServiceHandle } from "../../runtime/runtime.js";
+import type { GateMember, WatchedQuorum } from "../specs.js";
+import { presentedExpiry, type TlsClient, tlsOver } from "../tls-over.js";
+
+/** The secrets that a gate reads from stdin. */
+export interface GateSecrets {
+  /** Certificate and key, for a quorum whose members require a client certificate. */
+  readonly client?: TlsClient;
+}
+
+/** Adds the client certificate to every member of a quorum. */
+export function withClient<Quorum extends Pick<WatchedQuorum, "members">>(
+  quorum: Quorum,
+  { client }: GateSecrets,
+): Quorum {
+  if (client === undefined) return quorum;
+  return { ...quorum, members: quorum.members.map((member) => ({ ...member, client })) };
+}
+
+/**
+ * Opens a connection to a member's client port, from the member's own server. TLS runs from this process to the member.
+ * @throws Error when it fails, or when the member requires a certificate and there is none
+ */
+export async function openClientPort(service: ServiceHandle, member: GateMember): Promise<Duplex> {
+  const { authority, client } = member;
+  if (authority === undefined) return service.dial(member.server.address, member.port);
+  if (client === undefined)
+    throw new Error(`requires a certificate from the stack's ${authority} CA, and none was provided`);
+  return tlsOver(await service.dial(member.server.address, member.port), member.host, client);
+}
+
+/** Returns the expiry of the TLS certificate on a member's client port. @throws Error when the handshake fails */
+export async function tlsExpiry(service: ServiceHandle, member: GateMember): Promise<Date> {
+  return presentedExpiry(await service.dial(member.server.address, member.port), member.client);
+}
+
+/** {@link tlsExpiry} for a port that uses either mutual TLS or plain text. Undefined for plain text. */
+export async function mutualTlsExpiry(service: ServiceHandle, member: GateMember): Promise<Date | undefined> {
+  return member.authority === undefined ? undefined : tlsExpiry(service, member);
+}

@@ -1,0 +1,101 @@
+import { ConnectionPool } from "../../runtime/connection-pool.js";
+import { outputOf, rootShell } from "../../runtime/shell.js";
+import { quote } from "../../runtime/ssh/quote.js";
+import type { DataLossCheckSpec, GuardedVolumes } from "../specs.js";
+import type { Step } from "../step.js";
+import { volumeState } from "./bootstrap-marker.js";
+
+/** Checks that a server's services still have their data. See {@link DataLossCheckSpec}. */
+export const dataLossCheck: Step<DataLossCheckSpec> = {
+  run: ({ server, data }) =>
+    ConnectionPool.during(async (connections) => {
+      const connection = await connections.to(server);
+      const result = await connection.exec(rootShell(server.ssh.user), { stdin: lostScript(data) });
+      const lost = parseLost(outputOf(server.name, "checking the data volumes", result));
+      if (lost.length > 0) throw new Error(lostText({ server, data }, lost));
+      return { server: server.name, state: "data is there" };
+    }),
+};
+
+/** A volume that held data and is now absent or empty. */
+export interface LostVolume {
+  readonly volume: string;
+  readonly is: "absent" | "empty";
+}
+
+function markerFile({ stack }: Pick<GuardedVolumes, "stack">, volume: string, root = ""): string {
+  return `${root}/var/lib/consortium/${stack}/filled/${volume}`;
+}
+
+function acceptanceFile(data: Pick<GuardedVolumes, "stack">, volume: string, root = ""): string {
+  return `${markerFile(data, volume, root)}.accept-empty`;
+}
+
+/**
+ * Returns a script that writes a marker for each volume with data, once its service is ready, and clears the
+ * operator's acceptance of an empty volume. The markers are removed with the stack's directory, which exists as long
+ * as the volumes do.
+ * @param root prefix of the stack's directory: "" on a server, a temporary directory in tests.
+ */
+export function markVolumesScript(data: GuardedVolumes, root = ""): string {
+  return [
+    "set -eu",
+    "umask 077",
+    ...data.volumes.flatMap((volume) => {
+      const stamp = quote(markerFile(data, volume, root));
+      return [
+        `mkdir -p ${quote(markerFile(data, "", root))}`,
+        `case $(${volumeState(volume)}) in`,
+        `  data) printf '%s\\n' ${quote(data.network)} >${stamp}.$$; mv ${stamp}.$$ ${stamp} ;;`,
+        // The service works without data in it, so nothing can be lost.
+        `  *) rm -f ${stamp} ;;`,
+        "esac",
+        `rm -f ${quote(acceptanceFile(data, volume, root))}`,
+      ];
+    }),
+    "",
+  ].join("\n");
+}
+
+/** Returns a script that prints every marked volume that is now absent or empty, unless the operator accepted it. */
+export function lostScript(data: GuardedVolumes, root = ""): string {
+  return [
+    "set -eu",
+    // Without this check, every volume would appear absent when Docker Engine does not respond.
+    "docker version --format '{{.Server.Version}}' >/dev/null",
+    ...data.volumes.flatMap((volume) => [
+      `if [ "$(cat ${quote(markerFile(data, volume, root))} 2>/dev/null)" = ${quote(data.network)} ] && [ ! -e ${quote(acceptanceFile(data, volume, root))} ]; then`,
+      `  is=$(${volumeState(volume)})`,
+      `  [ "$is" = data ] || echo "$is" ${quote(volume)}`,
+      "fi",
+    ]),
+    "",
+  ].join("\n");
+}
+
+/** Parses the output of {@link lostScript}. */
+export function parseLost(printed: string): LostVolume[] {
+  return printed
+    .split("\n")
+    .filter((line) => line !== "")
+    .map((line) => {
+      const [is, volume = ""] = line.split(" ");
+      return { volume, is: is === "absent" ? "absent" : "empty" };
+    });
+}
+
+/** Formats the error for lost volumes, with remedies. */
+export function lostText(
+  { server, data }: Omit<DataLossCheckSpec, "step">,
+  lost: readonly LostVolume[],
+): string {
+  return [
+    `Services on ${server.name} have lost their data; no container was created on the affected volumes.`,
+    ...lost.flatMap(({ volume, is }) => [
+      `  ${volume} is ${is}`,
+      `    If there is a backup, restore it into the volume. If the data is lost, start the service with an empty volume.`,
+      `    To accept that, on ${server.name}: sudo touch ${acceptanceFile(data, volume)}`,
+    ]),
+    "Then run pulumi up again.",
+  ].join("\n");
+}

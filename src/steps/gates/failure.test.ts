@@ -1,0 +1,65 @@
+import { expect, test } from "vitest";
+import type { Runtime, ServiceHandle } from "../../runtime/runtime.js";
+import { failureText, logCommand } from "./failure.js";
+import { quorum } from "./testing.js";
+
+test("the suggested command uses the stack's login, including the jump host", () => {
+  const [member] = quorum.members;
+  if (!member) throw new Error("no member");
+  expect(logCommand(member)).toBe("ssh -p 22 root@10.0.1.21 docker logs --tail 200 prod-kafka1");
+  const jump = { host: "203.0.113.7", port: 2222, user: "jump", hostKey: "" };
+  const server = { ...member.server, ssh: { ...member.server.ssh, user: "deploy", jump } };
+  expect(logCommand({ ...member, server })).toBe(
+    "ssh -J jump@203.0.113.7:2222 -p 22 deploy@10.0.1.21 docker logs --tail 200 prod-kafka1",
+  );
+  const overIpv6 = {
+    ...server.ssh,
+    user: "CORP\\ann",
+    host: "2001:db8::21",
+    jump: { ...jump, host: "2001:db8::1" },
+  };
+  expect(logCommand({ ...member, server: { ...server, ssh: overIpv6 } })).toBe(
+    "ssh -J 'jump@[2001:db8::1]:2222' -p 22 'CORP\\ann@2001:db8::21' docker logs --tail 200 prod-kafka1",
+  );
+});
+
+test("a failure names reason, member, server and condition, even if logs are unavailable", async () => {
+  const runtime: Runtime = { to: () => Promise.reject(new Error("does not respond")) };
+  const failure = {
+    title: "kafka is not healthy",
+    reason: "timed out: no progress for 60 s",
+    unmet: [{ member: "kafka2", condition: "its container is restarting" }],
+    watched: quorum.members,
+  };
+  const text = await failureText(failure, runtime);
+  expect(text.split("\n")).toEqual([
+    "kafka is not healthy: timed out: no progress for 60 s",
+    "  kafka2 on k2: its container is restarting",
+    "last log lines of prod-kafka2 on k2:",
+    "    (cannot be read: does not respond)",
+    "Next: ssh -p 22 root@10.0.1.22 docker logs --tail 200 prod-kafka2   then run pulumi up again to resume.",
+  ]);
+  const stopped = await failureText({ ...failure, again: "restart the rest" }, runtime);
+  expect(stopped.split("\n").at(-1)).toBe(
+    "Next: ssh -p 22 root@10.0.1.22 docker logs --tail 200 prod-kafka2   then restart the rest.",
+  );
+});
+
+test("a known error is explained above the log", async () => {
+  const log = "panic: unexpected format. db info = [CouchDB for state database], data format = []";
+  const service = { lastLines: async () => log, failedCheck: async () => undefined };
+  const text = await failureText(
+    {
+      title: "peers are not healthy",
+      reason: "timed out",
+      unmet: [{ member: "kafka2", condition: "its container is restarting" }],
+      watched: quorum.members,
+    },
+    { to: async () => service as unknown as ServiceHandle },
+  );
+  expect(text.split("\n").slice(2, 5)).toEqual([
+    expect.stringMatching(/^ {2}kafka2: its CouchDB contains databases that it did not create\./),
+    "last log lines of prod-kafka2 on k2:",
+    `    ${log}`,
+  ]);
+});

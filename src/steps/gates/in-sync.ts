@@ -1,0 +1,108 @@
+import { ConnectionPool } from "../../runtime/connection-pool.js";
+import { createRuntime } from "../../runtime/create-runtime.js";
+import type { Runtime } from "../../runtime/runtime.js";
+import { heightsOfOthers, highest } from "../../topology/quorum/heights.js";
+import { notInSync, plannedAfter, rolloutBlockers } from "../../topology/quorum/in-sync.js";
+import { changingMembers } from "../../topology/quorum/rollout.js";
+import type { Heights } from "../../topology/quorum/rules.js";
+import type { InSyncSpec, WatchedQuorum } from "../specs.js";
+import type { Step } from "../step.js";
+import { type GateSecrets, withClient } from "./client-port.js";
+import { createUpLease, withLease } from "./lease.js";
+import { isBootstrapping, readStoredState } from "./stored-state.js";
+import { waitForQuorum } from "./wait-for-quorum.js";
+
+/** Checks that this member has recovered and that the next one may be replaced. See {@link InSyncSpec}. */
+export const inSync: Step<InSyncSpec, GateSecrets> = {
+  run: ({ member, container, ...spec }, secrets) =>
+    ConnectionPool.during(async (connections) => {
+      if (isAlreadyVerified(container, process.env.PULUMI_COMMAND_STDOUT))
+        return { member, state: "kept", container };
+      const quorum = withClient(spec.quorum, secrets);
+      const found = await readStoredState(quorum, connections);
+      if (isBootstrapping(found)) return { member, state: "being born", container };
+      const back = { quorum, member, after: plannedAfter(quorum, member, spec.order) };
+      await withLease(createUpLease(quorum), connections, "pass on", () =>
+        waitUntilRecovered(back, createRuntime(connections)),
+      );
+      return { member, state: "in sync", container };
+    }),
+};
+
+/**
+ * Checks whether this container was in sync after the gate's last successful run, or was created with the quorum and
+ * verified by the `formed` gate. If so, the gate runs only because another input changed, e.g. the host key of another
+ * member's new machine. Waiting for that other member here would prevent its creation.
+ */
+export function isAlreadyVerified(container: string, lastResult: string | undefined): boolean {
+  try {
+    return (JSON.parse(lastResult ?? "{}") as { readonly container?: unknown }).container === container;
+  } catch {
+    return false;
+  }
+}
+
+/** A wait for a member to recover. */
+export interface MemberRecovery {
+  readonly quorum: WatchedQuorum;
+  readonly member: string;
+  /** Members that will be replaced next, in this order. */
+  readonly after: readonly string[];
+  /** The member's previous heights. Default: none. It must always reach the heights of the other members. */
+  readonly before?: Heights;
+  /** The action to take if it does not recover. Default: run pulumi up again. */
+  readonly again?: string;
+}
+
+/** Waits until a member has recovered and the next ones can stop safely. @throws Error with the unmet conditions */
+export async function waitUntilRecovered(
+  { quorum, member, after, before = {}, again }: MemberRecovery,
+  runtime: Runtime,
+): Promise<void> {
+  let target: Heights | undefined;
+  await waitForQuorum(
+    {
+      title: `${quorum.name} cannot continue after ${member}`,
+      goal: `${quorum.name} can continue after ${member}`,
+      quorum,
+      evaluate: (health) => {
+        // Fix the target at the start of the wait; otherwise new blocks would raise it indefinitely.
+        target ??= highest(before, heightsOfOthers(health, member));
+        // An up-to-date member will not be replaced, so the quorum need not tolerate its loss.
+        const changing = changingMembers(quorum, health);
+        return rolloutBlockers(quorum, member, health, {
+          target,
+          after: after.filter((name) => changing.includes(name)),
+        });
+      },
+      ...(again === undefined ? {} : { again }),
+    },
+    runtime,
+  );
+}
+
+/** Members that were started together. */
+export interface Start {
+  readonly quorum: WatchedQuorum;
+  readonly members: readonly string[];
+  /** The action to take after the cause of a failure is fixed. */
+  readonly again: string;
+}
+
+/** Waits until all these members are in sync. @throws Error with the unmet conditions */
+export async function waitUntilUp({ quorum, members, again }: Start, runtime: Runtime): Promise<void> {
+  await waitForQuorum(
+    {
+      title: `${quorum.name} is not up`,
+      goal: `${quorum.name} is up`,
+      quorum,
+      evaluate: (health) => {
+        const unmet = members.flatMap((member) => notInSync(quorum, member, health, {}));
+        // A quorum-wide fault is reported for each member, so deduplicate.
+        return [...new Map(unmet.map((one) => [`${one.member} ${one.condition}`, one])).values()];
+      },
+      again,
+    },
+    runtime,
+  );
+}

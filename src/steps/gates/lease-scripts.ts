@@ -1,0 +1,129 @@
+import { quote } from "../../runtime/ssh/quote.js";
+
+/** The holder of a lease, as recorded on the servers. */
+export interface Holder {
+  /** Identifies the run. All gates of `pulumi up` share one ID, because each is a separate process. */
+  readonly id: string;
+  /** The command, or `pulumi up`. */
+  readonly verb: string;
+  readonly user: string;
+  /** The machine on which the command runs. */
+  readonly host: string;
+  /** Start time, ISO 8601 in UTC. */
+  readonly time: string;
+  /** The run's process, so that the next run on the same machine can take over from one that was killed. */
+  readonly process?: string;
+}
+
+/** The location of a server's leases and event log. */
+interface LeaseLocation {
+  readonly stack: string;
+  /** Prefix of the path: "" on a server, a temporary directory in tests. */
+  readonly root?: string;
+}
+
+/** Returns the path of the event log of quorum changes: one JSON object per line, readable only by root. */
+export function eventsFile({ stack, root = "" }: LeaseLocation): string {
+  return `${root}/var/lib/consortium/${stack}/events.jsonl`;
+}
+
+/** Returns a script prelude that takes an exclusive file lock. On an unprepared server the script exits early. */
+function lockPrelude({ stack, root = "" }: LeaseLocation, quorums: readonly string[]): string[] {
+  return [
+    "set -eu",
+    "umask 077",
+    `cd ${quote(`${root}/var/lib/consortium/${stack}`)} 2>/dev/null || exit 0`,
+    "exec 9>.lease.lock",
+    "flock -w 10 9",
+    `set -- ${quorums.map(quote).join(" ")}`,
+  ];
+}
+
+/**
+ * Returns a POSIX script, run as root with `sh -s`, that acquires or renews the lease of all these quorums, or of none.
+ * It prints `held SECONDS HOLDER` for another operator's lease, and `left HOLDER` for one that expired unreleased.
+ * @param seconds lease duration without a renewal, by the server's clock
+ */
+export function acquireScript(
+  place: LeaseLocation,
+  quorums: readonly string[],
+  holder: Holder,
+  seconds: number,
+): string {
+  const { id, process, ...event } = holder;
+  return [
+    ...lockPrelude(place, quorums),
+    "now=$(date +%s)",
+    `store() { printf '%s %s\\n%s\\n' "$((now + ${seconds}))" "$1" "$2" >.lease.new; mv .lease.new "lease-$quorum"; }`,
+    "new=",
+    "for quorum; do",
+    // Files are replaced atomically, so a corrupt file is not a valid lease.
+    `  if grep -Eqs '^[1-9][0-9]{0,17} ' "lease-$quorum" && { read -r until id && read -r holder; } <"lease-$quorum"; then`,
+    `    [ "$id" != ${quote(id)} ] || continue`,
+    // Cap the expiry at one period, in case the clock was set back or the file is wrong.
+    `    if [ "$until" -gt "$((now + ${seconds}))" ]; then until=$((now + ${seconds})); store "$id" "$holder"; fi`,
+    '    if [ "$until" -gt "$now" ]; then echo "held $((until - now)) $holder"; exit 0; fi',
+    '    echo "left $holder"',
+    "  fi",
+    '  new="$new $quorum"',
+    "done",
+    `for quorum; do store ${quote(id)} ${quote(JSON.stringify(holder))}; done`,
+    `[ -z "$new" ] || printf '%s,"quorums":"%s"}\\n' ${quote(JSON.stringify(event).slice(0, -1))} "\${new# }" >>${quote(eventsFile(place))}`,
+    "",
+  ].join("\n");
+}
+
+/** Returns a script that releases the lease of these quorums, unless another operator holds it. */
+export function releaseScript(place: LeaseLocation, quorums: readonly string[], { id }: Holder): string {
+  return [
+    ...lockPrelude(place, quorums),
+    "for quorum; do",
+    '  [ -f "lease-$quorum" ] || continue',
+    '  read -r until holder <"lease-$quorum" || continue',
+    `  [ "$holder" != ${quote(id)} ] || rm -f "lease-$quorum"`,
+    "done",
+    "",
+  ].join("\n");
+}
+
+/** The result of {@link acquireScript}. */
+export interface AcquireResult {
+  /** Set if another operator holds the lease of one of the quorums; nothing was acquired. */
+  readonly held?: { readonly seconds: number; readonly holder: Holder };
+  /** Operators whose leases expired without being released. */
+  readonly left: readonly Holder[];
+}
+
+/** Parses the output of {@link acquireScript}. */
+export function parseAcquireResult(printed: string): AcquireResult {
+  const held = /^held (\d+) (.*)$/m.exec(printed);
+  return {
+    ...(held ? { held: { seconds: Number(held[1]), holder: parseHolder(held[2] ?? "") } } : {}),
+    left: [...printed.matchAll(/^left (.*)$/gm)].map(([, holder = ""]) => parseHolder(holder)),
+  };
+}
+
+/** Parses a holder from an untrusted record. A missing or invalid field becomes `unknown`. */
+export function parseHolder(json: string): Holder {
+  const fields = parseJsonFields(json);
+  const field = (name: string) => (typeof fields[name] === "string" ? fields[name] : "unknown");
+  return {
+    ...{
+      id: field("id"),
+      verb: field("verb"),
+      user: field("user"),
+      host: field("host"),
+      time: field("time"),
+    },
+    ...(typeof fields.process === "string" ? { process: fields.process } : {}),
+  };
+}
+
+/** Returns the fields of a JSON object, or none for any other text. */
+export function parseJsonFields(json: string): Readonly<Record<string, unknown>> {
+  try {
+    return Object(JSON.parse(json));
+  } catch {
+    return {};
+  }
+}

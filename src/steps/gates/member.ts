@@ -1,0 +1,63 @@
+import type { Host } from "../../runtime/host.js";
+import type { HostOrPod } from "../../runtime/pod.js";
+import type { Plan } from "../../topology/model/plan.js";
+import type { PlannedQuorum } from "../../topology/model/quorum.js";
+import type { PlannedServer } from "../../topology/model/server.js";
+import type { PlannedService } from "../../topology/model/service.js";
+import { persistentVolumes } from "../../topology/rules/data-volume.js";
+import type { GateMember, WatchedQuorum } from "../specs.js";
+
+/** Timeout of a gate without progress. A slow broker start takes 2 minutes on a loaded machine (measured). */
+export const deadlineSeconds = 300;
+
+/** Converts a planned service to a gate member, with its client port and any operations or RPC endpoint. */
+export function gateMember(service: PlannedService, server: HostOrPod): GateMember {
+  const client = service.ports.find(({ name }) => name === "client" || name === "grpc" || name === "channel");
+  if (!client) throw new Error(`${service.name}: a member of a quorum needs a client, grpc or channel port`);
+  const operations = service.ports.find(({ name }) => name === "operations" || name === "rpc");
+  return {
+    name: service.name,
+    container: service.container,
+    server,
+    host: service.name,
+    port: client.port,
+    ...(client.authority === undefined ? {} : { authority: client.authority }),
+    ...(operations ? { operations: { host: operations.address, port: operations.port } } : {}),
+    ...(service.memberId === undefined ? {} : { id: service.memberId }),
+    ...(service.rekeyed ? { rekeyed: true } : {}),
+    volumes: persistentVolumes(service).map(({ name }) => name),
+  };
+}
+
+/** Returns the address and login of a planned server, as steps use them. */
+export function stepServer({ name, address, ssh }: PlannedServer): Host {
+  return { name, address, ssh };
+}
+
+/** Returns the server or pod that a planned service runs on. @throws Error if it is not in the plan */
+export function serverOf({ servers, cluster }: Plan, service: Pick<PlannedService, "server">): HostOrPod {
+  const pod = cluster?.pods.find(({ name }) => name === service.server);
+  if (pod) return pod;
+  const server = servers.find(({ name }) => name === service.server);
+  if (!server) throw new Error(`no server ${service.server} in the plan`);
+  return stepServer(server);
+}
+
+/** Converts a planned quorum to the form that gates watch. */
+export function watchedQuorum(plan: Plan, { name, kind, members, minInSync }: PlannedQuorum): WatchedQuorum {
+  return {
+    name,
+    kind,
+    members: members.map((service) => gateMember(service, serverOf(plan, service))),
+    deadlineSeconds,
+    ...(minInSync === undefined ? {} : { minInSync }),
+  };
+}
+
+/** Environment variable with which `consortium replace` postpones member changes until the rebuilt one can vote. */
+export const heldVariable = "CONSORTIUM_HELD_MEMBERS";
+
+/** Returns the names of the members that this update leaves unchanged. */
+export function heldMembers(): string[] {
+  return process.env[heldVariable]?.split(",") ?? [];
+}

@@ -1,0 +1,78 @@
+import { isUnreachable } from "../../runtime/connection-pool.js";
+import type { ContainerState } from "../../runtime/docker/container-state.js";
+import { shortReason } from "../../runtime/exchange.js";
+import { isPod } from "../../runtime/pod.js";
+import type { Runtime, ServiceHandle } from "../../runtime/runtime.js";
+import type { Health, MemberProbeResult } from "../../topology/quorum/rules.js";
+import type { GateMember } from "../specs.js";
+import type { QuorumProbe } from "./quorum-probe.js";
+
+/**
+ * Probes all members once, concurrently, each from its own server.
+ * @throws SshError for a permanent failure: a wrong host key or a rejected login.
+ */
+export async function observeMembers(
+  probe: QuorumProbe,
+  members: readonly GateMember[],
+  runtime: Runtime,
+): Promise<Health> {
+  const responses = await Promise.all(
+    members.map(async (member) => [member.name, await observeOne(runtime, member, probe)] as const),
+  );
+  return { rules: probe.rules, members: Object.fromEntries(responses) };
+}
+
+const unknown: ContainerState = { status: "unknown", restarts: 0 };
+
+async function observeOne(
+  runtime: Runtime,
+  member: GateMember,
+  { silent, query, expiry, stopped }: QuorumProbe,
+): Promise<MemberProbeResult> {
+  let service: ServiceHandle;
+  try {
+    service = await runtime.to(member);
+  } catch (error) {
+    if (!isUnreachable(error)) throw error;
+    stopped?.(member);
+    return { ...silent, container: unknown, problem: shortReason(error) };
+  }
+  try {
+    const container = await service.state();
+    if (container.status === "running") {
+      const [response, expires] = await Promise.all([
+        query(service, member),
+        cachedExpiry(member, container, async () => expiry?.(service, member)),
+      ]);
+      return {
+        ...response,
+        container,
+        ...(expires && expires < new Date() ? { expired: expires.toISOString() } : {}),
+      };
+    }
+    stopped?.(member);
+    return { ...silent, container };
+  } catch (error) {
+    stopped?.(member);
+    return {
+      ...silent,
+      container: unknown,
+      problem: `${isPod(member.server) ? "Kubernetes" : "Docker"}: ${shortReason(error)}`,
+    };
+  }
+}
+
+/** Expiry cache keyed by container and spec, which determine the certificate. Gates poll several times a second. */
+const expiries = new Map<string, Date>();
+
+/** A member whose certificate cannot be read does not count as expired: that would allow stopping it. */
+async function cachedExpiry(
+  member: GateMember,
+  { spec }: ContainerState,
+  read: () => Promise<Date | undefined>,
+): Promise<Date | undefined> {
+  const key = `${member.server.name} ${member.container} ${spec}`;
+  const expires = expiries.get(key) ?? (await read().catch(() => undefined));
+  if (expires && spec !== undefined) expiries.set(key, expires);
+  return expires;
+}

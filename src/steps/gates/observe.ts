@@ -1,0 +1,34 @@
+import { setTimeout as pause } from "node:timers/promises";
+import type { Runtime } from "../../runtime/runtime.js";
+import { unconfirmedFailure } from "../../topology/quorum/may-restart.js";
+import type { Health, Quorum } from "../../topology/quorum/rules.js";
+import { loadQuorumProbe } from "../networks.js";
+import type { WatchedQuorum } from "../specs.js";
+import { observeMembers } from "./observe-members.js";
+
+/** Calls {@link observeMembers} with the probe for the quorum's type. */
+export async function observe(
+  { kind, members }: Pick<WatchedQuorum, "kind" | "members">,
+  runtime: Runtime,
+): Promise<Health> {
+  return observeMembers(await loadQuorumProbe(kind), members, runtime);
+}
+
+/** Four times the timeout of one probe. */
+const confirmationMs = 20_000;
+
+/**
+ * Observes a quorum to decide whether these members may stop. A member that is down may always stop, so one that the
+ * quorum needs counts as down only after it has failed every probe for {@link confirmationMs}.
+ */
+export async function observeBeforeStop(
+  quorum: Quorum,
+  stopping: readonly string[],
+  probe: () => Promise<Health>,
+): Promise<Health> {
+  for (const deadline = Date.now() + confirmationMs; ; await pause(1000)) {
+    const health = await probe();
+    if (Date.now() > deadline || !stopping.some((name) => unconfirmedFailure(quorum, health, name)))
+      return health;
+  }
+}

@@ -1,0 +1,73 @@
+import { ConnectionPool } from "../../runtime/connection-pool.js";
+import { createRuntime } from "../../runtime/create-runtime.js";
+import { refuseTerminatingClaims } from "../../runtime/kubernetes/claims.js";
+import { isPod } from "../../runtime/pod.js";
+import type { Runtime } from "../../runtime/runtime.js";
+import { isUp } from "../../topology/quorum/health.js";
+import { obstaclesToStopping } from "../../topology/quorum/may-restart.js";
+import type { GateMember, GateQuorum } from "../specs.js";
+import type { Step } from "../step.js";
+import { type GateSecrets, withClient } from "./client-port.js";
+import { createUpLease, withLease } from "./lease.js";
+import { observe } from "./observe.js";
+import { isBootstrapping, readStoredState } from "./stored-state.js";
+import { waitForQuorum } from "./wait-for-quorum.js";
+
+/** A member that is about to be deleted. It is not in `quorum` if it was removed from the stack. */
+export interface QuorumCheckSpec {
+  readonly quorum: GateQuorum;
+  /** The member as last applied. */
+  readonly member: GateMember;
+  /** Set if the member may turn out to be unchanged. No later gate releases the lease then. */
+  readonly precaution?: true;
+}
+
+/** Passes if the quorum keeps working without a member. Runs immediately before the member is deleted. */
+export const quorumCheck: Step<QuorumCheckSpec, GateSecrets> = {
+  run: ({ member, precaution, ...spec }, secrets) =>
+    ConnectionPool.during(async (connections) => {
+      const runtime = createRuntime(connections);
+      const planned = withClient(spec.quorum, secrets);
+      if (isBootstrapping(await readStoredState(planned, connections))) return;
+      if (isPod(member.server)) await refuseTerminatingClaims(member.server.cluster, [member.server.name]);
+      const replaced = planned.members.some(({ name }) => name === member.name);
+      const quorum = replaced ? await atOldEndpoint(planned, { ...member, ...secrets }, runtime) : planned;
+      await withLease(
+        createUpLease(planned),
+        connections,
+        replaced && !precaution ? "pass on" : "give back",
+        () => waitUntilStoppable(quorum, member.name, runtime, replaced ? [] : [{ ...member, ...secrets }]),
+      );
+    }),
+};
+
+/** Uses the old endpoint of a member whose port or server changes. On the new one it would count as down. */
+async function atOldEndpoint(quorum: GateQuorum, old: GateMember, runtime: Runtime): Promise<GateQuorum> {
+  const health = await observe({ ...quorum, members: [old] }, runtime).catch(() => undefined);
+  if (!health || !isUp(old, health)) return quorum;
+  return { ...quorum, members: quorum.members.map((one) => (one.name === old.name ? old : one)) };
+}
+
+/**
+ * Waits until the quorum keeps working without this member.
+ * @param removed members that are no longer in the quorum and are observed, too
+ * @throws Error with the reason and the remedy
+ */
+export function waitUntilStoppable(
+  quorum: GateQuorum,
+  member: string,
+  runtime: Runtime,
+  removed: readonly GateMember[] = [],
+): Promise<void> {
+  return waitForQuorum(
+    {
+      title: `${quorum.name}: the quorum check failed, so ${member} was not stopped`,
+      goal: `${quorum.name} can spare ${member}`,
+      quorum: { ...quorum, members: [...quorum.members, ...removed] },
+      stopping: [member],
+      evaluate: (health) => obstaclesToStopping(quorum, health, member),
+      again: 'run pulumi up again; see "Quorum check" in docs/internals/how-up-works.md',
+    },
+    runtime,
+  );
+}

@@ -1,0 +1,286 @@
+import { ConnectionPool } from "../../runtime/connection-pool.js";
+import { createRuntime } from "../../runtime/create-runtime.js";
+import { clusterOf } from "../../runtime/pod.js";
+import type { Runtime } from "../../runtime/runtime.js";
+import { downMembers, isBroken, isUp, whyDown } from "../../topology/quorum/health.js";
+import { changingMembers, mayRollOut, rolloutOrder } from "../../topology/quorum/rollout.js";
+import type { Health, QuorumRules } from "../../topology/quorum/rules.js";
+import { loadQuorumProbe } from "../networks.js";
+import type { GateQuorum, ReadySpec, SpecifiedMember } from "../specs.js";
+import type { Step } from "../step.js";
+import { type GateSecrets, withClient } from "./client-port.js";
+import { runContainerAction } from "./container-action.js";
+import { failureText } from "./failure.js";
+import { createUpLease, withLease } from "./lease.js";
+import { heldMembers } from "./member.js";
+import { migrationFile } from "./migration.js";
+import { observe } from "./observe.js";
+import {
+  bootstrapMarkersIn,
+  isBootstrapping,
+  readStoredState,
+  refuseHibernated,
+  type StoredStateByServer,
+} from "./stored-state.js";
+import { WaitError, waitUntil } from "./wait.js";
+
+/** A member that does not serve for this long, without progress, counts as down. */
+const settleSeconds = 20;
+
+/** Checks that the members that differ from their specification may be replaced in order. See {@link ReadySpec}. */
+export const ready: Step<ReadySpec, GateSecrets> = {
+  run: (spec, secrets) =>
+    ConnectionPool.during(async (connections) => {
+      const runtime = createRuntime(connections);
+      const quorum = withClient(spec.quorum, secrets);
+      const found = await readStoredState(quorum, connections);
+      refuseHibernated(quorum, found);
+      refuseMigrating(quorum, found);
+      const { rules } = await loadQuorumProbe(quorum.kind);
+      const names = quorum.members.map(({ name }) => name);
+      if (isBootstrapping(found))
+        return { quorum: quorum.name, state: "being born", ...(rules.leaderLast ? { order: names } : {}) };
+      refuseDataLoss(quorum, found, rules);
+      if (rules.onlyGrows) requireAppendOnlyMembers(quorum, found);
+      const joining = names.filter((name) => !recordedMembers(found).has(name));
+      const leaving = [...recordedMembers(found)].filter((name) => !names.includes(name));
+      const alone = rules.afterLoss === "let in by the others" ? membersWithDataLoss(quorum, found) : [];
+      if (spec.scope === "creations")
+        return {
+          stopped: await withLease(createUpLease(quorum), connections, "pass on", () =>
+            stopBroken(quorum, joining, connections),
+          ),
+        };
+      // The gates that follow the members renew and release the lease.
+      const order = await withLease(createUpLease(quorum), connections, "pass on", async () => {
+        const turns = await waitUntilReplaceable(quorum, runtime, { alone, joining, leaving });
+        // A pod that was starting has inspected its volumes by now.
+        if (clusterOf(quorum.members))
+          refuseDataLoss(quorum, await readStoredState(quorum, connections), rules);
+        return turns;
+      });
+      return { quorum: quorum.name, state: "formed", ...(order ? { order } : {}) };
+    }),
+};
+
+/**
+ * Prepares the broken members of a resumed update for replacement out of turn. Running ones are stopped: one that
+ * recovered in the meantime could be counted towards the quorum just before its own deletion.
+ * @returns their names
+ */
+async function stopBroken(
+  quorum: GateQuorum<SpecifiedMember>,
+  joining: readonly string[],
+  connections: ConnectionPool,
+): Promise<string[]> {
+  const health = await observe(quorum, createRuntime(connections));
+  const statusOf = (name: string) => health.members[name]?.container.status ?? "unknown";
+  const changing = changingMembers(quorum, health);
+  const stopped = changing.filter((name) => ["absent", "exited", "created"].includes(statusOf(name)));
+  const permission = mayRollOut(quorum, health, { changing: stopped, joining });
+  if (!permission.ok) throw new Error(`${quorum.name}: ${permission.refused}; ${permission.remedy}`);
+  if (changing.every((name) => isBroken(quorum, name, health))) return stopped;
+  const idle = health.rules.idle?.(quorum, health);
+  const running = quorum.members.filter(
+    ({ name }) => changing.includes(name) && (statusOf(name) === "restarting" || idle?.has(name)),
+  );
+  for (const member of running)
+    await runContainerAction("stop", { ...member, stopSeconds: 60 }, member.server, connections);
+  return [...stopped, ...running.map(({ name }) => name)];
+}
+
+/**
+ * Waits until the members that will change may be replaced.
+ * @param alone members that must be the only ones to change in this run
+ * @param joining members that are new to the quorum
+ * @param leaving members that were removed from the stack file
+ * @returns the rollout order, for quorums whose leader is replaced last
+ * @throws Error with the reason why they may not be replaced
+ */
+async function waitUntilReplaceable(
+  quorum: GateQuorum<SpecifiedMember>,
+  runtime: Runtime,
+  { alone, joining, leaving }: Readonly<Record<"alone" | "joining" | "leaving", readonly string[]>>,
+): Promise<readonly string[] | undefined> {
+  let order: readonly string[] | undefined;
+  let health: Health | undefined;
+  let warnings: readonly string[] = [];
+  await waitUntil({
+    deadlineSeconds: quorum.deadlineSeconds,
+    logProgress: (line) => process.stderr.write(`waiting ${line}\n`),
+    probe: async () => {
+      health = await observe(quorum, runtime);
+      const changing = changingMembers(quorum, health).filter((name) => !heldMembers().includes(name));
+      const observed = health;
+      refuseConcurrentChanges(
+        alone,
+        changing.filter((name) => !isBroken(quorum, name, observed)),
+      );
+      order = rolloutOrder(quorum, health);
+      const permission = mayRollOut(quorum, health, { changing, joining });
+      const starting = startingMembers(quorum, health);
+      warnings = permission.ok ? permission.warnings : [];
+      // The services of a removed member, such as chaincodes, are deleted before its own quorum check.
+      const removal = leaving
+        .flatMap((name) => observed.rules.obstaclesToRemoval?.(quorum, name, observed) ?? [])
+        .map(({ member, condition }) => ({ member: quorum.name, condition: `${member} ${condition}` }));
+      if (permission.ok)
+        return { unmet: [...starting, ...removal], restarts: {}, deadlineSeconds: settleSeconds };
+      return {
+        unmet: [{ member: quorum.name, condition: `${permission.refused}; ${permission.remedy}` }],
+        restarts: {},
+        // Starting members and lagging replicas recover by themselves. A member that is down does not.
+        ...(starting.length > 0 || allUp(quorum, health) ? {} : { deadlineSeconds: settleSeconds }),
+      };
+    },
+  }).catch(async (error: unknown) => {
+    if (!(error instanceof WaitError)) throw error;
+    // A member that never responds is down, and a member that is down may be replaced.
+    const refused = error.unmet.filter(({ member }) => member === quorum.name);
+    if (refused.length === 0) return;
+    const text = await failureText(
+      {
+        title: `${quorum.name}: its members cannot be replaced now`,
+        reason: "nothing was changed",
+        unmet: health === undefined ? refused : [...refused, ...downMembers(quorum, health)],
+        watched: quorum.members,
+      },
+      runtime,
+    );
+    throw new Error(text);
+  });
+  for (const warning of warnings) process.stderr.write(`${quorum.name}: ${warning}\n`);
+  return order;
+}
+
+function allUp(quorum: GateQuorum, health: Health): boolean {
+  return quorum.members.every((member) => isUp(member, health));
+}
+
+/** Returns the members that may be starting: their container is running or their pod pending, but they do not serve. */
+function startingMembers(quorum: GateQuorum, health: Health) {
+  const begins = (name: string) => {
+    if (health.members[name]?.expired) return false;
+    const { status, obstacle } = health.members[name]?.container ?? {};
+    return status === "running" || (status === "waiting" && (!obstacle || obstacle.kind === "scheduling"));
+  };
+  return quorum.members
+    .filter((member) => begins(member.name) && !isUp(member, health))
+    .map(({ name }) => ({ member: name, condition: whyDown({ name }, health) }));
+}
+
+/**
+ * Refuses to change a network during a migration, including between two runs of the migration command.
+ * @throws Error with the remedy.
+ */
+export function refuseMigrating(quorum: GateQuorum, { kept }: StoredStateByServer): void {
+  const servers = [...kept].filter(([, { migrating }]) => migrating).map(([server]) => server);
+  if (servers.length === 0) return;
+  throw new Error(
+    `${quorum.name}: a migration of the network is not finished (${migrationFile(quorum.stack)} on ${servers.join(", ")}); nothing was changed.\n` +
+      "Next: ./consortium status shows the command that resumes the migration or rolls it back (--back). Then run pulumi up again.",
+  );
+}
+
+/**
+ * Refuses to change other members in a run that starts a member empty: that member cannot vote until the run ends.
+ * @throws Error with the remedy.
+ */
+export function refuseConcurrentChanges(empty: readonly string[], changing: readonly string[]): void {
+  const others = changing.filter((name) => !empty.includes(name));
+  if (empty.length === 0 || others.length === 0) return;
+  throw new Error(
+    `${empty.join(", ")} starts with an empty volume and cannot vote until this run ends, so no other member may change, but ${others.join(", ")} would.\n` +
+      `Next: ./consortium replace ${empty[0]}   It rebuilds that member first, then applies the other changes.`,
+  );
+}
+
+/**
+ * Requires that members are only appended. The genesis settings cannot enforce this: they list only the first members.
+ * @throws Error with the remedy.
+ */
+export function requireAppendOnlyMembers(quorum: GateQuorum, found: StoredStateByServer): void {
+  const had = [...recordedMembers(found)];
+  const first = quorum.members.slice(0, had.length).map(({ name }) => name);
+  if (had.every((name) => first.includes(name))) return;
+  throw new Error(
+    `${quorum.name}: none of ${had.join(", ")} can be removed, and a new member must come after them; no member was changed.\n` +
+      "In the stack file keep each of them with its id, and give a new one a higher id.",
+  );
+}
+
+/** Returns the names of the members that the quorum had when it was last healthy. */
+function recordedMembers(found: StoredStateByServer): ReadonlySet<string> {
+  return new Set(bootstrapMarkersIn(found).flatMap(({ members }) => Object.keys(members)));
+}
+
+/** Returns the members of a bootstrapped quorum that have lost their data, with the affected volumes. */
+function losses(quorum: GateQuorum, found: StoredStateByServer) {
+  const known = recordedMembers(found);
+  return quorum.members.flatMap((member) => {
+    const kept = found.kept.get(member.server.name);
+    if (!kept || !known.has(member.name)) return [];
+    const removed = member.volumes.filter((volume) => kept.volumes[volume] !== "data");
+    return removed.length === 0
+      ? []
+      : [{ member, gone: removed, accepted: kept.accepted.includes(member.name) }];
+  });
+}
+
+/** Returns the names of the members that have lost their data. */
+export function membersWithDataLoss(quorum: GateQuorum, found: StoredStateByServer): string[] {
+  return losses(quorum, found).map(({ member }) => member.name);
+}
+
+/**
+ * Rejects a member of a bootstrapped quorum whose volume is empty: it has lost its data. Starting it would create a new
+ * member under an old name, so the operator must accept that first.
+ * @param rules the source from which such a member recovers its data, and whether it may start empty at all
+ * @throws Error with the procedure.
+ */
+export function refuseDataLoss(
+  quorum: GateQuorum,
+  found: StoredStateByServer,
+  {
+    refill,
+    afterLoss,
+    recovery,
+    maxEmpty,
+    refillsExternally,
+  }: Pick<QuorumRules, "refill" | "afterLoss" | "recovery" | "maxEmpty" | "refillsExternally">,
+): void {
+  const lost = losses(quorum, found);
+  const size = quorum.members.length;
+  const left = size - lost.length;
+  const noMajority = left <= size / 2;
+  const blocked = afterLoss === "never starts empty" || (afterLoss === "let in by the others" && noMajority);
+  const refused = lost.filter(({ accepted }) => !accepted || blocked);
+  if (refused.length === 0) return;
+  const advice = (): string[] => {
+    const survivor = quorum.members.find((one) => lost.every(({ member }) => member !== one));
+    const backup = "If there is a backup, restore it into the volume and run pulumi up again.";
+    if (afterLoss === "never starts empty") return [`${backup} If the data is lost: ${refill}`];
+    const tooMany = !refillsExternally && noMajority && lost.length > (maxEmpty?.(size) ?? 0);
+    if (blocked || (tooMany && size > 1))
+      return [
+        `Only ${left} of ${size} members have their data, which is too few to rebuild the others. Do not restore backups of them: that can fork the chain.`,
+        `Next: ${survivor && recovery ? `${recovery(survivor.name)} --stack ${quorum.stack}` : "see docs/guides/recover-quorum.md"}`,
+      ];
+    return [
+      // Several restored members could outvote those with newer data.
+      `${afterLoss === undefined && lost.length === 1 ? `${backup} ` : ""}If the data is lost, let the member start empty: ${refill}`,
+      ...refused.map(
+        ({ member }) => `To accept that: ./consortium replace ${member.name} --stack ${quorum.stack}`,
+      ),
+    ];
+  };
+  throw new Error(
+    [
+      `${quorum.name} is already bootstrapped, and members have lost their data; nothing was changed.`,
+      ...refused.map(
+        ({ member, gone }) => `  ${member.name} on ${member.server.name}: no data in ${gone.join(", ")}`,
+      ),
+      ...advice().map((line) => `    ${line}`),
+    ].join("\n"),
+  );
+}

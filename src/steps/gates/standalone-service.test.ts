@@ -1,0 +1,96 @@
+import { Duplex } from "node:stream";
+import { expect, test } from "vitest";
+import { dockerRuntime } from "../../runtime/docker/runtime.js";
+import type { Connection } from "../../runtime/ssh/index.js";
+import type { PlannedService, ReadyCheck } from "../../topology/model/service.js";
+import { bridgedService, plainService } from "../../topology/testing/bridged.js";
+import { describeReadiness, probeStandaloneService } from "./standalone-service.js";
+
+const server = {
+  name: "p1",
+  address: "10.0.0.21",
+  ssh: { host: "10.0.0.21", port: 22, user: "root", hostKey: "" },
+};
+const chainChecks: readonly ReadyCheck[] = [
+  { kind: "command", command: ["./console.sh", "getBlockNumber"], matches: "^\\d+$" },
+];
+const disabled = { test: ["NONE"], intervalSeconds: 0, timeoutSeconds: 0, retries: 0, startSeconds: 0 };
+/** Returns the test plans' service with a role other than CouchDB. */
+const service = (change: Partial<PlannedService>): PlannedService => ({
+  ...plainService,
+  role: "wefe-service",
+  ...change,
+});
+
+/** Returns the unmet conditions on a server where every container runs without a health check and prints `prints`. */
+async function missing(one: PlannedService, prints = ""): Promise<string[]> {
+  const docker = () => {
+    const state = { Status: "running", Running: true, ExitCode: 0 };
+    const response = JSON.stringify({ State: state, RestartCount: 0, Config: { Labels: null } });
+    const socket: Duplex = new Duplex({
+      read() {},
+      write(_chunk, _encoding, done) {
+        socket.push(`HTTP/1.0 200 OK\r\n\r\n${response}`);
+        socket.push(null);
+        done();
+      },
+    });
+    return socket;
+  };
+  const connection: Pick<Connection, "connectTcp" | "connectUnix" | "exec"> = {
+    connectUnix: async () => docker(),
+    connectTcp: async () => {
+      throw new Error("connection refused");
+    },
+    exec: async () => ({ code: 0, stdout: prints, stderr: "" }),
+  };
+  const probe = await probeStandaloneService(
+    one,
+    server,
+    dockerRuntime({ to: async () => connection as Connection }),
+  );
+  return probe.unmet.map(({ condition }) => condition);
+}
+
+test("a service gets the same checks as in pulumi up, so a running container is not enough", async () => {
+  const console = service({ ports: [], ready: chainChecks });
+  expect(await missing(console, "37\n")).toEqual([]);
+  expect(await missing(console, "no connection\n")).toEqual(["./console.sh getBlockNumber: no connection"]);
+});
+
+test("a health check that the package disables is not awaited", async () => {
+  expect(await missing(service({ ports: [], ready: [], healthcheck: disabled }))).toEqual([]);
+});
+
+test("a service without its own checks must listen on its ports", async () => {
+  expect(await missing(service({}))).toEqual([expect.stringContaining("port 6379: ")]);
+});
+
+test.each<{ one: PlannedService; says: string }>([
+  { one: plainService, says: "/_up responds on port 6379" },
+  { one: service({}), says: "port 6379 accepts connections" },
+  { one: service({ ports: [], ready: [], healthcheck: disabled }), says: "its container is running" },
+  { one: service({ ready: chainChecks }), says: "./console.sh getBlockNumber responds" },
+  {
+    one: {
+      ...bridgedService,
+      role: "wefe-data",
+      ready: [
+        { kind: "http", host: "10.0.0.21", port: 8086, path: "/alive" },
+        { kind: "inside", host: "10.0.0.21", port: 3306 },
+      ],
+    },
+    says: "its health check passes, /alive responds on port 8086, its container reaches port 3306 of its server",
+  },
+])("the readiness conditions are described as: $says", ({ one, says }) => {
+  expect(describeReadiness(one)).toBe(says);
+});
+
+test("CouchDB is probed on its server's loopback address", async () => {
+  const couchdb = service({
+    role: "couchdb",
+    ports: [{ name: "http", port: 5984, address: "127.0.0.1", exposure: "loopback" }],
+  });
+  expect(await missing(couchdb)).toEqual(["port 5984: connection refused"]);
+  expect(describeReadiness(couchdb)).toBe("/_up responds on port 5984");
+});

@@ -1,0 +1,63 @@
+import type { HostOrPod } from "../../runtime/pod.js";
+import type { Runtime } from "../../runtime/runtime.js";
+import type { PlannedService, ReadyCheck } from "../../topology/model/service.js";
+import { readyChecksOf } from "../networks.js";
+import { deadlineSeconds } from "./member.js";
+import { probeService } from "./probe-service.js";
+import type { ProbeResult } from "./wait.js";
+import { waitForService } from "./wait-for-service.js";
+
+/** Waits until a service outside a quorum is ready. @throws Error with the unmet conditions */
+export async function waitUntilServing(
+  service: PlannedService,
+  server: HostOrPod,
+  again: string,
+  runtime: Runtime,
+): Promise<void> {
+  const { name, container } = service;
+  const checks = checksOf(service);
+  await waitForService(
+    { name, container, server, checks, deadlineSeconds, says: ["is serving", "is not serving"], again },
+    runtime,
+  );
+}
+
+/** Probes once, with the same checks as `pulumi up`. @throws SshError for a wrong host key or a rejected login */
+export function probeStandaloneService(
+  service: PlannedService,
+  server: HostOrPod,
+  runtime: Runtime,
+): Promise<ProbeResult> {
+  const { name, container } = service;
+  return probeService({ name, container, server, checks: checksOf(service) }, runtime);
+}
+
+/** Returns a service's checks. A service without its own checks must listen on its planned ports. */
+function checksOf(service: PlannedService): readonly ReadyCheck[] {
+  return (
+    readyChecksOf(service) ?? service.ports.map(({ address, port }) => ({ kind: "tcp", host: address, port }))
+  );
+}
+
+/** Describes the readiness conditions of a service outside a quorum. */
+export function describeReadiness(service: PlannedService): string {
+  const { healthcheck } = service;
+  const evaluated = healthcheck !== undefined && healthcheck.test[0] !== "NONE";
+  const all = [...(evaluated ? ["its health check passes"] : []), ...checksOf(service).map(describeCheck)];
+  return all.length === 0 ? "its container is running" : all.join(", ");
+}
+
+function describeCheck(check: ReadyCheck): string {
+  switch (check.kind) {
+    case "tcp":
+      return `port ${check.port} accepts connections`;
+    case "inside":
+      return `its container reaches port ${check.port} of its server`;
+    case "listens":
+      return `its process listens on port ${check.port}`;
+    case "http":
+      return `${check.path} responds on port ${check.port}`;
+    case "command":
+      return `${check.command.join(" ")} responds`;
+  }
+}

@@ -1,0 +1,69 @@
+import type { Runtime } from "../../runtime/runtime.js";
+import type { Health, UnmetCondition } from "../../topology/quorum/rules.js";
+import type { WatchedQuorum } from "../specs.js";
+import { timeoutForObstacles } from "./wait.js";
+import { waitOrExplain } from "./wait-or-explain.js";
+
+/** Deadline while a member is stopped: no restart policy starts it again. */
+const stoppedSeconds = 20;
+
+/** Deadline before a stop while another member has no container. The same update may be creating it. */
+const absentSeconds = 60;
+
+/** A wait for a quorum. */
+export interface QuorumWait {
+  /** The first line of the error when the wait fails, e.g. `kafka is not healthy`. */
+  readonly title: string;
+  /** The awaited condition, e.g. `kafka is healthy`. */
+  readonly goal: string;
+  readonly quorum: WatchedQuorum;
+  /** Members that stop when the wait is over. Default: none. */
+  readonly stopping?: readonly string[];
+  /** Returns the conditions that do not hold yet. */
+  readonly evaluate: (health: Health) => readonly UnmetCondition[];
+  /** The action to take after the cause of a failure is fixed. Default: run pulumi up again. */
+  readonly again?: string;
+}
+
+/**
+ * Polls a quorum until `judge` returns no unmet condition.
+ * @param look observes its members once
+ * @throws Error with the last observation, the last log lines and the next command.
+ */
+export async function waitForHealth(
+  { title, goal, quorum, evaluate, again, stopping }: QuorumWait,
+  probe: () => Promise<Health>,
+  runtime: Runtime,
+): Promise<void> {
+  await waitOrExplain(
+    {
+      title,
+      goal,
+      deadlineSeconds: quorum.deadlineSeconds,
+      probe: async () => {
+        const health = await probe();
+        const unmet = evaluate(health);
+        const obstacles = unmet.map(({ member }) => health.members[member]?.container.obstacle);
+        const any = (status: string) =>
+          unmet.some(({ member }) => health.members[member]?.container.status === status);
+        const seconds = any("exited") ? stoppedSeconds : stopping && any("absent") && absentSeconds;
+        const deadline = seconds
+          ? { deadlineSeconds: Math.min(seconds, quorum.deadlineSeconds) }
+          : timeoutForObstacles(obstacles);
+        return { unmet, restarts: restartsIn(health), ...deadline };
+      },
+      watched: quorum.members,
+      ...(again === undefined ? {} : { again }),
+    },
+    runtime,
+  );
+}
+
+/** Returns the restart counts of the containers whose state is known. */
+function restartsIn(health: Health): Record<string, number> {
+  return Object.fromEntries(
+    Object.entries(health.members)
+      .filter(([, { container }]) => container.status !== "unknown" && container.status !== "absent")
+      .map(([name, { container }]) => [name, container.restarts]),
+  );
+}

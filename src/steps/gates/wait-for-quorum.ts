@@ -1,0 +1,13 @@
+import type { Runtime } from "../../runtime/runtime.js";
+import { observe, observeBeforeStop } from "./observe.js";
+import { type QuorumWait, waitForHealth } from "./wait-for-health.js";
+
+/** Calls {@link waitForHealth} with the probe for the quorum's type. */
+export function waitForQuorum(wait: QuorumWait, runtime: Runtime): Promise<void> {
+  const { quorum, stopping = [] } = wait;
+  return waitForHealth(
+    wait,
+    () => observeBeforeStop(quorum, stopping, () => observe(quorum, runtime)),
+    runtime,
+  );
+}

@@ -1,0 +1,110 @@
+import type { WaitingReason } from "../../runtime/docker/container-state.js";
+import type { UnmetCondition } from "../../topology/quorum/rules.js";
+import { requireLease } from "./lease.js";
+
+/** The result of one probe of a service or a quorum. */
+export interface ProbeResult {
+  /** Unmet conditions; empty when the wait is over. */
+  readonly unmet: readonly UnmetCondition[];
+  /** Restart count of each container by member. */
+  readonly restarts: Readonly<Record<string, number>>;
+  /** Overrides the wait's timeout while this result is current. */
+  readonly deadlineSeconds?: number;
+}
+
+/** Returns a shorter timeout for errors that are rarely transient. In 45 s a kubelet makes three attempts. */
+export function timeoutForObstacles(
+  obstacles: readonly (WaitingReason | undefined)[],
+): Pick<ProbeResult, "deadlineSeconds"> {
+  const lasting = obstacles.some((one) => one && one.kind !== "scheduling" && one.kind !== "node-down");
+  return lasting ? { deadlineSeconds: 45 } : {};
+}
+
+export interface Wait {
+  /** The wait fails after this time without progress. */
+  readonly deadlineSeconds: number;
+  probe(): Promise<ProbeResult>;
+  /** Called with the unmet conditions at the start and then periodically. */
+  logProgress(line: string): void;
+}
+
+/** A wait that failed, with its unmet conditions. */
+export class WaitError extends Error {
+  readonly unmet: readonly UnmetCondition[];
+  constructor(reason: string, unmet: readonly UnmetCondition[]) {
+    super(reason);
+    this.name = "WaitError";
+    this.unmet = unmet;
+  }
+}
+
+const firstPauseMs = 200;
+const longestPauseMs = 2000;
+/** Time that a restarted container must run before it counts as stable. */
+const steadyMs = 5000;
+/**
+ * This many restarts during one wait, with no progress for this long, count as a crash loop. A killed broker restarts
+ * until its old session expires, after 18 s by default.
+ */
+const crashLoop = { restarts: 5, seconds: 40 };
+const reportIntervalMs = 15_000;
+
+/**
+ * Polls until all conditions hold. The deadline restarts on progress, which is a condition or value not observed
+ * before. Restarts and switches between known states do not count as progress.
+ * @throws WaitError when the deadline has passed or a container is in a crash loop.
+ */
+export async function waitUntil({ deadlineSeconds: usual, probe, logProgress }: Wait): Promise<void> {
+  const observed = new Set<string>();
+  const first: Record<string, number> = {};
+  let last: Readonly<Record<string, number>> = {};
+  const startedAt = Date.now();
+  let progressAt = startedAt;
+  let restartedAt = Number.NEGATIVE_INFINITY;
+  let saidAt = Number.NEGATIVE_INFINITY;
+  for (let pause = firstPauseMs; ; pause = Math.min(pause * 1.3, longestPauseMs)) {
+    const { unmet, restarts, deadlineSeconds = usual } = await probe();
+    requireLease();
+    const now = Date.now();
+    for (const [member, count] of Object.entries(restarts)) {
+      first[member] ??= count;
+      if (count > (last[member] ?? count)) restartedAt = now;
+      // A replaced container starts again at zero.
+      if (count < (first[member] ?? 0)) first[member] = count;
+    }
+    last = restarts;
+    const risen = Object.entries(restarts)
+      .map(([member, count]) => ({ member, times: count - (first[member] ?? count) }))
+      .filter(({ times }) => times > 0);
+    const unsteady =
+      now - restartedAt < steadyMs
+        ? risen.map(({ member, times }) => ({ member, condition: restarted(times) }))
+        : [];
+    const open = [...unmet, ...unsteady];
+    if (open.length === 0) return;
+
+    const key = JSON.stringify(unmet);
+    if (!observed.has(key)) {
+      observed.add(key);
+      progressAt = now;
+      pause = firstPauseMs;
+    }
+    const looping = risen.find(({ times }) => times >= crashLoop.restarts);
+    if (looping && now - progressAt >= crashLoop.seconds * 1000)
+      throw new WaitError(`${looping.member} ${restarted(looping.times)}`, open);
+    if (now - progressAt >= deadlineSeconds * 1000)
+      throw new WaitError(`timed out: no progress for ${deadlineSeconds} s`, open);
+    if (now - saidAt >= reportIntervalMs) {
+      saidAt = now;
+      const seconds = Math.round((now - startedAt) / 1000);
+      logProgress(
+        `after ${seconds} s: ${open.map(({ member, condition }) => `${member}: ${condition}`).join("; ")}`,
+      );
+    }
+    await new Promise((resolve) => setTimeout(resolve, pause));
+  }
+}
+
+function restarted(times: number): string {
+  return `was restarted ${times} time${times === 1 ? "" : "s"} since the gate started`;
+}

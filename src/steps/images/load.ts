@@ -1,0 +1,126 @@
+import type { Readable } from "node:stream";
+import { limits } from "../../runtime/limits.js";
+import { type Connection, commandLine, dial } from "../../runtime/ssh/index.js";
+import type { ArchiveImage } from "../../topology/images/archive-image.js";
+import type { Step } from "../step.js";
+import { formatTransfer, progress } from "./progress.js";
+import { loadStream, readPlannedImage } from "./source.js";
+import type { DeliveryResult, LoadImageSpec } from "./specs.js";
+
+/** Loads images from archives into one server's engine. An image that is present with the same id is not sent. */
+export const loadImage: Step<LoadImageSpec> = {
+  async run(spec): Promise<DeliveryResult> {
+    const connection = await dial(spec.server.ssh);
+    try {
+      return await loadImages(connection, spec);
+    } finally {
+      await connection.close();
+    }
+  },
+};
+
+/** Runs the step over an open connection. @throws Error with the server, the image and the engine's last output */
+export async function loadImages(
+  connection: Connection,
+  { server, images }: LoadImageSpec,
+): Promise<DeliveryResult> {
+  const pushed: string[] = [];
+  const skipped: string[] = [];
+  let bytes = 0;
+  for (const planned of images) {
+    const image = await readPlannedImage(planned);
+    const what = `${server.name}: ${planned.name}`;
+    if (await engineHasImage(connection, server.name, planned.reference, image)) skipped.push(planned.name);
+    else if (await engineHasImage(connection, server.name, image.id, image)) {
+      await docker(connection, server.name, ["tag", image.id, planned.reference]);
+      skipped.push(planned.name);
+    } else {
+      const started = Date.now();
+      progress(`${what}: loading`);
+      await docker(
+        connection,
+        server.name,
+        ["load", "--quiet"],
+        loadStream(planned.archive, image, planned.reference),
+      );
+      if (!(await engineHasImage(connection, server.name, planned.reference, image)))
+        throw new Error(
+          `${what}: docker load succeeded, but ${planned.reference} does not resolve to ${image.id}`,
+        );
+      progress(`${what}: loaded ${formatTransfer(image.bytes, started)}`);
+      pushed.push(planned.name);
+      bytes += image.bytes;
+    }
+  }
+  return { pushed, skipped, bytes };
+}
+
+interface Inspected {
+  readonly id: string;
+  readonly layers: readonly string[];
+}
+
+/**
+ * Checks whether a name on the engine refers to this image. Equal layers are not enough, as the configuration could
+ * differ. Layers are compared only with the containerd image store, whose IDs are digests of its own manifests.
+ */
+async function engineHasImage(
+  connection: Connection,
+  server: string,
+  name: string,
+  image: ArchiveImage,
+): Promise<boolean> {
+  const found = await inspect(connection, server, name);
+  if (!found || found.id === image.id) return found !== undefined;
+  const layers = image.layers.map(({ diffId }) => diffId);
+  return (
+    JSON.stringify(found.layers) === JSON.stringify(layers) && (await hasContainerdStore(connection, server))
+  );
+}
+
+async function hasContainerdStore(connection: Connection, server: string): Promise<boolean> {
+  const status = await docker(connection, server, ["info", "--format", "{{json .DriverStatus}}"]);
+  return status.includes("io.containerd.snapshotter");
+}
+
+async function inspect(
+  connection: Connection,
+  server: string,
+  reference: string,
+): Promise<Inspected | undefined> {
+  const command = ["docker", "image", "inspect", "--format", "{{.Id}} {{json .RootFS.Layers}}", reference];
+  const { code, stdout, stderr } = await connection.exec(commandLine(command));
+  if (code !== 0) {
+    if (/no such image/i.test(stderr)) return undefined;
+    throw new Error(failure(server, command.slice(1), code, stderr));
+  }
+  const [id = "", layers = "null"] = stdout.trim().split(" ");
+  return { id, layers: (JSON.parse(layers) ?? []) as string[] };
+}
+
+/** Returns standard output. */
+async function docker(
+  connection: Connection,
+  server: string,
+  words: readonly string[],
+  stdin?: Readable,
+): Promise<string> {
+  let unread: Error | undefined;
+  stdin?.once("error", (error) => {
+    unread = error;
+  });
+  const run = connection.exec(commandLine(["docker", ...words]), {
+    ...(stdin === undefined ? {} : { stdin }),
+    timeoutSeconds: limits.transferSeconds,
+  });
+  const { code, stdout, stderr } = await run.catch((error: unknown) => {
+    throw unread ?? error;
+  });
+  if (code !== 0) throw new Error(failure(server, words, code, stderr || stdout));
+  return stdout;
+}
+
+function failure(server: string, words: readonly string[], code: number, output: string): string {
+  const last = output.trim().split("\n").slice(-5).join("\n  ");
+  return `server ${server}: docker ${words.join(" ")} exited with status ${code}:\n  ${last}\nTry on the server: docker info && df -h "$(docker info -f '{{.DockerRootDir}}')"`;
+}

@@ -1,0 +1,68 @@
+/** The inputs of the image steps. Plain data: nothing secret, nothing from the operator's machine. */
+
+import type { Host } from "../../runtime/host.js";
+import type { LoadedImage, RegistryImage, ResolvedImage } from "../../topology/images/catalogue.js";
+
+/** `load-image`: loads images directly into one server. Existing images are skipped. */
+export interface LoadImageSpec {
+  readonly step: "load-image";
+  readonly server: Host;
+  readonly images: readonly Pick<LoadedImage, "name" | "id" | "reference" | "archive">[];
+}
+
+/** The stack's registry, reached at its private address through an SSH connection to its server. */
+export interface RegistryEndpoint {
+  readonly server: Host;
+  readonly port: number;
+  readonly username: string;
+}
+
+/** The secrets of `push-images` and `registry-ready`, passed on stdin. */
+export interface RegistrySecrets {
+  readonly password: string;
+  /** The CA that signed the registry's certificate, PEM. No other CA is trusted. */
+  readonly caCertificate: string;
+}
+
+/** `push-images`: pushes images to the stack's registry. Each blob is sent once; existing blobs are skipped. */
+export interface PushImagesSpec {
+  readonly step: "push-images";
+  readonly registry: RegistryEndpoint;
+  readonly images: readonly Pick<RegistryImage, "name" | "id" | "manifestDigest" | "archive">[];
+}
+
+/** `registry-ready`: waits until the registry responds over TLS and accepts the login. */
+export interface RegistryReadySpec {
+  readonly step: "registry-ready";
+  readonly registry: RegistryEndpoint;
+  /** Its container, whose last log lines are shown when it does not become ready. */
+  readonly container: string;
+  readonly deadlineSeconds: number;
+}
+
+/** The result of `load-image` and `push-images`: image names and bytes sent. */
+export interface DeliveryResult {
+  readonly pushed: readonly string[];
+  readonly skipped: readonly string[];
+  readonly bytes: number;
+}
+
+/** Returns a server's `load-image` spec, or undefined when it loads no image. */
+export function loadImageSpec(images: readonly ResolvedImage[], server: Host): LoadImageSpec | undefined {
+  const loaded = images
+    .filter((image) => image.kind === "loaded")
+    .filter((image) => image.servers.includes(server.name))
+    .map(({ name, id, reference, archive }) => ({ name, id, reference, archive }));
+  return loaded.length === 0 ? undefined : { step: "load-image", server, images: loaded };
+}
+
+/** Returns the `push-images` spec, or undefined when no image comes from the stack's registry. */
+export function pushImagesSpec(
+  images: readonly ResolvedImage[],
+  registry: RegistryEndpoint,
+): PushImagesSpec | undefined {
+  const pushed = images
+    .filter((image) => image.kind === "registry")
+    .map(({ name, id, manifestDigest, archive }) => ({ name, id, manifestDigest, archive }));
+  return pushed.length === 0 ? undefined : { step: "push-images", registry, images: pushed };
+}

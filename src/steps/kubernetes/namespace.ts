@@ -1,0 +1,74 @@
+import type { KubernetesObject } from "@kubernetes/client-node";
+import { connectApi } from "../../runtime/kubernetes/api.js";
+import { ignoring } from "../../runtime/kubernetes/errors.js";
+import { label, recordsName } from "../../runtime/kubernetes/names.js";
+import { namespacePath, type ObjectKind, pathOf } from "../../runtime/kubernetes/paths.js";
+import { deleteAndWait } from "../../runtime/kubernetes/pods.js";
+import { readRecords } from "../../runtime/kubernetes/records.js";
+import type { ClusterTarget } from "../../runtime/pod.js";
+import type { Step } from "../step.js";
+
+/** A network in its namespace. */
+export interface NamespaceSpec {
+  readonly cluster: ClusterTarget;
+  readonly stack: string;
+  /** Random ID of the network. */
+  readonly network: string;
+  readonly data: "keep" | "delete";
+  /** Whether the namespace is deleted with the data. */
+  readonly createNamespace: boolean;
+}
+
+/** Claims a namespace for a network. @throws Error when another network claimed it first */
+export const claimNamespace: Step<NamespaceSpec> = {
+  async run({ cluster, stack, network }) {
+    const records = {
+      metadata: { name: recordsName, labels: { [label.network]: network } },
+      data: { stack, network },
+    };
+    await (await connectApi(cluster))
+      .send("POST", pathOf(cluster.namespace, "ConfigMap"), records)
+      .catch(ignoring(409));
+    if ((await readRecords(cluster))?.network !== network)
+      throw new Error(
+        `another network has claimed namespace ${cluster.namespace}. Set a different cluster.namespace`,
+      );
+  },
+};
+
+/** Managed object kinds, in deletion order. All but the last two remain only after a killed run. */
+const managedKinds: readonly ObjectKind[] = [
+  "Deployment",
+  "StatefulSet",
+  "TLSRoute",
+  "Service",
+  "NetworkPolicy",
+  "PodDisruptionBudget",
+  "Secret",
+  "PersistentVolumeClaim",
+  "ConfigMap",
+];
+
+/** Runs when the stack is destroyed. Deletes all objects labelled with the network's ID, unless data is retained. */
+export const leaveNamespace: Step<NamespaceSpec> = {
+  async run({ cluster, network, data, createNamespace }) {
+    if (data === "keep") return;
+    const api = await connectApi(cluster);
+    for (const kind of managedKinds) {
+      const listed = api.list<KubernetesObject>(pathOf(cluster.namespace, kind), {
+        [label.network]: network,
+      });
+      // Only a stack with routes needs permissions for them.
+      const found = (await (kind === "TLSRoute" ? listed.catch(ignoring(403)) : listed)) ?? [];
+      await Promise.all(
+        found.map(({ metadata }) => deleteAndWait(api, pathOf(cluster.namespace, kind, metadata?.name))),
+      );
+    }
+    const path = namespacePath(cluster.namespace);
+    if (
+      createNamespace &&
+      (await api.get<KubernetesObject>(path))?.metadata?.labels?.[label.network] === network
+    )
+      await deleteAndWait(api, path);
+  },
+};

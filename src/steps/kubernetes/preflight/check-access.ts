@@ -1,0 +1,122 @@
+import { label } from "../../../runtime/kubernetes/names.js";
+import { fail, type PreflightRow, pass, warn } from "../../preflight/report.js";
+import type { ClusterFacts } from "./facts.js";
+import type { ClusterCheckSpec } from "./spec.js";
+
+/** Kubernetes minor versions. Sidecars need 1.29; closing stdin over WebSockets needs 1.30. */
+const minors = { oldest: 30, run: 34 };
+
+/** Checks that the Kubernetes version is supported. */
+export function checkVersion({ version }: Pick<ClusterFacts, "version">): PreflightRow {
+  const minor = Number(/^v1\.(\d+)/.exec(version)?.[1]);
+  const desired = `1.${minors.run}`;
+  if (minor < minors.oldest)
+    return fail("kubernetes", version, `1.${minors.oldest} or later`, "upgrade the cluster");
+  if (minor === minors.run) return pass("kubernetes", version, desired);
+  return warn("kubernetes", version, desired, "this version is untested: deploy a trial stack on it first");
+}
+
+/** Checks that the namespace is available to this network. */
+export function checkNamespace(spec: ClusterCheckSpec, facts: ClusterFacts): PreflightRow {
+  const { namespace, records } = facts;
+  const name = spec.target.namespace;
+  const desired = "available to this network";
+  const refuse = (found: string, remedy: string) => fail("namespace", found, desired, remedy);
+  const isOurs = ({ metadata }: ClusterFacts["named"][number]) =>
+    spec.network !== undefined && metadata?.labels?.[label.network] === spec.network;
+  if (records && records.network !== spec.network)
+    return refuse(
+      `${name} holds network ${records.network} of stack ${records.stack}`,
+      "set a different cluster.namespace, or use that network's state",
+    );
+  if (namespace === undefined)
+    return spec.createNamespace
+      ? pass("namespace", `${name} will be created`, desired)
+      : refuse(`no namespace ${name}`, "create it, or set cluster.createNamespace: true");
+  if (namespace !== "hidden" && namespace.metadata?.deletionTimestamp)
+    return refuse(`${name} is being deleted`, "wait until the deletion has finished");
+  if (spec.createNamespace && (namespace === "hidden" || !isOurs(namespace)))
+    return refuse(
+      `${name} is not managed by this stack`,
+      "remove cluster.createNamespace, or set a different cluster.namespace",
+    );
+  const ours = [...spec.names, ...Object.keys(spec.claims)];
+  const taken = [
+    ...facts.named,
+    ...facts.claims.map((claim) => ({ ...claim, kind: "PersistentVolumeClaim" })),
+  ]
+    .filter((one) => ours.includes(one.metadata?.name ?? "") && !isOurs(one))
+    .map(({ kind, metadata }) => `${kind} ${metadata?.name}`);
+  if (taken.length === 0) return pass("namespace", name, desired);
+  const restored = records
+    ? `; if it is restored data of this network, label it ${label.network}=${spec.network}`
+    : "";
+  return refuse(
+    `not managed by this stack: ${taken.join(", ")}`,
+    `delete these objects, or set a different cluster.namespace${restored}`,
+  );
+}
+
+/** Checks that the operator has all required RBAC permissions, and that the cluster admits the pods. */
+export function checkPermissions({ denied, refusals: [refusal] }: ClusterFacts): PreflightRow[] {
+  const desired = "those of the edit role";
+  if (denied.length > 0) {
+    const found = `cannot ${denied.slice(0, 3).join(", ")}${denied.length > 3 ? ` and ${denied.length - 3} more` : ""}`;
+    return [
+      fail(
+        "rights",
+        found,
+        desired,
+        "request them from the cluster administrator; see docs/networks/kubernetes.md",
+      ),
+    ];
+  }
+  return [
+    pass("rights", "all required permissions", desired),
+    refusal === undefined
+      ? pass("admission", "no pod is rejected", "pods are admitted")
+      : fail(
+          "admission",
+          refusal,
+          "pods are admitted",
+          "adjust cluster.user, the tier or the images to the policy, or have the policy changed",
+        ),
+  ];
+}
+
+/** Checks that the gateway accepts the stack's routes. Returns no row for a stack without routes. */
+export function checkGateway(
+  { outside, target }: ClusterCheckSpec,
+  { gateway, hasRoutes }: ClusterFacts,
+): PreflightRow[] {
+  if (outside?.type !== "TLSRoute") return [];
+  const name = `${outside.gateway.namespace}/${outside.gateway.name}`;
+  const desired = "a TLS passthrough listener";
+  if (!hasRoutes)
+    return [
+      fail(
+        "gateway",
+        "the cluster has no TLSRoute v1",
+        desired,
+        "install Gateway API 1.5, or choose another cluster.outside.type",
+      ),
+    ];
+  if (gateway === "hidden")
+    return [warn("gateway", `no permission to read ${name}`, desired, "./consortium status checks it later")];
+  if (!gateway) return [fail("gateway", `no gateway ${name}`, desired, "correct cluster.outside.gateway")];
+  const fits = gateway.spec.listeners.some(
+    ({ tls, allowedRoutes }) =>
+      tls?.mode === "Passthrough" &&
+      (outside.gateway.namespace === target.namespace || allowedRoutes?.namespaces?.from !== "Same"),
+  );
+  return [
+    fits
+      ? pass("gateway", name, desired)
+      : fail(
+          "gateway",
+          `${name} has none for ${target.namespace}`,
+          desired,
+          "add a listener: protocol TLS, mode Passthrough, with allowedRoutes for the stack's namespace",
+        ),
+  ];
+}

@@ -1,0 +1,116 @@
+import type * as k8s from "@kubernetes/client-node";
+import { type Api, connectApi } from "../../../runtime/kubernetes/api.js";
+import { ignoring } from "../../../runtime/kubernetes/errors.js";
+import { namespacePath, type ObjectKind, pathOf, resources } from "../../../runtime/kubernetes/paths.js";
+import { type Records, readRecords } from "../../../runtime/kubernetes/records.js";
+import { messageOf } from "../../../runtime/ssh/errors.js";
+import { requiredRbacRules } from "./rbac.js";
+import type { ClusterCheckSpec } from "./spec.js";
+
+/** The part of a Gateway that preflight reads. */
+interface Gateway {
+  readonly spec: {
+    readonly listeners: readonly {
+      readonly tls?: { readonly mode?: string };
+      readonly allowedRoutes?: { readonly namespaces?: { readonly from?: string } };
+    }[];
+  };
+}
+
+/** The observed state of a cluster. `hidden`: the operator lacks permission, as is usual with namespaced RBAC. */
+export interface ClusterFacts {
+  readonly version: string;
+  readonly namespace: k8s.V1Namespace | undefined | "hidden";
+  readonly nodes: readonly k8s.V1Node[] | "hidden";
+  readonly classes: readonly k8s.V1StorageClass[] | "hidden";
+  readonly volumes: readonly k8s.V1PersistentVolume[] | "hidden";
+  readonly drivers: readonly k8s.V1CSIDriver[] | "hidden";
+  readonly gateway: Gateway | undefined | "hidden";
+  readonly hasRoutes: boolean;
+  /** Operations that the operator is not permitted to perform. */
+  readonly denied: readonly string[];
+  readonly records: Records | undefined;
+  readonly quotas: readonly k8s.V1ResourceQuota[];
+  readonly pods: readonly k8s.V1Pod[];
+  readonly claims: readonly k8s.V1PersistentVolumeClaim[];
+  /** The namespace's objects of the kinds that are named after the stack's pods. */
+  readonly named: readonly k8s.KubernetesObject[];
+  /** The reasons why sample pods would not be admitted. */
+  readonly refusals: readonly string[];
+}
+
+/** Queries a cluster. Read-only. @throws ClusterError when a query fails */
+export async function clusterFacts(spec: ClusterCheckSpec): Promise<ClusterFacts> {
+  const { target, outside } = spec;
+  const api = await connectApi(target);
+  const version = (await api.get<k8s.VersionInfo>("/version"))?.gitVersion ?? "";
+  const observed = <T>(requested: Promise<T>) =>
+    requested.catch((error: unknown) => ignoring(403)(error) ?? ("hidden" as const));
+  const inside = async <T>(kind: ObjectKind) =>
+    (await api.list<T>(pathOf(target.namespace, kind)).catch(ignoring(403))) ?? [];
+  const gateway = outside?.type === "TLSRoute" ? outside.gateway : undefined;
+  const served = gateway && (await api.get<k8s.V1APIResourceList>(`/apis/${resources.TLSRoute[0]}`));
+  const named = (["Service", "Secret", "StatefulSet", "Deployment", "NetworkPolicy"] as const).map(
+    async (kind) =>
+      (await inside<k8s.KubernetesObject>(kind)).map(({ metadata = {} }) => ({ kind, metadata })),
+  );
+  return {
+    version,
+    named: (await Promise.all(named)).flat(),
+    namespace: await observed(api.get<k8s.V1Namespace>(namespacePath(target.namespace))),
+    nodes: await observed(api.list<k8s.V1Node>("/api/v1/nodes", spec.nodes)),
+    classes: await observed(api.list<k8s.V1StorageClass>("/apis/storage.k8s.io/v1/storageclasses")),
+    volumes: await observed(api.list<k8s.V1PersistentVolume>("/api/v1/persistentvolumes")),
+    drivers: await observed(api.list<k8s.V1CSIDriver>("/apis/storage.k8s.io/v1/csidrivers")),
+    gateway:
+      gateway && (await observed(api.get<Gateway>(pathOf(gateway.namespace, "Gateway", gateway.name)))),
+    hasRoutes: served?.resources.some(({ kind }) => kind === "TLSRoute") ?? false,
+    denied: await queryDeniedPermissions(api, spec),
+    records: await readRecords(target).catch(ignoring(403)),
+    quotas: await inside("ResourceQuota"),
+    pods: await inside("Pod"),
+    claims: await inside("PersistentVolumeClaim"),
+    refusals: await dryRunSamplePods(api, spec),
+  };
+}
+
+async function queryDeniedPermissions(api: Api, spec: ClusterCheckSpec): Promise<string[]> {
+  const requested = requiredRbacRules(spec).flatMap(({ apiGroups: [group], resources: names, verbs }) =>
+    names.map(async (name) => {
+      const [resource, subresource] = name.split("/");
+      for (const command of verbs) {
+        const resourceAttributes = {
+          namespace: spec.target.namespace,
+          group,
+          resource,
+          subresource,
+          verb: command,
+        };
+        const path = "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews";
+        const { status } = await api.send<k8s.V1SelfSubjectAccessReview>("POST", path, {
+          spec: { resourceAttributes },
+        });
+        if (!status?.allowed) return [`${command} ${name}`];
+      }
+      return [];
+    }),
+  );
+  return (await Promise.all(requested)).flat();
+}
+
+async function dryRunSamplePods(api: Api, { target, samples }: ClusterCheckSpec): Promise<string[]> {
+  const requested = Object.entries(samples).map(([roles, spec]) =>
+    api
+      .send("POST", `${pathOf(target.namespace, "Pod")}?dryRun=All`, {
+        metadata: { name: `sample-${roles}` },
+        spec,
+      })
+      .catch(ignoring(404))
+      .then(
+        () => [],
+        (error: unknown) => [messageOf(error)],
+      ),
+  );
+  // A sample pod counts in addition to the running pods, so ignore quota errors. Quotas are checked separately.
+  return (await Promise.all(requested)).flat().filter((output) => !output.includes("exceeded quota"));
+}

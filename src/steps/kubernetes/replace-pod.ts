@@ -1,0 +1,69 @@
+import { ConnectionPool } from "../../runtime/connection-pool.js";
+import { createRuntime } from "../../runtime/create-runtime.js";
+import { specAnnotation } from "../../runtime/kubernetes/names.js";
+import { deletePodAndWait, findPod, scale } from "../../runtime/kubernetes/pods.js";
+import type { Pod } from "../../runtime/pod.js";
+import { type GateSecrets, withClient } from "../gates/client-port.js";
+import { isAlreadyVerified } from "../gates/in-sync.js";
+import { createUpLease, withLease } from "../gates/lease.js";
+import { waitUntilStoppable } from "../gates/quorum-check.js";
+import { isBootstrapping, readStoredState, refuseHibernated } from "../gates/stored-state.js";
+import { waitUntil } from "../gates/wait.js";
+import type { GateQuorum } from "../specs.js";
+import type { Step } from "../step.js";
+
+/** A member whose StatefulSet was created or changed. */
+export interface ReplacePodSpec {
+  readonly quorum: GateQuorum;
+  readonly member: string;
+  readonly pod: Pod;
+  /** The hash that its pod must carry. */
+  readonly spec: string;
+  /** Distinguishes this change from all earlier ones. */
+  readonly container: string;
+}
+
+/**
+ * Deletes a member's pod if it is outdated, so that its StatefulSet recreates it. The quorum is checked immediately
+ * before, because a run may resume hours after its ready gate.
+ */
+export const replacePod: Step<ReplacePodSpec, GateSecrets> = {
+  run: ({ member, pod, spec, container, ...rest }, secrets) =>
+    ConnectionPool.during(async (connections) => {
+      if (isAlreadyVerified(container, process.env.PULUMI_COMMAND_STDOUT)) return { container };
+      const quorum = withClient(rest.quorum, secrets);
+      const kept = await readStoredState(quorum, connections);
+      refuseHibernated(quorum, kept);
+      await waitUntilObserved(pod, quorum.deadlineSeconds);
+      const { workload, pod: old } = await findPod(pod);
+      if (old && old.metadata?.annotations?.[specAnnotation] !== spec) {
+        if (isBootstrapping(kept)) await deletePodAndWait(pod, old);
+        else
+          await withLease(createUpLease(quorum), connections, "pass on", async () => {
+            await waitUntilStoppable(quorum, member, createRuntime(connections));
+            await deletePodAndWait(pod, old);
+          });
+      }
+      if (workload?.spec?.replicas === 0) await scale(pod, 1);
+      return { container };
+    }),
+};
+
+/** Waits until the controller has observed the change. Before that, it would recreate the old pod. */
+function waitUntilObserved(pod: Pod, deadlineSeconds: number): Promise<void> {
+  return waitUntil({
+    deadlineSeconds,
+    logProgress: (line) => process.stderr.write(`waiting ${line}\n`),
+    async probe() {
+      const { workload, pod: old } = await findPod(pod);
+      if (!workload) throw new Error(`StatefulSet ${pod.name} is missing. Run pulumi up --refresh`);
+      const observed = !old || workload.status?.observedGeneration === workload.metadata?.generation;
+      return {
+        unmet: observed
+          ? []
+          : [{ member: pod.name, condition: "the StatefulSet controller has not observed the change" }],
+        restarts: {},
+      };
+    },
+  });
+}

@@ -1,0 +1,13 @@
+import { spawnSync } from "node:child_process";
+import { expect, test } from "vitest";
+import { checkoutPath } from "../cli/checkout.js";
+
+test("untrusted text in a step's output is escaped", () => {
+  const name = "\u001b]52;c;cm0=\u0007\n::add-mask::x";
+  const { status, stderr } = spawnSync(process.execPath, [checkoutPath("steps/run.mjs"), name], {
+    encoding: "utf8",
+    input: "",
+  });
+  expect(status).toBe(1);
+  expect(stderr).toMatch(/^unknown step "\\u001b\]52;c;cm0=\\u0007\n\\u003a:add-mask::x"; one of: /);
+});

@@ -1,0 +1,65 @@
+/**
+ * The steps by name. `node steps/run.mjs NAME` runs one. A step reads its spec from CONSORTIUM_STEP and its secrets as
+ * JSON from stdin. It exits with status 0 on success, or 1 with the reason and the remedy on stderr.
+ */
+import { text } from "node:stream/consumers";
+import { sanitizeStream } from "../runtime/sanitize-stream.js";
+import { messageOf } from "../runtime/ssh/errors.js";
+import { networkSteps } from "./networks.js";
+import { exitWithParent } from "./parent.js";
+import type { Step } from "./step.js";
+
+// Loaded on demand, so that a gate loads only what it uses.
+const steps: Record<string, () => Promise<Step<never, never>>> = {
+  ready: async () => (await import("./gates/ready.js")).ready,
+  "in-sync": async () => (await import("./gates/in-sync.js")).inSync,
+  formed: async () => (await import("./gates/bootstrap.js")).bootstrapGate,
+  whole: async () => (await import("./gates/bootstrap.js")).healthyGate,
+  "request-deletion": async () => (await import("./gates/deletion.js")).requestDeletion,
+  "quorum-check": async () => (await import("./gates/quorum-check.js")).quorumCheck,
+  "stop-member": async () => (await import("./gates/stop-member.js")).stopMember,
+  preflight: async () => (await import("./preflight/step.js")).preflight,
+  "check-revision": async () => (await import("./revision.js")).checkRevision,
+  revision: async () => (await import("./revision.js")).nextRevision,
+  "publish-revision": async () => (await import("./revision.js")).publishRevision,
+  "load-image": async () => (await import("./images/load.js")).loadImage,
+  "push-images": async () => (await import("./images/push.js")).pushImages,
+  "registry-ready": async () => (await import("./images/registry-ready.js")).registryReady,
+  "service-ready": async () => (await import("./gates/service-ready.js")).serviceReady,
+  "data-kept": async () => (await import("./gates/data-loss.js")).dataLossCheck,
+  "cluster-preflight": async () => (await import("./kubernetes/preflight/run.js")).clusterPreflight,
+  "claim-namespace": async () => (await import("./kubernetes/namespace.js")).claimNamespace,
+  "leave-namespace": async () => (await import("./kubernetes/namespace.js")).leaveNamespace,
+  "replace-pod": async () => (await import("./kubernetes/replace-pod.js")).replacePod,
+  ...networkSteps,
+  teardown: async () => (await import("./teardown/teardown.js")).teardown,
+};
+
+async function run(name: string | undefined): Promise<void> {
+  const load = name === undefined ? undefined : steps[name];
+  if (!load) throw new Error(`unknown step "${name ?? ""}"; one of: ${Object.keys(steps).join(", ")}`);
+  const spec: unknown = JSON.parse(process.env.CONSORTIUM_STEP ?? "{}");
+  const input = process.stdin.isTTY ? "" : await text(process.stdin);
+  const secrets: unknown = input.trim() === "" ? {} : JSON.parse(input);
+  const step = await load();
+  const result = await step.run(spec as never, secrets as never);
+  if (result !== undefined) process.stdout.write(`${JSON.stringify(result)}\n`);
+}
+
+/**
+ * Runs a step and exits.
+ * @param parent the process that started this one
+ */
+export function runStep(name: string | undefined, parent: number): void {
+  exitWithParent(parent);
+  sanitizeStream(process.stdout);
+  sanitizeStream(process.stderr);
+  run(name).then(
+    // An open SSH connection must not keep a finished step alive.
+    () => process.exit(0),
+    (error: unknown) => {
+      process.stderr.write(`${messageOf(error)}\n`);
+      process.exit(1);
+    },
+  );
+}

@@ -1,0 +1,119 @@
+import { quote } from "../../runtime/ssh/index.js";
+import { compareVersions } from "../../topology/engine-range.js";
+import type { PreflightSpec } from "../specs.js";
+import type { ConnectionFacts, Facts } from "./facts.js";
+import { fail, type PreflightRow, pass, warn } from "./report.js";
+
+/** Checks the user's privileges, SSH forwarding, and that a supported Docker Engine is reachable or installable. */
+export function checkDocker(spec: PreflightSpec, facts: Facts, connection: ConnectionFacts): PreflightRow[] {
+  return [
+    ...checkPrivileges(facts),
+    checkTcpForwarding(connection),
+    checkEngine(spec, facts),
+    ...checkSocketForwarding(facts),
+    ...checkApi(facts, connection),
+  ];
+}
+
+/** Checks the privileges of a user other than root. */
+function checkPrivileges({ user, root, groups }: Facts): PreflightRow[] {
+  if (user === "root") return [pass("login", "root", "root, or sudo and the docker group")];
+  // Running a shell or Docker as root grants everything, so a list of commands would only look narrower.
+  // A directory user's name has a domain; sudoers(5) requires a backslash before its special characters.
+  const sudoers = `${user.replaceAll(/[\\@]/g, "\\$&")} ALL=(root) NOPASSWD: ALL`;
+  return [
+    root
+      ? pass("sudo", `allowed for ${user}`, "sudo -n sh -s")
+      : fail(
+          "sudo",
+          `denied for ${user}`,
+          "sudo -n sh -s",
+          `run as root on the server: echo '${sudoers}' >/etc/sudoers.d/consortium && chmod 0440 /etc/sudoers.d/consortium`,
+        ),
+    groups.includes("docker")
+      ? pass("docker group", `${user} is a member`, "member (equivalent to root)")
+      : fail(
+          "docker group",
+          `${user} is not a member`,
+          "member (equivalent to root)",
+          `run as root on the server: groupadd -f docker && usermod -aG docker ${quote(user)}; then close open SSH sessions`,
+        ),
+  ];
+}
+
+function checkTcpForwarding({ tcpForwarding }: ConnectionFacts): PreflightRow {
+  return tcpForwarding === undefined
+    ? pass("ssh TCP forwarding", "allowed", "allowed")
+    : fail(
+        "ssh TCP forwarding",
+        tcpForwarding,
+        "allowed",
+        "set AllowTcpForwarding yes in its sshd_config and reload sshd",
+      );
+}
+
+/** Checks sshd's configuration, because a denied socket is indistinguishable from one without a listener. */
+function checkSocketForwarding({ sshd }: Facts): PreflightRow[] {
+  const option = sshd.allowstreamlocalforwarding;
+  if (option === undefined) return [];
+  const desired = "yes or local";
+  return [
+    option === "yes" || option === "local"
+      ? pass("ssh socket forwarding", option, desired)
+      : fail(
+          "ssh socket forwarding",
+          option,
+          desired,
+          "set AllowStreamLocalForwarding yes in its sshd_config and reload sshd",
+        ),
+  ];
+}
+
+function checkEngine({ engine: { minimum, below, reason } }: PreflightSpec, facts: Facts): PreflightRow {
+  const desired = `Docker ${minimum} or later${below === undefined ? "" : `, below ${below}`} (${reason})`;
+  const version = facts.running ?? facts.engine ?? facts.candidate;
+  if (version === undefined)
+    return fail(
+      "engine",
+      "no Docker Engine, and apt has no docker.io package",
+      desired,
+      "run apt-get update on the server, or install Docker Engine manually",
+    );
+  if (version === "unlisted")
+    return warn(
+      "engine",
+      "none, and apt has no package lists yet",
+      desired,
+      "run apt-get update on the server to check whether it can be installed",
+    );
+  const state =
+    facts.running !== undefined
+      ? "running"
+      : facts.engine !== undefined
+        ? "stopped, will be started"
+        : "will be installed from apt";
+  const found = `${version}, ${state}`;
+  if (compareVersions(version, minimum) < 0)
+    return fail("engine", found, desired, `upgrade it to ${minimum} or later`);
+  if (below !== undefined && compareVersions(version, below) >= 0)
+    return fail("engine", found, desired, `install an engine below ${below} and hold it`);
+  return pass("engine", found, desired);
+}
+
+/** Checks Docker's API through the SSH user's connection, as used for every container. Needs a running engine. */
+function checkApi({ running, user, groups }: Facts, { dockerApi }: ConnectionFacts): PreflightRow[] {
+  if (running === undefined) return [];
+  const desired = "responds through SSH";
+  if (dockerApi === undefined) return [pass("docker API", "responds", desired)];
+  const member = user === "root" || groups.includes("docker");
+  return [
+    fail(
+      "docker API",
+      dockerApi,
+      desired,
+      member
+        ? "check /var/run/docker.sock and AllowStreamLocalForwarding; a new group takes effect at the next login"
+        : "add the user to the docker group (see the docker group check)",
+    ),
+  ];
+}

@@ -1,0 +1,100 @@
+import { dockerSocket } from "../../runtime/docker/container.js";
+import { httpGet, shortReason } from "../../runtime/exchange.js";
+import { type Connection, describeTarget, dial, SshError } from "../../runtime/ssh/index.js";
+import type { PreflightSpec } from "../specs.js";
+import { checkClaims } from "./check-claims.js";
+import { checkDocker } from "./check-docker.js";
+import { checkMachine } from "./check-machine.js";
+import { type ConnectionFacts, parseFacts } from "./facts.js";
+import { factsScript, factsShell } from "./facts-script.js";
+import { fail, type PreflightReport, pass } from "./report.js";
+
+/** Timeout of the script. It dials all servers concurrently, for at most 4 s. */
+const scriptSeconds = 60;
+
+/** Number of clock samples. The fastest response is used, because the first is often slow. */
+const clockSamples = 3;
+
+/** Checks one server, read-only. An unreachable server or a host key mismatch yields a failed row, not an error. */
+export async function runPreflight(spec: PreflightSpec): Promise<PreflightReport> {
+  const server = spec.server.name;
+  let connection: Connection;
+  try {
+    connection = await dial(spec.server.ssh);
+  } catch (error) {
+    if (!(error instanceof SshError)) throw error;
+    return {
+      server,
+      rows: [fail("ssh", describeSshFailure(error), "login with the pinned host key", error.message)],
+    };
+  }
+  try {
+    const { port } = spec.server.ssh;
+    const script = await connection.exec(factsShell, {
+      stdin: factsScript(spec),
+      timeoutSeconds: scriptSeconds,
+    });
+    const facts = await readConnectionFacts(connection, port);
+    const known = parseFacts(script.stdout);
+    return {
+      server,
+      rows: [
+        pass("ssh", describeTarget(spec.server.ssh), "login with the pinned host key"),
+        ...checkMachine(spec, known, facts),
+        ...checkDocker(spec, known, facts),
+        ...checkClaims(spec, known),
+      ],
+    };
+  } catch (error) {
+    const text = error instanceof Error ? error.message : String(error);
+    return { server, rows: [fail("ssh", "interrupted during the checks", "a stable connection", text)] };
+  } finally {
+    await connection.close();
+  }
+}
+
+function describeSshFailure({ failure }: SshError): string {
+  const words: Partial<Record<SshError["failure"], string>> = {
+    unreachable: "does not respond",
+    "host-key": "host key mismatch",
+    authentication: "rejects the SSH keys",
+  };
+  return words[failure] ?? failure;
+}
+
+async function readConnectionFacts(connection: Connection, sshPort: number): Promise<ConnectionFacts> {
+  const clock = await measureClockSkew(connection);
+  const tcp = await connection.connectTcp("127.0.0.1", sshPort).then(
+    (socket) => {
+      socket.destroy();
+      return undefined;
+    },
+    // Only a denied forwarding matters, not whether the port is open.
+    (error: Error) => (/AllowTcpForwarding|prohibited/i.test(error.message) ? shortReason(error) : undefined),
+  );
+  const docker = await connection
+    .connectUnix(dockerSocket)
+    .then((socket) => httpGet(socket, "docker", "/_ping"))
+    .then(
+      ({ status }) => (status === 200 ? undefined : `returns ${status}`),
+      (error: unknown) => shortReason(error),
+    );
+  return {
+    clock,
+    ...(tcp === undefined ? {} : { tcpForwarding: tcp }),
+    ...(docker === undefined ? {} : { dockerApi: docker }),
+  };
+}
+
+async function measureClockSkew(connection: Connection): Promise<ConnectionFacts["clock"]> {
+  let best = { aheadSeconds: 0, uncertainSeconds: Number.POSITIVE_INFINITY };
+  for (let sample = 0; sample < clockSamples; sample++) {
+    const sent = Date.now();
+    const { stdout } = await connection.exec("date +%s.%N");
+    const received = Date.now();
+    const uncertainSeconds = (received - sent) / 2000;
+    if (uncertainSeconds < best.uncertainSeconds)
+      best = { aheadSeconds: Number(stdout) - (sent + received) / 2000, uncertainSeconds };
+  }
+  return best;
+}

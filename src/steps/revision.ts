@@ -1,0 +1,164 @@
+/**
+ * Detects a stale Pulumi state. Every update increments a serial number, first in the state and then on the servers or
+ * in the namespace. A killed run can therefore leave the servers behind the state, but never ahead of it.
+ */
+
+import { ConnectionPool } from "../runtime/connection-pool.js";
+import { interactiveDialPolicy } from "../runtime/fail-fast-pool.js";
+import type { Host } from "../runtime/host.js";
+import { changeRecords, readRecords, recordIn } from "../runtime/kubernetes/records.js";
+import type { ClusterTarget } from "../runtime/pod.js";
+import { outputOf, rootShell } from "../runtime/shell.js";
+import { messageOf } from "../runtime/ssh/errors.js";
+import { type RecordFound, serverRecord } from "./gates/server-record.js";
+import type { Step } from "./step.js";
+
+/** One update of a stack. */
+export interface Revision {
+  /** Counts from 1. */
+  readonly serial: number;
+  /** Start time in ms since 1970. Distinguishes two copies of a state that reached the same serial. */
+  readonly timeMs: number;
+}
+
+/** The location of a network's stored revision. */
+export interface RevisionSpec {
+  readonly stack: string;
+  readonly network: string;
+  readonly servers: readonly Host[];
+  readonly cluster?: ClusterTarget | undefined;
+  /** The state's revision as JSON. Absent or empty if it has none. */
+  readonly revision?: string | undefined;
+}
+
+/** The network was updated from a newer state. */
+export class StaleStateError extends Error {}
+
+/** One server's or namespace's copy of the revision. */
+export interface RevisionStore {
+  readonly name: string;
+  read(): Promise<RecordFound<Revision>>;
+  /** Undefined deletes it. */
+  write(revision: Revision | undefined): Promise<unknown>;
+}
+
+const file = serverRecord<Revision>("revision");
+
+/** Runs `work` on a network's stores and closes the connections. */
+export function withRevisionStores<T>(
+  { stack, servers, cluster }: RevisionSpec,
+  work: (stores: readonly RevisionStore[]) => Promise<T>,
+): Promise<T> {
+  if (cluster) return work([namespaceStore(cluster)]);
+  return ConnectionPool.during(
+    (connections) => work(servers.map((server) => serverStore(stack, server, connections))),
+    interactiveDialPolicy,
+  );
+}
+
+function serverStore(stack: string, server: Host, connections: ConnectionPool): RevisionStore {
+  const run = async (what: string, stdin: string) => {
+    const connection = await connections.to(server);
+    return outputOf(
+      server.name,
+      what,
+      await connection.exec(rootShell(server.ssh.user), { stdin, timeoutSeconds: 30 }),
+    );
+  };
+  return {
+    name: server.name,
+    read: async () => {
+      const printed = await run("reading the revision", file.read(stack));
+      try {
+        return file.parse(printed);
+      } catch {
+        // A power cut may truncate the file. The next update rewrites it.
+        return file.parse(printed.split("\n", 1).join());
+      }
+    },
+    write: (next) => run("writing the revision", next ? file.write(stack, next) : file.forget(stack)),
+  };
+}
+
+function namespaceStore(cluster: ClusterTarget): RevisionStore {
+  return {
+    name: `namespace ${cluster.namespace}`,
+    async read() {
+      const records = await readRecords(cluster);
+      const record = recordIn<Revision>(records, "revision");
+      return { ...(records?.network ? { network: records.network } : {}), ...(record ? { record } : {}) };
+    },
+    write: (next) => changeRecords(cluster, () => ({ revision: next && JSON.stringify(next) })),
+  };
+}
+
+/** Returns the successful results, so that one unreachable server blocks no update. @throws Error if all failed */
+async function atLeastOne<T>(what: string, attempts: readonly Promise<T>[]): Promise<T[]> {
+  const results = await Promise.allSettled(attempts);
+  const failures = results.flatMap((one) => (one.status === "rejected" ? [messageOf(one.reason)] : []));
+  if (failures.length > 0 && failures.length === results.length)
+    throw new Error([`cannot ${what}:`, ...failures].join("\n  "));
+  return results.flatMap((one) => (one.status === "fulfilled" ? [one.value] : []));
+}
+
+const parse = (text: string | undefined) => (text ? (JSON.parse(text) as Revision) : undefined);
+
+/**
+ * Compares the state's revision with the stored ones.
+ * @returns the stores that responded and belong to this network
+ * @throws StaleStateError; Error if no store responds
+ */
+export async function requireCurrent(
+  { stack, network, revision }: Pick<RevisionSpec, "stack" | "network" | "revision">,
+  stores: readonly RevisionStore[],
+): Promise<RevisionStore[]> {
+  const { serial = 0, timeMs } = parse(revision) ?? {};
+  const responses = stores.map(async (store) => ({ store, ...(await store.read()) }));
+  const own = (await atLeastOne("check whether the state is current", responses)).filter(
+    (one) => one.network === network,
+  );
+  const newer = own.flatMap(({ store, record }) =>
+    record && (record.serial > serial || (record.serial === serial && record.timeMs !== timeMs))
+      ? [`  ${store.name}: revision ${Number(record.serial)} of ${new Date(record.timeMs).toJSON()}`]
+      : [],
+  );
+  if (newer.length === 0) return own.map(({ store }) => store);
+  throw new StaleStateError(
+    [
+      `the state of stack ${stack} is stale: it has revision ${serial}, and the network was updated from a newer state. The network was not changed.`,
+      ...newer,
+      `Check the backend (pulumi whoami -v), or restore the newest state: pulumi stack import --stack ${stack} --file FILE`,
+      'If that state is lost, see "Stale state" in docs/guides/troubleshooting.md.',
+    ].join("\n"),
+  );
+}
+
+/** Fails only for a stale state. Connection errors are left to the preflight, which explains them. */
+export const checkRevision: Step<RevisionSpec> = {
+  async run(spec) {
+    await withRevisionStores(spec, (stores) => requireCurrent(spec, stores)).catch((error: unknown) => {
+      if (error instanceof StaleStateError) throw error;
+    });
+  },
+};
+
+/** Rejects a stale state, then prints the next revision, which Pulumi stores. */
+export const nextRevision: Step<RevisionSpec> = {
+  async run(spec): Promise<Revision> {
+    const revision = process.env.PULUMI_COMMAND_STDOUT;
+    await withRevisionStores(spec, (stores) => requireCurrent({ ...spec, revision }, stores));
+    return { serial: (parse(revision)?.serial ?? 0) + 1, timeMs: Date.now() };
+  },
+};
+
+/** Stores the saved revision wherever the network is already deployed. */
+export const publishRevision: Step<RevisionSpec> = {
+  run: (spec) =>
+    withRevisionStores(spec, async (stores) => {
+      const own = await requireCurrent(spec, stores);
+      await atLeastOne(
+        "store the revision",
+        own.map((store) => store.write(parse(spec.revision))),
+      );
+    }),
+};

@@ -1,0 +1,199 @@
+import type { Host } from "../runtime/host.js";
+import type { HostOrPod } from "../runtime/pod.js";
+import type { EngineRange } from "../topology/engine-range.js";
+/**
+ * The input of each step: plain data in `CONSORTIUM_STEP` (shown in previews), with secrets separately on stdin. A step
+ * is a program that Pulumi runs as a local command. It connects to servers only over SSH with pinned host keys, and to
+ * pods through the Kubernetes API.
+ */
+
+import type { ArmLevel } from "../config/cpu-type.js";
+import type { ReadyCheck } from "../topology/model/service.js";
+import type { TlsClient } from "./tls-over.js";
+
+/** A quorum member, as used by gates. */
+export interface GateMember {
+  readonly name: string;
+  readonly container: string;
+  readonly server: HostOrPod;
+  /** Client port: ZooKeeper, Kafka, orderer or peer gRPC, at the server's address. */
+  readonly port: number;
+  /** Operations endpoint (`/metrics`) of orderers and peers, JSON-RPC of sealers. */
+  readonly operations?: { readonly host: string; readonly port: number };
+  /** Its ID within the quorum; for a sealer, the ID of its group. */
+  readonly id?: number;
+  /** One of its keys was revoked. Until it is replaced, members that already have the CRL may reject it. */
+  readonly rekeyed?: true;
+  /** Host name used by other members (Kafka's advertised name). */
+  readonly host: string;
+  /** The CA of the certificates that the client port requires. Undefined: the port uses plain text. */
+  readonly authority?: string;
+  /** The client certificate for that port. Never in a spec: a step fills it in from its secrets. */
+  readonly client?: TlsClient;
+  /** Volumes with data that it must not lose, by physical name. */
+  readonly volumes: readonly string[];
+}
+
+/**
+ * A member with the hash of its planned container. The running container carries its own hash as label
+ * `consortium.spec`.
+ */
+export interface SpecifiedMember extends GateMember {
+  readonly spec: string;
+}
+
+/** A quorum, as watched by gates and commands. */
+export interface WatchedQuorum<Member extends GateMember = GateMember> {
+  readonly name: string;
+  readonly kind: string;
+  /** In the order in which they are replaced. */
+  readonly members: readonly Member[];
+  /** Kafka: minimum number of in-sync replicas. Default 1. */
+  readonly minInSync?: number;
+  /** Timeout of a gate without progress. */
+  readonly deadlineSeconds: number;
+}
+
+/** A quorum for a gate of `pulumi up`, which also needs to determine whether the quorum is bootstrapped. */
+export interface GateQuorum<Member extends GateMember = GateMember> extends WatchedQuorum<Member> {
+  readonly stack: string;
+  /** Random ID of the network. A bootstrap marker with another ID is an error. */
+  readonly network: string;
+}
+
+/**
+ * Checks that the members may be replaced in order. Runs only when one will change. Passes while the quorum is new.
+ * Rejects a bootstrapped quorum with an emptied volume. Its result has `order` when it chose the rollout order itself.
+ */
+export interface ReadySpec {
+  readonly step: "ready";
+  /**
+   * `creations`: used by a hook. Leaves working members to their own quorum check, stops the broken ones and lists them
+   * as `stopped`. Default: the whole rolling update.
+   */
+  readonly scope?: "creations";
+  readonly quorum: GateQuorum<SpecifiedMember>;
+}
+
+/**
+ * Checks that this member has recovered and that the next one may be replaced. Passes immediately while the quorum is
+ * new, or when the container is the same as in the last successful run.
+ */
+export interface InSyncSpec {
+  readonly step: "in-sync";
+  /** Includes the members' spec hashes when `order` is set. */
+  readonly quorum: GateQuorum<GateMember | SpecifiedMember>;
+  readonly member: string;
+  /** The container's ID, which binds the gate to that container. */
+  readonly container: string;
+  /** Names of all members, in the order that the ready gate chose. Default: the planned one. */
+  readonly order?: readonly string[];
+}
+
+/**
+ * Checks that the whole quorum is healthy, and writes the bootstrap marker on every member's server. If members ever
+ * lost their data, its result has `refilled`: the recovery date by member.
+ */
+export interface BootstrapGateSpec {
+  readonly step: "formed";
+  readonly quorum: GateQuorum;
+  /** The containers' IDs. They bind the gate to those containers; the step does not read them. */
+  readonly containers: readonly string[];
+}
+
+/** Checks that the whole quorum is healthy. Runs after containers were updated in place, e.g. restarted. */
+export interface HealthyGateSpec {
+  readonly step: "whole";
+  readonly quorum: GateQuorum;
+}
+
+/**
+ * Stops a member's container, if there is one. Runs before a sidecar of the member is created, such as the lost state
+ * database of a peer that is still running.
+ */
+export interface StopMemberSpec {
+  readonly step: "stop-member";
+  readonly name: string;
+  readonly container: string;
+  readonly server: Host;
+  /** Time between SIGTERM and SIGKILL. */
+  readonly stopSeconds: number;
+}
+
+export type GateSpec = ReadySpec | InSyncSpec | BootstrapGateSpec;
+
+/** Data volumes on one server of services outside a quorum. */
+export interface GuardedVolumes {
+  readonly stack: string;
+  /** Random ID of the network that owns the data. */
+  readonly network: string;
+  /** By physical name. */
+  readonly volumes: readonly string[];
+}
+
+/**
+ * Checks that a server's services outside a quorum still have their data. Runs before one of their containers is
+ * created, because the container would otherwise start on an emptied volume.
+ */
+export interface DataLossCheckSpec {
+  readonly step: "data-kept";
+  readonly server: Host;
+  readonly data: GuardedVolumes;
+}
+
+/**
+ * Checks that a service outside a quorum is ready: its container is running, and its Docker health check and all other
+ * checks pass. Then writes the markers of its data volumes.
+ */
+export interface ServiceReadySpec {
+  readonly step: "service-ready";
+  readonly name: string;
+  readonly container: string;
+  readonly server: HostOrPod;
+  readonly checks: readonly ReadyCheck[];
+  /** Volumes guarded against data loss; undefined for a service that can rebuild its data. */
+  readonly data?: GuardedVolumes;
+  readonly deadlineSeconds: number;
+}
+
+/** The resources that a service will use on its server. */
+export interface PreflightService {
+  readonly name: string;
+  readonly container: string;
+  /** Addresses and ports it will listen on. */
+  readonly ports: readonly { readonly name: string; readonly address: string; readonly port: number }[];
+  /** Its data volumes with the values frozen in them. */
+  readonly volumes: readonly { readonly name: string; readonly frozen: Readonly<Record<string, string>> }[];
+}
+
+/** Everything that preflight checks on one server before any server is changed. */
+export interface PreflightSpec {
+  readonly step: "preflight";
+  readonly stack: string;
+  /** Random ID of the network that claims the server; undefined until the first `up` has created it. */
+  readonly network?: string;
+  readonly server: Host;
+  /** The server's hardware, as declared in the stack file. */
+  readonly arch: "amd64" | "arm64";
+  readonly cpus: number;
+  readonly memoryMiB: number;
+  readonly diskMiB: number;
+  /** Docker's data-root, used if the stack installs Docker Engine. */
+  readonly dataRoot?: string;
+  /** A vendor's package with additional server requirements. */
+  readonly vendorPackage?: string;
+  /** The sum of its services' needs. */
+  readonly needs: { readonly cpus: number; readonly memoryMiB: number; readonly diskMiB: number };
+  /** Rows of the tier tables that the needs come from, e.g. `production/kafka`. */
+  readonly rows: readonly string[];
+  readonly services: readonly PreflightService[];
+  /** Digest of the plan of its services. When it changes, the server is about to change, so it is checked again. */
+  readonly planned: string;
+  /** Servers that its services dial. The check dials their address on their SSH port. */
+  readonly dials: readonly { readonly name: string; readonly address: string; readonly sshPort: number }[];
+  readonly engine: EngineRange;
+  /** The 64-bit ARM level of the CPU, as declared in the stack file. */
+  readonly armLevel?: ArmLevel;
+  /** Bridge networks that its services will be in. */
+  readonly bridges?: readonly { readonly name: string; readonly subnet: string }[];
+}

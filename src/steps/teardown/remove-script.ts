@@ -1,0 +1,50 @@
+import { commandLine, quote } from "../../runtime/ssh/quote.js";
+import type { SshTarget } from "../../runtime/ssh/target.js";
+
+export interface RemoveArgs {
+  readonly stack: string;
+  /** Docker's data-root, used if the stack installs Docker Engine. An existing engine keeps its own. */
+  readonly dataRoot?: string;
+  /** The stack's registry as written in image references, `host:port`. */
+  readonly registry?: string;
+}
+
+/**
+ * Returns a command that removes what `prepareScript` created for the stack and prints what remains. It does not read
+ * standard input, which still holds the prepare script when Pulumi deletes the resource. It removes nothing while the
+ * server has containers or volumes of the stack: that is its only way to detect a replacement, in which the old
+ * resource is deleted after its successor has prepared the server. When a stack or a server is removed, its containers
+ * are deleted first.
+ * @param root prefix of every path: "" on a server, a temporary directory in tests.
+ */
+export function removeScript(args: RemoveArgs, target: SshTarget, root = ""): string {
+  const consortium = `${root}/var/lib/consortium`;
+  const certificates = `${root}/etc/docker/certs.d`;
+  const label = quote(`label=consortium.stack=${args.stack}`);
+  const script = [
+    "set -eu",
+    // Separate assignments, so that an unresponsive engine aborts the script before anything is removed.
+    "left=",
+    "if command -v docker >/dev/null 2>&1; then",
+    `  containers=$(docker ps --all --quiet --filter ${label})`,
+    `  volumes=$(docker volume ls --quiet --filter ${label})`,
+    '  left="$containers$volumes"',
+    "fi",
+    'if [ -n "$left" ]; then',
+    `  echo "Containers or volumes of stack "${quote(args.stack)}" are on this server, so what they need stays, too."`,
+    "  exit 0",
+    "fi",
+    `rm -rf ${quote(`${consortium}/${args.stack}`)}`,
+    `rmdir ${quote(consortium)} 2>/dev/null || true`,
+    ...(args.registry === undefined
+      ? []
+      : [
+          `rm -f ${quote(`${certificates}/${args.registry}/ca.crt`)}`,
+          `rmdir ${quote(`${certificates}/${args.registry}`)} 2>/dev/null || true`,
+          `rmdir ${quote(certificates)} 2>/dev/null || true`,
+        ]),
+    `echo "Docker's engine stays on this server, with its packages as they are."`,
+  ].join("\n");
+  const shell = target.user === "root" ? ["sh", "-s"] : ["sudo", "-n", "sh", "-s"];
+  return `printf %s ${quote(script)} | ${commandLine(shell)}`;
+}

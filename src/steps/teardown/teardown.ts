@@ -1,0 +1,68 @@
+import type { Host } from "../../runtime/host.js";
+import { outputOf } from "../../runtime/shell.js";
+import { dial } from "../../runtime/ssh/index.js";
+import { quote } from "../../runtime/ssh/quote.js";
+import type { Step } from "../step.js";
+import { removeScript } from "./remove-script.js";
+
+/** The data policy for destroying a stack. */
+export interface TeardownSpec {
+  readonly stack: string;
+  readonly network: string;
+  readonly data: "keep" | "delete";
+  readonly servers: readonly Host[];
+  /** The stack's own registry, `host:port`. */
+  readonly registry?: string;
+}
+
+/**
+ * Returns a command that removes this network's volumes from a server and prints their names; missing volumes are
+ * ignored. It runs after the containers and Docker networks in the state are deleted. Any that still exist were left
+ * behind by a killed run, and are removed first.
+ */
+export function removeVolumesCommand(stack: string, network: string, user: string): string {
+  const docker = user === "root" ? "docker" : "sudo -n docker";
+  const filters = [`consortium.stack=${stack}`, `consortium.network=${network}`]
+    .map((label) => `--filter ${quote(`label=${label}`)}`)
+    .join(" ");
+  // Assignments make an unresponsive engine abort the script; a substitution in a loop's list would not.
+  return [
+    "set -eu",
+    // The first update may have failed before it installed Docker.
+    "command -v docker >/dev/null || [ -S /var/run/docker.sock ] || exit 0",
+    `left=$(${docker} ps -aq ${filters})`,
+    `for c in $left; do ${docker} rm -f -v "$c" >/dev/null; done`,
+    `nets=$(${docker} network ls -q ${filters})`,
+    `for n in $nets; do ${docker} network rm "$n" >/dev/null; done`,
+    `names=$(${docker} volume ls -q ${filters})`,
+    `for v in $names; do ${docker} volume rm "$v"; done`,
+  ].join("; ");
+}
+
+async function removeVolumes(spec: TeardownSpec, server: Host): Promise<string[]> {
+  const connection = await dial(server.ssh);
+  try {
+    const command = removeVolumesCommand(spec.stack, spec.network, server.ssh.user);
+    const { code, stdout, stderr } = await connection.exec(command);
+    if (code !== 0)
+      throw new Error(`${server.name}: removing volumes failed (exit ${code}): ${stderr.trim()}`);
+    const files = await connection.exec(removeScript(spec, server.ssh));
+    process.stderr.write(
+      `${server.name}: ${outputOf(server.name, "removing the stack's files", files).trim()}\n`,
+    );
+    return stdout.split("\n").filter((name) => name !== "");
+  } finally {
+    await connection.close();
+  }
+}
+
+/** Runs when the stack is destroyed, after its containers are deleted. Removes the data unless the stack keeps it. */
+export const teardown: Step<TeardownSpec> = {
+  async run(spec) {
+    if (spec.data === "keep") return { kept: true };
+    const results = await Promise.allSettled(spec.servers.map((server) => removeVolumes(spec, server)));
+    const failures = results.flatMap((r) => (r.status === "rejected" ? [String(r.reason)] : []));
+    if (failures.length > 0) throw new Error(failures.join("\n"));
+    return { removed: results.flatMap((r) => (r.status === "fulfilled" ? r.value : [])).sort() };
+  },
+};

@@ -1,0 +1,171 @@
+import { quote } from "../../../runtime/ssh/quote.js";
+import { markerDirectory } from "../../../topology/drift/marker.js";
+import type { UploadRoot } from "./specs.js";
+
+/** The desired state of a file under the root. */
+export interface WantedFile {
+  /** Relative to the root. */
+  readonly path: string;
+  /** Octal, e.g. `0644`. */
+  readonly mode: string;
+  readonly sha256: string;
+}
+
+/** Returns the name of an upload's marker. */
+export function uploadMarkerName({ name }: Pick<UploadRoot, "name">): string {
+  return `placed-${name}`;
+}
+
+/** The marker that a run of the step writes. */
+export interface UploadMarker {
+  /** Digest of all uploaded files. */
+  readonly digest: string;
+  /** ID of the run that wrote it, for {@link removeCommand}. */
+  readonly run: string;
+  readonly files: readonly WantedFile[];
+}
+
+/** Renders the marker. Drift detection compares the files that it lists with those on the server. */
+export function uploadMarkerText({ root }: UploadRoot, { digest, run, files }: UploadMarker): string {
+  return [
+    `script ${digest}`,
+    `run ${run}`,
+    ...files.map(({ path, sha256 }) => `file ${sha256} ${root}/${path}`),
+    "",
+  ].join("\n");
+}
+
+/** The result of {@link compareCommand}. */
+export interface Compared {
+  /** Paths whose file on the server is missing or differs. */
+  readonly differing: ReadonlySet<string>;
+  /** The differing paths whose file was not uploaded by the stack. */
+  readonly foreign: readonly string[];
+}
+
+/**
+ * Returns a command that reads `MODE SHA256 PATH` lines and prints the paths that differ on the server, each marked as
+ * managed (`differs`) or `foreign`. Needs root, which owns the markers.
+ */
+export function compareCommand(placement: UploadRoot, base = ""): string {
+  const root = quote(placement.root);
+  return [
+    "set -eu",
+    `cd ${root} 2>/dev/null || { sed 's/^[^ ]* [^ ]* /differs /'; exit 0; }`,
+    `ours=$(sed -n 's/^file [0-9a-f]* //p' ${uploadMarkerFile(placement, base)} 2>/dev/null || true)`,
+    "real=$(pwd -P)",
+    "while read -r mode sum path; do",
+    '  seen=$(stat -c %04a -- "$path" 2>/dev/null || true)',
+    // A file behind a symbolic link always differs, because Docker would mount the link's target.
+    '  [ "$(readlink -f -- "$path")" = "$real/$path" ] || seen=',
+    '  if [ "$seen" = "$mode" ] && [ "$(sha256sum -- "$path" 2>/dev/null | cut -c1-64)" = "$sum" ]; then continue; fi',
+    "  word=differs",
+    // An empty directory holds no foreign files; a non-empty one makes the move fail.
+    '  if [ -L "$path" ] || { [ -e "$path" ] && [ ! -d "$path" ]; }; then',
+    `    printf '%s\n' "$ours" | grep -qxF -- ${root}/"$path" || word=foreign`,
+    "  fi",
+    `  printf '%s %s\n' "$word" "$path"`,
+    "done",
+  ].join("\n");
+}
+
+/** Parses the output of {@link compareCommand}. */
+export function parseCompared(printed: string): Compared {
+  const lines = printed.split("\n").filter((line) => line !== "");
+  const after = (line: string) => line.slice(line.indexOf(" ") + 1);
+  return {
+    differing: new Set(lines.map(after)),
+    foreign: lines.filter((line) => line.startsWith("foreign ")).map(after),
+  };
+}
+
+/**
+ * Returns a command that unpacks a tar from standard input into a temporary directory under the root and verifies it
+ * against the included marker. Only then does it move the files into place, so a broken transfer changes nothing. Files
+ * that only the previous marker lists are removed. During the move the marker lists both old and new files, so that the
+ * run after a killed one does not treat them as foreign.
+ */
+export function unpackCommand(placement: UploadRoot, base = ""): string {
+  const stamp = uploadMarkerFile(placement, base);
+  const root = quote(placement.root);
+  return [
+    "set -eu",
+    "umask 022",
+    `mkdir -p ${root} ${quote(markerDirectory(placement.stack, base))}`,
+    `incoming=${root}/.incoming.$$`,
+    `trap 'rm -rf "$incoming"' EXIT`,
+    'mkdir -m 0700 "$incoming"',
+    'tar -x -p --no-same-owner -f - -C "$incoming"',
+    'mkdir -p "$incoming/files"',
+    'new="$incoming/.stamp"',
+    // Verifies only the files that were sent; the rest were compared earlier.
+    `sed -n 's/^file //p' "$new" | while read -r sum path; do`,
+    `  relative=\${path#${root}/}`,
+    '  if [ -f "$incoming/files/$relative" ] && [ "$(sha256sum "$incoming/files/$relative" | cut -c1-64)" != "$sum" ]; then',
+    '    echo "$relative was corrupted in transfer" >&2; exit 1',
+    "  fi",
+    "done",
+    `(cd "$incoming/files" && find . -type d) | while read -r d; do`,
+    `  [ ! -L ${root}/"$d" ] || { printf '%s is a symbolic link; the stack does not write through it\n' ${root}/"\${d#./}" >&2; exit 1; }`,
+    "done",
+    // Copied beside the marker first, then renamed, because the root may be on another disk.
+    `keep() { cp "$1" ${stamp}.$$; mv -f ${stamp}.$$ ${stamp}; }`,
+    `if [ -f ${stamp} ]; then cat ${stamp} "$new"; else cat "$new"; fi | sed -n '/^file /p' >"$incoming/.both"`,
+    'keep "$incoming/.both"',
+    ...linkSafeFunctions(placement),
+    // Parents come before their entries.
+    "find \"$incoming/files\" -mindepth 1 -printf '%P\\n' | while read -r f; do",
+    '  enter_parent "$root/$f" || { echo "$root/$f is behind a symbolic link; the stack does not write through it" >&2; exit 1; }',
+    "  to=./${f##*/}",
+    '  if [ -d "$incoming/files/$f" ]; then mkdir -p "$to"; continue; fi',
+    // Docker creates a directory when the source of a bind mount is missing.
+    '  [ ! -d "$to" ] || rmdir "$to" || { echo "cannot replace the directory $root/$f" >&2; exit 1; }',
+    '  mv -fT "$incoming/files/$f" "$to"',
+    "done",
+    `sed -n 's/^file [0-9a-f]* //p' "$new" | sort -u >"$incoming/.now"`,
+    `sed -n 's/^file [0-9a-f]* //p' ${stamp} | sort -u >"$incoming/.before"`,
+    'comm -13 "$incoming/.now" "$incoming/.before" | while read -r gone; do remove "$gone"; done',
+    'keep "$new"',
+  ].join("\n");
+}
+
+/**
+ * Returns a command that removes the files listed in an upload's marker, the empty directories and the marker. If the
+ * marker belongs to another run, it removes nothing and prints `kept`: a replaced resource is deleted after its
+ * successor has uploaded the files that containers use.
+ * @param run ID of the run whose files are removed; undefined for a run that printed no ID.
+ */
+export function removeCommand(placement: UploadRoot, run: string | undefined, base = ""): string {
+  const stamp = uploadMarkerFile(placement, base);
+  const root = quote(placement.root);
+  return [
+    "set -eu",
+    `[ -f ${stamp} ] || exit 0`,
+    `by=$(sed -n 's/^run //p' ${stamp})`,
+    `if [ -n "$by" ] && [ "$by" != ${quote(run ?? "")} ]; then echo kept; exit 0; fi`,
+    ...linkSafeFunctions(placement),
+    `sed -n 's/^file [0-9a-f]* //p' ${stamp} | while read -r path; do remove "$path"; done`,
+    `[ ! -d ${root} ] || find ${root} -depth -type d -empty -exec rmdir {} \\;`,
+    `rm -f ${stamp}`,
+  ].join("\n");
+}
+
+/**
+ * Returns the shell functions `enter_parent PATH` and `remove PATH`. A running container may replace a directory with a
+ * symbolic link at any moment, so they enter the directory, verify its real path, and then use only relative names.
+ */
+function linkSafeFunctions({ root }: UploadRoot): string[] {
+  return [
+    `root=${quote(root)}`,
+    `real=$(readlink -f -- "$root" || true)`,
+    "enter_parent() {",
+    "  folder=${1%/*}",
+    `  cd -P -- "$folder" 2>/dev/null && [ "$(pwd -P)" = "$real\${folder#"$root"}" ]`,
+    "}",
+    'remove() { ! enter_parent "$1" || rm -f -- "./${1##*/}"; }',
+  ];
+}
+
+function uploadMarkerFile(placement: UploadRoot, base: string): string {
+  return quote(`${markerDirectory(placement.stack, base)}/${uploadMarkerName(placement)}`);
+}

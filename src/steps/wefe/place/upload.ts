@@ -1,0 +1,143 @@
+import { randomBytes } from "node:crypto";
+import { Readable } from "node:stream";
+import { pipeline } from "node:stream/promises";
+import { type Pack, pack } from "tar-stream";
+import { DigestCache, digestCacheFile } from "../../../artifacts/wefe/digest-cache.js";
+import { type ReadPackage, readPackage } from "../../../artifacts/wefe/read-package.js";
+import type { Host } from "../../../runtime/host.js";
+import { limits } from "../../../runtime/limits.js";
+import { asRoot, outputOf } from "../../../runtime/shell.js";
+import { type Connection, dial } from "../../../runtime/ssh/index.js";
+import { sha256 } from "../../../topology/sha256.js";
+import { formatTransfer, progress } from "../../images/progress.js";
+import type { Step } from "../../step.js";
+import { collectUploadFiles, type UploadFile } from "./files.js";
+import { compareCommand, parseCompared, removeCommand, unpackCommand, uploadMarkerText } from "./scripts.js";
+import type { RemoveFilesSpec, UploadFilesSecrets, UploadFilesSpec } from "./specs.js";
+
+/** Uploads a vendor's files and the generated files to one server. See {@link UploadFilesSpec}. */
+export const uploadFilesStep: Step<UploadFilesSpec, UploadFilesSecrets> = {
+  async run(spec, secrets) {
+    // The step runs in the project directory, like the Pulumi program.
+    const reading = await DigestCache.withCache(digestCacheFile, (known) =>
+      readPackage(spec.package.path, known),
+    );
+    if (!reading.ok)
+      throw new Error(reading.findings.map(({ message, remedy }) => `${message}. ${remedy}`).join("\n"));
+    if (reading.files.digest !== spec.package.sha256)
+      throw new Error(
+        `${spec.package.path} has changed since the preview: sha256 ${reading.files.digest}, expected ${spec.package.sha256}`,
+      );
+    const connection = await dial(spec.server.ssh);
+    try {
+      return await uploadPackageFiles(connection, spec, reading.files, secrets);
+    } finally {
+      await connection.close();
+    }
+  },
+};
+
+/**
+ * Runs the step over an open connection.
+ * @param base prefix of the marker's path: "" on a server, a temporary directory in tests.
+ * @returns statistics, and the run ID stored in the marker: a later removal deletes only the files of this run
+ * @throws Error with the server's name and output
+ */
+export async function uploadPackageFiles(
+  connection: Connection,
+  spec: UploadFilesSpec,
+  source: ReadPackage,
+  secrets: UploadFilesSecrets,
+  base = "",
+): Promise<UploadRun & { readonly placed: number; readonly kept: number; readonly bytes: number }> {
+  const files = collectUploadFiles(spec, source, secrets);
+  const listing = files.map(({ mode, sha256, path }) => `${mode} ${sha256} ${path}\n`).join("");
+  const comparing = compareCommand(spec, base);
+  const compared = await runAsRoot(connection, spec, comparing, listing, "comparing the uploaded files");
+  const { differing, foreign } = parseCompared(compared);
+  if (foreign.length > 0) throw new Error(foreignText(spec, foreign));
+  const run = randomBytes(8).toString("hex");
+  const sent = files.filter(({ path }) => differing.has(path));
+  const bytes = sent.reduce((sum, { size }) => sum + size, 0);
+  const started = Date.now();
+  const archive = pack();
+  const writing = write(
+    archive,
+    sent,
+    source,
+    uploadMarkerText(spec, { digest: sha256(listing), run, files }),
+  );
+  // A broken connection fails the command first, and its error is more informative than the archive's.
+  writing.catch(() => archive.destroy());
+  await runAsRoot(connection, spec, unpackCommand(spec, base), Readable.from(archive), "uploading files");
+  await writing;
+  if (sent.length > 0)
+    progress(
+      `${spec.server.name}: ${sent.length} files under ${spec.root}, ${formatTransfer(bytes, started)}`,
+    );
+  return { run, placed: sent.length, kept: files.length - sent.length, bytes };
+}
+
+/** The run ID, which an upload prints and its removal reads. */
+interface UploadRun {
+  readonly run: string;
+}
+
+function foreignText({ stack, root, server }: UploadFilesSpec, foreign: readonly string[]): string {
+  return [
+    `${server.name}: ${root} has files that stack ${stack} did not upload and that differ from the planned files; nothing was changed:`,
+    ...foreign.map((path) => `  ${root}/${path}`),
+    `Another installation or stack created them. Stop the services that use them and move them elsewhere, e.g. on ${server.name}: sudo mv ${root} ${root}.before`,
+    "Then run pulumi up again.",
+  ].join("\n");
+}
+
+/** Removes the files that {@link uploadFilesStep} uploaded for the same resource. Other files are left unchanged. */
+export const removeFiles: Step<RemoveFilesSpec> = {
+  async run(spec) {
+    const connection = await dial(spec.server.ssh);
+    try {
+      const command = removeCommand(spec, runOf(process.env.PULUMI_COMMAND_STDOUT));
+      const removed = await runAsRoot(connection, spec, command, "", "removing the uploaded files");
+      return removed.trim() === "kept" ? { kept: spec.root } : { removed: spec.root };
+    } finally {
+      await connection.close();
+    }
+  },
+};
+
+/** Parses the run ID from the step's output; undefined for a run of an older release that printed none. */
+function runOf(printed: string | undefined): string | undefined {
+  return printed ? (JSON.parse(printed) as Partial<UploadRun>).run : undefined;
+}
+
+async function write(
+  archive: Pack,
+  files: readonly UploadFile[],
+  source: ReadPackage,
+  stamp: string,
+): Promise<void> {
+  for (const { path, mode, size, content } of files) {
+    const entry = archive.entry({ ...common, name: `files/${path}`, mode: Number.parseInt(mode, 8), size });
+    await pipeline(content.kind === "text" ? [content.text] : source.content(content.path), entry);
+  }
+  archive.entry({ ...common, name: ".stamp", mode: 0o644 }, stamp);
+  archive.finalize();
+}
+
+/** Fixed ownership and time, which make the archive reproducible. Root unpacks it. */
+const common = { uid: 0, gid: 0, uname: "", gname: "", mtime: new Date(0) };
+
+async function runAsRoot(
+  connection: Connection,
+  { server }: { readonly server: Host },
+  command: string,
+  stdin: string | Readable,
+  what: string,
+): Promise<string> {
+  const result = await connection.exec(asRoot(server.ssh.user, command), {
+    stdin,
+    timeoutSeconds: limits.transferSeconds,
+  });
+  return outputOf(server.name, what, result);
+}

@@ -1,0 +1,56 @@
+import { ConnectionPool } from "../../runtime/connection-pool.js";
+import { dockerRuntime } from "../../runtime/docker/runtime.js";
+import type { Host } from "../../runtime/host.js";
+import { rootOrganizationId as id } from "../../topology/wefe/root-organization.js";
+import type { Step } from "../step.js";
+
+/** `wefe-root-organization`: names IAM's root organisation in a member's MySQL (WeFe documentation, 7.5). */
+export interface RootOrganizationSpec {
+  readonly step: "wefe-root-organization";
+  readonly server: Host;
+  /** MySQL's container. */
+  readonly container: string;
+  readonly name: string;
+  /** ID of the container. The step runs again for a new container, because its data may be new too. */
+  readonly id: string;
+}
+
+/**
+ * Shell command in MySQL's container that runs the SQL of its standard input and prints the result, with backslashes
+ * unchanged. The password stays in the container's environment: as an argument it would show in the process list.
+ */
+export const mysqlClient =
+  'MYSQL_PWD="$MYSQL_ROOT_PASSWORD" exec mysql --batch --raw --skip-column-names -uroot welab_iam';
+
+/** Sets the name and verifies it by reading it back. Idempotent. */
+export const rootOrganization: Step<RootOrganizationSpec> = {
+  run: ({ server, container, name }) =>
+    ConnectionPool.during(async (connections) => {
+      const mysql = await dockerRuntime(connections).to({ server, container });
+      const { code, stdout, stderr } = await mysql.run(["sh", "-c", mysqlClient], { stdin: renameSql(name) });
+      if (code !== 0) throw new Error(`${server.name}: ${container}: ${stderr.trim()}`);
+      const wrong = findNameMismatch(stdout, name);
+      if (wrong !== undefined) throw new Error(`${server.name}: ${wrong}`);
+      return { name };
+    }),
+};
+
+/** Compares the output of `mysql --batch --raw` with the desired name. Returns the problem, or undefined. */
+export function findNameMismatch(output: string, name: string): string | undefined {
+  const found = output.replace(/\n$/, "");
+  if (found === name) return undefined;
+  return found === ""
+    ? `welab_iam.org_info has no row ${id}, so the root organisation cannot be named. Start IAM once, then run pulumi up again`
+    : `MySQL stored the root organisation's name as ${JSON.stringify(found)} instead of ${JSON.stringify(name)}. Choose a name that its column org_info.org_name can hold`;
+}
+
+/** Returns SQL that sets the root organisation's name and reads it back. */
+export function renameSql(name: string): string {
+  const text = `'${name.replaceAll("\\", "\\\\").replaceAll("'", "''")}'`;
+  return [
+    "SET NAMES utf8mb4;",
+    `UPDATE org_info SET org_name = ${text} WHERE id = '${id}';`,
+    `SELECT org_name FROM org_info WHERE id = '${id}';`,
+    "",
+  ].join("\n");
+}

@@ -1,0 +1,76 @@
+import { createHash, generateKeyPairSync, verify } from "node:crypto";
+import { common, ledger, msp, peer } from "@hyperledger/fabric-protos";
+import { expect, test } from "vitest";
+import { issue } from "../../../../dev/lab/stubs/testing/certificates.js";
+import { proposalOf, transactionOf, unexpectedLifecycleWrites } from "./transaction.js";
+
+const key = generateKeyPairSync("ec", { namedCurve: "P-256" });
+const identity = {
+  mspId: "Org1MSP",
+  certificate: issue({ commonName: "User1", unit: "client", kind: "ec", ca: false, key: key.privateKey }).pem,
+  privateKey: key.privateKey.export({ format: "pem", type: "pkcs8" }).toString(),
+};
+const origin = { timestamp: new Date(1_700_000_000_000), nonce: Buffer.alloc(24, 7) };
+const call = { channel: "mychannel", chaincode: "mycc", function: "invoke", args: ["A", "B", "1"] };
+
+/** Returns an endorser's response with this result. */
+function endorsement(result: string): peer.ProposalResponse {
+  const response = new peer.ProposalResponse();
+  response.setPayload(Buffer.from(result));
+  response.setEndorsement(new peer.Endorsement());
+  return response;
+}
+
+test("a proposal is signed, and its transaction id is the hash of nonce and creator", () => {
+  const { transactionId, signed } = proposalOf(call, identity, origin);
+  const sent = peer.SignedProposal.deserializeBinary(signed);
+  const header = common.Header.deserializeBinary(
+    peer.Proposal.deserializeBinary(sent.getProposalBytes_asU8()).getHeader_asU8(),
+  );
+  const by = common.SignatureHeader.deserializeBinary(header.getSignatureHeader_asU8());
+  const creator = by.getCreator_asU8();
+  expect(msp.SerializedIdentity.deserializeBinary(creator).getMspid()).toBe(identity.mspId);
+  expect(transactionId).toBe(createHash("sha256").update(origin.nonce).update(creator).digest("hex"));
+  expect(common.ChannelHeader.deserializeBinary(header.getChannelHeader_asU8()).getTxId()).toBe(
+    transactionId,
+  );
+  expect(verify("sha256", sent.getProposalBytes_asU8(), key.publicKey, sent.getSignature_asU8())).toBe(true);
+});
+
+test("a transaction contains the common result and all endorsements", () => {
+  const proposal = proposalOf(call, identity, origin);
+  const envelope = transactionOf(proposal, [endorsement("same"), endorsement("same")], identity);
+  const payload = common.Payload.deserializeBinary(
+    common.Envelope.deserializeBinary(envelope ?? Buffer.of()).getPayload_asU8(),
+  );
+  const [action] = peer.Transaction.deserializeBinary(payload.getData_asU8()).getActionsList();
+  const content = peer.ChaincodeActionPayload.deserializeBinary(action?.getPayload_asU8() ?? Buffer.of());
+  expect(Buffer.from(content.getAction()?.getProposalResponsePayload_asU8() ?? []).toString()).toBe("same");
+  expect(content.getAction()?.getEndorsementsList()).toHaveLength(2);
+});
+
+test("mismatched results produce no transaction", () => {
+  const proposal = proposalOf(call, identity, origin);
+  expect(transactionOf(proposal, [endorsement("one"), endorsement("other")], identity)).toBeUndefined();
+});
+
+test.each([
+  ["CommitChaincodeDefinition", "_lifecycle", undefined],
+  ["CommitChaincodeDefinition", "mycc", "its result of CommitChaincodeDefinition also writes to mycc"],
+  ["ApproveChaincodeDefinitionForMyOrg", "_lifecycle", expect.stringContaining("also writes to _lifecycle")],
+])("an endorsement of %s that writes to %s", (name, namespace, refusal) => {
+  const writes = new ledger.rwset.kvrwset.KVRWSet();
+  writes.addWrites().setKey("a");
+  const results = new ledger.rwset.TxReadWriteSet();
+  const set = results.addNsRwset();
+  set.setNamespace(namespace);
+  set.setRwset(writes.serializeBinary());
+  const action = new peer.ChaincodeAction();
+  action.setResults(results.serializeBinary());
+  const payload = new peer.ProposalResponsePayload();
+  payload.setExtension$(action.serializeBinary());
+  const response = new peer.ProposalResponse();
+  response.setPayload(payload.serializeBinary());
+  const lifecycle = { channel: "c", chaincode: "_lifecycle", function: name, args: [] };
+  expect(unexpectedLifecycleWrites(lifecycle, "Org1MSP", response)).toEqual(refusal);
+});

@@ -1,0 +1,67 @@
+import { expect, test } from "vitest";
+import { stored, testCa } from "../../../test/support/test-ca.js";
+import { fabricPlanOf, referenceStack } from "../testing/stack.js";
+import { checkFormerChannels, formerChannels, recordedGenesisHash } from "./known-channels.js";
+
+const ca = await testCa();
+const org9 = { mspId: "Org9MSP", caCertificate: (await ca.issue("ca.org9.example.com")).certificate };
+const keys = (await ca.issue("Admin@org9.example.com")).state;
+/** Has `mychannel`, and no Org9. */
+const plan = fabricPlanOf(referenceStack(), "prod");
+
+const updated = (channel: string, organizations: object[], managed: string[], genesisHash?: string) =>
+  stored(`${channel}-config`, {
+    create: "node steps/run.mjs configure-channel",
+    environment: {
+      CONSORTIUM_STEP: JSON.stringify({
+        channel,
+        genesisHash,
+        kind: "application",
+        orderers: [],
+        wanted: { organizations, ordering: { organizations: [] } },
+        managed: { organizations: managed },
+      }),
+    },
+  });
+const withOrg9 = { genesisHash: "aa", members: { Org9MSP: "org9.example.com" } };
+const record = (channel: string) => stored("fabric-former-channels", { input: { [channel]: withOrg9 } });
+const created = { ...stored("old-genesis", { stdout: '{"hash":"bb"}' }), type: "command:local:Command" };
+
+test("a channel is recorded in the update that removes it, and the next update records the same", () => {
+  expect(formerChannels(plan, [updated("old", [org9], ["Org9MSP"], "aa")])).toEqual({ old: withOrg9 });
+  expect(formerChannels(plan, [record("old")])).toEqual({ old: withOrg9 });
+  expect(formerChannels(plan, [updated("mychannel", [org9], ["Org9MSP"], "aa")])).toEqual({});
+});
+
+test("the recorded genesis hash takes precedence over a block created for a returning channel", () => {
+  expect(recordedGenesisHash([created, updated("old", [], [])], "old")).toBe("bb");
+  expect(recordedGenesisHash([created, record("old")], "old")).toBe("aa");
+});
+
+test.each([
+  { channel: "leaves with it", state: [updated("old", [org9], ["Org9MSP"])], refused: true },
+  { channel: "left earlier", state: [record("old")], refused: true },
+  {
+    channel: "returned without it",
+    state: [record("mychannel"), updated("mychannel", [], [])],
+    refused: true,
+  },
+  {
+    channel: "returned without it and leaves",
+    state: [record("old"), updated("old", [], [])],
+    refused: true,
+  },
+  {
+    channel: "returned with it",
+    state: [record("mychannel"), updated("mychannel", [org9], ["Org9MSP"])],
+    refused: false,
+  },
+  {
+    channel: "removed it and leaves",
+    state: [record("old"), updated("old", [], ["Org9MSP"])],
+    refused: false,
+  },
+])("removing an organisation whose channel $channel, refused: $refused", ({ state, refused }) => {
+  const rules = checkFormerChannels(plan, [...keys, ...state]).map(({ rule }) => rule);
+  expect(rules).toEqual(refused ? ["organization-in-channel"] : []);
+});

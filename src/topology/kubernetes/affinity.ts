@@ -1,0 +1,43 @@
+import { label } from "../../runtime/kubernetes/names.js";
+import type { PlannedCluster } from "../model/cluster.js";
+import type { PlannedPod } from "./pods.js";
+
+const node = "kubernetes.io/hostname";
+const zone = "topology.kubernetes.io/zone";
+
+const term = (topologyKey: string, key: string, value: string) => ({
+  topologyKey,
+  labelSelector: { matchLabels: { [key]: value } },
+});
+
+type Term = ReturnType<typeof term>;
+
+const requiring = (one: Term) => ({ requiredDuringSchedulingIgnoredDuringExecution: [one] });
+
+const preferring = (weight: number, ...terms: Term[]) => ({
+  preferredDuringSchedulingIgnoredDuringExecution: terms.map((podAffinityTerm) => ({
+    weight,
+    podAffinityTerm,
+  })),
+});
+
+/**
+ * Returns a pod's affinity, so that a node failure affects at most one member of a quorum. Members run on separate
+ * nodes. A pod that serves a member runs on that member's node; otherwise one node could host all chaincodes.
+ */
+export function affinityOf({ spread }: Pick<PlannedCluster, "spread">, { name, labels }: PlannedPod) {
+  const { [label.quorum]: quorum = name, [label.serves]: served } = labels;
+  if (served !== undefined) {
+    const beside = term(node, label.pod, served);
+    return { podAffinity: spread === "required" ? requiring(beside) : preferring(100, beside) };
+  }
+  const [otherNode, otherZone] = [term(node, label.quorum, quorum), term(zone, label.quorum, quorum)];
+  return {
+    podAntiAffinity:
+      spread === "required"
+        ? { ...requiring(otherNode), ...preferring(100, otherZone) }
+        : preferring(100, otherNode, otherZone),
+    // A recreated member prefers the node of the pods that serve it.
+    podAffinity: preferring(50, term(node, label.serves, name)),
+  };
+}

@@ -1,0 +1,152 @@
+import { emptiedStatus, filledKey, initContainerName, recordsName } from "../../runtime/kubernetes/names.js";
+import { quote } from "../../runtime/ssh/quote.js";
+import type { PlannedFile, PlannedService, PlannedVolume } from "../model/service.js";
+import { sortedEntries } from "../names.js";
+import { traitsOf } from "../networks.js";
+import { objectName } from "../placement/kubernetes.js";
+import { persistentVolumes } from "../rules/data-volume.js";
+import { cpuQuantity, sizeQuantity } from "./quantity.js";
+
+/** A container's image and pull policy. */
+export interface PodImage {
+  readonly image: string;
+  readonly imagePullPolicy: "IfNotPresent" | "Never";
+}
+
+/**
+ * Seconds before a pod with data counts as ready: twice Raft's maximum default election timeout. A drain then evicts
+ * the next member, and no probe detects whether this one has caught up.
+ */
+export const catchUpSeconds = 20;
+
+/** Returns the key of a file in its pod's Secret. */
+export function fileKey({ path }: PlannedFile): string {
+  return path.slice(1).replaceAll("/", "_");
+}
+
+/** Returns the name of a data volume within its pod. */
+export function mountName({ container, volumes }: PlannedService, volume: PlannedVolume): string {
+  return `${container}-${volumes.indexOf(volume)}`;
+}
+
+/** Requests the full memory limit and half the CPU limit: a CPU shortage only slows a pod down. */
+function resourcesOf({ limits: { cpus, memoryMiB } }: PlannedService) {
+  const memory = sizeQuantity(memoryMiB);
+  return { requests: { cpu: cpuQuantity(cpus / 2), memory }, limits: { cpu: cpuQuantity(cpus), memory } };
+}
+
+/** Returns the container spec of a service. */
+export function containerOf(service: PlannedService, image: PodImage) {
+  const { writes = [], podEnv } = traitsOf(service.role);
+  return {
+    ...common(service, image),
+    name: service.container,
+    ...(service.options?.entrypoint ? { command: service.options.entrypoint.map(escapeDollars) } : {}),
+    ...(service.command.length > 0 ? { args: service.command.map(escapeDollars) } : {}),
+    // The pod's user has no home directory in the image.
+    env: sortedEntries({ HOME: "/tmp", ...service.env, ...podEnv }).map(([name, value]) =>
+      value === "" ? { name } : { name, value: escapeDollars(value) },
+    ),
+    ports: service.ports.map(({ name, port }) => ({ name, containerPort: port })),
+    ...probesOf(service),
+    volumeMounts: [
+      ...dataMounts(service),
+      ...["/tmp", ...writes].map((path) => ({
+        name: "scratch",
+        mountPath: path,
+        subPath: service.container + path,
+      })),
+      // subPath mounts keep their content until the container exits, even if the Secret changes.
+      ...service.files
+        .filter((file) => !isWritten(service, file))
+        .map((file) => ({ name: "files", mountPath: file.path, subPath: fileKey(file), readOnly: true })),
+    ],
+  };
+}
+
+/**
+ * Returns the init container of a service with data. Kubernetes starts pods without running the gates, so it rejects a
+ * volume that has lost its data. It also copies the service's writable image directories and the files placed in them.
+ */
+export function initContainerFor(service: PlannedService, image: PodImage) {
+  const { writes = [] } = traitsOf(service.role);
+  const guarded = persistentVolumes(service);
+  const copied = service.files.filter((file) => isWritten(service, file));
+  const copy = (path: string) => quote(`/scratch/${service.container}${path}`);
+  const script = [
+    "set -e",
+    ...guarded.map(
+      ({ path }, index) =>
+        `[ -z "$FILLED_${index}" ] || ls -A ${quote(path)} | grep -q . || { echo ${quote(`${path} has held data and is empty`)}; exit ${emptiedStatus}; }`,
+    ),
+    ...writes.map(
+      (path) => `mkdir -p ${copy(path)}; [ ! -d ${quote(path)} ] || cp -Rf ${quote(path)}/. ${copy(path)}`,
+    ),
+    ...copied.map(
+      (file) =>
+        `mkdir -p ${copy(file.path.replace(/\/[^/]+$/, ""))}; cat /files/${fileKey(file)} > ${copy(file.path)}`,
+    ),
+  ];
+  return {
+    ...common(service, image),
+    name: initContainerName(service.container),
+    command: ["sh", "-c", script.join("\n")],
+    env: guarded.map(({ name }, index) => ({
+      name: `FILLED_${index}`,
+      valueFrom: { configMapKeyRef: { name: recordsName, key: filledKey(objectName(name)), optional: true } },
+    })),
+    volumeMounts: [
+      ...dataMounts(service),
+      { name: "scratch", mountPath: "/scratch" },
+      ...copied
+        .map(fileKey)
+        .map((key) => ({ name: "files", mountPath: `/files/${key}`, subPath: key, readOnly: true })),
+    ],
+  };
+}
+
+function common(service: PlannedService, image: PodImage) {
+  return {
+    ...image,
+    resources: resourcesOf(service),
+    securityContext: {
+      allowPrivilegeEscalation: false,
+      readOnlyRootFilesystem: true,
+      capabilities: { drop: ["ALL"] },
+    },
+  };
+}
+
+/** Mounts a subdirectory: the volume root may contain `lost+found`, which looks like data and breaks Kafka. */
+function dataMounts(service: PlannedService) {
+  return service.volumes.map((volume) => ({
+    name: mountName(service, volume),
+    mountPath: volume.path,
+    subPath: "data",
+  }));
+}
+
+function isWritten({ role }: PlannedService, { path }: PlannedFile): boolean {
+  return (traitsOf(role).writes ?? []).some((folder) => path.startsWith(`${folder}/`));
+}
+
+/** Returns only a readiness probe: a liveness probe could kill a node that is replaying its ledger. */
+function probesOf({ role, ports, volumes }: PlannedService) {
+  const { health } = traitsOf(role);
+  const dialled = ports.find(({ exposure }) => exposure !== "loopback");
+  if (!dialled) return {};
+  const requested = health ? { httpGet: health } : { tcpSocket: { port: dialled.name } };
+  return {
+    readinessProbe: {
+      ...requested,
+      ...(volumes.length > 0 ? { initialDelaySeconds: catchUpSeconds } : {}),
+      periodSeconds: 3,
+      timeoutSeconds: 3,
+    },
+  };
+}
+
+/** Escapes `$`. Kubernetes expands `$(NAME)` in arguments and variables, and reads `$$` as `$`. */
+export function escapeDollars(text: string): string {
+  return text.split("$").join("$$");
+}

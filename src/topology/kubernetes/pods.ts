@@ -1,0 +1,56 @@
+import { limitsFor } from "../../config/tiers.js";
+import { label } from "../../runtime/kubernetes/names.js";
+import type { Pod } from "../../runtime/pod.js";
+import type { ClusterPlan } from "../model/plan.js";
+import type { PlannedService } from "../model/service.js";
+import { objectName } from "../placement/kubernetes.js";
+import { servicesOn } from "../services-on.js";
+import { sidecarsOf } from "../sidecars.js";
+
+/** A pod with its services. */
+export interface PlannedPod extends Pod {
+  /** The main service. */
+  readonly main: PlannedService;
+  /** Sidecars, which start before the main service and stop after it. */
+  readonly companions: readonly PlannedService[];
+  readonly labels: Readonly<Record<string, string>>;
+}
+
+/** Returns the named pod. @throws Error if it is not in the plan */
+export function podOf({ stack, cluster, services, quorums }: ClusterPlan, name: string): PlannedPod {
+  const pod = cluster.pods.find((one) => one.name === name);
+  const inside = servicesOn(services, name);
+  const sidecars = inside.flatMap((service) => sidecarsOf(service, inside));
+  const main = inside.find((service) => !sidecars.includes(service));
+  if (!pod || !main) throw new Error(`no pod ${name} in the plan`);
+  const quorum = quorums.find(({ members }) => members.some((member) => member.name === main.name));
+  const served = services.find((service) => service.name === main.belongsTo);
+  const labels = {
+    [label.stack]: labelValue(stack),
+    [label.pod]: name,
+    [label.role]: main.role,
+    ...(served ? { [label.serves]: served.server } : {}),
+    ...(quorum ? { [label.quorum]: labelValue(quorum.name) } : {}),
+  };
+  return { ...pod, main, companions: sidecars, labels };
+}
+
+/** Returns all pods, in phase order. */
+export function podsOf(plan: ClusterPlan): PlannedPod[] {
+  return plan.cluster.pods.map(({ name }) => podOf(plan, name));
+}
+
+/** Converts a name to a label value: at most 63 characters, alphanumeric at both ends. */
+export function labelValue(name: string): string {
+  return objectName(name)
+    .slice(0, 63)
+    .replaceAll(/^-+|-+$/g, "");
+}
+
+/** Returns the size of each volume of a service, in MiB. */
+export function volumeMiB({ tier, cluster }: ClusterPlan, { role, volumes }: PlannedService): number {
+  const written = cluster.disks[role];
+  return Math.ceil(
+    written === undefined ? limitsFor(tier, role).diskMiB / volumes.length : written / 1024 ** 2,
+  );
+}

@@ -1,0 +1,61 @@
+import type { ClusterSettings } from "../../config/cluster-schema.js";
+import { label } from "../../runtime/kubernetes/names.js";
+import { callersOf } from "../flows.js";
+import type { PlannedPort } from "../model/service.js";
+import { traitsOf } from "../networks.js";
+import type { PlannedPod } from "./pods.js";
+
+/** Returns the ports that other pods connect to. */
+function dialledPorts({ main }: PlannedPod): PlannedPort[] {
+  return main.ports.filter(({ exposure }) => exposure !== "loopback");
+}
+
+/** Returns the port that applications connect to, if any. */
+export function clientPort(pod: PlannedPod): PlannedPort | undefined {
+  return dialledPorts(pod).find((port) => callersOf(pod.main.role, port).includes("clients"));
+}
+
+/** Returns the Service spec of a pod. @param ports default: all ports that other pods connect to */
+export function serviceSpec(pod: PlannedPod, ports: readonly PlannedPort[] = dialledPorts(pod)) {
+  return {
+    selector: { [label.pod]: pod.name },
+    ...(traitsOf(pod.main.role).reverseLookup ? { clusterIP: "None" } : {}),
+    // Members must reach each other to become ready, and the Service has no other pod.
+    ...(pod.workload === "StatefulSet" ? { publishNotReadyAddresses: true } : {}),
+    ports: ports.map(({ name, port }) => ({ name, port, targetPort: name })),
+  };
+}
+
+/** Returns a TLS passthrough route. Clients send the node's name as SNI, so they need no DNS entry. */
+export function routeSpec(
+  pod: PlannedPod,
+  { port }: PlannedPort,
+  { gateway }: Extract<ClusterSettings["outside"], { type: "TLSRoute" }>,
+) {
+  return {
+    parentRefs: [{ ...gateway }],
+    hostnames: [pod.main.name.toLowerCase()],
+    rules: [{ backendRefs: [{ name: pod.name, port }] }],
+  };
+}
+
+/**
+ * Returns a pod's NetworkPolicy, which allows the callers in the plan's flows. It selects by role, so adding a member
+ * changes no other policy. A pod that serves another accepts only that pod and has no egress.
+ */
+export function policySpec(pod: PlannedPod) {
+  const pods = (key: string, value: string) => ({ podSelector: { matchLabels: { [key]: value } } });
+  const served = pod.labels[label.serves];
+  return {
+    ...pods(label.pod, pod.name),
+    policyTypes: served ? ["Ingress", "Egress"] : ["Ingress"],
+    ingress: dialledPorts(pod).flatMap((port) => {
+      const ports = [{ port: port.port, protocol: "TCP" }];
+      const callers = callersOf(pod.main.role, port);
+      if (callers.includes("clients")) return [{ ports }];
+      const from = served ? [pods(label.pod, served)] : callers.map((role) => pods(label.role, role));
+      // An empty list would allow all sources.
+      return from.length === 0 ? [] : [{ ports, from }];
+    }),
+  };
+}

@@ -1,0 +1,137 @@
+import { label, specAnnotation } from "../../runtime/kubernetes/names.js";
+import type { ClusterPlan } from "../model/plan.js";
+import type { PlannedQuorum } from "../model/quorum.js";
+import type { PlannedService } from "../model/service.js";
+import { sortedEntries } from "../names.js";
+import { objectName } from "../placement/kubernetes.js";
+import { affinityOf } from "./affinity.js";
+import { containerOf, initContainerFor, mountName, type PodImage } from "./containers.js";
+import { labelValue, type PlannedPod, volumeMiB } from "./pods.js";
+import { sizeQuantity } from "./quantity.js";
+
+/** The image references used in pod specs. */
+export interface PodImages {
+  of(service: PlannedService): PodImage;
+  /** Whether pulling requires credentials. */
+  readonly login: boolean;
+}
+
+/** The pull Secret for the user's registry. */
+export const loginSecret = "consortium-registry";
+
+/** Returns a pod spec that meets the restricted Pod Security Standard. */
+export function podSpec(plan: ClusterPlan, pod: PlannedPod, images: PodImages) {
+  const { user, nodes } = plan.cluster;
+  const all = [...pod.companions, pod.main];
+  const initContainers = [
+    ...all.filter(({ volumes }) => volumes.length > 0).map((one) => initContainerFor(one, images.of(one))),
+    // Sidecars: they start before the main container and stop after it.
+    ...pod.companions.map((one) => ({ ...containerOf(one, images.of(one)), restartPolicy: "Always" })),
+  ];
+  const chosen = sortedEntries(nodes);
+  return {
+    automountServiceAccountToken: false,
+    // Variables such as KAFKA_PORT would be read as settings.
+    enableServiceLinks: false,
+    terminationGracePeriodSeconds: all.reduce((sum, { stopSeconds }) => sum + stopSeconds, 0),
+    securityContext: {
+      runAsNonRoot: true,
+      runAsUser: user,
+      runAsGroup: user,
+      fsGroup: user,
+      fsGroupChangePolicy: "OnRootMismatch",
+      seccompProfile: { type: "RuntimeDefault" },
+    },
+    ...(images.login ? { imagePullSecrets: [{ name: loginSecret }] } : {}),
+    ...(chosen.length > 0
+      ? {
+          nodeSelector: Object.fromEntries(chosen),
+          tolerations: chosen.map(([key, value]) => ({ key, value })),
+        }
+      : {}),
+    affinity: affinityOf(plan.cluster, pod),
+    ...(initContainers.length > 0 ? { initContainers } : {}),
+    containers: [containerOf(pod.main, images.of(pod.main))],
+    volumes: [
+      { name: "scratch", emptyDir: {} },
+      ...(all.some(({ files }) => files.length > 0)
+        ? [{ name: "files", secret: { secretName: pod.name, defaultMode: 0o440 } }]
+        : []),
+      ...all.flatMap((service) =>
+        service.volumes.map((volume) => ({
+          name: mountName(service, volume),
+          persistentVolumeClaim: { claimName: objectName(volume.name) },
+        })),
+      ),
+    ],
+  };
+}
+
+/**
+ * Returns a single-pod Deployment spec. `replicas` is omitted, so that `./consortium stop` causes no diff.
+ * @param hash of everything that defines the pod
+ */
+export function deploymentSpec<Hash>(plan: ClusterPlan, pod: PlannedPod, images: PodImages, hash: Hash) {
+  return {
+    selector: { matchLabels: { [label.pod]: pod.name } },
+    template: {
+      metadata: { labels: pod.labels, annotations: { [specAnnotation]: hash } },
+      spec: podSpec(plan, pod, images),
+    },
+  };
+}
+
+/** Returns a single-pod StatefulSet spec. A gate deletes the outdated pod once its quorum can tolerate it. */
+export function statefulSetSpec<Hash>(plan: ClusterPlan, pod: PlannedPod, images: PodImages, hash: Hash) {
+  return {
+    serviceName: pod.name,
+    updateStrategy: { type: "OnDelete" },
+    // With OrderedReady, a pod that is not ready could not be stopped.
+    podManagementPolicy: "Parallel",
+    ...deploymentSpec(plan, pod, images, hash),
+  };
+}
+
+/** Returns the PersistentVolumeClaim spec for a service's volume. */
+export function claimSpec(plan: ClusterPlan, service: PlannedService) {
+  const { storageClass } = plan.cluster;
+  return {
+    accessModes: ["ReadWriteOnce"],
+    ...(storageClass === undefined ? {} : { storageClassName: storageClass }),
+    resources: { requests: { storage: sizeQuantity(volumeMiB(plan, service)) } },
+  };
+}
+
+/** Limits a drain to one member at a time. Uses `minAvailable`, because `maxUnavailable` ignores stopped members. */
+export function budgetSpec({ name, members }: PlannedQuorum) {
+  return {
+    minAvailable: members.length - 1,
+    selector: { matchLabels: { [label.quorum]: labelValue(name) } },
+  };
+}
+
+/**
+ * Returns the disruption budget for pods that serve the members of a quorum, such as chaincodes. Without it, a drain
+ * keeps the last member but evicts the pod it depends on. Each version has its own port and budget.
+ * @returns the budget for the first service of the group only; none for a single service, as it would block every drain
+ */
+export function guestBudget({ quorums, services }: ClusterPlan, service: PlannedService) {
+  const quorumOf = ({ belongsTo }: PlannedService) =>
+    quorums.find(({ members }) => members.some(({ name }) => name === belongsTo));
+  const [quorum, port] = [quorumOf(service), service.ports[0]?.port];
+  const group = services.filter(
+    (one) => one.role === service.role && one.ports[0]?.port === port && quorumOf(one) === quorum,
+  );
+  if (!quorum || group.length < 2 || group[0]?.name !== service.name) return undefined;
+  return {
+    name: objectName(`${quorum.name}-${port}`),
+    spec: {
+      minAvailable: group.length - 1,
+      // A broken build must not block a drain.
+      unhealthyPodEvictionPolicy: "AlwaysAllow",
+      selector: {
+        matchExpressions: [{ key: label.pod, operator: "In", values: group.map(({ server }) => server) }],
+      },
+    },
+  };
+}

@@ -1,0 +1,45 @@
+import type { ArmLevel } from "../../config/cpu-type.js";
+import type { SshTarget } from "../../runtime/ssh/target.js";
+
+/** A connection that a server's firewall must allow. */
+export interface Flow {
+  /** Destination server. */
+  readonly to: string;
+  /** Source servers, by name. */
+  readonly from: readonly string[];
+  /** Set if applications also connect, from machines outside the stack. */
+  readonly clients?: true;
+  readonly port: number;
+  /** Service and port name, e.g. `kafka1 client`. */
+  readonly service: string;
+}
+
+export interface PlannedServer {
+  readonly name: string;
+  /** Address at which its services are reached. */
+  readonly address: string;
+  readonly ssh: SshTarget;
+  readonly arch: "amd64" | "arm64";
+  /** Declared minimum architecture level. Software built for a newer level fails with "illegal instruction". */
+  readonly armLevel?: ArmLevel;
+  readonly zone?: string;
+  readonly cpus: number;
+  readonly memoryMiB: number;
+  readonly diskMiB: number;
+  readonly dataRoot?: string;
+  /** Total requirements of its services. */
+  readonly needs: { readonly cpus: number; readonly memoryMiB: number; readonly diskMiB: number };
+  /** Servers that its services connect to. Preflight checks that they are reachable. */
+  readonly dials: readonly string[];
+}
+
+/** A Docker bridge network on one server. Its services resolve each other by name and publish their ports. */
+export interface PlannedBridge {
+  readonly server: string;
+  /** Physical name, referenced by services in `bridge.network`. */
+  readonly name: string;
+  /** IPv4 network in CIDR notation, e.g. `172.30.0.0/16`. */
+  readonly subnet: string;
+  /** Set if its services are isolated from each other. */
+  readonly apart?: true;
+}

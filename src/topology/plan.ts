@@ -1,0 +1,144 @@
+import { parseCpuType } from "../config/cpu-type.js";
+import type { Finding } from "../config/findings.js";
+import type { ServerSettings, StackSettings } from "../config/schema.js";
+import type { SshTarget } from "../runtime/ssh/target.js";
+import type { Packages } from "./context.js";
+import { planFlows } from "./flows.js";
+import { planRegistry } from "./images/registry.js";
+import { withLeastPrivilege } from "./least-privilege.js";
+import type { Plan } from "./model/plan.js";
+import type { PlannedServer } from "./model/server.js";
+import { byName, sortedEntries } from "./names.js";
+import { needsOf, sumOfRows } from "./needs.js";
+import type { NetworkPart } from "./network-type.js";
+import { phases } from "./networks.js";
+import type { PackageSecrets } from "./package-secrets.js";
+import { inPods } from "./placement/in-pods.js";
+import { onCluster, planCluster } from "./placement/kubernetes.js";
+import { onServers } from "./placement/servers.js";
+import { planNetworks } from "./plan-networks.js";
+import { PortPlan } from "./ports.js";
+import { servicesOn } from "./services-on.js";
+
+const mebibyte = 1024 ** 2;
+
+/** Returns the SSH target of a server. @throws Error for an unknown server */
+export function sshTarget(settings: StackSettings, name: string): SshTarget {
+  const server = settings.servers?.[name];
+  if (!server) throw new Error(`server ${name} is not in the settings`);
+  const jump = server.ssh.jump === undefined ? undefined : settings.jumpHosts[server.ssh.jump];
+  return {
+    host: server.ssh.host ?? server.address,
+    port: server.ssh.port,
+    user: server.ssh.user,
+    hostKey: server.hostKey,
+    ...(jump ? { jump } : {}),
+  };
+}
+
+/** The parts of a plan from which its servers are derived. */
+type Parts = Pick<Required<NetworkPart>, "services" | "own" | "dials">;
+
+type NamedSettings = readonly [name: string, settings: ServerSettings];
+
+/** Returns the servers that server `name` connects to: those in its services' host entries, and the registry. */
+function dialsOf(
+  settings: StackSettings,
+  servers: readonly NamedSettings[],
+  name: string,
+  { services, dials }: Parts,
+): string[] {
+  const addresses = new Set(servicesOn(services, name).flatMap(({ hosts }) => Object.values(hosts)));
+  const registry = settings.images.registry?.server;
+  return servers
+    .filter(
+      ([other, { address }]) =>
+        other !== name &&
+        (addresses.has(address) ||
+          other === registry ||
+          dials.some(([from, to]) => from === name && to === other)),
+    )
+    .map(([other]) => other);
+}
+
+/** Plans the servers that run services. Spare servers in an inventory are omitted. */
+function planServers(settings: StackSettings, parts: Parts): PlannedServer[] {
+  const { services, own } = parts;
+  const used = new Set(services.map((service) => service.server));
+  const servers = sortedEntries(settings.servers ?? {});
+  const inUse = servers.filter(([name]) => used.has(name));
+  return inUse.map(([name, server]) => {
+    const { rows, dataRoot } = needsOf({ tier: settings.tier, services, networks: own }, name);
+    const folder = server.dataRoot ?? dataRoot;
+    return {
+      name,
+      address: server.address,
+      ssh: sshTarget(settings, name),
+      ...parseCpuType(server.arch),
+      ...(server.zone === undefined ? {} : { zone: server.zone }),
+      cpus: server.cpus,
+      memoryMiB: Math.floor(server.memory / mebibyte),
+      diskMiB: Math.floor(server.disk / mebibyte),
+      ...(folder === undefined ? {} : { dataRoot: folder }),
+      needs: sumOfRows(rows),
+      dials: dialsOf(settings, servers, name, parts),
+    };
+  });
+}
+
+/** Planning inputs other than the settings. */
+export interface PlanOptions {
+  readonly stack: string;
+  /** The vendor packages that were read. A network whose package is missing is omitted from the plan. */
+  readonly packages?: Packages;
+}
+
+/**
+ * Plans the networks of a stack from validated settings. The function is pure and deterministic.
+ * @throws Error for an unresolved reference; `checkSettings` reports those first, with a path
+ */
+export function planNetwork(settings: StackSettings, options: PlanOptions): Plan {
+  return planStack(settings, options).plan;
+}
+
+/** A plan with its secrets and the findings for its packages. */
+export interface StackPlan {
+  readonly plan: Plan;
+  /** Passwords in the packages, by their names in the plan. */
+  readonly secrets: PackageSecrets;
+  readonly findings: readonly Finding[];
+}
+
+/** Returns the plan with its secrets and package findings. */
+export function planStack(settings: StackSettings, { stack, packages = {} }: PlanOptions): StackPlan {
+  const { cluster } = settings;
+  const context = {
+    stack,
+    tier: settings.tier,
+    settings: cluster ? inPods(settings) : settings,
+    ports: new PortPlan(),
+    placement: cluster ? onCluster(cluster) : onServers(settings.servers),
+    packages,
+  };
+  const registry = planRegistry(context);
+  const { services: ofNetworks, quorums, bridges, own, dials, secrets, findings } = planNetworks(context);
+  const services = [...(registry ? [withLeastPrivilege(registry)] : []), ...ofNetworks].sort(
+    (a, b) => phases.indexOf(a.phase) - phases.indexOf(b.phase) || byName(a.name, b.name),
+  );
+  const plan: Plan = {
+    stack,
+    tier: settings.tier,
+    data: settings.data,
+    servers: planServers(settings, { services, own, dials }),
+    ...(cluster ? { cluster: planCluster(cluster, services) } : {}),
+    services,
+    quorums,
+    ...(bridges.length > 0 ? { bridges } : {}),
+    flows: planFlows(
+      services,
+      sortedEntries(settings.servers ?? {}).map(([name]) => name),
+    ),
+    networks: own,
+  };
+  return { plan, secrets, findings };
+}

@@ -1,0 +1,171 @@
+import type { ContainerState } from "../../runtime/docker/container-state.js";
+import type { PlannedService } from "../model/service.js";
+
+/** A quorum member. */
+export interface Member {
+  readonly name: string;
+  /** Its numeric ID, such as Kafka's `broker.id`. */
+  readonly id?: number;
+  /** One of its keys was revoked. Until it is replaced, members that already have the CRL may reject it. */
+  readonly rekeyed?: true;
+  /** Hash of its planned container, if passed to the gate. */
+  readonly spec?: string;
+}
+
+/** A quorum, with its members in replacement order. */
+export interface Quorum {
+  readonly members: readonly Member[];
+  /** Minimum number of in-sync replicas, if members replicate. Default: 1. */
+  readonly minInSync?: number;
+}
+
+/** Block heights by ledger: a channel, or `group 1` of a chain. */
+export type Heights = Readonly<Record<string, number>>;
+
+/** The probe result for one member, common to all quorum types. */
+export interface MemberProbeResult {
+  readonly container: ContainerState;
+  /** The reason the last probe failed. */
+  readonly problem?: string;
+  /** Expiry time of its expired certificate, ISO 8601. It counts as down, because new connections to it fail. */
+  readonly expired?: string;
+  /** Heights of its ledgers. Absent if it has none. */
+  readonly heights?: Heights;
+}
+
+/** The observed state of a quorum's members by name, with the rules that evaluate it. */
+export interface Health<A extends MemberProbeResult = MemberProbeResult> {
+  readonly rules: QuorumRules<A>;
+  readonly members: Readonly<Record<string, A>>;
+}
+
+/** A condition that does not hold yet. */
+export interface UnmetCondition {
+  /** The member that does not meet it. */
+  readonly member: string;
+  /** The condition and the observed state. */
+  readonly condition: string;
+}
+
+/** The impact on a quorum while some members are down. */
+export interface Loss {
+  /** The reason the members cannot be stopped. */
+  readonly refused?: string;
+  /** The remedy. Default: restore the members that are down. */
+  readonly remedy?: string;
+  /** Unavoidable interruptions, because the quorum is too small to tolerate a member being down. */
+  readonly warnings: readonly string[];
+}
+
+/** One step of a simulated rolling restart. */
+export interface RestartSimulation<A extends MemberProbeResult = MemberProbeResult> {
+  readonly quorum: Quorum;
+  readonly health: Health<A>;
+  /** Members that are up at this step. */
+  readonly up: ReadonlySet<string>;
+  /** Members that respond but do not participate in consensus, with the reason. */
+  readonly idle: ReadonlyMap<string, string>;
+}
+
+/**
+ * The rules of one quorum type, as pure functions of the probe results.
+ * @typeParam A the probe result for one member
+ */
+export interface QuorumRules<A extends MemberProbeResult = MemberProbeResult> {
+  /** The member type, e.g. `kafka`. Quorums in the plan reference their rules by it. */
+  readonly kind: string;
+  /** Display name of the members, e.g. `ZooKeeper servers`. */
+  readonly members: string;
+  /** Short description of when a member counts as recovered. */
+  readonly backWhen: string;
+  /** A sentence that explains where an empty member gets its data. The operator must confirm it. */
+  readonly refill: string;
+  /**
+   * Restrictions on a member that lost its data. Default: only the operator's confirmation is required.
+   * - `never starts empty`: it cannot be confirmed; `refill` describes the alternative.
+   * - `let in by the others`: it gets new keys and regains its vote only at the end of the update that recreates it. A
+   *   majority must have their data, and no other member may change in that update. A backup cannot be used, because
+   *   it lacks the member's later acknowledgements.
+   */
+  readonly afterLoss?: "never starts empty" | "let in by the others";
+  /** Set if an empty member reads its data from another quorum. Default: from the other members. */
+  readonly refillsExternally?: true;
+  /** Returns how many of `size` members may start empty together, even if the rest lack a quorum. Default: 0. */
+  maxEmpty?(size: number): number;
+  /** Returns a member's non-ledger data that no other live member has, e.g. `partition mychannel-0`. */
+  unreplicated?(quorum: Quorum, member: Member, health: Health<A>): readonly string[];
+  /** Returns the command that rebuilds a lost majority from one member. */
+  recovery?(survivor: string): string;
+  /** Set if members cannot be removed and a new member must have the highest ID. */
+  readonly onlyGrows?: true;
+  /** `pulumi up` replaces the leader last, because each election stops the service. Default: the planned order. */
+  readonly leaderLast?: true;
+  /** Returns the ledgers in which a live member is not yet a voter. Absent if voting is not per ledger. */
+  voteless?(member: Member, health: Health<A>): readonly string[];
+  /** Prefix for ledger names in messages, e.g. `channel `. Absent if members have no ledgers. */
+  readonly ledger?: string;
+  /** Display name of the leader. Default: leader. */
+  readonly leaderTitle?: string;
+  /** Checks whether a running member participates in the quorum. */
+  serves(member: Member, health: Health<A>): boolean;
+  /** Returns why a running member does not participate, if known. */
+  notReadyReason?(member: Member, health: Health<A>): string | undefined;
+  /** Returns the leader, if any. */
+  leader?(quorum: Quorum, health: Health<A>): string | undefined;
+  /** Returns the members that respond but do not participate in consensus, with the reason. */
+  idle?(quorum: Quorum, health: Health<A>): ReadonlyMap<string, string>;
+  /** Returns the live members that are missing from at least one of their channels or partitions. */
+  degraded?(quorum: Quorum, health: Health<A>): readonly string[];
+  /** Returns the impact of stopping these live members. */
+  lossWithout(unreachable: readonly string[], walk: RestartSimulation<A>): Loss;
+  /**
+   * Returns what the remaining members must take over before `name` is removed. `health` includes `name` if it is up.
+   */
+  obstaclesToRemoval?(quorum: Quorum, name: string, health: Health<A>): readonly UnmetCondition[];
+  /** Returns the impact of stopping services that serve its members, such as chaincodes. */
+  lossWithoutGuests?(
+    stopping: readonly PlannedService[],
+    quorum: Quorum,
+    health: Health<A>,
+  ): readonly string[];
+  /** Returns the unmet conditions for a live member to be in sync. @param target required heights, by ledger */
+  unmetMemberConditions(
+    quorum: Quorum,
+    member: Member,
+    health: Health<A>,
+    target: Heights,
+  ): readonly UnmetCondition[];
+  /** Returns the unmet conditions for a quorum whose members are all up, e.g. out-of-sync replicas. */
+  unmetSyncConditions(quorum: Quorum, health: Health<A>): readonly UnmetCondition[];
+  /** Returns the role of a live member in one word. Default: serves. */
+  part?(member: Member, quorum: Quorum, health: Health<A>): string;
+  /** Returns how long to keep probing for evidence that the members work, in milliseconds. Default: 0. */
+  probeTimeoutMs?(quorum: Quorum, health: Health<A>): number;
+  /** Checks whether members can be verified only after all have been updated. The last gate then verifies them all. */
+  verifiedTogether?(quorum: Quorum, health: Health<A>): boolean;
+}
+
+/** No impact. */
+export const noLoss: Loss = { warnings: [] };
+
+/** Returns an impact that prevents stopping the members. */
+export function refusal(reason: string): Loss {
+  return { refused: reason, warnings: [] };
+}
+
+/** Returns the warning for a quorum that is unavailable whenever one member is down. */
+export function interruption(size: number, what: string): Loss {
+  const interrupted =
+    size === 1
+      ? "there is only one member, so the service is unavailable while it is down"
+      : `${size} ${what} have no fault tolerance: the service is unavailable while one is down`;
+  return { warnings: [interrupted] };
+}
+
+/** Returns the members that stay up at this step of the simulation. */
+export function remainingMembers(
+  { quorum, up }: Pick<RestartSimulation, "quorum" | "up">,
+  unreachable: readonly string[],
+): string[] {
+  return quorum.members.map(({ name }) => name).filter((name) => !unreachable.includes(name) && up.has(name));
+}

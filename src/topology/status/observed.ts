@@ -1,0 +1,119 @@
+/** The observed state of a network as plain data. Readers collect it; the rules in this directory evaluate it. */
+import type { WaitingReason } from "../../runtime/docker/container-state.js";
+import type { Health, Quorum } from "../quorum/rules.js";
+
+/** A container as Docker reports it. */
+export interface ObservedContainer {
+  readonly name: string;
+  /** Labels `consortium.service` and `consortium.role`; a short-lived admin container has no service. */
+  readonly service?: string;
+  readonly role?: string;
+  /** Docker's name for the state: `running`, `exited`, `restarting`, `paused` … */
+  readonly status: string;
+  /** Result of Docker's own health check, if the image has one: `healthy`, `starting`, `unhealthy`. */
+  readonly health?: string;
+  readonly exitCode: number;
+  /** The error from Docker's last failed start attempt, if any. */
+  readonly startProblem?: string;
+  /** The reason a container in a pod is not running. */
+  readonly obstacle?: WaitingReason;
+  /** Whether it was killed because it reached its memory limit. */
+  readonly outOfMemory: boolean;
+  /** How often Docker has restarted it since it was created. */
+  readonly restarts: number;
+  /** Uptime in seconds, by the server's clock. Absent if it is not running. */
+  readonly upSeconds?: number;
+  /** Image id, `sha256:…`. */
+  readonly image: string;
+}
+
+/** Usage of a file system that holds data. */
+export interface ObservedDisk {
+  /** Mount point. */
+  readonly path: string;
+  readonly sizeKiB: number;
+  readonly freeKiB: number;
+  /** Used share of the space available to non-root users, rounded up, as in `df`. */
+  readonly usedPercent: number;
+  /** Volumes on it. */
+  readonly volumes: readonly string[];
+}
+
+/** A certificate in a container's file. */
+export interface ObservedCertificate {
+  /** As in the stack's output: `peer0.org1.example.com tls`, `ca.org1.example.com`. */
+  readonly name: string;
+  readonly container: string;
+  /** Expiry time, ISO 8601. */
+  readonly notAfter: string;
+}
+
+/** The hibernation record (`./consortium hibernate`), stored on every server. */
+export interface ObservedHibernation {
+  /** ISO 8601. */
+  readonly since: string;
+  /** The initiator, as `user@host`. */
+  readonly by: string;
+}
+
+/** The migration record (`./consortium migrate`), stored on every server. */
+export interface ObservedMigration extends ObservedHibernation {
+  /** The direction, e.g. `to raft` or `back`. */
+  readonly way: string;
+  /** The most recently started phase, or `done`. */
+  readonly phase: string;
+}
+
+/** The observed state of one server or pod. */
+export interface ObservedServer {
+  /** The node of a pod. */
+  readonly node?: string;
+  /** Memory usage of the machine in percent, excluding reclaimable memory. */
+  readonly memoryPercent?: number;
+  /** Machine uptime in seconds, if the stack's services existed before the boot. */
+  readonly bootedSeconds?: number;
+  readonly containers: readonly ObservedContainer[];
+  readonly disks: readonly ObservedDisk[];
+  readonly certificates: readonly ObservedCertificate[];
+  /** The hibernation record of the network that has claimed the server. Absent if it is awake. */
+  readonly sleep?: ObservedHibernation;
+  /** The record of that network's migration. Absent when there was none. */
+  readonly migration?: ObservedMigration;
+  /** The error if Docker does not respond. Containers and certificates are then missing. */
+  readonly engineProblem?: string;
+}
+
+/** The observed state of a quorum. */
+export interface ObservedQuorum {
+  readonly name: string;
+  readonly quorum: Quorum;
+  readonly health: Health;
+}
+
+/** The non-secret stack outputs. Each network type adds its own. */
+export interface PublicOutputs extends Readonly<Record<string, unknown>> {
+  /** Expiry times by certificate, ISO 8601. */
+  readonly certificates?: Readonly<Record<string, string>>;
+  /** `host:port` for applications outside a cluster, by service. */
+  readonly outside?: Readonly<Record<string, string>>;
+}
+
+/** One complete observation of a network. */
+export interface Observation {
+  /** By server. Unreachable servers are in `away` instead. */
+  readonly servers: Readonly<Record<string, ObservedServer>>;
+  /** Unreachable servers, with the reason. */
+  readonly away: Readonly<Record<string, string>>;
+  readonly quorums: readonly ObservedQuorum[];
+  /** Greatest height of each channel when the observation started. Every ledger must reach it by the end. */
+  readonly heights: Readonly<Record<string, number>>;
+  /** Probe errors by service, for services outside any quorum. */
+  readonly unanswered: Readonly<Record<string, string>>;
+  /** Services that responded to a client call. */
+  readonly answered?: readonly string[];
+  /** Other skipped checks, with the reason. */
+  readonly notAsked?: readonly string[];
+  /** The non-secret stack outputs. Absent if they could not be read. */
+  readonly outputs?: PublicOutputs;
+  readonly now: Date;
+}

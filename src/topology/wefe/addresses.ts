@@ -1,0 +1,130 @@
+import { isIP } from "node:net";
+import type { WefeSettings } from "../../config/wefe/schema.js";
+import { endpoint } from "../../runtime/endpoint.js";
+import type { FiscoNode, FiscoPlan, FiscoSdk } from "../fisco/types.js";
+import { wefeHostNames } from "./services.js";
+import type { WefeAddresses } from "./settings.js";
+import { type DeployedSide, type Middleware, unionMiddleware } from "./sides.js";
+
+/** The chain that a union's services dial: one node, and the SDK files with which they connect. */
+export interface UnionChain {
+  readonly node: FiscoNode;
+  readonly sdk: FiscoSdk;
+  readonly groupId: number;
+}
+
+/** The addresses of everything that a federation dials. */
+export interface FederationAddresses {
+  readonly addressOf: (server: string) => string;
+  /** The union's side, if this stack deploys it. */
+  readonly union?: DeployedSide;
+  readonly unionUrl: string;
+  readonly unionExisting: DeployedSide["existing"];
+  readonly chain?: UnionChain;
+}
+
+/** Port and path of the union service (WeFe deployment manual, 3.3). */
+export const unionPort = 8086;
+export const unionPath = "/union-service/";
+
+/** Resolves a federation's addresses from the stack file and the chain's plan. */
+export function resolveFederationAddresses(
+  wefe: WefeSettings,
+  union: DeployedSide | undefined,
+  fisco: FiscoPlan | undefined,
+  consoleAgency: string | undefined,
+  addressOf: (server: string) => string,
+  publishedUnionPort: number,
+): FederationAddresses {
+  const unionExisting = unionMiddleware(wefe);
+  const chain =
+    union && fisco && unionExisting.chain === undefined
+      ? chainOf(fisco, union.server, consoleAgency)
+      : undefined;
+  return {
+    addressOf,
+    ...(union ? { union } : {}),
+    unionUrl:
+      union === undefined
+        ? (wefe.union.url ?? "")
+        : `http://${endpoint(addressOf(union.server), publishedUnionPort)}${unionPath}`,
+    unionExisting,
+    ...(chain ? { chain } : {}),
+  };
+}
+
+/**
+ * Selects the node that the union dials. Nodes accept only SDKs of their own agency. The console's agency is used,
+ * because it deploys the union's contracts. Its node on the union's server is preferred, otherwise its first node.
+ */
+function chainOf(
+  { nodes, sdks, groupId }: FiscoPlan,
+  server: string,
+  consoleAgency: string | undefined,
+): UnionChain | undefined {
+  const agency = consoleAgency ?? nodes.find((node) => node.server === server)?.agency ?? nodes[0]?.agency;
+  const own = nodes.filter((node) => node.agency === agency);
+  const node = own.find((one) => one.server === server) ?? own[0];
+  const sdk = sdks.find((one) => one.agency === agency);
+  return node && sdk ? { node, sdk, groupId } : undefined;
+}
+
+/** Returns the addresses from which the values in one side's package files are derived. */
+export function addressesFor(side: DeployedSide, where: FederationAddresses): WefeAddresses {
+  const chain = side.side === "union" ? addressOfMiddleware("chain", side, where) : undefined;
+  return {
+    own: where.addressOf(side.server),
+    ...(chain === undefined ? {} : { chain }),
+    unionUrl: where.unionUrl,
+    ...(where.union ? { union: where.addressOf(where.union.server) } : {}),
+  };
+}
+
+/** The result of resolving a name in `extra_hosts` on a side's server. */
+export type HostResolution =
+  | { readonly kind: "address"; readonly address: string }
+  /** The name is not known. */
+  | { readonly kind: "unknown" }
+  /** The name refers to the chain, but the union has none. Reported by the rule wefe-chain-missing. */
+  | { readonly kind: "no-chain" };
+
+/** Resolves a name in `extra_hosts` by the catalogue. `written` is the value in the vendor's file. */
+export function resolveHost(
+  name: string,
+  written: string,
+  side: DeployedSide,
+  where: FederationAddresses,
+): HostResolution {
+  const known = wefeHostNames.find((one) => one.name === name);
+  const own: HostResolution = { kind: "address", address: where.addressOf(side.server) };
+  if (known === undefined) return written === "host-gateway" ? own : { kind: "unknown" };
+  if (known.answers === "own") return own;
+  const address = addressOfMiddleware(known.answers, side, where);
+  return address === undefined ? { kind: "no-chain" } : { kind: "address", address };
+}
+
+/**
+ * Returns the address of a side's middleware: an existing instance, otherwise the one on its own or the union's server.
+ * If an existing union is known only by host name, the union's names in a member's files resolve to the member's own
+ * server, as with `init compose --all` (WeFe deployment manual, 4).
+ */
+function addressOfMiddleware(
+  what: Middleware,
+  side: DeployedSide,
+  where: FederationAddresses,
+): string | undefined {
+  const given = side.existing[what];
+  if (given !== undefined) return given;
+  if (what !== "mongo" && what !== "chain") return where.addressOf(side.server);
+  const ofUnion = where.unionExisting[what];
+  if (ofUnion !== undefined) return ofUnion;
+  if (what === "chain" && where.chain) return where.chain.node.address;
+  if (where.union) return what === "mongo" ? where.addressOf(where.union.server) : undefined;
+  return hostOf(where.unionUrl) ?? where.addressOf(side.server);
+}
+
+/** Returns the IP address in a URL, or undefined for a host name, which a host entry cannot point to. */
+function hostOf(url: string): string | undefined {
+  const host = URL.canParse(url) ? new URL(url).hostname.replace(/^\[|\]$/g, "") : "";
+  return isIP(host) === 0 ? undefined : host;
+}

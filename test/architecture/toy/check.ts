@@ -1,0 +1,46 @@
+/** Runs in a copy of the checkout with the toy network type added. Prints each layer's output for a toy stack. */
+import { loadStack } from "../../../src/config/load.js";
+import { loadQuorumProbe, networkSteps } from "../../../src/steps/networks.js";
+import { checkStack } from "../../../src/topology/check.js";
+import { flowsOutput } from "../../../src/topology/flows.js";
+import { quorumRulesOf } from "../../../src/topology/networks.js";
+import { networkPage } from "../../../src/topology/plan-text/network-page.js";
+import { ruleGroups } from "../../../src/topology/rules/index.js";
+import { wavesOf } from "../../../src/topology/waves.js";
+import { runProgram } from "../../resources/program.js";
+
+const hostKey = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIEXAMPLEexampleEXAMPLEexampleEXAMPLEexampleK";
+const server = (address: string) => ({ address, hostKey, cpus: 4, memory: "4GiB", disk: "20GiB" });
+const raw = {
+  tier: "trial",
+  servers: { a: server("198.51.100.1"), b: server("198.51.100.2") },
+  images: { references: { toy: `registry.invalid/toy@sha256:${"0".repeat(64)}` } },
+  toy: { members: { one: { server: "a" }, two: { server: "b" } } },
+};
+
+const { good, findings } = checkStack(loadStack(raw, { stack: "toys", directory: process.cwd() }));
+if (!good) throw new Error(JSON.stringify(findings));
+const { plan } = good;
+const registered = await runProgram("toys", raw);
+process.stdout.write(
+  JSON.stringify({
+    findings: findings.map(({ path, rule }) => `${path} ${rule}`),
+    rules: ruleGroups.some(({ title }) => title === "Toys"),
+    services: plan.services.map(({ name, role }) => `${name} ${role}`),
+    needs: plan.servers.map(({ needs }) => needs.memoryMiB),
+    flows: flowsOutput(plan.flows).map(({ service, to, from }) => `${from.join(" ")} → ${to} ${service}`),
+    waves: wavesOf(plan, plan.services).map(({ phase }) => phase),
+    page: networkPage({ plan, files: ["Pulumi.toys.yaml"] } as never).includes("## Toys\n\none, two"),
+    quorum: quorumRulesOf("toy").members,
+    asked: await (await loadQuorumProbe("toy")).query({} as never, {} as never),
+    step: await (await networkSteps["toy-greet"]?.())?.run({ name: "toys" } as never, {} as never),
+    made: registered
+      .filter(({ type }) => type.startsWith("consortium:toy") || /Container$/.test(type))
+      .map(({ type, name }) => `${type} ${name}`)
+      .sort(),
+    steps: registered
+      .filter(({ type, name }) => type === "command:local:Command" && /^toys?-/.test(name))
+      .map(({ name }) => name)
+      .sort(),
+  }),
+);

@@ -1,0 +1,36 @@
+import * as pulumi from "@pulumi/pulumi";
+import type { Plan } from "../../src/topology/model/plan.js";
+import type { DeploymentTarget } from "../deployment-target.js";
+import type { DeployedNetwork, NetworkComponent, NetworkComponents } from "../network-type.js";
+import { step } from "../step.js";
+
+class ToyNetwork extends pulumi.ComponentResource implements NetworkComponent {
+  readonly #plan: Plan;
+
+  constructor(plan: Plan, parent: pulumi.Resource | undefined) {
+    super("consortium:toy:Network", "toy", {}, parent && { parent });
+    this.#plan = plan;
+  }
+
+  deployTo(target: DeploymentTarget): DeployedNetwork {
+    for (const quorum of this.#plan.quorums.filter(({ kind }) => kind === "toy")) {
+      const { formed } = target.quorum("consortium:toy:Members", quorum, {
+        material: new Map(),
+        parent: this,
+        after: [],
+      });
+      step(
+        "toy-greeting",
+        { step: "toy-greet", spec: { name: quorum.name } },
+        { parent: this, dependsOn: [formed] },
+      );
+    }
+    return { version: "1", endpoints: { toys: "10.0.0.1:7000" }, own: {} };
+  }
+}
+
+/** A toy network. */
+export const toyComponents: NetworkComponents = {
+  key: "toy",
+  create: (plan, parent) => (plan.networks.toy ? new ToyNetwork(plan, parent) : undefined),
+};

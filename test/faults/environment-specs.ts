@@ -1,0 +1,146 @@
+import { existsSync } from "node:fs";
+import { buildFabricImageSet } from "../../dev/lab/images/build.js";
+import { couchdbImage } from "../../dev/lab/images/couchdb/image.js";
+import { referenceHostNames } from "../../dev/lab/names.js";
+import { hasMicromamba } from "../../dev/tools/conda.js";
+import { cachePath } from "../../src/cli/checkout.js";
+import { importOnAllNodes } from "./cluster.js";
+import { type Edit, mychannelOf, organizationOf, redefineChaincode, useArchives } from "./edits.js";
+import type { EnvironmentName } from "./environments.js";
+
+/** The specification of a test environment. */
+export interface EnvironmentSpec {
+  readonly stack: string;
+  readonly file: string;
+  readonly hosts: readonly string[];
+  /** Number of lab cluster nodes, if the stack runs on the cluster instead of hosts. */
+  readonly nodes?: number;
+  /** Hosts with a dedicated disk, for the disk-full fault. Default: none. */
+  readonly ownDisk?: readonly string[];
+  /** Returns a missing prerequisite and its remedy, if any. */
+  missingPrerequisite?(): string | undefined;
+  /** Builds the prerequisites. @returns the edit to apply to the stack file. Default: no edit */
+  prepare?(logProgress: (line: string) => void): Promise<Edit>;
+}
+
+const onKafka = { file: "Pulumi.kafka.yaml", hosts: ["b1", "b2", "b3", "b4"] };
+const onRaft = { file: "Pulumi.dev.yaml", hosts: ["s1", "s2", "s3", "s4"] };
+
+const onCluster = { hosts: [], lacks: checkMicromamba };
+
+function checkMicromamba(): string | undefined {
+  return hasMicromamba() ? undefined : "install micromamba, which downloads packages from conda-forge";
+}
+
+async function withCouchdb(logProgress: (line: string) => void): Promise<Edit> {
+  const archives = await buildFabricImageSet("couchdb-3.2", [couchdbImage("3.2.2")], logProgress);
+  await importOnAllNodes(archives, "couchdb");
+  return (config) => {
+    useArchives(config, archives);
+    organizationOf(config, "Org5").stateDatabase = "couchdb";
+  };
+}
+
+const retainDataWithTls: Edit = (config) => {
+  config["consortium:data"] = "keep";
+  config["consortium:accept"] = [];
+  config["consortium:fabric"].ordering.tls = true;
+};
+
+/** One peer for each organisation; the second host runs only Org5's. */
+const minimal: Edit = (config) => {
+  delete config["consortium:images"]?.registry;
+  config["consortium:fabric"].ordering.orderers = { orderer0: "s1", orderer1: "s1", orderer2: "s1" };
+  organizationOf(config, "Org1").peers = { peer0: "s1" };
+  organizationOf(config, "Org5").peers = { bar: "s2" };
+};
+
+/** The specifications of all test environments. */
+export const environmentSpecs: Readonly<Record<EnvironmentName, EnvironmentSpec>> = {
+  kafka: { ...onKafka, stack: "faults", ownDisk: ["b4"] },
+  raft: { ...onRaft, stack: "faults-raft" },
+  small: { ...onRaft, stack: "faults-small", hosts: ["s1", "s2"], prepare: async () => minimal },
+  onePeer: {
+    ...onRaft,
+    stack: "faults-one",
+    hosts: ["s1", "s2"],
+    prepare: async () => (config) => {
+      minimal(config);
+      const { organizations, ordering } = config["consortium:fabric"];
+      delete organizations.Org5;
+      ordering.orderers.orderer1 = "s2";
+      Object.assign(ordering, { options: { snapshotIntervalSize: "64KiB" } });
+      mychannelOf(config).organizations = ["Org1"];
+      redefineChaincode(config, { sequence: 1, policy: "OR('Org1MSP.peer')" });
+    },
+  },
+  couchdb: {
+    ...onRaft,
+    stack: "faults-couchdb",
+    missingPrerequisite: checkMicromamba,
+    prepare: withCouchdb,
+  },
+  bft: {
+    ...onRaft,
+    stack: "faults-bft",
+    file: "test/snapshots/stacks/bft.yaml",
+    missingPrerequisite: () =>
+      existsSync(cachePath("images", "fabric-3.1"))
+        ? undefined
+        : "build the Fabric 3.1 images: npm run lab -- images --fabric-programs FOLDER",
+  },
+  kafkaTls: {
+    ...onKafka,
+    stack: "faults-tls",
+    // The fifth host is for an additional broker.
+    hosts: [...onKafka.hosts, "b5"],
+    prepare: async () => retainDataWithTls,
+  },
+  raftKept: {
+    file: onRaft.file,
+    hosts: ["s1", "s2"],
+    stack: "faults-kept",
+    prepare: async () => (config) => {
+      config["consortium:fabric"].ordering.orderers = { orderer0: "s1", orderer1: "s1", orderer2: "s1" };
+      organizationOf(config, "Org1").peers = { peer0: "s1" };
+      organizationOf(config, "Org5").peers = { bar: "s2", foo27: "s2" };
+      config["consortium:data"] = "keep";
+      organizationOf(config, "Org5").users = ["User1", "Eve"];
+    },
+  },
+  kafka13: { stack: "faults13", file: "test/snapshots/stacks/lab13.yaml", hosts: referenceHostNames },
+  kubernetes: {
+    ...onCluster,
+    stack: "faults-k8s",
+    file: "Pulumi.kubernetes.yaml",
+    nodes: 3,
+    prepare: withCouchdb,
+  },
+  kubernetesSmall: {
+    ...onCluster,
+    stack: "faults-k8s-small",
+    file: "Pulumi.kubernetes.yaml",
+    nodes: 1,
+    prepare: async () => (config) => {
+      minimal(config);
+      config["consortium:fabric"].ordering.orderers = { orderer0: "s1" };
+    },
+  },
+  kubernetesKafka: {
+    ...onCluster,
+    stack: "faults-k8s-kafka",
+    file: onKafka.file,
+    nodes: 4,
+    prepare: async () => (config) => {
+      retainDataWithTls(config);
+      delete config["consortium:inventory"];
+      delete config["consortium:images"]?.registry;
+      config["consortium:cluster"] = {
+        context: "consortium-lab",
+        namespace: "fabric",
+        createNamespace: true,
+        outside: { type: "LoadBalancer" },
+      };
+    },
+  },
+};

@@ -1,0 +1,116 @@
+import type { Operations } from "../../../src/steps/fabric/specs.js";
+import { readBlock } from "../../../src/topology/fabric/blocks/index.js";
+import type { Plan } from "../../../src/topology/model/plan.js";
+import { onHosts } from "../../e2e/support/hosts.js";
+import { GatewayPeer, peersOf, type UserCredentials } from "../../support/load/gateway-peer.js";
+import { queryEachOrderer, requireBlock } from "../orderers.js";
+import type { TestEnvironment } from "../test-environment.js";
+import { quorumLosses, type RequiredMembers } from "./quorum-history.js";
+
+/** Returns the minimum number of running members for each quorum that has a spare member. */
+export function requiredMembers({ quorums }: Plan): RequiredMembers[] {
+  return quorums
+    .map(({ name, kind, members, minInSync }) => ({
+      name,
+      members: members.map((member) => member.name),
+      needed: minInSync ?? (["peer", "orderer"].includes(kind) ? 1 : Math.floor(members.length / 2) + 1),
+    }))
+    .filter(({ members, needed }) => members.length > needed);
+}
+
+/** Runs commands of the product. @throws Error if they took a working quorum down, even briefly */
+export async function assertQuorumsPreserved(
+  testEnv: TestEnvironment,
+  quorums: readonly RequiredMembers[],
+  commands: () => Promise<void>,
+): Promise<void> {
+  const since = Date.now() / 1000;
+  const running = Object.entries(await testEnv.containers()).flatMap(([name, { status }]) =>
+    status === "running" ? [name] : [],
+  );
+  await commands();
+  const filters = ["start", "kill", "die"].map((event) => `--filter event=${event}`).join(" ");
+  const format = "{{.TimeNano}} {{.Action}} {{.Actor.Attributes.name}}";
+  const printed = await onHosts(
+    `docker events --since ${since} --until ${Date.now() / 1000} ${filters} --format '${format}'`,
+    testEnv.hosts,
+  );
+  const events = [
+    ...Object.values(printed)
+      .join("\n")
+      .matchAll(/^(\d+) (\w+) (\S+)$/gm),
+  ].map(([, time, action = "", container = ""]) => ({
+    timeMs: Number(time) / 1e6,
+    action,
+    member: container.replace(`${testEnv.stack.name}-`, ""),
+  }));
+  const losses = quorumLosses(quorums, running, events);
+  if (losses.length > 0) throw new Error(`a working quorum was taken down: ${losses.join("; ")}`);
+}
+
+/** Returns an organisation's user with its current key. */
+export function userOf({ organizations }: Operations, organization: string, user: string): UserCredentials {
+  const found = organizations.find(({ name }) => name === organization);
+  const identity = found?.identities[user];
+  if (!found || !identity) throw new Error(`${organization} has no user ${user}`);
+  return { mspId: found.mspId, ...identity };
+}
+
+/** Reads a block from every peer. @returns `hash HASH` or the error, by peer */
+function readBlockFromPeers(
+  { organizations }: Operations,
+  user: UserCredentials,
+  number: number,
+): Promise<[string, string][]> {
+  return Promise.all(
+    organizations.flatMap(peersOf).map(async (node): Promise<[string, string]> => {
+      const peer = new GatewayPeer(node, user);
+      const result = await peer
+        .query("mychannel", "qscc", ["GetBlockByNumber", "mychannel", String(number)], "base64")
+        .then(
+          (reply) =>
+            "answer" in reply ? `hash ${readBlock(Buffer.from(reply.answer, "base64")).hash}` : reply.refused,
+          String,
+        );
+      peer.close();
+      return [node.name, result];
+    }),
+  );
+}
+
+/** @throws Error unless every peer denies each of these users access */
+export async function requireRevoked(
+  operations: Operations,
+  users: readonly UserCredentials[],
+): Promise<void> {
+  for (const user of users)
+    for (const [peer, result] of await readBlockFromPeers(operations, user, 0))
+      if (!result.includes("access denied"))
+        throw new Error(`${peer} does not reject a revoked user of ${user.mspId}: ${result}`);
+}
+
+/** Returns the number of the newest block that every orderer has. */
+export async function commonBlock(testEnv: TestEnvironment): Promise<number> {
+  const newest = await queryEachOrderer(
+    testEnv,
+    async (client) => readBlock(requireBlock(await client.block("mychannel", "newest"))).number,
+  );
+  return Math.min(...newest.values());
+}
+
+/** @throws Error unless all orderers and peers have the same hash for this block, and so for all before it */
+export async function requireEqualHashes(
+  testEnv: TestEnvironment,
+  operations: Operations,
+  number: number,
+): Promise<void> {
+  const hashes = new Map([
+    ...(await queryEachOrderer(
+      testEnv,
+      async (client) => `hash ${readBlock(requireBlock(await client.block("mychannel", number))).hash}`,
+    )),
+    ...(await readBlockFromPeers(operations, userOf(operations, "Org1", "User1"), number)),
+  ]);
+  if (new Set(hashes.values()).size > 1)
+    throw new Error(`block ${number} differs: ${JSON.stringify([...hashes])}`);
+}

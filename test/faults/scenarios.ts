@@ -1,0 +1,106 @@
+import { randomisedScenarios } from "./random/run.js";
+import type { Scenario } from "./scenario.js";
+import { bftChanged } from "./scenarios/bft.js";
+import { raftChanged } from "./scenarios/changed.js";
+import { raftChangesInterrupted } from "./scenarios/changes-interrupted.js";
+import { channelChangedManually } from "./scenarios/channel-updates.js";
+import { containerRemoved, raftContainerRemoved } from "./scenarios/container-removed.js";
+import { couchdbChanged } from "./scenarios/couchdb.js";
+import { daemonDefaults } from "./scenarios/daemon-defaults.js";
+import { diskFull } from "./scenarios/disk-full.js";
+import { brokerDisksLost, raftDisksLost, raftMachineLost } from "./scenarios/disk-lost.js";
+import {
+  bftExpired,
+  expiredInHibernation,
+  expiredWithLostDisk,
+  kafkaExpired,
+  podsExpired,
+  raftExpired,
+} from "./scenarios/expired.js";
+import { hostDown } from "./scenarios/host-down.js";
+import { hostLostInFirstUp } from "./scenarios/host-lost-in-first-up.js";
+import {
+  hostPartitioned,
+  hostsPowerCut,
+  hostsRestarted,
+  raftHostPartitioned,
+  raftHostsPowerCut,
+} from "./scenarios/hosts.js";
+import { killFirstUp } from "./scenarios/kill-first-up.js";
+import { alarmsRaised } from "./scenarios/kubernetes/alarms.js";
+import { clusterChanged, imagesChanged, kafkaInPods, podsRolled } from "./scenarios/kubernetes/changed.js";
+import { nodeLost, podsDeleted, volumesLost } from "./scenarios/kubernetes/lost.js";
+import { podQuorumLost, podsProtected } from "./scenarios/kubernetes/protected.js";
+import { kafkaMigrated } from "./scenarios/migrated.js";
+import { persistence } from "./scenarios/persistence.js";
+import { peerRemoved, quorumCheck } from "./scenarios/quorum-check.js";
+import { raftQuorumLost, raftRestored } from "./scenarios/quorum-lost.js";
+import { clockSkew, wrongHostKey } from "./scenarios/refused.js";
+import { revertScenarios } from "./scenarios/reverted.js";
+import { kafkaRevoked, revoked } from "./scenarios/revoked.js";
+import {
+  brokersRolled,
+  orderersRolled,
+  raftOrderersRolled,
+  restartedByCommand,
+} from "./scenarios/rolling-updates.js";
+import { stateScenarios } from "./scenarios/state-safety.js";
+import { stockSshd } from "./scenarios/stock-sshd.js";
+
+/** All scenarios in execution order. The first ones leave the network that the later ones need. */
+export const scenarios: readonly Scenario[] = [
+  killFirstUp,
+  hostLostInFirstUp,
+  wrongHostKey,
+  clockSkew,
+  hostDown,
+  hostPartitioned,
+  hostsRestarted,
+  hostsPowerCut,
+  diskFull,
+  containerRemoved,
+  brokerDisksLost,
+  raftHostPartitioned,
+  raftHostsPowerCut,
+  raftContainerRemoved,
+  daemonDefaults,
+  raftOrderersRolled,
+  quorumCheck,
+  peerRemoved,
+  raftDisksLost,
+  raftMachineLost,
+  raftChanged,
+  raftChangesInterrupted,
+  ...randomisedScenarios,
+  channelChangedManually,
+  raftQuorumLost,
+  raftRestored,
+  couchdbChanged,
+  persistence,
+  expiredInHibernation,
+  expiredWithLostDisk,
+  raftExpired,
+  revoked,
+  bftExpired,
+  bftChanged,
+  kafkaExpired,
+  kafkaRevoked,
+  kafkaMigrated,
+  stockSshd,
+  brokersRolled,
+  orderersRolled,
+  restartedByCommand,
+  podsExpired,
+  podsDeleted,
+  nodeLost,
+  volumesLost,
+  podsProtected,
+  podQuorumLost,
+  podsRolled,
+  clusterChanged,
+  imagesChanged,
+  alarmsRaised,
+  kafkaInPods,
+  ...revertScenarios,
+  ...stateScenarios,
+];

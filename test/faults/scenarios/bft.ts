@@ -1,0 +1,67 @@
+import { randomBytes } from "node:crypto";
+import { common } from "@hyperledger/fabric-protos";
+import {
+  configOf,
+  configSignature,
+  configUpdate,
+  updateEnvelope,
+} from "../../../src/topology/fabric/blocks/index.js";
+import { applyChange, consenterAdded, peerAdded } from "../changes.js";
+import { type Episode, episodeScenario } from "../episodes.js";
+import { findOrdererLeader, queryEachOrderer, requireBlock } from "../orderers.js";
+import type { Scenario } from "../scenario.js";
+
+const leaderStopped: Episode = {
+  title: "the leader is stopped, and three of four orderers continue",
+  interrupts: true,
+  run: async ({ testEnv }) => testEnv.stack.consortium("stop", await findOrdererLeader(testEnv), "--yes"),
+};
+
+const startedAgain: Episode = {
+  title: "the stopped orderer is started",
+  run: ({ testEnv }) => testEnv.stack.consortium("start", "role:orderer"),
+};
+
+const withoutBlockValidation: Episode = {
+  title: "an update that removes a consenter without changing BlockValidation is rejected",
+  async run({ testEnv, findings }) {
+    const responses = await queryEachOrderer(testEnv, async (client, admins) => {
+      const update = removeLastConsenter(requireBlock(await client.configBlock("mychannel")));
+      const signatures = admins.map((admin) => configSignature(update, admin, randomBytes(24)));
+      return (await client.update("mychannel", updateEnvelope(update, signatures)))?.info ?? "";
+    });
+    for (const response of new Set(responses.values())) {
+      findings.expectOutput(response, "block validation policy");
+      findings.note(`orderer response: ${response.slice(0, 200)}`);
+    }
+  },
+};
+
+function removeLastConsenter(configBlock: Uint8Array): common.ConfigUpdate {
+  const present = configOf(configBlock).config.getChannelGroup();
+  const to = present?.cloneMessage();
+  const value = to?.getGroupsMap().get("Orderer")?.getValuesMap().get("Orderers");
+  const orderers = common.Orderers.deserializeBinary(value?.getValue_asU8() ?? new Uint8Array());
+  orderers.setConsenterMappingList(orderers.getConsenterMappingList().slice(0, -1));
+  value?.setValue(orderers.serializeBinary());
+  const update = present && to && configUpdate("mychannel", present, to);
+  if (!update) throw new Error("mychannel has no BFT consenters");
+  return update;
+}
+
+/** Requires the Fabric 3.1 binaries. */
+export const bftChanged: Scenario = episodeScenario(
+  {
+    name: "bft-changed",
+    title: "the BFT leader is stopped, then a consenter and a peer are added under load",
+    holds: "nothing is lost, and the new peer accepts every block from block 0",
+    testEnv: "bft",
+  },
+  [
+    leaderStopped,
+    startedAgain,
+    applyChange(consenterAdded(5)),
+    applyChange(peerAdded),
+    withoutBlockValidation,
+  ],
+);

@@ -1,0 +1,101 @@
+import { downHosts } from "../../../dev/lab/down.js";
+import { up as labUp } from "../../../dev/lab/hosts.js";
+import type { ReplaceReport } from "../../../src/cli/commands/replace.js";
+import { applyChange } from "../changes.js";
+import { organizationOf } from "../edits.js";
+import { episodeScenario } from "../episodes.js";
+import type { Scenario } from "../scenario.js";
+import { underLoad } from "../under-load.js";
+
+/** Every orderer loses its container and volume, so the leader is included. */
+export const raftDisksLost: Scenario = {
+  name: "raft-disks-lost",
+  title: "each Raft orderer in turn loses its disk under load and is replaced",
+  holds: "up refuses to start it with an empty volume and recommends the replace command; nothing is lost",
+  starts: "network",
+  testEnv: "raft",
+  async run(stage) {
+    const { testEnv, findings } = stage;
+    const orderers = (await testEnv.plan()).services.filter(({ role }) => role === "orderer");
+    await underLoad("raft-disks-lost", stage, async (load) => {
+      const took: string[] = [];
+      for (const [index, { name }] of orderers.entries()) {
+        await testEnv.loseDisk(name);
+        if (index === 0)
+          findings.expectOutput(
+            await testEnv.pulumiError("up", "--skip-preview", "--refresh"),
+            `./consortium replace ${name}`,
+          );
+        const begun = Date.now();
+        const { done } = await testEnv.stack.consortium<ReplaceReport>("replace", name, "--yes");
+        findings.expect(done, `${name} did not recover`);
+        took.push(`${name} ${Math.round((Date.now() - begun) / 1000)} s`);
+        await load.waitForCommits(2, 120);
+      }
+      findings.note(`replaced in: ${took.join(", ")}`);
+    });
+    findings.rerun(await testEnv.rerun());
+  },
+};
+
+/** Without these two brokers, no partition has enough in-sync replicas to accept messages. */
+export const brokerDisksLost: Scenario = episodeScenario(
+  {
+    name: "broker-disks-lost",
+    title: "two of four brokers lose their disks under load",
+    holds: "up recommends the commands that rebuild them; nothing is lost",
+    testEnv: "kafka",
+  },
+  [
+    {
+      title: "both are replaced",
+      interrupts: true,
+      async run({ testEnv, findings }) {
+        const brokers = ["kafka1", "kafka2"];
+        await Promise.all(brokers.map((name) => testEnv.loseDisk(name)));
+        const refusal = await testEnv.pulumiError("up", "--skip-preview", "--refresh");
+        for (const name of brokers) {
+          findings.expectOutput(refusal, `./consortium replace ${name}`);
+          await testEnv.stack.consortium("replace", name, "--yes");
+        }
+      },
+    },
+  ],
+);
+
+/** Uses the last orderer in the planned order: the other orderers' gates must not wait for it. */
+export const raftMachineLost: Scenario = episodeScenario(
+  {
+    name: "raft-machine-lost",
+    title: "a Raft orderer's machine is lost permanently under load, and a new machine replaces it",
+    holds: "`./consortium forget` and `replace` restore the orderer; nothing is lost",
+    testEnv: "raft",
+  },
+  [
+    applyChange({
+      title: "the peer on that machine is removed from the stack",
+      edit(config) {
+        organizationOf(config, "Org5").peers = { bar: "s4" };
+      },
+    }),
+    {
+      title: "a new machine takes over",
+      interrupts: true,
+      async run({ testEnv, findings }) {
+        await downHosts(testEnv.lab, ["s3"], findings.logProgress);
+        await labUp(testEnv.lab, {
+          names: testEnv.hosts,
+          disk: undefined,
+          promise: undefined,
+          logProgress: findings.logProgress,
+        });
+        await testEnv.stack.consortium("forget", "s3", "--yes");
+        findings.expectOutput(
+          await testEnv.pulumiError("up", "--skip-preview"),
+          "./consortium replace orderer2.example.com",
+        );
+        await testEnv.stack.consortium("replace", "orderer2.example.com", "--yes");
+      },
+    },
+  ],
+);

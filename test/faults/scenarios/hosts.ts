@@ -1,0 +1,95 @@
+import { setTimeout as pause } from "node:timers/promises";
+import { healFaults, injectFault } from "../../../dev/lab/faults/index.js";
+import type { EnvironmentName } from "../environments.js";
+import type { Scenario } from "../scenario.js";
+import { underLoad } from "../under-load.js";
+
+const partitionSeconds = 60;
+
+function partitionScenario(name: string, on: EnvironmentName, host: string, words: string): Scenario {
+  return {
+    name,
+    title: `a host with ${words} is partitioned for ${partitionSeconds} s under load`,
+    holds: "nothing is lost, the applications fail over to the other hosts, and a re-run has no changes",
+    starts: "network",
+    testEnv: on,
+    async run(stage) {
+      const { testEnv, findings } = stage;
+      await underLoad(name, stage, async (load) => {
+        await injectFault(testEnv.lab, "network-cut", [host], {});
+        const begun = Date.now();
+        await load.waitForCommits(2, partitionSeconds).then(
+          () => findings.note(`both applications committed again ${seconds(begun)} s after the partition`),
+          () => findings.note("no commits during the partition"),
+        );
+        await pause(Math.max(0, partitionSeconds * 1000 - (Date.now() - begun)));
+        await healFaults(testEnv.lab, [host]);
+        findings.note(
+          `healthy ${(await testEnv.waitUntilHealthy()).toFixed(0)} s after connectivity was restored`,
+        );
+      });
+      findings.rerun(await testEnv.rerun());
+    },
+  };
+}
+
+/** The host has Org1's only peer. */
+export const hostPartitioned: Scenario = partitionScenario(
+  "host-cut",
+  "kafka",
+  "b2",
+  "a ZooKeeper server, a broker, an orderer and a peer",
+);
+export const raftHostPartitioned: Scenario = partitionScenario(
+  "raft-host-cut",
+  "raft",
+  "s2",
+  "a Raft orderer and a peer",
+);
+
+function allHosts(name: string, on: EnvironmentName, fault: "reboot" | "power-cut", title: string): Scenario {
+  return {
+    name,
+    title: `${title} under load`,
+    holds: "nothing is lost, all services recover automatically, and a re-run has no changes",
+    starts: "network",
+    testEnv: on,
+    async run(stage) {
+      const { testEnv, findings } = stage;
+      await underLoad(name, stage, async (load) => {
+        const begun = Date.now();
+        await injectFault(testEnv.lab, fault, testEnv.hosts, {});
+        findings.note(`hosts accept logins again after ${seconds(begun)} s`);
+        await testEnv.waitUntilHealthy();
+        findings.note(`network healthy after ${seconds(begun)} s`);
+        await load.waitForCommits(1, 180);
+        findings.note(`both applications committed again after ${seconds(begun)} s`);
+      });
+      findings.rerun(await testEnv.rerun());
+    },
+  };
+}
+
+export const hostsRestarted: Scenario = allHosts(
+  "all-hosts-restarted",
+  "kafka",
+  "reboot",
+  "all hosts are restarted at the same time",
+);
+export const hostsPowerCut: Scenario = allHosts(
+  "all-hosts-power-cut",
+  "kafka",
+  "power-cut",
+  "all hosts lose power at the same time",
+);
+
+export const raftHostsPowerCut: Scenario = allHosts(
+  "raft-all-hosts-power-cut",
+  "raft",
+  "power-cut",
+  "all hosts of a Raft network lose power at the same time",
+);
+
+function seconds(since: number): string {
+  return ((Date.now() - since) / 1000).toFixed(0);
+}

@@ -1,0 +1,162 @@
+import { setTimeout as pause } from "node:timers/promises";
+import { onHosts } from "../../e2e/support/hosts.js";
+import { creatingResource, interruptUp } from "../interrupt.js";
+import type { Findings } from "../result.js";
+import type { Scenario } from "../scenario.js";
+import type { Random } from "../seeded-random.js";
+import { isServerResource, type TestEnvironment } from "../test-environment.js";
+
+const kills = 20;
+/** Number of initial deployments that the kills are spread over. Each takes every second kill point. */
+const rounds = 2;
+/** Maximum delay between the start of a resource operation and the kill, so that the kill lands mid-operation. */
+const longestDelayMs = 2_500;
+/** The operator's reaction time. */
+const noticeMs = 1_000;
+
+/**
+ * Repeatedly kills, repairs and resumes an initial deployment, at one random point in each twentieth of its server
+ * resources.
+ */
+export const killFirstUp: Scenario = {
+  name: "kill-first-up",
+  title: `\`kill -9\` of pulumi at ${kills} points of the initial deployment, each followed by \`./consortium repair --yes\` and a re-run`,
+  holds: "every repair succeeds; the last run completes the network; no resource is duplicated or orphaned",
+  starts: "nothing",
+  testEnv: "kafka",
+  async run({ testEnv, chance, findings }) {
+    const rows: (readonly string[])[] = [];
+    const lastRuns: string[] = [];
+    for (let round = 0; round < rounds; round += 1) {
+      await testEnv.reset();
+      const total = await testEnv.countPendingChanges();
+      for (const moment of killPoints(round, total, chance)) {
+        const row = await killAt(testEnv, moment, total, Math.floor(chance() * longestDelayMs), findings);
+        rows.push([String(rows.length + 1), String(round + 1), ...row]);
+        findings.logProgress(row.join("; "));
+      }
+      const begun = Date.now();
+      const { text } = await testEnv.up();
+      const seconds = ((Date.now() - begun) / 1000).toFixed(0);
+      lastRuns.push(`deployment ${round + 1}: the last run created the rest in ${seconds} s`);
+      await verifyComplete(testEnv, text, findings);
+    }
+    findings.rerun(lastRuns.join("; "));
+    findings.expect(rows.length === kills, `only ${rows.length} kills`);
+    findings.detail({
+      title: "Kills",
+      header: [
+        "kill",
+        "deployment",
+        "resources started",
+        "killed while creating",
+        "pending",
+        "removed",
+        "repair, s",
+      ],
+      rows,
+    });
+  },
+};
+
+/** Returns a round's kill points as counts of started resources, ascending. */
+export function killPoints(round: number, total: number, chance: Random): number[] {
+  return Array.from({ length: kills }, (_, index) => index)
+    .filter((index) => index % rounds === round)
+    .map((index) => Math.max(1, Math.floor((total * (index + chance())) / kills)));
+}
+
+/** Kills the update once `moment` server resources have been started in total, then runs `repair`. */
+async function killAt(
+  testEnv: TestEnvironment,
+  moment: number,
+  total: number,
+  delayMs: number,
+  findings: Findings,
+): Promise<readonly string[]> {
+  const before = await countCreatedResources(testEnv);
+  // A gate reprints its line with the pending condition.
+  const begun = new Set<string>();
+  const run = await interruptUp(
+    testEnv.stack,
+    {
+      how: "kill",
+      delayMs,
+      when: (line) => {
+        const resource = creatingResource(line);
+        if (resource !== undefined) begun.add(resource);
+        return resource !== undefined && before + begun.size >= moment;
+      },
+    },
+    ...["--parallel", "16"],
+  );
+  if (run.at === undefined)
+    findings.problem(
+      `an update exited before it could be killed, exit status ${run.code}: ${run.text.slice(-800)}`,
+    );
+  await pause(noticeMs);
+  const pending = ((await testEnv.state()).deployment?.pending_operations ?? []).map(({ resource }) =>
+    resource.urn.slice(resource.urn.lastIndexOf("::") + 2),
+  );
+  const repairBegun = Date.now();
+  const { code, stdout, stderr } = await testEnv.stack.tryConsortium("repair", "--yes");
+  const repairSeconds = (Date.now() - repairBegun) / 1000;
+  findings.expect(code === 0, `repair: exit status ${code}: ${stderr.slice(-800)}`);
+  const removed =
+    code === 0 ? (JSON.parse(stdout) as { removed: { name: string }[] }).removed.map(({ name }) => name) : [];
+  return [
+    `${before + begun.size} of ${total}`,
+    run.at === undefined ? "-" : `${creatingResource(run.at)}, +${(delayMs / 1000).toFixed(1)} s`,
+    pending.join(", ") || "-",
+    removed.join(", ") || "-",
+    repairSeconds.toFixed(0),
+  ];
+}
+
+/** Checks that the network matches its plan without duplicates, and that the next update has no changes. */
+async function verifyComplete(testEnv: TestEnvironment, text: string, findings: Findings): Promise<void> {
+  findings.expect(!/errored|error:/.test(text), "the last run reported an error");
+  const plan = await testEnv.plan();
+  const everywhere = async (script: string) =>
+    Object.values(await onHosts(script, testEnv.hosts)).flatMap((reported) =>
+      reported.split("\n").filter((line) => line !== ""),
+    );
+  const containers = await everywhere("docker ps -a --format '{{.Names}}'");
+  // Anonymous volumes come from the images' VOLUME instructions and belong to their containers.
+  const volumes = await everywhere("docker volume ls -q | grep -vxE '[0-9a-f]{64}' || true");
+  const left = await everywhere("docker volume ls -q --filter dangling=true");
+  findings.expect(left.length === 0, `dangling volumes: ${left.join(", ")}`);
+  const same = (found: readonly string[], planned: readonly string[], what: string) => {
+    const extra = found.filter((name) => !planned.includes(name));
+    const missing = planned.filter((name) => !found.includes(name));
+    findings.expect(extra.length === 0, `unplanned ${what}: ${extra.join(", ")}`);
+    findings.expect(missing.length === 0, `missing ${what}: ${missing.join(", ")}`);
+    findings.expect(found.length === planned.length, `${found.length} ${what}, expected ${planned.length}`);
+  };
+  same(
+    containers,
+    plan.services.map(({ container }) => container),
+    "containers",
+  );
+  same(
+    volumes,
+    plan.services.flatMap((service) => service.volumes.map(({ name }) => name)),
+    "volumes",
+  );
+  await testEnv.waitUntilHealthy();
+  const { readings } = await testEnv.stack.consortium<{
+    readings: { peer: string; height: number; values: Record<string, string> }[];
+  }>("verify");
+  for (const { peer, values } of readings)
+    findings.expect(values.A === "10" && values.B === "20", `${peer} returns ${JSON.stringify(values)}`);
+  findings.note(
+    `${containers.length} containers and ${volumes.length} volumes, as planned; A=10, B=20 at ${readings.length} peers; height ${readings[0]?.height}`,
+  );
+  await testEnv.up("--expect-no-changes");
+  findings.note("the next update had no changes");
+}
+
+async function countCreatedResources(testEnv: TestEnvironment): Promise<number> {
+  return ((await testEnv.state()).deployment?.resources ?? []).filter(({ type }) => isServerResource(type))
+    .length;
+}

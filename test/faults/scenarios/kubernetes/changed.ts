@@ -1,0 +1,235 @@
+import { buildFabricImageSet } from "../../../../dev/lab/images/build.js";
+import { couchdbImage } from "../../../../dev/lab/images/couchdb/image.js";
+import { fabricOrderer } from "../../../../dev/lab/images/fabric-orderer/image.js";
+import type { LabImage } from "../../../../dev/lab/images/image.js";
+import type { WakeReport } from "../../../../src/cli/commands/wake.js";
+import {
+  applyChange,
+  batchChanged,
+  chaincodeUpgraded,
+  channelAdded,
+  organizationAdded,
+  organizationRemoved,
+  peerAdded,
+} from "../../changes.js";
+import { importOnAllNodes, kubectlInNamespace, podNamed } from "../../cluster.js";
+import { changeOrdererLogLevel, organizationOf, useArchives } from "../../edits.js";
+import { type Episode, episodeScenario } from "../../episodes.js";
+import { findOrdererLeader } from "../../orderers.js";
+import type { Scenario } from "../../scenario.js";
+import { podDeleted } from "./lost.js";
+import { waitForHealthyStatus } from "./status.js";
+
+/** Returns the name and UID of each pod in a quorum, oldest first. */
+async function listPods(quorum: string): Promise<string[]> {
+  const listed = await kubectlInNamespace(
+    `get pods --selector=consortium.quorum=${quorum} --sort-by=.metadata.creationTimestamp --no-headers --output=custom-columns=:.metadata.name,:.metadata.uid`,
+  );
+  return listed.trim().split("\n");
+}
+
+/** Returns the pods of a quorum that `work` replaced, in replacement order. */
+async function replacedBy(quorum: string, work: () => Promise<unknown>): Promise<string[]> {
+  const before = await listPods(quorum);
+  await work();
+  return (await listPods(quorum))
+    .filter((pod) => !before.includes(pod))
+    .map((pod) => `pod/${pod.split(" ")[0]}`);
+}
+
+const orderersRolled: Episode = {
+  title: "all orderer pods are replaced, the leader last",
+  interrupts: true,
+  async run({ testEnv, findings }) {
+    const leader = podNamed(await findOrdererLeader(testEnv));
+    await testEnv.configurePermanently(changeOrdererLogLevel);
+    const order = await replacedBy("orderers", () => testEnv.up());
+    findings.expect(
+      order.length === 3 && order.at(-1) === leader,
+      `leader: ${leader}; replacement order: ${order.join(", ")}`,
+    );
+  },
+};
+
+const peersRolled: Episode = {
+  title: "both peer pods of an organisation are replaced",
+  interrupts: true,
+  async run({ testEnv, findings }) {
+    const placed = { server: "cluster", logLevel: "gossip=warn:info" };
+    await testEnv.configurePermanently((config) => {
+      organizationOf(config, "Org5").peers = { bar: placed, foo27: { ...placed } };
+    });
+    findings.expect(
+      (await replacedBy("peers-org5", () => testEnv.up())).length === 2,
+      "expected both peers to be replaced",
+    );
+  },
+};
+
+const hibernated: Episode = {
+  title: "the network hibernates and wakes",
+  interrupts: true,
+  async run({ testEnv, findings }) {
+    await testEnv.stack.consortium("hibernate", "--yes");
+    findings.expect(
+      (await kubectlInNamespace("get pods --output=name")) === "",
+      "pods run in a hibernated network",
+    );
+    findings.expect(
+      (await testEnv.stack.tryConsortium("status")).code === 3,
+      "status does not report the hibernation",
+    );
+    findings.expect(
+      (await testEnv.stack.tryConsortium("drift")).code === 0,
+      "the hibernated network has drift",
+    );
+    const { heights } = await testEnv.stack.consortium<WakeReport>("wake");
+    findings.expect(
+      heights.length >= 6 && heights.every(({ kept }) => kept),
+      "wake did not verify every ledger's height",
+    );
+    findings.note(
+      `heights before and after hibernation: ${heights.map(({ before, now }) => `${before} → ${now}`).join(", ")}`,
+    );
+  },
+};
+
+/** Operations that replace every pod. */
+export const podsRolled: Scenario = episodeScenario(
+  {
+    name: "kubernetes-rolled",
+    title: "orderer and peer pods are replaced; the network hibernates and wakes",
+    holds: "the leader is replaced last, every height is retained, and nothing is lost",
+    testEnv: "kubernetes",
+  },
+  [orderersRolled, peersRolled, hibernated],
+);
+
+/** Exits immediately because its MSP directory is missing. */
+const brokenOrderer: LabImage = {
+  ...fabricOrderer,
+  version: "broken",
+  async content(onLine) {
+    const { config, layers } = await fabricOrderer.content(onLine);
+    return {
+      layers,
+      config: { ...config, command: ["env", "ORDERER_GENERAL_LOCALMSPDIR=/nowhere", "orderer"] },
+    };
+  },
+};
+
+const rolledBack: Episode = {
+  title: "a new orderer image fails to start and is rolled back",
+  interrupts: true,
+  async run({ testEnv, findings }) {
+    const archives = await buildFabricImageSet(
+      "broken",
+      [brokenOrderer, couchdbImage("3.2.2")],
+      findings.logProgress,
+    );
+    await importOnAllNodes(archives, brokenOrderer.name);
+    const touched = await replacedBy("orderers", async () => {
+      await testEnv.configure((config) => useArchives(config, archives));
+      findings.expectOutput(
+        await testEnv.pulumiError("up", "--skip-preview"),
+        "panic: Failed to get local msp config",
+      );
+      await testEnv.configure();
+      await testEnv.up();
+    });
+    findings.expect(touched.length === 1, `the broken image reached ${touched.join(", ")}`);
+    findings.expect(
+      (await testEnv.stack.tryConsortium("status")).code === 0,
+      "the network is unhealthy after the rollback",
+    );
+  },
+};
+
+const upgraded: Episode = {
+  title: "CouchDB is upgraded from 3.2.2 to 3.3.1",
+  interrupts: true,
+  async run({ testEnv, findings }) {
+    const archives = await buildFabricImageSet("couchdb-3.3", [couchdbImage("3.3.1")], findings.logProgress);
+    await importOnAllNodes(archives, "couchdb");
+    await testEnv.configurePermanently((config) => useArchives(config, archives));
+    await testEnv.up();
+    for (const peer of ["bar", "foo27"])
+      findings.expectOutput(
+        await kubectlInNamespace(`logs ${peer}-org5-example-com-0 --container=couchdb`),
+        "CouchDB 3.3.1",
+      );
+  },
+};
+
+/** Covers table 2-8 of the Huawei BCS user guide: update and rollback. */
+export const imagesChanged: Scenario = episodeScenario(
+  {
+    name: "kubernetes-upgraded",
+    title: "an image fails and is rolled back; another one is upgraded",
+    holds: "the rolling update stops at the first member and shows its log, and nothing is lost",
+    testEnv: "kubernetes",
+  },
+  [rolledBack, upgraded],
+);
+
+/** The same edits as on servers. */
+export const clusterChanged: Scenario = episodeScenario(
+  {
+    name: "kubernetes-changed",
+    title: "organisations, peers, channels, batch size and chaincode change under load",
+    holds: "nothing is lost, every orderer shows each change, and no call fails",
+    testEnv: "kubernetes",
+  },
+  [organizationAdded, organizationRemoved, peerAdded, channelAdded, batchChanged, chaincodeUpgraded].map(
+    (change) => applyChange(change),
+  ),
+);
+
+const brokersRolled: Episode = {
+  title: "all broker pods are replaced",
+  interrupts: true,
+  async run({ testEnv, findings }) {
+    await testEnv.configurePermanently((config) => {
+      config["consortium:fabric"].ordering.kafkaProperties = { "num.io.threads": 4 };
+    });
+    findings.expect(
+      (await replacedBy("kafka", () => testEnv.up())).length === 4,
+      "not all brokers were replaced",
+    );
+  },
+};
+
+const onKafka = episodeScenario(
+  {
+    name: "kubernetes-kafka",
+    title:
+      "ZooKeeper, Kafka and orderer pods are deleted or replaced; the stack is destroyed with its data retained",
+    holds: "nothing is lost, the network is restored from its claims, and purge leaves nothing",
+    testEnv: "kubernetesKafka",
+  },
+  [...["zookeeper", "kafka", "orderer"].map(podDeleted), brokersRolled],
+);
+
+/** The teardown runs after the load, because the load balancers get new addresses. */
+export const kafkaInPods: Scenario = {
+  ...onKafka,
+  async run(stage) {
+    const { testEnv, findings } = stage;
+    await onKafka.run(stage);
+    const before = await testEnv.stack.tryConsortium("verify");
+    findings.expectOutput(await testEnv.pulumiError("destroy", "--yes"), "protected");
+    await testEnv.destroyUnprotected();
+    findings.expect(
+      (await kubectlInNamespace("get statefulsets,secrets --output=name")) === "",
+      "the teardown left workloads or keys",
+    );
+    await testEnv.up();
+    await waitForHealthyStatus(testEnv);
+    const after = await testEnv.stack.tryConsortium("verify");
+    findings.expect(
+      after.code === 0 && after.stdout === before.stdout,
+      `the ledgers were ${before.stdout} and are ${after.stdout}`,
+    );
+    await testEnv.reset();
+  },
+};

@@ -1,0 +1,141 @@
+import { kubectl, tryKubectl } from "../../../../dev/lab/kubernetes/kubectl.js";
+import { runOnMachine } from "../../../../dev/lab/kubernetes/on-machine.js";
+import { cutPower } from "../../../../dev/lab/kubernetes/power.js";
+import type { StatusReport } from "../../../../src/topology/status/report.js";
+import { findNode, findVolumePath, healCluster, kubectlInNamespace, podNamed } from "../../cluster.js";
+import { type Episode, episodeScenario } from "../../episodes.js";
+import { findOrdererLeader } from "../../orderers.js";
+import type { Scenario } from "../../scenario.js";
+import { waitForHealthyStatus, waitForStatus } from "./status.js";
+
+/** Deletes the first pod of a role. */
+export const podDeleted = (role: string): Episode => ({
+  title: `a pod is deleted: ${role}`,
+  interrupts: true,
+  async run({ testEnv }) {
+    const [pod] = (
+      await kubectlInNamespace(`get pods --selector=consortium.role=${role} --output=name`)
+    ).split("\n");
+    await kubectlInNamespace(`delete ${pod}`);
+    await waitForHealthyStatus(testEnv);
+  },
+});
+
+const leaderDeleted: Episode = {
+  title: "a pod is deleted: the orderer leader",
+  interrupts: true,
+  async run({ testEnv }) {
+    await kubectlInNamespace(`delete ${podNamed(await findOrdererLeader(testEnv))}`);
+    await waitForHealthyStatus(testEnv);
+  },
+};
+
+/** The first peer has its CouchDB in its pod. */
+export const podsDeleted: Scenario = episodeScenario(
+  {
+    name: "kubernetes-pods-deleted",
+    title: "a pod of each role is deleted",
+    holds: "each pod recovers automatically with its data, and nothing is lost",
+    testEnv: "kubernetes",
+  },
+  [leaderDeleted, podDeleted("peer"), podDeleted("chaincode")],
+);
+
+/** The second node holds the last peer of Org5 and its chaincode. */
+export const drained: Episode = {
+  title: "a node is drained, and the drain of a second one is blocked",
+  interrupts: true,
+  async run({ testEnv, findings }, load) {
+    const [first, second] = [
+      await findNode("bar.org5.example.com"),
+      await findNode("foo27.org5.example.com"),
+    ];
+    await kubectlInNamespace("wait --for=condition=Ready pods --all --timeout=120s");
+    await kubectl(["drain", first, "--delete-emptydir-data", "--timeout=180s"]);
+    await load.waitForCommits(8, 120);
+    const { stderr } = await tryKubectl(["drain", second, "--delete-emptydir-data", "--timeout=15s"]);
+    for (const member of ["orderer", "foo27-org5-example-com-0", "foo27-org5-example-com-\\d{4}"])
+      findings.expect(
+        new RegExp(`pods/"${member}.*disruption budget`).test(stderr),
+        `no disruption budget protected ${member}: ${stderr}`,
+      );
+    // The load would fail over to the other organisation's peer, so `status` calls the chaincode on this one.
+    const { services } = JSON.parse(
+      (await testEnv.stack.tryConsortium("status", "*foo27*")).stdout,
+    ) as StatusReport;
+    findings.expect(
+      services.some(({ role, says }) => role === "chaincode" && says === "answers"),
+      `Org5 cannot endorse during the second drain: ${JSON.stringify(services)}`,
+    );
+    await healCluster();
+    await waitForHealthyStatus(testEnv);
+  },
+};
+
+const powerOff: Episode = {
+  title: "the leader's node loses power until the cluster marks it as unreachable, then recovers",
+  interrupts: true,
+  async run({ testEnv }, load) {
+    const node = await findNode(await findOrdererLeader(testEnv));
+    await cutPower(node);
+    await kubectl(["wait", "--for=condition=Ready=Unknown", `node/${node}`, "--timeout=180s"]);
+    await load.waitForCommits(8, 120);
+    await healCluster();
+    await waitForHealthyStatus(testEnv);
+  },
+};
+
+/** Node maintenance and node failure. */
+export const nodeLost: Scenario = episodeScenario(
+  {
+    name: "kubernetes-node-lost",
+    title: "a node is drained; a node loses power",
+    holds:
+      "applications continue, disruption budgets block a second drain, all pods recover automatically, and nothing is lost",
+    testEnv: "kubernetes",
+  },
+  [drained, powerOff],
+);
+
+const emptied: Episode = {
+  title: "an orderer's volume is emptied: its pod does not start until it is replaced",
+  interrupts: true,
+  async run({ testEnv }) {
+    const member = "orderer1.example.com";
+    const [node, volume] = [await findNode(member), await findVolumePath(member)];
+    await testEnv.stack.consortium("stop", member, "--yes");
+    await runOnMachine(node, `rm -r ${volume}/data`);
+    await kubectlInNamespace("scale statefulset/orderer1-example-com --replicas=1");
+    await waitForStatus(testEnv, "the alarm volume-emptied", ({ alarms }) => "volume-emptied" in alarms);
+    await testEnv.stack.consortium("replace", member, "--yes");
+    await waitForHealthyStatus(testEnv);
+  },
+};
+
+const claimDeleted: Episode = {
+  title: "a peer's claim is deleted: pulumi up refuses until it is replaced",
+  interrupts: true,
+  async run({ testEnv, findings }) {
+    const member = "foo27.org5.example.com";
+    await kubectlInNamespace(
+      `delete pvc/${testEnv.stack.name}-foo27-org5-example-com-ledger ${podNamed(member)}`,
+    );
+    findings.expectOutput(
+      await testEnv.pulumiError("up", "--skip-preview", "--refresh"),
+      "data of its members is gone",
+    );
+    await testEnv.stack.consortium("replace", member, "--yes");
+    await waitForHealthyStatus(testEnv);
+  },
+};
+
+/** Both kinds of data loss. */
+export const volumesLost: Scenario = episodeScenario(
+  {
+    name: "kubernetes-volumes-lost",
+    title: "a volume is emptied; a claim is deleted",
+    holds: "no member starts empty before ./consortium replace, and nothing is lost",
+    testEnv: "kubernetes",
+  },
+  [emptied, claimDeleted],
+);

@@ -1,0 +1,92 @@
+import { dirname } from "node:path";
+import { kubectlLine } from "../../../../dev/lab/kubernetes/kubectl.js";
+import { tryRun } from "../../../../src/runtime/process.js";
+import { objectName } from "../../../../src/topology/placement/kubernetes.js";
+import { findVolumePath, kubectlInNamespace, podNamed } from "../../cluster.js";
+import { organizationOf } from "../../edits.js";
+import { type Episode, episodeScenario } from "../../episodes.js";
+import type { Scenario } from "../../scenario.js";
+import { disksLost, expectFailure, majorityRestored } from "../quorum-lost.js";
+import { waitForHealthyStatus, waitForStatus } from "./status.js";
+
+const peer = "foo27.org5.example.com";
+
+const chaincodeStopped: Episode = {
+  title: "one peer's chaincode is stopped: the organisation's other peer is not restarted",
+  interrupts: true,
+  async run(stage) {
+    const { stack } = stage.testEnv;
+    await stack.consortium("stop", "mycc-*-bar.org5.example.com", "--yes");
+    await expectFailure(stage, `restart ${peer} --yes`, "./consortium start 'role:chaincode'");
+    await expectFailure(stage, `stop mycc-*-${peer} --yes`, "no other peer serves chaincode mycc");
+    await stack.consortium("start", "role:chaincode");
+    await stack.consortium("restart", peer, "--dry-run");
+  },
+};
+
+const claimTerminating: Episode = {
+  title:
+    "a running peer's claim is deleted: no command terminates its pod, and the alarm's remedy retains the volume",
+  interrupts: true,
+  async run(stage) {
+    const { testEnv, findings } = stage;
+    const volume = await findVolumePath(peer);
+    await kubectlInNamespace(`delete pvc/${testEnv.stack.name}-${objectName(peer)}-ledger --wait=false`);
+    const commands = [
+      `restart ${peer} --yes`,
+      `stop ${peer} --force --yes`,
+      `replace ${peer} --with-data --yes`,
+    ];
+    for (const command of [...commands, "hibernate --yes", "drift", "check"])
+      await expectFailure(stage, command, "being deleted");
+    await testEnv.configure((config) => {
+      organizationOf(config, "Org5").peers = {
+        foo27: { server: "cluster", logLevel: "warn" },
+        bar: "cluster",
+      };
+    });
+    await expectFailure(stage, "pulumi up", "being deleted");
+    await testEnv.configure();
+
+    const report = await waitForStatus(testEnv, "the alarm", ({ alarms }) => "claim-terminating" in alarms);
+    const says = report.findings.find(({ alarm }) => alarm === "claim-terminating")?.says ?? "";
+    const [, remedy = "false"] = /To keep the data: (.*) && pulumi up --refresh$/.exec(says) ?? [];
+    const { code, stderr } = await tryRun([
+      "sh",
+      "-c",
+      `PATH=${dirname(kubectlLine([])[0])}:$PATH; ${remedy}`,
+    ]);
+    if (code !== 0) throw new Error(`${says}\n${stderr}`);
+    await testEnv.up("--refresh");
+    await waitForHealthyStatus(testEnv);
+    findings.expect((await findVolumePath(peer)) === volume, "the peer has a different volume");
+  },
+};
+
+/** Pods that must not be terminated. */
+export const podsProtected: Scenario = episodeScenario(
+  {
+    name: "kubernetes-pods-protected",
+    title: "a chaincode is stopped; a claim is deleted while its pod runs",
+    holds:
+      "no command stops the last peer with a chaincode or completes the deletion; the volume is retained",
+    testEnv: "kubernetes",
+  },
+  [chaincodeStopped, claimTerminating],
+);
+
+/** The loss of a Raft majority on a cluster. */
+export const podQuorumLost: Scenario = episodeScenario(
+  {
+    name: "kubernetes-quorum-lost",
+    title: "a majority of the Raft orderers loses its claims, or is restored from backups, under load",
+    holds: "no command forks the chain; recover-quorum resumes after a kill and loses nothing",
+    testEnv: "kubernetes",
+  },
+  [
+    disksLost((testEnv, name) =>
+      kubectlInNamespace(`delete pvc/${testEnv.stack.name}-${objectName(name)}-ledger ${podNamed(name)}`),
+    ),
+    majorityRestored,
+  ],
+);

@@ -1,0 +1,160 @@
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { nameIn, type StateExport } from "../../../src/cli/operations/state.js";
+import { revealSecrets } from "../../../src/cli/operations/state-secrets.js";
+import type { Revocation } from "../../../src/config/fabric/certificates.js";
+import { changedContainers } from "../../e2e/support/hosts.js";
+import { GatewayPeer, peersOf, type UserCredentials } from "../../support/load/gateway-peer.js";
+import { type Edit, organizationOf } from "../edits.js";
+import type { Scenario, ScenarioContext } from "../scenario.js";
+import { summaryText, type TestEnvironment } from "../test-environment.js";
+import { underLoad } from "../under-load.js";
+
+const eve = "Eve@org5.example.com";
+const admin = "Admin@org5.example.com";
+/** Restarts after its sibling, which by then rejects it. */
+const peer = "foo27.org5.example.com";
+
+const withoutEve: Edit = (config) => {
+  organizationOf(config, "Org5").users = ["User1"];
+};
+
+const withLaterChannel: Edit = (config) => {
+  const fabric = config["consortium:fabric"];
+  fabric.channels = { ...fabric.channels, later: { organizations: ["Org1", "Org5"] } };
+};
+
+export const revoked: Scenario = {
+  name: "revoked",
+  title:
+    "a renewed user, two admins, a peer and an orderer are revoked; then the stack file is reverted and a channel added",
+  holds: "the stolen certificates are rejected by both channels and the local MSPs; nothing is lost",
+  starts: "network",
+  testEnv: "raftKept",
+  async run(stage) {
+    const { testEnv, findings } = stage;
+    const stolen = await steal(testEnv, [eve, admin, `${peer}-identity`]);
+
+    await testEnv.configure(withoutEve);
+    const remedy = /\.\/consortium (certs revoke .*)/.exec(await testEnv.pulumiError("preview"))?.[1];
+    if (remedy === undefined) throw new Error("removing a user who is not revoked was not refused");
+    const recorded = await testEnv.stack.consortium<{ revoked: Revocation[] }>(
+      ...remedy.trim().split(" "),
+      "--yes",
+    );
+
+    // A colleague, whose stack file lacks the entry, renews the certificate meanwhile.
+    await testEnv.configure();
+    await testEnv.up("--replace", `**::${eve}-cert`);
+    stolen.push(...(await steal(testEnv, [eve])));
+    findings.expect(stolen[0]?.certificate !== stolen.at(-1)?.certificate, "the certificate was not renewed");
+    await expectAccess(stage, stolen, ["mychannel"], "granted");
+
+    await testEnv.configure((config) => {
+      withoutEve(config);
+      config["consortium:fabric"].revoked = recorded.revoked;
+    });
+    for (const identity of [admin, peer, "Admin@example.com", "orderer1.example.com"])
+      await testEnv.stack.consortium("certs", "revoke", identity, "--yes");
+    await underLoad("revoked", stage, async () => {
+      await testEnv.up("--skip-preview=false");
+    });
+    await expectAccess(stage, stolen, ["mychannel"], "denied");
+    findings.rerun(summaryText((await testEnv.up("--expect-no-changes")).text));
+
+    const before = await testEnv.containers();
+    await testEnv.configurePermanently(withLaterChannel);
+    await testEnv.up();
+    const restarted = changedContainers(before, await testEnv.containers());
+    findings.expect(restarted.length === 0, `reverting the file replaced ${restarted.join(", ")}`);
+    await expectAccess(stage, stolen, ["mychannel", "later"], "denied");
+    await expectAccess(stage, await steal(testEnv, [eve, admin]), ["mychannel", "later"], "granted");
+    await testEnv.stack.consortium("drift");
+
+    const old = join(testEnv.stack.temporary, "old-state.json");
+    await writeFile(old, JSON.stringify(await testEnv.state()));
+    const key = recorded.revoked[0]?.key.slice(0, 19) ?? "";
+    await testEnv.stack.consortium("certs", "revoke", eve, "--key", key, "--from", old, "--yes");
+    const listed = await testEnv.stack.consortium<{ name: string; status: string }[]>("certs", "list");
+    const statuses = listed
+      .filter(({ name }) => name === eve)
+      .map(({ status }) => status)
+      .join();
+    findings.expect(statuses.endsWith("revoked,revoked,valid"), `certs list shows ${eve} as ${statuses}`);
+  },
+};
+
+export const kafkaRevoked: Scenario = {
+  name: "kafka-revoked",
+  title:
+    "two admins and a peer are revoked, and a channel is added; then a user is revoked while that channel is removed from the stack file",
+  holds: "the stolen certificates are rejected by both channels and the local MSPs",
+  starts: "network",
+  testEnv: "kafkaTls",
+  async run(stage) {
+    const { testEnv } = stage;
+    const stolen = await steal(testEnv, [admin, `${peer}-identity`]);
+    await expectAccess(stage, stolen, ["mychannel"], "granted");
+    await testEnv.configurePermanently(withLaterChannel);
+    for (const identity of [admin, peer, "Admin@example.com"])
+      await testEnv.stack.consortium("certs", "revoke", identity, "--yes");
+    await testEnv.up();
+    await expectAccess(stage, stolen, ["mychannel", "later"], "denied");
+    const user = await steal(testEnv, ["User1@org5.example.com"]);
+    await expectAccess(stage, user, ["mychannel", "later"], "granted");
+
+    await testEnv.configure((config) => {
+      delete config["consortium:fabric"].channels?.later;
+    });
+    await testEnv.stack.consortium("certs", "revoke", "User1@org5.example.com", "--yes");
+    await testEnv.up();
+    await expectAccess(stage, user, ["mychannel", "later"], "denied");
+    await testEnv.up("--expect-no-changes");
+  },
+};
+
+type Credentials = UserCredentials & { readonly name: string };
+
+/** Reads the current certificates and keys of Org5 identities, by resource name prefix. */
+async function steal({ stack }: TestEnvironment, names: readonly string[]): Promise<Credentials[]> {
+  const { stdout } = await stack.pulumiUnlogged("stack", "export", "--show-secrets", "--stack", stack.name);
+  const resources = (JSON.parse(stdout) as StateExport).deployment?.resources ?? [];
+  const find = (name: string) => resources.find(({ urn }) => nameIn(urn) === name);
+  return names.map((name) => ({
+    name,
+    mspId: "Org5MSP",
+    certificate: String(find(`${name}-cert`)?.outputs?.certPem),
+    key: String(revealSecrets(find(`${name}-request`)?.inputs?.privateKeyPem)),
+  }));
+}
+
+/** Queries every peer on each channel, and Org5's peers without a channel, which tests the local MSP. */
+async function expectAccess(
+  { testEnv, findings }: ScenarioContext,
+  identities: readonly Credentials[],
+  channels: readonly string[],
+  expected: "granted" | "denied",
+): Promise<void> {
+  const targets = (await testEnv.operations()).organizations.flatMap((organization) =>
+    peersOf(organization).flatMap((node) =>
+      [...channels, ...(organization.name === "Org5" ? [""] : [])].map((channel) => ({ node, channel })),
+    ),
+  );
+  for (const identity of identities)
+    for (const { node, channel } of targets) {
+      const connection = new GatewayPeer(node, identity);
+      const query = channel
+        ? connection.query(channel, "qscc", ["GetChainInfo", channel])
+        : connection.query("", "cscc", ["GetChannels"]);
+      const result = await query.then(
+        (response) => ("refused" in response ? response.refused : "access granted"),
+        String,
+      );
+      connection.close();
+      findings.expect(
+        result.includes(`access ${expected}`),
+        `${identity.name} at ${node.name}, ${channel || "local MSP"}: ${result}`,
+      );
+    }
+  findings.note(`${identities.length * targets.length} queries that must be ${expected}`);
+}

@@ -1,0 +1,320 @@
+import { mkdir } from "node:fs/promises";
+import { relative } from "node:path";
+import { downHosts } from "../../dev/lab/down.js";
+import { labEnvironment } from "../../dev/lab/environment.js";
+import { healFaults } from "../../dev/lab/faults/index.js";
+import { up as labUp, presentHosts } from "../../dev/lab/hosts.js";
+import { down as clusterDown } from "../../dev/lab/kubernetes/down.js";
+import { currentLab, inventoryFile, type Lab } from "../../dev/lab/lab.js";
+import { cachePath, root } from "../../src/cli/checkout.js";
+import { type CommandContext, quorumWithClient } from "../../src/cli/operations/command-context.js";
+import { exportState, loadPlan, resolveStack, type StackRef } from "../../src/cli/operations/stack-ref.js";
+import type { StateExport } from "../../src/cli/operations/state.js";
+import { withCommandContext } from "../../src/cli/operations/with-command-context.js";
+import type { ProcessResult } from "../../src/runtime/process.js";
+import type { Operations } from "../../src/steps/fabric/specs.js";
+import { waitUntilQuorumHealthy } from "../../src/steps/gates/bootstrap.js";
+import type { Plan } from "../../src/topology/model/plan.js";
+import type { PlannedService } from "../../src/topology/model/service.js";
+import {
+  changedContainers,
+  containers,
+  type ObservedContainer,
+  onHost,
+  onHosts,
+} from "../e2e/support/hosts.js";
+import { LabStack, parseUpdateSummary } from "../e2e/support/stack.js";
+import { healCluster, recreateCluster, waitUntilClusterEmpty, withExternalAddresses } from "./cluster.js";
+import type { Edit } from "./edits.js";
+import { type EnvironmentSpec, environmentSpecs } from "./environment-specs.js";
+import type { EnvironmentName } from "./environments.js";
+
+/** Size of a host's dedicated disk. Matches the size that the lab's inventory declares for every host. */
+const diskSize = "20GiB";
+
+/** Directory for local scenario artifacts. Not committed. */
+export const artifactDirectory: string = cachePath("faults");
+
+/** Lab hosts or the lab cluster, with a stack that is deployed and operated through the real CLI. */
+export class TestEnvironment {
+  readonly lab: Lab;
+  readonly stack: LabStack;
+  readonly hosts: readonly string[];
+  /** Deployment state of the hosts. `unsure`: a scenario failed unexpectedly. */
+  #stands: "nothing" | "network" | "unsure" = "nothing";
+  /** The environment's own edit to the committed stack file. */
+  readonly #own: Edit | undefined;
+  /** Permanent edits made by a scenario. */
+  #changes: Edit[] = [];
+
+  private constructor(lab: Lab, stack: LabStack, shape: EnvironmentSpec, own: Edit | undefined) {
+    this.#own = own;
+    this.lab = lab;
+    this.stack = stack;
+    this.hosts = shape.hosts;
+  }
+
+  /**
+   * Recreates the hosts and creates a stack with empty state.
+   * @throws Error if another stack runs on these hosts
+   */
+  static async create(name: EnvironmentName, logProgress: (line: string) => void): Promise<TestEnvironment> {
+    const shape = environmentSpecs[name];
+    const lab = currentLab();
+    await (shape.nodes === undefined
+      ? recreateHosts(lab, shape, logProgress)
+      : recreateCluster(shape.nodes, shape.stack, logProgress));
+    const own = await shape.prepare?.(logProgress);
+    Object.assign(process.env, await labEnvironment());
+    await mkdir(artifactDirectory, { recursive: true });
+    const old = await LabStack.create(shape.stack, shape.file);
+    // An interrupted fault run may have left its lock.
+    await old.pulumi("cancel", "--yes", "--stack", shape.stack);
+    await old.pulumi("stack", "rm", "--force", "--yes", shape.stack);
+    const testEnv = new TestEnvironment(lab, await LabStack.create(shape.stack, shape.file), shape, own);
+    await testEnv.configure();
+    return testEnv;
+  }
+
+  get #onCluster(): boolean {
+    return this.hosts.length === 0;
+  }
+
+  async #heal(): Promise<void> {
+    await (this.#onCluster ? healCluster() : healFaults(this.lab, this.hosts));
+  }
+
+  /** Removes the hosts or the cluster. */
+  async remove(): Promise<void> {
+    await (this.#onCluster ? clusterDown(() => {}) : downHosts(this.lab, this.hosts, () => {}));
+  }
+
+  #place(): Promise<StackRef> {
+    return resolveStack({ file: this.stack.file });
+  }
+
+  /** Returns the plan of the current stack file. */
+  async plan(): Promise<Plan> {
+    return await loadPlan(await this.#place());
+  }
+
+  /** Runs `work` with connections to the servers. */
+  async withContext<T>(work: (context: CommandContext) => Promise<T>): Promise<T> {
+    return withCommandContext(await this.#place(), work);
+  }
+
+  /** Exports the state, with secrets encrypted. */
+  async state(): Promise<StateExport> {
+    return exportState(await this.#place());
+  }
+
+  /** Counts the server resources that the next update would change. @throws Error if the preview fails */
+  async countPendingChanges(): Promise<number> {
+    const preview = await this.stack.pulumiUnlogged("preview", "--json", "--stack", this.stack.name);
+    assertSucceeded("pulumi preview", preview);
+    type State = { readonly type: string };
+    const { steps } = JSON.parse(preview.stdout) as {
+      steps: { op: string; newState?: State; oldState?: State }[];
+    };
+    return steps.filter(
+      ({ op, newState, oldState }) => op !== "same" && isServerResource((newState ?? oldState)?.type ?? ""),
+    ).length;
+  }
+
+  /** Returns the secret output that applications and day-2 commands use. */
+  async operations(): Promise<Operations> {
+    const { stdout } = await this.stack.pulumiUnlogged(
+      ...["stack", "output", "--json", "--show-secrets", "--stack", this.stack.name],
+    );
+    const { operations, outside } = JSON.parse(stdout) as {
+      operations: Operations;
+      outside?: Record<string, string>;
+    };
+    return outside ? withExternalAddresses(operations, outside) : operations;
+  }
+
+  /** Returns the stack's containers by service name. */
+  containers(): Promise<Record<string, ObservedContainer>> {
+    return containers(this.stack.name, this.hosts);
+  }
+
+  /** Returns a planned service. @throws Error if the plan has no such service */
+  async service(name: string): Promise<PlannedService> {
+    const found = (await this.plan()).services.find((service) => service.name === name);
+    if (!found) throw new Error(`no service ${name}`);
+    return found;
+  }
+
+  /** Kills a service's main process, bypassing Docker, so that the restart policy applies as after a crash. */
+  async kill({ server, container }: PlannedService): Promise<void> {
+    await onHost(server, `kill -KILL "$(docker inspect --format '{{.State.Pid}}' ${container})"`);
+  }
+
+  /** Removes a service's container and its volumes. */
+  async loseDisk(name: string): Promise<void> {
+    const { server, container, volumes } = await this.service(name);
+    await onHost(
+      server,
+      `docker rm -fv ${container} && docker volume rm ${volumes.map((volume) => volume.name).join(" ")}`,
+    );
+  }
+
+  /** Runs a `pulumi` command. @returns its output if it fails, otherwise an empty string */
+  async pulumiError(...args: string[]): Promise<string> {
+    const { code, stdout, stderr } = await this.stack.pulumi(
+      ...args,
+      "--suppress-outputs",
+      "--non-interactive",
+      "--stack",
+      this.stack.name,
+    );
+    return code === 0 ? "" : stdout + stderr;
+  }
+
+  /** Ensures that nothing is deployed. @throws Error if destroy leaves resources behind */
+  async reset(): Promise<void> {
+    await this.#heal();
+    if (this.#stands === "unsure") await this.stack.consortium("repair", "--yes");
+    if (this.#stands !== "nothing") await this.destroy();
+    this.#changes = [];
+    await this.configure();
+  }
+
+  /** Runs `pulumi destroy` on all unprotected resources. @throws Error if it fails */
+  async destroyUnprotected(...args: string[]): Promise<void> {
+    const kept = (await this.plan()).data === "keep" ? ["--exclude-protected"] : [];
+    const options = ["--yes", "--skip-preview", "--non-interactive", "--stack", this.stack.name];
+    assertSucceeded("pulumi destroy", await this.stack.pulumi("destroy", ...options, ...kept, ...args));
+  }
+
+  /** Destroys the stack and its data. @throws Error if that fails or leaves resources on a host */
+  async destroy(...args: string[]): Promise<void> {
+    await this.destroyUnprotected(...args);
+    if ((await this.plan()).data === "keep")
+      assertSucceeded(
+        "purge",
+        await this.stack.consortiumRaw(
+          "purge",
+          "--yes",
+          "--stack",
+          this.stack.name,
+          ...this.stack.stackOptions,
+        ),
+      );
+    this.#stands = "nothing";
+    if (this.#onCluster) return waitUntilClusterEmpty();
+    const left = await onHosts(
+      "docker ps -aq; docker volume ls -q; docker network ls -q --filter type=custom; docker images -q",
+      this.hosts,
+    );
+    const full = Object.entries(left).flatMap(([host, text]) => (text.trim() === "" ? [] : [host]));
+    if (full.length === 0) return;
+    // Report the leftovers only once: later scenarios need clean hosts.
+    await onHosts("docker ps -aq | xargs -r docker rm -fv; docker system prune -af --volumes", full);
+    throw new Error(`destroy left resources on ${full.join(", ")}: ${JSON.stringify(left)}`);
+  }
+
+  /** Ensures that the network matches the stack file and is healthy. */
+  async ensureNetwork(): Promise<void> {
+    if (this.#changes.length > 0) await this.reset();
+    await this.#heal();
+    if (this.#stands === "unsure") {
+      await this.configure();
+      await this.stack.consortium("repair", "--yes");
+    }
+    if (this.#stands !== "network") await this.up();
+    await this.waitUntilHealthy();
+  }
+
+  /** Marks the deployment state of the hosts as unknown. */
+  markStateUnknown(): void {
+    this.#stands = "unsure";
+  }
+
+  /** Runs `pulumi up`. @throws Error with the last output lines if it fails */
+  async up(...args: string[]): Promise<{ readonly text: string }> {
+    const done = await this.stack.up("--suppress-outputs", ...args);
+    this.#stands = "network";
+    return done;
+  }
+
+  /**
+   * Waits until every quorum is healthy: its members are ready, follow one leader, and have all replicas in sync.
+   * @returns the elapsed seconds
+   * @throws Error with the unmet conditions after 300 s without progress
+   */
+  async waitUntilHealthy(): Promise<number> {
+    const begun = Date.now();
+    await this.withContext(async (context) => {
+      for (const quorum of context.plan.quorums)
+        await waitUntilQuorumHealthy(quorumWithClient(quorum, context), context.runtime);
+    });
+    return (Date.now() - begun) / 1000;
+  }
+
+  /** Runs `pulumi up --refresh` after a fault. @returns a summary of the changes */
+  async rerun(): Promise<string> {
+    const before = await this.containers();
+    const { text } = await this.up("--refresh");
+    const created = changedContainers(before, await this.containers());
+    return `${summaryText(text)}; ${created.length === 0 ? "no container recreated" : `recreated: ${created.join(", ")}`}`;
+  }
+
+  /** Changes the configuration permanently. The next scenario gets a new network. */
+  configurePermanently(edit: Edit): Promise<void> {
+    this.#changes.push(edit);
+    return this.configure();
+  }
+
+  /** Changes the configuration until the next call. */
+  configure(edit: Edit = () => {}): Promise<void> {
+    return this.stack.configure((config) => {
+      // A non-default lab has its own inventory path.
+      if (!this.#onCluster) config["consortium:inventory"] = relative(root, inventoryFile);
+      for (const one of [this.#own, ...this.#changes, edit]) one?.(config);
+    });
+  }
+}
+
+async function recreateHosts(
+  lab: Lab,
+  shape: EnvironmentSpec,
+  logProgress: (line: string) => void,
+): Promise<void> {
+  const { ownDisk = [] } = shape;
+  Object.assign(process.env, await labEnvironment());
+  const present = (await presentHosts(lab)).filter(({ name }) => shape.hosts.includes(name));
+  const running = present.filter((host) => host.running).map(({ name }) => name);
+  const found = await onHosts("docker ps -a --format '{{.Label \"consortium.stack\"}}'", running);
+  const others = Object.values(found).flatMap((text) =>
+    text.split("\n").filter((stack) => stack !== "" && stack !== shape.stack),
+  );
+  if (others.length > 0)
+    throw new Error(`stack ${others[0]} runs on lab hosts ${running.join(", ")}: destroy it first`);
+  if (present.length > 0)
+    await downHosts(
+      lab,
+      present.map(({ name }) => name),
+      logProgress,
+    );
+  const shared = shape.hosts.filter((name) => !ownDisk.includes(name));
+  await labUp(lab, { names: shared, disk: undefined, promise: undefined, logProgress });
+  if (ownDisk.length > 0)
+    await labUp(lab, { names: ownDisk, disk: diskSize, promise: undefined, logProgress });
+}
+
+/** Formats the resource counts of an update, e.g. `3 replaced, 150 unchanged`. */
+export function summaryText(text: string): string {
+  return Object.entries(parseUpdateSummary(text))
+    .map(([what, count]) => `${count} ${what}`)
+    .join(", ");
+}
+
+/** Checks whether resources of this type act on a server. */
+export function isServerResource(type: string): boolean {
+  return type.startsWith("docker:") || type.startsWith("command:");
+}
+
+function assertSucceeded(what: string, { code, stdout, stderr }: ProcessResult): void {
+  if (code !== 0) throw new Error(`${what}: exit status ${code}\n${(stdout + stderr).slice(-2000)}`);
+}

@@ -1,0 +1,36 @@
+# yaml-language-server: $schema=../../../consortium.schema.json
+# Fabric 3.1 on BFT on four lab hosts. Supply its binaries first: npm run lab -- images --fabric-programs FOLDER
+config:
+  consortium:tier: trial
+  consortium:data: delete
+  # Relative to the project; written by: npm run lab -- up
+  consortium:inventory: .cache/lab/inventory.yaml
+  consortium:images:
+    archives: .cache/images/fabric-3.1
+    registry: { server: s4 }
+  consortium:fabric:
+    version: "3.1"
+    ordering:
+      type: BFT
+      organization: { name: OrdererOrg, mspId: OrdererMSP, domain: example.com }
+      orderers: { orderer0: s1, orderer1: s2, orderer2: s3, orderer3: s4 }
+    organizations:
+      Org1:
+        domain: org1.example.com
+        peers: { peer0: s1 }
+        anchors: [peer0]
+      Org5:
+        domain: org5.example.com
+        peers: { foo27: s3, bar: s4 }
+        anchors: [bar]
+    channels:
+      mychannel:
+        organizations: [Org1, Org5]
+        chaincodes:
+          mycc:
+            image: mycc
+            version: "1.0"
+            sequence: 1
+            policy: OR('Org1MSP.peer','Org5MSP.peer')
+            init: { function: init, args: [A, "10", B, "20"] }
+            check: { function: query, args: [A] }
