@@ -18,7 +18,7 @@ const timeoutSeconds = 900;
 /** The hand-written parallel shell scripts: one for Kafka, one for Raft. */
 export function shell(target: BenchEnvironment): ContenderOperations {
   const script = (name: string, ...args: string[]) =>
-    program("shell", [checkoutPath("bench", "shell", name), recipe, ...args], {
+    program("shell", [checkoutPath("dev", "bench", "shell", name), recipe, ...args], {
       SSH_AUTH_SOCK: target.stack.agentSocket,
     });
   return {
@@ -49,12 +49,12 @@ export function ansible(target: BenchEnvironment): ContenderOperations {
             join(recipe, "inventory.json"),
             "--extra-vars",
             JSON.stringify({ recipe, stack: stackOf(target.servers) }),
-            checkoutPath("bench", "ansible", name),
+            checkoutPath("dev", "bench", "ansible", name),
           ],
           {
             SSH_AUTH_SOCK: target.stack.agentSocket,
             LC_ALL: "C.UTF-8",
-            ANSIBLE_CONFIG: checkoutPath("bench", "ansible", "ansible.cfg"),
+            ANSIBLE_CONFIG: checkoutPath("dev", "bench", "ansible", "ansible.cfg"),
             ANSIBLE_HOME: cachePath("bench", "ansible-home"),
             ANSIBLE_SSH_CONTROL_PATH_DIR: sockets,
             ANSIBLE_SSH_COMMON_ARGS: `-o UserKnownHostsFile=${join(recipe, "known_hosts")} -o StrictHostKeyChecking=yes`,
@@ -77,7 +77,7 @@ export function ansible(target: BenchEnvironment): ContenderOperations {
 
 /** The deploys of `dev/bench/pyinfra`. */
 export function pyinfra(target: BenchEnvironment): ContenderOperations {
-  const deploys = checkoutPath("bench", "pyinfra");
+  const deploys = checkoutPath("dev", "bench", "pyinfra");
   const deploy = (name: string) => () =>
     program(
       "pyinfra",

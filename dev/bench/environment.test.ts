@@ -9,7 +9,7 @@ import type { Size } from "./schedule.js";
 
 /** Validates a size's stack file with hosts like those that the benchmark creates. */
 function evaluate(servers: Size, capacity: { readonly cpus: number; readonly memory: string }) {
-  const { raw, findings } = readStackFile(checkoutPath("bench", `stack-${servers}.yaml`));
+  const { raw, findings } = readStackFile(checkoutPath("dev", "bench", `stack-${servers}.yaml`));
   const { inventory: _inventory, ...rest } = raw;
   const hosts = hostNames(servers).map((name, index) => [
     name,

@@ -75,7 +75,7 @@ export async function createBenchEnvironment(
   const [first] = hosts;
   if (servers === 1 && first !== undefined) await writeSingleHostInventory(first, inventory);
   const name = stackOf(servers);
-  const file = `bench/stack-${servers}.yaml`;
+  const file = `dev/bench/stack-${servers}.yaml`;
   const plan = await loadPlan({ stack: name, label: name, file: checkoutPath(file), folder: root });
   const old = await LabStack.create(name, file);
   // An interrupted run leaves its lock. Cancelling is safe, because its hosts were deleted.

@@ -36,9 +36,9 @@ import {
 } from "./schedule.js";
 import { setUp } from "./tools.js";
 
-const resultsFile = checkoutPath("bench", "results.csv");
-const reportFile = checkoutPath("bench", "RESULTS.md");
-const plotFile = checkoutPath("bench", "results.svg");
+const resultsFile = checkoutPath("dev", "bench", "results.csv");
+const reportFile = checkoutPath("dev", "bench", "RESULTS.md");
+const plotFile = checkoutPath("dev", "bench", "results.svg");
 
 const operationsByContender: Readonly<
   Record<ContenderName, (target: BenchEnvironment) => ContenderOperations>
@@ -124,7 +124,7 @@ async function machine(): Promise<string> {
   return (
     `Run on one machine that is both the operator and all hosts: ${availableParallelism()} CPUs ` +
     `(${cpus()[0]?.model.trim() ?? "unknown"}), ${memory} GiB, ${system}, Node ${process.version}. ` +
-    "The plugins are the fallback providers in `plugins/`; the images are the lab's."
+    "The plugins are the fallback providers in `dev/providers/`; the images are the lab's."
   );
 }
 

@@ -11,7 +11,7 @@ import { bigServer } from "../../src/topology/rules/testing/stack.js";
 import { writeRaft } from "./recipe-raft.js";
 
 function raftPlan() {
-  const { raw } = readStackFile(checkoutPath("bench", "stack-6.yaml"));
+  const { raw } = readStackFile(checkoutPath("dev", "bench", "stack-6.yaml"));
   const { inventory: _inventory, ...rest } = raw;
   const hosts = [1, 2, 3, 4, 5, 6].map((nth) => [`s${nth}`, bigServer(`10.231.0.${10 + nth}`)]);
   const { settings } = loadStack(

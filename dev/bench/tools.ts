@@ -11,7 +11,7 @@ import { readCacheKey, writeCacheKey } from "../tools/cache-key.js";
 import { computeChecksum } from "../tools/checksum.js";
 import type { ContenderName } from "./schedule.js";
 
-/** Contenders from PyPI; each has its pinned packages in `bench/<name>/requirements.txt`. */
+/** Contenders from PyPI; each has its pinned packages in `dev/bench/<name>/requirements.txt`. */
 const fromPyPI = ["ansible", "pyinfra"] as const satisfies readonly ContenderName[];
 type FromPyPI = (typeof fromPyPI)[number];
 
@@ -65,7 +65,7 @@ async function projectIsSetUp(): Promise<{ readonly outcome: "found" }> {
 
 function venv(name: FromPyPI): Step["run"] {
   return async (onLine) => {
-    const requirements = checkoutPath("bench", name, "requirements.txt");
+    const requirements = checkoutPath("dev", "bench", name, "requirements.txt");
     const version = await pythonVersion();
     const inputs = await computeChecksum([requirements], [version]);
     const stamp = `bench-${name}`;

@@ -62,7 +62,7 @@ export async function up(lab: Lab, options: UpOptions): Promise<Inventory> {
   const subnet = await ensureNetwork(lab);
   await ensureAgent();
   const spec = await computeChecksum(
-    ["init.sh", "promise.sh", "sshd.conf"].map((file) => checkoutPath("lab", "host", file)),
+    ["init.sh", "promise.sh", "sshd.conf"].map((file) => checkoutPath("dev", "lab", "host", file)),
     [image.reference, key],
   );
   const present = await presentHosts(lab);
@@ -134,11 +134,19 @@ async function createHost(lab: Lab, step: HostStep, making: HostSettings): Promi
     ...making.rights,
     making.image,
   ]);
-  await docker(["cp", checkoutPath("lab", "host", "init.sh"), `${container}:/usr/local/sbin/lab-init`]);
-  await docker(["cp", checkoutPath("lab", "host", "promise.sh"), `${container}:/usr/local/sbin/lab-promise`]);
   await docker([
     "cp",
-    checkoutPath("lab", "host", "sshd.conf"),
+    checkoutPath("dev", "lab", "host", "init.sh"),
+    `${container}:/usr/local/sbin/lab-init`,
+  ]);
+  await docker([
+    "cp",
+    checkoutPath("dev", "lab", "host", "promise.sh"),
+    `${container}:/usr/local/sbin/lab-promise`,
+  ]);
+  await docker([
+    "cp",
+    checkoutPath("dev", "lab", "host", "sshd.conf"),
     `${container}:/etc/ssh/sshd_config.d/lab.conf`,
   ]);
   await docker(["start", container]);

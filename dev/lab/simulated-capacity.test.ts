@@ -40,7 +40,7 @@ function host(real: string) {
   const folder = mkdtempSync(join(tmpdir(), "lab-promise-"));
   mkdirSync(join(folder, "bin"));
   writeFileSync(join(folder, "real-df"), `#!/bin/sh\ncat <<'END'\n${real}END\n`, { mode: 0o755 });
-  execFileSync("sh", [checkoutPath("lab", "host", "promise.sh")], {
+  execFileSync("sh", [checkoutPath("dev", "lab", "host", "promise.sh")], {
     env: {
       ...process.env,
       LAB_PROMISE_BIN: join(folder, "bin"),

@@ -14,9 +14,9 @@ export const registryVersion = "3.0.0";
 /** Linter for GitHub workflow files. */
 export const actionlintVersion = "1.7.12";
 
-/** Programs built from one pinned go.mod under `tools/`. */
+/** Programs built from one pinned go.mod under `dev/tools/`. */
 export interface GoTools {
-  /** Directory under `tools/`. */
+  /** Directory under `dev/tools/`. */
   readonly name: string;
   readonly packages: readonly string[];
   readonly ldflags: string;
@@ -84,7 +84,7 @@ export const registryTool: GoTools = {
 export const actionlintTool: GoTools = {
   name: "actionlint",
   packages: ["github.com/rhysd/actionlint/cmd/actionlint"],
-  // By default, it reports the version of the main module, which here is the wrapper in tools/.
+  // By default, it reports the version of the main module, which here is the wrapper in dev/tools/.
   ldflags: `-X github.com/rhysd/actionlint.version=v${actionlintVersion}`,
 };
 
@@ -99,7 +99,7 @@ export async function ensureGoTools(
   tools: GoTools,
   onLine: (line: string) => void,
 ): Promise<"found" | "made"> {
-  const folder = checkoutPath("tools", tools.name);
+  const folder = checkoutPath("dev", "tools", tools.name);
   const inputs = await computeChecksum(
     ["go.mod", "go.sum"].map((file) => join(folder, file)),
     [tools.ldflags, process.arch, ...(tools.mended ? [JSON.stringify(tools.mended)] : [])],

@@ -183,7 +183,7 @@ describe("a change", () => {
     });
     const { code, stdout, stderr } = await stack.pulumi("preview", "--stack", stack.name);
     expect(code).not.toBe(0);
-    expect(stdout + stderr).toMatch(/broker kafka4 is fixed once the network runs/);
+    expect(stdout + stderr).toMatch(/broker kafka4 is immutable in a running network/);
     expect(stdout + stderr).toMatch(/fabric\.ordering\.tls/);
   });
 

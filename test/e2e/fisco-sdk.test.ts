@@ -17,7 +17,7 @@ const rejectionLog = {
   // The node requests a certificate from its own agency's CA, and the SDK has none.
   rsa: /peer did not return a certificate/,
   // All agencies share one CA, so the issuer is compared.
-  ec: /the SDK's certificate is of another agency,.*issuer=bank,wanted=union\. check_cert_issuer=true$/,
+  ec: /the SDK certificate was issued by another agency,.*issuer=bank,wanted=union\. check_cert_issuer=true$/,
 } as const;
 
 beforeAll(async () => {

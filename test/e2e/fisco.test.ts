@@ -49,7 +49,7 @@ describe("the first up", () => {
     expect(summary.errored).toBeUndefined();
     const { code, report } = await status();
     expect([code, report.findings]).toEqual([0, []]);
-    expect(report.chain?.summary).toBe("healthy: 4 of 4 sealers work, 3 are needed");
+    expect(report.chain?.summary).toBe("healthy: 4 of 4 sealers active, 3 required");
     expect(await onHost("f1", "docker exec fisco4-fisco-console ./console.sh getBlockNumber")).toMatch(
       /^\d+$/m,
     );
@@ -99,7 +99,7 @@ describe("with four sealers", () => {
     expect(code).toBe(1);
     expect(report.chain?.state).toBe("quorum lost");
     expect(report.findings.map(({ says }) => says)).toContain(
-      "quorum lost: 0 of 4 sealers work, 3 are needed; no transaction gets a receipt",
+      "quorum lost: 0 of 4 sealers active, 3 required; transactions cannot commit",
     );
   });
 
@@ -261,7 +261,7 @@ describe("a change", () => {
     const { code, stdout, stderr } = await stack.pulumi("preview", "--stack", stack.name);
     expect(code).not.toBe(0);
     expect(stdout + stderr).toMatch(/fisco\.chainId/);
-    expect(stdout + stderr).toMatch(/adding a node to a running chain is not built yet/);
+    expect(stdout + stderr).toMatch(/adding a node to a running chain is not supported yet/);
     await stack.configure();
   });
 });

@@ -99,9 +99,9 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
   test.each<[Cluster, string]>([
     [{ context: "elsewhere" }, "context: no context elsewhere"],
     [{ createNamespace: false }, "namespace: no namespace fabric"],
-    [{ namespace: "default" }, "namespace: default is not ours"],
+    [{ namespace: "default" }, "namespace: default is not managed by this stack"],
     [{ storageClass: "fast" }, "storage class: no class fast"],
-    [{ storageClass: "manual" }, "storage class: manual makes no volumes"],
+    [{ storageClass: "manual" }, "storage class: manual has no provisioner"],
     [{ nodes: { "topology.kubernetes.io/zone": "a" } }, "nodes: 1"],
     [{ namespace: "small", createNamespace: false }, "quota: pods 4"],
     [{ namespace: "strict", createNamespace: false }, "maximum memory usage per Container is 300Mi"],
@@ -173,7 +173,7 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
     const { drift } = JSON.parse((await stack.tryConsortium("drift")).stdout) as DriftReport;
     expect(drift.map(({ name, found }) => `${name}: ${found}`).sort()).toEqual([
       "NetworkPolicy orderer0-example-com: missing",
-      "PodDisruptionBudget consortium-orderers: other spec.minAvailable",
+      "PodDisruptionBudget consortium-orderers: changed spec.minAvailable",
     ]);
     await stack.up("--refresh");
     expect((await stack.consortium<DriftReport>("drift")).drift).toEqual([]);

@@ -284,7 +284,7 @@ describe("a stack on the fallback providers, over SSH to a real sshd and Docker"
     const outcome = await up();
     expect(outcome.code).not.toBe(0);
     expect(outcome.text).toContain(
-      `a container named ${second} exists already and is not in this stack's state`,
+      `a container named ${second} already exists and is not in this stack's state`,
     );
     expect(outcome.text).toContain("./consortium repair");
     expect(docker("inspect", "-f", "{{.Id}}", second)).toBe(before);
@@ -296,7 +296,7 @@ describe("a stack on the fallback providers, over SSH to a real sshd and Docker"
     const outcome = await pulumi("preview", "--stack", "test");
     expect(outcome.code).not.toBe(0);
     expect(outcome.text).toContain(
-      "resource type docker:index/tag:Tag is not supported by the stand-in plugin",
+      "resource type docker:index/tag:Tag is not supported by the fallback provider",
     );
   });
 

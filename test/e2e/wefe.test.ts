@@ -176,7 +176,7 @@ describe("lost data", () => {
     expect(code).not.toBe(0);
     expect(stdout + stderr).toMatch(
       new RegExp(
-        `Services on m1 had data, and it is gone; no container was made on it\\.\\s+${mysql()}-data-mysql-\\w+ is empty`,
+        `Services on m1 have lost their data; no container was created on the affected volumes\\.\\s+${mysql()}-data-mysql-\\w+ is empty`,
       ),
     );
     expect(await onHost("m1", `docker ps -aq --filter name=^${mysql()}$`)).toBe("");

@@ -26,7 +26,7 @@ export interface EnvironmentSpec {
 const onKafka = { file: "Pulumi.kafka.yaml", hosts: ["b1", "b2", "b3", "b4"] };
 const onRaft = { file: "Pulumi.dev.yaml", hosts: ["s1", "s2", "s3", "s4"] };
 
-const onCluster = { hosts: [], lacks: checkMicromamba };
+const onCluster = { hosts: [], missingPrerequisite: checkMicromamba };
 
 function checkMicromamba(): string | undefined {
   return hasMicromamba() ? undefined : "install micromamba, which downloads packages from conda-forge";

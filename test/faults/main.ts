@@ -15,8 +15,8 @@ import { seededRandom } from "./seeded-random.js";
 import { selectScenarios } from "./select.js";
 import { TestEnvironment } from "./test-environment.js";
 
-const rawFile = checkoutPath("faults", "results.json");
-const reportFile = checkoutPath("faults", "RESULTS.md");
+const rawFile = checkoutPath("test", "faults", "results.json");
+const reportFile = checkoutPath("test", "faults", "RESULTS.md");
 
 const details = `
 Requires the lab (npm run setup). Recreates the lab hosts b1 to b5, s1 to s4 and zk1 to p3, or the lab cluster, and fails

@@ -78,7 +78,9 @@ export async function buildFabricImageSet(
 }
 
 async function computeInputChecksum(image: LabImage): Promise<string> {
-  const common = ["archive.ts", "image.ts", "layer.ts"].map((file) => checkoutPath("lab", "images", file));
+  const common = ["archive.ts", "image.ts", "layer.ts"].map((file) =>
+    checkoutPath("dev", "lab", "images", file),
+  );
   return computeChecksum([...image.inputs, ...common], [image.version, process.arch]);
 }
 

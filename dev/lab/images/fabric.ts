@@ -31,20 +31,20 @@ export const pinnedRelease: FabricRelease = {
   programs: cachePath("tools", "bin"),
   async config() {
     const module = await run(["go", "list", "-m", "-f", "{{.Dir}}", "github.com/hyperledger/fabric"], {
-      cwd: checkoutPath("tools", "fabric"),
+      cwd: checkoutPath("dev", "tools", "fabric"),
     });
     return join(module.trim(), "sampleconfig");
   },
-  chaincodeBuilder: checkoutPath("lab", "images", "fabric-peer", "builder"),
+  chaincodeBuilder: checkoutPath("dev", "lab", "images", "fabric-peer", "builder"),
 };
 
 /** `inputs` of every Fabric image. The pinned module determines the binaries and the sample configuration. */
 export const fabricInputs: readonly string[] = [
-  checkoutPath("tools", "fabric", "go.mod"),
+  checkoutPath("dev", "tools", "fabric", "go.mod"),
   // Contains the patches to the module.
-  checkoutPath("tools", "go-tools.ts"),
-  checkoutPath("lab", "images", "base.ts"),
-  checkoutPath("lab", "images", "fabric.ts"),
+  checkoutPath("dev", "tools", "go-tools.ts"),
+  checkoutPath("dev", "lab", "images", "base.ts"),
+  checkoutPath("dev", "lab", "images", "fabric.ts"),
 ];
 
 /** Returns the minor version, as in the official images' short tags: `2.5`. */

@@ -24,7 +24,7 @@ const packages = {
 
 /** `inputs` of every image with Node. */
 export const nodeInputs: readonly string[] = ["base.ts", "debian.ts", "node.ts", "program.ts"].map((file) =>
-  checkoutPath("lab", "images", file),
+  checkoutPath("dev", "lab", "images", file),
 );
 
 /** Returns a layer with Node in /usr/local/bin and its C libraries. */

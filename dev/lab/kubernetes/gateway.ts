@@ -27,7 +27,7 @@ export async function startGateway(logProgress: (line: string) => void): Promise
     throw new Error(`${gatewayApi.module} has the checksum ${Sum}, not ${gatewayApi.sum}`);
   await kubectl(["apply", "--server-side", `--filename=${join(Dir, "config", "crd", "standard")}`]);
   await kubectl(["wait", "--for=condition=Established", "crd", "--all", "--timeout=60s"]);
-  await kubectl(["apply", `--filename=${checkoutPath("lab", "kubernetes", "gateway.yaml")}`]);
+  await kubectl(["apply", `--filename=${checkoutPath("dev", "lab", "kubernetes", "gateway.yaml")}`]);
   const options =
     "--providers.kubernetesgateway --entrypoints.tls.address=:443 --global.checknewversion=false";
   await runOnMachine(

@@ -6,7 +6,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { checkoutPath } from "../../../src/cli/checkout.js";
 import { diskOf } from "./folder.js";
 
-const scripts = checkoutPath("lab", "kubernetes", "machine");
+const scripts = checkoutPath("dev", "lab", "kubernetes", "machine");
 
 /** Finds the root processes of a machine or the switch. Killing them kills everything that runs there. */
 export async function findMachineProcesses(name: string): Promise<number[]> {

@@ -32,7 +32,7 @@ export async function up(count: number, logProgress: (line: string) => void): Pr
   const present = before.filter(({ name }) => name !== controlPlane).length;
   const numbers = Array.from({ length: Math.max(count, present) }, (_, index) => index + 1);
   await powerOn([control, ...numbers.map((number) => node(subnet, number))], programs, logProgress);
-  await kubectl(["apply", `--filename=${checkoutPath("lab", "kubernetes", "storage-class.yaml")}`]);
+  await kubectl(["apply", `--filename=${checkoutPath("dev", "lab", "kubernetes", "storage-class.yaml")}`]);
   // Pods are not admitted until the default service account exists.
   await kubectl(["wait", "--for=create", "serviceaccount/default", "--timeout=120s"]);
 }

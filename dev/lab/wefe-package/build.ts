@@ -30,7 +30,7 @@ export interface WefePackage {
 
 /** Packs the deployment tar. The vendor's equivalent is unpacked into /opt/wefe. */
 export async function deployTar(): Promise<Buffer> {
-  const files = await folderEntries("", checkoutPath("lab", "wefe-package", "files"));
+  const files = await folderEntries("", checkoutPath("dev", "lab", "wefe-package", "files"));
   return layerTar([...files, ...contractEntries()]);
 }
 
@@ -73,9 +73,9 @@ export async function ensureWefePackage(onLine: (line: string) => void): Promise
     .map(({ name, id }) => `${name} ${id}`);
   const inputs = await computeChecksum(
     [
-      checkoutPath("lab", "wefe-package"),
-      checkoutPath("lab", "stand-ins", "wefe"),
-      checkoutPath("lab", "images", "layer.ts"),
+      checkoutPath("dev", "lab", "wefe-package"),
+      checkoutPath("dev", "lab", "stubs", "wefe"),
+      checkoutPath("dev", "lab", "images", "layer.ts"),
     ],
     ids,
   );

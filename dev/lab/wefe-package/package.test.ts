@@ -16,7 +16,7 @@ import { writeImages } from "./archive.js";
 import { checksumLines, deployTar } from "./build.js";
 import { packageTags } from "./tags.js";
 
-const folder = checkoutPath("lab", "wefe-package", "files");
+const folder = checkoutPath("dev", "lab", "wefe-package", "files");
 const compose = z.looseObject({
   services: z
     .record(z.string(), z.looseObject({ image: z.string(), ports: z.array(z.unknown()) }))

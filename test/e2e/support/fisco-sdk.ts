@@ -5,7 +5,7 @@ import { fetchJars } from "../../../dev/tools/jars.js";
 import { cachePath, checkoutPath } from "../../../src/cli/checkout.js";
 import { type ProcessResult, run, tryRun } from "../../../src/runtime/process.js";
 
-const folder = checkoutPath("tools", "fisco-sdk");
+const folder = checkoutPath("dev", "tools", "fisco-sdk");
 
 /**
  * JVM options by SDK certificate type. RSA needs none. Java 16 removed secp256k1, so Bouncy Castle reads those

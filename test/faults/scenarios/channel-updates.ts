@@ -40,7 +40,7 @@ export const channelChangedManually: Scenario = {
     );
     findings.expectOutput(preview.stdout, "Orderer/BatchSize/maxMessageCount: 10 → 20");
     findings.expectOutput(preview.stdout, "administrators who sign: OrdererMSP");
-    findings.expectOutput((await testEnv.up()).text, "Orderer/BatchTimeout/timeout is left as it is: 1s");
+    findings.expectOutput((await testEnv.up()).text, "Orderer/BatchTimeout/timeout is left unchanged: 1s");
     await expectBatch("20 messages, 1s");
 
     const { code, stdout } = await testEnv.stack.consortiumRaw("drift", ...testEnv.stack.stackOptions);
@@ -48,7 +48,7 @@ export const channelChangedManually: Scenario = {
     findings.expectOutput(stdout, "foreign CA");
     const [, urn = ""] = /pulumi up --replace '(.+?-config)'/.exec(stdout) ?? [];
     const { text } = await testEnv.up("--replace", urn, "--replace", "**::mychannel-genesis-hash");
-    findings.expectOutput(text, "also one that was changed by hand");
+    findings.expectOutput(text, "including any that were changed manually");
     await expectBatch("20 messages, 2s");
     await testEnv.up("--expect-no-changes");
   },

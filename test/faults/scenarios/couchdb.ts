@@ -94,7 +94,7 @@ const unknownDatabase: Episode = {
     await queryCouchdb(testEnv, "PUT", "/orders");
     await onHost(server, `docker rm -f ${container}`);
     const refusal = await testEnv.pulumiError("up", "--skip-preview", "--refresh");
-    findings.expectOutput(refusal, "holds databases that its peer did not make");
+    findings.expectOutput(refusal, "holds databases that its peer did not create");
     await onHost(server, /docker rm -f \S+ && docker volume rm \S+/.exec(refusal)?.[0] ?? "false");
     await testEnv.up("--refresh");
   },

@@ -33,7 +33,7 @@ export const hostDown: Scenario = {
       );
       const text = stdout + stderr;
       findings.expect(code !== 0, "the update succeeded without the host");
-      const reported = text.split("\n").find((line) => /\bb4\b.*does not answer/.test(line));
+      const reported = text.split("\n").find((line) => /\bb4\b.*does not respond/.test(line));
       findings.expect(reported !== undefined, `the output does not report ${host} as unreachable`);
       findings.note(`error: ${reported?.trim().replaceAll(/\s+/g, " ").slice(0, 240) ?? "-"}`);
       await load.waitForCommits(4, 180);

@@ -6,7 +6,7 @@ import { debianParts } from "../debian.js";
 import { type LabImage, originLabels, searchPath } from "../image.js";
 import { type Entry, fileEntry, folderEntries } from "../layer.js";
 
-const folder = checkoutPath("lab", "images", "couchdb");
+const folder = checkoutPath("dev", "lab", "images", "couchdb");
 
 /** conda-forge builds by version. Two versions allow testing a real upgrade. */
 const builds = { "3.2.2": "h0e767db_3", "3.3.1": "hff322b5_2" } as const;
@@ -16,7 +16,7 @@ export function couchdbImage(version: keyof typeof builds): LabImage {
   return {
     name: "couchdb",
     version,
-    inputs: [folder, ...["base.ts", "debian.ts"].map((file) => checkoutPath("lab", "images", file))],
+    inputs: [folder, ...["base.ts", "debian.ts"].map((file) => checkoutPath("dev", "lab", "images", file))],
     async content(onLine) {
       return {
         config: {

@@ -4,7 +4,7 @@ import { type LabImage, originLabels, searchPath } from "../image.js";
 import { jarEntries, loggingVariable, noStartScript } from "../java.js";
 import { jreEntries } from "../jre.js";
 
-const folder = checkoutPath("lab", "images", "fabric-kafka");
+const folder = checkoutPath("dev", "lab", "images", "fabric-kafka");
 /** As in apache/kafka. */
 const appuser = 1000;
 const volumes = ["/etc/kafka/secrets", "/var/lib/kafka/data", "/mnt/shared/config"];
@@ -13,7 +13,10 @@ const volumes = ["/etc/kafka/secrets", "/var/lib/kafka/data", "/mnt/shared/confi
 export const fabricKafka: LabImage = {
   name: "fabric-kafka",
   version: "3.9.1",
-  inputs: [folder, ...["base.ts", "java.ts", "jre.ts"].map((file) => checkoutPath("lab", "images", file))],
+  inputs: [
+    folder,
+    ...["base.ts", "java.ts", "jre.ts"].map((file) => checkoutPath("dev", "lab", "images", file)),
+  ],
   async content(onLine) {
     return {
       config: {

@@ -16,7 +16,7 @@ export function ordererImage(release: FabricRelease): LabImage {
   return {
     name: "fabric-orderer",
     version: minorOf(release),
-    inputs: [...fabricInputs, checkoutPath("lab", "images", "fabric-orderer")],
+    inputs: [...fabricInputs, checkoutPath("dev", "lab", "images", "fabric-orderer")],
     async content() {
       return {
         config: {

@@ -17,7 +17,7 @@ export function peerImage(release: FabricRelease): LabImage {
   return {
     name: "fabric-peer",
     version: minorOf(release),
-    inputs: [...fabricInputs, checkoutPath("lab", "images", "fabric-peer")],
+    inputs: [...fabricInputs, checkoutPath("dev", "lab", "images", "fabric-peer")],
     async content() {
       return {
         config: {

@@ -14,7 +14,7 @@ import type { LabImage } from "../image.js";
 export const fabricTools: LabImage = {
   name: "fabric-tools",
   version: minorOf(pinnedRelease),
-  inputs: [...fabricInputs, checkoutPath("lab", "images", "fabric-tools")],
+  inputs: [...fabricInputs, checkoutPath("dev", "lab", "images", "fabric-tools")],
   async content() {
     const programs = ["configtxgen", "configtxlator", "cryptogen", "osnadmin", "peer"];
     return {

@@ -5,7 +5,7 @@ import { jarEntries, loggingVariable, noStartScript } from "../java.js";
 import { jreEntries } from "../jre.js";
 import { fileEntry } from "../layer.js";
 
-const folder = checkoutPath("lab", "images", "fabric-zookeeper");
+const folder = checkoutPath("dev", "lab", "images", "fabric-zookeeper");
 const home = "/apache-zookeeper-3.8.4-bin";
 /** As in the official image. */
 const zookeeperUser = 1000;
@@ -14,7 +14,10 @@ const zookeeperUser = 1000;
 export const fabricZookeeper: LabImage = {
   name: "fabric-zookeeper",
   version: "3.8.4",
-  inputs: [folder, ...["base.ts", "java.ts", "jre.ts"].map((file) => checkoutPath("lab", "images", file))],
+  inputs: [
+    folder,
+    ...["base.ts", "java.ts", "jre.ts"].map((file) => checkoutPath("dev", "lab", "images", file)),
+  ],
   async content(onLine) {
     const owned = ["/conf", "/data", "/datalog", "/logs"];
     return {

@@ -12,9 +12,9 @@ export const fiscoBcos: LabImage = {
   name: "fisco-bcos",
   version,
   inputs: [
-    checkoutPath("lab", "images", "fisco-bcos"),
-    checkoutPath("lab", "images", "stand-in.ts"),
-    checkoutPath("lab", "stand-ins", "fisco"),
+    checkoutPath("dev", "lab", "images", "fisco-bcos"),
+    checkoutPath("dev", "lab", "images", "stub.ts"),
+    checkoutPath("dev", "lab", "stubs", "fisco"),
     ...nodeInputs,
   ],
   async content(onLine) {

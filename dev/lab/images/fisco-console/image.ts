@@ -6,7 +6,7 @@ import { nodeEntries, nodeInputs } from "../node.js";
 import { programEntry } from "../program.js";
 import { stubLabels } from "../stub.js";
 
-const folder = checkoutPath("lab", "images", "fisco-console");
+const folder = checkoutPath("dev", "lab", "images", "fisco-console");
 const version = "2.9.2-stand-in";
 
 /** See README.md in this directory. */
@@ -15,9 +15,9 @@ export const fiscoConsole: LabImage = {
   version,
   inputs: [
     folder,
-    checkoutPath("lab", "images", "stand-in.ts"),
-    checkoutPath("lab", "stand-ins", "fisco"),
-    checkoutPath("lab", "stand-ins", "fisco-console"),
+    checkoutPath("dev", "lab", "images", "stub.ts"),
+    checkoutPath("dev", "lab", "stubs", "fisco"),
+    checkoutPath("dev", "lab", "stubs", "fisco-console"),
     ...nodeInputs,
   ],
   async content(onLine) {

@@ -4,7 +4,7 @@ import { debianParts, requireReleaseSeries } from "../debian.js";
 import { type LabImage, originLabels, searchPath } from "../image.js";
 import { type Entry, fileEntry } from "../layer.js";
 
-const folder = checkoutPath("lab", "images", "mariadb");
+const folder = checkoutPath("dev", "lab", "images", "mariadb");
 /** As in the official image. */
 const mysqlUser = 999;
 
@@ -12,7 +12,7 @@ const mysqlUser = 999;
 export const mariadb: LabImage = {
   name: "mariadb",
   version: "10.11",
-  inputs: [folder, ...["base.ts", "debian.ts"].map((file) => checkoutPath("lab", "images", file))],
+  inputs: [folder, ...["base.ts", "debian.ts"].map((file) => checkoutPath("dev", "lab", "images", file))],
   async content(onLine) {
     const { entries, versions } = await debianParts(
       ["mariadb-server-core", "mariadb-client-core"],

@@ -6,14 +6,17 @@ import { jarEntries, jarFolder } from "../java.js";
 import { jreEntries } from "../jre.js";
 import { folderEntries } from "../layer.js";
 
-const folder = checkoutPath("lab", "images", "mycc-java");
+const folder = checkoutPath("dev", "lab", "images", "mycc-java");
 const pom = `${folder}/pom.xml`;
 
 /** See README.md in this directory. */
 export const myccJava: LabImage = {
   name: "mycc-java",
   version: "1.0",
-  inputs: [folder, ...["base.ts", "java.ts", "jre.ts"].map((file) => checkoutPath("lab", "images", file))],
+  inputs: [
+    folder,
+    ...["base.ts", "java.ts", "jre.ts"].map((file) => checkoutPath("dev", "lab", "images", file)),
+  ],
   async content(onLine) {
     const classes = cachePath("images", "parts", "mycc-java");
     await run([

@@ -4,13 +4,13 @@ import { debianParts, requireReleaseSeries } from "../debian.js";
 import { type LabImage, originLabels, searchPath } from "../image.js";
 import { fileEntry } from "../layer.js";
 
-const folder = checkoutPath("lab", "images", "nginx");
+const folder = checkoutPath("dev", "lab", "images", "nginx");
 
 /** See README.md in this directory. */
 export const nginx: LabImage = {
   name: "nginx",
   version: "1.22",
-  inputs: [folder, ...["base.ts", "debian.ts"].map((file) => checkoutPath("lab", "images", file))],
+  inputs: [folder, ...["base.ts", "debian.ts"].map((file) => checkoutPath("dev", "lab", "images", file))],
   async content(onLine) {
     const { entries, versions } = await debianParts(["nginx"], onLine);
     requireReleaseSeries(versions, "nginx", "1.22");

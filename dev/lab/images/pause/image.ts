@@ -6,7 +6,7 @@ import { type LabImage, originLabels, searchPath } from "../image.js";
 export const pause: LabImage = {
   name: "pause",
   version: "1.0",
-  inputs: [checkoutPath("lab", "images", "pause"), checkoutPath("lab", "images", "base.ts")],
+  inputs: [checkoutPath("dev", "lab", "images", "pause"), checkoutPath("dev", "lab", "images", "base.ts")],
   async content() {
     return {
       config: {

@@ -4,13 +4,13 @@ import { debianParts, requireReleaseSeries } from "../debian.js";
 import { type LabImage, originLabels, searchPath } from "../image.js";
 import { fileEntry } from "../layer.js";
 
-const folder = checkoutPath("lab", "images", "redis");
+const folder = checkoutPath("dev", "lab", "images", "redis");
 
 /** See README.md in this directory. */
 export const redis: LabImage = {
   name: "redis",
   version: "7.0",
-  inputs: [folder, ...["base.ts", "debian.ts"].map((file) => checkoutPath("lab", "images", file))],
+  inputs: [folder, ...["base.ts", "debian.ts"].map((file) => checkoutPath("dev", "lab", "images", file))],
   async content(onLine) {
     const { entries, versions } = await debianParts(["redis-tools"], onLine);
     requireReleaseSeries(versions, "redis-tools", "7.0");

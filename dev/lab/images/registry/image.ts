@@ -3,13 +3,17 @@ import { baseEntries } from "../base.js";
 import { type LabImage, originLabels, searchPath } from "../image.js";
 import { fileEntry } from "../layer.js";
 
-const folder = checkoutPath("lab", "images", "registry");
+const folder = checkoutPath("dev", "lab", "images", "registry");
 
 /** See README.md in this directory. */
 export const registry: LabImage = {
   name: "registry",
   version: "3.0.0",
-  inputs: [folder, checkoutPath("tools", "registry", "go.mod"), checkoutPath("lab", "images", "base.ts")],
+  inputs: [
+    folder,
+    checkoutPath("dev", "tools", "registry", "go.mod"),
+    checkoutPath("dev", "lab", "images", "base.ts"),
+  ],
   async content() {
     return {
       config: {

@@ -12,10 +12,10 @@ export const wefeStub: LabImage = {
   name: "wefe-stand-in",
   version,
   inputs: [
-    checkoutPath("lab", "images", "wefe-stand-in"),
-    checkoutPath("lab", "images", "stand-in.ts"),
-    checkoutPath("lab", "stand-ins", "fisco"),
-    checkoutPath("lab", "stand-ins", "wefe"),
+    checkoutPath("dev", "lab", "images", "wefe-stub"),
+    checkoutPath("dev", "lab", "images", "stub.ts"),
+    checkoutPath("dev", "lab", "stubs", "fisco"),
+    checkoutPath("dev", "lab", "stubs", "wefe"),
     ...nodeInputs,
   ],
   async content(onLine) {

@@ -122,7 +122,7 @@ const claimDeleted: Episode = {
     );
     findings.expectOutput(
       await testEnv.pulumiError("up", "--skip-preview", "--refresh"),
-      "data of its members is gone",
+      "members have lost their data",
     );
     await testEnv.stack.consortium("replace", member, "--yes");
     await waitForHealthyStatus(testEnv);
