@@ -1,12 +1,12 @@
 /**
- * How the programs of this checkout start: from the bundle that the set-up makes of them, which loads in a fraction of
- * the time, as long as no source has changed since; else from the sources themselves.
+ * Loads the entry points of this checkout. It uses the bundle that `npm run setup` builds, which loads much faster,
+ * and falls back to the TypeScript sources if any of them has changed since.
  */
 import { readFileSync, statSync } from "node:fs";
 
 const bundle = new URL(".cache/bundle/", import.meta.url);
 
-/** Whether every file the bundle was made of is as it was. Times and sizes are enough: the set-up recorded them. */
+/** Checks that every input of the bundle still has the size and modification time that the set-up recorded. */
 function isFresh() {
   try {
     const inputs = JSON.parse(readFileSync(new URL("inputs.json", bundle), "utf8"));
@@ -20,8 +20,8 @@ function isFresh() {
 }
 
 /**
- * Loads a program.
- * @param {"index" | "cli/main" | "steps/main"} program its source without `.ts`
+ * Loads an entry point.
+ * @param {"index" | "cli/main" | "steps/main"} program The source path, without `src/` and `.ts`.
  */
 export async function load(program) {
   if (isFresh()) return import(new URL(`${program.replace("/", "-")}.mjs`, bundle).href);

@@ -1,4 +1,4 @@
-/** Starts the program for Pulumi. */
+/** Entry point of the Pulumi program. */
 import { load } from "./bundle.mjs";
 
 export default (await load("index")).default;

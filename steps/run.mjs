@@ -1,4 +1,4 @@
-/** Starts a step: `node steps/run.mjs NAME`. */
+/** Entry point of the steps: `node steps/run.mjs NAME`. */
 
 // Read before anything is loaded: if the step's shell is killed, this process is reparented.
 const parent = process.ppid;

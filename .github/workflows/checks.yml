@@ -1,4 +1,4 @@
-# What needs no credentials: every pull request, and main before anything is changed by it (called by up.yml).
+# Checks that need no credentials. They run on every pull request, and on main before a deployment (see up.yml).
 name: checks
 on:
   pull_request:
@@ -16,7 +16,7 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
-      # The set-up compiles Fabric's programs and the registry; its stamps say for which inputs.
+      # Caches the Fabric and registry binaries that the set-up compiles, with the checksums of their inputs.
       - uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
         with:
           path: |
@@ -33,5 +33,5 @@ jobs:
         run: npm run types
       - name: unit tests
         run: npm run test:unit
-      - name: golden plans
+      - name: rendered plans
         run: ./consortium plan --check

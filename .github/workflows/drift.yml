@@ -1,4 +1,4 @@
-# Once a day: do the servers still match their stack? An issue for each stack that differs, closed when it no longer does.
+# Checks each stack for drift once a day. Opens one issue per drifted stack and closes it when the drift is resolved.
 name: drift
 on:
   schedule:
@@ -16,8 +16,8 @@ jobs:
     runs-on: ${{ fromJSON(vars.RUNNER || '"ubuntu-24.04"') }}
     timeout-minutes: 30
     environment: ${{ matrix.stack }}-drift
-    # Not the group of up.yml: a waiting run of a group is dropped for a newer one, and an up must never be. A report
-    # that was made during an up may name what that up is about to change; the next one closes the issue.
+    # Separate from the group in up.yml: a newer run cancels a pending one, which must not happen to an update. A check
+    # during an update may report that update's pending changes. The next check closes the issue.
     concurrency:
       group: drift-${{ matrix.stack }}
       cancel-in-progress: false
@@ -37,7 +37,7 @@ jobs:
       - uses: ./.github/actions/ssh-agent
         with:
           key: ${{ secrets.SSH_PRIVATE_KEY }}
-      - name: drift
+      - name: check for drift
         id: drift
         env:
           PULUMI_BACKEND_URL: ${{ vars.PULUMI_BACKEND_URL }}
@@ -50,16 +50,16 @@ jobs:
           status=0
           ./consortium drift --stack "$STACK" --json > "$RUNNER_TEMP/drift.json" || status=$?
           echo "status=$status" >> "$GITHUB_OUTPUT"
-      - name: issue
+      - name: update the issue
         env:
           GITHUB_TOKEN: ${{ github.token }}
           STATUS: ${{ steps.drift.outputs.status }}
-          # Only to be blanked out, should a message quote one of them.
+          # Passed only so that they can be redacted from the report.
           PULUMI_CONFIG_PASSPHRASE: ${{ secrets.PULUMI_CONFIG_PASSPHRASE }}
           PULUMI_ACCESS_TOKEN: ${{ secrets.PULUMI_ACCESS_TOKEN }}
           AWS_ACCESS_KEY_ID: ${{ secrets.AWS_ACCESS_KEY_ID }}
           AWS_SECRET_ACCESS_KEY: ${{ secrets.AWS_SECRET_ACCESS_KEY }}
         run: node --import tsx dev/scripts/github/main.ts drift --stack "$STACK" --status "$STATUS" --file "$RUNNER_TEMP/drift.json"
-      - name: end the agent
+      - name: stop the SSH agent
         if: always()
         run: test -z "$SSH_AGENT_PID" || ssh-agent -k

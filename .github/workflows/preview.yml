@@ -1,7 +1,7 @@
-# What `pulumi up` would do, as one comment for each stack, edited by every push. It never changes anything and has no
-# login key. A pull request from a fork gets no secrets and therefore no preview.
-# Only the stacks in the variable PREVIEWS have one: a preview needs the state's secrets and runs the branch's own code, so
-# whoever may push a branch can read them.
+# Posts `pulumi preview` as one comment per stack and updates it on every push. It changes nothing and has no SSH key.
+# Pull requests from forks get no secrets and therefore no preview.
+# Only stacks in the PREVIEWS variable are previewed: a preview runs the branch's code with the state's secrets, so any
+# user with push access can read them.
 name: preview
 on:
   pull_request:
@@ -17,7 +17,7 @@ jobs:
     runs-on: ${{ fromJSON(vars.RUNNER || '"ubuntu-24.04"') }}
     timeout-minutes: 30
     environment: ${{ matrix.stack }}-preview
-    # A newer push makes an older preview worthless.
+    # A newer push supersedes a running preview.
     concurrency:
       group: preview-${{ github.event.pull_request.number }}-${{ matrix.stack }}
       cancel-in-progress: true
@@ -51,13 +51,13 @@ jobs:
           status=0
           pulumi preview --diff --non-interactive --color never --stack "$STACK" > "$RUNNER_TEMP/preview.txt" 2>&1 || status=$?
           echo "status=$status" >> "$GITHUB_OUTPUT"
-      - name: comment
+      - name: post the comment
         env:
           GITHUB_TOKEN: ${{ github.token }}
           COMMIT: ${{ github.event.pull_request.head.sha }}
           PULL_REQUEST: ${{ github.event.pull_request.number }}
           STATUS: ${{ steps.preview.outputs.status }}
-          # Only to be blanked out, should a message quote one of them.
+          # Passed only so that they can be redacted from the report.
           PULUMI_CONFIG_PASSPHRASE: ${{ secrets.PULUMI_CONFIG_PASSPHRASE }}
           PULUMI_ACCESS_TOKEN: ${{ secrets.PULUMI_ACCESS_TOKEN }}
           AWS_ACCESS_KEY_ID: ${{ secrets.AWS_ACCESS_KEY_ID }}
@@ -65,7 +65,7 @@ jobs:
         run: |
           node --import tsx dev/scripts/github/main.ts preview --stack "$STACK" --status "$STATUS" \
             --file "$RUNNER_TEMP/preview.txt" --pull-request "$PULL_REQUEST"
-      - name: verdict
+      - name: fail if the preview failed
         env:
           STATUS: ${{ steps.preview.outputs.status }}
         run: exit "$STATUS"

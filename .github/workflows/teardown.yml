@@ -1,21 +1,21 @@
-# By hand: takes a demo stack down with its data. A stack whose file does not say `data: delete` is refused.
+# Destroys a demo stack and its data. Triggered manually. The stack file must set `data: delete`.
 name: teardown
 on:
   workflow_dispatch:
     inputs:
       stack:
-        description: The stack to take down, e.g. demo
+        description: The stack to destroy, e.g. demo
         required: true
         type: string
       confirm:
-        description: The stack's name again. Its data is lost.
+        description: Repeat the stack name to confirm. Its data will be deleted.
         required: true
         type: string
 permissions:
   contents: read
 jobs:
   allowed:
-    # From main alone: another branch could say data delete about anything.
+    # Only from main: another branch could set `data: delete` for any stack.
     if: github.ref == 'refs/heads/main'
     runs-on: ubuntu-24.04
     timeout-minutes: 15
@@ -31,13 +31,13 @@ jobs:
           node-version: "20"
           cache: npm
       - run: npm ci --no-audit --no-fund
-      - name: name given twice
+      - name: check the confirmation
         run: |
           if [ "$STACK" != "$CONFIRM" ]; then
-            echo "::error::the two names differ; nothing was done"
+            echo "::error::the confirmation does not match the stack name; nothing was changed"
             exit 1
           fi
-      - name: its data is to be deleted
+      - name: check that the stack file allows deleting data
         run: node --import tsx dev/scripts/github/main.ts may-tear-down --stack "$STACK"
   teardown:
     needs: allowed
@@ -60,7 +60,7 @@ jobs:
       - uses: ./.github/actions/ssh-agent
         with:
           key: ${{ secrets.SSH_PRIVATE_KEY }}
-      # Volumes that the state protects (the last up said data: keep) make the engine refuse, whatever the file says.
+      # If the last update had `data: keep`, the volumes are protected and Pulumi refuses, regardless of the stack file.
       - name: destroy
         env:
           PULUMI_BACKEND_URL: ${{ vars.PULUMI_BACKEND_URL }}
@@ -69,7 +69,7 @@ jobs:
           AWS_REGION: ${{ vars.AWS_REGION }}
           AWS_ACCESS_KEY_ID: ${{ secrets.AWS_ACCESS_KEY_ID }}
           AWS_SECRET_ACCESS_KEY: ${{ secrets.AWS_SECRET_ACCESS_KEY }}
-        # What a server writes is no command for the runner.
+        # Prevents the runner from interpreting server output as workflow commands.
         run: |
           token=$(cat /proc/sys/kernel/random/uuid)
           echo "::stop-commands::$token"
@@ -77,6 +77,6 @@ jobs:
           pulumi destroy --yes --non-interactive --color never --stack "$STACK" || status=$?
           echo "::$token::"
           exit "$status"
-      - name: end the agent
+      - name: stop the SSH agent
         if: always()
         run: test -z "$SSH_AGENT_PID" || ssh-agent -k

@@ -1,5 +1,5 @@
-# main becomes the network: checks, a preview of each stack in the run's summary, then one stack after the other in the
-# order of the variable STACKS. An environment with required reviewers (production) waits for its approval first.
+# Deploys main: runs the checks, writes each stack's preview to the job summary, then updates the stacks in the order of
+# the STACKS variable. An environment with required reviewers, such as production, waits for approval first.
 name: up
 on:
   push:
@@ -18,7 +18,7 @@ jobs:
         stack: ${{ fromJSON(vars.STACKS || '["none"]') }}
     runs-on: ${{ fromJSON(vars.RUNNER || '"ubuntu-24.04"') }}
     timeout-minutes: 30
-    # It has the state's secrets, runs code of main alone, and waits for no approval.
+    # This environment has the state's secrets, is restricted to main and needs no approval.
     environment: ${{ matrix.stack }}-drift
     env:
       STACK: ${{ matrix.stack }}
@@ -30,7 +30,7 @@ jobs:
         with:
           groups: plugins
           plugins: ${{ vars.PLUGINS || 'official' }}
-      - name: preview into the summary
+      - name: write the preview to the job summary
         env:
           PULUMI_BACKEND_URL: ${{ vars.PULUMI_BACKEND_URL }}
           PULUMI_CONFIG_PASSPHRASE: ${{ secrets.PULUMI_CONFIG_PASSPHRASE }}
@@ -46,7 +46,7 @@ jobs:
   up:
     needs: preview
     strategy:
-      # One after the other, and none after one that failed.
+      # Updates one stack at a time and stops at the first failure.
       max-parallel: 1
       fail-fast: true
       matrix:
@@ -54,8 +54,8 @@ jobs:
     runs-on: ${{ fromJSON(vars.RUNNER || '"ubuntu-24.04"') }}
     timeout-minutes: 150
     environment: ${{ matrix.stack }}
-    # The same group as teardown.yml: two runs never change one stack at once, and none is cut off. GitHub keeps one
-    # waiting run a group, the newest, which holds the older ones' commits too.
+    # Shared with teardown.yml, so that two runs never change a stack concurrently and no running job is cancelled.
+    # GitHub keeps only the newest pending run per group, which includes the commits of the older ones.
     concurrency:
       group: stack-${{ matrix.stack }}
       cancel-in-progress: false
@@ -82,7 +82,7 @@ jobs:
           AWS_REGION: ${{ vars.AWS_REGION }}
           AWS_ACCESS_KEY_ID: ${{ secrets.AWS_ACCESS_KEY_ID }}
           AWS_SECRET_ACCESS_KEY: ${{ secrets.AWS_SECRET_ACCESS_KEY }}
-        # What a server writes is no command for the runner.
+        # Prevents the runner from interpreting server output as workflow commands.
         run: |
           token=$(cat /proc/sys/kernel/random/uuid)
           echo "::stop-commands::$token"
@@ -90,9 +90,9 @@ jobs:
           pulumi up --yes --non-interactive --color never --suppress-outputs --stack "$STACK" || status=$?
           echo "::$token::"
           exit "$status"
-      - name: what to do after a failure
+      - name: print recovery instructions
         if: failure() || cancelled()
         run: echo "::notice::Fix the cause and rerun this workflow. After an interrupted run, first run ./consortium repair --stack $STACK on an operator's machine (docs/guides/troubleshooting.md)"
-      - name: end the agent
+      - name: stop the SSH agent
         if: always()
         run: test -z "$SSH_AGENT_PID" || ssh-agent -k

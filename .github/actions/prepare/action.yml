@@ -1,11 +1,11 @@
 name: prepare
-description: Node, Go, the packages, and what the set-up makes; the tools are on the PATH afterwards.
+description: Installs Node, Go and the npm packages, runs the set-up, and adds the tools to the PATH.
 inputs:
   groups:
-    description: Groups of the set-up, e.g. tools,plugins. `plugins` alone brings the Pulumi CLI with it.
+    description: Set-up groups, e.g. tools,plugins. `plugins` includes the Pulumi CLI.
     required: true
   plugins:
-    description: Whose provider plugins. The kind is recorded in a stack at its first up and stays for its life.
+    description: Source of the provider plugins (official, fallback or any). A stack must keep the source of its first update.
     default: any
 runs:
   using: composite

@@ -1,8 +1,8 @@
 name: ssh-agent
-description: An ssh agent with one key, which touches no disk and no argument.
+description: Starts an SSH agent with one key. The key is never written to disk or passed as an argument.
 inputs:
   key:
-    description: The private key, without a passphrase, from a secret of the environment.
+    description: The private key, without a passphrase, from an environment secret.
     required: true
 runs:
   using: composite
@@ -15,7 +15,7 @@ runs:
           echo "::error::the secret SSH_PRIVATE_KEY is not set in this environment; see docs/guides/environments.md"
           exit 1
         fi
-        # The agent forgets the key after the longest job, should nobody end it.
+        # If the agent is not stopped, the key expires after the longest job timeout.
         eval "$(ssh-agent -s -t 3h)" > /dev/null
         printf '%s\n' "$KEY" | ssh-add -q -
         echo "SSH_AUTH_SOCK=$SSH_AUTH_SOCK" >> "$GITHUB_ENV"
