@@ -50,7 +50,7 @@ export async function setUp(
   if (failed.length > 0) throw new Error(`not ready: ${failed.map(({ title }) => title).join(", ")}`);
 }
 
-async function projectIsSetUp(): Promise<{ readonly outcome: "found" }> {
+async function projectIsSetUp(): Promise<{ readonly outcome: "present" }> {
   await requireEngine();
   const pulumi = await tryRun(["pulumi", "version"], { env: toolEnvironment() });
   const configtxgen = await stat(cachePath("tools", "bin", "configtxgen")).catch(() => undefined);
@@ -60,7 +60,7 @@ async function projectIsSetUp(): Promise<{ readonly outcome: "found" }> {
     ...((await imageIndex()).length > 0 ? [] : ["the lab's images"]),
   ];
   if (missing.length > 0) throw new Error(`missing: ${missing.join(", ")}. Run: npm run setup`);
-  return { outcome: "found" };
+  return { outcome: "present" };
 }
 
 function venv(name: FromPyPI): Step["run"] {
@@ -71,7 +71,7 @@ function venv(name: FromPyPI): Step["run"] {
     const stamp = `bench-${name}`;
     const there = await stat(programOf(name, "python")).catch(() => undefined);
     if (there && (await readCacheKey(stamp)) === inputs)
-      return { outcome: "found", detail: `Python ${version}` };
+      return { outcome: "present", detail: `Python ${version}` };
     await run(["python3", "-m", "venv", "--clear", venvOf(name)], { onLine, timeoutSeconds: 120 }).catch(
       (error: unknown) => {
         throw new Error(
@@ -97,7 +97,7 @@ function venv(name: FromPyPI): Step["run"] {
       );
     });
     await writeCacheKey(stamp, inputs);
-    return { outcome: "made", detail: `Python ${version}` };
+    return { outcome: "created", detail: `Python ${version}` };
   };
 }
 

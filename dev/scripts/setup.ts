@@ -18,7 +18,7 @@ const program = new Command("setup")
   .option("--only <groups>", `any of ${groups.join(",")}`)
   .addOption(
     new Option("--plugins <kind>", "source of the provider plugins")
-      .choices(["any", "official", "stand-in"])
+      .choices(["any", "official", "fallback"])
       .default("any"),
   )
   .option("--json", "print the result as JSON on standard output, and progress on standard error")

@@ -9,10 +9,10 @@ const logFile = cachePath("engine", "dockerd.log");
 
 /** Uses a running Docker engine, or starts the installed one: with systemd if available, otherwise directly. */
 export async function ensureEngine(): Promise<{
-  readonly outcome: "found" | "made";
+  readonly outcome: "present" | "created";
   readonly detail: string;
 }> {
-  if (await engineResponds()) return { outcome: "found", detail: await engineVersion() };
+  if (await engineResponds()) return { outcome: "present", detail: await engineVersion() };
   if (process.getuid?.() !== 0) {
     throw new Error(
       "no Docker engine responds (or you are not in the docker group). Run: sudo npm run setup -- --only engine",
@@ -25,7 +25,10 @@ export async function ensureEngine(): Promise<{
   if (systemd) await run(["systemctl", "start", "docker"], { timeoutSeconds: 120 });
   else await startDockerd();
   await waitForEngine();
-  return { outcome: "made", detail: `${await engineVersion()}${systemd ? "" : ", started by the set-up"}` };
+  return {
+    outcome: "created",
+    detail: `${await engineVersion()}${systemd ? "" : ", started by the set-up"}`,
+  };
 }
 
 /** Checks whether a Docker engine responds to the locally configured CLI. */

@@ -21,7 +21,7 @@ export interface GoTools {
   readonly packages: readonly string[];
   readonly ldflags: string;
   /** Bug fixes backported from later versions. */
-  readonly mended?: readonly SourcePatch[];
+  readonly patches?: readonly SourcePatch[];
 }
 
 /** A patch: a line of a module's source, and its replacement. */
@@ -72,7 +72,7 @@ export const fabricTools: GoTools = {
     (program) => `github.com/hyperledger/fabric/cmd/${program}`,
   ),
   ldflags: `-X github.com/hyperledger/fabric/common/metadata.Version=${fabricVersion}`,
-  mended: raftLogPatches,
+  patches: raftLogPatches,
 };
 
 export const registryTool: GoTools = {
@@ -98,17 +98,17 @@ export const toolFolder: string = cachePath("tools", "bin");
 export async function ensureGoTools(
   tools: GoTools,
   onLine: (line: string) => void,
-): Promise<"found" | "made"> {
+): Promise<"present" | "created"> {
   const folder = checkoutPath("dev", "tools", tools.name);
   const inputs = await computeChecksum(
     ["go.mod", "go.sum"].map((file) => join(folder, file)),
-    [tools.ldflags, process.arch, ...(tools.mended ? [JSON.stringify(tools.mended)] : [])],
+    [tools.ldflags, process.arch, ...(tools.patches ? [JSON.stringify(tools.patches)] : [])],
   );
   const programs = tools.packages.map((path) => path.split("/").at(-1) ?? path);
   const present = await Promise.all(
     programs.map((program) => stat(join(toolFolder, program)).catch(() => undefined)),
   );
-  if (present.every((file) => file) && (await readCacheKey(`go-${tools.name}`)) === inputs) return "found";
+  if (present.every((file) => file) && (await readCacheKey(`go-${tools.name}`)) === inputs) return "present";
   if ((await tryRun(["go", "version"])).code !== 0) {
     throw new Error(
       "no Go compiler: install Go 1.21 or later (e.g. unpack the official download to /usr/local/go) and run: npm run setup -- --only tools",
@@ -117,7 +117,7 @@ export async function ensureGoTools(
   const partial = cachePath("tools", "partial");
   await mkdir(partial, { recursive: true });
   await mkdir(toolFolder, { recursive: true });
-  const modfile = tools.mended ? ["-modfile", await patchModules(tools.mended, folder, partial)] : [];
+  const modfile = tools.patches ? ["-modfile", await patchModules(tools.patches, folder, partial)] : [];
   await run(
     [
       "go",
@@ -137,18 +137,18 @@ export async function ensureGoTools(
   );
   for (const program of programs) await rename(join(partial, program), join(toolFolder, program));
   await writeCacheKey(`go-${tools.name}`, inputs);
-  return "made";
+  return "created";
 }
 
 /**
  * Copies the modules and patches the copies, because Go does not build modified files in its module cache.
  * @returns the path of a go.mod that uses the copies
  */
-async function patchModules(mended: readonly SourcePatch[], folder: string, work: string): Promise<string> {
+async function patchModules(patches: readonly SourcePatch[], folder: string, work: string): Promise<string> {
   const own = join(work, "go.mod");
   await copyFile(join(folder, "go.mod"), own);
   await copyFile(join(folder, "go.sum"), join(work, "go.sum"));
-  for (const module of new Set(mended.map((one) => one.module))) {
+  for (const module of new Set(patches.map((one) => one.module))) {
     await run(["go", "mod", "download", module], { cwd: folder });
     const original = await run(["go", "list", "-m", "-f", "{{.Dir}}", module], { cwd: folder });
     const copy = join(work, module.replaceAll("/", "-"));
@@ -156,7 +156,7 @@ async function patchModules(mended: readonly SourcePatch[], folder: string, work
     await cp(original.trim(), copy, { recursive: true });
     await run(["chmod", "-R", "u+w", copy]);
     await run(["go", "mod", "edit", "-replace", `${module}=${copy}`, own]);
-    for (const { file, line, by } of mended.filter((one) => one.module === module)) {
+    for (const { file, line, by } of patches.filter((one) => one.module === module)) {
       const text = await readFile(join(copy, file), "utf8");
       if (text.split(line).length !== 2)
         throw new Error(`${module}: ${file} must contain exactly one occurrence of ${line}`);

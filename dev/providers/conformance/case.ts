@@ -1,7 +1,7 @@
 import type { Props } from "../rpc/values.js";
 
 /** The provider implementation under test. */
-export type PluginKind = "official" | "stand-in";
+export type PluginKind = "official" | "fallback";
 
 /**
  * One resource's lifecycle and the provider's expected responses. Expectations follow the official provider; intended
@@ -19,7 +19,7 @@ export interface Case {
   /** Expected results of `observe`. Unlisted keys default to `untroubled`. */
   readonly expected?: ObservedResults;
   /** Results that differ for the fallback provider. */
-  readonly standIn?: { readonly seen: ObservedResults; readonly why: string };
+  readonly fallback?: { readonly seen: ObservedResults; readonly why: string };
 }
 
 /**
@@ -37,11 +37,11 @@ export const defaultResults: ObservedResults = {
 };
 
 /** Returns a case's expected results for a plugin kind. A failed check or create ends the lifecycle. */
-export function expectedOf({ expected = {}, standIn }: Case, kind: PluginKind): ObservedResults {
+export function expectedOf({ expected = {}, fallback }: Case, kind: PluginKind): ObservedResults {
   const whole: ObservedResults = {
     ...defaultResults,
     ...expected,
-    ...(kind === "stand-in" ? standIn?.seen : {}),
+    ...(kind === "fallback" ? fallback?.seen : {}),
   };
   const { check = "good", create = "good" } = whole;
   if (check !== "good") return { check };

@@ -27,7 +27,7 @@ export function commandCases(server: {
     "another delete command": "update delete",
   };
   // The official provider reports a changed trigger as an update; the SDK then requests a replacement.
-  const standIn = {
+  const fallback = {
     seen: { "another trigger": "replace triggers" },
     why: "the SDK replaces on any change of triggers, so the engine does the same",
   };
@@ -52,7 +52,7 @@ export function commandCases(server: {
         "another trigger": "update triggers",
         "another environment": "update environment",
       },
-      standIn,
+      fallback,
     },
     {
       title: "a local command that fails",
@@ -75,7 +75,7 @@ export function commandCases(server: {
         "another user": { connection: { ...connection, user: "x" } },
       },
       expected: { ...updates, "another trigger": "update triggers", "another user": "update connection" },
-      standIn,
+      fallback,
     },
     {
       title: "a remote command that fails",

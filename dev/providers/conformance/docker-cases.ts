@@ -153,7 +153,7 @@ function containerCases({ imageId }: DockerFixtures): Case[] {
       type: container,
       inputs: baseWith({ capabilities: { adds: ["SYS_NICE"] } }),
       expected: { again: "same", refreshed: "replace capabilities" },
-      standIn: {
+      fallback: {
         seen: { again: "replace capabilities" },
         why: "the state does not record whether it was refreshed; containers recorded with short names must not restart",
       },
@@ -251,7 +251,7 @@ function containerCases({ imageId }: DockerFixtures): Case[] {
       type: container,
       inputs: baseWith({ command: ["no-such-program"] }),
       expected: { create: "failed to initialise" },
-      standIn: {
+      fallback: {
         seen: { create: "failed" },
         why: "it is removed, with its last log lines in the error, so that the next run recreates it",
       },

@@ -6,7 +6,7 @@ import type { PluginKind } from "./case.js";
 const official = process.env.CONSORTIUM_OFFICIAL_PLUGINS;
 
 /** The plugin kinds to test: fallback providers, and official ones if the environment names their directory. */
-export const kinds: readonly PluginKind[] = official === undefined ? ["stand-in"] : ["stand-in", "official"];
+export const kinds: readonly PluginKind[] = official === undefined ? ["fallback"] : ["fallback", "official"];
 
 /** Returns a directory laid out like `$PULUMI_HOME/plugins`. Builds the fallback providers into `work`. */
 export async function preparePlugins(kind: PluginKind, work: string): Promise<string> {

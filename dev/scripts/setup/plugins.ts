@@ -9,7 +9,7 @@ import { toolFolder } from "../../tools/go-tools.js";
 import { installOfficialPlugins } from "./official.js";
 import { hasLanguageHost } from "./pulumi-cli.js";
 
-const record = z.strictObject({ kind: z.enum(["official", "stand-in"]) });
+const record = z.strictObject({ kind: z.enum(["official", "fallback"]) });
 /** The source of the installed provider plugins. */
 export type PluginKind = z.infer<typeof record>["kind"];
 
@@ -20,8 +20,8 @@ const recordFile = cachePath("plugins", "kind.json");
 
 /** Installs provider plugins that match the SDK versions into the checkout's PULUMI_HOME. */
 export async function ensurePlugins(
-  wish: PluginChoice,
-): Promise<{ readonly outcome: "found" | "made"; readonly detail: string }> {
+  requested: PluginChoice,
+): Promise<{ readonly outcome: "present" | "created"; readonly detail: string }> {
   const sources = [
     "dev/providers",
     "src/runtime",
@@ -30,27 +30,27 @@ export async function ensurePlugins(
     "package-lock.json",
   ];
   const inputs = await computeChecksum(sources.map((name) => checkoutPath(name)));
-  const there = await installedKind();
+  const installed = await installedKind();
   if (
-    there &&
-    (wish === "any" || wish === there) &&
-    (await readCacheKey("plugins")) === `${there} ${inputs}`
+    installed &&
+    (requested === "any" || requested === installed) &&
+    (await readCacheKey("plugins")) === `${installed} ${inputs}`
   ) {
-    return { outcome: "found", detail: there };
+    return { outcome: "present", detail: installed };
   }
-  const kind = await install(wish === "any" && there ? there : wish);
+  const kind = await install(requested === "any" && installed ? installed : requested);
   await mkdir(cachePath("plugins"), { recursive: true });
   await writeFile(recordFile, `${JSON.stringify({ kind })}\n`);
   await writeCacheKey("plugins", `${kind} ${inputs}`);
-  return { outcome: "made", detail: kind };
+  return { outcome: "created", detail: kind };
 }
 
-async function install(wish: PluginChoice): Promise<PluginKind> {
+async function install(requested: PluginChoice): Promise<PluginKind> {
   const official =
-    wish !== "stand-in" && (await installOfficialPlugins(await pluginVersions(), toolEnvironment()));
-  if (!official && wish === "official") {
+    requested !== "fallback" && (await installOfficialPlugins(await pluginVersions(), toolEnvironment()));
+  if (!official && requested === "official") {
     throw new Error(
-      "the official plugins cannot be downloaded here. Run: npm run setup -- --plugins stand-in",
+      "the official plugins cannot be downloaded here. Run: npm run setup -- --plugins fallback",
     );
   }
   // An official CLI includes its language host. The fallback host is installed only beside a CLI built from source.
@@ -63,7 +63,7 @@ async function install(wish: PluginChoice): Promise<PluginKind> {
       { pulumiHome, pulumiDirectory },
     );
   }
-  return official ? "official" : "stand-in";
+  return official ? "official" : "fallback";
 }
 
 /** Returns the plugin versions that the SDKs require, from package.json. */
@@ -79,6 +79,7 @@ async function pluginVersions(): Promise<Record<string, string>> {
 export async function installedKind(): Promise<PluginKind | undefined> {
   const text = await readFile(recordFile, "utf8").catch(() => undefined);
   if (text === undefined) return undefined;
-  const parsed = record.safeParse(JSON.parse(text));
+  // Earlier set-ups stored `stand-in`. Ignoring that value would let `any` switch to the official providers.
+  const parsed = record.safeParse(JSON.parse(text.replace('"stand-in"', '"fallback"')));
   return parsed.success ? parsed.data.kind : undefined;
 }

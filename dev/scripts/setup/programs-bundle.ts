@@ -41,7 +41,7 @@ const messagesOnly: Plugin = {
  * the code that it uses.
  */
 export async function ensureProgramsBundle(): Promise<{
-  readonly outcome: "found" | "made";
+  readonly outcome: "present" | "created";
   readonly detail: string;
 }> {
   const sources = [
@@ -56,7 +56,7 @@ export async function ensureProgramsBundle(): Promise<{
   if ((await readCacheKey("bundle")) === checksum) {
     // Files may have been rewritten with the same content, e.g. by a git checkout.
     await recordInputs(inputs.parse(JSON.parse(await readFile(inputsFile, "utf8"))).map(({ path }) => path));
-    return { outcome: "found", detail: "" };
+    return { outcome: "present", detail: "" };
   }
   await rm(folder, { recursive: true, force: true });
   await mkdir(folder, { recursive: true });
@@ -76,7 +76,7 @@ export async function ensureProgramsBundle(): Promise<{
   const own = Object.keys(metafile.inputs).filter((path) => !path.startsWith("node_modules/"));
   await recordInputs([...own, "package-lock.json"]);
   await writeCacheKey("bundle", checksum);
-  return { outcome: "made", detail: "" };
+  return { outcome: "created", detail: "" };
 }
 
 /** Records the current size and modification time of the bundle's inputs. */

@@ -21,19 +21,20 @@ function numbers(version: string): number[] {
 /** Provides the Pulumi CLI from the cache, the PATH, the official download, or a Go build (5 minutes). */
 export async function ensurePulumi(
   onLine: (line: string) => void,
-): Promise<{ readonly outcome: "found" | "made"; readonly detail: string }> {
+): Promise<{ readonly outcome: "present" | "created"; readonly detail: string }> {
   const kept = await tryRun([`${toolFolder}/pulumi`, "version"]);
   const origin = await readCacheKey("pulumi-origin");
-  if (kept.code === 0 && origin === `official ${pulumiVersion}`) return { outcome: "found", detail: origin };
+  if (kept.code === 0 && origin === `official ${pulumiVersion}`)
+    return { outcome: "present", detail: origin };
   if (kept.code !== 0) {
     const onPath = await tryRun(["pulumi", "version"], { env: { PULUMI_SKIP_UPDATE_CHECK: "true" } });
     if (onPath.code === 0 && isUsable(onPath.stdout, pulumiVersion) && (await pathCliHasLanguageHost())) {
-      return { outcome: "found", detail: `${onPath.stdout.trim()} on the PATH` };
+      return { outcome: "present", detail: `${onPath.stdout.trim()} on the PATH` };
     }
   }
   if (kept.code !== 0 && (await downloadOfficialCli())) {
     await writeCacheKey("pulumi-origin", `official ${pulumiVersion}`);
-    return { outcome: "made", detail: `official ${pulumiVersion}` };
+    return { outcome: "created", detail: `official ${pulumiVersion}` };
   }
   const outcome = await ensureGoTools(pulumiTool, onLine);
   return { outcome, detail: `${pulumiVersion}, built from its Go module` };

@@ -3,7 +3,7 @@ import { runSteps, textReporter } from "./run-steps.js";
 import type { Step } from "./step.js";
 
 const silent = { begin: () => undefined, line: () => undefined, end: () => undefined };
-const valid: Step["run"] = async () => ({ outcome: "made", detail: "1.0" });
+const valid: Step["run"] = async () => ({ outcome: "created", detail: "1.0" });
 
 test("direct and indirect dependents of a failed step are skipped, and the other steps run", async () => {
   const steps: Step[] = [
@@ -17,7 +17,7 @@ test("direct and indirect dependents of a failed step are skipped, and the other
     ["a", "failed", "no A. Run: get-a"],
     ["b", "skipped", "needs: A"],
     ["c", "skipped", "needs: B"],
-    ["d", "made", "1.0"],
+    ["d", "created", "1.0"],
   ]);
 });
 

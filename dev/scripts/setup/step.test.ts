@@ -6,7 +6,7 @@ const step = (id: string, group: Step["group"], ...needs: string[]): Step => ({
   title: id,
   group,
   needs,
-  run: async () => ({ outcome: "found" }),
+  run: async () => ({ outcome: "present" }),
 });
 
 const all = [

@@ -3,7 +3,7 @@ export const groups = ["tools", "plugins", "engine", "images"] as const;
 export type Group = (typeof groups)[number];
 
 /** A step's outcome. `skipped` means that a dependency failed. */
-export type Outcome = "found" | "made" | "failed" | "skipped";
+export type Outcome = "present" | "created" | "failed" | "skipped";
 
 /** One item that the set-up checks and, if necessary, installs or builds. */
 export interface Step {
@@ -16,7 +16,7 @@ export interface Step {
   /** Reports whether the item already existed. On failure, throws an error with the command that fixes it. */
   run(
     onLine: (line: string) => void,
-  ): Promise<{ readonly outcome: "found" | "made"; readonly detail?: string }>;
+  ): Promise<{ readonly outcome: "present" | "created"; readonly detail?: string }>;
 }
 
 /** The result of a step. */

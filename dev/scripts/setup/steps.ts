@@ -69,7 +69,7 @@ export function allSteps(packagesFor: readonly Group[], plugins: PluginChoice): 
       needs: ["fabric", "registry"],
       async run(onLine) {
         const built = await ensureImages("fabric", onLine);
-        return { outcome: built.length === 0 ? "found" : "made", detail: built.join(" ") };
+        return { outcome: built.length === 0 ? "present" : "created", detail: built.join(" ") };
       },
     },
     {
@@ -79,7 +79,7 @@ export function allSteps(packagesFor: readonly Group[], plugins: PluginChoice): 
       needs: ["engine"],
       async run(onLine) {
         const { reference, found } = await ensureHostImage(onLine);
-        return { outcome: found ? "found" : "made", detail: reference };
+        return { outcome: found ? "present" : "created", detail: reference };
       },
     },
   ];

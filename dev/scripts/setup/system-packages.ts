@@ -40,13 +40,13 @@ export function missingPackages(desired: readonly Group[], isThere: (command: st
 export async function ensurePackages(
   desired: readonly Group[],
   onLine: (line: string) => void,
-): Promise<{ readonly outcome: "found" | "made"; readonly detail: string }> {
+): Promise<{ readonly outcome: "present" | "created"; readonly detail: string }> {
   const present = new Set<string>();
   for (const { command } of requirements) if (await isInstalled(command)) present.add(command);
   // An older Go cannot fetch the toolchain that the modules require. The build step then reports the remedy.
   if (!present.has("go") && !(await offersGo())) present.add("go");
   const missing = missingPackages(desired, (command) => present.has(command));
-  if (missing.length === 0) return { outcome: "found", detail: "" };
+  if (missing.length === 0) return { outcome: "present", detail: "" };
   const install = `apt-get install -y --no-install-recommends ${missing.join(" ")}`;
   const release = await readFile("/etc/os-release", "utf8").catch(() => "");
   if (!/^ID(_LIKE)?=.*(debian|ubuntu)/m.test(release)) {
@@ -62,7 +62,7 @@ export async function ensurePackages(
     onLine,
     timeoutSeconds: 900,
   });
-  return { outcome: "made", detail: missing.join(" ") };
+  return { outcome: "created", detail: missing.join(" ") };
 }
 
 async function isInstalled(command: string): Promise<boolean> {
