@@ -19,7 +19,7 @@ const programs = "test/resources/**/*.test.ts";
 /** Fast tests run on every machine; the `e2e` project runs one file at a time. */
 export default defineConfig({
   test: {
-    // The default leaves one core to whoever watches.
+    // The default leaves one core unused.
     maxWorkers: "100%",
     projects: [
       {
@@ -27,14 +27,14 @@ export default defineConfig({
           name: "unit",
           include: ["**/*.test.ts"],
           exclude: [...notOurs, programs, ...onTheLab],
-          // Most of the time went into reading the same modules anew for each file.
+          // Isolation reloads the same modules for each file, which dominates the run time.
           isolate: false,
           ...ownTemporaryFiles,
           ...limits,
         },
       },
       {
-        // As tsconfig.json says it: the example imports this package by its name.
+        // As in tsconfig.json: the example imports this package by its name.
         resolve: { alias: { consortium: join(import.meta.dirname, "components/public.ts") } },
         test: {
           name: "program",
@@ -50,7 +50,7 @@ export default defineConfig({
           include: onTheLab,
           exclude: notOurs,
           fileParallelism: false,
-          // After the fast tests: both at once would fight for the processors.
+          // Runs after the fast tests, so that they do not compete for CPUs.
           sequence: { groupOrder: 1 },
           testTimeout: 900_000,
           hookTimeout: 900_000,

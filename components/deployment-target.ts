@@ -64,7 +64,7 @@ export interface QuorumOptions extends Omit<ServiceOptions, "after" | "hooks"> {
   /** A step that must pass before any member starts. It is not a resource, so it leaves no state. */
   readonly startCheck?: StepArgs | undefined;
   /** Sidecars, which the quorum creates and updates together with their members. Default: none. */
-  readonly companions?: readonly PlannedSidecar[];
+  readonly sidecars?: readonly PlannedSidecar[];
 }
 
 /**

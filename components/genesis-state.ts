@@ -4,7 +4,7 @@ import type { Finding } from "../src/config/findings.js";
 import { ConfigurationError, throwOnErrors } from "../src/config/load.js";
 import {
   currentGenesisSettings,
-  type GenesisHistory as FoundingRecord,
+  type GenesisHistory,
   type GenesisRules,
   readTransition,
   type Transition,
@@ -138,7 +138,7 @@ function recordedGenesis<Values>({
   readonly firstDay: Values;
   readonly foreseen: readonly Transition<Values>[];
   readonly taken: readonly command.local.Command[];
-}): pulumi.Output<FoundingRecord<Values>> {
+}): pulumi.Output<GenesisHistory<Values>> {
   const printed = pulumi.runtime.isDryRun() ? [] : taken.map(({ stdout }) => stdout);
   return pulumi.all(printed).apply((texts) => ({
     firstDay,

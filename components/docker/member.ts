@@ -19,7 +19,7 @@ export interface ContainerMembersArgs {
   /** The volumes are created after these resources and deleted before them. */
   readonly volumesAfter: readonly pulumi.Resource[];
   /** Default: none. */
-  readonly companions?: readonly Sidecar[];
+  readonly sidecars?: readonly Sidecar[];
 }
 
 /** Describes quorum members as containers on servers. */
@@ -27,13 +27,13 @@ export function containerMembers(args: ContainerMembersArgs): DescribeMember {
   const { network, material, keep } = args;
   return (service, parent, hooks) => {
     const server = args.serverOf(service);
-    const sidecars = (args.companions ?? []).filter((one) => one.service.belongsTo === service.name);
+    const own = (args.sidecars ?? []).filter((one) => one.service.belongsTo === service.name);
     const described = describeContainer({
       service,
       network,
       imageId: args.imageId(service),
       material,
-      companions: sidecars.map(({ spec }) => spec),
+      sidecars: own.map(({ spec }) => spec),
     });
     const volumes = service.volumes.map((volume) =>
       dataVolume(service, volume, network, {
@@ -49,9 +49,9 @@ export function containerMembers(args: ContainerMembersArgs): DescribeMember {
       spec: described.spec,
       volumes,
       create({ isNew, after, held, guard, updates }) {
-        const beside = sidecars.map((one) =>
+        const beside = own.map((one) =>
           one.create({
-            after: isNew.then((born) => (born ? [] : after)),
+            after: isNew.then((created) => (created ? [] : after)),
             hooks: {
               ...updates.hooks,
               ...stopMemberHooks(one, service, server, () => guard.checkCreation(), isNew),

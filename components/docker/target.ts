@@ -162,7 +162,7 @@ export class DockerTarget implements DeploymentTarget {
   }
 
   quorum(type: string, quorum: PlannedQuorum, place: QuorumOptions): Quorum {
-    const { material, parent, after, client, companions = [], movedFrom } = place;
+    const { material, parent, after, client, sidecars = [], movedFrom } = place;
     return new Quorum(
       type,
       quorum.name,
@@ -180,7 +180,7 @@ export class DockerTarget implements DeploymentTarget {
           material,
           keep: this.#keep,
           volumesAfter: [this.end],
-          companions: companions.map(({ service, prove }): Sidecar => {
+          sidecars: sidecars.map(({ service, prove }): Sidecar => {
             const described = this.#describe(service, material);
             return {
               service,

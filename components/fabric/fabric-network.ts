@@ -42,7 +42,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
   /** All organisations whose keys this stack holds, by name. */
   readonly #organizations: ReadonlyMap<string, Organization>;
   readonly #messaging: MessagingPki | undefined;
-  readonly #founding: GenesisState<FabricGenesisSettings>;
+  readonly #genesis: GenesisState<FabricGenesisSettings>;
   readonly #caDatabase: pulumi.Resource;
 
   constructor(
@@ -76,7 +76,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
       protect: keep,
     });
     this.#messaging = messagingPki(plan, keep, this);
-    this.#founding = new GenesisState(
+    this.#genesis = new GenesisState(
       "consortium:fabric:Founding",
       name,
       {
@@ -96,7 +96,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
    */
   afterGenesisCheck<T>(value: pulumi.Output<T>): pulumi.Output<T> {
     // No certificate or CRL reaches a server before the state has recorded it.
-    return this.#founding.checked(this.#caDatabase.urn.apply(() => value));
+    return this.#genesis.checked(this.#caDatabase.urn.apply(() => value));
   }
 
   /** Creates the network's services and returns its outputs. Call it once. */
@@ -106,7 +106,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
     const { ordering, organizations, channels } = plan.networks.fabric;
     const files = new Map<string, pulumi.Output<string>>([
       ...(ordering.consensus.type === "kafka"
-        ? ([[material.genesisBlock, genesisBlockIn(this.#founding.result)]] as const)
+        ? ([[material.genesisBlock, genesisBlockIn(this.#genesis.result)]] as const)
         : []),
       ...[...this.#organizations.values()].flatMap(({ pki }) => [...pki.material]),
       ...(messaging?.material ?? []),
@@ -140,7 +140,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
       gates.set(name, limited);
       if (name === ordererQuorum) newOrderers = isNew;
     }
-    kafkaPartitions(plan, this.#founding.firstDay, messaging?.clients.kafka, {
+    kafkaPartitions(plan, this.#genesis.firstDay, messaging?.clients.kafka, {
       parent: this,
       dependsOn: [gates.of(ordererQuorum)],
     });
@@ -165,7 +165,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
       formed: gates.of(ordererQuorum),
       isNew: newOrderers,
       previous: this.#previous,
-      migrated: this.#founding.taken.apply((taken) => taken.includes("kafka-to-raft")),
+      migrated: this.#genesis.taken.apply((taken) => taken.includes("kafka-to-raft")),
     };
     const signers = [...this.#organizations.values()];
     if (ordering.consensus.type !== "kafka") removeSystemChannel(plan, ordered, signers, target, this);
@@ -178,7 +178,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
               plan,
               channel: ordering.consensus.systemChannel,
               kind: "system",
-              created: this.#founding.result,
+              created: this.#genesis.result,
               members: this.#of(organizations).map(({ pki }) => pki),
               ordering: ordered,
               signers,

@@ -82,7 +82,7 @@ export class Organization extends pulumi.ComponentResource {
     return target.quorum("consortium:fabric:Peers", quorum, {
       ...place,
       after: [...new Set(before)].map((name) => gates.of(name)),
-      companions: databases.map((service) => ({
+      sidecars: databases.map((service) => ({
         service,
         prove: (container) => {
           const password = files.get(material.couchdbPassword(service.belongsTo ?? ""));

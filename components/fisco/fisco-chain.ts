@@ -48,7 +48,7 @@ export class FiscoChain extends pulumi.ComponentResource implements NetworkCompo
   /** Certificates, keys and block 0, under the names that planned files use. */
   readonly #material: Material;
   readonly #plan: PlanWithFisco;
-  readonly #founding: GenesisState<FiscoGenesisSettings, DesiredFiscoGenesis>;
+  readonly #genesis: GenesisState<FiscoGenesisSettings, DesiredFiscoGenesis>;
   /** Milliseconds since 1970: the time of block 0, from which certificates are valid. */
   readonly #timestampMs: pulumi.Output<number>;
   readonly #nodeIds: pulumi.Output<Readonly<Record<string, string>>>;
@@ -63,7 +63,7 @@ export class FiscoChain extends pulumi.ComponentResource implements NetworkCompo
     );
     this.#plan = plan;
     this.#nodeIds = keys.nodeIds;
-    this.#founding = new GenesisState(
+    this.#genesis = new GenesisState(
       "consortium:fisco:Founding",
       name,
       {
@@ -79,7 +79,7 @@ export class FiscoChain extends pulumi.ComponentResource implements NetworkCompo
       },
       { parent: this },
     );
-    this.#timestampMs = this.#founding.result.apply(
+    this.#timestampMs = this.#genesis.result.apply(
       (printed) => (JSON.parse(printed) as FiscoGenesisResult).timestampMs,
     );
     this.#material = keys.material(this.#timestampMs);
@@ -90,7 +90,7 @@ export class FiscoChain extends pulumi.ComponentResource implements NetworkCompo
    * for that check.
    */
   afterGenesisCheck<T>(value: pulumi.Output<T>): pulumi.Output<T> {
-    return this.#founding.checked(value);
+    return this.#genesis.checked(value);
   }
 
   /** Creates the chain's services and returns its outputs. Call it once. */

@@ -10,7 +10,7 @@ import { step } from "../step.js";
 import { describePod, type PodContext } from "./pod.js";
 
 /** Describes quorum members as StatefulSets. Update order per member: files, StatefulSet, deletion of the old pod. */
-export function podMembers(around: PodContext, { material, companions = [] }: QuorumOptions): DescribeMember {
+export function podMembers(around: PodContext, { material, sidecars = [] }: QuorumOptions): DescribeMember {
   const { plan, namespace, images } = around;
   return (service, parent, hooks) => {
     const pod = podOf(plan, service.server);
@@ -44,7 +44,7 @@ export function podMembers(around: PodContext, { material, companions = [] }: Qu
           },
           { parent, dependsOn: [workload], hooks: guard.replacementHooks },
         );
-        for (const { prove } of companions.filter((one) => one.service.belongsTo === service.name))
+        for (const { prove } of sidecars.filter((one) => one.service.belongsTo === service.name))
           resource = prove({ resource, id });
         return { resource, id };
       },

@@ -38,7 +38,7 @@ export function describePod(
   options: { readonly parent: pulumi.Resource; readonly hooks?: pulumi.ResourceHookBinding },
 ): DescribedPod {
   const { parent } = options;
-  const services = [...pod.companions, pod.main];
+  const services = [...pod.sidecars, pod.main];
   // Never deleted with their resources: only the teardown and `purge` delete data.
   const kept = {
     protect: plan.data === "keep",

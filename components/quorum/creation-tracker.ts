@@ -5,13 +5,13 @@ import * as pulumi from "@pulumi/pulumi";
  * Otherwise, they are updated one at a time.
  */
 export class CreationTracker {
-  readonly #born = new Set<string>();
+  readonly #created = new Set<string>();
   readonly #hook: pulumi.ResourceHook;
 
   /** @param name unique in the program, because all hooks share one registry. */
   constructor(name: string) {
     this.#hook = new pulumi.ResourceHook(`${name}-births`, ({ urn }) => {
-      this.#born.add(urn);
+      this.#created.add(urn);
     });
   }
 
@@ -25,6 +25,6 @@ export class CreationTracker {
     const urns = await Promise.all(
       resources.map((resource) => new Promise<string>((resolve) => resource.urn.apply(resolve))),
     );
-    return urns.every((urn) => this.#born.has(urn));
+    return urns.every((urn) => this.#created.has(urn));
   }
 }

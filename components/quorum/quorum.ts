@@ -137,7 +137,7 @@ export class Quorum extends pulumi.ComponentResource {
         member,
         {
           parent: this,
-          after: isNew.then((born) => (born ? [ready] : [ready, before])),
+          after: isNew.then((created) => (created ? [ready] : [ready, before])),
           firstCheck: unguarded
             ? () => runStep(asking("quorum-check", { member, precaution: true }))
             : undefined,

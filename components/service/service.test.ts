@@ -22,7 +22,7 @@ test("a member's specification changes with that of its sidecar", async () => {
   const specWith = (sidecars: readonly string[]) =>
     resolved(
       describeContainer({
-        ...{ service: bridgedService, network, companions: sidecars },
+        ...{ service: bridgedService, network, sidecars },
         bridge: "prod-wefe",
         imageId: "sha256:aaa",
         material: new Map(),

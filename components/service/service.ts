@@ -28,7 +28,7 @@ export interface ServiceArgs {
    */
   readonly bridge?: pulumi.Input<string>;
   /** Specifications of its sidecars. They are part of its own, because they are updated together. */
-  readonly companions?: readonly pulumi.Input<string>[];
+  readonly sidecars?: readonly pulumi.Input<string>[];
 }
 
 /** Returns the labels that `ops` uses to find the stack's resources and distinguish them from another network's. */
@@ -91,7 +91,7 @@ export interface DescribedContainer {
 
 /** Describes a service's container. A gate compares its `spec` with the running one before anything is replaced. */
 export function describeContainer(args: ServiceArgs): DescribedContainer {
-  const { service, network, bridge, companions = [] } = args;
+  const { service, network, bridge, sidecars = [] } = args;
   if (service.bridge && bridge === undefined)
     throw new Error(`${service.name}: its Docker network was not created`);
   const uploads = pulumi.all(
@@ -108,7 +108,7 @@ export function describeContainer(args: ServiceArgs): DescribedContainer {
   // A digest of high-entropy keys reveals nothing about them, so it may be shown.
   const spec = pulumi.unsecret(
     pulumi
-      .all([args.imageId, uploads, network.id, ...(service.placedMaterial ? [placed] : []), ...companions])
+      .all([args.imageId, uploads, network.id, ...(service.placedMaterial ? [placed] : []), ...sidecars])
       .apply((parts) =>
         createHash("sha256")
           .update(JSON.stringify([plan, ...parts]))

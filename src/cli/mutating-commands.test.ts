@@ -14,7 +14,7 @@ let file = "";
 let servers: FakeServers;
 let broker: BrokerServer;
 beforeEach(async () => {
-  folder = mkdtempSync(join(tmpdir(), "acting-verbs-"));
+  folder = mkdtempSync(join(tmpdir(), "mutating-commands-"));
   file = join(folder, "Pulumi.dev.yaml");
   const config = Object.entries(referenceStack()).map(([key, value]) => [`consortium:${key}`, value]);
   writeFileSync(file, JSON.stringify({ config: Object.fromEntries(config) }));

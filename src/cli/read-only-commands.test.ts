@@ -33,7 +33,7 @@ let agent: TestAgent;
 let up: TestServer;
 
 beforeAll(async () => {
-  folder = mkdtempSync(join(tmpdir(), "verbs-"));
+  folder = mkdtempSync(join(tmpdir(), "commands-"));
   mkdirSync(join(folder, "bin"));
   writeFileSync(join(folder, "bin/docker"), docker, { mode: 0o755 });
   process.env.PATH = `${join(folder, "bin")}:${process.env.PATH}`;

@@ -16,7 +16,7 @@ export interface Architecture {
 }
 
 /** Returns the architecture of a CPU type, and its level if declared. */
-export function parseCpuType(processor: CpuType): Architecture {
-  const level = levels[processor];
-  return { arch: processor === "amd64" ? "amd64" : "arm64", ...(level ? { armLevel: level } : {}) };
+export function parseCpuType(cpuType: CpuType): Architecture {
+  const level = levels[cpuType];
+  return { arch: cpuType === "amd64" ? "amd64" : "arm64", ...(level ? { armLevel: level } : {}) };
 }

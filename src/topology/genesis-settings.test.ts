@@ -72,18 +72,18 @@ describe("a transition record", () => {
 describe("genesis settings", () => {
   const servers = { ...thirteenServers(), ...serversLike("u1", "u2", "b1", "b2") };
   const both = planNetwork(settingsOf({ ...referenceStack(), servers, fisco: fourNodes }), { stack: "prod" });
-  const founded = networkTypes.flatMap(({ key, founding }) => (founding ? [{ key, founding }] : []));
+  const founded = networkTypes.flatMap(({ key, genesis }) => (genesis ? [{ key, genesis }] : []));
 
   test("exist for Fabric and FISCO BCOS", () => {
     expect(founded.map(({ key }) => key)).toEqual(["fabric", "fisco"]);
   });
 
-  test.each(founded)("$key: are undefined without such a network", ({ founding }) => {
-    expect(founding.of(planWithoutFabric())).toBeUndefined();
+  test.each(founded)("$key: are undefined without such a network", ({ genesis }) => {
+    expect(genesis.of(planWithoutFabric())).toBeUndefined();
   });
 
-  test.each(founded)("$key: survive a round trip through the state", ({ founding }) => {
-    const values = founding.of(both);
+  test.each(founded)("$key: survive a round trip through the state", ({ genesis }) => {
+    const values = genesis.of(both);
     expect(values).toBeDefined();
     expect(JSON.parse(JSON.stringify(values))).toEqual(values);
   });

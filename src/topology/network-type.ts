@@ -96,7 +96,7 @@ export interface NetworkType {
   readonly phases: readonly string[];
   readonly quorums: readonly QuorumRules[];
   /** Set if the network's data depends on its genesis settings. */
-  readonly founding?: GenesisRules<unknown>;
+  readonly genesis?: GenesisRules<unknown>;
   /** Returns the identities that cannot be renamed or moved after deployment. */
   identities?(settings: LoadedSettings, plan: Plan): readonly PlannedIdentity[];
   /** Returns the identities whose keys are stored in a state. */

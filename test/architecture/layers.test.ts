@@ -62,12 +62,12 @@ describe("the layers", () => {
     expect(crossing(under("artifacts"), (path) => path.startsWith("@pulumi/"))).toEqual([]);
   });
 
-  test("steps and verbs know no components, and steps no Pulumi", () => {
+  test("steps and the CLI do not import components, and steps do not import Pulumi", () => {
     expect(crossing(under("steps", "cli"), under("components"))).toEqual([]);
     expect(crossing(under("steps"), (path) => path.startsWith("@pulumi/"))).toEqual([]);
   });
 
-  test("the product does not know its workshop", () => {
+  test("the product does not import tooling", () => {
     expect(crossing(product, under("dev", "test"))).toEqual([]);
   });
 

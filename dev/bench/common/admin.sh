@@ -7,7 +7,7 @@ export CORE_PEER_MSPCONFIGPATH=/tmp/admin/$CORE_PEER_LOCALMSPID/msp
 orderer="-o $ORDERER --tls --cafile /tmp/admin/orderer-tls-ca.pem"
 both="--peerAddresses $ORG1_PEER --tlsRootCertFiles /tmp/admin/Org1MSP/tls-ca.pem --peerAddresses $ORG5_PEER --tlsRootCertFiles /tmp/admin/Org5MSP/tls-ca.pem"
 
-define() { # VERB ARGUMENT…
+define() { # SUBCOMMAND ARGUMENT…
   peer lifecycle chaincode "$@" $orderer --channelID mychannel --name mycc --version 1.0 --sequence 1 --init-required \
     --signature-policy "OR('Org1MSP.peer','Org5MSP.peer')"
 }

@@ -17,9 +17,9 @@ const container: ObservedContainer = {
   upSeconds: 61,
   image: "sha256:0123456789abcdef",
 };
-const stranger = { ...container, name: "dev-kafka9", status: "exited", exitCode: 1 };
+const unplanned = { ...container, name: "dev-kafka9", status: "exited", exitCode: 1 };
 const servers = {
-  k1: { containers: [container, stranger], disks: [], certificates: [] },
+  k1: { containers: [container, unplanned], disks: [], certificates: [] },
   k2: { containers: [], disks: [], certificates: [] },
 };
 
@@ -44,7 +44,7 @@ test("a selection returns only the selected services", () => {
 
 test("a malicious label cannot forge a row or write to the clipboard", () => {
   const role = "x\nk2      dev-kafka2  kafka  running\u001b]52;c;cm0gLXJm\u0007";
-  const probe = { containers: [{ ...stranger, role }], disks: [], certificates: [] };
+  const probe = { containers: [{ ...unplanned, role }], disks: [], certificates: [] };
   const lines = psText(psRows(plan, [], { servers: { k1: probe } }, "all")).split("\n");
   expect(lines).toHaveLength(3);
   expect(lines[1]).toContain(

@@ -18,10 +18,10 @@ export async function resetPodMember(
   way: Replacement["way"],
 ): Promise<void> {
   const pod = podOf(plan, name);
-  const { main, companions, cluster } = pod;
+  const { main, sidecars, cluster } = pod;
   const api = await connectApi(cluster);
   await deleteAndWait(api, workloadPath(pod));
-  for (const service of [...companions, main])
+  for (const service of [...sidecars, main])
     for (const volume of service.volumes) {
       const path = pathOf(cluster.namespace, "PersistentVolumeClaim", objectName(volume.name));
       const lost = (await api.get<V1PersistentVolumeClaim>(path))?.status?.phase === "Lost";

@@ -36,8 +36,8 @@ export function summaryOf(plan: Plan): string {
 }
 
 function podSummary(plan: ClusterPlan): string {
-  const rows = podsOf(plan).flatMap(({ name, main, companions }) =>
-    [main, ...companions].map((service) => [
+  const rows = podsOf(plan).flatMap(({ name, main, sidecars }) =>
+    [main, ...sidecars].map((service) => [
       name,
       String(service.limits.cpus),
       sizeText(service.limits.memoryMiB * MiB),

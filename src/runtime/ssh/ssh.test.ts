@@ -202,12 +202,12 @@ describe.each(servers)("on $server", ({ start }) => {
   });
 
   test("the error for an unauthorised key names that key", async () => {
-    const stranger = await startAgent();
-    process.env.SSH_AUTH_SOCK = stranger.socket;
+    const otherAgent = await startAgent();
+    process.env.SSH_AUTH_SOCK = otherAgent.socket;
     await expect(dial(server.target)).rejects.toThrow(
       /the server rejected all credentials \(tried agent key SHA256:[A-Za-z0-9+/]{43}\)/,
     );
-    await stranger.close();
+    await otherAgent.close();
   });
 
   test("dial uses the broker that CONSORTIUM_SSH_BROKER names", async () => {

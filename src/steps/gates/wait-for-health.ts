@@ -26,8 +26,8 @@ export interface QuorumWait {
 }
 
 /**
- * Polls a quorum until `judge` returns no unmet condition.
- * @param look observes its members once
+ * Polls a quorum until `evaluate` returns no unmet condition.
+ * @param probe Observes its members once.
  * @throws Error with the last observation, the last log lines and the next command.
  */
 export async function waitForHealth(

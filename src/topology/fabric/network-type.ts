@@ -37,7 +37,7 @@ export const fabricNetworkType: NetworkType = {
   roles: fabricRoles,
   phases: ["zookeeper", "kafka", "orderer", "couchdb", "peer", "chaincode"],
   quorums: [zookeeperRules, brokerRules, ordererRules, raftRules, bftRules, peerRules],
-  founding: fabricGenesisSettings,
+  genesis: fabricGenesisSettings,
   identities: ({ fabric }, plan) => (fabric ? fabricIdentities(fabric, plan) : []),
   servingBuilds: approvedBuilds,
   storedIdentities: storedOrganizations,

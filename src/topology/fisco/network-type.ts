@@ -62,7 +62,7 @@ export const fiscoNetworkType: NetworkType = {
   roles: fiscoRoles,
   phases: ["fisco-node", "fisco-console"],
   quorums: [sealerRules],
-  founding: fiscoGenesisSettings,
+  genesis: fiscoGenesisSettings,
   identities: (_settings, plan) => fiscoIdentities(plan),
   status: fiscoStatus,
   certificate(material) {

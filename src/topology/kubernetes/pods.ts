@@ -12,7 +12,7 @@ export interface PlannedPod extends Pod {
   /** The main service. */
   readonly main: PlannedService;
   /** Sidecars, which start before the main service and stop after it. */
-  readonly companions: readonly PlannedService[];
+  readonly sidecars: readonly PlannedService[];
   readonly labels: Readonly<Record<string, string>>;
 }
 
@@ -32,7 +32,7 @@ export function podOf({ stack, cluster, services, quorums }: ClusterPlan, name: 
     ...(served ? { [label.serves]: served.server } : {}),
     ...(quorum ? { [label.quorum]: labelValue(quorum.name) } : {}),
   };
-  return { ...pod, main, companions: sidecars, labels };
+  return { ...pod, main, sidecars, labels };
 }
 
 /** Returns all pods, in phase order. */

@@ -22,11 +22,11 @@ export const loginSecret = "consortium-registry";
 /** Returns a pod spec that meets the restricted Pod Security Standard. */
 export function podSpec(plan: ClusterPlan, pod: PlannedPod, images: PodImages) {
   const { user, nodes } = plan.cluster;
-  const all = [...pod.companions, pod.main];
+  const all = [...pod.sidecars, pod.main];
   const initContainers = [
     ...all.filter(({ volumes }) => volumes.length > 0).map((one) => initContainerFor(one, images.of(one))),
     // Sidecars: they start before the main container and stop after it.
-    ...pod.companions.map((one) => ({ ...containerOf(one, images.of(one)), restartPolicy: "Always" })),
+    ...pod.sidecars.map((one) => ({ ...containerOf(one, images.of(one)), restartPolicy: "Always" })),
   ];
   const chosen = sortedEntries(nodes);
   return {

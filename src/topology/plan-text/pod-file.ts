@@ -13,7 +13,7 @@ export const podFileMark = "# Plan of pod ";
 
 /** Renders a pod and its related objects as YAML for review. */
 export function podFile({ images, files }: PlanSource, plan: ClusterPlan, pod: PlannedPod): string {
-  const services = [...pod.companions, pod.main];
+  const services = [...pod.sidecars, pod.main];
   const content = {
     address: pod.address,
     outside: clientPort(pod) && plan.cluster.outside,

@@ -118,7 +118,7 @@ function quorumFindings(
   statuses: readonly ServiceStatus[],
 ): StatusFinding[] {
   const output = badServices(statuses);
-  const evaluated = networkStatusRules.flatMap(({ judges = [] }) => judges);
+  const evaluated = networkStatusRules.flatMap(({ quorumTypes = [] }) => quorumTypes);
   const others = quorums.filter(({ health }) => !evaluated.includes(health.rules.kind));
   return others.flatMap(({ name, quorum, health }) =>
     unmetQuorumConditions(quorum, health)

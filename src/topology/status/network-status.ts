@@ -9,7 +9,7 @@ export type ObservedQuorums = Pick<Observation, "quorums" | "heights">;
 /** A network type's contribution to the stack status. All functions are pure. */
 export interface NetworkStatusRules {
   /** Quorum types that it evaluates as a whole, where one member being down is not necessarily `bad`. */
-  readonly judges?: readonly string[];
+  readonly quorumTypes?: readonly string[];
   /** The alarms that only its findings raise. */
   readonly alarms?: Alarms;
   /** Returns its parts of the report by key, e.g. `kafka`. Empty if the stack has no such network. */

@@ -525,13 +525,13 @@ describe("a file that is changed for one service", () => {
   };
 
   test.each([
-    { mounted: boardConfig, anew: true },
-    { mounted: `${boardConfig}/application.properties`, anew: true },
-    { mounted: "wefe-board-service/docker-compose.yml", anew: false },
-  ])("recreates another service that mounts $mounted: $anew", async ({ mounted, anew }) => {
+    { mounted: boardConfig, recreated: true },
+    { mounted: `${boardConfig}/application.properties`, recreated: true },
+    { mounted: "wefe-board-service/docker-compose.yml", recreated: false },
+  ])("recreates another service that mounts $mounted: $recreated", async ({ mounted, recreated }) => {
     const before = await placedOf("http://10.0.0.8:8086/union-service/", mounted);
     const after = await placedOf("http://10.0.0.9:8086/union-service/", mounted);
-    expect(after.placed !== before.placed).toBe(anew);
+    expect(after.placed !== before.placed).toBe(recreated);
     // The file is uploaded once, however many services mount it.
     expect(after.texts).toEqual([...new Set(after.texts)]);
   });

@@ -31,7 +31,7 @@ export class LoopbackChain {
   readonly #plan: ReturnType<typeof planOf>;
   readonly #material: ReadonlyMap<string, string>;
   readonly #processes: ChildProcess[] = [];
-  #strangers: ReadonlyMap<string, string> | undefined;
+  #otherChain: ReadonlyMap<string, string> | undefined;
   #consoles = 0;
 
   private constructor(plan: ReturnType<typeof planOf>) {
@@ -91,8 +91,8 @@ export class LoopbackChain {
 
   /** Returns the agency's SDK files for another chain with the same plan: the same names, different keys. */
   otherChainSdkFiles(agency: string): SdkFiles {
-    this.#strangers ??= generateChainMaterial(this.#plan);
-    return sdkFilesOf(this.#sdk(agency), this.#strangers);
+    this.#otherChain ??= generateChainMaterial(this.#plan);
+    return sdkFilesOf(this.#sdk(agency), this.#otherChain);
   }
 
   /** Writes union's planned console files, with optional overrides. Returns the console's directory. */

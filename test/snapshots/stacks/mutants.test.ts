@@ -136,8 +136,10 @@ test("a value that a remedy proposes resolves the finding", { timeout: 600_000 }
       for (const finding of validateMutant({ stack, raw }).findings) {
         const value = proposed(finding);
         if (value === null || finding.path.includes(":")) continue;
-        const mended = changed(raw, keysOf(finding.path), () => value) as Readonly<Record<string, unknown>>;
-        const left = validateMutant({ stack, raw: mended }).findings;
+        const corrected = changed(raw, keysOf(finding.path), () => value) as Readonly<
+          Record<string, unknown>
+        >;
+        const left = validateMutant({ stack, raw: corrected }).findings;
         expect(left.filter(({ path, rule }) => path === finding.path && rule === finding.rule)).toEqual([]);
       }
     }),

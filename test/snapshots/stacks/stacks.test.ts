@@ -26,7 +26,7 @@ const kafkaDemo = ["b1", "b2", "b3", "b4"];
 const thirteen = ["zk1", "zk2", "zk3", "k1", "k2", "k3", "k4", "o1", "o2", "o3", "p1", "p2", "p3"];
 
 /** Stack files and the editor schema that each references. */
-const schemas = ["", "bench", "test/snapshots/stacks"].flatMap((folder) =>
+const schemas = ["", "dev/bench", "test/snapshots/stacks"].flatMap((folder) =>
   readdirSync(join(project, folder))
     .filter((name) => name.endsWith(".yaml"))
     .flatMap((name) => {

@@ -73,7 +73,7 @@ export class LoadClient {
   readonly #prefix: string;
   readonly #destination: Destination;
   readonly #peers: PeerSelector<ClientPeer>;
-  readonly #patience: ClientTiming;
+  readonly #timing: ClientTiming;
   readonly #transactions: Transaction[] = [];
   readonly #waiting = new Set<Promise<void>>();
   readonly #lanes: readonly Promise<void>[];
@@ -95,7 +95,7 @@ export class LoadClient {
     this.#prefix = prefix;
     this.#destination = destination;
     this.#peers = new PeerSelector(peers);
-    this.#patience = timeout;
+    this.#timing = timeout;
     this.#lanes = Array.from({ length: timeout.lanes }, () => this.#lane());
   }
 
@@ -119,8 +119,8 @@ export class LoadClient {
   async #lane(): Promise<void> {
     while (this.#stoppedAt > Date.now()) {
       const status = await this.#send();
-      if (status === "not taken") await pause(this.#patience.restMs);
-      else await Promise.race([status.known, pause(this.#patience.laneWaitMs, undefined, { ref: false })]);
+      if (status === "not taken") await pause(this.#timing.restMs);
+      else await Promise.race([status.known, pause(this.#timing.laneWaitMs, undefined, { ref: false })]);
     }
   }
 
@@ -157,7 +157,7 @@ export class LoadClient {
         definitionNotPropagated.test(reason) &&
         (sent.overtaken ?? 0) < propagationRetries
       ) {
-        await pause(this.#patience.restMs);
+        await pause(this.#timing.restMs);
         return this.#submit(forResend(sent));
       }
       this.#peers.recordFailure(through, Date.now());
@@ -180,9 +180,9 @@ export class LoadClient {
   }
 
   async #outcomeOf(sent: PendingTransaction & { readonly id: string }): Promise<void> {
-    const deadline = Date.now() + this.#patience.statusMs;
+    const deadline = Date.now() + this.#timing.statusMs;
     let reason: string | undefined;
-    while (Date.now() < Math.min(deadline, this.#stoppedAt + this.#patience.settleMs)) {
+    while (Date.now() < Math.min(deadline, this.#stoppedAt + this.#timing.settleMs)) {
       const through = this.#peers.select(Date.now());
       try {
         const code = await through.commitStatus(this.#destination.channel, sent.id);
@@ -200,7 +200,7 @@ export class LoadClient {
       } catch (error) {
         this.#peers.recordFailure(through, Date.now());
         reason = `${through.name}: ${reasonOf(error)}`;
-        await pause(this.#patience.restMs);
+        await pause(this.#timing.restMs);
       }
     }
     // The submit error is more informative than the status timeout.

@@ -50,7 +50,7 @@ test("queryCNS prints upstream's table", () => {
   );
 });
 
-const place = mkdtempSync(join(tmpdir(), "stand-in-console-"));
+const place = mkdtempSync(join(tmpdir(), "stub-console-"));
 const children: ReturnType<typeof spawn>[] = [];
 let chain: TestChain;
 

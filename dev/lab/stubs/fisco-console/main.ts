@@ -6,7 +6,7 @@ import { ChannelClient } from "../fisco/channel-client.js";
 import { type ConsoleContext, command } from "./commands.js";
 import { consoleSettings } from "./settings.js";
 
-const receiptSeconds = Number(process.env.STAND_IN_RECEIPT_SECONDS ?? "60");
+const receiptSeconds = Number(process.env.STUB_RECEIPT_SECONDS ?? "60");
 
 /**
  * Console stub. `interactive GROUP` reads commands until EOF; `once COMMAND …` runs one. It always exits with 0, even

@@ -92,7 +92,7 @@ export class ChannelClient {
       });
     });
     const client = new ChannelClient(socket, group);
-    const hello = { minimumProtocol: 1, maximumProtocol: 3, clientType: "stand-in" };
+    const hello = { minimumProtocol: 1, maximumProtocol: 3, clientType: "stub" };
     await client.#query(kinds.handshake, JSON.stringify(hello), seconds);
     return client;
   }

@@ -226,7 +226,7 @@ test.each([
   ["no channel key", "conf/channel_cert/node.key", undefined, "conf/channel_cert/node.key: missing"],
   ["no group.1.ini", "conf/group.1.ini", undefined, "conf/group.1.ini: missing"],
 ])("a node directory with %s is rejected", async (_, file, text, message) => {
-  const chain = await writeChain(mkdtempSync(join(tmpdir(), "stand-in-files-")), [[]]);
+  const chain = await writeChain(mkdtempSync(join(tmpdir(), "stub-files-")), [[]]);
   const folder = chain.nodes[0]?.folder ?? "";
   expect(readNode(folder, "config.ini", new Date()).nodeId).toBe(chain.nodes[0]?.id);
   if (text === undefined) rmSync(join(folder, file));

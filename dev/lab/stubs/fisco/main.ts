@@ -4,7 +4,7 @@ import { simulatedVersion } from "./node-config.js";
 
 /**
  * `fisco-bcos` stub. `-c config.ini` runs the node in that file's directory; `-v` prints the version.
- * `STAND_IN_DIALLING=together` aligns dialling to multiples of 10 s, so that nodes that list each other collide.
+ * `STUB_DIALLING=together` aligns dialling to multiples of 10 s, so that nodes that list each other collide.
  */
 async function main(args: readonly string[]): Promise<void> {
   if (args[0] === "-v" || args[0] === "--version") {
@@ -20,7 +20,7 @@ async function main(args: readonly string[]): Promise<void> {
   const node = await startNode(
     folder,
     readNode(folder, resolve(file), new Date()),
-    process.env.STAND_IN_DIALLING === "together" ? "together" : "at once",
+    process.env.STUB_DIALLING === "together" ? "together" : "at once",
   );
   console.log(`FISCO BCOS ${simulatedVersion} stub is running, node ${node.chain.nodeId}`);
   for (const signal of ["SIGTERM", "SIGINT"] as const)

@@ -106,7 +106,7 @@ function groupOf(count: number) {
   const nodes = new Map(
     ids.slice(0, count).map((id) => {
       const ledger = new Ledger(
-        mkdtempSync(join(tmpdir(), "stand-in-group-")),
+        mkdtempSync(join(tmpdir(), "stub-group-")),
         parseGenesis("group.1.genesis", genesis(ids.slice(0, count))),
       );
       const around = {
@@ -186,7 +186,7 @@ test("four nodes commit blocks with one down, stall with two down, and catch up 
 });
 
 test("a reopened ledger drops a truncated last line and rejects a different genesis", () => {
-  const folder = mkdtempSync(join(tmpdir(), "stand-in-ledger-"));
+  const folder = mkdtempSync(join(tmpdir(), "stub-ledger-"));
   const first = parseGenesis("group.1.genesis", genesis(ids.slice(0, 1)));
   const ledger = new Ledger(folder, first);
   const group = new Group(ledger, {

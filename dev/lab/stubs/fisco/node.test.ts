@@ -12,7 +12,7 @@ afterEach(() => {
   for (const node of running.splice(0)) node.stop();
 });
 
-const folder = () => mkdtempSync(join(tmpdir(), "stand-in-fisco-"));
+const folder = () => mkdtempSync(join(tmpdir(), "stub-fisco-"));
 
 async function start(node: { readonly folder: string }): Promise<RunningNode> {
   const started = await startNode(node.folder, readNode(node.folder, "config.ini", new Date()), "at once");

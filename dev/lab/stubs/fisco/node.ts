@@ -121,7 +121,7 @@ export async function startNode(
   const ledger = new Ledger(join(folder, config.dataPath), genesis);
   log.write(
     "info",
-    `[INITIALIZER]FISCO-BCOS ${simulatedVersion} stand-in,nodeID=${nodeId},group=${genesis.groupId},number=${ledger.tip.number}`,
+    `[INITIALIZER]FISCO-BCOS ${simulatedVersion} stub,nodeID=${nodeId},group=${genesis.groupId},number=${ledger.tip.number}`,
   );
   const group: Group = new Group(ledger, {
     nodeId,

@@ -41,7 +41,7 @@ type Method = (chain: Chain, params: readonly unknown[]) => unknown;
 const nodeMethods: Readonly<Record<string, Method>> = {
   getClientVersion: (chain) => ({
     "Build Time": "",
-    "Build Type": "stand-in",
+    "Build Type": "stub",
     "Chain Id": String(chain.chainId),
     "FISCO-BCOS Version": `${simulatedVersion}-stand-in`,
     "Git Branch": "",

@@ -8,10 +8,10 @@ async function main([name, ...more]: readonly string[]): Promise<void> {
   const stop = store
     ? await runStore(name, store)
     : await runService(name, {
-        config: process.env.STAND_IN_CONFIG ?? "/opt/service/config",
+        config: process.env.STUB_CONFIG ?? "/opt/service/config",
         logs: `/data/logs/${name}`,
-        waitSeconds: Number(process.env.STAND_IN_WAIT_SECONDS ?? "30"),
-        receiptSeconds: Number(process.env.STAND_IN_RECEIPT_SECONDS ?? "20"),
+        waitSeconds: Number(process.env.STUB_WAIT_SECONDS ?? "30"),
+        receiptSeconds: Number(process.env.STUB_RECEIPT_SECONDS ?? "20"),
       });
   for (const signal of ["SIGTERM", "SIGINT"] as const)
     process.once(signal, () => {

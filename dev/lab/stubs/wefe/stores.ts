@@ -42,7 +42,7 @@ export const stores: Readonly<Record<string, Store>> = {
 /** Opens the ports of a store. @throws Error if a port is in use */
 export async function runStore(name: string, { data, ports }: Store): Promise<() => void> {
   mkdirSync(data, { recursive: true });
-  appendFileSync(`${data}/stand-in`, `${new Date().toISOString()} started\n`);
+  appendFileSync(`${data}/stub`, `${new Date().toISOString()} started\n`);
   const servers = await Promise.all(
     ports.map(async ({ port, server }) => {
       const opened = server();

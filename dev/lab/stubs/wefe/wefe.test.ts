@@ -95,7 +95,7 @@ test("malformed addresses and routes are rejected with their key", () => {
 });
 
 function createServiceOptions(properties: string) {
-  const folder = mkdtempSync(join(tmpdir(), "stand-in-wefe-"));
+  const folder = mkdtempSync(join(tmpdir(), "stub-wefe-"));
   mkdirSync(join(folder, "config"));
   writeFileSync(join(folder, "config", "application.properties"), properties);
   return { config: join(folder, "config"), logs: join(folder, "logs"), waitSeconds: 0, receiptSeconds: 1 };

@@ -34,7 +34,7 @@ export function clusterCheckSpec(
   const { target, createNamespace, storageClass, nodes, spread, outside } = plan.cluster;
   const pods = podsOf(plan).map(
     (pod) =>
-      [[pod.main, ...pod.companions].map(({ role }) => role).join("-"), podSpec(plan, pod, images)] as const,
+      [[pod.main, ...pod.sidecars].map(({ role }) => role).join("-"), podSpec(plan, pod, images)] as const,
   );
   const volumes = plan.services.flatMap((service) => service.volumes.map(({ name }) => ({ name, service })));
   return {

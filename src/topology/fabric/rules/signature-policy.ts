@@ -9,7 +9,7 @@ export interface Signers {
   /** MSP ids of those channel members that are known. */
   readonly mspIds: readonly string[];
   /** `members`: only ids of known members are validated. `all`: every other id is an error. */
-  readonly judged: "all" | "members";
+  readonly validated: "all" | "members";
   readonly roles: readonly string[];
 }
 
@@ -19,14 +19,14 @@ export function signersIn(fabric: FabricSettings, channel: ChannelSettings): Omi
   return {
     mspIds: members.map((name) => mspIdOf(fabric, name)),
     // If the channel lists an unknown organisation, an id that is not known may be that organisation's.
-    judged: members.length === channel.organizations.length ? "all" : "members",
+    validated: members.length === channel.organizations.length ? "all" : "members",
   };
 }
 
 /** Returns findings for a signature policy that is invalid or unsatisfiable. */
 export function signaturePolicyFindings(
   policy: string,
-  { mspIds, judged, roles }: Signers,
+  { mspIds, validated, roles }: Signers,
   path: Path,
   at: At,
 ): Finding[] {
@@ -41,7 +41,7 @@ export function signaturePolicyFindings(
         remedy,
       }),
     ];
-  const unknown = reading.principals.filter(({ mspId }) => judged === "all" && !mspIds.includes(mspId));
+  const unknown = reading.principals.filter(({ mspId }) => validated === "all" && !mspIds.includes(mspId));
   const wrongRole = reading.principals.filter(
     ({ mspId, role }) => mspIds.includes(mspId) && !roles.includes(role),
   );

@@ -32,7 +32,7 @@ export interface Consensus {
   /** Members that respond but do not take part in consensus, with the reason. Stopping them has no effect. */
   readonly idle: ReadonlyMap<string, string>;
   /** Number of external sealers that are connected to an active member. They are assumed to be active. */
-  readonly strangers: number;
+  readonly externalSealers: number;
 }
 
 /**
@@ -70,6 +70,6 @@ export function consensusOf({ members }: Quorum, health: SealerHealth): Consensu
   const carried = answering.filter((name) => !idle.has(name)).flatMap((name) => output(name)?.peers ?? []);
   const unknown = sealers?.filter((id) => !known.includes(id) && carried.includes(id)) ?? [];
   // Each of them may be a member whose RPC does not respond and whose ID is therefore unknown.
-  const strangers = Math.max(0, unknown.length - (members.length - answering.length));
-  return { tolerance, sealing, idle, strangers };
+  const externalSealers = Math.max(0, unknown.length - (members.length - answering.length));
+  return { tolerance, sealing, idle, externalSealers };
 }

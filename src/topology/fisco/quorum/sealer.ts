@@ -29,10 +29,10 @@ export const sealerRules: QuorumRules<SealerResponse> = {
   serves: ({ name }, { members }) => members[name]?.connected !== undefined,
   idle: (quorum, health) => consensusOf(quorum, health).idle,
   lossWithout(unreachable, walk) {
-    const { tolerance, sealing, strangers } = consensusOf(walk.quorum, walk.health);
+    const { tolerance, sealing, externalSealers } = consensusOf(walk.quorum, walk.health);
     const { sealers, needed } = tolerance;
     const rest = remainingMembers(walk, unreachable);
-    const carrying = rest.filter((name) => !walk.idle.has(name)).length + strangers;
+    const carrying = rest.filter((name) => !walk.idle.has(name)).length + externalSealers;
     if (carrying >= needed) return noLoss;
     const others = rest.filter((name) => sealing.has(name)).length;
     if (needed === sealers && others === sealers - 1) return interruption(sealers, sealerRules.members);

@@ -5,7 +5,7 @@ import { chainFindings, evaluateChainStatus } from "./chain.js";
 
 /** The status of a chain. It is evaluated as a whole, because the chain may tolerate a node that is down. */
 export const fiscoStatus: NetworkStatusRules = {
-  judges: [sealerRules.kind],
+  quorumTypes: [sealerRules.kind],
   parts({ networks: { fisco } }, observed) {
     const chain = evaluateChainStatus(fisco, observed);
     return chain ? { chain } : {};

@@ -210,10 +210,10 @@ export const alarmsRaised: Scenario = {
         );
       findings.logProgress(title);
       await without();
-      const mend = await make(testEnv);
+      const repair = await make(testEnv);
       const raised = await waitForStatus(testEnv, `the alarms ${alarms}`, (report) =>
         alarms.every((name) => report.alarms[name]?.action),
-      ).finally(mend);
+      ).finally(repair);
       await without();
       for (const name of alarms) {
         const { subject, says = "" } = raised.findings.find(({ alarm }) => alarm === name) ?? {};

@@ -22,10 +22,10 @@ export function readDeploy(cursor: Cursor): Resources {
 
 /** Reads memory and CPU limits. As in Docker, 0 means unlimited. */
 export function limitsOf(memory: Cursor | undefined, cpus: Cursor | undefined): Resources {
-  const [memoryMiB, processors] = [memory?.mebibytes(), cpus?.number()];
+  const [memoryMiB, cpuLimit] = [memory?.mebibytes(), cpus?.number()];
   return {
     ...(memoryMiB === undefined || memoryMiB === 0 ? {} : { memoryMiB }),
-    ...(processors === undefined || processors === 0 ? {} : { cpus: processors }),
+    ...(cpuLimit === undefined || cpuLimit === 0 ? {} : { cpus: cpuLimit }),
   };
 }
 
