@@ -1,12 +1,11 @@
 import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
-import { label } from "../../src/runtime/kubernetes/names.js";
+import { label, objectName } from "../../src/runtime/kubernetes/names.js";
 import { fileKey } from "../../src/topology/kubernetes/containers.js";
 import type { PlannedPod } from "../../src/topology/kubernetes/pods.js";
 import { policySpec, serviceSpec } from "../../src/topology/kubernetes/traffic.js";
 import { claimSpec, type PodImages, podSpec } from "../../src/topology/kubernetes/workloads.js";
 import type { ClusterPlan } from "../../src/topology/model/plan.js";
-import { objectName } from "../../src/topology/placement/kubernetes.js";
 import { sha256 } from "../../src/topology/sha256.js";
 import type { Material } from "../service/material.js";
 import { contentOf } from "../service/service.js";

@@ -1,6 +1,7 @@
 import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
+import { objectName } from "../../src/runtime/kubernetes/names.js";
 import type { PodTemplate } from "../../src/runtime/kubernetes/volume.js";
 import { serverOf } from "../../src/steps/gates/member.js";
 import { clusterCheckSpec } from "../../src/steps/kubernetes/preflight/spec.js";
@@ -15,7 +16,6 @@ import {
 import type { ClusterPlan } from "../../src/topology/model/plan.js";
 import type { PlannedQuorum } from "../../src/topology/model/quorum.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
-import { objectName } from "../../src/topology/placement/kubernetes.js";
 import type {
   DeploymentTarget,
   DeploymentTargetArgs,

@@ -1,4 +1,5 @@
 import { quote } from "../../src/runtime/ssh/quote.js";
+import { storedPaths } from "../../src/runtime/stored-paths.js";
 import type { RemoveArgs } from "../../src/steps/teardown/remove-script.js";
 import { markerDirectory, writeMarkerCommands } from "../../src/topology/drift/marker.js";
 import { sha256 } from "../../src/topology/sha256.js";
@@ -21,7 +22,7 @@ const engineStartSeconds = 60;
  * @param root prefix of every path: "" on a server, a temporary directory in tests.
  */
 export function prepareScript(args: PrepareArgs, root = ""): string {
-  const directory = `${root}/var/lib/consortium/${args.stack}`;
+  const { directory } = storedPaths(args.stack, root);
   const folder = markerDirectory(args.stack, root);
   const { registry, registryCaPem } = args;
   const trusted =

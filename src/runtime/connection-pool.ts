@@ -1,26 +1,61 @@
-import type { Host } from "./host.js";
+import type { Host, SshHost } from "./host.js";
 import { asHost, type HostOrPod } from "./pod.js";
+import { messageOf } from "./ssh/errors.js";
 import { type Connection, type DialPolicy, dial, SshError } from "./ssh/index.js";
 
-/** The connections of one step. Each is opened on first use. After a failure, each use makes one new attempt. */
+/**
+ * The retry policy for interactive commands: a server that is down costs 10 s. A server that rejects concurrent logins
+ * gets three attempts.
+ */
+export const interactiveDialPolicy: DialPolicy = { attempts: 3, perDialSeconds: 10, deadlineSeconds: 15 };
+
+/** A dial policy, and what happens after a server's connection has failed. */
+export interface PoolPolicy extends DialPolicy {
+  /** Report any failure as `unreachable`, and never retry that server. Default: each use makes one new attempt. */
+  readonly failFast?: true;
+}
+
+/** The policy of read-only commands, in which a failed server must not delay the others. */
+export const failFast: PoolPolicy = { ...interactiveDialPolicy, failFast: true };
+
+/** The connections of one step or command. Each is opened on first use. */
 export class ConnectionPool {
   readonly #connections = new Map<string, Promise<Connection>>();
-  readonly #policy: DialPolicy;
+  readonly #policy: PoolPolicy;
   readonly #end = new AbortController();
   /** Servers whose connection failed. Quorum polling retries them repeatedly. */
   readonly #failed = new Set<string>();
+  /** The errors of a fail-fast pool, by server name. */
+  readonly #unreachable = new Map<string, SshError>();
 
   /** @param policy the retry policy. The default allows a server time to come back up. */
-  constructor(policy: DialPolicy = {}) {
+  constructor(policy: PoolPolicy = {}) {
     this.#policy = policy;
   }
 
   /** @throws SshError if the server is unreachable or its host key does not match. */
-  to(server: Host): Promise<Connection> {
+  to(server: SshHost): Promise<Connection> {
+    if (!this.#policy.failFast) return this.#connect(server);
+    const known = this.#unreachable.get(server.name);
+    if (known) return Promise.reject(known);
+    return this.#connect(server).catch((cause: unknown) => {
+      const error = new SshError("unreachable", messageOf(cause), { cause });
+      this.#unreachable.set(server.name, error);
+      throw error;
+    });
+  }
+
+  /** The servers that a fail-fast pool has found unreachable, each with the reason. */
+  get unreachable(): Readonly<Record<string, string>> {
+    return Object.fromEntries([...this.#unreachable].map(([server, { message }]) => [server, message]));
+  }
+
+  #connect(server: SshHost): Promise<Connection> {
     const key = JSON.stringify(server.ssh);
     const known = this.#connections.get(key);
     if (known) return known;
-    const policy = this.#failed.has(key) ? { ...this.#policy, attempts: 1 } : this.#policy;
+    const { failFast: _, ...usual } = this.#policy;
+    const policy = this.#failed.has(key) && !this.#policy.failFast ? { ...usual, attempts: 1 } : usual;
     const connection = dial(server.ssh, policy, this.#end.signal);
     this.#connections.set(key, connection);
     connection.catch(() => {
@@ -42,7 +77,7 @@ export class ConnectionPool {
   /** Runs `work` with connections that are closed afterwards. */
   static async during<T>(
     work: (connections: ConnectionPool) => Promise<T>,
-    policy: DialPolicy = {},
+    policy: PoolPolicy = {},
   ): Promise<T> {
     const connections = new ConnectionPool(policy);
     try {
@@ -51,6 +86,34 @@ export class ConnectionPool {
       await connections.close();
     }
   }
+}
+
+/** The non-empty lines that servers printed, and one error for each server that is unreachable or failed. */
+export interface ServerOutput {
+  readonly lines: readonly { readonly server: string; readonly line: string }[];
+  readonly errors: readonly string[];
+}
+
+/** Runs a command on all servers in parallel. A server that fails does not stop the others. */
+export async function runOnEveryServer(
+  servers: readonly SshHost[],
+  commandFor: (server: SshHost) => string,
+): Promise<ServerOutput> {
+  const run = async (server: SshHost, connections: ConnectionPool): Promise<ServerOutput> => {
+    try {
+      const { code, stdout, stderr } = await (await connections.to(server)).exec(commandFor(server));
+      if (code !== 0) throw new Error(`exit status ${code}: ${stderr.trim() || stdout.trim()}`);
+      const lines = stdout.split("\n").filter((line) => line !== "");
+      return { lines: lines.map((line) => ({ server: server.name, line })), errors: [] };
+    } catch (error) {
+      return { lines: [], errors: [`${server.name}: ${messageOf(error)}`] };
+    }
+  };
+  const all = await ConnectionPool.during(
+    (connections) => Promise.all(servers.map((server) => run(server, connections))),
+    failFast,
+  );
+  return { lines: all.flatMap(({ lines }) => lines), errors: all.flatMap(({ errors }) => errors) };
 }
 
 /** Checks whether the error only means that the server is unreachable. Other errors need operator action. */

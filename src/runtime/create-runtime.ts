@@ -1,7 +1,8 @@
 import type { ConnectionPool } from "./connection-pool.js";
-import { dockerRuntime } from "./docker/runtime.js";
-import { isPod } from "./pod.js";
-import type { Runtime } from "./runtime.js";
+import { dockerPlatform, dockerRuntime } from "./docker/runtime.js";
+import { podPlatform } from "./kubernetes/platform.js";
+import { type HostOrPod, isPod } from "./pod.js";
+import type { Platform, Runtime } from "./runtime.js";
 
 /** Returns a runtime that uses these connections for servers and the Kubernetes API for pods. */
 export function createRuntime(connections: Pick<ConnectionPool, "to">): Runtime {
@@ -11,4 +12,9 @@ export function createRuntime(connections: Pick<ConnectionPool, "to">): Runtime 
         ? (await import("./kubernetes/runtime.js")).podServiceHandle(server, container)
         : dockerRuntime(connections).to({ container, server }),
   };
+}
+
+/** Returns the platform of a server or pod. */
+export function platformOf(server: HostOrPod): Platform {
+  return isPod(server) ? podPlatform(server) : dockerPlatform(server);
 }

@@ -6,3 +6,6 @@ export interface Host {
   readonly address: string;
   readonly ssh: SshTarget;
 }
+
+/** The part of a server that is needed to connect to it. */
+export type SshHost = Pick<Host, "name" | "ssh">;

@@ -3,8 +3,7 @@
  * in the namespace. A killed run can therefore leave the servers behind the state, but never ahead of it.
  */
 
-import { ConnectionPool } from "../runtime/connection-pool.js";
-import { interactiveDialPolicy } from "../runtime/fail-fast-pool.js";
+import { ConnectionPool, interactiveDialPolicy } from "../runtime/connection-pool.js";
 import type { Host } from "../runtime/host.js";
 import { changeRecords, readRecords, recordIn } from "../runtime/kubernetes/records.js";
 import type { ClusterTarget } from "../runtime/pod.js";

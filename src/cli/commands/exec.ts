@@ -1,11 +1,8 @@
 import type { Command } from "commander";
-import { FailFastPool } from "../../runtime/fail-fast-pool.js";
-import { runInPod } from "../../runtime/kubernetes/streams.js";
+import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
+import { createRuntime } from "../../runtime/create-runtime.js";
 import { noLimit } from "../../runtime/limits.js";
-import { isPod } from "../../runtime/pod.js";
-import { dockerOf } from "../../runtime/shell.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
-import { commandLine } from "../../runtime/ssh/index.js";
 import { serverOf } from "../../steps/gates/member.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedService } from "../../topology/model/service.js";
@@ -74,7 +71,7 @@ async function runInContainer(
   process.stdout.once("error", onUnread);
   process.stderr.once("error", onUnread);
   try {
-    return await FailFastPool.during(async (round) => {
+    return await ConnectionPool.during(async (connections) => {
       const server = serverOf(plan, service);
       const streams = {
         stdin: process.stdin,
@@ -83,14 +80,9 @@ async function runInContainer(
         onStdout: (chunk: Buffer) => process.stdout.write(chunk),
         onStderr: (chunk: Buffer) => process.stderr.write(chunk),
       };
-      const { code } = isPod(server)
-        ? await runInPod(server, service.container, words, streams)
-        : await (await round.to(server)).exec(
-            execCommand(server.ssh.user, service.container, words),
-            streams,
-          );
-      return code;
-    });
+      const handle = await createRuntime(connections).to({ container: service.container, server });
+      return (await handle.exec(words, streams)).code;
+    }, failFast);
   } catch (error) {
     if (stop.signal.aborted) return Number(stop.signal.reason);
     throw new UsageError(messageOf(error));
@@ -101,9 +93,4 @@ async function runInContainer(
     // An open stdin would keep this process alive after the program exits.
     process.stdin.destroy();
   }
-}
-
-/** Returns the `docker exec` command line for the server. */
-export function execCommand(user: string, container: string, words: readonly string[]): string {
-  return `${dockerOf(user)} ${commandLine(["exec", "-i", container, ...words])}`;
 }

@@ -1,5 +1,5 @@
 import type { Command } from "commander";
-import { FailFastPool } from "../../runtime/fail-fast-pool.js";
+import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
 import { limits } from "../../runtime/limits.js";
 import { outputOf, rootShell } from "../../runtime/shell.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
@@ -81,21 +81,23 @@ async function readServers(plan: Plan, services: readonly PlannedService[]) {
       });
     return { held, away: new Map(Object.entries(observed.away)) };
   }
-  await FailFastPool.during((round) =>
-    Promise.all(
-      serversOf(plan, services).map(async (server) => {
-        try {
-          const connection = await round.to(server);
-          const result = await connection.exec(rootShell(server.ssh.user), {
-            stdin: imagesScript(plan.stack),
-            timeoutSeconds: limits.lookSeconds,
-          });
-          held.set(server.name, parseImages(outputOf(server.name, "listing images", result)));
-        } catch (error) {
-          unreachable.set(server.name, messageOf(error));
-        }
-      }),
-    ),
+  await ConnectionPool.during(
+    (connections) =>
+      Promise.all(
+        serversOf(plan, services).map(async (server) => {
+          try {
+            const connection = await connections.to(server);
+            const result = await connection.exec(rootShell(server.ssh.user), {
+              stdin: imagesScript(plan.stack),
+              timeoutSeconds: limits.lookSeconds,
+            });
+            held.set(server.name, parseImages(outputOf(server.name, "listing images", result)));
+          } catch (error) {
+            unreachable.set(server.name, messageOf(error));
+          }
+        }),
+      ),
+    failFast,
   );
   return { held, away: unreachable };
 }

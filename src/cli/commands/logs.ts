@@ -1,9 +1,8 @@
 import { type Command, InvalidArgumentError } from "commander";
-import { ConnectionPool } from "../../runtime/connection-pool.js";
-import { dockerLogs, type LogLine, type LogRange } from "../../runtime/docker/logs.js";
-import { interactiveDialPolicy } from "../../runtime/fail-fast-pool.js";
-import { podLogs } from "../../runtime/kubernetes/logs.js";
-import { type HostOrPod, isPod } from "../../runtime/pod.js";
+import { ConnectionPool, interactiveDialPolicy } from "../../runtime/connection-pool.js";
+import { createRuntime } from "../../runtime/create-runtime.js";
+import type { LogLine, LogRange } from "../../runtime/docker/logs.js";
+import type { HostOrPod } from "../../runtime/pod.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { serverOf } from "../../steps/gates/member.js";
 import type { Plan } from "../../topology/model/plan.js";
@@ -182,8 +181,8 @@ async function* openLog(
   mode: "read" | "follow",
   signal?: AbortSignal,
 ) {
-  if (isPod(server)) yield* podLogs(server, service.container, range, mode, signal);
-  else yield* dockerLogs(await connections.to(server), service.container, range, mode, signal);
+  const handle = await createRuntime(connections).to({ container: service.container, server });
+  yield* handle.logs(range, mode, signal);
 }
 
 function writerOf(

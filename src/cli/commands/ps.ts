@@ -1,5 +1,5 @@
 import type { Command } from "commander";
-import { FailFastPool } from "../../runtime/fail-fast-pool.js";
+import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import type { Observation, ObservedContainer } from "../../topology/status/observed.js";
@@ -59,7 +59,10 @@ export const ps: CliCommand = {
       .action(async (patterns: readonly string[], options: PsOptions) => {
         const plan = await loadPlan(await resolveStack(options));
         const services = selectServices(plan, patterns);
-        const observed = await FailFastPool.during((round) => inspectServers(round, plan, services, []));
+        const observed = await ConnectionPool.during(
+          (connections) => inspectServers(connections, plan, services, []),
+          failFast,
+        );
         const rows = psRows(plan, services, observed, patterns.length === 0 ? "all" : "selected");
         process.stdout.write(
           options.json ? `${JSON.stringify(rows, null, 2)}\n` : psText(rows, paintFor(process.stdout)),

@@ -1,5 +1,5 @@
 import type { Command } from "commander";
-import type { FleetServer } from "../../runtime/fleet.js";
+import type { SshHost } from "../../runtime/host.js";
 import { leaveNamespace } from "../../steps/kubernetes/namespace.js";
 import { type ClusterPlan, hasCluster } from "../../topology/model/plan.js";
 import type { CliCommand, SetExitStatus } from "../cli-command.js";
@@ -131,7 +131,7 @@ function workloadsIn({ deployment }: StateExport): string[] {
 }
 
 /** Returns the unused servers that still have volumes of the stack. Unreachable ones are skipped with a warning. */
-async function serversWithVolumes(stack: string, spare: readonly FleetServer[]): Promise<FleetServer[]> {
+async function serversWithVolumes(stack: string, spare: readonly SshHost[]): Promise<SshHost[]> {
   const found = spare.map(async (server) => {
     const volumes = await listStackVolumes(stack, [server]).catch(() => undefined);
     if (!volumes)

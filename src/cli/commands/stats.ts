@@ -1,5 +1,5 @@
 import type { Command } from "commander";
-import { FailFastPool } from "../../runtime/fail-fast-pool.js";
+import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
 import { limits } from "../../runtime/limits.js";
 import { outputOf, rootShell } from "../../runtime/shell.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
@@ -68,22 +68,24 @@ export const stats: CliCommand = {
 async function measure(plan: Plan, services: readonly PlannedService[]): Promise<StatsReport> {
   if (hasCluster(plan)) return { stack: plan.stack, servers: [], ...(await measurePods(plan, services)) };
   const unreachable: Record<string, string> = {};
-  const measured = await FailFastPool.during((round) =>
-    Promise.all(
-      serversOf(plan, services).map(async (server) => {
-        try {
-          const connection = await round.to(server);
-          const result = await connection.exec(rootShell(server.ssh.user), {
-            stdin: statsScript(plan.stack),
-            timeoutSeconds: limits.lookSeconds,
-          });
-          return [parseStats(server.name, outputOf(server.name, "measuring", result))];
-        } catch (error) {
-          unreachable[server.name] = messageOf(error);
-          return [];
-        }
-      }),
-    ),
+  const measured = await ConnectionPool.during(
+    (connections) =>
+      Promise.all(
+        serversOf(plan, services).map(async (server) => {
+          try {
+            const connection = await connections.to(server);
+            const result = await connection.exec(rootShell(server.ssh.user), {
+              stdin: statsScript(plan.stack),
+              timeoutSeconds: limits.lookSeconds,
+            });
+            return [parseStats(server.name, outputOf(server.name, "measuring", result))];
+          } catch (error) {
+            unreachable[server.name] = messageOf(error);
+            return [];
+          }
+        }),
+      ),
+    failFast,
   );
   const all = measured.flat();
   const known = all.flatMap((one) => one.services);

@@ -1,6 +1,6 @@
 import type { Command } from "commander";
+import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
 import { createRuntime } from "../../runtime/create-runtime.js";
-import { FailFastPool } from "../../runtime/fail-fast-pool.js";
 import { withVolumes } from "../../runtime/volume.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedService } from "../../topology/model/service.js";
@@ -91,9 +91,9 @@ export function collectStatus(
   plan: Plan,
   services: readonly PlannedService[],
 ): Promise<StatusReport> {
-  return FailFastPool.during(async (round) => {
-    const runtime = createRuntime(round);
-    const inspected = inspectServers(round, plan, services, ["disks", "certificates"]);
+  return ConnectionPool.during(async (connections) => {
+    const runtime = createRuntime(connections);
+    const inspected = inspectServers(connections, plan, services, ["disks", "certificates"]);
     const running = inspected.then((observed) => services.filter((service) => runs(service, observed)));
     const published = publicOutputs(place);
     const [servers, quorums, unanswered, outputs, called, examined] = await Promise.all([
@@ -107,7 +107,11 @@ export function collectStatus(
       Promise.all(commandHooks.flatMap((kind) => kind.call?.(plan, place, running) ?? [])),
       Promise.all([
         ...commandHooks.map((kind) =>
-          withVolumes(round, "inspect", async (open) => kind.examine?.(plan, services, runtime, open) ?? []),
+          withVolumes(
+            connections,
+            "inspect",
+            async (open) => kind.examine?.(plan, services, runtime, open) ?? [],
+          ),
         ),
         claimFindings(plan, services),
         namespaceFindings(plan),
@@ -124,12 +128,12 @@ export function collectStatus(
         answered: called.flatMap(({ answered }) => answered),
         notAsked: [...(servers.notAsked ?? []), ...called.flatMap(({ notShown }) => notShown)],
         ...(outputs ? { outputs } : {}),
-        away: { ...round.away, ...servers.away },
+        away: { ...connections.unreachable, ...servers.away },
         now: new Date(),
       },
       examined.flat(),
     );
-  });
+  }, failFast);
 }
 
 function runs({ server, container }: PlannedService, { servers }: Pick<Observation, "servers">): boolean {

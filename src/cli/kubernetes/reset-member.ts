@@ -1,11 +1,11 @@
 import type { V1PersistentVolumeClaim } from "@kubernetes/client-node";
 import { connectApi } from "../../runtime/kubernetes/api.js";
+import { objectName } from "../../runtime/kubernetes/names.js";
 import { pathOf } from "../../runtime/kubernetes/paths.js";
 import { deleteAndWait, workloadPath } from "../../runtime/kubernetes/pods.js";
 import { acceptInCluster } from "../../steps/kubernetes/stored-state.js";
 import { podOf } from "../../topology/kubernetes/pods.js";
 import type { ClusterPlan } from "../../topology/model/plan.js";
-import { objectName } from "../../topology/placement/kubernetes.js";
 import type { Replacement } from "../operations/replacement.js";
 
 /**

@@ -1,10 +1,10 @@
 import type { Command } from "commander";
 import { type ConnectionPool, isUnreachable } from "../../runtime/connection-pool.js";
 import type { ContainerState } from "../../runtime/docker/container-state.js";
-import type { Runtime } from "../../runtime/runtime.js";
+import type { Action, Runtime } from "../../runtime/runtime.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { withClient } from "../../steps/gates/client-port.js";
-import { type Action, runContainerAction } from "../../steps/gates/container-action.js";
+import { runContainerAction } from "../../steps/gates/container-action.js";
 import { createCommandLease, withLease } from "../../steps/gates/lease.js";
 import { serverOf, watchedQuorum } from "../../steps/gates/member.js";
 import type { WatchedQuorum } from "../../steps/specs.js";
@@ -74,10 +74,10 @@ export function withQuorumLock<T>(
 export async function runServiceAction(
   action: Action,
   service: PlannedService,
-  { plan, connections }: CommandContext,
+  { plan, runtime }: CommandContext,
 ): Promise<number> {
   const begun = Date.now();
-  await runContainerAction(action, service, serverOf(plan, service), connections);
+  await runContainerAction(action, { ...service, server: serverOf(plan, service) }, runtime);
   return secondsSince(begun);
 }
 

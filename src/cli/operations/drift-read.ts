@@ -1,5 +1,5 @@
-import { interactiveDialPolicy } from "../../runtime/fail-fast-pool.js";
-import type { FleetServer } from "../../runtime/fleet.js";
+import { interactiveDialPolicy } from "../../runtime/connection-pool.js";
+import type { SshHost } from "../../runtime/host.js";
 import { rootShell } from "../../runtime/shell.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { dial } from "../../runtime/ssh/index.js";
@@ -19,10 +19,7 @@ export interface ObservedFleet {
 }
 
 /** Inspects all servers in parallel, with one script each. An unreachable server does not affect the others. */
-export async function observeServers(
-  desired: Desired,
-  servers: readonly FleetServer[],
-): Promise<ObservedFleet> {
+export async function observeServers(desired: Desired, servers: readonly SshHost[]): Promise<ObservedFleet> {
   const observed: Record<string, ActualServer> = {};
   const notAsked: FailedQuery[] = [];
   await Promise.all(
@@ -37,7 +34,7 @@ export async function observeServers(
   return { seen: observed, notAsked };
 }
 
-async function observeServer(desired: Desired, { name, ssh }: FleetServer): Promise<ActualServer> {
+async function observeServer(desired: Desired, { name, ssh }: SshHost): Promise<ActualServer> {
   const connection = await dial(ssh, interactiveDialPolicy);
   try {
     const { code, stdout, stderr } = await connection.exec(rootShell(ssh.user), {

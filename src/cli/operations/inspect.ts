@@ -1,4 +1,4 @@
-import type { FailFastPool } from "../../runtime/fail-fast-pool.js";
+import type { ConnectionPool } from "../../runtime/connection-pool.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { serverOf, watchedQuorum } from "../../steps/gates/member.js";
@@ -22,7 +22,7 @@ const catchUpMs = 3000;
 
 /** Inspects the servers of the selected services. An unreachable server does not affect the others. */
 export async function inspectServers(
-  round: FailFastPool,
+  connections: ConnectionPool,
   plan: Plan,
   services: readonly PlannedService[],
   subjects: readonly InspectionSubject[],
@@ -32,7 +32,7 @@ export async function inspectServers(
   const probes = await Promise.all(
     serversOf(plan, services).map(async (server): Promise<[string, ObservedServer][]> => {
       try {
-        return [[server.name, await inspectServer(round, plan.stack, server, services, subjects)]];
+        return [[server.name, await inspectServer(connections, plan.stack, server, services, subjects)]];
       } catch (error) {
         unreachable[server.name] = messageOf(error).replaceAll(/\s*\n\s*/g, ": ");
         return [];

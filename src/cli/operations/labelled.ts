@@ -1,4 +1,5 @@
-import { type FleetServer, fleetErrors, fleetLines, runOnEveryServer } from "../../runtime/fleet.js";
+import { runOnEveryServer, type ServerOutput } from "../../runtime/connection-pool.js";
+import type { SshHost } from "../../runtime/host.js";
 import { dockerOf } from "../../runtime/shell.js";
 import { quote } from "../../runtime/ssh/quote.js";
 import { UsageError } from "../cli-command.js";
@@ -18,29 +19,29 @@ export interface Labelled {
 const fields = '{{.Label "consortium.network"}}|{{.Label "consortium.role"}}';
 
 /** Lists all containers with the stack's label, running or not. @throws UsageError when a query fails */
-export function listStackContainers(stack: string, servers: readonly FleetServer[]): Promise<Labelled[]> {
+export function listStackContainers(stack: string, servers: readonly SshHost[]): Promise<Labelled[]> {
   return listLabelled(stack, servers, (filter) => `ps -a ${filter} --format '{{.Names}}|${fields}'`);
 }
 
 /** Lists all volumes with the stack's label. @throws UsageError when a query fails */
-export function listStackVolumes(stack: string, servers: readonly FleetServer[]): Promise<Labelled[]> {
+export function listStackVolumes(stack: string, servers: readonly SshHost[]): Promise<Labelled[]> {
   return listLabelled(stack, servers, (filter) => `volume ls ${filter} --format '{{.Name}}|${fields}'`);
 }
 
 /** Lists all Docker networks with the stack's label. @throws UsageError when a query fails */
-export function listStackBridges(stack: string, servers: readonly FleetServer[]): Promise<Labelled[]> {
+export function listStackBridges(stack: string, servers: readonly SshHost[]): Promise<Labelled[]> {
   return listLabelled(stack, servers, (filter) => `network ls ${filter} --format '{{.Name}}|${fields}'`);
 }
 
 async function listLabelled(
   stack: string,
-  servers: readonly FleetServer[],
+  servers: readonly SshHost[],
   words: (filter: string) => string,
 ): Promise<Labelled[]> {
   const filter = `--filter ${quote(`label=consortium.stack=${stack}`)}`;
   const responses = await runOnEveryServer(servers, ({ ssh }) => `${dockerOf(ssh.user)} ${words(filter)}`);
   refuseErrors("not every server could be queried, so nothing was changed", responses);
-  return fleetLines(responses).map(({ server, line }) => {
+  return responses.lines.map(({ server, line }) => {
     const [name = "", network, role] = line.split("|");
     return { server, name, network: network || undefined, role: role || undefined };
   });
@@ -60,7 +61,7 @@ const removal: Readonly<Record<LabelledKind, string>> = {
 export async function removeLabelled(
   kind: LabelledKind,
   found: readonly Labelled[],
-  servers: readonly FleetServer[],
+  servers: readonly SshHost[],
 ): Promise<void> {
   const touched = servers.filter(({ name }) => found.some(({ server }) => server === name));
   const responses = await runOnEveryServer(touched, ({ name: server, ssh }) => {
@@ -70,7 +71,6 @@ export async function removeLabelled(
   refuseErrors(`removing ${kind}s failed; fix the cause and run the command again`, responses);
 }
 
-function refuseErrors(what: string, responses: Parameters<typeof fleetErrors>[0]): void {
-  const errors = fleetErrors(responses);
+function refuseErrors(what: string, { errors }: ServerOutput): void {
   if (errors.length > 0) throw new UsageError(`${what}\n${errors.map((line) => `  ${line}`).join("\n")}`);
 }

@@ -1,4 +1,4 @@
-import type { FleetServer } from "../../runtime/fleet.js";
+import type { SshHost } from "../../runtime/host.js";
 import { rootShell } from "../../runtime/shell.js";
 import { dial } from "../../runtime/ssh/index.js";
 import { markerHashOf } from "../../topology/drift/marker.js";
@@ -32,7 +32,7 @@ export function preparationScripts({ deployment }: StateExport): ReadonlyMap<str
  * Reruns the idempotent preparation script on all servers in parallel.
  * @throws UsageError when it fails on a server; the other servers are still prepared.
  */
-export async function rerunPreparation(state: StateExport, servers: readonly FleetServer[]): Promise<void> {
+export async function rerunPreparation(state: StateExport, servers: readonly SshHost[]): Promise<void> {
   const scripts = preparationScripts(state);
   const failures: string[] = [];
   await Promise.all(

@@ -1,4 +1,5 @@
-import { type FleetServer, fleetErrors, fleetLines, runOnEveryServer } from "../../runtime/fleet.js";
+import { runOnEveryServer } from "../../runtime/connection-pool.js";
+import type { SshHost } from "../../runtime/host.js";
 import { readRecords } from "../../runtime/kubernetes/records.js";
 import type { ClusterTarget } from "../../runtime/pod.js";
 import { asRoot } from "../../runtime/shell.js";
@@ -27,15 +28,12 @@ export interface ServerEvents {
 }
 
 /** Reads the event logs of all servers in parallel. */
-export async function readServerEvents(
-  stack: string,
-  servers: readonly FleetServer[],
-): Promise<ServerEvents> {
+export async function readServerEvents(stack: string, servers: readonly SshHost[]): Promise<ServerEvents> {
   const file = quote(eventsFile({ stack }));
   const responses = await runOnEveryServer(servers, ({ ssh }) =>
     asRoot(ssh.user, `if [ -f ${file} ]; then cat ${file}; fi`),
   );
-  return { events: mergedEvents(fleetLines(responses)), errors: fleetErrors(responses) };
+  return { events: mergedEvents(responses.lines), errors: responses.errors };
 }
 
 /** Reads the event log of a namespace. @throws ClusterError */

@@ -1,8 +1,9 @@
 import { X509Certificate } from "node:crypto";
-import type { FailFastPool } from "../../runtime/fail-fast-pool.js";
+import type { ConnectionPool } from "../../runtime/connection-pool.js";
 import { limits } from "../../runtime/limits.js";
 import { outputOf, rootShell } from "../../runtime/shell.js";
 import { quote } from "../../runtime/ssh/quote.js";
+import { storedPaths } from "../../runtime/stored-paths.js";
 import { parseHibernation, readHibernation } from "../../steps/gates/hibernation.js";
 import { type Migration, showMigration } from "../../steps/gates/migration.js";
 import type { PlannedServer } from "../../topology/model/server.js";
@@ -29,13 +30,13 @@ export const showMemory = `awk '/^MemTotal:/ { all = $2 } /^MemAvailable:/ { pri
 
 /** Inspects a server with a single command. @throws SshError, or Error when the script fails */
 export async function inspectServer(
-  round: FailFastPool,
+  connections: ConnectionPool,
   stack: string,
   server: PlannedServer,
   services: readonly PlannedService[],
   subjects: readonly InspectionSubject[],
 ): Promise<ObservedServer> {
-  const connection = await round.to(server);
+  const connection = await connections.to(server);
   const own = services.filter((service) => service.server === server.name);
   const result = await connection.exec(rootShell(server.ssh.user), {
     stdin: inspectionScript(stack, server, own, subjects),
@@ -81,7 +82,7 @@ export function inspectionScript(
     showMigration(stack, root),
     showMemory,
     // A boot counts as a reboot of the services only if it happened after the server was claimed.
-    `up=$(cut -d. -f1 /proc/uptime); claimed=$(stat -c %Y ${quote(`${root}/var/lib/consortium/${stack}/owner`)} 2>/dev/null) &&`,
+    `up=$(cut -d. -f1 /proc/uptime); claimed=$(stat -c %Y ${quote(storedPaths(stack, root).owner)} 2>/dev/null) &&`,
     '  [ "$claimed" -lt "$(($(date +%s) - up))" ] && echo "booted $up"',
     `[ -n "$down" ] || ${docker} ps -aq --filter ${quote(`label=consortium.stack=${stack}`)} | xargs -r ${docker} inspect --format ${quote(containerFormat)}`,
     ...(subjects.includes("disks") ? disks : []),

@@ -5,7 +5,7 @@ import { checkWithPackages } from "../../artifacts/check.js";
 import { readImageIds } from "../../artifacts/images/ids.js";
 import { type LoadedStack, loadStack, readStackFile, throwOnErrors } from "../../config/load.js";
 import { stackOfFile } from "../../config/stack-name.js";
-import type { FleetServer } from "../../runtime/fleet.js";
+import type { SshHost } from "../../runtime/host.js";
 import { lastLines } from "../../runtime/process.js";
 import { servingBuilds } from "../../topology/deployed.js";
 import type { Plan } from "../../topology/model/plan.js";
@@ -76,7 +76,7 @@ export async function loadEditedPlan(
 /** Loads the servers of a stack file, split into those with and without services. @throws as {@link loadPlan} */
 export async function loadStackServers(
   place: StackRef,
-): Promise<Record<"used" | "spare", readonly FleetServer[]>> {
+): Promise<Record<"used" | "spare", readonly SshHost[]>> {
   const { plan, settings } = await loadPlanAndSettings(place);
   const spare = Object.keys(settings.servers ?? {}).filter(
     (name) => !plan.servers.some((one) => one.name === name),

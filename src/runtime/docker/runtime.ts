@@ -1,10 +1,17 @@
 import type { Duplex } from "node:stream";
 import type { ConnectionPool } from "../connection-pool.js";
+import type { Host } from "../host.js";
 import { limits } from "../limits.js";
 import { asHost } from "../pod.js";
-import type { Runtime, ServiceHandle } from "../runtime.js";
-import { rootShell } from "../shell.js";
-import { type Connection, commandLine, type ExecOptions, type ExecResult } from "../ssh/index.js";
+import type { Action, ActionTarget, Platform, Runtime, ServiceHandle } from "../runtime.js";
+import { dockerOf, outputOf, rootShell } from "../shell.js";
+import {
+  type Connection,
+  commandLine,
+  describeTarget,
+  type ExecOptions,
+  type ExecResult,
+} from "../ssh/index.js";
 import { quote } from "../ssh/quote.js";
 import {
   containerState,
@@ -14,26 +21,65 @@ import {
   runHealthCheck,
 } from "./container.js";
 import type { AuxiliaryContainer, ContainerState } from "./container-state.js";
+import { dockerLogs, type LogLine, type LogRange } from "./logs.js";
 
 /** Returns the runtime for Docker containers, accessed over SSH. */
 export function dockerRuntime(connections: Pick<ConnectionPool, "to">): Runtime {
   return {
     async to({ container, server }) {
       const host = asHost(server);
-      return new DockerService(await connections.to(host), container, host.ssh.user);
+      return new DockerService(await connections.to(host), container, host);
     },
   };
+}
+
+/** Returns the platform of a server. */
+export function dockerPlatform({ name, ssh }: Host): Platform {
+  return {
+    name: "Docker",
+    unit: "server",
+    logCommand(container) {
+      const jump = ssh.jump ? ["-J", describeTarget(ssh.jump)] : [];
+      const login = [...jump, "-p", String(ssh.port), `${ssh.user}@${ssh.host}`];
+      return commandLine(["ssh", ...login, "docker", "logs", "--tail", "200", container]);
+    },
+    removalCommand: (container, volume) =>
+      `on ${name}: docker rm -f ${container} && docker volume rm ${volume}`,
+    volumeName: (volume) => volume,
+    // A named volume outlives its container.
+    requireDurableVolumes: async () => {},
+  };
+}
+
+/** Seconds that Docker may take in addition to the service's own stop time. */
+const dockerSeconds = 60;
+
+/** Returns the Docker command for an action, with the service's stop timeout where it applies. */
+export function actionCommand(
+  action: Action,
+  { container, stopSeconds }: ActionTarget,
+  user: string,
+): string {
+  const time = action === "start" ? [] : ["-t", String(stopSeconds)];
+  return `${dockerOf(user)} ${commandLine([action, ...time, container])}`;
+}
+
+/** Returns the `docker exec` command line for an operator's command. */
+export function execCommand(user: string, container: string, words: readonly string[]): string {
+  return `${dockerOf(user)} ${commandLine(["exec", "-i", container, ...words])}`;
 }
 
 class DockerService implements ServiceHandle {
   readonly #link: Connection;
   readonly #container: string;
   readonly #user: string;
+  readonly #server: string;
 
-  constructor(connection: Connection, container: string, user: string) {
+  constructor(connection: Connection, container: string, server: Host) {
     this.#link = connection;
     this.#container = container;
-    this.#user = user;
+    this.#user = server.ssh.user;
+    this.#server = server.name;
   }
 
   state(): Promise<ContainerState> {
@@ -76,6 +122,25 @@ class DockerService implements ServiceHandle {
       timeoutSeconds,
       ...(stdin === undefined ? {} : { stdin }),
     });
+  }
+
+  exec(words: readonly string[], streams: Omit<ExecOptions, "env">): Promise<ExecResult> {
+    return this.#link.exec(execCommand(this.#user, this.#container, words), streams);
+  }
+
+  async perform(action: Action, { name, stopSeconds }: Omit<ActionTarget, "container">): Promise<void> {
+    const command = actionCommand(action, { name, container: this.#container, stopSeconds }, this.#user);
+    const result = await this.#link.exec(command, { timeoutSeconds: stopSeconds + dockerSeconds });
+    outputOf(this.#server, `${action} of ${name}`, result);
+  }
+
+  async remove(name: string): Promise<void> {
+    const result = await this.#link.exec(`${dockerOf(this.#user)} rm -f -v ${quote(this.#container)}`);
+    if (!result.stderr.includes("No such container")) outputOf(this.#server, `removing ${name}`, result);
+  }
+
+  logs(range: LogRange, mode: "read" | "follow", signal?: AbortSignal): AsyncIterable<LogLine> {
+    return dockerLogs(this.#link, this.#container, range, mode, signal);
   }
 
   auxiliaryContainers(role: string): Promise<AuxiliaryContainer[]> {

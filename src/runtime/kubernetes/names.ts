@@ -1,5 +1,10 @@
 /** Names shared by the Kubernetes objects and the code that reads them. */
 
+/** Converts a name to a Kubernetes object name: `peer0.org1.example.com` becomes `peer0-org1-example-com`. */
+export function objectName(name: string): string {
+  return name.toLowerCase().replaceAll(/[^a-z0-9]/g, "-");
+}
+
 /** Labels of the stack's objects. */
 export const label = {
   stack: "consortium.stack",

@@ -4,11 +4,11 @@ import type { Pod } from "../pod.js";
 import type { ServiceHandle } from "../runtime.js";
 import { connectApi } from "./api.js";
 import { lastFailureEvent } from "./events.js";
-import { podLogText } from "./logs.js";
+import { podLogs, podLogText } from "./logs.js";
 import { label } from "./names.js";
 import { pathOf } from "./paths.js";
 import { stateIn, statusIn } from "./pod-state.js";
-import { findPod, livePod } from "./pods.js";
+import { deleteAndWait, deletePodAndWait, findPod, livePod, scale, workloadPath } from "./pods.js";
 import { forwardPort, runInPod } from "./streams.js";
 
 /** Returns a handle for a pod's container. It uses the API server, so the operator needs no route into the cluster. */
@@ -26,6 +26,15 @@ export function podServiceHandle(pod: Pod, container: string): ServiceHandle {
     dialInside: () =>
       Promise.reject(new Error("connecting from inside a container is supported only on servers")),
     run: (words, options) => runInPod(pod, container, words, options),
+    exec: (words, streams) => runInPod(pod, container, words, streams),
+    async perform(action) {
+      if (action === "stop") await scale(pod, 0);
+      const ending = action === "start" ? undefined : await livePod(pod);
+      if (ending) await deletePodAndWait(pod, ending);
+      if (action !== "stop") await scale(pod, 1);
+    },
+    remove: async () => deleteAndWait(await connectApi(pod.cluster), workloadPath(pod)),
+    logs: (range, mode, signal) => podLogs(pod, container, range, mode, signal),
     async auxiliaryContainers(role) {
       const api = await connectApi(pod.cluster);
       const labels = { [label.serves]: pod.name, [label.role]: role };

@@ -1,7 +1,6 @@
 import { ConnectionPool } from "../../runtime/connection-pool.js";
-import { createRuntime } from "../../runtime/create-runtime.js";
+import { createRuntime, platformOf } from "../../runtime/create-runtime.js";
 import { httpGet, shortReason } from "../../runtime/exchange.js";
-import { removalCommand } from "../gates/failure.js";
 import { waitForService } from "../gates/wait-for-service.js";
 import type { Step } from "../step.js";
 import { couchdbCheck } from "./couchdb-checks.js";
@@ -32,7 +31,7 @@ export const couchdbReady: Step<CouchDBReadySpec, CouchDBSecrets> = {
       if (unfit !== undefined)
         throw new Error(
           `${spec.name} on ${spec.server.name} ${unfit}.\n` +
-            `If its data is not needed, ${removalCommand(spec, volume)}\n` +
+            `If its data is not needed, ${platformOf(spec.server).removalCommand(spec.container, volume)}\n` +
             "Then run pulumi up --refresh: CouchDB is recreated empty, and its peer repopulates it.",
         );
       return { name: spec.name, state: "up" };

@@ -1,3 +1,4 @@
+import { platformOf } from "../../runtime/create-runtime.js";
 import { isPod } from "../../runtime/pod.js";
 import type { AdminContext, FabricNode } from "./specs.js";
 
@@ -9,7 +10,7 @@ export class AdminError extends Error {
     details: readonly string[],
   ) {
     const lines = [
-      `${place.organization.name} on ${isPod(place.server) ? "pod" : "server"} ${place.server.name}: ${what}`,
+      `${place.organization.name} on ${platformOf(place.server).unit} ${place.server.name}: ${what}`,
       ...details,
     ];
     super(lines.join("\n  "));

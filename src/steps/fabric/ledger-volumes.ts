@@ -1,7 +1,7 @@
+import { platformOf } from "../../runtime/create-runtime.js";
 import type { ServiceVolume } from "../../runtime/volume.js";
 import type { PlanWithFabric } from "../../topology/fabric/with-fabric.js";
 import type { PlannedService } from "../../topology/model/service.js";
-import { objectName } from "../../topology/placement/kubernetes.js";
 import { serverOf } from "../gates/member.js";
 
 /** The volumes that hold a network's blocks. */
@@ -27,7 +27,7 @@ export function ledgerVolumes(
           name: service.name,
           container: service.container,
           server: serverOf(plan, service),
-          volume: plan.cluster ? objectName(name) : name,
+          volume: platformOf(serverOf(plan, service)).volumeName(name),
           path,
           template: templateOf(service),
         })),

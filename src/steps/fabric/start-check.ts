@@ -1,6 +1,5 @@
-import { ConnectionPool } from "../../runtime/connection-pool.js";
+import { ConnectionPool, interactiveDialPolicy } from "../../runtime/connection-pool.js";
 import { createRuntime } from "../../runtime/create-runtime.js";
-import { interactiveDialPolicy } from "../../runtime/fail-fast-pool.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { type OpenVolume, withVolumes } from "../../runtime/volume.js";
 import { isSignedByOrderer } from "../../topology/fabric/blocks/block-signature.js";

@@ -1,7 +1,6 @@
 import { dirname } from "node:path/posix";
-import { ConnectionPool } from "../../runtime/connection-pool.js";
+import { ConnectionPool, interactiveDialPolicy } from "../../runtime/connection-pool.js";
 import { createRuntime } from "../../runtime/create-runtime.js";
-import { interactiveDialPolicy } from "../../runtime/fail-fast-pool.js";
 import type { Host } from "../../runtime/host.js";
 import { outputOf, rootShell } from "../../runtime/shell.js";
 import { messageOf } from "../../runtime/ssh/errors.js";

@@ -1,4 +1,5 @@
 import { quote } from "../../runtime/ssh/quote.js";
+import { storedPaths } from "../../runtime/stored-paths.js";
 import type { GateMember, GateQuorum } from "../specs.js";
 import { hibernationFile } from "./hibernation.js";
 import { isMigrating } from "./migration.js";
@@ -32,7 +33,7 @@ export interface StoredQuorumState {
 }
 
 function directory(stack: string, root: string): string {
-  return `${root}/var/lib/consortium/${stack}/formed`;
+  return storedPaths(stack, root).bootstrapMarkers;
 }
 
 /** Returns a script that records the operator's consent to start a member with an empty volume. */

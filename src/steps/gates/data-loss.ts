@@ -1,6 +1,7 @@
 import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { outputOf, rootShell } from "../../runtime/shell.js";
 import { quote } from "../../runtime/ssh/quote.js";
+import { storedPaths } from "../../runtime/stored-paths.js";
 import type { DataLossCheckSpec, GuardedVolumes } from "../specs.js";
 import type { Step } from "../step.js";
 import { volumeState } from "./bootstrap-marker.js";
@@ -24,7 +25,7 @@ export interface LostVolume {
 }
 
 function markerFile({ stack }: Pick<GuardedVolumes, "stack">, volume: string, root = ""): string {
-  return `${root}/var/lib/consortium/${stack}/filled/${volume}`;
+  return `${storedPaths(stack, root).volumeMarkers}/${volume}`;
 }
 
 function acceptanceFile(data: Pick<GuardedVolumes, "stack">, volume: string, root = ""): string {

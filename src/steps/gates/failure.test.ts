@@ -1,7 +1,10 @@
 import { expect, test } from "vitest";
+import { platformOf } from "../../runtime/create-runtime.js";
 import type { Runtime, ServiceHandle } from "../../runtime/runtime.js";
-import { failureText, logCommand } from "./failure.js";
+import { failureText, type Watched } from "./failure.js";
 import { quorum } from "./testing.js";
+
+const logCommand = ({ server, container }: Watched) => platformOf(server).logCommand(container);
 
 test("the suggested command uses the stack's login, including the jump host", () => {
   const [member] = quorum.members;

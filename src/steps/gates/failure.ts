@@ -1,8 +1,6 @@
+import { platformOf } from "../../runtime/create-runtime.js";
 import { shortReason } from "../../runtime/exchange.js";
-import { isPod, kubectlOf } from "../../runtime/pod.js";
 import type { Runtime, ServiceLocation } from "../../runtime/runtime.js";
-import { commandLine, describeTarget } from "../../runtime/ssh/index.js";
-import { objectName } from "../../topology/placement/kubernetes.js";
 import type { UnmetCondition } from "../../topology/quorum/rules.js";
 
 /** A container whose logs a message may show. */
@@ -59,34 +57,10 @@ export async function failureText(
       return `  ${member}${at ? ` on ${at.server.name}` : ""}: ${condition}`;
     }),
     ...logs,
-    ...(first ? [`Next: ${logCommand(first)}   then ${again}.`] : []),
+    ...(first ? [`Next: ${platformOf(first.server).logCommand(first.container)}   then ${again}.`] : []),
   ].join("\n");
 }
 
 function indented(lines: string): string {
   return lines.replaceAll(/^/gm, "    ");
-}
-
-/** Returns the command that shows more of a container's log. */
-export function logCommand({ server, container }: Watched): string {
-  if (isPod(server))
-    return commandLine([
-      ...kubectlOf(server.cluster),
-      "logs",
-      "--tail",
-      "200",
-      `${server.workload.toLowerCase()}/${server.name}`,
-      "-c",
-      container,
-    ]);
-  const { ssh } = server;
-  const jump = ssh.jump ? ["-J", describeTarget(ssh.jump)] : [];
-  const login = [...jump, "-p", String(ssh.port), `${ssh.user}@${ssh.host}`];
-  return commandLine(["ssh", ...login, "docker", "logs", "--tail", "200", container]);
-}
-
-/** Returns instructions for removing a container and one of its volumes. */
-export function removalCommand({ server, container }: ServiceLocation, volume: string): string {
-  if (!isPod(server)) return `on ${server.name}: docker rm -f ${container} && docker volume rm ${volume}`;
-  return `run: ${commandLine([...kubectlOf(server.cluster), "delete", `statefulset/${server.name}`, `pvc/${objectName(volume)}`])}`;
 }

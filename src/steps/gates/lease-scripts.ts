@@ -1,4 +1,5 @@
 import { quote } from "../../runtime/ssh/quote.js";
+import { storedPaths } from "../../runtime/stored-paths.js";
 
 /** The holder of a lease, as recorded on the servers. */
 export interface Holder {
@@ -24,7 +25,7 @@ interface LeaseLocation {
 
 /** Returns the path of the event log of quorum changes: one JSON object per line, readable only by root. */
 export function eventsFile({ stack, root = "" }: LeaseLocation): string {
-  return `${root}/var/lib/consortium/${stack}/events.jsonl`;
+  return storedPaths(stack, root).events;
 }
 
 /** Returns a script prelude that takes an exclusive file lock. On an unprepared server the script exits early. */
@@ -32,7 +33,7 @@ function lockPrelude({ stack, root = "" }: LeaseLocation, quorums: readonly stri
   return [
     "set -eu",
     "umask 077",
-    `cd ${quote(`${root}/var/lib/consortium/${stack}`)} 2>/dev/null || exit 0`,
+    `cd ${quote(storedPaths(stack, root).directory)} 2>/dev/null || exit 0`,
     "exec 9>.lease.lock",
     "flock -w 10 9",
     `set -- ${quorums.map(quote).join(" ")}`,

@@ -9,6 +9,7 @@ import { clusterOf } from "../../runtime/pod.js";
 import { currentProcessId, hasExited } from "../../runtime/process-id.js";
 import { outputOf, rootShell } from "../../runtime/shell.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
+import { stateDirectory } from "../../runtime/stored-paths.js";
 import { planAcquire, planRelease } from "../kubernetes/lease.js";
 import type { GateQuorum, WatchedQuorum } from "../specs.js";
 import { runningProgram } from "./deletion.js";
@@ -191,7 +192,7 @@ function requireMajority({ quorums, holder }: Lease, replies: readonly Reply[]):
       [
         `${name}: only ${granted} of ${own.length} servers granted the lease, and a majority is required. Nothing was changed.`,
         ...failures.map(({ reason }) => `  ${reason}`),
-        "Next: make these servers reachable and /var/lib/consortium writable, then run the command again.",
+        `Next: make these servers reachable and ${stateDirectory} writable, then run the command again.`,
       ].join("\n"),
     );
   }

@@ -1,7 +1,7 @@
 import { isUnreachable } from "../../runtime/connection-pool.js";
+import { platformOf } from "../../runtime/create-runtime.js";
 import type { ContainerState } from "../../runtime/docker/container-state.js";
 import { shortReason } from "../../runtime/exchange.js";
-import { isPod } from "../../runtime/pod.js";
 import type { Runtime, ServiceHandle } from "../../runtime/runtime.js";
 import type { Health, MemberProbeResult } from "../../topology/quorum/rules.js";
 import type { GateMember } from "../specs.js";
@@ -57,7 +57,7 @@ async function observeOne(
     return {
       ...silent,
       container: unknown,
-      problem: `${isPod(member.server) ? "Kubernetes" : "Docker"}: ${shortReason(error)}`,
+      problem: `${platformOf(member.server).name}: ${shortReason(error)}`,
     };
   }
 }

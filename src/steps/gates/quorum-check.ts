@@ -1,7 +1,5 @@
 import { ConnectionPool } from "../../runtime/connection-pool.js";
-import { createRuntime } from "../../runtime/create-runtime.js";
-import { refuseTerminatingClaims } from "../../runtime/kubernetes/claims.js";
-import { isPod } from "../../runtime/pod.js";
+import { createRuntime, platformOf } from "../../runtime/create-runtime.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import { isUp } from "../../topology/quorum/health.js";
 import { obstaclesToStopping } from "../../topology/quorum/may-restart.js";
@@ -29,7 +27,7 @@ export const quorumCheck: Step<QuorumCheckSpec, GateSecrets> = {
       const runtime = createRuntime(connections);
       const planned = withClient(spec.quorum, secrets);
       if (isBootstrapping(await readStoredState(planned, connections))) return;
-      if (isPod(member.server)) await refuseTerminatingClaims(member.server.cluster, [member.server.name]);
+      await platformOf(member.server).requireDurableVolumes();
       const replaced = planned.members.some(({ name }) => name === member.name);
       const quorum = replaced ? await atOldEndpoint(planned, { ...member, ...secrets }, runtime) : planned;
       await withLease(

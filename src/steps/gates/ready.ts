@@ -85,7 +85,7 @@ async function stopBroken(
     ({ name }) => changing.includes(name) && (statusOf(name) === "restarting" || idle?.has(name)),
   );
   for (const member of running)
-    await runContainerAction("stop", { ...member, stopSeconds: 60 }, member.server, connections);
+    await runContainerAction("stop", { ...member, stopSeconds: 60 }, createRuntime(connections));
   return [...stopped, ...running.map(({ name }) => name)];
 }
 

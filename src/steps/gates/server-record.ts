@@ -1,4 +1,5 @@
 import { quote } from "../../runtime/ssh/quote.js";
+import { storedPaths } from "../../runtime/stored-paths.js";
 
 /** The network that claims a server, and the server's record, if any. */
 export interface RecordFound<Record> {
@@ -25,11 +26,11 @@ export interface ServerRecord<Record> {
 
 /** Creates the accessors for a named record. */
 export function serverRecord<Record>(name: string): ServerRecord<Record> {
-  const fileOf = (stack: string, root = "") => `${root}/var/lib/consortium/${stack}/${name}.json`;
+  const fileOf = (stack: string, root = "") => storedPaths(stack, root).record(name);
   return {
     file: fileOf,
     read(stack, root = "") {
-      const owner = quote(`${root}/var/lib/consortium/${stack}/owner`);
+      const owner = quote(storedPaths(stack, root).owner);
       const file = quote(fileOf(stack, root));
       return [
         "set -eu",

@@ -14,9 +14,10 @@ export async function stopIfPresent(
   { server, ...member }: StopMemberSpec,
   connections: Pick<ConnectionPool, "to">,
 ): Promise<{ readonly member: string; readonly state: "absent" | "stopped" }> {
-  const service = await dockerRuntime(connections).to({ container: member.container, server });
+  const runtime = dockerRuntime(connections);
+  const service = await runtime.to({ container: member.container, server });
   const { status } = await service.state();
   if (status === "absent") return { member: member.name, state: "absent" };
-  await runContainerAction("stop", member, server, connections);
+  await runContainerAction("stop", { ...member, server }, runtime);
   return { member: member.name, state: "stopped" };
 }

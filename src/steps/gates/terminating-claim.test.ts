@@ -1,5 +1,6 @@
 import { afterEach, expect, test, vi } from "vitest";
 import { ConnectionPool } from "../../runtime/connection-pool.js";
+import { createRuntime } from "../../runtime/create-runtime.js";
 import * as client from "../../runtime/kubernetes/api.js";
 import type { Pod } from "../../runtime/pod.js";
 import { runContainerAction } from "./container-action.js";
@@ -22,6 +23,7 @@ const api = {
 };
 afterEach(() => vi.restoreAllMocks());
 
+const runtime = createRuntime(new ConnectionPool());
 const service = { name: "peer", container: "peer", stopSeconds: 1 };
 const pod = (name: string): Pod => ({
   name,
@@ -35,11 +37,11 @@ test.each(["stop", "restart"] as const)(
   async (action) => {
     api.send.mockClear();
     vi.spyOn(client, "connectApi").mockResolvedValue(api as unknown as client.Api);
-    await expect(runContainerAction(action, service, pod("peer0"), new ConnectionPool())).rejects.toThrow(
+    await expect(runContainerAction(action, { ...service, server: pod("peer0") }, runtime)).rejects.toThrow(
       /patch pv pv1 .*Retain.* delete pod\/peer0-0/,
     );
     expect(api.send).not.toHaveBeenCalled();
-    await runContainerAction(action, service, pod("peer1"), new ConnectionPool());
+    await runContainerAction(action, { ...service, server: pod("peer1") }, runtime);
     expect(api.send).toHaveBeenCalled();
   },
 );

@@ -1,6 +1,6 @@
 import type { V1PersistentVolumeClaim, V1Pod } from "@kubernetes/client-node";
 import { connectApi } from "../../runtime/kubernetes/api.js";
-import { filledKey, initContainerName } from "../../runtime/kubernetes/names.js";
+import { filledKey, initContainerName, objectName } from "../../runtime/kubernetes/names.js";
 import { pathOf } from "../../runtime/kubernetes/paths.js";
 import { statusIn, waitingReasonOf } from "../../runtime/kubernetes/pod-state.js";
 import { livePod } from "../../runtime/kubernetes/pods.js";
@@ -12,7 +12,6 @@ import {
   recordIn,
 } from "../../runtime/kubernetes/records.js";
 import type { ClusterTarget } from "../../runtime/pod.js";
-import { objectName } from "../../topology/placement/kubernetes.js";
 import type { BootstrapMarker, StoredQuorumState } from "../gates/bootstrap-marker.js";
 import type { GateMember, GateQuorum } from "../specs.js";
 

@@ -1,4 +1,5 @@
 import { quote } from "../../runtime/ssh/quote.js";
+import { storedPaths } from "../../runtime/stored-paths.js";
 import type { PreflightSpec } from "../specs.js";
 
 /** Timeout for connecting to another server. */
@@ -79,7 +80,7 @@ if [ -n "$running" ]; then
     docker volume inspect --format 'volume {{.Name}} {{json .Labels}}' "$volume" 2>/dev/null
   done
 ${spec.bridges === undefined ? "" : bridgeFacts(spec.stack)}fi
-${spec.bridges === undefined ? "" : routes}owner=${quote(`/var/lib/consortium/${spec.stack}/owner`)}
+${spec.bridges === undefined ? "" : routes}owner=${quote(storedPaths(spec.stack).owner)}
 [ -r "$owner" ] && echo "owner $(cat "$owner")"
 sshd -T 2>/dev/null | sed -n 's/^\\(allowtcpforwarding\\|allowstreamlocalforwarding\\) /sshd &/p'
 

@@ -1,5 +1,6 @@
 import { commandLine, quote } from "../../runtime/ssh/quote.js";
 import type { SshTarget } from "../../runtime/ssh/target.js";
+import { stateDirectory } from "../../runtime/stored-paths.js";
 
 export interface RemoveArgs {
   readonly stack: string;
@@ -18,7 +19,7 @@ export interface RemoveArgs {
  * @param root prefix of every path: "" on a server, a temporary directory in tests.
  */
 export function removeScript(args: RemoveArgs, target: SshTarget, root = ""): string {
-  const consortium = `${root}/var/lib/consortium`;
+  const consortium = `${root}${stateDirectory}`;
   const certificates = `${root}/etc/docker/certs.d`;
   const label = quote(`label=consortium.stack=${args.stack}`);
   const script = [

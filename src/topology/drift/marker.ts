@@ -1,4 +1,5 @@
 import { quote } from "../../runtime/ssh/quote.js";
+import { storedPaths } from "../../runtime/stored-paths.js";
 import { sha256 } from "../sha256.js";
 
 /** The marker that a script leaves on a server. Drift detection compares the server with it. */
@@ -13,7 +14,7 @@ export interface ScriptMarker {
 
 /** Returns the directory of a stack's markers on every server. */
 export function markerDirectory(stack: string, root = ""): string {
-  return `${root}/var/lib/consortium/${stack}/stamps`;
+  return storedPaths(stack, root).driftMarkers;
 }
 
 /**

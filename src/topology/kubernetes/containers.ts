@@ -1,9 +1,14 @@
-import { emptiedStatus, filledKey, initContainerName, recordsName } from "../../runtime/kubernetes/names.js";
+import {
+  emptiedStatus,
+  filledKey,
+  initContainerName,
+  objectName,
+  recordsName,
+} from "../../runtime/kubernetes/names.js";
 import { quote } from "../../runtime/ssh/quote.js";
 import type { PlannedFile, PlannedService, PlannedVolume } from "../model/service.js";
 import { sortedEntries } from "../names.js";
 import { traitsOf } from "../networks.js";
-import { objectName } from "../placement/kubernetes.js";
 import { persistentVolumes } from "../rules/data-volume.js";
 import { cpuQuantity, sizeQuantity } from "./quantity.js";
 

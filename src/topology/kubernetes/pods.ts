@@ -1,9 +1,8 @@
 import { limitsFor } from "../../config/tiers.js";
-import { label } from "../../runtime/kubernetes/names.js";
+import { label, objectName } from "../../runtime/kubernetes/names.js";
 import type { Pod } from "../../runtime/pod.js";
 import type { ClusterPlan } from "../model/plan.js";
 import type { PlannedService } from "../model/service.js";
-import { objectName } from "../placement/kubernetes.js";
 import { servicesOn } from "../services-on.js";
 import { sidecarsOf } from "../sidecars.js";
 

@@ -1,9 +1,8 @@
-import { label, specAnnotation } from "../../runtime/kubernetes/names.js";
+import { label, objectName, specAnnotation } from "../../runtime/kubernetes/names.js";
 import type { ClusterPlan } from "../model/plan.js";
 import type { PlannedQuorum } from "../model/quorum.js";
 import type { PlannedService } from "../model/service.js";
 import { sortedEntries } from "../names.js";
-import { objectName } from "../placement/kubernetes.js";
 import { affinityOf } from "./affinity.js";
 import { containerOf, initContainerFor, mountName, type PodImage } from "./containers.js";
 import { labelValue, type PlannedPod, volumeMiB } from "./pods.js";

@@ -7,11 +7,6 @@ import type { Placement } from "./placement.js";
 const loopback = "127.0.0.1";
 const everywhere = "0.0.0.0";
 
-/** Converts a name to a Kubernetes object name: `peer0.org1.example.com` becomes `peer0-org1-example-com`. */
-export function objectName(name: string): string {
-  return name.toLowerCase().replaceAll(/[^a-z0-9]/g, "-");
-}
-
 /** Returns the placement for a cluster. Each pod has a Service of the same name; its containers share loopback. */
 export function onCluster({ namespace, domain }: Pick<ClusterSettings, "namespace" | "domain">): Placement {
   const addressOf = (pod: string) => `${pod}.${namespace}.svc`;

@@ -1,11 +1,11 @@
 import { stringify } from "yaml";
+import { objectName } from "../../runtime/kubernetes/names.js";
 import { fileKey } from "../kubernetes/containers.js";
 import { configuredPodImages } from "../kubernetes/images.js";
 import type { PlannedPod } from "../kubernetes/pods.js";
 import { clientPort, policySpec, serviceSpec } from "../kubernetes/traffic.js";
 import { claimSpec, podSpec } from "../kubernetes/workloads.js";
 import type { ClusterPlan } from "../model/plan.js";
-import { objectName } from "../placement/kubernetes.js";
 import { fileText, type PlanSource } from "./server-file.js";
 
 /** The prefix that identifies a pod file. */

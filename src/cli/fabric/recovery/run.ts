@@ -1,10 +1,5 @@
-import { connectApi } from "../../../runtime/kubernetes/api.js";
-import { deleteAndWait, workloadPath } from "../../../runtime/kubernetes/pods.js";
-import { isPod } from "../../../runtime/pod.js";
-import { dockerOf, outputOf } from "../../../runtime/shell.js";
 import { messageOf } from "../../../runtime/ssh/errors.js";
-import { quote } from "../../../runtime/ssh/quote.js";
-import { type ServiceVolume, type VolumeShell, volumeExists, withVolumes } from "../../../runtime/volume.js";
+import { type VolumeShell, volumeExists, withVolumes } from "../../../runtime/volume.js";
 import { stagingDirectory } from "../../../steps/fabric/stored-nodes.js";
 import { waitUntilQuorumHealthy } from "../../../steps/gates/bootstrap.js";
 import { requireLease } from "../../../steps/gates/lease.js";
@@ -69,7 +64,9 @@ export async function recover(run: RecoveryRun, { rebuilt }: Assessment): Promis
       await stopWaves(waves, context, logProgress, () => {});
       await copySurvivor(run);
       // `pulumi up` creates absent members without waiting for a leader after each.
-      await Promise.all(recovery.orderers.map((orderer) => removeContainer(orderer, context)));
+      await Promise.all(
+        recovery.orderers.map(async (orderer) => (await context.runtime.to(orderer)).remove(orderer.name)),
+      );
     });
   }
   logProgress("starting the orderers");
@@ -119,14 +116,4 @@ async function copySurvivor({ recovery, context }: RecoveryRun): Promise<void> {
     for (const target of targets.values()) await target(`mkdir -p ${stagingDirectory}`);
     await cloneVolume(source, targets, logProgress);
   });
-}
-
-async function removeContainer(
-  { name, server, container }: ServiceVolume,
-  { connections }: CommandContext,
-): Promise<void> {
-  if (isPod(server)) return deleteAndWait(await connectApi(server.cluster), workloadPath(server));
-  const connection = await connections.to(server);
-  const result = await connection.exec(`${dockerOf(server.ssh.user)} rm -f -v ${quote(container)}`);
-  if (!result.stderr.includes("No such container")) outputOf(server.name, `removing ${name}`, result);
 }

@@ -1,10 +1,10 @@
 import type { V1PodSpec } from "@kubernetes/client-node";
+import { objectName } from "../../../runtime/kubernetes/names.js";
 import { podsOf, volumeMiB } from "../../../topology/kubernetes/pods.js";
 import { type Usage, usageOf } from "../../../topology/kubernetes/usage.js";
 import { claimSpec, type PodImages, podSpec } from "../../../topology/kubernetes/workloads.js";
 import type { PlannedCluster } from "../../../topology/model/cluster.js";
 import type { ClusterPlan } from "../../../topology/model/plan.js";
-import { objectName } from "../../../topology/placement/kubernetes.js";
 
 /** The input of the cluster preflight. */
 export interface ClusterCheckSpec

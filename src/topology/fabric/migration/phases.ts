@@ -1,3 +1,5 @@
+import { storedPaths } from "../../../runtime/stored-paths.js";
+
 /** The phases of each migration. Every phase can be repeated. */
 const migrationPhases = {
   /** From Kafka. */
@@ -105,7 +107,7 @@ export function agreedRecord<Kept extends Progress>(
   return {
     refused:
       `the servers' migration records disagree or are invalid (${output.join("; ")}). ` +
-      "Investigate, then copy /var/lib/consortium/STACK/migration.json from a server with the correct record",
+      `Investigate, then copy ${storedPaths("STACK").record("migration")} from a server with the correct record`,
   };
 }
 

@@ -1,7 +1,7 @@
 import { dirname } from "node:path";
 import { kubectlLine } from "../../../../dev/lab/kubernetes/kubectl.js";
+import { objectName } from "../../../../src/runtime/kubernetes/names.js";
 import { tryRun } from "../../../../src/runtime/process.js";
-import { objectName } from "../../../../src/topology/placement/kubernetes.js";
 import { findVolumePath, kubectlInNamespace, podNamed } from "../../cluster.js";
 import { organizationOf } from "../../edits.js";
 import { type Episode, episodeScenario } from "../../episodes.js";
