@@ -200,7 +200,7 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
 
   test("the preview rejects a namespace change and a smaller volume", async () => {
     await configure({ namespace: "other" });
-    expect(await refusal("preview")).toContain("a running network cannot move");
+    expect(await refusal("preview")).toContain("a running network cannot be moved");
     await configure({ disks: { peer: "512MiB" } });
     expect(await refusal("preview")).toContain("can not be less than");
     await configure();

@@ -40,7 +40,9 @@ export const hostLostInFirstUp: Scenario = {
     findings.expect(down !== undefined, "the fault was never triggered");
     findings.expect(code !== 0, "the update succeeded without the host");
     await writeFile(join(artifactDirectory, "host-lost-in-first-up.log"), text);
-    const reported = text.split("\n").find((line) => new RegExp(`\\b${host}\\b.*does not answer`).test(line));
+    const reported = text
+      .split("\n")
+      .find((line) => new RegExp(`\\b${host}\\b.*(is unreachable|does not respond)`).test(line));
     findings.expect(reported !== undefined, `the output does not report ${host} as unreachable`);
     findings.note(`error: ${reported?.trim().slice(0, 200) ?? "-"}`);
     await healFaults(testEnv.lab, [host]);
