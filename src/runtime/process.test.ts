@@ -27,7 +27,7 @@ test("a program that times out is terminated with status 143", async () => {
 });
 
 test("the timeout of a missing program does not keep the caller alive", async () => {
-  const script = `import { attempt } from "${import.meta.dirname}/process.ts"; await attempt(["no-such-program-here"], { timeoutSeconds: 600 });`;
+  const script = `import { tryRun } from "${import.meta.dirname}/process.ts"; await tryRun(["no-such-program-here"], { timeoutSeconds: 600 });`;
   const ended = await tryRun(["node", "--import", "tsx", "--input-type=module", "-e", script], {
     timeoutSeconds: 15,
   });

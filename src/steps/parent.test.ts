@@ -23,7 +23,7 @@ async function outputAfterShellKill(word: string, ...args: readonly string[]) {
 
 test("a step exits when its shell is killed, has time to clean up, and closes its pipe", async () => {
   const waits = `
-    import { exitWithParent } from "./steps/parent.ts";
+    import { exitWithParent } from "./src/steps/parent.ts";
     process.once("SIGTERM", () => {
       setTimeout(() => process.stdout.write("tidied up\\n", () => process.exit(1)), 500);
     });
@@ -61,7 +61,7 @@ test("a step records its parent shell even if the shell is killed while the step
 
 test("a step exits when its parent exited before the first check", async () => {
   const late = `
-    import { exitWithParent } from "./steps/parent.ts";
+    import { exitWithParent } from "./src/steps/parent.ts";
     process.once("SIGTERM", () => process.stdout.write("ended\\n", () => process.exit(1)));
     exitWithParent(0);
     setTimeout(() => {}, 3_600_000);`;
