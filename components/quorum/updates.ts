@@ -1,4 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
+import { messageOf } from "../../src/runtime/ssh/errors.js";
 
 /**
  * Records whether a run updates containers in place, e.g. restarts a stopped one. The id and specification do not
@@ -28,7 +29,7 @@ export class InPlaceUpdates {
     await Promise.all(containers.map(({ urn }) => new Promise((resolve) => urn.apply(resolve))));
     if (!this.#seen) return;
     await check().catch((error: unknown) => {
-      throw new pulumi.RunError(error instanceof Error ? error.message : String(error));
+      throw new pulumi.RunError(messageOf(error));
     });
   }
 }

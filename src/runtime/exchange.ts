@@ -1,6 +1,7 @@
 import type { Duplex } from "node:stream";
 import { ByteQueue } from "./bytes.js";
 import { limits } from "./limits.js";
+import { messageOf } from "./ssh/errors.js";
 
 /** Bytes of a response that are searched for its length. Equals Node's maximum HTTP header size. */
 const startBytes = 16 * 1024;
@@ -108,7 +109,7 @@ function responseLength(start: Buffer): number | undefined {
 
 /** Returns a short reason for a failed request. It omits the server's name, which the caller's message includes. */
 export function shortReason(error: unknown): string {
-  const text = error instanceof Error ? error.message : String(error);
+  const text = messageOf(error);
   // OpenSSL's own message is a list of source positions; Node adds the reason as a property.
   if (error instanceof Error && "reason" in error && typeof error.reason === "string")
     return `TLS: ${error.reason}`;

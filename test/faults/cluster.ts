@@ -6,8 +6,8 @@ import { status } from "../../dev/lab/kubernetes/status.js";
 import { up } from "../../dev/lab/kubernetes/up.js";
 import { checkoutPath } from "../../src/cli/checkout.js";
 import { objectName } from "../../src/runtime/kubernetes/names.js";
+import { Deadline, pollUntil } from "../../src/runtime/poll.js";
 import type { FabricNode, Operations } from "../../src/steps/fabric/specs.js";
-import { Deadline, pollUntil } from "../../src/steps/fabric/wait.js";
 
 /** Runs `kubectl` in the test namespace. @param line space-separated arguments */
 export const kubectlInNamespace = (line: string): Promise<string> =>

@@ -1,8 +1,8 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { z } from "zod";
 import { cachePath } from "../../../src/cli/checkout.js";
+import { Deadline, pollUntil } from "../../../src/runtime/poll.js";
 import { tryRun } from "../../../src/runtime/process.js";
-import { Deadline, pollUntil } from "../../../src/steps/fabric/wait.js";
 import { imageIndex } from "../images/build.js";
 import { imageGroups } from "../images/catalog.js";
 import { diskOf } from "./folder.js";

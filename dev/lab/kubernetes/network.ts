@@ -1,6 +1,6 @@
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { Deadline, pollUntil } from "../../../src/steps/fabric/wait.js";
+import { Deadline, pollUntil } from "../../../src/runtime/poll.js";
 import { overlaps, parseNetwork } from "../../../src/topology/ipv4.js";
 import { routedNetworks } from "../network.js";
 import { chooseSubnet } from "../subnet.js";

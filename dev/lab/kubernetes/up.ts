@@ -1,6 +1,6 @@
 import { checkoutPath } from "../../../src/cli/checkout.js";
 import { inParallel } from "../../../src/runtime/in-parallel.js";
-import { Deadline, pollUntil } from "../../../src/steps/fabric/wait.js";
+import { Deadline, pollUntil } from "../../../src/runtime/poll.js";
 import { removeCgroups } from "../cgroups.js";
 import { ensureImages } from "../images/build.js";
 import { containerOf } from "../lab.js";

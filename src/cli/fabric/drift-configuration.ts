@@ -1,9 +1,9 @@
 import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { createRuntime } from "../../runtime/create-runtime.js";
+import { Deadline } from "../../runtime/poll.js";
 import { ChannelReader } from "../../steps/fabric/channel-reader.js";
 import { OrdererClient } from "../../steps/fabric/orderer-client.js";
 import type { ConfigureChannelSpec, Operations } from "../../steps/fabric/specs.js";
-import { Deadline } from "../../steps/fabric/wait.js";
 import { channelRoot, configOf } from "../../topology/fabric/blocks/index.js";
 import { configDrift } from "../../topology/fabric/drift/configuration.js";
 import { reasonOf } from "../operations/drift-read.js";

@@ -1,5 +1,6 @@
 import { appendFile, mkdir, readFile, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
+import { messageOf } from "../../runtime/ssh/errors.js";
 import { UsageError } from "../cli-command.js";
 import type { StackRef } from "./stack-ref.js";
 
@@ -42,7 +43,7 @@ export async function openEventFile(place: Pick<StackRef, "file">): Promise<stri
     await appendFile(file, "", { mode: 0o600 });
   } catch (error) {
     throw new UsageError(
-      `${file}: cannot write the audit log (${error instanceof Error ? error.message : String(error)}). ` +
+      `${file}: cannot write the audit log (${messageOf(error)}). ` +
         "Nothing was changed; make the file writable or move it",
     );
   }

@@ -1,4 +1,5 @@
 import type { ConnectionPool } from "../../runtime/connection-pool.js";
+import { poll, sleep } from "../../runtime/poll.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { serverOf, watchedQuorum } from "../../steps/gates/member.js";
@@ -63,26 +64,15 @@ export async function observeQuorums(
   const quorums = plan.quorums.filter(({ members }) => members.some(({ name }) => chosen.has(name)));
   const probe = () =>
     Promise.all(quorums.map((quorum) => observePlannedQuorum(runtime, plan, quorum, clients)));
-  const first = await pollQuorums(probe);
+  // Some consensus types need several probes to show that all members make progress.
+  const first = await poll({ pauseMs: 1000 }, probe, (all, elapsedMs) =>
+    all.every(({ quorum, health }) => elapsedMs >= (health.rules.probeTimeoutMs?.(quorum, health) ?? 0)),
+  );
   const heights = highestOf(first);
   const observed = { quorums: first, heights };
   if (networkStatusRules.every(({ behind }) => !behind?.(plan, observed).length)) return observed;
-  await new Promise((resolve) => setTimeout(resolve, catchUpMs));
+  await sleep(catchUpMs);
   return { quorums: await probe(), heights };
-}
-
-/** Polls until all members have shown progress or the timeout expires. */
-async function pollQuorums(probe: () => Promise<ObservedQuorum[]>): Promise<ObservedQuorum[]> {
-  const begun = Date.now();
-  for (;;) {
-    const quorums = await probe();
-    const longest = Math.max(
-      0,
-      ...quorums.map(({ quorum, health }) => health.rules.probeTimeoutMs?.(quorum, health) ?? 0),
-    );
-    if (Date.now() - begun >= longest) return quorums;
-    await new Promise((resolve) => setTimeout(resolve, 1000));
-  }
 }
 
 async function observePlannedQuorum(

@@ -1,5 +1,6 @@
 import { appendFileSync } from "node:fs";
 import { caller } from "../../runtime/caller.js";
+import { messageOf } from "../../runtime/ssh/errors.js";
 import { type EventArguments, type OperationEvent, openEventFile } from "./event-file.js";
 import type { StackRef } from "./stack-ref.js";
 
@@ -76,6 +77,6 @@ function onInterrupt(tell: (signal: string) => void): () => void {
 
 /** Returns the first line of an error, which states what failed. Server output follows on later lines. */
 function firstLine(error: unknown): string {
-  const text = error instanceof Error ? error.message : String(error);
+  const text = messageOf(error);
   return text.split("\n", 1)[0] ?? "";
 }

@@ -1,5 +1,6 @@
 import type { SshHost } from "../../runtime/host.js";
 import { rootShell } from "../../runtime/shell.js";
+import { messageOf } from "../../runtime/ssh/errors.js";
 import { dial } from "../../runtime/ssh/index.js";
 import { markerHashOf } from "../../topology/drift/marker.js";
 import { UsageError } from "../cli-command.js";
@@ -51,7 +52,7 @@ export async function rerunPreparation(state: StateExport, servers: readonly Ssh
           await connection.close();
         }
       } catch (error) {
-        failures.push(`${name}: ${error instanceof Error ? error.message : String(error)}`);
+        failures.push(`${name}: ${messageOf(error)}`);
       }
     }),
   );

@@ -1,7 +1,7 @@
-import { setTimeout as sleep } from "node:timers/promises";
 import type { KubernetesObject, V1Pod } from "@kubernetes/client-node";
 import { limits } from "../limits.js";
 import type { Pod } from "../pod.js";
+import { poll } from "../poll.js";
 import { type Api, connectApi } from "./api.js";
 import { refuseTerminatingClaims } from "./claims.js";
 import { ClusterError, ignoring } from "./errors.js";
@@ -61,12 +61,13 @@ export async function deleteAndWait(api: Api, path: string): Promise<void> {
 
 /** Waits for an object's deletion. A new object with the same name ends the wait. */
 async function waitForDeletion(api: Api, path: string, seconds: number): Promise<void> {
-  const deadline = Date.now() + seconds * 1000;
-  while ((await api.get<KubernetesObject>(path))?.metadata?.deletionTimestamp) {
-    if (Date.now() > deadline)
-      throw new ClusterError(
-        `${path.split("/").slice(-2).join("/")} still exists after ${seconds} s. If its node is down, restore it. If the node is permanently lost: kubectl delete node NAME`,
-      );
-    await sleep(300);
-  }
+  const terminating = await poll(
+    { pauseMs: 300 },
+    async () => (await api.get<KubernetesObject>(path))?.metadata?.deletionTimestamp,
+    (since, elapsedMs) => !since || elapsedMs > seconds * 1000,
+  );
+  if (terminating)
+    throw new ClusterError(
+      `${path.split("/").slice(-2).join("/")} still exists after ${seconds} s. If its node is down, restore it. If the node is permanently lost: kubectl delete node NAME`,
+    );
 }

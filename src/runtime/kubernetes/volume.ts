@@ -1,4 +1,3 @@
-import { setTimeout as sleep } from "node:timers/promises";
 import type {
   V1PersistentVolumeClaim,
   V1Pod,
@@ -6,6 +5,7 @@ import type {
   V1StatefulSet,
 } from "@kubernetes/client-node";
 import type { Pod } from "../pod.js";
+import { poll } from "../poll.js";
 import type { ExecOptions, ExecResult } from "../ssh/types.js";
 import { connectApi } from "./api.js";
 import { ClusterError } from "./errors.js";
@@ -94,13 +94,17 @@ export async function openClaim(
       volumes: [{ name: "data", persistentVolumeClaim: { claimName: volume } }],
     },
   });
-  for (const begun = Date.now(); ; await sleep(500)) {
-    const helper = await api.get<V1Pod>(path);
-    if (statusIn(helper, container)?.state?.running) return execIn({ ...server, name });
-    const obstacle = helper && waitingReasonOf(helper);
-    if (Date.now() - begun > (obstacle ? obstacleSeconds : startSeconds) * 1000)
+  await poll(
+    { pauseMs: 500 },
+    () => api.get<V1Pod>(path),
+    (helper, elapsedMs) => {
+      if (statusIn(helper, container)?.state?.running) return true;
+      const obstacle = helper && waitingReasonOf(helper);
+      if (elapsedMs <= (obstacle ? obstacleSeconds : startSeconds) * 1000) return false;
       throw new ClusterError(`helper pod ${name} does not start: ${obstacle?.says ?? helper?.status?.phase}`);
-  }
+    },
+  );
+  return execIn({ ...server, name });
 }
 
 /** Returns another StatefulSet's template, preferably of the same role, for a claim whose own one is missing. */

@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { SshError } from "./errors.js";
+import { messageOf, SshError } from "./errors.js";
 import { describeTarget, type SshTarget } from "./target.js";
 
 /** A pinned host key, parsed. */
@@ -106,7 +106,7 @@ export function pinnedKey(target: SshTarget): HostKey {
   } catch (error) {
     throw new SshError(
       "target",
-      `${describeTarget(target)}: the host key ${error instanceof Error ? error.message : error}. ` +
+      `${describeTarget(target)}: the host key ${messageOf(error)}. ` +
         `Get it from the server itself: cat /etc/ssh/ssh_host_ed25519_key.pub`,
     );
   }

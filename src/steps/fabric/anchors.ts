@@ -1,8 +1,8 @@
+import { pollUntil } from "../../runtime/poll.js";
 import { anchorUpdate } from "../../topology/fabric/blocks/index.js";
 import type { Step } from "../step.js";
 import { OrganizationClient } from "./organization-client.js";
 import type { AnchorsSpec, Secrets } from "./specs.js";
-import { pollUntil } from "./wait.js";
 
 /** Sets the organisation's anchor peers in the channel configuration, unless they already match the plan. */
 export const anchors: Step<AnchorsSpec, Secrets> = {

@@ -1,3 +1,4 @@
+import { pollUntil } from "../../runtime/poll.js";
 import { desiredDefinition } from "../../topology/fabric/definition.js";
 import type { Step } from "../step.js";
 import { approveAction } from "./actions.js";
@@ -5,7 +6,6 @@ import { retryableFailures } from "./failures.js";
 import { approve, queryApproved, queryCommitted, usesPackage } from "./lifecycle.js";
 import { OrganizationClient } from "./organization-client.js";
 import type { ApproveSpec, Secrets } from "./specs.js";
-import { pollUntil } from "./wait.js";
 
 /** Approves the definition for the organisation, unless it is already approved with the same package. */
 export const approveChaincode: Step<ApproveSpec, Secrets> = {

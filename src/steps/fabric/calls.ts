@@ -1,10 +1,10 @@
+import { type Attempt, pollUntil } from "../../runtime/poll.js";
 import type { ChaincodeCall } from "../../topology/fabric/blocks/index.js";
 import { logsHint } from "./errors.js";
 import type { Failure } from "./failures.js";
 import type { OrganizationClient } from "./organization-client.js";
 import type { Call } from "./specs.js";
 import type { Target } from "./targets.js";
-import { type Attempt, pollUntil } from "./wait.js";
 
 /** Builds a call to a chaincode in a channel. */
 export const callOf = (channel: string, chaincode: string, call: Call): ChaincodeCall => ({

@@ -1,6 +1,7 @@
 import { randomBytes } from "node:crypto";
 import type { common } from "@hyperledger/fabric-protos";
 import { shortReason } from "../../runtime/exchange.js";
+import { Deadline, pollUntil } from "../../runtime/poll.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import {
   authorizeUpdate,
@@ -21,7 +22,6 @@ import { OrdererClient } from "./orderer-client.js";
 import { adminPortOf, type ChannelAtOrderer, type Participation } from "./participation.js";
 import type { ChannelOrderer, ConfigureChannelSecrets, ConfigureChannelSpec } from "./specs.js";
 import { isTransientRejection } from "./through-orderers.js";
-import { Deadline, pollUntil } from "./wait.js";
 
 /** Time allowed for an accepted update to reach a block before it is sent to the next orderer. */
 const resendMs = 5000;

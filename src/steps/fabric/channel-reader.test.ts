@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
+import { Deadline } from "../../runtime/poll.js";
 import { genesisBlock, readBlock } from "../../topology/fabric/blocks/index.js";
 import { forged } from "../../topology/fabric/blocks/testing/edits.js";
 import { bftChannel, origin } from "../../topology/fabric/blocks/testing/network.js";
 import { ChannelReader } from "./channel-reader.js";
 import type { OrdererClient } from "./orderer-client.js";
-import { Deadline } from "./wait.js";
 
 const real = genesisBlock(bftChannel, origin);
 const other = forged(real, (content) => content.getConfig()?.getChannelGroup()?.setModPolicy("Writers"));

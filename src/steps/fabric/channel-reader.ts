@@ -1,4 +1,5 @@
 import { shortReason } from "../../runtime/exchange.js";
+import { type Attempt, type Deadline, pollUntil } from "../../runtime/poll.js";
 import {
   configOf,
   crlsSignedBy,
@@ -11,7 +12,6 @@ import {
   verifySuccessor,
 } from "../../topology/fabric/blocks/index.js";
 import type { OrdererClient, OrdererRefusal } from "./orderer-client.js";
-import { type Attempt, type Deadline, pollUntil } from "./wait.js";
 
 /** An orderer's configuration block, whose data matches its hash. */
 interface DeliveredBlock {

@@ -1,8 +1,8 @@
+import { pollUntil } from "../../runtime/poll.js";
 import { channelCreation, readBlock } from "../../topology/fabric/blocks/index.js";
 import type { Step } from "../step.js";
 import { OrganizationClient } from "./organization-client.js";
 import type { ChannelSpec, Secrets } from "./specs.js";
-import { pollUntil } from "./wait.js";
 
 /**
  * Creates the channel if it does not exist. Concurrent runs create it only once. A separate step updates its

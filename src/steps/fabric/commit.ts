@@ -1,3 +1,4 @@
+import { type Attempt, pollUntil } from "../../runtime/poll.js";
 import { type Definition, desiredDefinition } from "../../topology/fabric/definition.js";
 import type { Step } from "../step.js";
 import { commitAction } from "./actions.js";
@@ -7,7 +8,6 @@ import { commit, queryCommitReadiness, queryCommitted } from "./lifecycle.js";
 import { OrganizationClient } from "./organization-client.js";
 import type { CommitSpec, Secrets } from "./specs.js";
 import { firstPeers, type Target } from "./targets.js";
-import { type Attempt, pollUntil } from "./wait.js";
 
 /** Commits the definition once all organisations have approved it, then calls `init` if it was never called. */
 export const commitChaincode: Step<CommitSpec, Secrets> = {

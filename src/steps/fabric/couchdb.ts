@@ -1,12 +1,12 @@
 import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { createRuntime, platformOf } from "../../runtime/create-runtime.js";
 import { httpGet, shortReason } from "../../runtime/exchange.js";
+import { Deadline, pollUntil } from "../../runtime/poll.js";
 import { waitForService } from "../gates/wait-for-service.js";
 import type { Step } from "../step.js";
 import { couchdbCheck } from "./couchdb-checks.js";
 import { findCouchDBProblem } from "./foreign-databases.js";
 import type { CouchDBReadySpec, CouchDBSecrets } from "./specs.js";
-import { Deadline, pollUntil } from "./wait.js";
 
 /** Waits until CouchDB responds, and checks that its peer can start on it. See {@link CouchDBReadySpec}. */
 export const couchdbReady: Step<CouchDBReadySpec, CouchDBSecrets> = {

@@ -1,13 +1,13 @@
 import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { createRuntime } from "../../runtime/create-runtime.js";
 import { shortReason } from "../../runtime/exchange.js";
+import { type Attempt, Deadline, pollUntil } from "../../runtime/poll.js";
 import { readBlock } from "../../topology/fabric/blocks/index.js";
 import type { Step } from "../step.js";
 import { ChannelReader } from "./channel-reader.js";
 import { genesis } from "./genesis.js";
 import { OrdererClient, type OrdererRefusal } from "./orderer-client.js";
 import type { ConfigureChannelSecrets, FirstBlockSpec } from "./specs.js";
-import { type Attempt, Deadline, pollUntil } from "./wait.js";
 
 /** Fetches a channel's genesis block from the orderers, or creates it when none of them has the channel. */
 export const firstBlock: Step<FirstBlockSpec, Pick<ConfigureChannelSecrets, "sender">> = {

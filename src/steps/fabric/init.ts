@@ -1,10 +1,10 @@
+import { type Attempt, pollUntil } from "../../runtime/poll.js";
 import { initRequired } from "../../topology/fabric/definition.js";
 import { callOf } from "./calls.js";
 import type { Failure } from "./failures.js";
 import type { OrganizationClient } from "./organization-client.js";
 import type { CommitSpec } from "./specs.js";
 import type { Target } from "./targets.js";
-import { type Attempt, pollUntil } from "./wait.js";
 
 /**
  * Derives the state of `init` from a query's failure. Fabric checks that `init` was called before it forwards any

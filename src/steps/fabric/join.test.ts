@@ -1,11 +1,11 @@
 import { common, peer } from "@hyperledger/fabric-protos";
 import { afterEach, expect, test, vi } from "vitest";
+import { Deadline } from "../../runtime/poll.js";
 import { type ChaincodeCall, genesisBlock } from "../../topology/fabric/blocks/index.js";
 import { origin, raftChannel } from "../../topology/fabric/blocks/testing/network.js";
 import { join } from "./join.js";
 import { OrganizationClient } from "./organization-client.js";
 import type { JoinSpec, Secrets } from "./specs.js";
-import { Deadline } from "./wait.js";
 
 afterEach(() => vi.restoreAllMocks());
 

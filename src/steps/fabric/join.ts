@@ -1,4 +1,4 @@
-import { setTimeout as sleep } from "node:timers/promises";
+import { Deadline, pollUntil, sleep } from "../../runtime/poll.js";
 import { readBlock } from "../../topology/fabric/blocks/index.js";
 import type { Step } from "../step.js";
 import { joinAction } from "./actions.js";
@@ -6,7 +6,6 @@ import { OrganizationClient } from "./organization-client.js";
 import { joinedChannels, payloadOf, queryPeerHeight, systemCall } from "./peers.js";
 import type { JoinSpec, Secrets } from "./specs.js";
 import { type Target, targetsIn } from "./targets.js";
-import { Deadline, pollUntil } from "./wait.js";
 
 /** Joins the organisation's peers to the channel. Rejects a peer that holds another network's ledger. */
 export const join: Step<JoinSpec, Secrets> = {

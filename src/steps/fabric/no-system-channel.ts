@@ -1,6 +1,7 @@
 import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { createRuntime } from "../../runtime/create-runtime.js";
 import { shortReason } from "../../runtime/exchange.js";
+import { Deadline, pollUntil } from "../../runtime/poll.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import { configOf } from "../../topology/fabric/blocks/index.js";
 import { stateChange } from "../../topology/fabric/migration/changes.js";
@@ -12,7 +13,6 @@ import { ChannelOrderers } from "./channel-orderers.js";
 import { adminPortOf, type Participation } from "./participation.js";
 import { raftProbe } from "./raft.js";
 import type { ChannelOrderer, ConfigureChannelSecrets, NoSystemChannelSpec } from "./specs.js";
-import { Deadline, pollUntil } from "./wait.js";
 
 /** An orderer with its admin port and the channels that it reported. */
 interface OrdererChannels {

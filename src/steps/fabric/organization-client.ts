@@ -4,6 +4,7 @@ import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { createRuntime } from "../../runtime/create-runtime.js";
 import { shortReason } from "../../runtime/exchange.js";
 import { GrpcError } from "../../runtime/grpc.js";
+import { Deadline, pollUntil, TimeoutError } from "../../runtime/poll.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import { readBlock } from "../../topology/fabric/blocks/block.js";
 import {
@@ -23,7 +24,6 @@ import { PeerClient } from "./peer-client.js";
 import type { AdminContext, FabricNode, PinnedChannel, Secrets } from "./specs.js";
 import type { Target } from "./targets.js";
 import { sendToAnyOrderer } from "./through-orderers.js";
-import { Deadline, pollUntil, TimeoutError } from "./wait.js";
 
 /** A failed request. */
 export interface RequestFailure {

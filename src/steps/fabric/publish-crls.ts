@@ -1,5 +1,6 @@
 import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { createRuntime } from "../../runtime/create-runtime.js";
+import { Deadline } from "../../runtime/poll.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { configOf } from "../../topology/fabric/blocks/index.js";
@@ -14,7 +15,6 @@ import { ChannelReader } from "./channel-reader.js";
 import { ordererProbe } from "./ledger.js";
 import { OrdererClient } from "./orderer-client.js";
 import type { ConfigureChannelSecrets, ConfigureChannelSpec } from "./specs.js";
-import { Deadline } from "./wait.js";
 
 export interface PublishCrlsSpec extends Pick<ConfigureChannelSpec, "orderers" | "deadlineSeconds"> {
   /** The same orderers, which report their channels. */

@@ -1,3 +1,4 @@
+import { pollUntil } from "../../runtime/poll.js";
 import type { Step } from "../step.js";
 import { callOf, queryChaincodeWithRetry } from "./calls.js";
 import { queryCommitted } from "./lifecycle.js";
@@ -5,7 +6,6 @@ import { OrganizationClient } from "./organization-client.js";
 import { queryEachPeer, queryPeerHeight } from "./peers.js";
 import type { Secrets, SmokeSpec } from "./specs.js";
 import { type Target, targetsIn } from "./targets.js";
-import { pollUntil } from "./wait.js";
 
 /**
  * Runs a read-only end-to-end check: all peers have the same height and chaincode definitions, and return the same

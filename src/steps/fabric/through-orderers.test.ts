@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
+import { Deadline } from "../../runtime/poll.js";
 import type { OrdererClient } from "./orderer-client.js";
 import { sendToAnyOrderer } from "./through-orderers.js";
-import { Deadline } from "./wait.js";
 
 const refusal = { status: "BAD_REQUEST", info: "channel does not exist" };
 

@@ -1,6 +1,6 @@
 import { shortReason } from "../../runtime/exchange.js";
+import { type Attempt, type Deadline, pollUntil } from "../../runtime/poll.js";
 import type { OrdererClient, OrdererRefusal } from "./orderer-client.js";
-import { type Attempt, type Deadline, pollUntil } from "./wait.js";
 
 /**
  * Sends a request to each orderer in turn until one accepts it. A rejection is returned only after all were tried,

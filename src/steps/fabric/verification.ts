@@ -1,3 +1,4 @@
+import { pollUntil } from "../../runtime/poll.js";
 import { asUser } from "./as-user.js";
 import { callOf, queryChaincodeWithRetry } from "./calls.js";
 import { endorsingOrganizations } from "./endorsers.js";
@@ -5,7 +6,6 @@ import type { OrganizationClient } from "./organization-client.js";
 import { queryPeerHeight } from "./peers.js";
 import type { OperatedChaincode, OperatedOrganization, Operations } from "./specs.js";
 import { firstPeers, type Target, targetsIn } from "./targets.js";
-import { pollUntil } from "./wait.js";
 
 /** The target of a verification: one chaincode in one channel, with the two accounts of Fabric's classic example. */
 export interface Verification {

@@ -1,4 +1,4 @@
-import { setTimeout as pause } from "node:timers/promises";
+import { poll } from "../../runtime/poll.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import { unconfirmedFailure } from "../../topology/quorum/may-restart.js";
 import type { Health, Quorum } from "../../topology/quorum/rules.js";
@@ -21,14 +21,15 @@ const confirmationMs = 20_000;
  * Observes a quorum to decide whether these members may stop. A member that is down may always stop, so one that the
  * quorum needs counts as down only after it has failed every probe for {@link confirmationMs}.
  */
-export async function observeBeforeStop(
+export function observeBeforeStop(
   quorum: Quorum,
   stopping: readonly string[],
   probe: () => Promise<Health>,
 ): Promise<Health> {
-  for (const deadline = Date.now() + confirmationMs; ; await pause(1000)) {
-    const health = await probe();
-    if (Date.now() > deadline || !stopping.some((name) => unconfirmedFailure(quorum, health, name)))
-      return health;
-  }
+  return poll(
+    { pauseMs: 1000 },
+    probe,
+    (health, elapsedMs) =>
+      elapsedMs > confirmationMs || !stopping.some((name) => unconfirmedFailure(quorum, health, name)),
+  );
 }

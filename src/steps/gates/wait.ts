@@ -1,4 +1,5 @@
 import type { WaitingReason } from "../../runtime/docker/container-state.js";
+import { sleep, TimeoutError } from "../../runtime/poll.js";
 import type { UnmetCondition } from "../../topology/quorum/rules.js";
 import { requireLease } from "./lease.js";
 
@@ -29,7 +30,7 @@ export interface Wait {
 }
 
 /** A wait that failed, with its unmet conditions. */
-export class WaitError extends Error {
+export class WaitError extends TimeoutError {
   readonly unmet: readonly UnmetCondition[];
   constructor(reason: string, unmet: readonly UnmetCondition[]) {
     super(reason);
@@ -101,7 +102,7 @@ export async function waitUntil({ deadlineSeconds: usual, probe, logProgress }: 
         `after ${seconds} s: ${open.map(({ member, condition }) => `${member}: ${condition}`).join("; ")}`,
       );
     }
-    await new Promise((resolve) => setTimeout(resolve, pause));
+    await sleep(pause);
   }
 }
 

@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { inParallel } from "../../runtime/in-parallel.js";
+import { messageOf } from "../../runtime/ssh/errors.js";
 import type { ArchiveImage, Range } from "../../topology/images/archive-image.js";
 import { repository } from "../../topology/images/catalogue.js";
 import type { Step } from "../step.js";
@@ -108,7 +109,7 @@ async function sendBlob(
       progress(`${what} sent, ${formatTransfer(blob.size, started)}`);
       return;
     } catch (error) {
-      const message = error instanceof Error ? error.message : String(error);
+      const message = messageOf(error);
       if (!(error instanceof RegistryError && error.passing) || attempt === pausesMs.length)
         throw new Error(`image ${source.name} from ${source.archive}: ${message}`, { cause: error });
       progress(`${what} retrying: ${message}`);

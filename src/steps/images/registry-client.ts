@@ -8,6 +8,7 @@ import {
 } from "node:http";
 import { Readable, Transform } from "node:stream";
 import { text } from "node:stream/consumers";
+import { messageOf } from "../../runtime/ssh/errors.js";
 import { mediaTypes } from "../../topology/images/manifest.js";
 
 /** A failed request to a registry. */
@@ -181,7 +182,7 @@ export class RegistryClient {
 
   #broken(error: unknown): RegistryError {
     const { host } = this.#options;
-    const message = error instanceof Error ? error.message : String(error);
+    const message = messageOf(error);
     const code = (error as { code?: string }).code ?? "";
     const certificate = /^(UNABLE_TO|CERT_|SELF_SIGNED|DEPTH_ZERO|ERR_TLS_CERT)/.test(code);
     if (certificate)

@@ -1,5 +1,6 @@
-import { setTimeout as sleep } from "node:timers/promises";
 import { limits } from "../../runtime/limits.js";
+import { poll, TimeoutError } from "../../runtime/poll.js";
+import { messageOf } from "../../runtime/ssh/errors.js";
 import { type Connection, commandLine } from "../../runtime/ssh/index.js";
 import type { Step } from "../step.js";
 import { withRegistry } from "./connect.js";
@@ -12,29 +13,22 @@ export const registryReady: Step<RegistryReadySpec, RegistrySecrets> = {
     withRegistry(spec.registry, secrets, (client, connection) => awaitRegistry(client, connection, spec)),
 };
 
-const pauseMs = 300;
-
-/** @throws Error with the last failure and the container's last log lines. */
+/** @throws TimeoutError with the last failure and the container's last log lines. */
 export async function awaitRegistry(
   client: Pick<RegistryClient, "check">,
   connection: Pick<Connection, "exec">,
   { registry, container, deadlineSeconds }: Omit<RegistryReadySpec, "step">,
 ): Promise<{ ready: true }> {
-  const deadline = Date.now() + deadlineSeconds * 1000;
-  for (;;) {
-    try {
-      await client.check();
-      return { ready: true };
-    } catch (error) {
-      const observed = error instanceof Error ? error.message : String(error);
-      if (Date.now() + pauseMs > deadline)
-        throw new Error(
-          `server ${registry.server.name}: the registry is not ready after ${deadlineSeconds} s. Last error: ${observed}\n` +
-            (await describeContainerFailure(connection, container)),
-        );
-    }
-    await sleep(pauseMs);
-  }
+  const failure = await poll(
+    { pauseMs: 300 },
+    () => client.check().then(() => undefined, messageOf),
+    (failed, elapsedMs, pauseMs) => failed === undefined || elapsedMs + pauseMs > deadlineSeconds * 1000,
+  );
+  if (failure === undefined) return { ready: true };
+  throw new TimeoutError(
+    `server ${registry.server.name}: the registry is not ready after ${deadlineSeconds} s. Last error: ${failure}\n` +
+      (await describeContainerFailure(connection, container)),
+  );
 }
 
 async function describeContainerFailure(

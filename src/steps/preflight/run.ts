@@ -1,5 +1,6 @@
 import { dockerSocket } from "../../runtime/docker/container.js";
 import { httpGet, shortReason } from "../../runtime/exchange.js";
+import { messageOf } from "../../runtime/ssh/errors.js";
 import { type Connection, describeTarget, dial, SshError } from "../../runtime/ssh/index.js";
 import type { PreflightSpec } from "../specs.js";
 import { checkClaims } from "./check-claims.js";
@@ -46,7 +47,7 @@ export async function runPreflight(spec: PreflightSpec): Promise<PreflightReport
       ],
     };
   } catch (error) {
-    const text = error instanceof Error ? error.message : String(error);
+    const text = messageOf(error);
     return { server, rows: [fail("ssh", "interrupted during the checks", "a stable connection", text)] };
   } finally {
     await connection.close();

@@ -1,9 +1,9 @@
 import type { common } from "@hyperledger/fabric-protos";
 import { shortReason } from "../../../runtime/exchange.js";
+import { Deadline, pollUntil } from "../../../runtime/poll.js";
 import { ChannelOrderers } from "../../../steps/fabric/channel-orderers.js";
 import { OrdererClient } from "../../../steps/fabric/orderer-client.js";
 import type { ChannelOrderer } from "../../../steps/fabric/specs.js";
-import { Deadline, pollUntil } from "../../../steps/fabric/wait.js";
 import {
   authorizeUpdate,
   type ChannelChange,

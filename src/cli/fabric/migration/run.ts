@@ -1,4 +1,4 @@
-import { Deadline, pollUntil } from "../../../steps/fabric/wait.js";
+import { Deadline, pollUntil } from "../../../runtime/poll.js";
 import { tlsExpiry } from "../../../steps/gates/client-port.js";
 import { gateMember, serverOf } from "../../../steps/gates/member.js";
 import { stateChange } from "../../../topology/fabric/migration/changes.js";

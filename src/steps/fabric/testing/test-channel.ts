@@ -1,5 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { common, msp } from "@hyperledger/fabric-protos";
+import { Deadline, pollUntil } from "../../../runtime/poll.js";
 import {
   configOf,
   configSignature,
@@ -16,7 +17,6 @@ import type { Applied } from "../../../topology/fabric/managed.js";
 import { updateChannel } from "../configure-channel.js";
 import { mergeManaged } from "../managed.js";
 import { OrdererClient } from "../orderer-client.js";
-import { Deadline, pollUntil } from "../wait.js";
 import { direct, type LoopbackOrderers } from "./loopback-orderers.js";
 
 /** A channel on real orderers, with the step results that Pulumi would store in its state. */

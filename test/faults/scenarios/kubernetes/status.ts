@@ -1,4 +1,4 @@
-import { Deadline, pollUntil } from "../../../../src/steps/fabric/wait.js";
+import { Deadline, pollUntil } from "../../../../src/runtime/poll.js";
 import type { StatusReport } from "../../../../src/topology/status/report.js";
 import type { TestEnvironment } from "../../test-environment.js";
 

@@ -1,0 +1,64 @@
+/** The time at which a wait times out. */
+export class Deadline {
+  readonly seconds: number;
+  readonly #end: number;
+
+  constructor(seconds: number) {
+    this.seconds = seconds;
+    this.#end = Date.now() + seconds * 1000;
+  }
+
+  /** Milliseconds left, 0 when it has passed. */
+  get left(): number {
+    return Math.max(0, this.#end - Date.now());
+  }
+}
+
+/** A wait timed out. The message names the awaited condition and the last observed state. */
+export class TimeoutError extends Error {}
+
+/** Resolves after a delay. Unlike `node:timers/promises`, it follows the fake timers of tests. */
+export function sleep(milliseconds: number): Promise<void> {
+  return new Promise((resolve) => setTimeout(resolve, milliseconds));
+}
+
+/** The pauses between attempts: each is `factor` times the previous one, up to `maxMs`. Default: constant. */
+export interface Backoff {
+  readonly pauseMs: number;
+  readonly factor?: number;
+  readonly maxMs?: number;
+}
+
+/**
+ * Calls `probe` until `isFinal` accepts its result, and returns that result. An error from either ends the polling.
+ * @param isFinal also receives the time since the first attempt began and the pause before the next one
+ */
+export async function poll<T>(
+  { pauseMs, factor = 1, maxMs = pauseMs }: Backoff,
+  probe: () => Promise<T>,
+  isFinal: (result: T, elapsedMs: number, nextPauseMs: number) => boolean,
+): Promise<T> {
+  const startedAt = Date.now();
+  for (let pause = pauseMs; ; pause = Math.min(pause * factor, maxMs)) {
+    const result = await probe();
+    if (isFinal(result, Date.now() - startedAt, pause)) return result;
+    await sleep(pause);
+  }
+}
+
+/** The result of one attempt: the value, or the state observed instead. */
+export type Attempt<T> = { readonly done: T } | { readonly instead: string };
+
+/** Polls with backoff (250 ms to 2 s) until an attempt succeeds. @throws TimeoutError */
+export async function pollUntil<T>(
+  deadline: Deadline,
+  what: string,
+  probe: () => Promise<Attempt<T>>,
+): Promise<T> {
+  const backoff = { pauseMs: 250, factor: 1.5, maxMs: 2000 };
+  const last = await poll(backoff, probe, (one, _, pauseMs) => "done" in one || deadline.left < pauseMs);
+  if ("done" in last) return last.done;
+  throw new TimeoutError(
+    `timed out after ${deadline.seconds} s waiting for ${what}; last observed: ${last.instead}`,
+  );
+}
