@@ -1,6 +1,7 @@
 import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net";
+import { Duplex } from "node:stream";
 import { afterEach, describe, expect, test } from "vitest";
-import { exchange, httpGet, shortReason } from "./exchange.js";
+import { exchange, httpGet, httpPost, shortReason } from "./exchange.js";
 import { useLimits } from "./testing.js";
 
 let server: Server | undefined;
@@ -58,7 +59,7 @@ describe("HTTP", () => {
     );
     expect(await httpGet(socket, "x", "/metrics")).toEqual({
       status: 503,
-      body: "you sent GET /metrics HTTP/1.0",
+      body: "you sent GET /metrics HTTP/1.1",
     });
   });
 
@@ -70,6 +71,77 @@ describe("HTTP", () => {
     await expect(
       httpGet(await to((client) => client.once("data", () => client.end("SSH-2.0-x\r\n"))), "x", "/"),
     ).rejects.toThrow("not an HTTP response");
+  });
+});
+
+describe("HTTP over a stream that is not a socket", () => {
+  useLimits({ answerSeconds: 0.2, outputBytes: 1024 * 1024 });
+  const ok = "HTTP/1.1 200 OK\r\n";
+
+  /** Returns a stream that records the request, sends `response`, and then ends, fails or stays open. */
+  function peer(response: string, next: "ends" | "fails" | "stays open") {
+    const written: Buffer[] = [];
+    const stream = new Duplex({
+      read() {},
+      write(chunk: Buffer, _encoding, done) {
+        written.push(chunk);
+        done();
+      },
+    });
+    setImmediate(() => {
+      stream.push(response);
+      if (next === "ends") stream.push(null);
+      if (next === "fails") setImmediate(() => stream.destroy(new Error("connection reset")));
+    });
+    return Object.assign(stream, { request: () => Buffer.concat(written).toString() });
+  }
+
+  test.each([
+    { sends: `${ok}Content-Length: 12\r\n\r\nheight 12345`, next: "stays open" },
+    { sends: `${ok}Content-Length: 12\r\nConnection: keep-alive\r\n\r\nheight 12345`, next: "stays open" },
+    { sends: `${ok}Content-Length: 12\r\nConnection: close\r\n\r\nheight 12345 and more`, next: "ends" },
+    { sends: `${ok}Transfer-Encoding: chunked\r\n\r\nc\r\nheight 12345\r\n0\r\n\r\n`, next: "stays open" },
+    { sends: `${ok}\r\nheight 12345`, next: "ends" },
+  ] as const)("reads $sends from a server that $next", async ({ sends, next }) => {
+    const stream = peer(sends, next);
+    expect(await httpGet(stream, "x", "/")).toEqual({ status: 200, body: "height 12345" });
+    expect(stream.destroyed).toBe(true);
+  });
+
+  test.each([
+    {
+      sends: `${ok}Content-Length: 12\r\n\r\nheight 12`,
+      next: "ends",
+      error: "before the end of the response",
+    },
+    {
+      sends: `${ok}Transfer-Encoding: chunked\r\n\r\n9\r\nheight 12\r\n`,
+      next: "ends",
+      error: "before the end of the response",
+    },
+    { sends: `${ok}\r\nheight 12`, next: "fails", error: "connection reset" },
+    { sends: `${ok}\r\nheight 12`, next: "stays open", error: "no response within 0.2 s" },
+  ] as const)("a truncated body is an error: $sends, $next", async ({ sends, next, error }) => {
+    const stream = peer(sends, next);
+    await expect(httpGet(stream, "x", "/")).rejects.toThrow(error);
+    expect(stream.destroyed).toBe(true);
+  });
+
+  test("a body above the size limit is an error", async () => {
+    const stream = peer(`${ok}\r\n${"x".repeat(1024 * 1024 + 1)}`, "stays open");
+    await expect(httpGet(stream, "x", "/")).rejects.toThrow("the response is larger than 1 MiB");
+  });
+
+  test("a request carries its login, and a body its length in bytes", async () => {
+    const [get, post] = [peer(`${ok}\r\n`, "ends"), peer(`${ok}\r\n`, "ends")];
+    await Promise.all([
+      httpGet(get, "x", "/", { user: "a", password: "b" }),
+      httpPost(post, "x", "/", '"é"'),
+    ]);
+    expect(get.request()).toContain("\r\nAuthorization: Basic YTpi\r\n");
+    expect(post.request()).toBe(
+      'POST / HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\nContent-Length: 4\r\nConnection: close\r\n\r\n"é"',
+    );
   });
 });
 

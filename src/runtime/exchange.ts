@@ -1,49 +1,56 @@
+import { type ClientRequest, type IncomingMessage, type RequestOptions, request } from "node:http";
 import type { Duplex } from "node:stream";
 import { ByteQueue } from "./bytes.js";
 import { limits } from "./limits.js";
 import { messageOf } from "./ssh/errors.js";
 
-/** Bytes of a response that are searched for its length. Equals Node's maximum HTTP header size. */
+/** Bytes of a response that are searched for its length. */
 const startBytes = 16 * 1024;
 
 /**
- * Sends a request and reads the response until it is complete or the server closes the connection.
+ * Sends a raw request and reads the response until it is complete or the server closes the connection.
  * @param lengthOf returns the total response length from its first bytes, or undefined if it is not known yet
  * @throws Error if the response times out or is too large, or if the connection is lost.
  */
-export async function exchange(
+export function exchange(
   socket: Duplex,
-  request: string | Uint8Array,
+  message: string | Uint8Array,
   lengthOf: (start: Buffer) => number | undefined = () => undefined,
 ): Promise<Buffer> {
-  const response = new ByteQueue();
-  let length: number | undefined;
-  let timer: NodeJS.Timeout | undefined;
-  try {
+  return useOnce(socket, async () => {
+    const response = new ByteQueue();
+    let length: number | undefined;
     await new Promise<void>((resolve, reject) => {
-      timer = setTimeout(
-        () => reject(new Error(`no response within ${limits.answerSeconds} s`)),
-        limits.answerSeconds * 1000,
-      );
       socket.on("data", (chunk: Buffer) => {
         response.push(chunk);
-        if (response.length > limits.outputBytes)
-          reject(new Error(`the response is larger than ${limits.outputBytes / 1024 / 1024} MiB`));
+        if (response.length > limits.outputBytes) reject(tooLarge());
         length ??= lengthOf(response.first(startBytes));
         if (length !== undefined && response.length >= length) resolve();
       });
-      socket.once("end", resolve);
-      socket.once("close", resolve);
-      socket.once("error", reject);
-      socket.write(request);
-    });
+      socket.once("end", resolve).once("close", resolve).once("error", reject);
+      socket.write(message);
+    }).finally(() => socket.removeAllListeners("data"));
+    return response.first(response.length);
+  });
+}
+
+/** Runs one request within the response timeout, and closes the connection. */
+async function useOnce<T>(socket: Duplex, send: () => Promise<T>): Promise<T> {
+  let timer: NodeJS.Timeout | undefined;
+  const timeout = new Promise<never>((_, reject) => {
+    const seconds = limits.answerSeconds;
+    timer = setTimeout(() => reject(new Error(`no response within ${seconds} s`)), seconds * 1000);
+  });
+  try {
+    return await Promise.race([send(), timeout]);
   } finally {
     clearTimeout(timer);
-    socket.on("error", () => {});
-    socket.removeAllListeners("data");
-    socket.destroy();
+    socket.on("error", () => {}).destroy();
   }
-  return response.first(response.length);
+}
+
+function tooLarge(): Error {
+  return new Error(`the response is larger than ${limits.outputBytes / 1024 / 1024} MiB`);
 }
 
 /** An HTTP response. */
@@ -53,9 +60,9 @@ export interface HttpResponse {
 }
 
 /**
- * Sends one GET over a dedicated connection. With HTTP/1.0, the server closes it after the body and uses no chunking.
+ * Sends one GET over an open connection, and closes it.
  * @param login sent as basic authentication
- * @throws Error if the response is not HTTP or times out.
+ * @throws Error if the response is not HTTP, is truncated or too large, or times out.
  */
 export function httpGet(
   socket: Duplex,
@@ -63,9 +70,8 @@ export function httpGet(
   path: string,
   login?: { readonly user: string; readonly password: string },
 ): Promise<HttpResponse> {
-  const basic = login && Buffer.from(`${login.user}:${login.password}`).toString("base64");
-  const authorization = basic === undefined ? "" : `Authorization: Basic ${basic}\r\n`;
-  return http(socket, `GET ${path} HTTP/1.0\r\nHost: ${host}\r\nAccept: */*\r\n${authorization}\r\n`);
+  const auth = login && `${login.user}:${login.password}`;
+  return http(socket, { path, auth, headers: { Host: host, Accept: "*/*" } });
 }
 
 /** Sends one POST, like {@link httpGet}. @param type the content type. Default: JSON */
@@ -76,35 +82,59 @@ export function httpPost(
   body: string | Uint8Array,
   type = "application/json",
 ): Promise<HttpResponse> {
-  const head = [
-    `POST ${path} HTTP/1.0`,
-    `Host: ${host}`,
-    `Content-Type: ${type}`,
-    `Content-Length: ${Buffer.byteLength(body)}`,
-  ];
-  return http(socket, Buffer.concat([Buffer.from(`${head.join("\r\n")}\r\n\r\n`), Buffer.from(body)]));
+  const headers = { Host: host, "Content-Type": type, "Content-Length": Buffer.byteLength(body) };
+  return http(socket, { method: "POST", path, headers }, body);
 }
 
 /** Sends one DELETE, like {@link httpGet}. */
 export function httpDelete(socket: Duplex, host: string, path: string): Promise<HttpResponse> {
-  return http(socket, `DELETE ${path} HTTP/1.0\r\nHost: ${host}\r\n\r\n`);
+  return http(socket, { method: "DELETE", path, headers: { Host: host } });
 }
 
-async function http(socket: Duplex, request: string | Uint8Array): Promise<HttpResponse> {
-  const response = (await exchange(socket, request, responseLength)).toString();
-  const status = /^HTTP\/1\.[01] (\d{3})/.exec(response)?.[1];
-  const end = response.indexOf("\r\n\r\n");
-  if (status === undefined || end < 0)
-    throw new Error(response === "" ? "closed the connection without a response" : "not an HTTP response");
-  return { status: Number(status), body: response.slice(end + 4) };
+function http(socket: Duplex, options: RequestOptions, body?: string | Uint8Array): Promise<HttpResponse> {
+  return useOnce(socket, async () => {
+    const response = await responseTo(request({ ...options, createConnection: () => socket }).end(body));
+    return { status: response.statusCode ?? 0, body: await readBody(response) };
+  });
 }
 
-/** Returns the response length from Content-Length, because a server may still keep the connection open. */
-function responseLength(start: Buffer): number | undefined {
-  const end = start.indexOf("\r\n\r\n");
-  if (end < 0) return undefined;
-  const length = /^content-length: *(\d+)\r?$/im.exec(start.subarray(0, end).toString())?.[1];
-  return length === undefined ? undefined : end + 4 + Number(length);
+/**
+ * Waits for the header of a response. If the connection fails later, reading the body throws.
+ * @throws Error if the connection fails or the response is not HTTP.
+ */
+export function responseTo(outgoing: ClientRequest): Promise<IncomingMessage> {
+  return new Promise((resolve, reject) => {
+    outgoing.on("error", (error: NodeJS.ErrnoException) => {
+      if (error.code?.startsWith("HPE_")) reject(new Error("not an HTTP response", { cause: error }));
+      else if (error.message !== "socket hang up") reject(error);
+      else reject(new Error("closed the connection without a response", { cause: error }));
+    });
+    outgoing.once("response", (response) => {
+      // Otherwise a body without a length would end at the failure as if it were complete.
+      outgoing.on("error", (error) => response.complete || response.destroy(error));
+      resolve(response);
+    });
+  });
+}
+
+/** Yields the chunks of a response's body. @throws Error if the body is truncated. */
+export async function* bodyChunks(response: IncomingMessage): AsyncGenerator<Buffer> {
+  try {
+    yield* response;
+  } catch (error) {
+    if (messageOf(error) !== "aborted") throw error;
+    throw new Error("closed the connection before the end of the response", { cause: error });
+  }
+}
+
+/** Reads a response's body as UTF-8. @throws Error if it is truncated or too large. */
+export async function readBody(response: IncomingMessage): Promise<string> {
+  const body = new ByteQueue();
+  for await (const chunk of bodyChunks(response)) {
+    body.push(chunk);
+    if (body.length > limits.outputBytes) throw tooLarge();
+  }
+  return body.first(body.length).toString();
 }
 
 /** Returns a short reason for a failed request. It omits the server's name, which the caller's message includes. */

@@ -10,6 +10,8 @@ function rpc(chain: string): Duplex {
   return new Duplex({
     read() {},
     write(chunk: Buffer, _encoding, done) {
+      // node:http ends a request body with an empty write.
+      if (chunk.length === 0) return done();
       const { method, params } = JSON.parse(String(chunk).split("\r\n\r\n")[1] ?? "");
       const results: Record<string, unknown> = {
         getClientVersion: { "FISCO-BCOS Version": "2.9.1", "Supported Version": "2.9.1" },

@@ -23,7 +23,7 @@ const first = "2025-06-01T10:00:00.000000001Z started\n";
 const second = "2025-06-01T10:00:01.500000000Z a\u00e9b\n";
 
 describe("a container's log", () => {
-  const response = Buffer.concat([Buffer.from(head), frame(1, first), frame(2, second)]);
+  const response = Buffer.concat([frame(1, first), frame(2, second)]);
   const lines = [
     { time: "2025-06-01T10:00:00.000000001Z", stream: "stdout", text: "started" },
     { time: "2025-06-01T10:00:01.500000000Z", stream: "stderr", text: "a\u00e9b" },
@@ -45,7 +45,7 @@ describe("a container's log", () => {
   test("joins a line that spans two frames, and accepts a last line without a newline", () => {
     const reader = new LogReader();
     const observed = reader.push(
-      Buffer.concat([Buffer.from(head), frame(1, "2025-06-01T10:00:00.000000000Z ha"), frame(1, "lf")]),
+      Buffer.concat([frame(1, "2025-06-01T10:00:00.000000000Z ha"), frame(1, "lf")]),
     );
     expect(observed).toEqual([]);
     expect(reader.end()).toEqual([
@@ -55,25 +55,13 @@ describe("a container's log", () => {
 
   test("preserves empty lines", () => {
     const reader = new LogReader();
-    expect(
-      reader.push(Buffer.concat([Buffer.from(head), frame(1, "2025-06-01T10:00:00.000000000Z \n")])),
-    ).toEqual([{ time: "2025-06-01T10:00:00.000000000Z", stream: "stdout", text: "" }]);
-  });
-
-  test("reports Docker's error message", () => {
-    const reader = new LogReader();
-    reader.push(Buffer.from('HTTP/1.0 404 Not Found\r\n\r\n{"message":"No such container: dev-kafka1"}\n'));
-    expect(() => reader.end()).toThrow("Docker returned 404: No such container: dev-kafka1");
-  });
-
-  test("a connection that closes at once is an error", () => {
-    expect(() => new LogReader().end()).toThrow("without a response");
+    expect(reader.push(Buffer.concat([frame(1, "2025-06-01T10:00:00.000000000Z \n")]))).toEqual([
+      { time: "2025-06-01T10:00:00.000000000Z", stream: "stdout", text: "" },
+    ]);
   });
 
   test("the output of a container with a terminal is rejected", () => {
-    expect(() => new LogReader().push(Buffer.from(`${head}2025-06-01T10:00:00Z plain text`))).toThrow(
-      "terminal",
-    );
+    expect(() => new LogReader().push(Buffer.from("2025-06-01T10:00:00Z plain text"))).toThrow("terminal");
   });
 });
 
@@ -98,6 +86,25 @@ describe("a server that misbehaves", () => {
     const socket = Duplex.from({ readable: from, writable: new PassThrough().resume() });
     for await (const _ of dockerLogs({ connectUnix: async () => socket }, "x", {}, "read"));
   };
+
+  test.each([
+    {
+      sends: 'HTTP/1.0 404 Not Found\r\n\r\n{"message":"No such container: dev-kafka1"}\n',
+      error: "Docker returned 404: No such container: dev-kafka1",
+    },
+    { sends: "", error: "without a response" },
+    {
+      sends: "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n",
+      error: "before the end of the response",
+    },
+  ])("causes the error: $error", async ({ sends, error }) => {
+    const socket = new Duplex({ read() {}, write: (_chunk, _encoding, done) => done() });
+    socket.push(sends);
+    socket.push(null);
+    await expect(dockerLogs({ connectUnix: async () => socket }, "x", {}, "read").next()).rejects.toThrow(
+      error,
+    );
+  });
 
   test("causes an error when it never responds", async () => {
     await expect(read(new PassThrough())).rejects.toThrow("Docker sent no data for 0.2 s");

@@ -1,5 +1,7 @@
+import { request } from "node:http";
 import type { Duplex } from "node:stream";
 import { ByteQueue } from "../bytes.js";
+import { bodyChunks, readBody, responseTo } from "../exchange.js";
 import { limits, noLimit } from "../limits.js";
 import { Lines } from "../lines.js";
 import { type Connection, onAbort } from "../ssh/index.js";
@@ -37,8 +39,7 @@ export async function* dockerLogs(
   const socket = await connection.connectUnix(dockerSocket);
   const unwatch = onAbort(signal, () => socket.destroy());
   try {
-    socket.write(`GET ${logPath(container, range, mode)} HTTP/1.0\r\nHost: docker\r\n\r\n`);
-    yield* readLogLines(socket, mode);
+    yield* readLogLines(socket, logPath(container, range, mode), mode);
   } catch (error) {
     if (!signal?.aborted) throw error;
   } finally {
@@ -65,7 +66,7 @@ function secondsOf(time: string): string {
   return `${Math.floor(Date.parse(time) / 1000)}.${fraction.padEnd(9, "0")}`;
 }
 
-async function* readLogLines(socket: Duplex, mode: "read" | "follow"): AsyncGenerator<LogLine> {
+async function* readLogLines(socket: Duplex, path: string, mode: "read" | "follow"): AsyncGenerator<LogLine> {
   const reader = new LogReader();
   const seconds = limits.lookSeconds;
   const silent = () => socket.destroy(new Error(`Docker sent no data for ${seconds} s`));
@@ -73,7 +74,12 @@ async function* readLogLines(socket: Duplex, mode: "read" | "follow"): AsyncGene
   const timer = mode === "follow" ? undefined : setTimeout(silent, seconds * 1000);
   let left: number = mode === "follow" ? noLimit : limits.logBytes;
   try {
-    for await (const chunk of socket as AsyncIterable<Buffer>) {
+    const response = await responseTo(
+      request({ path, headers: { Host: "docker" }, createConnection: () => socket }).end(),
+    );
+    if (response.statusCode !== 200)
+      throw new Error(errorMessageOf(response.statusCode, await readBody(response)));
+    for await (const chunk of bodyChunks(response)) {
       timer?.refresh();
       yield* reader.push(chunk);
       left -= chunk.length;
@@ -90,50 +96,31 @@ async function* readLogLines(socket: Duplex, mode: "read" | "follow"): AsyncGene
 
 const streams = { 1: "stdout", 2: "stderr" } as const;
 
-/** Maximum size of the HTTP header. Docker's is a few hundred bytes. */
-const headBytes = 16 * 1024;
-
-/** Maximum size of an error response or frame. Docker's frames are at most 32 KiB. */
+/** Maximum size of a frame. Docker's are at most 32 KiB. */
 const maxFrameBytes = 1024 * 1024;
 
 /**
- * Parses Docker's response incrementally: the HTTP header, then frames. Each frame has an 8-byte header (stream, three
- * zeros, length) followed by output, with a timestamp before each line.
+ * Parses Docker's multiplexed log stream incrementally. Each frame has an 8-byte header (stream, three zeros, length)
+ * followed by output, with a timestamp before each line.
  */
 export class LogReader {
   readonly #bytes = new ByteQueue();
-  #status: number | undefined;
   readonly #open = { stdout: new Lines(), stderr: new Lines() };
 
-  /** @throws Error if Docker rejects the request, or if the response is not a multiplexed log. */
+  /** @throws Error if the response is not a multiplexed log. */
   push(chunk: Buffer): LogLine[] {
     this.#bytes.push(chunk);
-    if (this.#status === undefined) this.#readHead();
-    const lines = this.#status === 200 ? this.#frames() : [];
+    const lines = this.#frames();
     if (this.#bytes.length > maxFrameBytes) throw new Error("Docker's response is not a log stream");
     return lines;
   }
 
-  /**
-   * Returns the remaining lines at the end of the response.
-   * @throws Error with Docker's message if it rejected the request.
-   */
+  /** Returns the unterminated lines at the end of the response. */
   end(): LogLine[] {
-    if (this.#status === undefined) throw new Error("Docker closed the connection without a response");
-    if (this.#status !== 200)
-      throw new Error(errorMessageOf(this.#status, this.#bytes.first(maxFrameBytes).toString()));
     return (["stdout", "stderr"] as const).flatMap((stream) => {
       const rest = this.#open[stream].rest();
       return rest === "" ? [] : [lineOf(stream, rest)];
     });
-  }
-
-  #readHead(): void {
-    const start = this.#bytes.first(headBytes);
-    const end = start.indexOf("\r\n\r\n");
-    if (end < 0 && start.length < headBytes) return;
-    this.#status = Number(/^HTTP\/1\.[01] (\d{3})/.exec(start.toString("latin1"))?.[1]);
-    this.#bytes.take(end + 4);
   }
 
   #frames(): LogLine[] {
@@ -160,7 +147,7 @@ function lineOf(stream: "stdout" | "stderr", text: string): LogLine {
   };
 }
 
-function errorMessageOf(status: number, body: string): string {
+function errorMessageOf(status: number | undefined, body: string): string {
   const output = /"message":\s*"((?:[^"\\]|\\.)*)"/.exec(body)?.[1] ?? body.trim();
   return `Docker returned ${status}: ${output}`;
 }

@@ -39,6 +39,8 @@ function httpConnection(response: (request: string) => unknown): Duplex {
   return new Duplex({
     read() {},
     write(chunk: Buffer, _encoding, done) {
+      // node:http ends a request body with an empty write.
+      if (chunk.length === 0) return done();
       this.push(`HTTP/1.0 200 OK\r\n\r\n${JSON.stringify(response(chunk.toString()))}`);
       this.push(null);
       done();

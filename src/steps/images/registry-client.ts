@@ -1,13 +1,7 @@
 import { createHash } from "node:crypto";
-import {
-  type Agent,
-  type ClientRequest,
-  type IncomingHttpHeaders,
-  type IncomingMessage,
-  request,
-} from "node:http";
+import { type Agent, type ClientRequest, type IncomingHttpHeaders, request } from "node:http";
 import { Readable, Transform } from "node:stream";
-import { text } from "node:stream/consumers";
+import { readBody, responseTo } from "../../runtime/exchange.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { mediaTypes } from "../../topology/images/manifest.js";
 
@@ -143,10 +137,7 @@ export class RegistryClient {
       timeout: idleTimeoutMs,
     });
     outgoing.once("timeout", () => outgoing.destroy(new Error(`no traffic for ${idleTimeoutMs / 1000} s`)));
-    const incoming = new Promise<IncomingMessage>((resolve, reject) => {
-      outgoing.once("response", resolve);
-      outgoing.once("error", reject);
-    });
+    const incoming = responseTo(outgoing);
     if (body) send(body.content, outgoing);
     else outgoing.end();
     try {
@@ -154,7 +145,7 @@ export class RegistryClient {
       const reply = {
         status: response.statusCode ?? 0,
         headers: response.headers,
-        body: await text(response),
+        body: await readBody(response),
       };
       if (allowed.includes(reply.status)) return reply;
       throw this.#refused(method, path, reply);
