@@ -24,7 +24,7 @@ export function renderReport(
 ): string {
   const ran = scenarios.flatMap((scenario) => {
     const result = results.find(({ name }) => name === scenario.name);
-    return result ? [{ trial: scenario, result }] : [];
+    return result ? [{ scenario, result }] : [];
   });
   const missing = scenarios.filter(({ name }) => !results.some((result) => result.name === name));
   const survived = ran.filter(({ result }) => result.problems.length === 0).length;
@@ -37,11 +37,12 @@ export function renderReport(
     "Failed: the application got an error or a timeout, and would have to check the ledger and resend.",
     "Gap: the longest interval without a commit for either of the two applications. Without a fault it is about 2.5 s:",
     "a block every 2 s plus the round trip. `-`: no load.",
+    "Messages are quoted as they were printed at the time of the run.",
     "",
     ...renderTable(
       ["fault", "survived", "committed", "lost", "failed", "longest gap, s", "re-run changes"],
-      ran.map(({ trial, result }) => [
-        trial.title,
+      ran.map(({ scenario, result }) => [
+        scenario.title,
         result.problems.length === 0 ? "yes" : "**no**",
         String(result.load?.committed ?? "-"),
         String(result.load?.lost ?? "-"),
@@ -52,7 +53,7 @@ export function renderReport(
     ),
     "",
     ...(missing.length > 0 ? [`Not run: ${missing.map(({ title }) => title).join("; ")}.`, ""] : []),
-    ...ran.flatMap(({ trial, result }) => renderSection(trial, result)),
+    ...ran.flatMap(({ scenario, result }) => renderSection(scenario, result)),
   ].join("\n");
 }
 
