@@ -29,7 +29,7 @@ test("every link in a page leads to an existing file and heading", () => {
   const broken = tracked("*.md").flatMap((page) =>
     [...read(page).matchAll(/\]\(([^):#\s]*)(?:#([^)]+))?\)/g)]
       .filter(([, path, anchor]) => !exists(path ? join(dirname(page), path) : page, anchor))
-      .map(([connection]) => `${page}: ${connection}`),
+      .map(([link]) => `${page}: ${link}`),
   );
   expect(broken).toEqual([]);
 });

@@ -3,10 +3,10 @@ import { readFileSync } from "node:fs";
 import { dirname, join, normalize } from "node:path";
 import ts from "typescript";
 
-/** What each source file imports, type-only imports too: paths of the checkout, or names of packages. */
+/** The imports of each source file, including type-only ones, as checkout paths or package names. */
 export type Imports = ReadonlyMap<string, readonly string[]>;
 
-/** Imports of every TypeScript file of the checkout that is no test. */
+/** Returns the imports of every TypeScript file in the checkout, except tests. */
 export function importsOf(root: string): Imports {
   const files = execFileSync("git", ["ls-files", "--cached", "--others", "--exclude-standard", "*.ts"], {
     cwd: root,
@@ -21,7 +21,7 @@ export function importsOf(root: string): Imports {
   );
 }
 
-/** What a file takes from a module, by name; `*` for all of it. */
+/** Returns the names that a file imports from a module, or `*` for a namespace import. */
 export function namesFrom(root: string, file: string, module: string): string[] {
   const { statements } = ts.createSourceFile(
     file,
@@ -44,8 +44,8 @@ function target(from: string, name: string): string {
   return name.startsWith(".") ? normalize(join(dirname(from), name)).replace(/\.js$/, ".ts") : name;
 }
 
-/** Groups of files that import each other, directly or over others (Tarjan's strongly connected components). */
-export function circlesOf(imports: Imports): string[][] {
+/** Returns groups of files that import each other, directly or indirectly (Tarjan's strongly connected components). */
+export function findCycles(imports: Imports): string[][] {
   const index = new Map<string, number>();
   const stack: string[] = [];
   const circles: string[][] = [];

@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { circlesOf, importsOf, namesFrom } from "./imports.js";
+import { findCycles, importsOf, namesFrom } from "./imports.js";
 
 const root = join(import.meta.dirname, "../..");
 const imports = importsOf(root);
@@ -14,29 +14,29 @@ const crossing = (from: (path: string) => boolean, to: (path: string) => boolean
 
 const product = under("config", "topology", "artifacts", "runtime", "steps", "components", "cli", "index.ts");
 
-test("no files import each other in a circle, not even for types", () => {
-  expect(circlesOf(imports)).toEqual([]);
+test("files have no import cycles, including type-only imports", () => {
+  expect(findCycles(imports)).toEqual([]);
 });
 
-test("nor do rooms", () => {
-  const roomOf = (path: string) => /^(?:src\/|dev\/)?[^/]+/.exec(path)?.[0] ?? path;
+test("top-level modules have no import cycles", () => {
+  const moduleOf = (path: string) => /^(?:src\/|dev\/)?[^/]+/.exec(path)?.[0] ?? path;
   const between = new Map<string, string[]>();
   for (const { from, to } of arrows)
-    if (roomOf(from) !== roomOf(to))
-      between.set(roomOf(from), [...(between.get(roomOf(from)) ?? []), roomOf(to)]);
-  expect(circlesOf(between)).toEqual([]);
+    if (moduleOf(from) !== moduleOf(to))
+      between.set(moduleOf(from), [...(between.get(moduleOf(from)) ?? []), moduleOf(to)]);
+  expect(findCycles(between)).toEqual([]);
 });
 
 describe("the layers", () => {
   const planned = under("config", "topology");
 
-  test("the plan knows neither Pulumi, nor files, nor the network", () => {
+  test("planning imports no Pulumi, file system or network module", () => {
     const effects = (path: string) =>
       path.startsWith("@pulumi/") ||
       /^node:(fs|stream|http|https|http2|tls|dgram|dns|child_process|worker_threads|os|readline)(\/|$)/.test(
         path,
       );
-    // The stack's file is read beside its schema.
+    // Exception: the config layer reads the stack file.
     const stackFile = ["src/config/stack-file.ts → node:fs", "src/config/yaml-file.ts → node:fs"];
     expect(crossing(planned, effects).filter((arrow) => !stackFile.includes(arrow))).toEqual([]);
   });
@@ -44,20 +44,20 @@ describe("the layers", () => {
   test.each([
     { module: "node:net", pure: ["BlockList", "isIP", "isIPv4", "isIPv6"] },
     { module: "node:zlib", pure: ["crc32"] },
-  ])("of $module the plan takes only $pure", ({ module, pure }) => {
+  ])("planning imports only $pure from $module", ({ module, pure }) => {
     const takers = arrows.filter(({ from, to }) => planned(from) && to === module).map(({ from }) => from);
     const names = takers.flatMap((file) => namesFrom(root, file, module).map((name) => `${file}: ${name}`));
     expect(names.filter((name) => !pure.includes(name.split(": ")[1] ?? ""))).toEqual([]);
   });
 
-  test("the plan knows nobody above it", () => {
+  test("topology, config and runtime do not import higher layers", () => {
     expect(crossing(under("topology"), under("artifacts", "steps", "components", "cli"))).toEqual([]);
     expect(
       crossing(under("config", "runtime"), under("topology", "artifacts", "steps", "components", "cli")),
     ).toEqual([]);
   });
 
-  test("the readers of packages know the plan, and nobody above it", () => {
+  test("artifact readers do not import the runtime, higher layers or Pulumi", () => {
     expect(crossing(under("artifacts"), under("runtime", "steps", "components", "cli"))).toEqual([]);
     expect(crossing(under("artifacts"), (path) => path.startsWith("@pulumi/"))).toEqual([]);
   });
@@ -81,7 +81,7 @@ describe("the layers", () => {
   });
 });
 
-describe("the kinds of networks", () => {
+describe("network types", () => {
   const kindOf = (path: string) => /(?:^|\/)(fabric|fisco|wefe)\//.exec(path)?.[1];
   const registries = [
     "src/config",
@@ -93,24 +93,24 @@ describe("the kinds of networks", () => {
   ].map((layer) => `${layer}/networks.ts`);
   const toKind = arrows.filter(({ from, to }) => product(from) && kindOf(to) !== undefined);
 
-  test("come in through one registry a floor", () => {
+  test("are imported through one registry per layer", () => {
     const core = toKind.filter(({ from }) => kindOf(from) === undefined).map(({ from }) => from);
     expect([...new Set(core)].sort()).toEqual([...registries].sort());
   });
 
-  test("do not know each other, but that a federation of WeFe has a chain", () => {
+  test("do not import each other, except that WeFe imports FISCO BCOS", () => {
     const other = toKind.filter(({ from, to }) => kindOf(from) !== undefined && kindOf(from) !== kindOf(to));
     const known = other.filter(({ from, to }) => !(kindOf(from) === "wefe" && kindOf(to) === "fisco"));
     expect(known.map(({ from, to }) => `${from} → ${to}`)).toEqual([]);
   });
 });
 
-test("a circle over three files is found, and who only looks at it is not in it", () => {
+test("a cycle of three files is found, without the files that only import it", () => {
   const three = new Map([
     ["a.ts", ["b.ts"]],
     ["b.ts", ["c.ts"]],
     ["c.ts", ["a.ts"]],
     ["d.ts", ["a.ts"]],
   ]);
-  expect(circlesOf(three)).toEqual([["a.ts", "b.ts", "c.ts"]]);
+  expect(findCycles(three)).toEqual([["a.ts", "b.ts", "c.ts"]]);
 });
