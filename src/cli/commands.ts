@@ -1,4 +1,4 @@
-import type { CliCommand } from "./cli-command.js";
+import type { AnyCommand } from "./command.js";
 import { check } from "./commands/check.js";
 import { drift } from "./commands/drift.js";
 import { env } from "./commands/env.js";
@@ -22,37 +22,13 @@ import { stop } from "./commands/stop.js";
 import { validate } from "./commands/validate.js";
 import { wake } from "./commands/wake.js";
 import { authoringCommands, clientCommands, networkChangeCommands } from "./networks.js";
-import { withCommandContext } from "./operations/with-command-context.js";
 
-/** All commands, in the order of `--help`. */
-export const cliCommands: readonly CliCommand[] = [
-  ...authoringCommands,
-  validate,
-  check,
-  plan,
-  ...clientCommands,
-  status,
-  ps,
-  logs,
-  exec,
-  stats,
-  images,
-  drift,
-  restart,
-  stop,
-  start,
-  hibernate,
-  wake,
-  ...networkChangeCommands.map(
-    ({ register }): CliCommand => ({
-      register: (program, finish) => register(program, finish, withCommandContext),
-    }),
-  ),
-  repair,
-  replace,
-  purge,
-  forget,
-  events,
-  firewall,
-  env,
-];
+/** All commands by their heading, in the order of `--help`. */
+export const commandGroups: Readonly<Record<string, readonly AnyCommand[]>> = {
+  Configure: [...authoringCommands, validate, check, plan, firewall],
+  Inspect: [status, ps, logs, stats, images, drift, events],
+  Connect: [...clientCommands, exec, env],
+  Operate: [restart, stop, start, hibernate, wake],
+  "Migrate and recover": [...networkChangeCommands, repair, replace],
+  Remove: [forget, purge],
+};

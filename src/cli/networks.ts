@@ -1,5 +1,5 @@
 import type { Plan } from "../topology/model/plan.js";
-import type { CliCommand } from "./cli-command.js";
+import type { AnyCommand } from "./command.js";
 import type { CommandHooks, QuorumClients } from "./command-hooks.js";
 import { certs } from "./fabric/certs.js";
 import { fabricCommandHooks } from "./fabric/command-hooks.js";
@@ -9,7 +9,6 @@ import { recoverQuorum } from "./fabric/recover-quorum.js";
 import { sdk } from "./fabric/sdk.js";
 import { verify } from "./fabric/verify.js";
 import { fiscoCommandHooks } from "./fisco/command-hooks.js";
-import type { ContextCommand } from "./operations/command-context.js";
 import type { StackRef } from "./operations/stack-ref.js";
 import { wefePackage } from "./wefe/wefe-package.js";
 
@@ -17,13 +16,13 @@ import { wefePackage } from "./wefe/wefe-package.js";
 export const commandHooks: readonly CommandHooks[] = [fabricCommandHooks, fiscoCommandHooks];
 
 /** Network-specific commands that create or complete a stack file. */
-export const authoringCommands: readonly CliCommand[] = [init, wefePackage, certs];
+export const authoringCommands: readonly AnyCommand[] = [init, wefePackage, certs];
 
 /** Network-specific commands that act as a client application. */
-export const clientCommands: readonly CliCommand[] = [verify, sdk];
+export const clientCommands: readonly AnyCommand[] = [verify, sdk];
 
 /** Network-specific commands that change the whole network. */
-export const networkChangeCommands: readonly ContextCommand[] = [migrate, recoverQuorum];
+export const networkChangeCommands: readonly AnyCommand[] = [migrate, recoverQuorum];
 
 /**
  * Reads the client certificates that quorum members require from the stack outputs.

@@ -1,12 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { fail, pass, warn, withSubject } from "../../steps/preflight/report.js";
-import {
-  isNoStack,
-  preflightExitStatus,
-  preflightJson,
-  preflightText,
-  withStackFromFileName,
-} from "./check.js";
+import { checkoutPath } from "../checkout.js";
+import { resolveStack } from "../operations/stack-ref.js";
+import { isNoStack, preflightDocument, preflightExitStatus, preflightText } from "./check.js";
 
 const valid = pass("clock", "right", "within 1 s of this machine");
 const odd = warn("disk free", "20 GiB (10 %)", "15 % beside our data", "free space");
@@ -44,12 +40,10 @@ stack prod, 2 servers: 2 passed, 1 warning, 1 failed
 });
 
 test("the JSON report has the overall result, each server's result and every row with its subject", () => {
-  const json: unknown = JSON.parse(
-    preflightJson("prod", undefined, [
-      { server: "k1", rows: [bad] },
-      { server: "k2", rows: [valid] },
-    ]),
-  );
+  const json: unknown = preflightDocument("prod", undefined, [
+    { server: "k1", rows: [bad] },
+    { server: "k2", rows: [valid] },
+  ]);
   expect(json).toEqual({
     stack: "prod",
     network: null,
@@ -87,13 +81,12 @@ test("the JSON report has the overall result, each server's result and every row
 });
 
 describe("the stack name defaults to the one in the file name", () => {
+  const file = checkoutPath("Pulumi.prod.yaml");
   test.each([
-    { options: { file: "stacks/Pulumi.prod.yaml" }, stack: "prod" },
-    { options: { file: "stacks/Pulumi.prod.yaml", stack: "other" }, stack: "other" },
-    { options: { file: "network.yaml" }, stack: undefined },
-    { options: {}, stack: undefined },
-  ])("$options: $stack", ({ options, stack }) => {
-    expect(withStackFromFileName(options).stack).toBe(stack);
+    { options: { file }, stack: "prod" },
+    { options: { file, stack: "other" }, stack: "other" },
+  ])("$stack", async ({ options, stack }) => {
+    expect((await resolveStack(options)).stack).toBe(stack);
   });
 });
 

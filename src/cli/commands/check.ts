@@ -1,5 +1,3 @@
-import type { Command } from "commander";
-import { stackOfFile } from "../../config/stack-name.js";
 import { lastLines } from "../../runtime/process.js";
 import { checkCluster } from "../../steps/kubernetes/preflight/run.js";
 import { clusterCheckSpec } from "../../steps/kubernetes/preflight/spec.js";
@@ -13,12 +11,13 @@ import {
 } from "../../steps/preflight/report.js";
 import { configuredPodImages } from "../../topology/kubernetes/images.js";
 import { hasCluster } from "../../topology/model/plan.js";
-import { type CliCommand, type ExitStatus, type SetExitStatus, UsageError } from "../cli-command.js";
+import { type ExitStatus, UsageError } from "../cli-command.js";
+import type { CliCommand } from "../command.js";
 import { attemptPulumi } from "../operations/pulumi.js";
 import { selectionHelp, selectServices, servicesArgument } from "../operations/selection.js";
-import { loadPlanAndSettings, resolveStack, type StackRef } from "../operations/stack-ref.js";
+import { loadPlanAndSettings, type StackRef } from "../operations/stack-ref.js";
 import { networkOf, type StateExport } from "../operations/state.js";
-import { type Paint, paintFor, plain, type Style, table } from "../output/table.js";
+import { type Paint, plain, type Style, table } from "../output/table.js";
 
 const details = `
 Runs the preflight checks of pulumi up on the servers of the selected services (default: all): login, operating
@@ -34,54 +33,35 @@ Examples:
 
 Exit status: 0 passed, possibly with warnings; 1 a check failed or the stack file has errors; 2 the checks could not run.`;
 
-/** Parsed command-line options. */
-interface CheckOptions {
-  readonly stack?: string;
-  readonly file?: string;
-  readonly json?: true;
-}
-
 export const check: CliCommand = {
-  register(program: Command, finish: SetExitStatus): void {
-    program
-      .command("check")
-      .summary("Run preflight checks")
-      .description("Run the preflight checks of pulumi up without changing anything.")
-      .argument(...servicesArgument)
-      .option("--stack <name>", "stack name (default: from the file name, else the selected stack)")
-      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
-      .option("--json", "print the report as JSON {stack, network, result, servers}")
-      .addHelpText("after", details)
-      .action(async (patterns: string[], options: CheckOptions) => {
-        const place = await resolveStack(withStackFromFileName(options));
-        const { plan, settings } = await loadPlanAndSettings(place);
-        const chosen = new Set(selectServices(plan, patterns).map(({ server }) => server));
-        const network = await readNetworkId(place);
-        // Loaded on demand, so that other commands do not load SSH.
-        const { runPreflight } = await import("../../steps/preflight/run.js");
-        const { preflightSpec } = await import("../../steps/preflight/specs.js");
-        const reports = hasCluster(plan)
-          ? [await checkCluster(clusterCheckSpec(plan, configuredPodImages(settings.images), network))]
-          : await Promise.all(
-              plan.servers
-                .filter(({ name }) => chosen.has(name))
-                .map((server) => runPreflight(preflightSpec(plan, server, network))),
-            );
-        process.stdout.write(
-          options.json
-            ? preflightJson(place.label, network, reports)
-            : preflightText(place.label, reports, paintFor(process.stdout)),
+  name: "check",
+  summary: "Run preflight checks",
+  description: "Run the preflight checks of pulumi up without changing anything.",
+  details,
+  needs: "stack",
+  configure: (command) => command.argument(...servicesArgument),
+  json: "print the report as JSON {stack, network, result, servers}",
+  async run({ place, paint }, patterns: readonly string[]) {
+    const { plan, settings } = await loadPlanAndSettings(place);
+    const chosen = new Set(selectServices(plan, patterns).map(({ server }) => server));
+    const network = await readNetworkId(place);
+    // Loaded on demand, so that other commands do not load SSH.
+    const { runPreflight } = await import("../../steps/preflight/run.js");
+    const { preflightSpec } = await import("../../steps/preflight/specs.js");
+    const reports = hasCluster(plan)
+      ? [await checkCluster(clusterCheckSpec(plan, configuredPodImages(settings.images), network))]
+      : await Promise.all(
+          plan.servers
+            .filter(({ name }) => chosen.has(name))
+            .map((server) => runPreflight(preflightSpec(plan, server, network))),
         );
-        finish(preflightExitStatus(reports));
-      });
+    return {
+      report: preflightDocument(place.label, network, reports),
+      text: preflightText(place.label, reports, paint),
+      status: preflightExitStatus(reports),
+    };
   },
 };
-
-/** Takes the stack's name from the file name, so that `--file` is enough before the stack exists. */
-export function withStackFromFileName(options: CheckOptions): CheckOptions {
-  const named = options.file === undefined ? undefined : stackOfFile(options.file);
-  return options.stack !== undefined || named === undefined ? options : { ...options, stack: named };
-}
 
 /**
  * Reads the network ID from the state. Returns undefined before the first `up` or if the stack does not exist.
@@ -129,17 +109,16 @@ export function preflightText(
   );
 }
 
-/** Formats the report as JSON. */
-export function preflightJson(
+/** Builds the `--json` document. */
+export function preflightDocument(
   stack: string,
   network: string | undefined,
   reports: readonly PreflightReport[],
-): string {
-  const report = {
+) {
+  return {
     stack,
     network: network ?? null,
     result: worst(reports),
     servers: reports.map((one) => ({ server: one.server, result: worst([one]), rows: one.rows })),
   };
-  return `${JSON.stringify(report, null, 2)}\n`;
 }

@@ -1,4 +1,3 @@
-import type { Command } from "commander";
 import { lastLines } from "../../runtime/process.js";
 import { sanitize } from "../../runtime/sanitize.js";
 import { certificateDrift } from "../../topology/drift/certificates.js";
@@ -8,7 +7,8 @@ import type { ActualServers, Desired, Drift } from "../../topology/drift/types.j
 import { hasCluster, type Plan } from "../../topology/model/plan.js";
 import { byName } from "../../topology/names.js";
 import { leafLifetime } from "../../topology/networks.js";
-import { type CliCommand, type ExitStatus, type SetExitStatus, UsageError } from "../cli-command.js";
+import { type ExitStatus, UsageError } from "../cli-command.js";
+import type { CliCommand } from "../command.js";
 import type { NetworkDrift, TargetDrift } from "../command-hooks.js";
 import { clusterDrift } from "../kubernetes/drift.js";
 import { commandHooks } from "../networks.js";
@@ -16,10 +16,10 @@ import { refuseStaleComparison } from "../operations/current-state.js";
 import { desiredFromState } from "../operations/drift-desired.js";
 import { type FailedQuery, observeServers } from "../operations/drift-read.js";
 import { attemptPulumi } from "../operations/pulumi.js";
-import { loadPlan, resolveStack, type StackRef } from "../operations/stack-ref.js";
+import { loadPlan, type StackRef } from "../operations/stack-ref.js";
 import { networkOf, type StateExport } from "../operations/state.js";
 import { revealSecrets } from "../operations/state-secrets.js";
-import { type Paint, paintFor, plain, table } from "../output/table.js";
+import { type Paint, plain, table } from "../output/table.js";
 
 const details = `
 Compares the deployed resources with the state of the last pulumi up. Changes nothing.
@@ -43,13 +43,6 @@ Examples:
 
 Exit status: 0 no drift, 1 drift, 2 the state is stale or a query failed (partial results are shown).`;
 
-/** Parsed command-line options. */
-interface DriftOptions {
-  readonly stack?: string;
-  readonly file?: string;
-  readonly json?: true;
-}
-
 /** The result of drift detection. */
 export interface DriftReport {
   readonly stack: string;
@@ -61,22 +54,15 @@ export interface DriftReport {
 }
 
 export const drift: CliCommand = {
-  register(program: Command, finish: SetExitStatus): void {
-    program
-      .command("drift")
-      .summary("Detect drift from the last update")
-      .description("Detect drift between the deployed resources and the last pulumi up.")
-      .option("--stack <name>", "stack name (default: the selected stack)")
-      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
-      .option("--json", "print the report as JSON {stack, network, drift, notAsked, notShown}")
-      .addHelpText("after", details)
-      .action(async (options: DriftOptions) => {
-        const report = await detectDrift(await resolveStack(options));
-        process.stdout.write(
-          options.json ? `${JSON.stringify(report, null, 2)}\n` : driftText(report, paintFor(process.stdout)),
-        );
-        finish(driftExitStatus(report));
-      });
+  name: "drift",
+  summary: "Detect drift from the last update",
+  description: "Detect drift between the deployed resources and the last pulumi up.",
+  details,
+  needs: "stack",
+  json: "print the report as JSON {stack, network, drift, notAsked, notShown}",
+  async run({ place, paint }) {
+    const report = await detectDrift(place);
+    return { report, text: driftText(report, paint), status: driftExitStatus(report) };
   },
 };
 

@@ -1,8 +1,8 @@
 import { join } from "node:path";
-import type { Command } from "commander";
 import { tryRun } from "../../runtime/process.js";
 import { root } from "../checkout.js";
-import { type CliCommand, UsageError } from "../cli-command.js";
+import { UsageError } from "../cli-command.js";
+import type { CliCommand } from "../command.js";
 
 const details = `
 Prints POSIX shell commands that select the Pulumi CLI and state under .cache/, an SSH agent with the lab's key (started
@@ -17,18 +17,15 @@ Examples:
 Exit status: 0 done, 2 the lab has no key yet; see: npm run lab -- --help`;
 
 export const env: CliCommand = {
-  register(program: Command): void {
-    program
-      .command("env")
-      .summary("Print shell environment variables for the lab")
-      .description("Print shell environment variables for the local lab.")
-      .addHelpText("after", details)
-      .action(async () => {
-        // The lab is not part of the product, so its own CLI prints its variables.
-        const lab = [process.execPath, "--import", "tsx", join(root, "dev/lab/main.ts"), "env"] as const;
-        const { code, stdout, stderr } = await tryRun(lab, { cwd: root });
-        if (code !== 0) throw new UsageError(stderr.trim());
-        process.stdout.write(stdout);
-      });
+  name: "env",
+  summary: "Print shell environment variables for the lab",
+  details,
+  needs: "nothing",
+  async run() {
+    // The lab is not part of the product, so its own CLI prints its variables.
+    const lab = [process.execPath, "--import", "tsx", join(root, "dev/lab/main.ts"), "env"] as const;
+    const { code, stdout, stderr } = await tryRun(lab, { cwd: root });
+    if (code !== 0) throw new UsageError(stderr.trim());
+    return { text: stdout };
   },
 };

@@ -1,14 +1,16 @@
-import type { Command } from "commander";
-import type { CliCommand, SetExitStatus } from "../cli-command.js";
+import type { CliCommand } from "../command.js";
 import { eventFile, type OperationEvent, readEvents } from "../operations/event-file.js";
 import { readClusterEvents, readServerEvents, type ServerEvent } from "../operations/server-events.js";
-import { loadPlan, resolveStack } from "../operations/stack-ref.js";
+import { loadPlan } from "../operations/stack-ref.js";
+import { logProgress } from "../output/output.js";
 import { sinceOption } from "../output/since.js";
-import { type Paint, paintFor, plain, table } from "../output/table.js";
+import { type Paint, plain, table } from "../output/table.js";
 
-const details = `
-Mutating commands (such as repair, purge, forget, restart, stop, start, hibernate, wake, exec and verify --write) append
-a JSON line to .consortium/events.jsonl next to the stack file: time, user, host, stack, command, arguments and result.
+const details = (audited: readonly string[]) => `
+Audited commands append a JSON line to .consortium/events.jsonl next to the stack file: time, user, host, stack, command,
+arguments and result. These commands are audited:
+${audited.map((verb) => `\n  ${verb}`).join("")}
+
 Secrets are never recorded; exec records only the program name. For Pulumi's own operations, run pulumi stack history.
 
 --servers reads the log on the servers or in the namespace instead. It shows who started a change to which quorum,
@@ -24,48 +26,39 @@ Exit status: 0 success, 2 the file cannot be read or a server could not be queri
 
 /** Parsed command-line options. */
 interface EventsOptions {
-  readonly stack?: string;
-  readonly file?: string;
   readonly since?: Date;
   readonly servers?: true;
-  readonly json?: true;
 }
 
-export const events: CliCommand = {
-  register(program: Command, finish: SetExitStatus): void {
-    program
-      .command("events")
-      .summary("Show the audit log")
-      .description("Show the audit log: which commands changed the stack, who ran them and when.")
-      .option("--stack <name>", "stack name (default: the selected stack)")
-      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
+export const events: CliCommand<EventsOptions> = {
+  name: "events",
+  summary: "Show the audit log",
+  description: "Show the audit log: which commands changed the stack, who ran them and when.",
+  details,
+  needs: "stack",
+  configure: (command) =>
+    command
       .addOption(sinceOption())
-      .option("--servers", "read the server-side log of quorum changes from all machines")
-      .option("--json", "print one JSON object per event")
-      .addHelpText("after", details)
-      .action(async (options: EventsOptions) => {
-        const place = await resolveStack(options);
-        const isRecent = ({ time }: { readonly time: string }) =>
-          options.since === undefined || new Date(time) >= options.since;
-        if (options.servers) {
-          const { cluster, servers } = await loadPlan(place);
-          const { events, errors } = cluster
-            ? await readClusterEvents(cluster.target)
-            : await readServerEvents(place.label, servers);
-          const shown = events.filter(isRecent);
-          process.stdout.write(options.json ? linesOf(shown) : serverEventsText(shown));
-          for (const error of errors) process.stderr.write(`${error}\n`);
-          return errors.length > 0 ? finish(2) : undefined;
-        }
-        const { events: all, unreadable } = await readEvents(place);
-        const shown = all.filter((event) => event.stack === place.label && isRecent(event));
-        if (unreadable > 0)
-          process.stderr.write(`${eventFile(place)}: skipped ${unreadable} malformed lines\n`);
-        if (options.json) process.stdout.write(linesOf(shown));
-        else if (shown.length === 0)
-          process.stderr.write(`no events for stack ${place.label} in ${eventFile(place)}\n`);
-        else process.stdout.write(eventsText(shown, paintFor(process.stdout)));
-      });
+      .option("--servers", "read the server-side log of quorum changes from all machines"),
+  json: "print one JSON object per event",
+  async run({ place, options, paint }) {
+    const isRecent = ({ time }: { readonly time: string }) =>
+      options.since === undefined || new Date(time) >= options.since;
+    if (options.servers) {
+      const { cluster, servers } = await loadPlan(place);
+      const { events, errors } = cluster
+        ? await readClusterEvents(cluster.target)
+        : await readServerEvents(place.label, servers);
+      const shown = events.filter(isRecent);
+      const text = options.json ? linesOf(shown) : serverEventsText(shown);
+      return errors.length > 0 ? { text, notice: `${errors.join("\n")}\n`, status: 2 } : { text };
+    }
+    const { events: all, unreadable } = await readEvents(place);
+    const shown = all.filter((event) => event.stack === place.label && isRecent(event));
+    if (unreadable > 0) logProgress(`${eventFile(place)}: skipped ${unreadable} malformed lines`);
+    if (options.json) return { text: linesOf(shown) };
+    if (shown.length > 0) return { text: eventsText(shown, paint) };
+    return { notice: `no events for stack ${place.label} in ${eventFile(place)}\n` };
   },
 };
 

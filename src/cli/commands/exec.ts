@@ -1,4 +1,3 @@
-import type { Command } from "commander";
 import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
 import { createRuntime } from "../../runtime/create-runtime.js";
 import { noLimit } from "../../runtime/limits.js";
@@ -6,11 +5,11 @@ import { messageOf } from "../../runtime/ssh/errors.js";
 import { serverOf } from "../../steps/gates/member.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedService } from "../../topology/model/service.js";
-import { type CliCommand, type SetExitStatus, UsageError } from "../cli-command.js";
+import { UsageError } from "../cli-command.js";
+import type { CliCommand } from "../command.js";
 import { requireOwnNamespace } from "../kubernetes/own-namespace.js";
-import { recordEvent } from "../operations/record-event.js";
 import { selectionHelp, selectService } from "../operations/selection.js";
-import { loadPlan, resolveStack } from "../operations/stack-ref.js";
+import { loadPlan } from "../operations/stack-ref.js";
 
 const details = `
 Standard input, output and error are passed through unchanged; no TTY is allocated. Ctrl-C or a closed output pipe
@@ -28,32 +27,35 @@ Exit status: that of the program; 2 if the service is unreachable, 130 after Ctr
 /** The shell's exit statuses for SIGINT and SIGPIPE. */
 const [interrupted, unread] = [130, 141];
 
-/** Parsed command-line options. */
-interface ExecOptions {
-  readonly stack?: string;
-  readonly file?: string;
-}
-
 export const exec: CliCommand = {
-  register(program: Command, finish: SetExitStatus): void {
-    program
-      .command("exec")
-      .summary("Run a program in a service's container")
-      .description("Run a program in a service's container.")
+  name: "exec",
+  summary: "Run a program in a service's container",
+  details,
+  needs: "stack",
+  configure: (command) =>
+    command
       .usage("[options] <service> -- <program> [arguments...]")
       .argument("<service>", "service name or a pattern that matches one service")
-      .argument("<program...>", "the program and its arguments, after --")
-      .option("--stack <name>", "stack name (default: the selected stack)")
-      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
-      .addHelpText("after", details)
-      .action(async (pattern: string, words: readonly string[], options: ExecOptions) => {
-        const place = await resolveStack(options);
-        const plan = await loadPlan(place);
-        const service = selectService(plan, pattern);
-        await requireOwnNamespace(plan);
-        const act = { verb: "exec", arguments: { service: service.name, program: words[0] ?? "" } };
-        finish(await recordEvent(place, act, () => runInContainer(plan, service, words)));
-      });
+      .argument("<program...>", "the program and its arguments, after --"),
+  dryRun: "show the selected service without running the program",
+  json: "print {stack, service, program, status} as JSON; the program's output goes to stderr",
+  async run({ place, options }, pattern: string, words: readonly string[]) {
+    const plan = await loadPlan(place);
+    const service = selectService(plan, pattern);
+    await requireOwnNamespace(plan);
+    const audit = { service: service.name, program: words[0] ?? "" };
+    const report = { stack: place.stack, ...audit };
+    const apply = async () => {
+      const status = await runInContainer(
+        plan,
+        service,
+        words,
+        options.json ? process.stderr : process.stdout,
+      );
+      return { report: { ...report, status }, status };
+    };
+    const text = `stack ${place.stack}: run ${audit.program} in ${service.name}\n`;
+    return { report, text, change: { confirm: false, audit, apply } };
   },
 };
 
@@ -62,6 +64,7 @@ async function runInContainer(
   plan: Plan,
   service: PlannedService,
   words: readonly string[],
+  output: NodeJS.WritableStream,
 ): Promise<number> {
   const stop = new AbortController();
   const onInterrupt = () => stop.abort(interrupted);
@@ -77,7 +80,7 @@ async function runInContainer(
         stdin: process.stdin,
         signal: stop.signal,
         timeoutSeconds: noLimit,
-        onStdout: (chunk: Buffer) => process.stdout.write(chunk),
+        onStdout: (chunk: Buffer) => output.write(chunk),
         onStderr: (chunk: Buffer) => process.stderr.write(chunk),
       };
       const handle = await createRuntime(connections).to({ container: service.container, server });

@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { type Command, InvalidArgumentError, Option } from "commander";
+import { InvalidArgumentError, Option } from "commander";
 import { readStackFile } from "../../config/load.js";
 import { addressOrNetwork } from "../../topology/firewall/network.js";
 import { nftablesOf } from "../../topology/firewall/nftables.js";
@@ -12,9 +12,10 @@ import {
 } from "../../topology/firewall/openings.js";
 import { type Policy, policies, publishedText } from "../../topology/firewall/policy.js";
 import { ufwOf } from "../../topology/firewall/ufw.js";
-import { type CliCommand, UsageError } from "../cli-command.js";
+import { UsageError } from "../cli-command.js";
+import type { CliCommand } from "../command.js";
 import { selectServices } from "../operations/selection.js";
-import { loadPlan, requireServerTarget, resolveStack, type StackRef } from "../operations/stack-ref.js";
+import { loadPlan, requireServerTarget, type StackRef } from "../operations/stack-ref.js";
 import { table } from "../output/table.js";
 
 const details = `
@@ -48,8 +49,6 @@ const scripts = {
 
 /** Parsed command-line options. */
 export interface FirewallOptions {
-  readonly stack?: string;
-  readonly file?: string;
   readonly server: readonly string[];
   readonly format: Format;
   readonly json?: true;
@@ -59,17 +58,17 @@ export interface FirewallOptions {
   readonly out?: string;
 }
 
-export const firewall: CliCommand = {
-  register(program: Command): void {
-    program
-      .command("firewall")
-      .summary("Generate firewall rules for each server")
-      .description("Generate each server's inbound firewall rules as a table, nftables, ufw or JSON.")
-      .option("--stack <name>", "stack name (default: from the file name, else the selected stack)")
-      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
+export const firewall: CliCommand<FirewallOptions> = {
+  name: "firewall",
+  summary: "Generate firewall rules for each server",
+  description: "Generate each server's inbound firewall rules as a table, nftables, ufw or JSON.",
+  details,
+  needs: "stack",
+  stackOfFile: (file) => readStackFile(file).stack,
+  configure: (command) =>
+    command
       .option("--server <glob>", "only these servers (repeatable)", appendValue, [])
       .addOption(new Option("--format <format>", "output format").choices(formats).default("table"))
-      .option("--json", "same as --format json")
       .addOption(
         new Option("--policy <policy>", "default policy for all other traffic")
           .choices(policies)
@@ -77,13 +76,11 @@ export const firewall: CliCommand = {
       )
       .option("--operator <network>", "source address or CIDR of SSH logins (repeatable)", appendNetwork, [])
       .option("--clients <network>", "source address or CIDR of applications (repeatable)", appendNetwork, [])
-      .option("--out <directory>", "write one file per server to this directory (nftables, ufw)")
-      .addHelpText("after", details)
-      .action(async (options: FirewallOptions) => {
-        const firewalls = await selectFirewalls(await resolveFirewallStack(options), options);
-        process.stdout.write(renderFirewalls(firewalls, options));
-        process.stderr.write(warningOf(firewalls));
-      });
+      .option("--out <directory>", "write one file per server to this directory (nftables, ufw)"),
+  json: "same as --format json",
+  async run({ place, options }) {
+    const firewalls = await selectFirewalls(place, options);
+    return { text: renderFirewalls(firewalls, options), notice: warningOf(firewalls) };
   },
 };
 
@@ -175,15 +172,6 @@ function callersOf({ from }: Opening): string {
     name === "operator" || name === "clients" ? `${name} (${where})` : name,
   );
   return callers.length === 0 ? "no other server" : callers.join(", ");
-}
-
-/** Takes the stack's name from its file name, so that no stack has to be selected. */
-function resolveFirewallStack({ stack, file }: FirewallOptions): Promise<StackRef> {
-  const name = stack ?? (file === undefined ? undefined : readStackFile(file).stack);
-  return resolveStack({
-    ...(name === undefined ? {} : { stack: name }),
-    ...(file === undefined ? {} : { file }),
-  });
 }
 
 function appendValue(value: string, before: readonly string[]): string[] {

@@ -1,18 +1,12 @@
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { startAgent, startServer } from "../../runtime/ssh/test-server.js";
 import { useLimits } from "../../runtime/testing.js";
-import { runForget } from "./forget.js";
+import { planForget } from "./forget.js";
 
 useLimits({ openSeconds: 1, dialSeconds: 3 });
 
-let printed = "";
 beforeEach(() => {
-  printed = "";
   vi.spyOn(process.stderr, "write").mockReturnValue(true);
-  vi.spyOn(process.stdout, "write").mockImplementation((text) => {
-    printed += String(text);
-    return true;
-  });
 });
 afterEach(() => {
   vi.restoreAllMocks();
@@ -22,17 +16,10 @@ afterEach(() => {
 test("a refusal is reported as JSON with its reasons", async () => {
   const place = { stack: "acme/prod", label: "prod", file: "Pulumi.prod.yaml", folder: "." };
   const meant = { place, server: "k9", named: undefined };
-  expect(await runForget({}, meant, { yes: true, json: true })).toBe(1);
-  expect(JSON.parse(printed)).toEqual({
-    stack: "acme/prod",
-    server: "k9",
-    refused: ["server k9 is not in the state"],
-    removed: [],
+  expect(await planForget({}, meant, {})).toEqual({
+    status: 1,
+    report: { stack: "acme/prod", server: "k9", refused: ["server k9 is not in the state"], removed: [] },
   });
-
-  printed = "";
-  expect(await runForget({}, meant, { yes: true })).toBe(1);
-  expect(printed).toBe("");
 });
 
 test("a server that its jump host cannot reach is not forgotten while another server reaches it", async () => {
@@ -52,8 +39,7 @@ test("a server that its jump host cannot reach is not forgotten while another se
   const inputs = { delete: "run teardown", environment: { CONSORTIUM_STEP: JSON.stringify({ servers }) } };
   const state = { deployment: { resources: [{ urn: "::teardown", type: "command:local:Command", inputs }] } };
   const place = { stack: "prod", label: "prod", file: "Pulumi.prod.yaml", folder: "." };
-  expect(await runForget(state, { place, server: "k1", named: undefined }, { yes: true, json: true })).toBe(
-    1,
-  );
-  expect(printed).toContain("k2 still receives an SSH banner");
+  const { report, ...rest } = await planForget(state, { place, server: "k1", named: undefined }, {});
+  expect(rest).toEqual({ status: 1 });
+  expect(JSON.stringify(report)).toContain("k2 still receives an SSH banner");
 });

@@ -1,23 +1,14 @@
 import { once } from "node:events";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import type { Command } from "commander";
 import { limits } from "../../runtime/limits.js";
 import { dial, SshError, type SshTarget } from "../../runtime/ssh/index.js";
-import type { CliCommand, ExitStatus, SetExitStatus } from "../cli-command.js";
+import type { Change, CliCommand, Outcome } from "../command.js";
 import { readCurrentState } from "../operations/current-state.js";
 import { forgetRefusals, type ServerProbeResult } from "../operations/forget-refusal.js";
 import { type ForgetResult, forgetServer, serversIn } from "../operations/forget-state.js";
-import { recordEvent } from "../operations/record-event.js";
-import {
-  importState,
-  loadPlan,
-  requireServerTarget,
-  resolveStack,
-  type StackRef,
-} from "../operations/stack-ref.js";
+import { importState, loadPlan, requireServerTarget, type StackRef } from "../operations/stack-ref.js";
 import { nameIn, type StateExport } from "../operations/state.js";
-import { confirm } from "../output/confirm.js";
 
 const details = `
 Use this when a server is permanently lost, so that pulumi up and destroy do not wait for it. Edit the stack file first:
@@ -34,6 +25,7 @@ Then run pulumi up. If a member of a bootstrapped quorum would start empty, the 
 accepts the data loss; see docs/guides/teardown.md.
 
 Examples:
+  ./consortium forget k4 --stack prod --dry-run
   ./consortium forget k4 --stack prod
   ./consortium forget k4 --stack prod --with-volumes --yes --json
 
@@ -41,15 +33,6 @@ Exit status: 0 forgotten, 1 refused, 2 the state could not be read or written.`;
 
 const lostNode =
   "For a lost node, run kubectl delete node NAME, then ./consortium replace SERVICE --with-data";
-
-/** Parsed command-line options. */
-interface ForgetOptions {
-  readonly stack?: string;
-  readonly file?: string;
-  readonly withVolumes?: true;
-  readonly yes?: true;
-  readonly json?: true;
-}
 
 /** The removed resources, or the reasons for a refusal. */
 export interface ForgetReport {
@@ -63,30 +46,26 @@ export interface ForgetReport {
   readonly backup?: string;
 }
 
-export const forget: CliCommand = {
-  register(program: Command, finish: SetExitStatus): void {
-    program
-      .command("forget")
-      .summary("Remove a lost server from the state")
-      .description("Remove a permanently lost server from the state. Needs no SSH access to it.")
+export const forget: CliCommand<{ readonly withVolumes?: true }> = {
+  name: "forget",
+  summary: "Remove a lost server from the state",
+  description: "Remove a permanently lost server from the state. Needs no SSH access to it.",
+  details,
+  needs: "stack",
+  configure: (command) =>
+    command
       .argument("<server>", "server name in the stack file")
-      .option("--stack <name>", "stack name (default: the selected stack)")
-      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
-      .option("--with-volumes", "also remove its protected volumes from the state; their data is lost")
-      .option("--yes", "skip the confirmation prompt")
-      .option("--json", "print the result as JSON {stack, server, removed, refused, backup}")
-      .addHelpText("after", details)
-      .action(async (server: string, options: ForgetOptions) => {
-        const place = await resolveStack(options);
-        const plan = requireServerTarget(await loadPlan(place), lostNode);
-        const named = plan.servers.find(({ name }) => name === server)?.ssh;
-        const state = await readCurrentState(place, {
-          ...plan,
-          servers: plan.servers.filter(({ name }) => name !== server),
-        });
-        const status = await runForget(state, { place, server, named }, options);
-        if (status !== 0) finish(status);
-      });
+      .option("--with-volumes", "also remove its protected volumes from the state; their data is lost"),
+  dryRun: "list the resources without removing them from the state",
+  json: "print the result as JSON {stack, server, removed, refused, backup}",
+  async run({ place, options }, server: string) {
+    const plan = requireServerTarget(await loadPlan(place), lostNode);
+    const named = plan.servers.find(({ name }) => name === server)?.ssh;
+    const state = await readCurrentState(place, {
+      ...plan,
+      servers: plan.servers.filter(({ name }) => name !== server),
+    });
+    return planForget(state, { place, server, named }, options);
   },
 };
 
@@ -98,12 +77,12 @@ interface ForgetTarget {
   readonly named: SshTarget | undefined;
 }
 
-/** Removes a server from the state, or reports the reasons for refusing. Returns the exit status. */
-export async function runForget(
+/** Plans the removal of a server from the state, or reports the reasons for refusing. */
+export async function planForget(
   state: StateExport,
   { place, server, named }: ForgetTarget,
-  options: Pick<ForgetOptions, "withVolumes" | "yes" | "json">,
-): Promise<ExitStatus> {
+  options: { readonly withVolumes?: true },
+): Promise<Outcome> {
   const known = serversIn(state).find(({ name }) => name === server)?.ssh;
   const forgotten = forgetServer(state, server);
   const reasons = forgetRefusals({
@@ -117,23 +96,19 @@ export async function runForget(
     protectedToo: options.withVolumes ? "yes" : "no",
   });
   process.stderr.write(intentText(place, server, forgotten, reasons));
-  const print = (more: Pick<ForgetReport, "removed" | "backup">) => {
-    const report: ForgetReport = { stack: place.stack, server, refused: reasons, ...more };
-    process.stdout.write(`${JSON.stringify(report, null, 2)}\n`);
+  const removed = reasons.length > 0 ? [] : forgotten.removed.map(({ urn }) => urn);
+  const report: ForgetReport = { stack: place.stack, server, refused: reasons, removed };
+  if (reasons.length > 0) return { report, status: 1 };
+  const change: Change = {
+    confirm: { question: "Type the server's name to forget it:", answer: server },
+    audit: { server },
+    async apply() {
+      const backup = saveStateBackup(place, server, state);
+      await importState(place, forgotten.state);
+      return { report: { ...report, backup }, text: doneText(place, server, backup) };
+    },
   };
-  if (reasons.length > 0) {
-    if (options.json) print({ removed: [] });
-    return 1;
-  }
-  if (!options.yes && !(await confirm("Type the server's name to forget it:", server))) return 1;
-
-  return recordEvent(place, { verb: "forget", arguments: { server } }, async () => {
-    const backup = saveStateBackup(place, server, state);
-    await importState(place, forgotten.state);
-    if (options.json) print({ removed: forgotten.removed.map(({ urn }) => urn), backup });
-    else process.stdout.write(doneText(place, server, backup));
-    return 0;
-  });
+  return { report, change };
 }
 
 /** Probes the server's last known address. A missing response is conclusive only if another server responds. */

@@ -1,12 +1,9 @@
-import type { Command } from "commander";
 import { caller } from "../../runtime/caller.js";
-import { messageOf } from "../../runtime/ssh/errors.js";
-import type { Hibernation } from "../../steps/gates/hibernation.js";
 import { compareHeights, type HeightsByService, higherOf } from "../../topology/heights.js";
 import { wavesOf } from "../../topology/waves.js";
-import type { CliCommand, ExitStatus, SetExitStatus } from "../cli-command.js";
+import type { Change, CliCommand } from "../command.js";
 import { requireClaims } from "../kubernetes/claims.js";
-import { type CommandContext, withQuorumLock } from "../operations/command-context.js";
+import type { CommandContext } from "../operations/command-context.js";
 import {
   ledgersOf,
   queryHeights,
@@ -14,10 +11,7 @@ import {
   saveHibernationRecord,
 } from "../operations/hibernation.js";
 import { listRunningServices, type ServiceResult, stopWaves } from "../operations/power.js";
-import { recordEvent } from "../operations/record-event.js";
-import { resolveStack } from "../operations/stack-ref.js";
-import { withCommandContext } from "../operations/with-command-context.js";
-import { confirm } from "../output/confirm.js";
+import { logProgress } from "../output/output.js";
 import { table } from "../output/table.js";
 
 const details = `
@@ -37,16 +31,6 @@ Examples:
 
 Exit status: 0 hibernated, 1 refused or not all services stopped, 2 a server could not be queried.`;
 
-/** Parsed command-line options. */
-interface HibernateOptions {
-  readonly stack?: string;
-  readonly file?: string;
-  readonly yes?: true;
-  readonly dryRun?: true;
-  readonly force?: true;
-  readonly json?: true;
-}
-
 /** The result of `hibernate`. */
 export interface HibernateReport {
   readonly stack: string;
@@ -61,92 +45,62 @@ export interface HibernateReport {
   readonly failed?: string;
 }
 
-export const hibernate: CliCommand = {
-  register(program: Command, finish: SetExitStatus): void {
-    program
-      .command("hibernate")
-      .summary("Record block heights and stop the whole network")
-      .description("Record block heights and stop the whole network. Data is retained.")
-      .option("--stack <name>", "stack name (default: the selected stack)")
-      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
-      .option("--dry-run", "show the heights and the services to stop without changing anything")
-      .option("--force", "continue if a ledger's height cannot be read; wake cannot verify that ledger")
-      .option("--yes", "skip the confirmation prompt")
-      .option("--json", "print the result as JSON; progress goes to stderr")
-      .addHelpText("after", details)
-      .action(async (options: HibernateOptions) => {
-        const place = await resolveStack(options);
-        await withCommandContext(place, async (context) => {
-          const shown = options.json ? process.stderr : process.stdout;
-          const { network, record } = await readHibernationState(context);
-          const running = await listRunningServices(context.plan.services, context);
-          await requireClaims(context.plan, running);
-          const sleeps = record !== undefined && running.length === 0;
-          // After an interrupted run, the heights of already stopped services come from the first record.
-          const heights = higherOf(record?.heights ?? {}, sleeps ? {} : await queryHeights(context));
-          const missing = unreadLedgers(context, heights);
-          const found: HibernateReport = {
-            stack: place.stack,
-            ...(record ? { since: record.since } : {}),
-            heights,
-            unread: missing,
-            services: running.map(({ name }) => name),
-            stopped: [],
-          };
-          const print = (report: HibernateReport) => {
-            if (options.json) process.stdout.write(`${JSON.stringify(report, null, 2)}\n`);
-          };
-          if (sleeps) {
-            shown.write(`stack ${place.stack} was already hibernated at ${record.since} by ${record.by}\n`);
-            return print(found);
-          }
-          shown.write(intentText(place.stack, heights, running.length, missing));
-          const refused = missing.length > 0 && !options.force;
-          if (refused || options.dryRun) {
-            print(found);
-            return refused ? finish(1) : undefined;
-          }
-          if (!options.yes && !(await confirm("Continue? Type yes:", "yes"))) return finish(1);
-
-          const { user, host } = caller();
-          const since = record?.since ?? new Date().toISOString();
-          const written: Hibernation = { network, since, by: `${user}@${host}`, heights };
-          const act = { verb: "hibernate", arguments: { services: running.length } };
-          const status = await recordEvent(place, act, () =>
-            hibernateNetwork(context, written, (more) => print({ ...found, since, ...more })),
-          );
-          if (status !== 0) return finish(status);
-          shown.write(
-            `stack ${place.stack} is hibernated; wake it with: ./consortium wake --stack ${place.stack}\n`,
-          );
+export const hibernate: CliCommand<{ readonly force?: true }> = {
+  name: "hibernate",
+  summary: "Record block heights and stop the whole network",
+  description: "Record block heights and stop the whole network. Data is retained.",
+  details,
+  needs: "connections",
+  configure: (command) =>
+    command.option("--force", "continue if a ledger's height cannot be read; wake cannot verify that ledger"),
+  dryRun: "show the heights and the services to stop without changing anything",
+  json: "print the result as JSON; progress goes to stderr",
+  async run({ place: { stack }, context, options, show }) {
+    const { network, record } = await readHibernationState(context);
+    const running = await listRunningServices(context.plan.services, context);
+    await requireClaims(context.plan, running);
+    const sleeps = record !== undefined && running.length === 0;
+    // After an interrupted run, the heights of already stopped services come from the first record.
+    const heights = higherOf(record?.heights ?? {}, sleeps ? {} : await queryHeights(context));
+    const unread = unreadLedgers(context, heights);
+    const services = running.map(({ name }) => name);
+    const stopped: ServiceResult[] = [];
+    let report: HibernateReport = {
+      stack,
+      ...(record ? { since: record.since } : {}),
+      heights,
+      unread,
+      services,
+      stopped,
+    };
+    if (sleeps) {
+      show(`stack ${stack} was already hibernated at ${record.since} by ${record.by}\n`);
+      return { report };
+    }
+    show(intentText(stack, heights, running.length, unread));
+    if (unread.length > 0 && !options.force) return { report, status: 1 };
+    const change: Change = {
+      audit: { services: running.length },
+      async apply(withLease) {
+        const { user, host } = caller();
+        const since = record?.since ?? new Date().toISOString();
+        report = { ...report, since };
+        const waves = wavesOf(context.plan, context.plan.services);
+        await withLease(waves, async () => {
+          await saveHibernationRecord(context, { network, since, by: `${user}@${host}`, heights });
+          await stopWaves(waves, context, logProgress, (done) => stopped.push(done));
         });
-      });
+        show(`stack ${stack} is hibernated; wake it with: ./consortium wake --stack ${stack}\n`);
+        return { report };
+      },
+      onError: (failed) => ({
+        report: { ...report, failed },
+        notice: `${failed}\nnot all services were stopped; fix the cause and run the command again\n`,
+      }),
+    };
+    return { report, change };
   },
 };
-
-async function hibernateNetwork(
-  context: CommandContext,
-  record: Hibernation,
-  print: (more: Pick<HibernateReport, "stopped" | "failed">) => void,
-): Promise<ExitStatus> {
-  const stopped: ServiceResult[] = [];
-  try {
-    const waves = wavesOf(context.plan, context.plan.services);
-    const logProgress = (line: string) => process.stderr.write(`${line}\n`);
-    await withQuorumLock("hibernate", waves, context, async () => {
-      await saveHibernationRecord(context, record);
-      await stopWaves(waves, context, logProgress, (done) => stopped.push(done));
-    });
-    print({ stopped });
-    return 0;
-  } catch (error) {
-    process.stderr.write(
-      `${messageOf(error)}\nnot all services were stopped; fix the cause and run the command again\n`,
-    );
-    print({ stopped, failed: messageOf(error) });
-    return 1;
-  }
-}
 
 /** Returns the ledgers whose height is unknown. */
 function unreadLedgers({ plan }: CommandContext, heights: HeightsByService): string[] {

@@ -1,19 +1,18 @@
-import type { Command } from "commander";
 import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
 import { limits } from "../../runtime/limits.js";
 import { outputOf, rootShell } from "../../runtime/shell.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedService } from "../../topology/model/service.js";
-import type { CliCommand, SetExitStatus } from "../cli-command.js";
+import type { CliCommand } from "../command.js";
 import { inspectPods } from "../kubernetes/inspect.js";
 import { imagesScript, parseImages, type ServerImage, type ServerImages } from "../operations/images-read.js";
 import { serversOf } from "../operations/inspect.js";
 import { selectionHelp, selectServices, servicesArgument } from "../operations/selection.js";
-import { loadPlan, resolveStack } from "../operations/stack-ref.js";
+import { loadPlan } from "../operations/stack-ref.js";
 import { reportUnanswered } from "../operations/unreachable.js";
 import { sizeText } from "../output/size.js";
-import { type Cell, type Paint, paintFor, plain, table } from "../output/table.js";
+import { type Cell, type Paint, plain, table } from "../output/table.js";
 
 const details = `
 Shows each container's planned image name, pull digest, image ID, architecture and size. Services share images and
@@ -25,13 +24,6 @@ Examples:
   ./consortium images --stack prod 'role:peer' --json | jq '.[] | {service, id}'
 
 Exit status: 0 success, 2 a server could not be queried.`;
-
-/** Parsed command-line options. */
-interface ImagesOptions {
-  readonly stack?: string;
-  readonly file?: string;
-  readonly json?: true;
-}
 
 /** The image of one container, or of a planned container that is missing. */
 export interface ImageRow extends Partial<Omit<ServerImage, "id">> {
@@ -46,26 +38,19 @@ export interface ImageRow extends Partial<Omit<ServerImage, "id">> {
 }
 
 export const images: CliCommand = {
-  register(program: Command, finish: SetExitStatus): void {
-    program
-      .command("images")
-      .summary("List container images")
-      .description("List the images of the stack's containers on all servers.")
-      .argument(...servicesArgument)
-      .option("--stack <name>", "stack name (default: the selected stack)")
-      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
-      .option("--json", "print the images as a JSON array, with sizes in bytes")
-      .addHelpText("after", details)
-      .action(async (patterns: readonly string[], options: ImagesOptions) => {
-        const plan = await loadPlan(await resolveStack(options));
-        const services = selectServices(plan, patterns);
-        const { held, away } = await readServers(plan, services);
-        const rows = imageRows(plan, services, held, patterns.length === 0 ? "all" : "selected");
-        process.stdout.write(
-          options.json ? `${JSON.stringify(rows, null, 2)}\n` : imagesText(rows, paintFor(process.stdout)),
-        );
-        reportUnanswered(Object.fromEntries(away), finish);
-      });
+  name: "images",
+  summary: "List container images",
+  description: "List the images of the stack's containers on all servers.",
+  details,
+  needs: "stack",
+  configure: (command) => command.argument(...servicesArgument),
+  json: "print the images as a JSON array, with sizes in bytes",
+  async run({ place, paint }, patterns: readonly string[]) {
+    const plan = await loadPlan(place);
+    const services = selectServices(plan, patterns);
+    const { held, away } = await readServers(plan, services);
+    const rows = imageRows(plan, services, held, patterns.length === 0 ? "all" : "selected");
+    return { report: rows, text: imagesText(rows, paint), ...reportUnanswered(Object.fromEntries(away)) };
   },
 };
 

@@ -1,4 +1,4 @@
-import { type Command, InvalidArgumentError } from "commander";
+import { InvalidArgumentError } from "commander";
 import { ConnectionPool, interactiveDialPolicy } from "../../runtime/connection-pool.js";
 import { createRuntime } from "../../runtime/create-runtime.js";
 import type { LogLine, LogRange } from "../../runtime/docker/logs.js";
@@ -7,10 +7,10 @@ import { messageOf } from "../../runtime/ssh/errors.js";
 import { serverOf } from "../../steps/gates/member.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedService } from "../../topology/model/service.js";
-import type { CliCommand, SetExitStatus } from "../cli-command.js";
+import type { CliCommand } from "../command.js";
 import { followLog } from "../operations/log-follow.js";
 import { selectionHelp, selectServices, servicesArgument } from "../operations/selection.js";
-import { loadPlan, resolveStack } from "../operations/stack-ref.js";
+import { loadPlan } from "../operations/stack-ref.js";
 import { byTime, logPrefix, logRenderer, matches, type SourcedLine } from "../output/log-text.js";
 import { sinceOption } from "../output/since.js";
 
@@ -28,8 +28,6 @@ Exit status: 0 success, 2 a log could not be read.`;
 
 /** Parsed command-line options. */
 interface LogsOptions {
-  readonly stack?: string;
-  readonly file?: string;
   readonly follow?: true;
   readonly grep?: RegExp;
   readonly since?: Date;
@@ -44,35 +42,32 @@ const defaultTail = 50;
 /** How long followed lines are buffered, so that lines from several servers can be sorted. */
 const holdMs = 300;
 
-export const logs: CliCommand = {
-  register(program: Command, finish: SetExitStatus): void {
-    program
-      .command("logs")
-      .summary("Show service logs")
-      .description("Show service logs from all servers, merged by time.")
+export const logs: CliCommand<LogsOptions> = {
+  name: "logs",
+  summary: "Show service logs",
+  description: "Show service logs from all servers, merged by time.",
+  details,
+  needs: "stack",
+  configure: (command) =>
+    command
       .argument(...servicesArgument)
-      .option("--stack <name>", "stack name (default: the selected stack)")
-      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
       .option("-f, --follow", "stream new lines until Ctrl-C")
       .option("--grep <regex>", "show only lines that match a JavaScript regular expression", pattern)
       .addOption(sinceOption())
       .option("--tail <lines>", "number of most recent lines per service", parseLineCount)
-      .option("--timestamps", "show timestamps")
-      .option("--json", "print one JSON object {time, server, service, stream, text} per line")
-      .addHelpText("after", details)
-      .action(async (patterns: readonly string[], options: LogsOptions) => {
-        const plan = await loadPlan(await resolveStack(options));
-        const sources = sourcesOf(plan, selectServices(plan, patterns));
-        const write = writerOf(sources, options);
-        await ConnectionPool.during(async (connections) => {
-          const { lines, problems } = await readAll(connections, sources, rangeOf(options), options.grep);
-          for (const line of lines) write(line);
-          for (const problem of problems) process.stderr.write(`${problem}\n`);
-          if (options.follow)
-            await followAll(connections, sources, { before: lines, write, grep: options.grep });
-          else if (problems.length > 0) finish(2);
-        }, interactiveDialPolicy);
-      });
+      .option("--timestamps", "show timestamps"),
+  json: "print one JSON object {time, server, service, stream, text} per line",
+  async run({ place, options }, patterns: readonly string[]) {
+    const plan = await loadPlan(place);
+    const sources = sourcesOf(plan, selectServices(plan, patterns));
+    const write = writerOf(sources, options);
+    return ConnectionPool.during(async (connections) => {
+      const { lines, problems } = await readAll(connections, sources, rangeOf(options), options.grep);
+      for (const line of lines) write(line);
+      for (const problem of problems) process.stderr.write(`${problem}\n`);
+      if (options.follow) await followAll(connections, sources, { before: lines, write, grep: options.grep });
+      return { status: problems.length > 0 && !options.follow ? 2 : 0 };
+    }, interactiveDialPolicy);
   },
 };
 

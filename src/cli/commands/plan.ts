@@ -1,10 +1,10 @@
 import { readdirSync } from "node:fs";
 import { basename, join, relative, resolve } from "node:path";
-import type { Command } from "commander";
 import { byName } from "../../topology/names.js";
 import { planFiles } from "../../topology/plan-text/plan-text.js";
 import { root } from "../checkout.js";
-import { type CliCommand, type SetExitStatus, UsageError } from "../cli-command.js";
+import { UsageError } from "../cli-command.js";
+import type { CliCommand } from "../command.js";
 import { type ComparedFile, compareFolder, writeFolder } from "../operations/plan-folder.js";
 import { loadPlanSource, missingPackage } from "../operations/plan-source.js";
 
@@ -30,7 +30,6 @@ export interface PlanOptions {
   readonly out?: string;
   readonly inventory?: string;
   readonly check?: true;
-  readonly json?: true;
 }
 
 /** A stack's plan, compared with its directory. */
@@ -43,24 +42,24 @@ export interface PlanReport {
   readonly files: readonly ComparedFile[];
 }
 
-export const plan: CliCommand = {
-  register(program: Command, finish: SetExitStatus): void {
-    program
-      .command("plan")
-      .summary("Render each server's configuration for review")
-      .description("Render each server's configuration as files for review in pull requests.")
+export const plan: CliCommand<PlanOptions> = {
+  name: "plan",
+  summary: "Render each server's configuration for review",
+  description: "Render each server's configuration as files for review in pull requests.",
+  details,
+  needs: "nothing",
+  configure: (command) =>
+    command
       .argument("[files...]", "stack files (default: every Pulumi.<stack>.yaml of the project)")
       .option("--out <directory>", "output directory (default: plans/ in the project)")
       .option("--inventory <file>", "inventory to use, for a single stack with consortium:inventory")
-      .option("--check", "show the diff from the existing plans without writing")
-      .option("--json", "print the comparison as JSON [{stack, folder, files: [{name, state, diff}]}]")
-      .addHelpText("after", details)
-      .action(async (files: string[], options: PlanOptions) => {
-        const reports = await planReports(files, options);
-        if (!options.check) for (const { folder, files: compared } of reports) writeFolder(folder, compared);
-        process.stdout.write(options.json ? jsonOf(reports) : planReportText(reports, options.check));
-        if (options.check && reports.some(differs)) finish(1);
-      });
+      .option("--check", "show the diff from the existing plans without writing"),
+  json: "print the comparison as JSON [{stack, folder, files: [{name, state, diff}]}]",
+  async run({ options }, files: readonly string[]) {
+    const reports = await planReports(files, options);
+    if (!options.check) for (const { folder, files: compared } of reports) writeFolder(folder, compared);
+    const status = options.check && reports.some(differs) ? 1 : 0;
+    return { report: reports.map(documentOf), text: planReportText(reports, options.check), status };
   },
 };
 
@@ -129,11 +128,6 @@ function written({ files }: PlanReport): string {
   return `${files.length} files${changes.length === 0 ? ", unchanged" : `: ${changes.join(", ")}`}`;
 }
 
-function jsonOf(reports: readonly PlanReport[]): string {
-  const content = reports.map(({ stack, folder, files }) => ({
-    stack,
-    folder,
-    files: files.map(({ name, state, diff }) => ({ name, state, diff })),
-  }));
-  return `${JSON.stringify(content, null, 2)}\n`;
+function documentOf({ stack, folder, files }: PlanReport) {
+  return { stack, folder, files: files.map(({ name, state, diff }) => ({ name, state, diff })) };
 }

@@ -1,15 +1,14 @@
-import type { Command } from "commander";
 import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import type { Observation, ObservedContainer } from "../../topology/status/observed.js";
-import type { CliCommand, SetExitStatus } from "../cli-command.js";
+import type { CliCommand } from "../command.js";
 import { inspectServers } from "../operations/inspect.js";
 import { selectionHelp, selectServices, servicesArgument } from "../operations/selection.js";
-import { loadPlan, resolveStack } from "../operations/stack-ref.js";
+import { loadPlan } from "../operations/stack-ref.js";
 import { reportUnanswered } from "../operations/unreachable.js";
 import { formatDuration } from "../output/duration.js";
-import { type Cell, type Paint, paintFor, plain, table } from "../output/table.js";
+import { type Cell, type Paint, plain, table } from "../output/table.js";
 
 const details = `
 Lists the planned services and any unplanned containers that have the stack's label. For health checks, use
@@ -21,13 +20,6 @@ Examples:
   ./consortium ps --stack prod 'org:Org5' --json
 
 Exit status: 0 success, 2 a server could not be queried.`;
-
-/** Parsed command-line options. */
-interface PsOptions {
-  readonly stack?: string;
-  readonly file?: string;
-  readonly json?: true;
-}
 
 /** One container, or a planned container that is missing. */
 export interface PsRow {
@@ -46,29 +38,22 @@ export interface PsRow {
 }
 
 export const ps: CliCommand = {
-  register(program: Command, finish: SetExitStatus): void {
-    program
-      .command("ps")
-      .summary("List containers")
-      .description("List the stack's containers on all servers.")
-      .argument(...servicesArgument)
-      .option("--stack <name>", "stack name (default: the selected stack)")
-      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
-      .option("--json", "print the containers as a JSON array")
-      .addHelpText("after", details)
-      .action(async (patterns: readonly string[], options: PsOptions) => {
-        const plan = await loadPlan(await resolveStack(options));
-        const services = selectServices(plan, patterns);
-        const observed = await ConnectionPool.during(
-          (connections) => inspectServers(connections, plan, services, []),
-          failFast,
-        );
-        const rows = psRows(plan, services, observed, patterns.length === 0 ? "all" : "selected");
-        process.stdout.write(
-          options.json ? `${JSON.stringify(rows, null, 2)}\n` : psText(rows, paintFor(process.stdout)),
-        );
-        reportUnanswered(unansweredIn(observed), finish);
-      });
+  name: "ps",
+  summary: "List containers",
+  description: "List the stack's containers on all servers.",
+  details,
+  needs: "stack",
+  configure: (command) => command.argument(...servicesArgument),
+  json: "print the containers as a JSON array",
+  async run({ place, paint }, patterns: readonly string[]) {
+    const plan = await loadPlan(place);
+    const services = selectServices(plan, patterns);
+    const observed = await ConnectionPool.during(
+      (connections) => inspectServers(connections, plan, services, []),
+      failFast,
+    );
+    const rows = psRows(plan, services, observed, patterns.length === 0 ? "all" : "selected");
+    return { report: rows, text: psText(rows, paint), ...reportUnanswered(unansweredIn(observed)) };
   },
 };
 

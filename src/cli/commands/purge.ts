@@ -1,8 +1,7 @@
-import type { Command } from "commander";
 import type { SshHost } from "../../runtime/host.js";
 import { leaveNamespace } from "../../steps/kubernetes/namespace.js";
 import { type ClusterPlan, hasCluster } from "../../topology/model/plan.js";
-import type { CliCommand, SetExitStatus } from "../cli-command.js";
+import type { Change, CliCommand } from "../command.js";
 import { listStackObjects } from "../kubernetes/labelled.js";
 import { readCurrentState } from "../operations/current-state.js";
 import {
@@ -14,10 +13,8 @@ import {
 import { orphans } from "../operations/orphans.js";
 import { runPulumi } from "../operations/pulumi.js";
 import { decidePurge, type PurgeDecision } from "../operations/purge-decision.js";
-import { recordEvent } from "../operations/record-event.js";
-import { loadPlan, loadStackServers, resolveStack, type StackRef } from "../operations/stack-ref.js";
+import { loadPlan, loadStackServers, type StackRef } from "../operations/stack-ref.js";
 import { nameIn, networkOf, type StateExport } from "../operations/state.js";
-import { confirm } from "../output/confirm.js";
 
 const details = `
 With consortium:data: keep, the volumes, keys and genesis block are protected. To delete such a stack completely:
@@ -30,50 +27,41 @@ stack. Ledgers and keys cannot be recovered. It refuses while any container of t
 other networks. Servers in the stack file that no longer run any service are included.
 
 Examples:
+  ./consortium purge --stack prod --dry-run
   ./consortium purge --stack prod
   ./consortium purge --stack prod --file stacks/Pulumi.prod.yaml --yes
 
 Exit status: 0 done, 1 refused, 2 a server or the state could not be queried.`;
 
-/** Parsed command-line options. */
-interface PurgeOptions {
-  readonly stack: string;
-  readonly file?: string;
-  readonly yes?: true;
-}
-
 export const purge: CliCommand = {
-  register(program: Command, finish: SetExitStatus): void {
-    program
-      .command("purge")
-      .summary("Delete the retained data of a destroyed stack")
-      .description("Delete the retained data and keys of a destroyed stack. This cannot be undone.")
-      .requiredOption("--stack <name>", "stack to purge")
-      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
-      .option("--yes", "skip the confirmation prompt")
-      .addHelpText("after", details)
-      .action(async (options: PurgeOptions) => {
-        const place = await resolveStack(options);
-        const plan = await loadPlan(place);
-        const state = await readCurrentState(place, plan);
-        const { decision, remove } = await (hasCluster(plan)
-          ? findRetainedInCluster(plan, state)
-          : findRetainedOnServers(place, state));
-        process.stderr.write(intentText(place, decision));
-        if (decision.kind === "refuse") return finish(1);
-        if (!options.yes && !(await confirm("Type the stack's name to remove all this:", place.label)))
-          return finish(1);
-
-        const removed = [...decision.volumes, ...decision.bridges].map(
-          ({ server, name }) => `${server}/${name}`,
-        );
-        await recordEvent(place, { verb: "purge", arguments: { removed } }, async () => {
-          await remove(decision);
-          await destroyProtectedResources(place);
-          return 0;
-        });
-        process.stdout.write(`${place.stack} is purged\n`);
-      });
+  name: "purge",
+  summary: "Delete the retained data of a destroyed stack",
+  description: "Delete the retained data and keys of a destroyed stack. This cannot be undone.",
+  details,
+  needs: "stack",
+  requiresStackName: true,
+  dryRun: "list the data without deleting it",
+  json: "print the result as JSON {stack, removed, refused, done}; progress goes to stderr",
+  async run({ place }) {
+    const plan = await loadPlan(place);
+    const state = await readCurrentState(place, plan);
+    const { decision, remove } = await (hasCluster(plan)
+      ? findRetainedInCluster(plan, state)
+      : findRetainedOnServers(place, state));
+    process.stderr.write(intentText(place, decision));
+    const report = { stack: place.stack, removed: [], refused: [], done: false };
+    if (decision.kind === "refuse") return { report: { ...report, refused: decision.reasons }, status: 1 };
+    const removed = [...decision.volumes, ...decision.bridges].map(({ server, name }) => `${server}/${name}`);
+    const change: Change = {
+      confirm: { question: "Type the stack's name to remove all this:", answer: place.label },
+      audit: { removed },
+      async apply() {
+        await remove(decision);
+        await destroyProtectedResources(place);
+        return { report: { ...report, removed, done: true }, text: `${place.stack} is purged\n` };
+      },
+    };
+    return { report: { ...report, removed }, change };
   },
 };
 

@@ -1,14 +1,12 @@
-import type { Command } from "commander";
-import { type CliCommand, type SetExitStatus, UsageError } from "../cli-command.js";
+import { UsageError } from "../cli-command.js";
+import type { Change, CliCommand } from "../command.js";
 import { acceptStaleState, readCurrentState } from "../operations/current-state.js";
 import { listStackBridges, listStackContainers, removeLabelled } from "../operations/labelled.js";
 import { type Orphans, orphans, stuckImageDeletes } from "../operations/orphans.js";
 import { attemptPulumi, runPulumi } from "../operations/pulumi.js";
-import { recordEvent } from "../operations/record-event.js";
 import { rerunPreparation } from "../operations/rerun-preparation.js";
-import { exportState, importState, loadPlan, resolveStack, type StackRef } from "../operations/stack-ref.js";
+import { exportState, importState, loadPlan, type StackRef } from "../operations/stack-ref.js";
 import { networkOf, type StateExport } from "../operations/state.js";
-import { confirm } from "../output/confirm.js";
 
 const details = `
 A killed update can leave the state locked, and orphaned containers whose names make the next pulumi up fail.
@@ -34,75 +32,55 @@ Examples:
 
 Exit status: 0 done, 1 refused, 2 a server or the state could not be queried.`;
 
-/** Parsed command-line options. */
-interface RepairOptions {
-  readonly stack?: string;
-  readonly file?: string;
-  readonly acceptStaleState?: true;
-  readonly dryRun?: true;
-  readonly yes?: true;
-  readonly json?: true;
-}
-
-export const repair: CliCommand = {
-  register(program: Command, finish: SetExitStatus): void {
-    program
-      .command("repair")
-      .summary("Repair a stack after an interrupted update")
-      .description("Repair a stack after an interrupted update, so that pulumi up can continue.")
-      .option("--stack <name>", "stack name (default: the selected stack)")
-      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
-      .option("--accept-stale-state", "continue from a stale state; removes containers that are not in it")
-      .option("--dry-run", "show the planned changes without applying them")
-      .option("--yes", "skip the confirmation prompt")
-      .option("--json", "print the result as JSON {stack, network, removed, left}; progress goes to stderr")
-      .addHelpText("after", details)
-      .action(async (options: RepairOptions) => {
-        const place = await resolveStack(options);
-        const plan = await loadPlan(place);
-        const { servers } = plan;
-        const state = await (options.acceptStaleState ? exportState(place) : readCurrentState(place, plan));
-        const [containers, bridges] = await Promise.all([
-          listStackContainers(place.label, servers),
-          listStackBridges(place.label, servers),
-        ]);
-        const found: FoundOrphans = {
-          container: orphans(state, "container", containers),
-          network: orphans(state, "network", bridges),
-        };
-        process.stderr.write(intentText(place, found));
-        const { acceptStaleState: accepted = false } = options;
-        if (accepted)
-          process.stderr.write(
-            "  accept this state as current; keys that exist only in a newer state remain lost\n",
-          );
-        if (options.dryRun) {
-          if (options.json) process.stdout.write(jsonOf(place, state, found));
-          return;
-        }
-        if (!options.yes && !(await confirm("Continue? Type yes:", "yes"))) return finish(1);
-
-        const removed = [...found.container.remove, ...found.network.remove].map(
-          ({ server, name }) => `${server}/${name}`,
-        );
-        await recordEvent(
-          place,
-          { verb: "repair", arguments: { removed, ...(accepted ? { staleState: "accepted" } : {}) } },
-          async () => {
-            await releaseLock(place);
-            await removeLabelled("container", found.container.remove, servers);
-            await removeLabelled("network", found.network.remove, servers);
-            await rerunPreparation(state, servers);
-            await refresh(place);
-            if (stuckImageDeletes(state).length > 0) await retainImagesInUse(place);
-            if (accepted) await acceptStaleState(plan, state);
-            return 0;
-          },
-        );
-        process.stdout.write(
-          options.json ? jsonOf(place, state, found) : `${place.stack} is repaired; run: pulumi up\n`,
-        );
-      });
+export const repair: CliCommand<{ readonly acceptStaleState?: true }> = {
+  name: "repair",
+  summary: "Repair a stack after an interrupted update",
+  description: "Repair a stack after an interrupted update, so that pulumi up can continue.",
+  details,
+  needs: "stack",
+  configure: (command) =>
+    command.option(
+      "--accept-stale-state",
+      "continue from a stale state; removes containers that are not in it",
+    ),
+  dryRun: "show the planned changes without applying them",
+  json: "print the result as JSON {stack, network, removed, left}; progress goes to stderr",
+  async run({ place, options }) {
+    const plan = await loadPlan(place);
+    const { servers } = plan;
+    const state = await (options.acceptStaleState ? exportState(place) : readCurrentState(place, plan));
+    const [containers, bridges] = await Promise.all([
+      listStackContainers(place.label, servers),
+      listStackBridges(place.label, servers),
+    ]);
+    const found: FoundOrphans = {
+      container: orphans(state, "container", containers),
+      network: orphans(state, "network", bridges),
+    };
+    process.stderr.write(intentText(place, found));
+    const { acceptStaleState: accepted = false } = options;
+    if (accepted)
+      process.stderr.write(
+        "  accept this state as current; keys that exist only in a newer state remain lost\n",
+      );
+    const removed = [...found.container.remove, ...found.network.remove].map(
+      ({ server, name }) => `${server}/${name}`,
+    );
+    const report = reportOf(place, state, found);
+    const change: Change = {
+      audit: { removed, ...(accepted ? { staleState: "accepted" } : {}) },
+      async apply() {
+        await releaseLock(place);
+        await removeLabelled("container", found.container.remove, servers);
+        await removeLabelled("network", found.network.remove, servers);
+        await rerunPreparation(state, servers);
+        await refresh(place);
+        if (stuckImageDeletes(state).length > 0) await retainImagesInUse(place);
+        if (accepted) await acceptStaleState(plan, state);
+        return { report, text: `${place.stack} is repaired; run: pulumi up\n` };
+      },
+    };
+    return { report, change };
   },
 };
 
@@ -166,10 +144,10 @@ async function retainImagesInUse(place: StackRef): Promise<void> {
   await importState(place, { ...state, deployment: { ...state.deployment, resources } });
 }
 
-function jsonOf({ stack }: StackRef, state: StateExport, found: FoundOrphans): string {
+function reportOf({ stack }: StackRef, state: StateExport, found: FoundOrphans) {
   // Container entries have no `kind`, for backward compatibility.
   const kindOf = (kind: keyof FoundOrphans) => (kind === "container" ? {} : { kind });
-  const report = {
+  return {
     stack,
     network: networkOf(state) ?? null,
     removed: kinds.flatMap((kind) =>
@@ -184,5 +162,4 @@ function jsonOf({ stack }: StackRef, state: StateExport, found: FoundOrphans): s
       })),
     ),
   };
-  return `${JSON.stringify(report, null, 2)}\n`;
 }

@@ -1,4 +1,3 @@
-import type { Command } from "commander";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { heldVariable } from "../../steps/gates/member.js";
 import { observe, observeBeforeStop } from "../../steps/gates/observe.js";
@@ -9,20 +8,18 @@ import type { PlannedService } from "../../topology/model/service.js";
 import { isBroken, isUp } from "../../topology/quorum/health.js";
 import { heightsOf } from "../../topology/quorum/heights.js";
 import { wavesOf } from "../../topology/waves.js";
-import { type CliCommand, type SetExitStatus, UsageError } from "../cli-command.js";
+import { UsageError } from "../cli-command.js";
+import type { Change, CliCommand } from "../command.js";
 import { requireClaims } from "../kubernetes/claims.js";
 import { commandHooks } from "../networks.js";
-import { type CommandContext, quorumWithClient, withQuorumLock } from "../operations/command-context.js";
+import { type CommandContext, quorumWithClient } from "../operations/command-context.js";
 import { readCurrentState } from "../operations/current-state.js";
 import { streamPulumi } from "../operations/pulumi.js";
 import { prepareRebuild, waitUntilRebuilt } from "../operations/rebuild-member.js";
-import { recordEvent } from "../operations/record-event.js";
 import { planReplacement, type Replacement } from "../operations/replacement.js";
 import { selectService } from "../operations/selection.js";
-import { resolveStack, type StackRef } from "../operations/stack-ref.js";
+import type { StackRef } from "../operations/stack-ref.js";
 import { networkOf } from "../operations/state.js";
-import { withCommandContext } from "../operations/with-command-context.js";
-import { confirm } from "../output/confirm.js";
 
 const details = `
 Rebuilds a quorum member whose disk or volume is lost. The member restarts under the same name with an empty volume and
@@ -30,7 +27,7 @@ replicates its data from the other members. This command:
 
   1. checks that the data is missing and that the quorum can operate without the member,
   2. shows the planned changes and prompts for confirmation,
-  3. removes a Raft orderer from its channels and marks its keys for replacement, so that it rejoins as a new consenter,
+  3. if the member must rejoin with new keys, removes it from the network and marks its keys for replacement,
   4. records on the server that the data loss is accepted,
   5. runs pulumi up --refresh, which recreates the volume and container and rejoins the member,
   6. waits until the member is in sync.
@@ -44,16 +41,6 @@ Examples:
   ./consortium replace kafka2 --stack prod --yes --json
 
 Exit status: 0 rebuilt, 1 refused, 2 a query or pulumi up failed.`;
-
-/** Parsed command-line options. */
-interface ReplaceOptions {
-  readonly stack?: string;
-  readonly file?: string;
-  readonly withData?: true;
-  readonly dryRun?: true;
-  readonly yes?: true;
-  readonly json?: true;
-}
 
 /** The result of `replace`. */
 export interface ReplaceReport extends Replacement {
@@ -69,64 +56,49 @@ export interface ReplaceReport extends Replacement {
   readonly done: boolean;
 }
 
-export const replace: CliCommand = {
-  register(program: Command, finish: SetExitStatus): void {
-    program
-      .command("replace")
-      .summary("Rebuild a node after data loss")
-      .description("Rebuild a quorum member after data loss, from the data of the other members.")
+export const replace: CliCommand<{ readonly withData?: true }> = {
+  name: "replace",
+  summary: "Rebuild a node after data loss",
+  description: "Rebuild a quorum member after data loss, from the data of the other members.",
+  details,
+  needs: "connections",
+  configure: (command) =>
+    command
       .argument("<service>", "service name")
-      .option("--stack <name>", "stack name (default: the selected stack)")
-      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
-      .option("--with-data", "delete the member's existing data, e.g. if it is corrupt")
-      .option("--dry-run", "show the planned changes and the Pulumi preview without applying them")
-      .option("--yes", "skip the confirmation prompt")
-      .option("--json", "print the result as JSON; progress goes to stderr")
-      .addHelpText("after", details)
-      .action(async (pattern: string, options: ReplaceOptions) => {
-        const place = await resolveStack(options);
-        await withCommandContext(place, async (context) => {
-          const service = selectService(context.plan, pattern);
-          const quorum = quorumOf(service, context);
-          await requireClaims(context.plan, [service]);
-          const found = await assessMember(service, quorum, context, place, options);
-          const print = (done: boolean) => {
-            const report: ReplaceReport = { stack: place.stack, ...found, done };
-            if (options.json) process.stdout.write(`${JSON.stringify(report, null, 2)}\n`);
-          };
-          logProgress(intentText(place.stack, found));
-          if (found.refused.length > 0) {
-            print(false);
-            return finish(1);
-          }
-          if (options.dryRun) {
-            await streamPulumi(place, ["preview", "--refresh"]);
-            return print(false);
-          }
-          if (!options.yes && !(await confirm("Continue? Type yes:", "yes"))) return finish(1);
-
-          const act = { verb: "replace", arguments: { service: service.name, way: found.way } };
-          await recordEvent(place, act, async () => {
-            if (found.way !== "go on")
-              await withQuorumLock("replace", wavesOf(context.plan, [service]), context, async () => {
-                // Check again: the quorum may have changed during the confirmation prompt.
-                const now = await assessMember(service, quorum, context, place, options);
-                if (now.refused.length > 0) throw new UsageError(intentText(place.stack, now));
-                await prepareRebuild(service, quorum, found, { context, place });
-              });
-            if (found.alsoLost.length > 0) return 0;
-            const held = await otherVoters(service, quorum, context);
-            await streamPulumi(place, ["up", "--yes", "--skip-preview", "--refresh"], {
-              [heldVariable]: held.join(","),
-            });
-            await waitUntilRebuilt(service, quorum, context);
-            if (held.length > 0) await streamPulumi(place, ["up", "--yes", "--skip-preview"]);
-            return 0;
+      .option("--with-data", "delete the member's existing data, e.g. if it is corrupt"),
+  dryRun: "show the planned changes and the Pulumi preview without applying them",
+  json: "print the result as JSON; progress goes to stderr",
+  async run({ place, context, options }, pattern: string) {
+    const service = selectService(context.plan, pattern);
+    const quorum = quorumOf(service, context);
+    await requireClaims(context.plan, [service]);
+    const found = await assessMember(service, quorum, context, place, options);
+    const report: ReplaceReport = { stack: place.stack, ...found, done: false };
+    process.stderr.write(intentText(place.stack, found));
+    if (found.refused.length > 0) return { report, status: 1 };
+    if (options.dryRun) await streamPulumi(place, ["preview", "--refresh"]);
+    const change: Change = {
+      audit: { service: service.name, way: found.way },
+      async apply(withLease) {
+        if (found.way !== "go on")
+          await withLease(wavesOf(context.plan, [service]), async () => {
+            // Check again: the quorum may have changed during the confirmation prompt.
+            const now = await assessMember(service, quorum, context, place, options);
+            if (now.refused.length > 0) throw new UsageError(intentText(place.stack, now));
+            await prepareRebuild(service, quorum, found, { context, place });
           });
-          print(found.alsoLost.length === 0);
-          logProgress(resultText(place.stack, found));
+        const notice = resultText(place.stack, found);
+        if (found.alsoLost.length > 0) return { report, notice };
+        const held = await otherVoters(service, quorum, context);
+        await streamPulumi(place, ["up", "--yes", "--skip-preview", "--refresh"], {
+          [heldVariable]: held.join(","),
         });
-      });
+        await waitUntilRebuilt(service, quorum, context);
+        if (held.length > 0) await streamPulumi(place, ["up", "--yes", "--skip-preview"]);
+        return { report: { ...report, done: true }, notice };
+      },
+    };
+    return { report, change };
   },
 };
 
@@ -258,9 +230,4 @@ function resultText(stack: string, { service, alsoLost: [next] }: ReplaceAssessm
   return next === undefined
     ? `${service} is rebuilt\n`
     : `${service} will be rebuilt together with ${next}, which has also lost its data.\nNext: ./consortium replace ${next} --stack ${stack}\n`;
-}
-
-/** Progress goes to stderr, so that --json prints one document. */
-function logProgress(text: string): void {
-  process.stderr.write(text);
 }

@@ -1,22 +1,18 @@
-import type { Command } from "commander";
 import { isPod } from "../../runtime/pod.js";
 import { outputOf, rootShell } from "../../runtime/shell.js";
-import { messageOf } from "../../runtime/ssh/errors.js";
 import { serverOf } from "../../steps/gates/member.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import { withMembers } from "../../topology/sidecars.js";
 import { wavesOf } from "../../topology/waves.js";
-import { type CliCommand, type ExitStatus, type SetExitStatus, UsageError } from "../cli-command.js";
+import { UsageError } from "../cli-command.js";
+import type { Change, CliCommand } from "../command.js";
 import { runOneOffPod } from "../kubernetes/one-off-pod.js";
 import { commandHooks } from "../networks.js";
-import { type CommandContext, queryContainerStates, withQuorumLock } from "../operations/command-context.js";
+import { type CommandContext, queryContainerStates } from "../operations/command-context.js";
 import type { ServiceResult } from "../operations/power.js";
-import { recordEvent } from "../operations/record-event.js";
 import { planRestart, type RestartPlan, rollingRestart } from "../operations/rolling-restart.js";
 import { selectionHelp, selectServices } from "../operations/selection.js";
-import { resolveStack } from "../operations/stack-ref.js";
-import { withCommandContext } from "../operations/with-command-context.js";
-import { confirm } from "../output/confirm.js";
+import { logProgress } from "../output/output.js";
 import { paintFor, table } from "../output/table.js";
 
 const details = `
@@ -24,7 +20,7 @@ Restarts one container at a time and waits until it is in sync, with the same ch
 Within a quorum, unready members restart first and the leader last. A sidecar restarts while its member is stopped.
 The command refuses if a quorum cannot tolerate the loss of a member, and aborts at the first member that does not
 recover. It applies no configuration changes; use pulumi up --refresh to recreate a missing container.
-With --rebuild-state each peer rebuilds its state database, including CouchDB, and is ready after replaying all blocks.
+With --rebuild-state each peer rebuilds its state database and is ready after replaying all blocks.
 ${selectionHelp}
 
 Examples:
@@ -35,16 +31,6 @@ Examples:
 
 Exit status: 0 restarted, 1 refused or a service did not recover, 2 a server could not be queried.`;
 
-/** Parsed command-line options. */
-interface RestartOptions {
-  readonly stack?: string;
-  readonly file?: string;
-  readonly yes?: true;
-  readonly dryRun?: true;
-  readonly rebuildState?: true;
-  readonly json?: true;
-}
-
 /** The plan and result of a restart. */
 export interface RestartReport extends RestartPlan {
   readonly stack: string;
@@ -53,65 +39,49 @@ export interface RestartReport extends RestartPlan {
   readonly failed?: string;
 }
 
-export const restart: CliCommand = {
-  register(program: Command, finish: SetExitStatus): void {
-    program
-      .command("restart")
-      .summary("Restart services one at a time")
-      .description("Perform a rolling restart. Each service must be in sync before the next one restarts.")
+export const restart: CliCommand<{ readonly rebuildState?: true }> = {
+  name: "restart",
+  summary: "Restart services one at a time",
+  description: "Perform a rolling restart. Each service must be in sync before the next one restarts.",
+  details,
+  needs: "connections",
+  configure: (command) =>
+    command
       .argument("<services...>", "service names or patterns")
-      .option("--stack <name>", "stack name (default: the selected stack)")
-      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
-      .option("--rebuild-state", "rebuild each peer's state database from its blocks")
-      .option("--dry-run", "show the restart order and readiness conditions without restarting")
-      .option("--yes", "skip the confirmation prompt")
-      .option("--json", "print the plan and result as JSON; progress goes to stderr")
-      .addHelpText("after", details)
-      .action(async (patterns: readonly string[], options: RestartOptions) => {
-        const place = await resolveStack(options);
-        await withCommandContext(place, async (context) => {
-          const { plan } = context;
-          const services = withMembers(selectServices(plan, patterns), plan.services);
-          const waves = wavesOf(plan, services);
-          const work = options.rebuildState ? stateRebuildTasks(services, context) : undefined;
-          const absent = [...(await queryContainerStates(services, context))]
-            .filter(([, { status }]) => status === "absent")
-            .map(([name]) => `${name}: its container is missing; pulumi up --refresh recreates it`);
-          const planned = await planRestart(waves, context);
-          const decided = { ...planned, refused: [...absent, ...planned.refused] };
-          const shown = options.json ? process.stderr : process.stdout;
-          shown.write(planText(place.stack, decided));
-          const print = (report: RestartReport) => {
-            if (options.json) process.stdout.write(`${JSON.stringify(report, null, 2)}\n`);
-          };
-          const restarted: ServiceResult[] = [];
-          if (decided.refused.length > 0 || options.dryRun) {
-            print({ stack: place.stack, ...decided, restarted });
-            return decided.refused.length > 0 ? finish(1) : undefined;
-          }
-          if (!options.yes && !(await confirm("Continue? Type yes:", "yes"))) return finish(1);
-
-          const names = services.map(({ name }) => name);
-          const rebuild = options.rebuildState ? { rebuildState: true } : {};
-          const act = { verb: "restart", arguments: { services: names, ...rebuild } };
-          const status = await recordEvent(place, act, async (): Promise<ExitStatus> => {
-            try {
-              await withQuorumLock("restart", waves, context, () =>
-                rollingRestart(waves, context, progress, (done) => restarted.push(done), work),
-              );
-              print({ stack: place.stack, ...decided, restarted });
-              return 0;
-            } catch (error) {
-              const left = services.filter(({ name }) => restarted.every(({ service }) => service !== name));
-              process.stderr.write(`${messageOf(error)}\n${abortedText(left.map(({ name }) => name))}`);
-              print({ stack: place.stack, ...decided, restarted, failed: messageOf(error) });
-              return 1;
-            }
-          });
-          if (status !== 0) return finish(status);
-          shown.write(`all ${restarted.length} restarted and ready\n`);
-        });
-      });
+      .option("--rebuild-state", "rebuild each peer's state database from its blocks"),
+  dryRun: "show the restart order and readiness conditions without restarting",
+  json: "print the plan and result as JSON; progress goes to stderr",
+  async run({ place, context, options, show }, patterns: readonly string[]) {
+    const { plan } = context;
+    const services = withMembers(selectServices(plan, patterns), plan.services);
+    const waves = wavesOf(plan, services);
+    const work = options.rebuildState ? stateRebuildTasks(services, context) : undefined;
+    const absent = [...(await queryContainerStates(services, context))]
+      .filter(([, { status }]) => status === "absent")
+      .map(([name]) => `${name}: its container is missing; pulumi up --refresh recreates it`);
+    const planned = await planRestart(waves, context);
+    const refused = [...absent, ...planned.refused];
+    const restarted: ServiceResult[] = [];
+    const report: RestartReport = { stack: place.stack, ...planned, refused, restarted };
+    show(planText(place.stack, report));
+    if (refused.length > 0) return { report, status: 1 };
+    const names = services.map(({ name }) => name);
+    const change: Change = {
+      audit: { services: names, ...(options.rebuildState ? { rebuildState: true } : {}) },
+      async apply(withLease) {
+        await withLease(waves, () =>
+          rollingRestart(waves, context, logProgress, (done) => restarted.push(done), work),
+        );
+        show(`all ${restarted.length} restarted and ready\n`);
+        return { report };
+      },
+      onError(failed) {
+        const left = names.filter((name) => restarted.every(({ service }) => service !== name));
+        const notice = `${failed}\nrestart aborted; not restarted or not ready: ${left.join(", ")}\n`;
+        return { report: { ...report, failed }, notice };
+      },
+    };
+    return { report, change };
   },
 };
 
@@ -152,14 +122,6 @@ function stateRebuildTasks(
       },
     ]),
   );
-}
-
-function progress(line: string): void {
-  process.stderr.write(`${line}\n`);
-}
-
-function abortedText(names: readonly string[]): string {
-  return `restart aborted; not restarted or not ready: ${names.join(", ")}\n`;
 }
 
 /** Formats the restart order and its reasons. */

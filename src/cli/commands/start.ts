@@ -1,14 +1,10 @@
-import type { Command } from "commander";
-import { messageOf } from "../../runtime/ssh/errors.js";
 import { withSidecars } from "../../topology/sidecars.js";
 import { wavesOf } from "../../topology/waves.js";
-import type { CliCommand, ExitStatus, SetExitStatus } from "../cli-command.js";
-import { isActive, queryContainerStates, withQuorumLock } from "../operations/command-context.js";
+import type { Change, CliCommand, Outcome } from "../command.js";
+import { isActive, queryContainerStates } from "../operations/command-context.js";
 import { type ServiceResult, startWaves } from "../operations/power.js";
-import { recordEvent } from "../operations/record-event.js";
 import { selectionHelp, selectServices, servicesArgument } from "../operations/selection.js";
-import { resolveStack } from "../operations/stack-ref.js";
-import { withCommandContext } from "../operations/with-command-context.js";
+import { logProgress } from "../output/output.js";
 
 const details = `
 Starts stopped containers in the same order and with the same readiness checks as pulumi up. Running containers are
@@ -23,14 +19,6 @@ Examples:
 
 Exit status: 0 ready, 1 a service did not start or is missing, 2 a server could not be queried.`;
 
-/** Parsed command-line options. */
-interface StartOptions {
-  readonly stack?: string;
-  readonly file?: string;
-  readonly dryRun?: true;
-  readonly json?: true;
-}
-
 /** The result of `start`. */
 export interface StartReport {
   readonly stack: string;
@@ -42,63 +30,44 @@ export interface StartReport {
 }
 
 export const start: CliCommand = {
-  register(program: Command, finish: SetExitStatus): void {
-    program
-      .command("start")
-      .summary("Start stopped services")
-      .description(
-        "Start stopped services in dependency order. Each phase must be ready before the next one starts.",
-      )
-      .argument(...servicesArgument)
-      .option("--stack <name>", "stack name (default: the selected stack)")
-      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
-      .option("--dry-run", "show the services to start without starting them")
-      .option("--json", "print the result as JSON; progress goes to stderr")
-      .addHelpText("after", details)
-      .action(async (patterns: readonly string[], options: StartOptions) => {
-        const place = await resolveStack(options);
-        await withCommandContext(place, async (context) => {
-          const services = withSidecars(selectServices(context.plan, patterns), context.plan.services);
-          const states = await queryContainerStates(services, context);
-          const absent = services.filter(({ name }) => states.get(name)?.status === "absent");
-          const stopped = services.filter(({ name }) => {
-            const state = states.get(name);
-            return state !== undefined && state.status !== "absent" && !isActive(state);
-          });
-          const names = stopped.map(({ name }) => name);
-          const report = (more: Pick<StartReport, "started" | "failed">): StartReport => ({
-            stack: place.stack,
-            stopped: names,
-            absent: absent.map(({ name }) => name),
-            ...more,
-          });
-          const print = (done: StartReport) =>
-            process.stdout.write(options.json ? `${JSON.stringify(done, null, 2)}\n` : startText(done));
-          if (stopped.length === 0 || options.dryRun) {
-            print(report({ started: [] }));
-            return absent.length > 0 ? finish(1) : undefined;
-          }
-          const act = { verb: "start", arguments: { services: names } };
-          const started: ServiceResult[] = [];
-          const status = await recordEvent(place, act, async (): Promise<ExitStatus> => {
-            const logProgress = (line: string) => process.stderr.write(`${line}\n`);
-            const reported = (done: ServiceResult) => started.push(done);
-            try {
-              const again = "run ./consortium start again to resume";
-              const waves = wavesOf(context.plan, stopped);
-              await withQuorumLock("start", waves, context, () =>
-                startWaves(waves, context, logProgress, reported, { again }),
-              );
-              print(report({ started }));
-              return absent.length > 0 ? 1 : 0;
-            } catch (error) {
-              print(report({ started, failed: messageOf(error) }));
-              return 1;
-            }
-          });
-          if (status !== 0) finish(status);
-        });
-      });
+  name: "start",
+  summary: "Start stopped services",
+  description:
+    "Start stopped services in dependency order. Each phase must be ready before the next one starts.",
+  details,
+  needs: "connections",
+  configure: (command) => command.argument(...servicesArgument),
+  dryRun: "show the services to start without starting them",
+  json: "print the result as JSON; progress goes to stderr",
+  async run({ place, context }, patterns: readonly string[]) {
+    const services = withSidecars(selectServices(context.plan, patterns), context.plan.services);
+    const states = await queryContainerStates(services, context);
+    const absent = services.map(({ name }) => name).filter((name) => states.get(name)?.status === "absent");
+    const stopped = services.filter(({ name }) => {
+      const state = states.get(name);
+      return state !== undefined && state.status !== "absent" && !isActive(state);
+    });
+    const names = stopped.map(({ name }) => name);
+    const started: ServiceResult[] = [];
+    const outcome = (more: Pick<StartReport, "failed"> = {}): Outcome => {
+      const report: StartReport = { stack: place.stack, stopped: names, absent, started, ...more };
+      return { report, text: startText(report), status: absent.length > 0 ? 1 : 0 };
+    };
+    if (stopped.length === 0) return outcome();
+    const change: Change = {
+      confirm: false,
+      audit: { services: names },
+      async apply(withLease) {
+        const again = "run ./consortium start again to resume";
+        const waves = wavesOf(context.plan, stopped);
+        await withLease(waves, () =>
+          startWaves(waves, context, logProgress, (done) => started.push(done), { again }),
+        );
+        return outcome();
+      },
+      onError: (failed) => outcome({ failed }),
+    };
+    return { ...outcome(), change };
   },
 };
 

@@ -1,19 +1,18 @@
-import type { Command } from "commander";
 import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
 import { limits } from "../../runtime/limits.js";
 import { outputOf, rootShell } from "../../runtime/shell.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { hasCluster, type Plan } from "../../topology/model/plan.js";
 import type { PlannedService } from "../../topology/model/service.js";
-import type { CliCommand, SetExitStatus } from "../cli-command.js";
+import type { CliCommand } from "../command.js";
 import { measurePods } from "../kubernetes/stats.js";
 import { serversOf } from "../operations/inspect.js";
 import { selectionHelp, selectServices, servicesArgument } from "../operations/selection.js";
-import { loadPlan, resolveStack } from "../operations/stack-ref.js";
+import { loadPlan } from "../operations/stack-ref.js";
 import { parseStats, type ServerStats, type ServiceStats, statsScript } from "../operations/stats-read.js";
 import { reportUnanswered } from "../operations/unreachable.js";
 import { sizeText } from "../output/size.js";
-import { type Cell, type Paint, paintFor, plain, table } from "../output/table.js";
+import { type Cell, type Paint, plain, table } from "../output/table.js";
 
 const details = `
 Shows CPU, memory and disk I/O per service with its limits, and load, memory and network traffic per server. Network
@@ -27,13 +26,6 @@ Examples:
 
 Exit status: 0 success, 2 a server could not be queried.`;
 
-/** Parsed command-line options. */
-interface StatsOptions {
-  readonly stack?: string;
-  readonly file?: string;
-  readonly json?: true;
-}
-
 /** Resource usage, with sizes in bytes. */
 export interface StatsReport {
   readonly stack: string;
@@ -44,24 +36,17 @@ export interface StatsReport {
 }
 
 export const stats: CliCommand = {
-  register(program: Command, finish: SetExitStatus): void {
-    program
-      .command("stats")
-      .summary("Show resource usage")
-      .description("Show the current CPU, memory, disk and network usage of services and servers.")
-      .argument(...servicesArgument)
-      .option("--stack <name>", "stack name (default: the selected stack)")
-      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
-      .option("--json", "print the statistics as JSON, with sizes in bytes")
-      .addHelpText("after", details)
-      .action(async (patterns: readonly string[], options: StatsOptions) => {
-        const plan = await loadPlan(await resolveStack(options));
-        const report = await measure(plan, selectServices(plan, patterns));
-        process.stdout.write(
-          options.json ? `${JSON.stringify(report, null, 2)}\n` : statsText(report, paintFor(process.stdout)),
-        );
-        reportUnanswered(report.away, finish);
-      });
+  name: "stats",
+  summary: "Show resource usage",
+  description: "Show the current CPU, memory, disk and network usage of services and servers.",
+  details,
+  needs: "stack",
+  configure: (command) => command.argument(...servicesArgument),
+  json: "print the statistics as JSON, with sizes in bytes",
+  async run({ place, paint }, patterns: readonly string[]) {
+    const plan = await loadPlan(place);
+    const report = await measure(plan, selectServices(plan, patterns));
+    return { report, text: statsText(report, paint), ...reportUnanswered(report.away) };
   },
 };
 

@@ -1,4 +1,3 @@
-import type { Command } from "commander";
 import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
 import { createRuntime } from "../../runtime/create-runtime.js";
 import { withVolumes } from "../../runtime/volume.js";
@@ -7,7 +6,7 @@ import type { PlannedService } from "../../topology/model/service.js";
 import { statusOf } from "../../topology/status/evaluate.js";
 import type { Observation } from "../../topology/status/observed.js";
 import type { StatusReport } from "../../topology/status/report.js";
-import type { CliCommand, SetExitStatus } from "../cli-command.js";
+import type { CliCommand } from "../command.js";
 import { claimFindings } from "../kubernetes/claims.js";
 import { externalAccessFindings } from "../kubernetes/external-access.js";
 import { namespaceFindings } from "../kubernetes/own-namespace.js";
@@ -15,9 +14,8 @@ import { commandHooks, readQuorumClients } from "../networks.js";
 import { inspectServers, observeQuorums, probeStandaloneServices } from "../operations/inspect.js";
 import { attemptPulumi } from "../operations/pulumi.js";
 import { selectionHelp, selectServices, servicesArgument } from "../operations/selection.js";
-import { loadPlan, resolveStack, type StackRef } from "../operations/stack-ref.js";
+import { loadPlan, type StackRef } from "../operations/stack-ref.js";
 import { statusText } from "../output/status-text.js";
-import { paintFor } from "../output/table.js";
 
 const details = `
 Queries all servers in parallel for container health, quorum leaders and replication, block heights and hashes, disks
@@ -42,39 +40,21 @@ Examples:
 
 Exit status: 0 healthy, 1 unhealthy, 2 a check was skipped, 3 hibernated with no other problem.`;
 
-/** Parsed command-line options. */
-interface StatusOptions {
-  readonly stack?: string;
-  readonly file?: string;
-  readonly json?: true;
-}
-
 /** Timeout for reading the stack outputs, which runs in parallel with the server queries. */
 const outputSeconds = 60;
 
 export const status: CliCommand = {
-  register(program: Command, finish: SetExitStatus): void {
-    program
-      .command("status")
-      .summary("Show network health")
-      .description("Show network health: services, quorums, block heights, disks and certificates.")
-      .argument(...servicesArgument)
-      .option("--stack <name>", "stack name (default: the selected stack)")
-      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
-      .option("--json", "print the report as JSON")
-      .addHelpText("after", details)
-      .action(async (patterns: readonly string[], options: StatusOptions) => {
-        const place = await resolveStack(options);
-        const plan = await loadPlan(place);
-        const report = await collectStatus(place, plan, selectServices(plan, patterns));
-        process.stdout.write(
-          options.json
-            ? `${JSON.stringify(report, null, 2)}\n`
-            : statusText(report, paintFor(process.stdout)),
-        );
-        const status = exitStatusOf(report);
-        if (status !== 0) finish(status);
-      });
+  name: "status",
+  summary: "Show network health",
+  description: "Show network health: services, quorums, block heights, disks and certificates.",
+  details,
+  needs: "stack",
+  configure: (command) => command.argument(...servicesArgument),
+  json: "print the report as JSON",
+  async run({ place, paint }, patterns: readonly string[]) {
+    const plan = await loadPlan(place);
+    const report = await collectStatus(place, plan, selectServices(plan, patterns));
+    return { report, text: statusText(report, paint), status: exitStatusOf(report) };
   },
 };
 

@@ -1,24 +1,18 @@
-import type { Command } from "commander";
-import { messageOf } from "../../runtime/ssh/errors.js";
 import { observe, observeBeforeStop } from "../../steps/gates/observe.js";
 import { lossOfStopping } from "../../topology/quorum/may-restart.js";
 import { withMembers } from "../../topology/sidecars.js";
 import { type Wave, wavesOf } from "../../topology/waves.js";
-import type { CliCommand, ExitStatus, SetExitStatus } from "../cli-command.js";
+import type { Change, CliCommand } from "../command.js";
 import { requireClaims } from "../kubernetes/claims.js";
 import {
   type CommandContext,
   isActive,
   queryContainerStates,
   quorumWithClient,
-  withQuorumLock,
 } from "../operations/command-context.js";
 import { type ServiceResult, stopWaves } from "../operations/power.js";
-import { recordEvent } from "../operations/record-event.js";
 import { selectionHelp, selectServices } from "../operations/selection.js";
-import { resolveStack } from "../operations/stack-ref.js";
-import { withCommandContext } from "../operations/with-command-context.js";
-import { confirm } from "../output/confirm.js";
+import { logProgress } from "../output/output.js";
 
 const details = `
 Stops containers in reverse start order, each with its own stop timeout. Sidecars stop with their member. Containers and
@@ -35,16 +29,6 @@ Examples:
 
 Exit status: 0 stopped, 1 refused or not all services stopped, 2 a server could not be queried.`;
 
-/** Parsed command-line options. */
-interface StopOptions {
-  readonly stack?: string;
-  readonly file?: string;
-  readonly yes?: true;
-  readonly dryRun?: true;
-  readonly force?: true;
-  readonly json?: true;
-}
-
 /** The selected running services, the impact of stopping them, and the result. */
 export interface StopReport {
   readonly stack: string;
@@ -54,68 +38,47 @@ export interface StopReport {
   readonly failed?: string;
 }
 
-export const stop: CliCommand = {
-  register(program: Command, finish: SetExitStatus): void {
-    program
-      .command("stop")
-      .summary("Stop services")
-      .description("Stop services in reverse dependency order, unless a quorum would become unavailable.")
+export const stop: CliCommand<{ readonly force?: true }> = {
+  name: "stop",
+  summary: "Stop services",
+  description: "Stop services in reverse dependency order, unless a quorum would become unavailable.",
+  details,
+  needs: "connections",
+  configure: (command) =>
+    command
       .argument("<services...>", "service names or patterns")
-      .option("--stack <name>", "stack name (default: the selected stack)")
-      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
-      .option("--force", "stop even if a quorum becomes unavailable")
-      .option("--dry-run", "show the services and the impact without stopping them")
-      .option("--yes", "skip the confirmation prompt")
-      .option("--json", "print the impact and result as JSON; progress goes to stderr")
-      .addHelpText("after", details)
-      .action(async (patterns: readonly string[], options: StopOptions) => {
-        const place = await resolveStack(options);
-        await withCommandContext(place, async (context) => {
-          const services = withMembers(selectServices(context.plan, patterns), context.plan.services);
-          const states = await queryContainerStates(services, context);
-          const running = services.filter(({ name }) => {
-            const state = states.get(name);
-            return state !== undefined && isActive(state);
-          });
-          await requireClaims(context.plan, running);
-          const waves = wavesOf(context.plan, running);
-          const losses = await evaluateStopImpact(waves, context);
-          const names = running.map(({ name }) => name);
-          const print = (more: Pick<StopReport, "stopped" | "failed">) => {
-            const report: StopReport = { stack: place.stack, services: names, losses, ...more };
-            if (options.json) process.stdout.write(`${JSON.stringify(report, null, 2)}\n`);
-          };
-          const shown = options.json ? process.stderr : process.stdout;
-          shown.write(intentText(place.stack, names, losses, options.force));
-          if (losses.length > 0 && !options.force) {
-            print({ stopped: [] });
-            return finish(1);
-          }
-          if (running.length === 0 || options.dryRun) return print({ stopped: [] });
-          if (!options.yes && !(await confirm("Continue? Type yes:", "yes"))) return finish(1);
-
-          const act = { verb: "stop", arguments: { services: names, force: options.force === true } };
-          const stopped: ServiceResult[] = [];
-          const status = await recordEvent(place, act, async (): Promise<ExitStatus> => {
-            const logProgress = (line: string) => process.stderr.write(`${line}\n`);
-            try {
-              await withQuorumLock("stop", waves, context, async () => {
-                // Another operator may have stopped services during the confirmation prompt.
-                const more = options.force ? [] : await evaluateStopImpact(waves, context);
-                if (more.length > 0) throw new Error(`${more.join("\n")}\nnothing was changed`);
-                await stopWaves(waves, context, logProgress, (done) => stopped.push(done));
-              });
-              print({ stopped });
-              return 0;
-            } catch (error) {
-              process.stderr.write(`${messageOf(error)}\n`);
-              print({ stopped, failed: messageOf(error) });
-              return 1;
-            }
-          });
-          if (status !== 0) finish(status);
-        });
-      });
+      .option("--force", "stop even if a quorum becomes unavailable"),
+  dryRun: "show the services and the impact without stopping them",
+  json: "print the impact and result as JSON; progress goes to stderr",
+  async run({ place, context, options, show }, patterns: readonly string[]) {
+    const services = withMembers(selectServices(context.plan, patterns), context.plan.services);
+    const states = await queryContainerStates(services, context);
+    const running = services.filter(({ name }) => {
+      const state = states.get(name);
+      return state !== undefined && isActive(state);
+    });
+    await requireClaims(context.plan, running);
+    const waves = wavesOf(context.plan, running);
+    const losses = await evaluateStopImpact(waves, context);
+    const names = running.map(({ name }) => name);
+    const stopped: ServiceResult[] = [];
+    const report: StopReport = { stack: place.stack, services: names, losses, stopped };
+    show(intentText(place.stack, names, losses, options.force));
+    if (losses.length > 0 && !options.force) return { report, status: 1 };
+    if (running.length === 0) return { report };
+    const change: Change = {
+      audit: { services: names, force: options.force === true },
+      apply: (withLease) =>
+        withLease(waves, async () => {
+          // Another operator may have stopped services during the confirmation prompt.
+          const more = options.force ? [] : await evaluateStopImpact(waves, context);
+          if (more.length > 0) throw new Error(`${more.join("\n")}\nnothing was changed`);
+          await stopWaves(waves, context, logProgress, (done) => stopped.push(done));
+          return { report };
+        }),
+      onError: (failed) => ({ report: { ...report, failed }, notice: `${failed}\n` }),
+    };
+    return { report, change };
   },
 };
 

@@ -1,4 +1,3 @@
-import type { Command } from "commander";
 import { checkWithPackages } from "../../artifacts/check.js";
 import {
   countFindings,
@@ -10,7 +9,8 @@ import {
 import { loadStack, readStackFile } from "../../config/load.js";
 import { sanitize } from "../../runtime/sanitize.js";
 import type { CheckedStack } from "../../topology/check.js";
-import type { CliCommand, ExitStatus, SetExitStatus } from "../cli-command.js";
+import type { ExitStatus } from "../cli-command.js";
+import type { CliCommand } from "../command.js";
 import { summaryOf } from "../output/summary.js";
 
 const details = `
@@ -71,21 +71,15 @@ function verdictOf(findings: readonly Finding[]): string {
 }
 
 export const validate: CliCommand = {
-  register(program: Command, finish: SetExitStatus): void {
-    program
-      .command("validate")
-      .summary("Validate a stack file offline")
-      .description("Validate a stack file offline against the schema and all rules.")
-      .argument("<file>", "a stack file, e.g. Pulumi.prod.yaml")
-      .option(
-        "--json",
-        "print the findings as JSON [{path, rule, severity, message, found, allowed, remedy}]",
-      )
-      .addHelpText("after", details)
-      .action(async (file: string, { json }: { json?: boolean }) => {
-        const { output, status } = await validateFile(file, json ? "json" : "text");
-        process.stdout.write(output);
-        finish(status);
-      });
+  name: "validate",
+  summary: "Validate a stack file offline",
+  description: "Validate a stack file offline against the schema and all rules.",
+  details,
+  needs: "nothing",
+  configure: (command) => command.argument("<file>", "a stack file, e.g. Pulumi.prod.yaml"),
+  json: "print the findings as JSON [{path, rule, severity, message, found, allowed, remedy}]",
+  async run({ options }, file: string) {
+    const { output, status } = await validateFile(file, options.json ? "json" : "text");
+    return { text: output, status };
   },
 };

@@ -1,18 +1,15 @@
-import type { Command } from "commander";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import type { Hibernation } from "../../steps/gates/hibernation.js";
 import { WaitError, waitUntil } from "../../steps/gates/wait.js";
 import { compareHeights, type HeightComparison } from "../../topology/heights.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import { wavesOf } from "../../topology/waves.js";
-import type { CliCommand, ExitStatus, SetExitStatus } from "../cli-command.js";
-import { type CommandContext, queryContainerStates, withQuorumLock } from "../operations/command-context.js";
+import type { Change, CliCommand, WithLease } from "../command.js";
+import { type CommandContext, queryContainerStates } from "../operations/command-context.js";
 import { deleteHibernationRecord, queryHeights, readHibernationState } from "../operations/hibernation.js";
 import { type ServiceResult, startWaves } from "../operations/power.js";
-import { recordEvent } from "../operations/record-event.js";
-import { resolveStack } from "../operations/stack-ref.js";
-import { withCommandContext } from "../operations/with-command-context.js";
-import { type Paint, paintFor, plain, table } from "../output/table.js";
+import { logProgress } from "../output/output.js";
+import { type Paint, plain, table } from "../output/table.js";
 
 const details = `
 Starts all containers in the same order and with the same readiness checks as pulumi up, then compares each ledger with
@@ -21,7 +18,7 @@ lower ledgers are listed, and the record is retained unless you pass --force.
 Orderers that lack blocks of a peer are not started, even with --force: docs/guides/recover-quorum.md.
 
 --json prints {stack, since, started, heights, awake, failed}. After a refusal, since is unset, started is empty and
-failed has the reason.
+failed has the reason. With --dry-run, services lists the services to start.
 
 Examples:
   ./consortium wake --stack prod
@@ -34,10 +31,7 @@ const catchUpSeconds = 30;
 
 /** Parsed command-line options. */
 interface WakeOptions {
-  readonly stack?: string;
-  readonly file?: string;
   readonly force?: true;
-  readonly json?: true;
 }
 
 /** The result of `wake`. */
@@ -51,47 +45,40 @@ export interface WakeReport {
   readonly failed?: string;
 }
 
-export const wake: CliCommand = {
-  register(program: Command, finish: SetExitStatus): void {
-    program
-      .command("wake")
-      .summary("Start a hibernated network and verify block heights")
-      .description("Start a hibernated network and verify that every ledger has reached its recorded height.")
-      .option("--stack <name>", "stack name (default: the selected stack)")
-      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
-      .option("--force", "accept lower heights, e.g. after restoring a backup, and remove the record")
-      .option("--json", "print the result as JSON; progress goes to stderr")
-      .addHelpText("after", details)
-      .action(async (options: WakeOptions) => {
-        const place = await resolveStack(options);
-        await withCommandContext(place, async (context) => {
-          const { record } = await readHibernationState(context);
-          const print = (report: WakeReport) =>
-            process.stdout.write(
-              options.json
-                ? `${JSON.stringify(report, null, 2)}\n`
-                : wakeText(report, paintFor(process.stdout)),
-            );
-          if (!record) {
-            const failed = `stack ${place.stack} is not hibernated: no server has a hibernation record. To start stopped services, run ./consortium start`;
-            process.stderr.write(`${failed}\n`);
-            if (options.json) print({ stack: place.stack, started: [], heights: [], awake: false, failed });
-            return finish(1);
-          }
-          const states = await queryContainerStates(context.plan.services, context);
-          const there = context.plan.services.filter(({ name }) => states.get(name)?.status !== "absent");
-          const absent = context.plan.services.filter((service) => !there.includes(service));
-          if (absent.length > 0) process.stderr.write(absentText(absent));
-          const act = { verb: "wake", arguments: { since: record.since, force: options.force === true } };
-          const status = await recordEvent(place, act, async (): Promise<ExitStatus> => {
-            const report = await wakeUp(context, there, record, options);
-            if (report.awake || options.force) await deleteHibernationRecord(context);
-            print(report);
-            return report.awake ? 0 : 1;
-          });
-          if (status !== 0) finish(status);
-        });
-      });
+export const wake: CliCommand<WakeOptions> = {
+  name: "wake",
+  summary: "Start a hibernated network and verify block heights",
+  description: "Start a hibernated network and verify that every ledger has reached its recorded height.",
+  details,
+  needs: "connections",
+  configure: (command) =>
+    command.option("--force", "accept lower heights, e.g. after restoring a backup, and remove the record"),
+  dryRun: "show the services to start without starting them",
+  json: "print the result as JSON; progress goes to stderr",
+  async run({ place: { stack }, context, options, paint }) {
+    const { record } = await readHibernationState(context);
+    const asleep: WakeReport = { stack, started: [], heights: [], awake: false };
+    if (!record) {
+      const failed = `stack ${stack} is not hibernated: no server has a hibernation record. To start stopped services, run ./consortium start`;
+      return { report: { ...asleep, failed }, notice: `${failed}\n`, status: 1 };
+    }
+    const states = await queryContainerStates(context.plan.services, context);
+    const there = context.plan.services.filter(({ name }) => states.get(name)?.status !== "absent");
+    const absent = context.plan.services.filter((service) => !there.includes(service));
+    if (absent.length > 0) process.stderr.write(absentText(absent));
+    const { since } = record;
+    const change: Change = {
+      confirm: false,
+      audit: { since, force: options.force === true },
+      async apply(withLease) {
+        const report = await wakeUp(context, there, record, options, withLease);
+        if (report.awake || options.force) await deleteHibernationRecord(context);
+        return { report, text: wakeText(report, paint), status: report.awake ? 0 : 1 };
+      },
+    };
+    const services = there.map(({ name }) => name);
+    const text = `stack ${stack}: start ${services.join(", ")}, then compare the heights with those of ${since}\n`;
+    return { report: { ...asleep, since, services }, text, change };
   },
 };
 
@@ -108,14 +95,14 @@ async function wakeUp(
   services: readonly PlannedService[],
   { since, heights }: Hibernation,
   { force }: WakeOptions,
+  withLease: WithLease,
 ): Promise<WakeReport> {
   const about = { stack: context.plan.stack, since };
   const waves = wavesOf(context.plan, services);
   const again = "run ./consortium wake again to resume";
   const started: ServiceResult[] = [];
   try {
-    const logProgress = (line: string) => process.stderr.write(`${line}\n`);
-    await withQuorumLock("wake", waves, context, () =>
+    await withLease(waves, () =>
       startWaves(waves, context, logProgress, (done) => started.push(done), {
         heights: force ? {} : heights,
         again,
@@ -148,10 +135,16 @@ async function wakeUp(
   }
 }
 
-function verifiedText(heights: number): string {
-  return heights === 0
-    ? "no heights were recorded, so none were verified"
-    : `all ${heights} heights are verified`;
+function verdictOf({ awake, heights }: WakeReport): string {
+  const lower = heights.filter(({ kept }) => !kept).length;
+  if (!awake)
+    return lower === 0
+      ? "is not awake because of the error above"
+      : `failed verification: ${lower} of ${heights.length} heights are lower or unknown`;
+  if (lower > 0) return `is awake: ${lower} lower heights were accepted`;
+  return heights.length === 0
+    ? "is awake: no heights were recorded, so none were verified"
+    : `is awake: all ${heights.length} heights are verified`;
 }
 
 /** Formats the report as text. */
@@ -163,13 +156,10 @@ export function wakeText(report: WakeReport, paint: Paint = plain): string {
     now === undefined ? "not read" : String(now),
     kept ? ({ text: "ok", style: "good" } as const) : ({ text: "LOWER", style: "bad" } as const),
   ]);
-  const lower = report.heights.filter(({ kept }) => !kept);
   return [
     ...(report.failed === undefined ? [] : [report.failed]),
     ...(rows.length === 0 ? [] : table([["LEDGER", "CHANNEL", "BEFORE", "NOW", ""], ...rows], { paint })),
-    report.awake
-      ? `stack ${report.stack} is awake: ${lower.length > 0 ? `${lower.length} lower heights were accepted` : verifiedText(report.heights.length)}`
-      : `stack ${report.stack} failed verification: ${lower.length} of ${report.heights.length} heights are lower or unknown`,
+    `stack ${report.stack} ${verdictOf(report)}`,
     "",
   ].join("\n");
 }

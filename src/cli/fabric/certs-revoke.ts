@@ -11,22 +11,11 @@ import {
   mergeRevocations,
   organizationOf,
 } from "../../topology/fabric/pki/revocation.js";
-import { type ExitStatus, UsageError } from "../cli-command.js";
-import { recordEvent } from "../operations/record-event.js";
-import { loadPlan, resolveStack } from "../operations/stack-ref.js";
-import { confirm } from "../output/confirm.js";
-import { type CertificateInventory, readInventory } from "./certs-inventory.js";
-
-/** Options of `certs revoke`. */
-export interface RevokeOptions {
-  readonly stack?: string;
-  readonly file?: string;
-  readonly from?: readonly string[];
-  readonly key?: string;
-  readonly dryRun?: true;
-  readonly yes?: true;
-  readonly json?: true;
-}
+import { UsageError } from "../cli-command.js";
+import type { Change, Outcome } from "../command.js";
+import { loadPlan, type StackRef } from "../operations/stack-ref.js";
+import { logProgress } from "../output/output.js";
+import type { CertificateInventory } from "./certs-inventory.js";
 
 /** The planned effect of revoking an identity. */
 export interface RevocationPlan {
@@ -38,21 +27,17 @@ export interface RevocationPlan {
   readonly warnings: readonly string[];
 }
 
-/** Records a revocation in the stack file. Contacts no server, so no lease is needed. */
-export async function revoke(identity: string, options: RevokeOptions): Promise<ExitStatus> {
-  const place = await resolveStack(options);
-  const inventory = await readInventory(place, options.from ?? []);
-  const planned = planRevocation(inventory, identity, options.key ?? "", new Date());
-  const logProgress = (line: string) => process.stderr.write(`${line}\n`);
-  const end = (status: ExitStatus, result = { written: false }) => {
-    if (options.json)
-      process.stdout.write(`${JSON.stringify({ identity, ...planned, ...result }, null, 2)}\n`);
-    return status;
-  };
-  if (planned.refused !== undefined) {
-    logProgress(`${identity} was not revoked: ${planned.refused}`);
-    return end(1);
-  }
+/** Returns the change that records a revocation in the stack file. It contacts no server, so no lease is needed. */
+export function revokeIdentity(
+  place: StackRef,
+  inventory: CertificateInventory,
+  identity: string,
+  keyPrefix: string,
+): Outcome {
+  const planned = planRevocation(inventory, identity, keyPrefix, new Date());
+  const report = { identity, ...planned, written: false };
+  if (planned.refused !== undefined)
+    return { report, notice: `${identity} was not revoked: ${planned.refused}\n`, status: 1 };
   const serials = planned.revoked.flatMap((one) => one.serials);
   logProgress(`stack ${place.stack}: revoke ${identity}`);
   for (const { serial, notAfter } of inventory.identities)
@@ -62,17 +47,15 @@ export async function revoke(identity: string, options: RevokeOptions): Promise<
     `  pulumi up restarts the nodes of ${planned.organization} one at a time and updates the channels; its preview warns of any outage`,
   );
   for (const warning of planned.warnings) logProgress(`warning: ${warning}`);
-  if (options.dryRun) return end(0);
 
   const entries = mergeRevocations([...inventory.fabric.revoked, ...planned.revoked], []);
-  const written = !isDeepStrictEqual(entries, inventory.fabric.revoked);
-  if (written) {
-    if (
-      !options.yes &&
-      !(await confirm("A revocation is permanent. Type the identity to confirm:", identity))
-    )
-      return 1;
-    await recordEvent(place, { verb: "certs revoke", arguments: { identity, serials } }, async () => {
+  const next = `in ${place.file}. To apply it: pulumi up --stack ${place.stack}\n`;
+  if (isDeepStrictEqual(entries, inventory.fabric.revoked))
+    return { report, notice: `Already recorded ${next}` };
+  const change: Change = {
+    confirm: { question: "A revocation is permanent. Type the identity to confirm:", answer: identity },
+    audit: { identity, serials },
+    async apply() {
       // Read again: another revocation may have been recorded while this one waited for confirmation.
       const present = (await loadPlan(place)).networks.fabric?.revoked ?? [];
       const file = realpathSync(place.file);
@@ -82,13 +65,10 @@ export async function revoke(identity: string, options: RevokeOptions): Promise<
       );
       writeFileSync(`${file}.${process.pid}`, text, { mode: statSync(file).mode });
       renameSync(`${file}.${process.pid}`, file);
-      return 0;
-    });
-  }
-  logProgress(
-    `${written ? "Recorded" : "Already recorded"} in ${place.file}. To apply it: pulumi up --stack ${place.stack}`,
-  );
-  return end(0, { written });
+      return { report: { ...report, written: true }, notice: `Recorded ${next}` };
+    },
+  };
+  return { report, change };
 }
 
 /** A key's first certificate is issued within seconds. After a longer gap, the oldest known one may be a renewal. */

@@ -1,12 +1,10 @@
-import type { Command } from "commander";
 import { type CertificateSummary, summarize } from "../../topology/fabric/pki/issued.js";
 import { mergeRevocations } from "../../topology/fabric/pki/revocation.js";
 import { byName } from "../../topology/names.js";
-import type { CliCommand, SetExitStatus } from "../cli-command.js";
-import { resolveStack } from "../operations/stack-ref.js";
+import type { CliCommand, ParentCommand } from "../command.js";
 import { table } from "../output/table.js";
 import { type CertificateInventory, readInventory } from "./certs-inventory.js";
-import { type RevokeOptions, revoke } from "./certs-revoke.js";
+import { revokeIdentity } from "./certs-revoke.js";
 
 const listDetails = `
 Reads the state and contacts no server. Status:
@@ -37,59 +35,61 @@ Examples:
 
 Exit status: 0 recorded, 1 refused, 2 the state or a file could not be read.`;
 
-export const certs: CliCommand = {
-  register(program: Command, finish: SetExitStatus): void {
-    const parent = program
-      .command("certs")
-      .summary("List and revoke certificates")
-      .description("List and revoke the certificates of a Fabric network.")
-      .helpCommand(false)
-      .addHelpText(
-        "after",
-        "\nExamples:\n  ./consortium certs list\n  ./consortium certs revoke Eve@org1.example.com\n\nExit status: 0 done, 1 refused, 2 the state could not be read.",
-      );
-    const subcommand = (name: string, description: string, details: string) =>
-      parent
-        .command(name)
-        .description(description)
-        .option("--stack <name>", "stack name (default: the selected stack)")
-        .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
-        .option(
-          "--from <paths...>",
-          "files or directories with earlier certificates: PEM files or state backups",
-        )
-        .option("--json", "print the result as JSON")
-        .addHelpText("after", details);
-    subcommand("list", "List certificates with their expiry and status.", listDetails).action(
-      async (options: Pick<RevokeOptions, "stack" | "file" | "from" | "json">) => {
-        const rows = listCertificates(
-          await readInventory(await resolveStack(options), options.from ?? []),
-          new Date(),
-        );
-        const lines = table([
-          ["NAME", "ISSUER", "SERIAL", "KEY", "EXPIRES", "STATUS"],
-          ...rows.map((one) => [
-            one.name,
-            one.issuer,
-            one.serial,
-            one.key.slice(0, 19),
-            one.notAfter.replace(".000", ""),
-            one.status,
-          ]),
-        ]);
-        process.stdout.write(`${options.json ? JSON.stringify(rows, null, 2) : lines.join("\n")}\n`);
-      },
-    );
-    subcommand("revoke", "Revoke the keys of a user, an admin or a node.", revokeDetails)
+const fromOption = [
+  "--from <paths...>",
+  "files or directories with earlier certificates: PEM files or state backups",
+] as const;
+
+const list: CliCommand<{ readonly from?: readonly string[] }> = {
+  name: "list",
+  summary: "List certificates with their expiry and status",
+  details: listDetails,
+  needs: "stack",
+  configure: (command) => command.option(...fromOption),
+  json: "print the result as JSON",
+  async run({ place, options }) {
+    const report = listCertificates(await readInventory(place, options.from ?? []), new Date());
+    const rows = report.map(({ name, issuer, serial, key, notAfter, status }) => [
+      name,
+      issuer,
+      serial,
+      key.slice(0, 19),
+      notAfter.replace(".000", ""),
+      status,
+    ]);
+    return {
+      report,
+      text: `${table([["NAME", "ISSUER", "SERIAL", "KEY", "EXPIRES", "STATUS"], ...rows]).join("\n")}\n`,
+    };
+  },
+};
+
+const revoke: CliCommand<{ readonly from?: readonly string[]; readonly key?: string }> = {
+  name: "revoke",
+  summary: "Revoke the keys of a user, an admin or a node",
+  details: revokeDetails,
+  needs: "stack",
+  configure: (command) =>
+    command
       .argument("<identity>", "USER@DOMAIN, or the name of a peer or an orderer")
+      .option(...fromOption)
       .option(
         "--key <fingerprint>",
         "revoke only this key, as shown by certs list (default: all keys of the identity)",
-      )
-      .option("--dry-run", "show what would be revoked")
-      .option("--yes", "skip the confirmation prompt")
-      .action(async (identity: string, options: RevokeOptions) => finish(await revoke(identity, options)));
-  },
+      ),
+  dryRun: "show what would be revoked",
+  json: "print the result as JSON",
+  run: async ({ place, options: { from = [], key = "" } }, identity: string) =>
+    revokeIdentity(place, await readInventory(place, from), identity, key),
+};
+
+export const certs: ParentCommand = {
+  name: "certs",
+  summary: "List and revoke certificates",
+  description: "List and revoke the certificates of a Fabric network.",
+  details:
+    "\nExamples:\n  ./consortium certs list\n  ./consortium certs revoke Eve@org1.example.com\n\nExit status: 0 done, 1 refused, 2 the state could not be read.",
+  subcommands: [list, revoke],
 };
 
 /** Returns every certificate with its status, sorted by issuer and name. */

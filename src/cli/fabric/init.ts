@@ -1,6 +1,6 @@
 import { writeFileSync } from "node:fs";
 import { basename, dirname, join, relative, resolve } from "node:path";
-import { type Command, Option } from "commander";
+import { Option } from "commander";
 import { countFindings, hasErrors, renderFindings } from "../../config/findings.js";
 import { loadStack, readStackFile } from "../../config/load.js";
 import { checkStack } from "../../topology/check.js";
@@ -8,15 +8,16 @@ import { AnswerError, type Answers, starterTopologies } from "../../topology/fab
 import { placeStarter } from "../../topology/fabric/starter/placement.js";
 import { starterText } from "../../topology/fabric/starter/text.js";
 import { root } from "../checkout.js";
-import { type CliCommand, type SetExitStatus, UsageError } from "../cli-command.js";
+import { UsageError } from "../cli-command.js";
+import type { CliCommand } from "../command.js";
 import { type ScannedHostKey, scanHostKeys } from "../operations/scan.js";
 import { table } from "../output/table.js";
 import { collectAnswers, type InitOptions, openTerminalPrompt } from "./init-answers.js";
 
 const details = `
 Distributes the services of a Fabric network over the servers and states each server's minimum size. The default is
-Raft with 3 orderers, or 5 in the production tier with at least 5 servers. Missing options are prompted for; without a
-terminal the defaults in brackets apply. No server is contacted unless you pass --scan.
+Raft with 3 orderers, or 5 in the production tier with at least 5 servers. Missing options are prompted for; with --yes
+or without a terminal the defaults in brackets apply. No server is contacted unless you pass --scan.
 
   --topology kafka                  Kafka ordering (removed in Fabric 3); adds 3 ZooKeeper servers and 4 brokers
 
@@ -35,12 +36,14 @@ Examples:
 Exit status: 0 written, 1 written with errors (inventory too small, or --scan got no host key from a server),
 2 nothing was written.`;
 
-export const init: CliCommand = {
-  register(program: Command, finish: SetExitStatus): void {
-    program
-      .command("init")
-      .summary("Create a stack file")
-      .description("Create a commented stack file for a Fabric network.")
+export const init: CliCommand<InitOptions> = {
+  name: "init",
+  summary: "Create a stack file",
+  description: "Create a commented stack file for a Fabric network.",
+  details,
+  needs: "nothing",
+  configure: (command) =>
+    command
       .addOption(
         new Option("--topology <kind>", "consensus type of the ordering service")
           .choices(starterTopologies)
@@ -54,28 +57,38 @@ export const init: CliCommand = {
       .option("--servers <servers>", "a count, comma-separated addresses or an inventory file")
       .option("--user <name>", "login user [root]")
       .option("--scan", "fetch the servers' host keys and print their fingerprints")
-      .option("--force", "overwrite an existing file")
-      .addHelpText("after", details)
-      .action(async (options: InitOptions) => {
-        const input = process.stdin.isTTY ? openTerminalPrompt() : undefined;
-        try {
-          const { answers, out } = await collectAnswers(options, input?.query);
-          const observed = options.scan ? await scanHostKeys(addressesOf(answers)) : [];
-          writeStarter(withHostKeys(answers, observed), out, options.force ? "replace" : "keep");
-          const { text, complete } = buildInitReport(
-            out,
-            answers,
-            observed,
-            options.scan ? "asked" : "not asked",
-          );
-          process.stdout.write(text);
-          if (!complete) finish(1);
-        } finally {
-          input?.close();
-        }
-      });
+      .option("--force", "overwrite an existing file"),
+  dryRun: "print the stack file without writing it",
+  json: "print the result as JSON {file, content, written}",
+  async run({ options, show }) {
+    const input = process.stdin.isTTY && !options.yes ? openTerminalPrompt() : undefined;
+    const { answers, out } = await collectAnswers(options, input?.query).finally(() => input?.close());
+    const observed = options.scan ? await scanHostKeys(addressesOf(answers)) : [];
+    const scanned = withHostKeys(answers, observed);
+    const content = starterFile(scanned, out);
+    const apply = async () => {
+      writeStarter(scanned, out, options.force ? "replace" : "keep");
+      const { text, complete } = buildInitReport(
+        out,
+        answers,
+        observed,
+        options.scan ? "asked" : "not asked",
+      );
+      show(text);
+      return { report: { file: out, content, written: true }, status: complete ? 0 : 1 };
+    };
+    const report = { file: out, content, written: false };
+    return { report, text: content, change: { confirm: false, audit: false, apply } };
   },
 };
+
+function starterFile(responses: Answers, out: string): string {
+  const schema = relative(dirname(resolve(out)), join(root, "consortium.schema.json"));
+  return starterText(responses, scheduleStarterServices(responses), {
+    file: basename(out),
+    schema: schema.startsWith(".") ? schema : `./${schema}`,
+  });
+}
 
 /**
  * Writes a starter stack file.
@@ -83,11 +96,7 @@ export const init: CliCommand = {
  * @throws UsageError when an existing file must be kept, or when there are more servers than services
  */
 export function writeStarter(responses: Answers, out: string, existing: "keep" | "replace"): void {
-  const schema = relative(dirname(resolve(out)), join(root, "consortium.schema.json"));
-  const text = starterText(responses, scheduleStarterServices(responses), {
-    file: basename(out),
-    schema: schema.startsWith(".") ? schema : `./${schema}`,
-  });
+  const text = starterFile(responses, out);
   try {
     writeFileSync(out, text, { flag: existing === "keep" ? "wx" : "w" });
   } catch (error) {

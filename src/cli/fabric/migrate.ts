@@ -1,8 +1,7 @@
 import { readFileSync } from "node:fs";
 import { isDeepStrictEqual } from "node:util";
-import { Argument, type Command } from "commander";
+import { Argument } from "commander";
 import { caller } from "../../runtime/caller.js";
-import { messageOf } from "../../runtime/ssh/errors.js";
 import {
   agreedRecord,
   type ForwardDirection,
@@ -14,25 +13,19 @@ import { linesToChange, orderingAfter } from "../../topology/fabric/migration/st
 import { type Target, targets } from "../../topology/fabric/migration/targets.js";
 import { hasFabric } from "../../topology/fabric/with-fabric.js";
 import { wavesOf } from "../../topology/waves.js";
-import { type ExitStatus, type SetExitStatus, UsageError } from "../cli-command.js";
-import {
-  type CommandContext,
-  type ContextCommand,
-  type WithCommandContext,
-  withQuorumLock,
-} from "../operations/command-context.js";
+import { UsageError } from "../cli-command.js";
+import type { Change, CliCommand } from "../command.js";
+import type { CommandContext } from "../operations/command-context.js";
 import { readCurrentState } from "../operations/current-state.js";
-import { recordEvent } from "../operations/record-event.js";
 import {
   exportState,
   importState,
   loadEditedPlan,
   type RawStackConfig,
   requireServerTarget,
-  resolveStack,
   type StackRef,
 } from "../operations/stack-ref.js";
-import { confirm } from "../output/confirm.js";
+import { logProgress } from "../output/output.js";
 import type { Migration } from "./migration/migration.js";
 import { runPhases } from "./migration/run-phases.js";
 import { unprotectKafka } from "./migration/unprotect-kafka.js";
@@ -54,16 +47,6 @@ Examples:
 
 Exit status: 0 done, 1 refused or incomplete, 2 a server or the stack outputs could not be queried.`;
 
-/** Parsed command-line options. */
-interface MigrateOptions {
-  readonly stack?: string;
-  readonly file?: string;
-  readonly back?: true;
-  readonly dryRun?: true;
-  readonly yes?: true;
-  readonly json?: true;
-}
-
 /** The remaining phases, obstacles and completed phases of a migration. */
 export interface MigrateReport {
   readonly stack: string;
@@ -76,117 +59,102 @@ export interface MigrateReport {
   readonly next: readonly string[];
 }
 
-export const migrate: ContextCommand = {
-  register(program: Command, finish: SetExitStatus, atSite: WithCommandContext): void {
-    program
-      .command("migrate")
-      .summary("Migrate a Fabric network from Kafka to Raft, or from Raft to BFT")
-      .description("Migrate a running Fabric network to another consensus type, or roll back.")
+export const migrate: CliCommand<{ readonly back?: true }> = {
+  name: "migrate",
+  summary: "Migrate a Fabric network from Kafka to Raft, or from Raft to BFT",
+  description: "Migrate a running Fabric network to another consensus type, or roll back.",
+  details,
+  needs: "connections",
+  configure: (command) =>
+    command
       .addArgument(new Argument("<consensus>", "target consensus type").choices(["raft", "bft"]))
-      .option("--stack <name>", "stack name (default: the selected stack)")
-      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
-      .option("--back", "roll back to the previous consensus type; possible until the channels are reopened")
-      .option("--dry-run", "show the phases and obstacles without changing anything")
-      .option("--yes", "skip the confirmation prompt")
-      .option("--json", "print the report as JSON; progress goes to stderr")
-      .addHelpText("after", details)
-      .action(async (consensus: "raft" | "bft", options: MigrateOptions) => {
-        const place = await resolveStack(options);
-        await atSite(place, async (context) => {
-          requireServerTarget(
-            context.plan,
-            "Rollback requires backups of the orderers' volumes, which are not implemented for PersistentVolumeClaims",
-          );
-          await readCurrentState(place, context.plan);
-          finish(await runMigration(`to ${consensus}`, place, context, options));
+      .option("--back", "roll back to the previous consensus type; possible until the channels are reopened"),
+  dryRun: "show the phases and obstacles without changing anything",
+  json: "print the report as JSON; progress goes to stderr",
+  async run({ place, context, options, show }, consensus: "raft" | "bft") {
+    requireServerTarget(
+      context.plan,
+      "Rollback requires backups of the orderers' volumes, which are not implemented for PersistentVolumeClaims",
+    );
+    await readCurrentState(place, context.plan);
+    const there = `to ${consensus}` as const;
+    const target = targets[there];
+    const way = options.back ? "back" : there;
+    // Loaded on demand, so that other commands do not load Fabric's protocol.
+    const {
+      deleteProgress: forgetProgress,
+      readProgress,
+      writeProgress,
+    } = await import("./migration/record.js");
+    const { findMigrationObstacles: obstacles, phaseHandlers: work } = await import("./migration/run.js");
+    const { next, ...known } = await loadMigration(there, place, context);
+    const { restoreObstacles } = await import("./migration/channels.js");
+    const { network, records } = await readProgress(context);
+    const agreed = agreedRecord(there, way, records);
+    const record = "record" in agreed ? agreed.record : undefined;
+    const migration: Migration = { ...known, network };
+    const left = "refused" in agreed ? agreed : remainingPhases(way, record);
+    const phases = "phases" in left ? left.phases : [];
+    const inTheWay = "refused" in left ? [left.refused] : record ? [] : await obstacles(migration);
+    if (phases.includes("restore")) inTheWay.push(...(await restoreObstacles(migration)));
+    const report: MigrateReport = {
+      stack: place.stack,
+      way,
+      phases,
+      obstacles: inTheWay,
+      done: [],
+      next: way === "back" ? [] : next,
+    };
+    show(intentText(target, report));
+    if (inTheWay.length > 0) return { report, status: 1 };
+    const done: Phase[] = [];
+    const finish = async () => {
+      await cleanUpMigration(place, migration, way);
+      return { report: { ...report, done }, text: resultText(target, report) };
+    };
+    // An earlier run may have been interrupted just before the cleanup.
+    if (phases.length === 0)
+      return {
+        report,
+        text: resultText(target, report),
+        change: { confirm: false, audit: false, apply: finish },
+      };
+    const change: Change = {
+      verb: target.verb,
+      audit: { way, phases },
+      async apply(withLease) {
+        const { user, host } = caller();
+        const begun = {
+          network,
+          since: record?.since ?? new Date().toISOString(),
+          by: record?.by ?? `${user}@${host}`,
+        };
+        await withLease(wavesOf(context.plan, context.plan.services), async () => {
+          // Another operator may have advanced the migration while this command waited for confirmation.
+          if (!isDeepStrictEqual((await readProgress(context)).records, records))
+            throw new Error("the migration records on the servers were changed concurrently");
+          // A second interruption must not leave three different records.
+          if (record) await writeProgress(context, record);
+          await runPhases(phases, way, {
+            record: (phase) => writeProgress(context, { ...begun, way, phase }),
+            forget: () => forgetProgress(context),
+            async run(phase) {
+              migration.logProgress(`phase ${phase}`);
+              await work[phase](migration);
+              done.push(phase);
+            },
+          });
         });
-      });
+        return finish();
+      },
+      onError: (failed) => ({
+        report: { ...report, done, failed },
+        notice: `${failed}\nrun the same command again to resume\n`,
+      }),
+    };
+    return { report, change };
   },
 };
-
-async function runMigration(
-  there: ForwardDirection,
-  place: StackRef,
-  context: CommandContext,
-  options: MigrateOptions,
-): Promise<ExitStatus> {
-  const target = targets[there];
-  const way = options.back ? "back" : there;
-  const shown = options.json ? process.stderr : process.stdout;
-  // Loaded on demand, so that other commands do not load Fabric's protocol.
-  const {
-    deleteProgress: forgetProgress,
-    readProgress,
-    writeProgress,
-  } = await import("./migration/record.js");
-  const { findMigrationObstacles: obstacles, phaseHandlers: work } = await import("./migration/run.js");
-  const { next, ...known } = await loadMigration(there, place, context);
-  const { restoreObstacles } = await import("./migration/channels.js");
-  const { network, records } = await readProgress(context);
-  const agreed = agreedRecord(there, way, records);
-  const record = "record" in agreed ? agreed.record : undefined;
-  const migration: Migration = { ...known, network };
-  const left = "refused" in agreed ? agreed : remainingPhases(way, record);
-  const phases = "phases" in left ? left.phases : [];
-  const inTheWay = "refused" in left ? [left.refused] : record ? [] : await obstacles(migration);
-  if (phases.includes("restore")) inTheWay.push(...(await restoreObstacles(migration)));
-  const report: MigrateReport = {
-    stack: place.stack,
-    way,
-    phases,
-    obstacles: inTheWay,
-    done: [],
-    next: way === "back" ? [] : next,
-  };
-  const print = (more: Pick<MigrateReport, "done" | "failed">) => {
-    if (options.json) process.stdout.write(`${JSON.stringify({ ...report, ...more }, null, 2)}\n`);
-    else if (inTheWay.length === 0 && more.failed === undefined && more.done.length === phases.length)
-      shown.write(resultText(target, report));
-  };
-  shown.write(intentText(target, report));
-  if (inTheWay.length > 0 || options.dryRun || phases.length === 0) {
-    // An earlier run may have been interrupted just before the cleanup.
-    if (inTheWay.length === 0 && !options.dryRun) await cleanUpMigration(place, migration, way);
-    print({ done: [] });
-    return inTheWay.length > 0 ? 1 : 0;
-  }
-  if (!options.yes && !(await confirm("Continue? Type yes:", "yes"))) return 1;
-
-  const { user, host } = caller();
-  const begun = {
-    network,
-    since: record?.since ?? new Date().toISOString(),
-    by: record?.by ?? `${user}@${host}`,
-  };
-  return recordEvent(place, { verb: target.verb, arguments: { way, phases } }, async () => {
-    const done: Phase[] = [];
-    try {
-      await withQuorumLock(target.verb, wavesOf(context.plan, context.plan.services), context, async () => {
-        // Another operator may have advanced the migration while this command waited for confirmation.
-        if (!isDeepStrictEqual((await readProgress(context)).records, records))
-          throw new Error("the migration records on the servers were changed concurrently");
-        // A second interruption must not leave three different records.
-        if (record) await writeProgress(context, record);
-        await runPhases(phases, way, {
-          record: (phase) => writeProgress(context, { ...begun, way, phase }),
-          forget: () => forgetProgress(context),
-          async run(phase) {
-            migration.logProgress(`phase ${phase}`);
-            await work[phase](migration);
-            done.push(phase);
-          },
-        });
-      });
-      await cleanUpMigration(place, migration, way);
-      print({ done });
-      return 0;
-    } catch (error) {
-      process.stderr.write(`${messageOf(error)}\nrun the same command again to resume\n`);
-      print({ done, failed: messageOf(error) });
-      return 1;
-    }
-  });
-}
 
 /**
  * Unprotects ZooKeeper and Kafka in the state, so that `pulumi up` can delete them. Also removes the backups if the
@@ -229,7 +197,6 @@ async function loadMigration(
     );
   const systemChannel = consensus.type === "kafka" ? consensus.systemChannel : undefined;
   const { tlsCaCertificate } = orderers;
-  const logProgress = (line: string) => process.stderr.write(`${line}\n`);
   const next = linesToChange(way, readFileSync(place.file, "utf8"));
   const genesisHashes = new Map(channels.map(({ name, genesisHash }) => [name, genesisHash]));
   return {

@@ -1,14 +1,12 @@
 import { mkdir, readdir, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import type { Command } from "commander";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import type { Operations } from "../../steps/fabric/specs.js";
 import type { ConnectionProfile } from "../../topology/fabric/profile.js";
 import { type Application, keyFile, sdkBundle } from "../../topology/fabric/sdk-bundle.js";
-import { type CliCommand, UsageError } from "../cli-command.js";
+import { UsageError } from "../cli-command.js";
+import type { CliCommand } from "../command.js";
 import { runPulumi } from "../operations/pulumi.js";
-import { recordEvent } from "../operations/record-event.js";
-import { resolveStack } from "../operations/stack-ref.js";
 import { readOperations } from "./operations.js";
 
 const details = `
@@ -23,50 +21,42 @@ Exit status: 0 written, 2 the outputs could not be read or the directory is not 
 
 /** Parsed command-line options. */
 interface SdkOptions {
-  readonly stack?: string;
-  readonly file?: string;
   readonly user?: string;
   readonly out: string;
-  readonly json?: true;
 }
 
 /** `./consortium sdk` */
-export const sdk: CliCommand = {
-  register(program: Command): void {
-    program
-      .command("sdk")
-      .summary("Export a connection profile and credentials for an application")
-      .description(
-        "Export the connection profile and credentials that an application needs for a Fabric network.",
-      )
+export const sdk: CliCommand<SdkOptions> = {
+  name: "sdk",
+  summary: "Export a connection profile and credentials for an application",
+  description:
+    "Export the connection profile and credentials that an application needs for a Fabric network.",
+  details,
+  needs: "stack",
+  configure: (command) =>
+    command
       .argument("<organization>", "the application's organisation")
       .requiredOption("--out <folder>", "output directory; must be new or empty")
-      .option("--user <name>", "user of the organisation (default: the first other than Admin)")
-      .option("--stack <name>", "stack name (default: the selected stack)")
-      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)")
-      .option("--json", "print the result as JSON {folder, organization, user, files}")
-      .addHelpText("after", details)
-      .action(async (organization: string, options: SdkOptions) => {
-        const place = await resolveStack(options);
-        const operations = await readOperations(place);
-        const profiles = await runPulumi(
-          ["stack", "output", "connectionProfiles", "--json", "--show-secrets"],
-          { stack: place.stack, folder: place.folder },
-        );
-        const application = applicationOf(operations, JSON.parse(profiles), organization, options.user);
-        const { user } = application;
-        const bundle = sdkBundle(application);
-        await recordEvent(place, { verb: "sdk", arguments: { organization, user } }, async () => {
-          await writeBundle(options.out, bundle);
-          return 0;
-        });
-        const report = { folder: options.out, organization, user, files: Object.keys(bundle) };
-        process.stdout.write(
-          options.json
-            ? `${JSON.stringify(report, null, 2)}\n`
-            : `Exported ${user} of ${organization} to ${options.out}; see README.md in that directory\n`,
-        );
-      });
+      .option("--user <name>", "user of the organisation (default: the first other than Admin)"),
+  dryRun: "list the files without writing them",
+  json: "print the result as JSON {folder, organization, user, files}",
+  async run({ place, options }, organization: string) {
+    const operations = await readOperations(place);
+    const profiles = await runPulumi(["stack", "output", "connectionProfiles", "--json", "--show-secrets"], {
+      stack: place.stack,
+      folder: place.folder,
+    });
+    const application = applicationOf(operations, JSON.parse(profiles), organization, options.user);
+    const { user } = application;
+    const bundle = sdkBundle(application);
+    const report = { folder: options.out, organization, user, files: Object.keys(bundle) };
+    const subject = `${user} of ${organization} to ${options.out}`;
+    const apply = async () => {
+      await writeBundle(options.out, bundle);
+      return { report, text: `Exported ${subject}; see README.md in that directory\n` };
+    };
+    const text = `stack ${place.stack}: export ${subject}: ${report.files.join(", ")}\n`;
+    return { report, text, change: { confirm: false, audit: { organization, user }, apply } };
   },
 };
 

@@ -31,7 +31,7 @@ test("the default is the first chaincode of the first channel", () => {
 test.each([
   { wrong: { channel: "none" }, says: "no channel none; the stack has: mychannel, empty" },
   { wrong: { chaincode: "none" }, says: "no chaincode none in mychannel; it has: mycc" },
-  { wrong: { channel: "empty" }, says: "no chaincode  in empty; it has: none" },
+  { wrong: { channel: "empty" }, says: "no chaincode in empty; it has: none" },
 ])("$says", ({ wrong, says }) => {
   expect(() => verificationOf(operations, { ...options, ...wrong })).toThrow(says);
 });

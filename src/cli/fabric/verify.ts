@@ -1,9 +1,8 @@
-import { type Command, InvalidArgumentError } from "commander";
+import { InvalidArgumentError } from "commander";
 import type { Operations } from "../../steps/fabric/specs.js";
 import type { PeerReading, Verification } from "../../steps/fabric/verification.js";
-import { type CliCommand, type ExitStatus, type SetExitStatus, UsageError } from "../cli-command.js";
-import { recordEvent } from "../operations/record-event.js";
-import { resolveStack } from "../operations/stack-ref.js";
+import { UsageError } from "../cli-command.js";
+import type { CliCommand } from "../command.js";
 import { table } from "../output/table.js";
 
 const details = `
@@ -19,10 +18,7 @@ Exit status: 0 all peers agree, 1 they disagree, 2 they could not be queried.`;
 
 /** Parsed command-line options. */
 export interface VerifyOptions {
-  readonly stack?: string;
-  readonly file?: string;
   readonly write?: true;
-  readonly json?: true;
   readonly channel?: string;
   readonly chaincode?: string;
   readonly from: string;
@@ -43,52 +39,47 @@ export interface VerifyReport {
   readonly agree: boolean;
 }
 
-export const verify: CliCommand = {
-  register(program: Command, finish: SetExitStatus): void {
-    program
-      .command("verify")
-      .summary("Verify that all Fabric peers return the same values")
-      .description(
-        "Verify that all Fabric peers return the same values, optionally after a test transaction.",
-      )
-      .option("--stack <name>", "stack name (default: the selected stack)")
-      .option(
-        "--file <file>",
-        "stack file; --write is recorded in the audit log next to it (default: Pulumi.<stack>.yaml)",
-      )
+export const verify: CliCommand<VerifyOptions> = {
+  name: "verify",
+  summary: "Verify that all Fabric peers return the same values",
+  description: "Verify that all Fabric peers return the same values, optionally after a test transaction.",
+  details,
+  needs: "stack",
+  verb: "verify --write",
+  configure: (command) =>
+    command
       .option("--write", "submit a transfer first")
-      .option("--json", "print the report as JSON")
       .option("--channel <name>", "channel (default: the first)")
       .option("--chaincode <name>", "chaincode (default: the channel's first)")
       .option("--from <account>", "source account", "A")
       .option("--to <account>", "destination account", "B")
       .option("--amount <number>", "amount to transfer", parsePositiveInteger, 1)
-      .option("--deadline <seconds>", "timeout per organisation", parsePositiveInteger, 300)
-      .addHelpText("after", details)
-      .action(async (options: VerifyOptions) => {
-        // Loaded on demand, so that other commands do not load Fabric's protocol.
-        const { readOperations } = await import("./operations.js");
-        const place = await resolveStack(options);
-        const operations = await readOperations(place);
-        const run = async () => {
-          const report = await runVerify(operations, options).catch(asUsageError);
-          process.stdout.write(
-            options.json ? `${JSON.stringify(report, null, 2)}\n` : verificationText(report),
-          );
-          return verifyExitStatus(report);
-        };
-        finish(options.write ? await recordEvent(place, auditEntry(options), run) : await run());
-      });
+      .option("--deadline <seconds>", "timeout per organisation", parsePositiveInteger, 300),
+  dryRun: "with --write, show the transfer without submitting it",
+  json: "print the report as JSON",
+  async run({ place, options }) {
+    // Loaded on demand, so that other commands do not load Fabric's protocol.
+    const { readOperations } = await import("./operations.js");
+    const operations = await readOperations(place);
+    const apply = async () => {
+      const report = await runVerify(operations, options).catch(asUsageError);
+      return { report, text: verificationText(report), status: report.agree ? 0 : 1 };
+    };
+    if (!options.write) return apply();
+    const { from, to, amount } = options;
+    const { channel, chaincode } = verificationOf(operations, options);
+    const subject = { channel, chaincode: chaincode.name };
+    const named = {
+      ...(options.channel ? { channel } : {}),
+      ...(options.chaincode ? { chaincode: chaincode.name } : {}),
+    };
+    return {
+      report: { stack: operations.stack, ...subject, transfer: { from, to, amount }, readings: [] },
+      text: `stack ${operations.stack}: transfer ${amount} from ${from} to ${to} in ${channel} / ${chaincode.name}\n`,
+      change: { confirm: false, audit: { ...named, from, to, amount }, apply },
+    };
   },
 };
-
-function auditEntry({ channel, chaincode, from, to, amount }: VerifyOptions) {
-  const subject = {
-    ...(channel === undefined ? {} : { channel }),
-    ...(chaincode === undefined ? {} : { chaincode }),
-  };
-  return { verb: "verify --write", arguments: { ...subject, from, to, amount } };
-}
 
 /** Turns errors into usage errors, so that one message is shown instead of a stack trace. */
 function asUsageError(error: unknown): never {
@@ -131,14 +122,14 @@ export function verificationOf(operations: Operations, options: VerifyOptions): 
     : operations.channels[0];
   if (!channel)
     throw new UsageError(
-      `no channel ${options.channel ?? ""}; the stack has: ${operations.channels.map(({ name }) => name).join(", ") || "none"}`,
+      `no channel${options.channel ? ` ${options.channel}` : ""}; the stack has: ${operations.channels.map(({ name }) => name).join(", ") || "none"}`,
     );
   const chaincode = options.chaincode
     ? channel.chaincodes.find(({ name }) => name === options.chaincode)
     : channel.chaincodes[0];
   if (!chaincode)
     throw new UsageError(
-      `no chaincode ${options.chaincode ?? ""} in ${channel.name}; it has: ${channel.chaincodes.map(({ name }) => name).join(", ") || "none"}`,
+      `no chaincode${options.chaincode ? ` ${options.chaincode}` : ""} in ${channel.name}; it has: ${channel.chaincodes.map(({ name }) => name).join(", ") || "none"}`,
     );
   return {
     operations,
@@ -173,10 +164,6 @@ export function peersAgree(
   return readings.every(({ values }) =>
     Object.entries(desired).every(([account, value]) => values[account] === value),
   );
-}
-
-function verifyExitStatus({ agree }: VerifyReport): ExitStatus {
-  return agree ? 0 : 1;
 }
 
 /** Formats the report as text. */

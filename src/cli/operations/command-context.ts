@@ -1,4 +1,3 @@
-import type { Command } from "commander";
 import { type ConnectionPool, isUnreachable } from "../../runtime/connection-pool.js";
 import type { ContainerState } from "../../runtime/docker/container-state.js";
 import type { Action, Runtime } from "../../runtime/runtime.js";
@@ -12,9 +11,8 @@ import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedQuorum } from "../../topology/model/quorum.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import type { Wave } from "../../topology/waves.js";
-import { type SetExitStatus, UsageError } from "../cli-command.js";
+import { UsageError } from "../cli-command.js";
 import type { QuorumClients } from "../command-hooks.js";
-import type { StackRef } from "./stack-ref.js";
 
 /** A stack's plan and the connections to its servers, for commands that start and stop services. */
 export interface CommandContext {
@@ -25,18 +23,6 @@ export interface CommandContext {
   readonly runtime: Runtime;
   /** Client certificates for members of quorums that require one. */
   readonly clients: QuorumClients;
-}
-
-/** Runs `work` with connections to a stack's servers, then closes them. */
-export type WithCommandContext = <T>(
-  place: StackRef,
-  work: (context: CommandContext) => Promise<T>,
-) => Promise<T>;
-
-/** A network-specific command that connects to the stack's servers. The context factory is injected. */
-export interface ContextCommand {
-  /** Registers the command with its arguments, options and help. */
-  register(program: Command, finish: SetExitStatus, atSite: WithCommandContext): void;
 }
 
 /** Returns the quorum to observe, including its members' client key. Use it only for probes, never for output. */

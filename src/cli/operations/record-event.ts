@@ -12,11 +12,7 @@ export interface AuditEntry {
 }
 
 /**
- * Runs `work` and appends one line to the stack's audit log, even if it fails or is interrupted. Wrap only the
- * mutating part of a command, after the confirmation prompt:
- *
- *     finish(await recordEvent(place, { verb: "restart", arguments: { services: names } }, async () => 0));
- *
+ * Runs `work` and appends one line to the stack's audit log, even if it fails or is interrupted.
  * @param work returns the exit status
  * @returns the result of `work`
  * @throws UsageError before `work` starts when the file cannot be written; else what `work` throws.

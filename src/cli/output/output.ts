@@ -62,3 +62,8 @@ function enforceFullWrites(output: Writable & { readonly fd: number }): void {
 export function quotedText(message: string): string {
   return message.replace(/\n(?=\S)/g, "\n  ");
 }
+
+/** Writes a line to stderr, so that stdout holds only the result. */
+export function logProgress(line: string): void {
+  process.stderr.write(`${line}\n`);
+}

@@ -1,9 +1,7 @@
 import { dirname, relative, resolve } from "node:path";
-import type { Command } from "commander";
 import { hasErrors } from "../../config/findings.js";
 import { root } from "../checkout.js";
-import type { CliCommand, ExitStatus, SetExitStatus } from "../cli-command.js";
-import { paintFor } from "../output/table.js";
+import type { CliCommand } from "../command.js";
 import { readWefePackage } from "./wefe-package-read.js";
 import { packageText } from "./wefe-package-text.js";
 
@@ -19,36 +17,24 @@ Examples:
 
 Exit status: 0 no errors, 1 errors, 2 the package cannot be read.`;
 
-/** Parsed command-line options. */
-interface WefePackageOptions {
-  readonly images?: readonly string[];
-  readonly json?: true;
-}
-
-export const wefePackage: CliCommand = {
-  register(program: Command, finish: SetExitStatus): void {
-    program
-      .command("wefe-package")
-      .summary("Inspect a WeFe vendor package and print its checksums")
-      .description("Inspect a WeFe vendor package and print the checksums that pin it.")
+export const wefePackage: CliCommand<{ readonly images?: readonly string[] }> = {
+  name: "wefe-package",
+  summary: "Inspect a WeFe vendor package and print its checksums",
+  description: "Inspect a WeFe vendor package and print the checksums that pin it.",
+  details,
+  needs: "nothing",
+  configure: (command) =>
+    command
       .argument("<path>", "the package as a tar file or an extracted directory")
-      .option("--images <file...>", "the package's image archives (docker save)")
-      .option(
-        "--json",
-        "print the report as JSON {path, kind, sha256, services, networks, archives, findings, pins}",
-      )
-      .addHelpText("after", details)
-      .action(async (path: string, { images = [], json }: WefePackageOptions) => {
-        const read = await readWefePackage(path, images, {
-          project: root,
-          inStack: (file) => relative(root, resolve(file)),
-          inChecksums: (file) => relative(dirname(resolve(path)), resolve(file)),
-        });
-        process.stdout.write(
-          json ? `${JSON.stringify(read, null, 2)}\n` : packageText(read, paintFor(process.stdout)),
-        );
-        const status: ExitStatus = read.kind === undefined ? 2 : hasErrors(read.findings) ? 1 : 0;
-        finish(status);
-      });
+      .option("--images <file...>", "the package's image archives (docker save)"),
+  json: "print the report as JSON {path, kind, sha256, services, networks, archives, findings, pins}",
+  async run({ options: { images = [] }, paint }, path: string) {
+    const report = await readWefePackage(path, images, {
+      project: root,
+      inStack: (file) => relative(root, resolve(file)),
+      inChecksums: (file) => relative(dirname(resolve(path)), resolve(file)),
+    });
+    const status = report.kind === undefined ? 2 : hasErrors(report.findings) ? 1 : 0;
+    return { report, text: packageText(report, paint), status };
   },
 };

@@ -11,7 +11,8 @@ import type { RaftResponse } from "../../../topology/fabric/ordering/raft/quorum
 import type { PlannedQuorum } from "../../../topology/model/quorum.js";
 import { wavesOf } from "../../../topology/waves.js";
 import { UsageError } from "../../cli-command.js";
-import { type CommandContext, quorumWithClient, withQuorumLock } from "../../operations/command-context.js";
+import type { WithLease } from "../../command.js";
+import { type CommandContext, quorumWithClient } from "../../operations/command-context.js";
 import { readCurrentState } from "../../operations/current-state.js";
 import { stopWaves } from "../../operations/power.js";
 import { runPulumi, streamPulumi } from "../../operations/pulumi.js";
@@ -55,12 +56,16 @@ export async function planRecovery({ recovery, quorum, context, place }: Recover
 }
 
 /** Runs an assessed recovery. Every step is safe to repeat. @throws Error */
-export async function recover(run: RecoveryRun, { rebuilt }: Assessment): Promise<void> {
+export async function recover(
+  run: RecoveryRun,
+  { rebuilt }: Assessment,
+  withLease: WithLease,
+): Promise<void> {
   const { recovery, quorum, context, place } = run;
   const waves = wavesOf(context.plan, quorum.members);
   if (rebuilt.length > 0) {
     await createVolumes(run);
-    await withQuorumLock("recover-quorum", waves, context, async () => {
+    await withLease(waves, async () => {
       await stopWaves(waves, context, logProgress, () => {});
       await copySurvivor(run);
       // `pulumi up` creates absent members without waiting for a leader after each.

@@ -1,0 +1,95 @@
+import type { Command } from "commander";
+import type { Wave } from "../topology/waves.js";
+import type { CommandContext } from "./operations/command-context.js";
+import type { EventArguments } from "./operations/event-file.js";
+import type { StackRef } from "./operations/stack-ref.js";
+import type { Paint } from "./output/table.js";
+
+/**
+ * A CLI command, listed in `commands.ts` and executed by `runner.ts`. `needs` selects what `run` receives: no stack,
+ * the stack named by `--stack` and `--file`, or also connections to its servers or cluster. `run` only reads; a
+ * mutating command returns its effects as {@link Outcome.change}.
+ */
+export type CliCommand<Options = object> = Declaration &
+  (
+    | Handler<"nothing", Invocation<Options>>
+    | Handler<"stack", Invocation<Options> & { readonly place: StackRef }>
+    | Handler<
+        "connections",
+        Invocation<Options> & { readonly place: StackRef; readonly context: CommandContext }
+      >
+  );
+
+/** A command that only has subcommands. */
+export interface ParentCommand extends Pick<Declaration, "name" | "summary" | "description" | "details"> {
+  readonly subcommands: readonly CliCommand<never>[];
+}
+
+/** An entry of the command list. */
+export type AnyCommand = CliCommand<never> | ParentCommand;
+
+interface Declaration {
+  readonly name: string;
+  readonly summary: string;
+  /** Default: the summary. */
+  readonly description?: string;
+  /** Help after the options, ending with examples and exit statuses. A function receives the audited commands. */
+  readonly details: string | ((audited: readonly string[]) => string);
+  /** Adds the command's own arguments and options. */
+  configure?(command: Command): unknown;
+  /** Help for `--json`. Without it the command has no such option. */
+  readonly json?: string;
+  /** Help for `--dry-run`. Marks the command as mutating and also adds `--yes`. */
+  readonly dryRun?: string;
+  /** The name in the audit log and the lease. Default: the command's name. */
+  readonly verb?: string;
+  /** Makes `--stack` mandatory. */
+  readonly requiresStackName?: true;
+  /** Returns the stack name for `--file` without `--stack`. Default: as in `resolveStack`. */
+  stackOfFile?(file: string): string;
+}
+
+interface Handler<Needs, Input> {
+  readonly needs: Needs;
+  /** @param args the positional arguments */
+  run(invocation: Input, ...args: never[]): Promise<Outcome>;
+}
+
+interface Invocation<Options> {
+  readonly options: Options & { readonly json?: true; readonly dryRun?: true; readonly yes?: true };
+  /** Colours for stdout. */
+  readonly paint: Paint;
+  /** Writes text to stdout at once, or to stderr with `--json`. */
+  show(text: string): void;
+}
+
+/** The result of a command. */
+export interface Outcome {
+  /** The document that `--json` prints. */
+  readonly report?: unknown;
+  /** Written to stdout unless the report is. */
+  readonly text?: string;
+  /** Written to stderr afterwards. */
+  readonly notice?: string;
+  /** Exit status. Default: 0. */
+  readonly status?: number;
+  /** Applied unless `--dry-run` is given, and its outcome replaces this one. Omitted after a refusal. */
+  readonly change?: Change;
+}
+
+/** The effects of a mutating command. */
+export interface Change {
+  /** The prompt that `--yes` skips, or false for none. Default: the user must type "yes". */
+  readonly confirm?: { readonly question: string; readonly answer: string } | false;
+  /** The arguments for the audit log, without secrets, or false for no entry. */
+  readonly audit: EventArguments | false;
+  /** Overrides the declared verb. */
+  readonly verb?: string;
+  /** @param withLease runs `work` under the lease on these waves' quorums; requires `needs: "connections"` */
+  apply(withLease: WithLease): Promise<Outcome>;
+  /** Turns an error of `apply` into a result with exit status 1. Without it the error propagates. */
+  onError?(message: string): Outcome;
+}
+
+/** @throws LeaseError that names the current holder, before `work` starts */
+export type WithLease = <T>(waves: readonly Wave[], work: () => Promise<T>) => Promise<T>;

@@ -1,0 +1,136 @@
+import { type Command, Option } from "commander";
+import { messageOf } from "../runtime/ssh/errors.js";
+import type { AnyCommand, Change, CliCommand, Outcome, WithLease } from "./command.js";
+import { type CommandContext, withQuorumLock } from "./operations/command-context.js";
+import { recordEvent } from "./operations/record-event.js";
+import { resolveStack, type StackRef } from "./operations/stack-ref.js";
+import { withCommandContext } from "./operations/with-command-context.js";
+import { createPrompt } from "./output/prompt.js";
+import { paintFor } from "./output/table.js";
+
+/** The options that the runner adds. */
+type CommonOptions = Partial<Record<"stack" | "file", string> & Record<"json" | "dryRun" | "yes", true>>;
+
+/** Shared by all commands of a program. */
+interface Registration {
+  /** The verbs that write to the audit log. */
+  readonly audited: readonly string[];
+  /** Receives the exit status of a command that did not throw. */
+  finish(status: number): void;
+}
+
+/** Adds a command with the common options that its declaration calls for. */
+export function register(parent: Command, declared: AnyCommand, registration: Registration): void {
+  const { name, summary, description = `${summary}.`, details } = declared;
+  const command = parent
+    .command(name)
+    .summary(summary)
+    .description(description)
+    .addHelpText("after", typeof details === "string" ? details : details(registration.audited));
+  if ("subcommands" in declared) {
+    command.helpCommand(false);
+    for (const subcommand of declared.subcommands) register(command, subcommand, registration);
+    return;
+  }
+  if (declared.needs !== "nothing") {
+    const required = declared.requiresStackName === true;
+    const help = `stack name${required ? "" : " (default: from the file name, else the selected stack)"}`;
+    command
+      .addOption(new Option("--stack <name>", help).makeOptionMandatory(required))
+      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)");
+  }
+  declared.configure?.(command);
+  if (declared.dryRun)
+    command.option("--dry-run", declared.dryRun).option("--yes", "never prompt for confirmation");
+  if (declared.json) command.option("--json", declared.json);
+  const verb = verbOf(declared, parent.parent ? parent.name() : undefined);
+  command.action(async () => registration.finish(await execute(declared, verb, command)));
+}
+
+/** Returns the verbs of the commands that write to the audit log, which is stored next to a stack file. */
+export function auditedVerbs(commands: readonly AnyCommand[], parent?: string): string[] {
+  return commands.flatMap((command) => {
+    if ("subcommands" in command) return auditedVerbs(command.subcommands, command.name);
+    return command.dryRun && command.needs !== "nothing" ? verbOf(command, parent) : [];
+  });
+}
+
+function verbOf({ name, verb }: CliCommand<never>, parent: string | undefined): string {
+  return verb ?? (parent === undefined ? name : `${parent} ${name}`);
+}
+
+/** Runs a command, applies its change, prints the outcome and returns the exit status. */
+async function execute(declared: CliCommand<never>, verb: string, command: Command): Promise<number> {
+  const options = command.opts<CommonOptions>();
+  const args = command.processedArgs as never[];
+  const invocation = {
+    options: options as never,
+    paint: paintFor(process.stdout),
+    show: (text: string) => (options.json ? process.stderr : process.stdout).write(text),
+  };
+  const complete = async (planned: Outcome, target: Target) => {
+    const { change } = planned;
+    let outcome = planned;
+    if (change && !options.dryRun) {
+      if (!options.yes && !(await confirm(change))) return 1;
+      outcome = await applyChange(change, change.verb ?? verb, target);
+    }
+    const { report, text, notice, status = 0 } = outcome;
+    const output = options.json && report !== undefined ? `${JSON.stringify(report, null, 2)}\n` : text;
+    if (output) process.stdout.write(output);
+    if (notice) process.stderr.write(notice);
+    return status;
+  };
+  if (declared.needs === "nothing") return complete(await declared.run(invocation, ...args), {});
+  const stack = options.stack ?? (options.file && declared.stackOfFile?.(options.file));
+  const place = await resolveStack(stack ? { ...options, stack } : options);
+  if (declared.needs === "stack")
+    return complete(await declared.run({ ...invocation, place }, ...args), { place });
+  return withCommandContext(place, async (context) =>
+    complete(await declared.run({ ...invocation, place, context }, ...args), { place, context }),
+  );
+}
+
+interface Target {
+  readonly place?: StackRef;
+  readonly context?: CommandContext;
+}
+
+/** Applies a confirmed change and records it in the audit log. */
+async function applyChange(change: Change, verb: string, { place, context }: Target): Promise<Outcome> {
+  const withLease: WithLease = (waves, work) => {
+    if (!context) throw new Error(`${verb} must declare needs: "connections" to take a lease`);
+    return withQuorumLock(verb, waves, context, work);
+  };
+  let outcome: Outcome = {};
+  const apply = async () => {
+    outcome = await change.apply(withLease).catch((error: unknown) => {
+      if (!change.onError) throw error;
+      return { ...change.onError(messageOf(error)), status: 1 };
+    });
+    return outcome.status ?? 0;
+  };
+  await (place && change.audit ? recordEvent(place, { verb, arguments: change.audit }, apply) : apply());
+  return outcome;
+}
+
+/** Prompts on the terminal and returns whether the user typed the expected answer. False without a terminal. */
+async function confirm({
+  confirm: prompt = { question: "Continue? Type yes:", answer: "yes" },
+}: Change): Promise<boolean> {
+  if (prompt === false) return true;
+  if (!process.stdin.isTTY) {
+    process.stderr.write(
+      "consortium: cannot prompt without a terminal; nothing was changed. Pass --yes to continue\n",
+    );
+    return false;
+  }
+  const terminal = createPrompt();
+  try {
+    if ((await terminal.question(`${prompt.question} `)).trim() === prompt.answer) return true;
+    process.stderr.write("nothing was changed\n");
+    return false;
+  } finally {
+    terminal.close();
+  }
+}
