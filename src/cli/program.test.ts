@@ -1,5 +1,5 @@
 import { execFileSync, spawnSync } from "node:child_process";
-import { mkdtempSync, rmSync, symlinkSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
@@ -32,6 +32,11 @@ test("the launcher works through a symlink and resolves paths against the workin
 test("--help lists the commands and exits with 0", () => {
   const { status, stdout } = run("--help");
   expect([status, stdout.includes("validate [options] <file>")]).toEqual([0, true]);
+});
+
+test("--version prints the package's version", () => {
+  const { version } = JSON.parse(readFileSync(join(project, "package.json"), "utf8"));
+  expect(run("--version")).toEqual({ status: 0, stdout: `${version}\n`, stderr: "" });
 });
 
 test("a command with --json prints stack file errors as validate does", () => {

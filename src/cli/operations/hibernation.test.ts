@@ -52,6 +52,12 @@ test("a network without ledgers reports that there are no heights", () => {
   expect(wakeText(report)).toBe("stack wefe is awake: no heights were recorded, so none were verified\n");
 });
 
+test("wake does not blame the heights when a service failed to start", () => {
+  expect(wakeText({ stack: "prod", started: [], heights: [], awake: false, failed: "p1 exited" })).toBe(
+    "p1 exited\nstack prod is not awake because of the error above\n",
+  );
+});
+
 test("wake reports a ledger that is lower than at hibernation", () => {
   const text = wakeText({
     stack: "prod",
