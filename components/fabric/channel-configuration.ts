@@ -10,6 +10,7 @@ import {
   type Managed,
 } from "../../src/topology/fabric/managed.js";
 import { material } from "../../src/topology/fabric/material.js";
+import { hasSystemChannel } from "../../src/topology/fabric/ordering/traits.js";
 import type { PlanWithFabric } from "../../src/topology/fabric/with-fabric.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
 import type { StoredResource } from "../../src/topology/model/stored-resource.js";
@@ -72,8 +73,7 @@ export function channelConfiguration(
   if (!owner) throw new Error("no organisation runs an orderer");
   const orderers = ordererInputs(plan, ordering.organizations, target);
   const frozen = { parent, protect: plan.data === "keep", ignoreChanges: ["create", "environment"] };
-  const onKafka = plan.networks.fabric.ordering.consensus.type === "kafka";
-  const first = onKafka
+  const first = hasSystemChannel(plan.networks.fabric.ordering.consensus)
     ? undefined
     : ordering.migrated.apply((migrated) =>
         migrated
@@ -226,11 +226,11 @@ export function ordererInputs(
   organizations: readonly Organization[],
   target: DeploymentTarget,
 ): OrdererInput[] {
-  const onKafka = plan.networks.fabric.ordering.consensus.type === "kafka";
+  const ports = hasSystemChannel(plan.networks.fabric.ordering.consensus) ? "grpc" : "grpc and admin";
   return organizations.flatMap((organization) =>
     plan.services
       .filter(({ name }) => organization.planned.orderers.includes(name))
-      .map((orderer) => ordererInput(orderer, organization, target, onKafka)),
+      .map((orderer) => ordererInput(orderer, organization, target, ports)),
   );
 }
 
@@ -245,7 +245,7 @@ function ordererInput(
   orderer: PlannedService,
   { planned, pki }: Organization,
   target: DeploymentTarget,
-  onKafka: boolean,
+  ports: "grpc" | "grpc and admin",
 ): OrdererInput {
   const portOf = (port: string) => {
     const found = orderer.ports.find(({ name }) => name === port);
@@ -259,7 +259,7 @@ function ordererInput(
     server: target.server(orderer.server).forSteps,
     ...portOf("grpc"),
     tlsCaCertificate: pki.tlsCaPem,
-    ...(onKafka ? {} : { admin: portOf("admin") }),
+    ...(ports === "grpc" ? {} : { admin: portOf("admin") }),
   };
 }
 

@@ -2,6 +2,7 @@ import type * as command from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
 import type { AnchorsSpec, ManagedSpec } from "../../src/steps/fabric/specs.js";
 import { type AnchorRevisions, nextAnchorRevisions } from "../../src/topology/fabric/managed.js";
+import { hasSystemChannel } from "../../src/topology/fabric/ordering/traits.js";
 import type { PlannedChaincode, PlannedChannel } from "../../src/topology/fabric/types.js";
 import type { PlanWithFabric } from "../../src/topology/fabric/with-fabric.js";
 import { byName } from "../../src/topology/names.js";
@@ -44,18 +45,17 @@ export class Channel extends pulumi.ComponentResource {
     const act = channelOperations(channel.name, this);
 
     const { version, ordering } = plan.networks.fabric;
-    const created =
-      ordering.consensus.type === "kafka"
-        ? [
-            act(
-              `${name}-channel`,
-              "channel",
-              founder,
-              { version, mspIds: organizations.map(({ pki }) => pki.mspId) },
-              [args.ordering.formed],
-            ),
-          ]
-        : [];
+    const created = hasSystemChannel(ordering.consensus)
+      ? [
+          act(
+            `${name}-channel`,
+            "channel",
+            founder,
+            { version, mspIds: organizations.map(({ pki }) => pki.mspId) },
+            [args.ordering.formed],
+          ),
+        ]
+      : [];
     const revisions = anchorRevisions(name, args);
     const { configured: made, genesisHash } = channelConfiguration(
       {

@@ -7,6 +7,7 @@ import { material } from "../../src/topology/fabric/material.js";
 import { kafkaQuorum } from "../../src/topology/fabric/ordering/kafka/brokers.js";
 import { zookeeperQuorum } from "../../src/topology/fabric/ordering/kafka/zookeeper.js";
 import { ordererQuorum } from "../../src/topology/fabric/ordering/orderer.js";
+import { hasSystemChannel, systemChannelOf } from "../../src/topology/fabric/ordering/traits.js";
 import { issuedIn } from "../../src/topology/fabric/pki/issued.js";
 import type { PlannedOrganization } from "../../src/topology/fabric/types.js";
 import type { PlanWithFabric } from "../../src/topology/fabric/with-fabric.js";
@@ -104,10 +105,9 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
     const plan = this.#plan;
     const messaging = this.#messaging;
     const { ordering, organizations, channels } = plan.networks.fabric;
+    const systemChannel = systemChannelOf(ordering.consensus);
     const files = new Map<string, pulumi.Output<string>>([
-      ...(ordering.consensus.type === "kafka"
-        ? ([[material.genesisBlock, genesisBlockIn(this.#genesis.result)]] as const)
-        : []),
+      ...(systemChannel ? ([[material.genesisBlock, genesisBlockIn(this.#genesis.result)]] as const) : []),
       ...[...this.#organizations.values()].flatMap(({ pki }) => [...pki.material]),
       ...(messaging?.material ?? []),
       ...couchdbMaterial(plan, this),
@@ -168,26 +168,25 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
       migrated: this.#genesis.taken.apply((taken) => taken.includes("kafka-to-raft")),
     };
     const signers = [...this.#organizations.values()];
-    if (ordering.consensus.type !== "kafka") removeSystemChannel(plan, ordered, signers, target, this);
+    if (!systemChannel) removeSystemChannel(plan, ordered, signers, target, this);
     // New channels take the ordering service and their organisations from the system channel.
     const genesisHashes = new Map<string, pulumi.Output<string>>();
-    const system =
-      ordering.consensus.type === "kafka"
-        ? channelConfiguration(
-            {
-              plan,
-              channel: ordering.consensus.systemChannel,
-              kind: "system",
-              created: this.#genesis.result,
-              members: this.#of(organizations).map(({ pki }) => pki),
-              ordering: ordered,
-              signers,
-              target,
-              after: Promise.resolve([]),
-            },
-            this,
-          )
-        : undefined;
+    const system = systemChannel
+      ? channelConfiguration(
+          {
+            plan,
+            channel: systemChannel,
+            kind: "system",
+            created: this.#genesis.result,
+            members: this.#of(organizations).map(({ pki }) => pki),
+            ordering: ordered,
+            signers,
+            target,
+            after: Promise.resolve([]),
+          },
+          this,
+        )
+      : undefined;
     const before = system?.configured ?? ordered.formed;
     const updated = [before, ...members.map(({ running }) => running.formed)];
     for (const channel of channels) {
@@ -220,9 +219,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
     const allHashes = {
       ...Object.fromEntries(Object.entries(former).map(([name, { genesisHash }]) => [name, genesisHash])),
       ...Object.fromEntries(genesisHashes),
-      ...(ordering.consensus.type === "kafka"
-        ? { [ordering.consensus.systemChannel]: system?.genesisHash }
-        : {}),
+      ...(systemChannel ? { [systemChannel]: system?.genesisHash } : {}),
     };
     publishCrls(plan, signers, target, allHashes, { parent: this, dependsOn: updated });
     this.registerOutputs({});
@@ -239,10 +236,10 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
     );
   }
 
-  /** Returns the bootstrap step. On Kafka, it generates the orderers' genesis block. */
+  /** Returns the bootstrap step. With a system channel, it generates the orderers' genesis block. */
   #firstStep(): { readonly step: string; readonly spec: Readonly<Record<string, unknown>> } {
     const { ordering, organizations } = this.#plan.networks.fabric;
-    if (ordering.consensus.type !== "kafka") return { step: "founding", spec: {} };
+    if (!hasSystemChannel(ordering.consensus)) return { step: "founding", spec: {} };
     const genesis = genesisOf(
       this.#plan,
       ordering.consensus.systemChannel,

@@ -1,5 +1,6 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { material } from "../../src/topology/fabric/material.js";
+import { isByzantine, usesBrokers } from "../../src/topology/fabric/ordering/traits.js";
 import type { OrderingPlan, PlannedOrganization } from "../../src/topology/fabric/types.js";
 import type { PlanWithFabric } from "../../src/topology/fabric/with-fabric.js";
 import type { Organization } from "./organization.js";
@@ -51,7 +52,7 @@ function endpointsOf({ endpoints }: OrderingPlan, { orderers }: PlannedOrganizat
 }
 
 function consensusOf({ consensus, endpoints }: OrderingPlan, ordering: readonly Organization[]) {
-  if (consensus.type === "kafka") return { type: consensus.type, brokers: consensus.brokers };
+  if (usesBrokers(consensus)) return { type: consensus.type, brokers: consensus.brokers };
   const consenters = ordering.flatMap(({ planned, pki }) =>
     planned.orderers.map((name) => ({
       dialled: { ...endpoints[name], certificate: issued(pki, material.tlsCertificate(name)) },
@@ -61,7 +62,7 @@ function consensusOf({ consensus, endpoints }: OrderingPlan, ordering: readonly 
   return {
     type: consensus.type,
     consenters: consenters.map(({ dialled, signs }, index) =>
-      consensus.type === "BFT" ? { id: index + 1, ...dialled, ...signs } : dialled,
+      isByzantine(consensus) ? { id: index + 1, ...dialled, ...signs } : dialled,
     ),
     options: consensus.options,
   };

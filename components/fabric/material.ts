@@ -1,6 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
 import { material } from "../../src/topology/fabric/material.js";
+import { usesBrokers } from "../../src/topology/fabric/ordering/traits.js";
 import type { PlanWithFabric } from "../../src/topology/fabric/with-fabric.js";
 import type { Plan } from "../../src/topology/model/plan.js";
 import { MessagingPki } from "./pki/messaging-pki.js";
@@ -13,7 +14,7 @@ export function messagingPki(
 ): MessagingPki | undefined {
   const { consensus, organizations } = plan.networks.fabric.ordering;
   const [owner] = organizations;
-  if (consensus.type !== "kafka" || !consensus.messagingTls || !owner) return undefined;
+  if (!usesBrokers(consensus) || !consensus.messagingTls || !owner) return undefined;
   return new MessagingPki(
     "messaging",
     {

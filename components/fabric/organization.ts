@@ -1,5 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import { material } from "../../src/topology/fabric/material.js";
+import { hasSystemChannel } from "../../src/topology/fabric/ordering/traits.js";
 import { domainOf, type IdentityKey } from "../../src/topology/fabric/pki/issued.js";
 import type { PlannedOrganization } from "../../src/topology/fabric/types.js";
 import type { PlanWithFabric } from "../../src/topology/fabric/with-fabric.js";
@@ -57,7 +58,7 @@ export class Organization extends pulumi.ComponentResource {
           addresses: addressesOf(plan, server),
         })),
         ordererAdmin:
-          plan.networks.fabric.ordering.consensus.type !== "kafka" && organization.orderers.length > 0,
+          !hasSystemChannel(plan.networks.fabric.ordering.consensus) && organization.orderers.length > 0,
         users: organization.users,
         protect: keep,
         lifetime: plan.networks.fabric.certificates,

@@ -1,6 +1,7 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { watchedQuorum } from "../../src/steps/gates/member.js";
 import { ordererQuorum } from "../../src/topology/fabric/ordering/orderer.js";
+import { hasSystemChannel } from "../../src/topology/fabric/ordering/traits.js";
 import type { PlanWithFabric } from "../../src/topology/fabric/with-fabric.js";
 import type { DeploymentTarget } from "../deployment-target.js";
 import { step } from "../step.js";
@@ -21,7 +22,7 @@ export function publishCrls(
   const quorum = plan.quorums.find(({ name }) => name === ordererQuorum);
   const owner = organizations.find(({ planned }) => planned.orderers.length > 0);
   if (revoked.length === 0 || !quorum || !owner) return;
-  const system = ordering.consensus.type === "kafka" ? [ordering.consensus.systemChannel] : [];
+  const system = hasSystemChannel(ordering.consensus) ? [ordering.consensus.systemChannel] : [];
   const spec = {
     quorum: watchedQuorum(plan, quorum),
     orderers: ordererInputs(plan, organizations, target),

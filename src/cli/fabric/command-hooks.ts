@@ -1,4 +1,5 @@
 import { ledgerVolumes } from "../../steps/fabric/ledger-volumes.js";
+import { usesBrokers } from "../../topology/fabric/ordering/traits.js";
 import { unreplicatedData } from "../../topology/fabric/quorums/unreplicated.js";
 import { hasFabric } from "../../topology/fabric/with-fabric.js";
 import type { CommandHooks } from "../command-hooks.js";
@@ -26,7 +27,7 @@ export const fabricCommandHooks: CommandHooks = {
   },
   async clients(plan, place) {
     const consensus = plan.networks.fabric?.ordering.consensus;
-    if (consensus?.type !== "kafka" || consensus.messagingTls === undefined) return undefined;
+    if (!consensus || !usesBrokers(consensus) || consensus.messagingTls === undefined) return undefined;
     // Loaded on demand: a network without TLS does not wait for the CLI.
     const { readOperations } = await import("./operations.js");
     return (await readOperations(place)).messaging;

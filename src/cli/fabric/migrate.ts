@@ -11,6 +11,7 @@ import {
 } from "../../topology/fabric/migration/phases.js";
 import { linesToChange, orderingAfter } from "../../topology/fabric/migration/stack-file.js";
 import { type Target, targets } from "../../topology/fabric/migration/targets.js";
+import { systemChannelOf } from "../../topology/fabric/ordering/traits.js";
 import { hasFabric } from "../../topology/fabric/with-fabric.js";
 import { wavesOf } from "../../topology/waves.js";
 import { UsageError } from "../cli-command.js";
@@ -195,7 +196,7 @@ async function loadMigration(
     throw new UsageError(
       `the outputs of stack ${place.stack} contain no orderer admin; run pulumi up with this release first`,
     );
-  const systemChannel = consensus.type === "kafka" ? consensus.systemChannel : undefined;
+  const systemChannel = systemChannelOf(consensus);
   const { tlsCaCertificate } = orderers;
   const next = linesToChange(way, readFileSync(place.file, "utf8"));
   const genesisHashes = new Map(channels.map(({ name, genesisHash }) => [name, genesisHash]));

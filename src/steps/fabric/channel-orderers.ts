@@ -16,6 +16,7 @@ import {
   type PublicOrganization,
   updateEnvelope,
 } from "../../topology/fabric/blocks/index.js";
+import { isByzantine } from "../../topology/fabric/ordering/traits.js";
 import { ChannelReader } from "./channel-reader.js";
 import { type MissingOrderer, ordererJoin } from "./join-action.js";
 import { OrdererClient } from "./orderer-client.js";
@@ -192,7 +193,8 @@ export class ChannelOrderers {
       if (!refusal || /currently at version/.test(refusal.info)) {
         responses.set(client, "accepted, but not in a block yet");
         // On BFT even a correct orderer that has just restarted may not forward it.
-        if (root && consensusTypeIn(root).getType() === "BFT") await Promise.allSettled(clients.map(send));
+        if (root && isByzantine({ type: consensusTypeIn(root).getType() }))
+          await Promise.allSettled(clients.map(send));
         acceptedAt = Date.now();
       } else {
         responses.set(client, refusal.info || refusal.status);

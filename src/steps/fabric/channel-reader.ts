@@ -11,6 +11,7 @@ import {
   readChannelConfig,
   verifySuccessor,
 } from "../../topology/fabric/blocks/index.js";
+import { usesBrokers } from "../../topology/fabric/ordering/traits.js";
 import type { OrdererClient, OrdererRefusal } from "./orderer-client.js";
 
 /** An orderer's configuration block, whose data matches its hash. */
@@ -154,7 +155,7 @@ export class ChannelReader {
     if (this.#genesisHash === undefined && this.#clients.length > 2) return undefined;
     const { type, consenters } = readChannelConfig(first.block).ordering;
     const serving = this.#clients.filter(
-      ({ orderer: { host, port } }) => type === "kafka" || consenters.includes(`${host}:${port}`),
+      ({ orderer: { host, port } }) => usesBrokers({ type }) || consenters.includes(`${host}:${port}`),
     );
     return delivered.length >= Math.min(this.#witnesses, serving.length - 1) ? first : undefined;
   }

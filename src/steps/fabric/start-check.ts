@@ -4,7 +4,8 @@ import { messageOf } from "../../runtime/ssh/errors.js";
 import { type OpenVolume, withVolumes } from "../../runtime/volume.js";
 import { isSignedByOrderer } from "../../topology/fabric/blocks/block-signature.js";
 import { readChannelConfig } from "../../topology/fabric/blocks/read.js";
-import { bftQuorum, raftQuorum } from "../../topology/fabric/ordering/quorum-size.js";
+import { raftQuorum } from "../../topology/fabric/ordering/quorum-size.js";
+import { hasRaftLog, quorumSize, usesBrokers } from "../../topology/fabric/ordering/traits.js";
 import type { HeightsByService } from "../../topology/heights.js";
 import { highest } from "../../topology/quorum/heights.js";
 import type { Step } from "../step.js";
@@ -80,7 +81,7 @@ export async function startRefusal(spec: StartCheckSpec, open: OpenVolume): Prom
         ...new Set(stale.map(({ gap }) => gap.text)),
         ...unreadable.map(({ name, problem }) => `${name} cannot be read: ${problem}`),
       ],
-      survivor && stale.every(({ type }) => type === "etcdraft")
+      survivor && stale.every(hasRaftLog)
         ? `./consortium recover-quorum --from ${survivor.name} --stack ${spec.stack}`
         : 'restore newer data of the ordering service, or see "A peer is ahead" in docs/guides/recover-quorum.md.',
     );
@@ -125,9 +126,9 @@ export async function staleQuorums(
     ).flat();
     if (brokers.length > 0) stale.push(...(await emptyOnKafka(channel, orderers, peers)));
     const canOrder = async ({ orderer, gap, type, consenters }: StaleOrderer) => {
-      if (type === "kafka") return gap.forked || !(await isGapInKafka(brokers, channel, gap, open));
+      if (usesBrokers({ type })) return gap.forked || !(await isGapInKafka(brokers, channel, gap, open));
       const votes = ({ name }: StoredNode) => consenters.includes(endpoints[name] ?? "");
-      const quorum = (type === "BFT" ? bftQuorum : raftQuorum)(consenters.length);
+      const quorum = quorumSize({ type }, consenters.length);
       const voters = orderers.filter(votes);
       const isStale = (voter: StoredNode) => stale.some((one) => one.orderer === voter);
       // Unless one orderer is known to have the blocks, an unreadable one may have been restored, too.

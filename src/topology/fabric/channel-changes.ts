@@ -15,6 +15,7 @@ import {
   withoutImplied,
 } from "./blocks/index.js";
 import { type Applied, nextRevisions, pendingSettings, type Revisions } from "./managed.js";
+import { usesBrokers } from "./ordering/traits.js";
 import { isFabric3 } from "./versions.js";
 
 /** The properties that determine whether a channel's configuration can change. */
@@ -36,7 +37,7 @@ export function channelFacts({ organizations, ordering, version, agreement }: Ge
   return {
     organizations: organizations.map(({ mspId }) => mspId),
     ordering: ordering.organizations.map(({ mspId }) => mspId),
-    brokers: ordering.consensus.type === "kafka" ? ordering.consensus.brokers : [],
+    brokers: usesBrokers(ordering.consensus) ? ordering.consensus.brokers : [],
     version,
     consensus: ordering.consensus.type,
     ...(agreement ? { agreement } : {}),
@@ -97,7 +98,7 @@ export function previewUpdate(
 export function cannotChangeVersion(before: ChannelFacts, now: ChannelFacts): string | undefined {
   if (compareVersions(now.version, before.version) < 0)
     return `it has the capabilities of Fabric ${before.version}, which cannot be lowered: older nodes would exit. Restore version: "${before.version}"`;
-  if (before.consensus === "kafka" && isFabric3(now.version))
+  if (usesBrokers({ type: before.consensus }) && isFabric3(now.version))
     return `it uses Kafka ordering, which Fabric ${now.version} does not support. Set version: "2.5" and run pulumi up first, then raise the version`;
   return undefined;
 }
@@ -109,7 +110,8 @@ export function cannotChangeVersion(before: ChannelFacts, now: ChannelFacts): st
 export function cannotChangeBrokers(before: ChannelFacts, now: ChannelFacts): string | undefined {
   const names = ({ brokers }: ChannelFacts) => brokers.map((address) => address.split(":")[0]);
   const [had, has] = [names(before), names(now)];
-  if (now.consensus !== "kafka" || had.every((name, index) => has[index] === name)) return undefined;
+  if (!usesBrokers({ type: now.consensus }) || had.every((name, index) => has[index] === name))
+    return undefined;
   return `its brokers are ${had.join(", ")} in order of id, and cannot become ${has.join(", ")}. In fabric.ordering.kafka keep each of them with its id, and give a new one a higher id`;
 }
 

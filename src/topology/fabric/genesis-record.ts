@@ -1,6 +1,7 @@
 import type { Plan } from "../model/plan.js";
 import type { PlannedService } from "../model/service.js";
 import { describeDeploymentTarget } from "../placement/addresses.js";
+import { hasSystemChannel } from "./ordering/traits.js";
 import type { OrderingPlan } from "./types.js";
 import type { PlanWithFabric } from "./with-fabric.js";
 
@@ -45,7 +46,7 @@ export function genesisSettingsOf(plan: PlanWithFabric): FabricGenesisSettings {
   const target = describeDeploymentTarget(plan);
   return {
     ...(target === undefined ? {} : { ground: target }),
-    ...(consensus.type === "kafka"
+    ...(hasSystemChannel(consensus)
       ? {
           systemChannel: consensus.systemChannel,
           batch,

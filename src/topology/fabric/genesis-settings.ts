@@ -1,6 +1,7 @@
 import type { Finding, RuleDescription } from "../../config/findings.js";
 import { currentGenesisSettings, type GenesisRules } from "../genesis-settings.js";
 import { type FabricGenesisSettings, genesisSettingsOf } from "./genesis-record.js";
+import { hasSystemChannel } from "./ordering/traits.js";
 import { hasFabric } from "./with-fabric.js";
 
 /** Changes to a running network must be compatible with its data. */
@@ -148,7 +149,7 @@ export function compareGenesisSettings(
     }
   }
   // The remaining values apply to Kafka only. A migrated network retains its original ones.
-  if (runs !== "kafka") return findings;
+  if (!hasSystemChannel({ type: runs })) return findings;
   const scalars = [
     ["fabric.ordering.systemChannel", "systemChannel"],
     ["fabric.ordering.organization.mspId", "ordererMspId"],

@@ -6,6 +6,7 @@ import { storedSteps } from "../model/state.js";
 import type { StoredResource } from "../model/stored-resource.js";
 import { nodeName } from "../names.js";
 import { clustersOf } from "./ordering/clusters.js";
+import { isByzantine } from "./ordering/traits.js";
 import { everyOrganization } from "./organizations.js";
 import type { PlannedChannel } from "./types.js";
 
@@ -48,7 +49,7 @@ export function fabricIdentities(fabric: FabricSettings, plan: Plan): PlannedIde
   );
   // BFT needs at least four orderers, so one that lost its disk can only be swapped within a single update.
   const orderers = plan.services.filter(({ role }) => role === "orderer").map(({ name }) => `node ${name}`);
-  const swappable = fabric.ordering.type === "BFT" && orderers.length === 4 ? orderers : [];
+  const swappable = isByzantine(fabric.ordering) && orderers.length === 4 ? orderers : [];
   return [...organizations, ...messaging].map((one) =>
     swappable.includes(one.id)
       ? {

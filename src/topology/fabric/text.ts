@@ -2,6 +2,7 @@ import { formatSize } from "../../config/units.js";
 import { code, markdownTable } from "../plan-text/markdown.js";
 import type { NetworkText } from "../plan-text/text.js";
 import { bftText } from "./ordering/bft/text.js";
+import { hasSystemChannel, isByzantine, usesBrokers } from "./ordering/traits.js";
 import type { FabricPlan, OrderingPlan, PlannedChannel, PlannedOrganization, RaftPlan } from "./types.js";
 
 /** Renders the plan text of a Fabric network: its members, genesis settings and channels. */
@@ -47,22 +48,22 @@ function organizations({ ordering, organizations: members }: FabricPlan): string
 function ordering({ consensus, batch, endpoints }: OrderingPlan): string {
   const orderers = Object.values(endpoints).map(({ host, port }) => `${host}:${port}`);
   return markdownTable(
-    [consensus.type === "kafka" ? "in the genesis block, frozen" : "in each channel's configuration", ""],
+    [hasSystemChannel(consensus) ? "in the genesis block, frozen" : "in each channel's configuration", ""],
     [
-      ...(consensus.type === "kafka"
+      ...(usesBrokers(consensus)
         ? [
             ["system channel", consensus.systemChannel],
             ["orderers", orderers.join(", ")],
             ["brokers", consensus.brokers.join(", ")],
           ]
         : [
-            ["consensus", consensus.type === "BFT" ? bftText(consensus) : raftText(consensus.options)],
+            ["consensus", isByzantine(consensus) ? bftText(consensus) : raftText(consensus.options)],
             ["orderers", orderers.join(", ")],
           ]),
       ["batch timeout", `${batch.timeoutMs} ms`],
       ["transactions in a block", `at most ${batch.maxMessageCount}`],
       // BFT orderers use only the maximum size.
-      ...(consensus.type === "BFT" ? [] : [["block is cut at", formatSize(batch.preferredMaxBytes)]]),
+      ...(isByzantine(consensus) ? [] : [["block is cut at", formatSize(batch.preferredMaxBytes)]]),
       ["largest block", formatSize(batch.absoluteMaxBytes)],
     ],
   );

@@ -9,6 +9,7 @@ import {
   stagingDirectory,
 } from "../../../steps/fabric/stored-nodes.js";
 import { readChannelConfig } from "../../../topology/fabric/blocks/read.js";
+import { hasRaftLog } from "../../../topology/fabric/ordering/traits.js";
 import type { Heights } from "../../../topology/quorum/rules.js";
 
 /** Exists in the survivor's volume from the first copy until the quorum is restored. */
@@ -68,7 +69,7 @@ export async function assess(recovery: Recovery, open: OpenVolume): Promise<Asse
     if (!recovery.channels.includes(channel)) continue;
     const { type, consenters } = readChannelConfig(await ledger.configAt(ledger.height - 1)).ordering;
     const hasLog = await hasEntry(survivor, `etcdraft/wal/${channel}`);
-    if (type !== "etcdraft" || !hasLog || !consenters.includes(endpoints[from] ?? ""))
+    if (!hasRaftLog({ type }) || !hasLog || !consenters.includes(endpoints[from] ?? ""))
       refused.push(
         `channel ${channel}: ${from} is not a Raft consenter with a write-ahead log; name another orderer with --from`,
       );

@@ -1,5 +1,6 @@
 import { orderer } from "@hyperledger/fabric-protos";
 import { goDuration } from "../../go-duration.js";
+import { hasRaftLog, isByzantine } from "../ordering/traits.js";
 import type { Batch } from "./batch.js";
 import { type BftContent, bftGroupContent } from "./bft.js";
 import type { Consenter } from "./consenter.js";
@@ -31,11 +32,11 @@ export type ConsensusContent =
 
 /** Returns the consensus values and the block validation policy of a channel's orderer group. */
 export function consensusPart(content: ConsensusContent, batch: Batch): GroupContent {
-  if (content.type === "BFT") return bftGroupContent(content, batch);
+  if (isByzantine(content)) return bftGroupContent(content, batch);
   const type = new orderer.ConsensusType();
   type.setType(content.type);
   const policies = { BlockValidation: implicitMeta("ANY", "Writers") };
-  if (content.type === "etcdraft") {
+  if (hasRaftLog(content)) {
     type.setMetadata(raftMetadata(content).serializeBinary());
     return { values: { ConsensusType: type }, policies };
   }

@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
 import { common } from "@hyperledger/fabric-protos";
+import { hasSystemChannel } from "../ordering/traits.js";
 import {
   applicationChannelGroup,
   type FabricVersion,
@@ -60,7 +61,7 @@ export function genesisBlock(genesis: Genesis, origin: GenesisOrigin): Uint8Arra
  */
 export function channelRoot(
   { version, ordering, organizations, agreement }: Genesis,
-  kind: "system" | "application" = ordering.consensus.type === "kafka" ? "system" : "application",
+  kind: "system" | "application" = hasSystemChannel(ordering.consensus) ? "system" : "application",
 ): common.ConfigGroup {
   return kind === "system"
     ? systemChannelGroup(version, ordering, organizations)

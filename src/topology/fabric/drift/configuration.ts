@@ -2,6 +2,7 @@ import type { common } from "@hyperledger/fabric-protos";
 import type { Drift } from "../../drift/types.js";
 import { changedSettings, planChanges, settingsOf, withoutImplied } from "../blocks/index.js";
 import { type Managed, nextRevisions, updateScope } from "../managed.js";
+import { usesBrokers } from "../ordering/traits.js";
 
 /**
  * Compares a channel's configuration with the stack's: every setting that the stack manages, and additions that grant
@@ -19,7 +20,7 @@ export function configDrift(
     found[name] === "member" ||
     /^MSP\/[^/]+\/(?!CRL\/)|(^|\/)(Consenters|Endpoints|OrdererAddresses)\/|\/mod_policy$/.test(name) ||
     (name.startsWith("Application/ACLs/") && "Application/ACLs" in expected) ||
-    (name.startsWith("Orderer/KafkaBrokers/") && expected["Orderer/ConsensusType"] === "kafka");
+    (name.startsWith("Orderer/KafkaBrokers/") && usesBrokers({ type: expected["Orderer/ConsensusType"] }));
   const names = withoutImplied(changedSettings(found, expected).filter(reported), { ...found, ...expected });
   if (names.length === 0) return [];
   const everything = updateScope({ revisions: nextRevisions({}, expected), ...managed }, undefined);

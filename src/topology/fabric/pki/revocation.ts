@@ -4,6 +4,7 @@ import type { Plan } from "../../model/plan.js";
 import type { PlannedService } from "../../model/service.js";
 import { type Rule, runRules } from "../../rules/rule.js";
 import { withCrlFile } from "../material.js";
+import { isByzantine } from "../ordering/traits.js";
 import type { FabricPlan, PlannedOrganization } from "../types.js";
 import type { PlanWithFabric } from "../with-fabric.js";
 import { type CertificateSummary, domainOf, type Issued, latestKey, summarize } from "./issued.js";
@@ -77,7 +78,7 @@ export function reconcileRevocations(
 /** Checks whether a channel configuration lists this key for a BFT consenter, which cannot sign with another. */
 export function isConsenterKey(fabric: FabricPlan, issued: Issued, { identity, key }: Revocation): boolean {
   return (
-    fabric.ordering.consensus.type === "BFT" &&
+    isByzantine(fabric.ordering.consensus) &&
     [issued, ...fabric.ordering.organizations].some(({ orderers }) => orderers.includes(identity)) &&
     latestKey(issued, identity)?.fingerprint === key
   );

@@ -1,6 +1,7 @@
 import type { FabricSettings } from "../../../config/fabric/schema.js";
 import { suggestion } from "../../../config/findings.js";
 import type { Rule } from "../../rules/rule.js";
+import { hasSystemChannel } from "../ordering/traits.js";
 
 /** A channel's members are organisations of the network, each once. */
 export const channelOrganizations: Rule<FabricSettings> = {
@@ -72,7 +73,7 @@ export const channelName: Rule<FabricSettings> = {
   holds: "no channel has the name of the system channel",
   source: "Fabric docs, kafka.rst: Kafka ordering has a system channel",
   check({ channels, ordering }, at) {
-    if (ordering.type !== "kafka" || !Object.hasOwn(channels, ordering.systemChannel)) return [];
+    if (!hasSystemChannel(ordering) || !Object.hasOwn(channels, ordering.systemChannel)) return [];
     return [
       at(["channels", ordering.systemChannel], {
         message: "the name of the system channel",

@@ -1,5 +1,6 @@
 import type { FabricSettings } from "../../../config/fabric/schema.js";
 import type { Rule } from "../../rules/rule.js";
+import { usesBrokers } from "../ordering/traits.js";
 
 type Version = FabricSettings["version"];
 type Consensus = FabricSettings["ordering"]["type"];
@@ -28,10 +29,9 @@ export const consensusVersion: Rule<FabricSettings> = {
         message: `Fabric ${version} has no ${ordering.type} ordering`,
         found: `${ordering.type} with version ${version}`,
         allowed: `${ordering.type} with ${versions.map(([name]) => name).join(", ")}; ${version} with ${runs[version].join(", ")}`,
-        remedy:
-          ordering.type === "kafka"
-            ? 'use version "2.5"; a Kafka network must migrate to Raft before upgrading to 3.x'
-            : "use a version that supports it",
+        remedy: usesBrokers(ordering)
+          ? 'use version "2.5"; a Kafka network must migrate to Raft before upgrading to 3.x'
+          : "use a version that supports it",
       }),
     ];
   },

@@ -1,4 +1,5 @@
 import type { Rule } from "../../rules/rule.js";
+import { isByzantine } from "../ordering/traits.js";
 import { everyOrderer } from "../organizations.js";
 import type { FabricStack } from "./stack.js";
 
@@ -13,7 +14,7 @@ export const bftQuorum: Rule<FabricStack> = {
   check({ tier, fabric }, at) {
     const { ordering } = fabric;
     const count = everyOrderer(fabric).length;
-    if (ordering.type !== "BFT" || count >= 4 || (tier === "trial" && count === 1)) return [];
+    if (!isByzantine(ordering) || count >= 4 || (tier === "trial" && count === 1)) return [];
     return [
       at(path, {
         message: "too few orderers to tolerate a faulty one",
@@ -45,7 +46,7 @@ export const consenterSurplus: Rule<FabricStack> = {
       at(path, {
         message: `fault tolerance would be the same with ${many} fewer`,
         found: `${count} orderers in ${ordering.type}`,
-        allowed: `${count - many}, or ${ordering.type === "BFT" ? count - many + 3 : count + 1} to tolerate one more failure`,
+        allowed: `${count - many}, or ${isByzantine(ordering) ? count - many + 3 : count + 1} to tolerate one more failure`,
         remedy: "define that many, or accept consenter-surplus",
       }),
     ];

@@ -1,6 +1,7 @@
 import type { FabricSettings } from "../../../config/fabric/schema.js";
 import type { Rule } from "../../rules/rule.js";
 import { usesMessagingTls } from "../ordering/kafka/messaging.js";
+import { usesBrokers } from "../ordering/traits.js";
 import type { FabricStack } from "./stack.js";
 
 /** The versions allowed in a reference's tag. Applies only to repositories whose tags are product versions. */
@@ -69,7 +70,7 @@ export const imageVersion: Rule<FabricStack> = {
   holds: "a version in an image's tag is compatible with the network",
   source: "Fabric release notes (its tested CouchDB versions); Kafka 4.0 compatibility notes",
   check({ images, fabric, tier }, at) {
-    const tls = fabric.ordering.type === "kafka" && usesMessagingTls(tier, fabric.ordering);
+    const tls = usesBrokers(fabric.ordering) && usesMessagingTls(tier, fabric.ordering);
     return [...expectations, ...(tls ? [kafkaWithTls] : [])].flatMap(
       ({ image, repository, fits, allowed }) => {
         const reference = images.references[image];

@@ -2,7 +2,7 @@ import type { Rule } from "../../../../rules/rule.js";
 import { groupedBy } from "../../../../services-on.js";
 import { everyOrderer } from "../../../organizations.js";
 import type { FabricStack } from "../../../rules/stack.js";
-import { bftQuorum, raftQuorum } from "../../quorum-size.js";
+import { quorumSize } from "../../traits.js";
 
 const path = ["fabric", "ordering", "orderers"];
 
@@ -35,7 +35,7 @@ export const ordererZones: Rule<FabricStack> = {
   source: "Fabric docs, raft_configuration.md and bft_configuration.md",
   check({ tier, servers, fabric }, at) {
     const orderers = everyOrderer(fabric);
-    const needed = (fabric.ordering.type === "BFT" ? bftQuorum : raftQuorum)(orderers.length);
+    const needed = quorumSize(fabric.ordering, orderers.length);
     if (tier === "trial" || orderers.length < 3) return [];
     const zones = groupedBy(orderers, ({ server }) => servers[server]?.zone ?? "");
     return [...zones]

@@ -1,0 +1,53 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import ts from "typescript";
+import { expect, test } from "vitest";
+import { importsOf } from "./imports.js";
+
+const root = join(import.meta.dirname, "../..");
+const product = [...importsOf(root).keys()].filter((file) => /^(src\/|components\/|index\.ts$)/.test(file));
+
+/** Returns `line: text` for each syntax node that matches. Comments are not nodes. */
+function matchesIn(text: string, matches: (node: ts.Node) => boolean): string[] {
+  const source = ts.createSourceFile("source.ts", text, ts.ScriptTarget.Latest, true);
+  const found: string[] = [];
+  const visit = (node: ts.Node): void => {
+    if (matches(node))
+      found.push(`${source.getLineAndCharacterOfPosition(node.getStart()).line + 1}: ${node.getText()}`);
+    ts.forEachChild(node, visit);
+  };
+  visit(source);
+  return found;
+}
+
+function violations(exempt: RegExp, matches: (node: ts.Node) => boolean): string[] {
+  return product
+    .filter((file) => !exempt.test(file))
+    .flatMap((file) =>
+      matchesIn(readFileSync(join(root, file), "utf8"), matches).map((match) => `${file}:${match}`),
+    );
+}
+
+function comparesConsensusType(node: ts.Node): boolean {
+  if (!ts.isStringLiteralLike(node) || !["kafka", "etcdraft", "BFT"].includes(node.text)) return false;
+  const { parent } = node;
+  return (
+    ts.isCaseClause(parent) ||
+    (ts.isBinaryExpression(parent) && /^[=!]==?$/.test(parent.operatorToken.getText()))
+  );
+}
+
+test("consensus types differ by traits, not by comparisons of their names", () => {
+  // A migration converts one named type to another, and `init` writes the stack file of a named type.
+  const exempt = /^src\/(topology\/fabric\/(ordering|migration|starter)|cli\/fabric\/migration)\//;
+  expect(violations(exempt, comparesConsensusType)).toEqual([]);
+});
+
+test.each([
+  { code: 'type === "kafka"', found: 1 },
+  { code: '"BFT" !== type', found: 1 },
+  { code: 'switch (type) { case "etcdraft": }', found: 1 },
+  { code: 'const { type = "kafka" } = { type: "BFT" }', found: 0 },
+])("$code has $found comparisons with a consensus type", ({ code, found }) => {
+  expect(matchesIn(code, comparesConsensusType)).toHaveLength(found);
+});
