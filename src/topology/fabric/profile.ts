@@ -2,7 +2,7 @@ import type { PlannedService } from "../model/service.js";
 import type { PlannedOrganization } from "./types.js";
 import type { PlanWithFabric } from "./with-fabric.js";
 
-/** Client timeouts in milliseconds, as in the SDKs' sample profiles. */
+/** Client timeouts in seconds, as in the SDKs' sample profiles. */
 const timeout = { peer: { endorser: "300" }, orderer: "300" };
 
 /** A node in a profile. Clients dial its address and verify its name, so they need no DNS. */

@@ -14,7 +14,8 @@ const caNames = ["ca", "tlsca", "adminca"];
 export const nameReserved: Rule<FabricSettings> = {
   id: "name-reserved",
   severity: "error",
-  holds: "no orderer or peer is named ca or tlsca, and no broker or ZooKeeper server is named operator",
+  holds:
+    "no orderer or peer is named ca, tlsca or adminca, and no broker or ZooKeeper server is named operator",
   source: "Fabric's cryptogen: an organisation's CAs are ca.DOMAIN and tlsca.DOMAIN; own",
   check(fabric, at) {
     const nodes = everyOrganization(fabric).flatMap((organization) => organization.nodes);

@@ -36,7 +36,7 @@ test("a migration is reported until it is done and the stack file is updated", (
   ]);
   expect(statusMessages("etcdraft", "to raft", "done", "done")).toEqual([]);
   expect(statusMessages("etcdraft", "back", "start")).toEqual([
-    "migrating from Raft to BFT since 2026-01-02T03:04:05.000Z by anna@desk, in phase start; resume with ./consortium migrate bft",
+    "rolling back from BFT to Raft since 2026-01-02T03:04:05.000Z by anna@desk, in phase start; resume with ./consortium migrate bft --back",
   ]);
   expect(statusMessages("etcdraft", "to bft", "done")).toEqual([
     "it runs on BFT, but the stack file specifies Raft; ./consortium migrate bft prints the required changes",

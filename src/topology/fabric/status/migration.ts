@@ -3,7 +3,7 @@ import type { Observation } from "../../status/observed.js";
 import type { StatusFinding } from "../../status/report.js";
 import { targets } from "../migration/targets.js";
 
-/** Reports a migration that is in progress, or complete but not yet reflected in the stack file. */
+/** Reports a migration or rollback that is in progress, or complete but not yet reflected in the stack file. */
 export function migrationFindings(
   { networks }: Plan,
   { servers }: Pick<Observation, "servers">,
@@ -17,7 +17,11 @@ export function migrationFindings(
   const subject = "ordering";
   if (begun) {
     const { phase, since, by } = begun;
-    const says = `migrating from ${from} to ${to} since ${since} by ${by}, in phase ${phase}; resume with ./consortium ${verb}`;
+    const [action, command] =
+      begun.way === "back"
+        ? [`rolling back from ${to} to ${from}`, `${verb} --back`]
+        : [`migrating from ${from} to ${to}`, verb];
+    const says = `${action} since ${since} by ${by}, in phase ${phase}; resume with ./consortium ${command}`;
     return [{ level: "bad", subject, says }];
   }
   if (!records.some((record) => record.way === way)) return [];
