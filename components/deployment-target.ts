@@ -39,8 +39,6 @@ export interface ServiceOptions {
   readonly parent: pulumi.Resource;
   /** Gates that must pass before it starts. */
   readonly after: readonly pulumi.Resource[] | Promise<readonly pulumi.Input<pulumi.Resource>[]>;
-  /** Its previous parent in the state, if different. Used as an alias. */
-  readonly movedFrom?: pulumi.Resource;
   /** Hooks that run when its container is created. */
   readonly hooks?: pulumi.ResourceHookBinding;
 }

@@ -65,8 +65,8 @@ export interface NetworkComponents {
     previous: readonly StoredResource[],
   ): NetworkComponent | undefined;
   /**
-   * The stack's shared resources are children of this type's component and use its key as their name prefix. Required
-   * for compatibility with states that predate the other network types.
+   * The stack's shared resources are children of this type's component and use its key as their name prefix. Both
+   * are part of their URNs.
    */
-  readonly holdsGround?: true;
+  readonly ownsSharedResources?: true;
 }

@@ -44,7 +44,7 @@ export function createNetworks(stack: CheckedStack, parent?: pulumi.Resource): S
     const network = kind.create(plan, parent, previous);
     return network ? [{ ...kind, network }] : [];
   });
-  const holder = networks.find(({ holdsGround }) => holdsGround);
+  const holder = networks.find(({ ownsSharedResources }) => ownsSharedResources);
   const [issued, resolveIssued] = pulumi.deferredOutput<unknown>();
   const args: DeploymentTargetArgs = {
     stack: { ...stack, plan },

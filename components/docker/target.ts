@@ -162,7 +162,7 @@ export class DockerTarget implements DeploymentTarget {
   }
 
   quorum(type: string, quorum: PlannedQuorum, place: QuorumOptions): Quorum {
-    const { material, parent, after, client, sidecars = [], movedFrom } = place;
+    const { material, parent, after, client, sidecars = [] } = place;
     return new Quorum(
       type,
       quorum.name,
@@ -193,7 +193,7 @@ export class DockerTarget implements DeploymentTarget {
           }),
         }),
       },
-      { parent, ...(movedFrom ? { movedFrom } : {}) },
+      { parent },
     );
   }
 
@@ -212,13 +212,12 @@ export class DockerTarget implements DeploymentTarget {
   #create(
     service: PlannedService,
     described: DescribedContainer,
-    { parent, after, movedFrom, hooks }: Omit<ServiceOptions, "material">,
+    { parent, after, hooks }: Omit<ServiceOptions, "material">,
   ): docker.Container {
-    const own = { parent, ...(movedFrom ? { aliases: [{ parent: movedFrom }] } : {}) };
     const server = this.server(service.server);
     const volumes = service.volumes.map((volume) =>
       dataVolume(service, volume, this.network, {
-        ...own,
+        parent,
         provider: server.provider,
         keep: this.#keep,
         dependsOn: [this.end],
@@ -230,7 +229,7 @@ export class DockerTarget implements DeploymentTarget {
       ...gates,
     ]);
     return createContainer(service, described, server, {
-      ...own,
+      parent,
       dependsOn: waitsFor,
       ...(hooks ? { hooks } : {}),
     });

@@ -110,7 +110,7 @@ export class Channel extends pulumi.ComponentResource {
     }
 
     const committed = channel.chaincodes.map((chaincode) => {
-      const served = chaincodeContainers(chaincode, args, { parent: this, movedFrom: opts.parent });
+      const served = chaincodeContainers(chaincode, args, this);
       return commitChaincode(chaincode, members, served, act);
     });
 
@@ -144,7 +144,7 @@ export class Channel extends pulumi.ComponentResource {
 function chaincodeContainers(
   chaincode: PlannedChaincode,
   { plan, target, ordering: { previous } }: ChannelArgs,
-  { parent, movedFrom }: { readonly parent: pulumi.Resource; readonly movedFrom: pulumi.Resource },
+  parent: pulumi.Resource,
 ): ChaincodeServerGate[] {
   const deployed: { readonly owner: string | undefined; readonly ready: command.local.Command }[] = [];
   return plan.services
@@ -155,7 +155,7 @@ function chaincodeContainers(
       const isDeployed = previous.some((one) => one.name === `${name}-ready`);
       const earlier = isDeployed ? deployed.filter((one) => one.owner === owner) : [];
       const after = onlyAfterAll(earlier.map(({ ready }) => ready));
-      const container = target.service(service, { material: new Map(), parent, movedFrom, after });
+      const container = target.service(service, { material: new Map(), parent, after });
       const ready = serviceReady(service, target.server(server), container, { parent });
       if (isDeployed) {
         deployed.push({ owner, ready });

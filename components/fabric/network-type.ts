@@ -15,5 +15,5 @@ export const fabricComponents: NetworkComponents = {
   },
   create: (plan, parent, previous) =>
     hasFabric(plan) ? new FabricNetwork("fabric", plan, previous, parent && { parent }) : undefined,
-  holdsGround: true,
+  ownsSharedResources: true,
 };

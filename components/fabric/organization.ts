@@ -31,21 +31,12 @@ export class Organization extends pulumi.ComponentResource {
   readonly planned: PlannedOrganization;
   readonly pki: OrganizationPki;
   readonly #plan: PlanWithFabric;
-  /** The parent of these resources in older states, before organisations were components. */
-  readonly #network: pulumi.Resource;
 
   constructor(name: string, args: OrganizationArgs, opts: { readonly parent: pulumi.Resource }) {
-    super(
-      "consortium:fabric:Organization",
-      name,
-      {},
-      // In older states the component was the organisation's PKI.
-      { ...opts, aliases: [{ type: "consortium:pki:OrganizationPki" }] },
-    );
+    super("consortium:fabric:Organization", name, {}, opts);
     const { plan, organization, keep } = args;
     this.planned = organization;
     this.#plan = plan;
-    this.#network = opts.parent;
     const isOwn = ({ identity }: { readonly identity: string }) => domainOf(identity) === organization.domain;
     this.pki = organizationPki(
       {
@@ -72,7 +63,6 @@ export class Organization extends pulumi.ComponentResource {
 
   /** Creates its state databases and peers. @returns the peers' readiness gate */
   run(target: DeploymentTarget, gates: Gates, files: Material): ReturnType<DeploymentTarget["quorum"]> {
-    const place = { material: files, parent: this, movedFrom: this.#network };
     const peers = peerServices(this.#plan, this.planned).map(({ name }) => name);
     const quorum = this.#plan.quorums.find(({ members }) => members.some(({ name }) => peers.includes(name)));
     if (!quorum) throw new Error(`the plan has no peers of ${this.planned.name}`);
@@ -81,17 +71,15 @@ export class Organization extends pulumi.ComponentResource {
       .flatMap(({ after = [] }) => after)
       .filter((name) => !databases.some((database) => database.name === name));
     return target.quorum("consortium:fabric:Peers", quorum, {
-      ...place,
+      material: files,
+      parent: this,
       after: [...new Set(before)].map((name) => gates.of(name)),
       sidecars: databases.map((service) => ({
         service,
         prove: (container) => {
           const password = files.get(material.couchdbPassword(service.belongsTo ?? ""));
           if (!password) throw new Error(`${service.name} has no password`);
-          return couchdbReady(service, target.server(service.server), container, password, {
-            parent: this,
-            aliases: [{ parent: this.#network }],
-          });
+          return couchdbReady(service, target.server(service.server), container, password, { parent: this });
         },
       })),
     });

@@ -60,18 +60,9 @@ export class Quorum extends pulumi.ComponentResource {
   /** Whether it is created in this run. */
   readonly isNew: Promise<boolean>;
 
-  /**
-   * @param type the component's Pulumi type, e.g. `consortium:fabric:Kafka`
-   * @param movedFrom its previous parent in the state, if different
-   */
-  constructor(
-    type: string,
-    name: string,
-    args: QuorumArgs,
-    { movedFrom, ...opts }: pulumi.ComponentResourceOptions & { readonly movedFrom?: pulumi.Resource },
-  ) {
-    const before = { type: "consortium:quorum:Quorum", ...(movedFrom ? { parent: movedFrom } : {}) };
-    super(type, name, {}, { ...opts, aliases: [before] });
+  /** @param type the component's Pulumi type, e.g. `consortium:fabric:Kafka` */
+  constructor(type: string, name: string, args: QuorumArgs, opts: pulumi.ComponentResourceOptions) {
+    super(type, name, {}, opts);
     const { quorum, network, startCheck } = args;
 
     const births = new CreationTracker(name);
