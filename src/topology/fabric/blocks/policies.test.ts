@@ -4,7 +4,7 @@ import { parseSignaturePolicy } from "./policy-text.js";
 
 test.each([
   { text: "OR('Org1MSP.peer','Org5MSP.peer')", tree: { outOf: 1, of: ["Org1MSP.peer", "Org5MSP.peer"] } },
-  { text: `and ( "A-1.member" , 'B.x.admin' )`, tree: { outOf: 2, of: ["A-1.member", "B.x.admin"] } },
+  { text: `and ( 'A-1.member' , 'B.x.admin' )`, tree: { outOf: 2, of: ["A-1.member", "B.x.admin"] } },
   {
     text: "OutOf(2, 'A.client', 'B.orderer', 'C.peer')",
     tree: { outOf: 2, of: ["A.client", "B.orderer", "C.peer"] },
@@ -31,8 +31,21 @@ test.each([
   { text: "OutOf(3, 'A.peer', 'B.peer')", wrong: "3 of 2 can never be satisfied" },
   { text: "OR('A.peer') x", wrong: "unexpected text after the end" },
   { text: "OR('A.peer' 'B.peer')", wrong: "expected , or )" },
+  { text: "", wrong: "unexpected end of input" },
+  { text: "OR('A.peer'))", wrong: "unexpected text after the end" },
+  { text: "OR(A.peer)", wrong: "unexpected text at character 4" },
+  { text: `OR("A.peer")`, wrong: "unexpected text at character 4" },
+  { text: "OR('Apeer')", wrong: `"Apeer" is not MSPID.role` },
+  { text: "OutOf(0, 'A.peer')", wrong: "OutOf needs at least one signature" },
 ])("$text is refused: $wrong", ({ text, wrong }) => {
   expect(() => parseSignaturePolicy(text)).toThrow(wrong);
+});
+
+test("the nesting depth of a policy is limited", () => {
+  const nested = (levels: number) => `${"OR(".repeat(levels)}'A.peer'${")".repeat(levels)}`;
+  expect(() => parseSignaturePolicy(nested(31))).not.toThrow();
+  for (const levels of [32, 5000])
+    expect(() => parseSignaturePolicy(nested(levels))).toThrow("more than 31 nested gates");
 });
 
 test("principals of inner gates are numbered first, as in Fabric's parser", () => {

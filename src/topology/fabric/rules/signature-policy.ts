@@ -1,7 +1,7 @@
 import type { ChannelSettings, FabricSettings } from "../../../config/fabric/schema.js";
 import type { Finding, Path } from "../../../config/findings.js";
 import type { At } from "../../rules/rule.js";
-import { readPolicy } from "./policy.js";
+import { PolicySyntaxError, type Principal, principalsIn } from "../blocks/policy-text.js";
 import { mspIdOf } from "./stack.js";
 
 /** The signers available to satisfy a policy. */
@@ -31,20 +31,22 @@ export function signaturePolicyFindings(
   at: At,
 ): Finding[] {
   const remedy = `write it like OR(${mspIds.map((mspId) => `'${mspId}.peer'`).join(",")})`;
-  const reading = readPolicy(policy);
-  if (!reading.ok)
+  let principals: readonly Principal[];
+  try {
+    principals = principalsIn(policy);
+  } catch (error) {
+    if (!(error instanceof PolicySyntaxError)) throw error;
     return [
       at(path, {
-        message: `not a signature policy: ${reading.problem}`,
+        message: `not a signature policy: ${error.problem}`,
         found: policy,
         allowed: "AND, OR and OutOf over 'MSP.role'",
         remedy,
       }),
     ];
-  const unknown = reading.principals.filter(({ mspId }) => validated === "all" && !mspIds.includes(mspId));
-  const wrongRole = reading.principals.filter(
-    ({ mspId, role }) => mspIds.includes(mspId) && !roles.includes(role),
-  );
+  }
+  const unknown = principals.filter(({ mspId }) => validated === "all" && !mspIds.includes(mspId));
+  const wrongRole = principals.filter(({ mspId, role }) => mspIds.includes(mspId) && !roles.includes(role));
   return [
     ...unknown.map(({ mspId }) =>
       at(path, {
