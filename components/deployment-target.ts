@@ -97,8 +97,8 @@ export interface DeploymentTarget {
   service(service: PlannedService, place: ServiceOptions): Workload;
   /** Records a service's readiness gate, so that its Docker network is replaced one server at a time. Docker only. */
   recordGate?(service: PlannedService, gate: command.local.Command): void;
-  /** External `host:port` by service name, if it differs from the service's own address. */
-  readonly outside: pulumi.Output<Readonly<Record<string, string>>>;
+  /** External `host:port` by service name. Undefined if clients use the services' own addresses. */
+  readonly outside?: pulumi.Output<Readonly<Record<string, string>>> | undefined;
   /**
    * Creates the members of a quorum. They depend on each other and are replaced one at a time.
    * @param type the component's Pulumi type, e.g. `consortium:fabric:Kafka`

@@ -20,7 +20,7 @@ export interface StackOutputs extends Partial<NetworkTypeOutputs> {
   /** `name → address` of the services that clients connect to. */
   readonly endpoints: Readonly<Record<string, string>>;
   /** On a cluster with external access: `name → host:port` for external clients. `endpoints` are then in-cluster. */
-  readonly outside?: DeploymentTarget["outside"];
+  readonly outside?: NonNullable<DeploymentTarget["outside"]>;
   /** Expiry date by certificate, ISO 8601. */
   readonly certificates: pulumi.Output<Readonly<Record<string, string>>>;
   /** Inputs for day-2 commands. Secret. */
@@ -72,7 +72,7 @@ export function createNetworks(stack: CheckedStack, parent?: pulumi.Resource): S
   return {
     ...Object.assign({}, ...all.map(({ own }) => own)),
     endpoints: Object.assign({}, ...all.map(({ endpoints }) => endpoints)),
-    ...(plan.cluster?.outside ? { outside: target.outside } : {}),
+    ...(target.outside ? { outside: target.outside } : {}),
     certificates,
     operations:
       all.map(({ operations }) => operations).find((reported) => reported !== undefined) ??

@@ -47,7 +47,6 @@ export class DockerTarget implements DeploymentTarget {
   readonly network: NetworkIdentity;
   /** Every volume and container depends on it. */
   readonly end: command.local.Command;
-  readonly outside: DeploymentTarget["outside"] = pulumi.output<Record<string, string>>({});
   readonly #images: Images;
   readonly #keep: boolean;
   readonly #servers: ReadonlyMap<string, Server>;

@@ -33,7 +33,7 @@ export function fabricOutputs(
     genesisHashes,
     organizations,
     messaging,
-    outside,
+    outside = pulumi.output<Record<string, string>>({}),
   }: {
     /** The orderers' TLS CA certificates. */
     readonly ordererTlsCa: pulumi.Output<string>;

@@ -90,7 +90,7 @@ export class KubernetesTarget implements DeploymentTarget {
       const address = exposePod(this.#around, pod);
       return address ? [[pod.main.name, address] as const] : [];
     });
-    this.outside = pulumi.output(Object.fromEntries(opened));
+    this.outside = plan.cluster.outside && pulumi.output(Object.fromEntries(opened));
   }
 
   server(name: string): PreparedServer {

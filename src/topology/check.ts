@@ -4,8 +4,8 @@ import type { LoadedSettings, LoadedStack } from "../config/load.js";
 import { networkKeys } from "../config/networks.js";
 import type { Packages } from "./context.js";
 import type { Plan } from "./model/plan.js";
-import { networkTypes } from "./networks.js";
 import type { PackageSecrets } from "./package-secrets.js";
+import { plannableNetworks } from "./placement/in-pods.js";
 import { type PlanOptions, planStack } from "./plan.js";
 import { applyAcceptList } from "./rules/accept.js";
 import { checkPlan, checkSettings } from "./rules/index.js";
@@ -62,11 +62,7 @@ function planValidServices(
       ...bare,
       images: { ...images, registry: images.registry && servers[images.registry.server] && images.registry },
     },
-    ...networkTypes.map((kind) =>
-      settings.cluster && kind.reassignServers
-        ? { [kind.key]: settings[kind.key] }
-        : kind.onKnownServers(settings),
-    ),
+    ...plannableNetworks(settings),
   ) as LoadedSettings;
   try {
     return planStack(rest, options);

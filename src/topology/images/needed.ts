@@ -12,15 +12,15 @@ export interface NeededImage {
 }
 
 /** Returns the distinct images of a plan, ordered by name. */
-export function neededImages(plan: Pick<Plan, "services" | "servers" | "cluster">): NeededImage[] {
-  const archOf = new Map(plan.servers.map(({ name, arch }) => [name, arch]));
+export function neededImages(plan: Pick<Plan, "services" | "servers">): NeededImage[] {
   return [...new Set(plan.services.map(({ image }) => image))].sort(byName).map((name) => {
     const services = plan.services.filter(({ image }) => image === name);
     return {
       name,
-      servers: [...new Set(plan.cluster ? [] : services.map(({ server }) => server))]
-        .sort(byName)
-        .map((server) => ({ name: server, arch: archOf.get(server) ?? "amd64" })),
+      servers: plan.servers
+        .filter((server) => services.some((service) => service.server === server.name))
+        .map((server) => ({ name: server.name, arch: server.arch }))
+        .sort((a, b) => byName(a.name, b.name)),
       isRegistry: services.some(({ role }) => role === "registry"),
     };
   });

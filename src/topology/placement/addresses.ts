@@ -1,5 +1,14 @@
 import type { Plan } from "../model/plan.js";
 import { onCluster } from "./kubernetes.js";
+import type { Placement } from "./placement.js";
+import { onServers } from "./servers.js";
+
+/** Returns the placement of a plan. */
+export function placementOf({ servers, cluster }: Pick<Plan, "servers" | "cluster">): Placement {
+  return cluster
+    ? onCluster({ ...cluster.target, domain: cluster.domain })
+    : onServers(Object.fromEntries(servers.map((server) => [server.name, server])));
+}
 
 /** Returns all names and addresses at which services and applications reach a server or pod. */
 export function addressesOf(

@@ -1,3 +1,4 @@
+import type { LoadedSettings } from "../../config/load.js";
 import type { StackSettings } from "../../config/schema.js";
 import { objectName } from "../../runtime/kubernetes/names.js";
 import { networkTypes } from "../networks.js";
@@ -8,5 +9,14 @@ export function inPods<Settings extends StackSettings>(settings: Settings): Sett
     {},
     settings,
     ...networkTypes.map((kind) => kind.reassignServers?.(settings, objectName)),
+  );
+}
+
+/** Returns each network's settings without the services on unknown servers. A service in a pod needs no server. */
+export function plannableNetworks(settings: LoadedSettings): Partial<LoadedSettings>[] {
+  return networkTypes.map((kind) =>
+    settings.cluster && kind.reassignServers
+      ? { [kind.key]: settings[kind.key] }
+      : kind.onKnownServers(settings),
   );
 }

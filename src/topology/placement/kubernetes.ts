@@ -18,6 +18,8 @@ export function onCluster({ namespace, domain }: Pick<ClusterSettings, "namespac
     address: addressOf(pod),
   });
   return {
+    usesHostNetwork: false,
+    locate: () => ({ path: ["cluster"], subject: "a pod" }),
     addressOf,
     // The last name is the pod's PTR record, which ZooKeeper looks up when another member connects.
     namesOf: (pod) => [addressOf(pod), `${addressOf(pod)}.${domain}`, `${pod}-0.${addressOf(pod)}.${domain}`],

@@ -1,3 +1,4 @@
+import type { Path } from "../../config/findings.js";
 import type { PlannedPort, PlannedService } from "../model/service.js";
 
 /**
@@ -5,6 +6,10 @@ import type { PlannedPort, PlannedService } from "../model/service.js";
  * are server addresses. On a cluster, a pod replaces a server and they are Service names.
  */
 export interface Placement {
+  /** Whether services use their server's network, and therefore bind to its address and need host entries. */
+  readonly usesHostNetwork: boolean;
+  /** Returns the configuration path for a finding about a server, and how its message refers to that server. */
+  locate(server: string): { readonly path: Path; readonly subject: string };
   /** Returns the address at which remote services reach this server. @throws Error for an unknown server */
   addressOf(server: string): string;
   /** Returns that address and all other names of the server. Certificates must include them. */

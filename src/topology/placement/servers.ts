@@ -1,8 +1,7 @@
-import type { StackSettings } from "../../config/schema.js";
 import type { Placement } from "./placement.js";
 
 /** Returns the placement for servers: each service uses its server's host network and address. */
-export function onServers(servers: StackSettings["servers"] = {}): Placement {
+export function onServers(servers: Readonly<Record<string, { readonly address: string }>> = {}): Placement {
   const ownAddress = (number = 1) => `127.0.${number >> 8}.${number & 255}`;
   const addressOf = (server: string): string => {
     const address = servers[server]?.address;
@@ -10,6 +9,8 @@ export function onServers(servers: StackSettings["servers"] = {}): Placement {
     return address;
   };
   return {
+    usesHostNetwork: true,
+    locate: (server) => ({ path: ["servers", server], subject: "this server" }),
     addressOf,
     ownAddress,
     namesOf: (server) => [addressOf(server)],

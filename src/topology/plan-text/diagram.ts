@@ -3,10 +3,12 @@ import type { Plan } from "../model/plan.js";
 import type { PlannedService } from "../model/service.js";
 import { byName } from "../names.js";
 import { knownRoles, traitsOf } from "../networks.js";
+import { targetText } from "./target-text.js";
 
 /** Renders a Mermaid diagram of the connections between services, grouped by role. */
-export function renderDiagram({ services, cluster }: Plan): string {
-  const dialled = services.filter(
+export function renderDiagram(plan: Plan): string {
+  const { unit, access } = targetText(plan);
+  const dialled = plan.services.filter(
     (service) => service.belongsTo === undefined && privatePorts(service).length > 0,
   );
   // Services are ordered by phase, so roles are too.
@@ -16,8 +18,8 @@ export function renderDiagram({ services, cluster }: Plan): string {
     '  operator(["operator"])',
     '  clients(["applications"])',
     ...roles.flatMap((role) => groupOf(role, dialled)),
-    `  every(["every ${cluster ? "pod" : "server"}"])`,
-    `  operator -->|${cluster ? "API" : "ssh"}| every`,
+    `  every(["every ${unit}"])`,
+    `  operator -->|${access}| every`,
     ...roles.flatMap((role) => arrowsTo(role, dialled)),
   ];
   return `\`\`\`mermaid\n${lines.join("\n")}\n\`\`\`\n`;

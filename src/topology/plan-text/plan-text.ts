@@ -1,8 +1,7 @@
-import { podsOf } from "../kubernetes/pods.js";
-import { hasCluster } from "../model/plan.js";
 import { networkPage, networkPageMark } from "./network-page.js";
-import { podFile, podFileMark } from "./pod-file.js";
-import { type PlanSource, serverFile, serverFileMark } from "./server-file.js";
+import { podFileMark } from "./pod-file.js";
+import { type PlanSource, serverFileMark } from "./server-file.js";
+import { targetText } from "./target-text.js";
 
 export type { PlanSource } from "./server-file.js";
 
@@ -11,13 +10,8 @@ export type { PlanSource } from "./server-file.js";
  * deterministic. Secrets appear by name only.
  */
 export function planFiles(source: PlanSource): Readonly<Record<string, string>> {
-  const { plan } = source;
   return {
-    ...Object.fromEntries(
-      hasCluster(plan)
-        ? podsOf(plan).map((pod) => [`${pod.name}.yaml`, podFile(source, plan, pod)])
-        : plan.servers.map((server) => [`${server.name}.yaml`, serverFile(source, server)]),
-    ),
+    ...Object.fromEntries(targetText(source.plan).files(source)),
     "network.md": networkPage(source),
   };
 }

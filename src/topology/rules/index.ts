@@ -7,6 +7,7 @@ import { identityRule } from "../identities.js";
 import { imageRules } from "../images/catalogue.js";
 import type { Plan } from "../model/plan.js";
 import { networkTypes } from "../networks.js";
+import { placementOf } from "../placement/addresses.js";
 import { acceptRule, acceptUnused } from "./accept.js";
 import { addressFamily } from "./address-family.js";
 import { addressTwice } from "./address-twice.js";
@@ -103,7 +104,7 @@ export function checkPlan(plan: Plan, settings: LoadedSettings, assumed: readonl
   const guarded = findings.some(({ rule }) => rule === serviceTwice.id)
     ? []
     : [
-        ...runRules(plan.cluster ? [dataVolume] : plannerRules, plan),
+        ...runRules(placementOf(plan).usesHostNetwork ? plannerRules : [dataVolume], plan),
         ...networkTypes.flatMap(({ rules }) => rules.plan?.(plan) ?? []),
       ];
   return finish([...findings, ...guarded], settings, assumed);

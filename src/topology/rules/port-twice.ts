@@ -1,5 +1,6 @@
 import type { Plan } from "../model/plan.js";
 import type { PlannedPort, PlannedService } from "../model/service.js";
+import { placementOf } from "../placement/addresses.js";
 import { groupedBy } from "../services-on.js";
 import { type Rule, repeated } from "./rule.js";
 
@@ -14,16 +15,20 @@ export const portTwice: Rule<Plan> = {
   severity: "error",
   holds: "each port of a server is used by only one service",
   source: "own",
-  check({ services, cluster }, at) {
-    const claims = services.flatMap((service) => service.ports.map((port): Claim => ({ service, port })));
+  check(plan, at) {
+    const { locate } = placementOf(plan);
+    const claims = plan.services.flatMap((service) =>
+      service.ports.map((port): Claim => ({ service, port })),
+    );
     const collisions = repeated(claims, ({ service, port }) => `${service.server} ${port.port}`).flatMap(
       colliding,
     );
     return [...groupedBy(collisions, settingOf).values()].map(([group = [], ...alike]) => {
       const [first] = group;
       const others = alike.flatMap(([claim]) => claim?.service.server ?? []);
-      return at(cluster ? ["cluster"] : ["servers", first?.service.server ?? ""], {
-        message: `a port of ${cluster ? "a pod" : "this server"} is claimed twice`,
+      const { path, subject } = locate(first?.service.server ?? "");
+      return at(path, {
+        message: `a port of ${subject} is claimed twice`,
         found: `${first?.port.address}:${first?.port.port} by ${group
           .map(({ service, port }) => `${service.name} (${port.name})`)
           .join(" and ")}${others.length > 0 ? `, and likewise on ${others.join(", ")}` : ""}`,
