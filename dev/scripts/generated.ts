@@ -6,7 +6,8 @@ import { stackFileJsonSchema } from "../../src/config/json-schema.js";
 import { configurationReference } from "../../src/config/reference.js";
 import { stackSchema } from "../../src/config/schema.js";
 import { wefeTierTable } from "../../src/config/wefe/tier-table.js";
-import { checkTable, clusterChecks } from "../../src/steps/preflight/catalogue.js";
+import { checks, checkTable, clusterChecks } from "../../src/steps/preflight/catalogue.js";
+import { vendorChecks } from "../../src/steps/wefe/check-vendor.js";
 import { code, markdownTable } from "../../src/topology/plan-text/markdown.js";
 import { ruleGroups } from "../../src/topology/rules/index.js";
 import { rulesReference } from "../../src/topology/rules/reference.js";
@@ -28,7 +29,11 @@ export function generatedFiles(): Readonly<Record<string, string>> {
       checkTable(clusterChecks),
     ),
     "docs/reference/alarms.md": withPart("docs/reference/alarms.md", "alarms", alarmTable()),
-    "docs/reference/checks.md": withPart("docs/reference/checks.md", "preflight checks", checkTable()),
+    "docs/reference/checks.md": withPart(
+      "docs/reference/checks.md",
+      "preflight checks",
+      checkTable({ ...checks, ...vendorChecks }),
+    ),
   };
 }
 

@@ -5,7 +5,7 @@ import { bytes, domain, port } from "./server-schema.js";
 const label = z
   .string()
   .regex(/^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/, "lower-case letters, digits and hyphens, at most 63")
-  .meta({ examples: ["fabric"] });
+  .meta({ examples: ["ledger"] });
 
 const objectName = z
   .string()
@@ -32,12 +32,12 @@ const host = z
   .meta({
     description:
       "Host name or address that applications connect to. It is included in the node certificates, so changing it replaces the pods.",
-    examples: ["fabric.example.com"],
+    examples: ["ledger.example.com"],
   });
 
 const outside = z.discriminatedUnion("type", [
   z.strictObject({
-    type: z.literal("LoadBalancer").meta({ description: "One load balancer per peer and orderer." }),
+    type: z.literal("LoadBalancer").meta({ description: "One load balancer per client-facing service." }),
     annotations: z
       .record(key, z.string())
       .default({})
@@ -46,7 +46,7 @@ const outside = z.discriminatedUnion("type", [
   z.strictObject({
     type: z
       .literal("NodePort")
-      .meta({ description: "One node port per peer and orderer, allocated by the cluster." }),
+      .meta({ description: "One node port per client-facing service, allocated by the cluster." }),
     host,
   }),
   z.strictObject({
@@ -103,7 +103,7 @@ export const cluster = z.strictObject({
     }),
   spread: z.enum(["required", "preferred"]).default("required").meta({
     description:
-      "Whether pod placement is required or only preferred: each quorum member on a separate node, and each chaincode on its peer's node. Spreading across zones is always preferred.",
+      "Whether pod placement is required or only preferred: each quorum member on a separate node, and each smart contract on the node of the service that calls it. Spreading across zones is always preferred.",
   }),
   user: z
     .int()
@@ -115,7 +115,8 @@ export const cluster = z.strictObject({
     .default("cluster.local")
     .meta({ description: "The cluster's DNS domain.", examples: ["cluster.local"] }),
   outside: outside.optional().meta({
-    description: "Exposes peers and orderers to applications outside the cluster. Default: not exposed.",
+    description:
+      "Exposes the client-facing services to applications outside the cluster. Default: not exposed.",
   }),
 });
 

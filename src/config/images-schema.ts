@@ -10,7 +10,7 @@ export const imageReference = z
   )
   .meta({
     remedy: "pin it by digest; docker buildx imagetools inspect NAME prints the digest",
-    examples: [`registry.example.com/fabric-peer@sha256:${"0123456789abcdef".repeat(4)}`],
+    examples: [`registry.example.com/mycc@sha256:${"0123456789abcdef".repeat(4)}`],
   });
 
 /** Image sources: the user's registry (by digest) or uploaded archives. */
@@ -32,7 +32,7 @@ export const images = z
       }),
     references: z.record(name, imageReference).default({}).meta({
       description:
-        "Images in your own registry, by name (fabric-peer, fabric-orderer, fabric-kafka, …). They take precedence over archives.",
+        "Images in your own registry, by image name; the rule `image-source` reports the missing names. They take precedence over archives.",
     }),
     credentials: z
       .strictObject({

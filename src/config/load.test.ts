@@ -230,7 +230,7 @@ test.each([
     path: 'servers["k1;reboot"]',
     rule: "bad-name",
     found: '"k1;reboot"',
-    allowed: "letters, digits and hyphens, at most 63, e.g. orderer0",
+    allowed: "letters, digits and hyphens, at most 63, e.g. node0",
   },
   {
     raw: { servers: {}, tier: "prodution" },

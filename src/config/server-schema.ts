@@ -9,7 +9,7 @@ export const name = z
   .string()
   .regex(
     /^[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?$/,
-    "letters, digits and hyphens, at most 63, e.g. orderer0",
+    "letters, digits and hyphens, at most 63, e.g. node0",
   );
 
 /** A TCP port that a service may listen on. */
@@ -120,7 +120,7 @@ export const server = z.strictObject({
       "CPU architecture, verified by preflight. `arm64-v8.2` means ARMv8.2-A or later, which the MongoDB 5 and ClickHouse 22.8 images require. `arm64-v8.0` means an older ARM CPU.",
   }),
   zone: name.optional().meta({
-    description: "Failure zone, such as a rack or data centre. Kafka spreads replicas across zones.",
+    description: "Failure zone, such as a rack or data centre. Replicas should be spread across zones.",
   }),
   cpus: z
     .int()
@@ -138,7 +138,7 @@ export const server = z.strictObject({
     .optional()
     .meta({
       description:
-        "Docker `data-root`, applied only when consortium installs Docker; an existing installation is not changed. Default: /data/docker on WeFe servers, otherwise Docker's default.",
+        "Docker `data-root`, applied only when consortium installs Docker; an existing installation is not changed. Default: /data/docker on servers that run a vendor package, otherwise Docker's default.",
     }),
   ssh: ssh.prefault({}),
 });

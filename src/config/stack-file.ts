@@ -122,6 +122,6 @@ function noConfig(path: string): Finding {
     severity: "error",
     message: `no \`config:\` section with keys in the \`${namespace}\` namespace`,
     allowed: "a Pulumi stack file, e.g. Pulumi.prod.yaml",
-    remedy: `write the settings under config: as ${namespace}:tier, ${namespace}:servers, ${namespace}:fabric, …`,
+    remedy: `write the settings under config: as ${namespace}:tier, ${namespace}:servers, …`,
   };
 }

@@ -1,15 +1,11 @@
 import { containerDefaults } from "./container.js";
 import type { PlannedService } from "./model/service.js";
+import { specV1 } from "./stored-names.js";
 
 /** A planned service with the role-specific fields that version 1 of the spec includes. */
-export interface SpecifiedService extends PlannedService {
-  readonly clientPort?: number;
-  readonly organization?: string;
-  readonly grpcPort?: number;
-  readonly operationsPort?: number;
-  readonly chaincodeHost?: string;
-  readonly httpPort?: number;
-}
+export type SpecifiedService = PlannedService & {
+  readonly [Field in (typeof specV1.roleFields)[number]]?: string | number;
+};
 
 /**
  * Returns the planned service in the form that preflight hashes (version 1). Unlike {@link containerSpecV1}, it
@@ -40,9 +36,7 @@ const logOptsV1 = '{"max-file":"5","max-size":"50m"}';
 function listV1(service: SpecifiedService, files: readonly object[], ready: PlannedService["ready"]): object {
   const { name, container, role, phase, server, image, command, env, hosts, stopSeconds } = service;
   const { volumes, ports, limits, bridge, healthcheck, options, binds, secrets } = service;
-  // A sealer's ID is stored in its files.
-  const id = role === "fisco-node" ? undefined : service.memberId;
-  const { clientPort, organization, grpcPort, operationsPort, chaincodeHost, httpPort } = service;
+  const id = role === specV1.roleWithoutId ? undefined : service.memberId;
   const { placed, placedMaterial } = service;
   return {
     ...{ name, container, role, phase, server, image, command, env, hosts },
@@ -61,7 +55,8 @@ function listV1(service: SpecifiedService, files: readonly object[], ready: Plan
       openFiles: limits.openFiles,
       heapMiB: limits.heapMiB,
     },
-    ...{ stopSeconds, id, clientPort, organization, grpcPort, operationsPort, chaincodeHost, httpPort },
+    ...{ stopSeconds, id },
+    ...Object.fromEntries(specV1.roleFields.map((field) => [field, service[field]])),
     bridge: bridge && { network: bridge.network, aliases: bridge.aliases },
     healthcheck: healthcheck && {
       test: healthcheck.test,
@@ -70,9 +65,7 @@ function listV1(service: SpecifiedService, files: readonly object[], ready: Plan
       retries: healthcheck.retries,
       startSeconds: healthcheck.startSeconds,
     },
-    // The position of `ready` is fixed too: version 1 has it before the options for the console, and after them for all
-    // other roles.
-    ...(role === "fisco-console" ? { ready } : {}),
+    ...(role === specV1.roleWithReadyFirst ? { ready } : {}),
     options: options && {
       entrypoint: options.entrypoint,
       workingDir: options.workingDir,

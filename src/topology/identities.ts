@@ -29,7 +29,7 @@ export const identityRule = {
   id: "identity-changed",
   severity: "error",
   holds:
-    "deployed organisations, nodes, servers, channels and chaincodes keep their names, and nodes keep their addresses",
+    "deployed organisations, nodes, servers, ledgers and smart contracts keep their names, and nodes keep their addresses",
   source: "own: keys and volumes are stored by name, and other members keep connecting to the old address",
 } as const satisfies RuleDescription;
 

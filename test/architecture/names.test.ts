@@ -51,3 +51,25 @@ test.each([
 ])("$code has $found comparisons with a consensus type", ({ code, found }) => {
   expect(matchesIn(code, comparesConsensusType)).toHaveLength(found);
 });
+
+const networkWords = /fabric|hyperledger|kafka|zookeeper|couchdb|chaincode|orderer|(?<!d)raft|etcdraft|bft|fisco|bcos|wefe/i;
+
+function namesNetworkType(node: ts.Node): boolean {
+  const hasText = ts.isMemberName(node) || ts.isLiteralExpression(node) || ts.isTemplateLiteralToken(node);
+  return hasText && networkWords.test(node.text);
+}
+
+test("generic code names no network type in imports, identifiers, messages or help", () => {
+  const exempt = /\/(fabric|fisco|wefe)\/|^(src\/\w+|components)\/networks\.ts$|^src\/topology\/stored-names\.ts$/;
+  expect(violations(exempt, namesNetworkType)).toEqual([]);
+});
+
+test.each([
+  { code: 'import "./fabric/plan.js"', found: 1 },
+  { code: "interface Service { chaincodeHost: string }", found: 1 },
+  { code: "const help = `Stop Kafka`", found: 1 },
+  { code: "const id = /wefe-id/", found: 1 },
+  { code: 'const schema = "draft"; // Unlike Raft.', found: 0 },
+])("$code names $found network types", ({ code, found }) => {
+  expect(matchesIn(code, namesNetworkType)).toHaveLength(found);
+});

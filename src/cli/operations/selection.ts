@@ -8,7 +8,7 @@ export const servicesArgument = ["[services...]", "service names or patterns (de
 
 /** Help on selectors, shared by all commands that take services. */
 export const selectionHelp = `
-Select services by name or with a selector: role:orderer, server:k1, org:Org5. The wildcards * and ? are supported;
+Select services by name or with a selector: role:peer, server:k1, org:Org5. The wildcards * and ? are supported;
 quote them in the shell. Multiple patterns select every service that matches any of them. org: matches the owner of a
 service: an organisation, an agency, a member's name or "union". The ordering organisation owns all ordering components.`;
 

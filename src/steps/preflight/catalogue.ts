@@ -6,7 +6,7 @@ export interface PreflightCheck {
   readonly warns?: string;
 }
 
-/** All server preflight checks by name, in execution order. */
+/** The common server preflight checks by name, in execution order. */
 export const checks = {
   ssh: {
     passes: "the login succeeds, the server presents its pinned host key, and the connection is stable",
@@ -21,15 +21,8 @@ export const checks = {
   "disk size": { passes: "Docker's data file system is at least `servers.NAME.disk`, with a 7 % tolerance" },
   "disk free": {
     passes:
-      "enough space for the tier's data; 15 % free if the stack already has data there, or if the requirement is for the whole disk (WeFe)",
+      "enough space for the tier's data; 15 % free if the stack already has data there, or if the requirement is for the whole disk",
     warns: "less than 15 % is free on a disk with the stack's data (fails below 5 %)",
-  },
-  "data-root": {
-    passes: "on WeFe servers, the path of Docker's data-root has no symbolic link (WeFe documentation, 2.2)",
-  },
-  "system for wefe-flow": {
-    passes: "if wefe-flow runs on ARM, Ubuntu 22 or later (WeFe documentation, 7.11)",
-    warns: "an older Ubuntu, or Debian, which WeFe's documentation does not cover",
   },
   clock: {
     passes: "within 1 s of this machine's clock, because certificates are valid from their creation",
@@ -94,11 +87,16 @@ export const clusterChecks = {
   },
 } as const satisfies Readonly<Record<string, PreflightCheck>>;
 
+/** The names of the checks, by owner. A network type adds its own. */
+export interface CheckNames {
+  readonly common: keyof typeof checks | keyof typeof clusterChecks;
+}
+
 /** Name of a check. */
-export type CheckName = keyof typeof checks | keyof typeof clusterChecks;
+export type CheckName = CheckNames[keyof CheckNames];
 
 /** Renders the checks as a Markdown table. */
-export function checkTable(of: Readonly<Record<string, PreflightCheck>> = checks): string {
+export function checkTable(of: Readonly<Record<string, PreflightCheck>>): string {
   const rows = Object.entries(of).map(
     ([name, { passes, warns }]) => `| \`${name}\` | ${passes} | ${warns ?? ""} |`,
   );

@@ -1,3 +1,4 @@
+import type { PreflightCheck } from "../preflight/catalogue.js";
 import type { Facts } from "../preflight/facts.js";
 import { fail, type PreflightRow, pass, warn } from "../preflight/report.js";
 import type { PreflightSpec } from "../specs.js";
@@ -8,6 +9,23 @@ declare module "../specs.js" {
     readonly wefeFlow?: true;
   }
 }
+
+declare module "../preflight/catalogue.js" {
+  interface CheckNames {
+    readonly wefe: keyof typeof vendorChecks;
+  }
+}
+
+/** The descriptions of these checks, by name. */
+export const vendorChecks = {
+  "data-root": {
+    passes: "on WeFe servers, the path of Docker's data-root has no symbolic link (WeFe documentation, 2.2)",
+  },
+  "system for wefe-flow": {
+    passes: "if wefe-flow runs on ARM, Ubuntu 22 or later (WeFe documentation, 7.11)",
+    warns: "an older Ubuntu, or Debian, which WeFe's documentation does not cover",
+  },
+} as const satisfies Readonly<Record<string, PreflightCheck>>;
 
 /** Checks WeFe's server requirements other than hardware. */
 export function checkVendor(

@@ -2,19 +2,12 @@
  * Desired state, observed state and drift as plain data. Readers collect it; the rules in this directory compare it.
  */
 
-/** The types of resources that can drift. */
-export type DriftKind =
-  | "container"
-  | "file"
-  | "image"
-  | "volume"
-  | "bridge"
-  | "host"
-  | "object"
-  | "channel"
-  | "anchors"
-  | "chaincode"
-  | "certificate";
+/** The types of resources that can drift, by owner. A network type adds its own. */
+export interface DriftKinds {
+  readonly common: "container" | "file" | "image" | "volume" | "bridge" | "host" | "object" | "certificate";
+}
+
+export type DriftKind = DriftKinds[keyof DriftKinds];
 
 /** One difference between the applied and the observed state. */
 export interface Drift {

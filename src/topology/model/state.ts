@@ -1,3 +1,4 @@
+import { networkIdUrn } from "../stored-names.js";
 import type { StoredResource } from "./stored-resource.js";
 
 /** Returns the spec and output of the last successful runs of a step, e.g. `formed`. */
@@ -16,7 +17,7 @@ export function storedSteps<Spec>(
 /** Returns the random network ID in a state, or undefined if none was created. */
 export function networkIdIn(state: readonly Partial<StoredResource>[]): string | undefined {
   const id = state.find(
-    ({ type, urn = "" }) => type === "random:index/randomId:RandomId" && /::(fabric|network)-id$/.test(urn),
+    ({ type, urn = "" }) => type === "random:index/randomId:RandomId" && networkIdUrn.test(urn),
   );
   const hex = id?.outputs?.hex;
   return typeof hex === "string" ? hex : undefined;

@@ -5,8 +5,8 @@ import type { Plan } from "../model/plan.js";
 import type { PlannedService } from "../model/service.js";
 import { planNetwork } from "../plan.js";
 import { checkPlan } from "../rules/index.js";
+import { shuffled, stacks } from "../testing/arbitrary-stacks.js";
 import { type ReferenceStack, settingsOf } from "../testing/stack.js";
-import { shuffled, stacks } from "./stacks.js";
 
 const planOf = (stack: StackInput): Plan => planNetwork(settingsOf(stack), { stack: "prod" });
 

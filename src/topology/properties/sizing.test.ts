@@ -6,8 +6,8 @@ import type { Plan } from "../model/plan.js";
 import { planNetwork } from "../plan.js";
 import { runRules } from "../rules/rule.js";
 import { serverFits } from "../rules/server-fits.js";
+import { stacks } from "../testing/arbitrary-stacks.js";
 import { settingsOf } from "../testing/stack.js";
-import { stacks } from "./stacks.js";
 
 const MiB = 1024 ** 2;
 

@@ -6,7 +6,7 @@ export const addressFamily: Rule<LoadedSettings> = {
   id: "address-family",
   severity: "error",
   holds: "server addresses are IPv4; IPv6 is not supported",
-  source: "own: ZooKeeper, orderers and peers use `address:port` and are untested with IPv6",
+  source: "own: services use `address:port` and are untested with IPv6",
   check({ servers }, at) {
     return Object.entries(servers)
       .filter(([, { address }]) => address.includes(":"))

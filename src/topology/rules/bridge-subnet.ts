@@ -12,7 +12,8 @@ export const bridgeSubnet: Rule<Plan> = {
   severity: "error",
   holds:
     "each Docker network has an IPv4 subnet that contains no server address and overlaps no other Docker network on its server",
-  source: "WeFe deployment manual, section 7.12",
+  // WeFe deployment manual, section 7.12.
+  source: "own: a bridge network hides the addresses in its subnet from its server",
   check({ bridges = [], servers, services }, at) {
     const hosts = servers.map((host) => ({ ...host, network: parseNetwork(host.address) }));
     // Most Docker networks have the same subnet.

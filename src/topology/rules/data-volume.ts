@@ -23,7 +23,7 @@ export const dataVolume: Rule<Plan> = {
   id: "data-volume",
   severity: "error",
   holds: "every data path of a service is on a volume, and no two services share a volume",
-  source: "image defaults (fabric-zookeeper, fabric-kafka, fabric-orderer, fabric-peer, couchdb)",
+  source: "the default data paths of the images",
   check({ services }, at) {
     const owners = new Map<string, string>();
     return services.flatMap((service) => {

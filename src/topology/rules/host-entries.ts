@@ -12,7 +12,7 @@ export const hostEntries: Rule<Plan> = {
   id: "host-entries",
   severity: "error",
   holds: "every service has a correct host entry for each name that it connects to",
-  source: "Fabric docs, kafka.rst: clients connect to the advertised names; own",
+  source: "own: clients connect to the names that services advertise",
   check({ services, servers }, at) {
     const addressOf = new Map(servers.map(({ name, address }) => [name, address]));
     const byRole = groupedBy(services, ({ role }) => role);

@@ -11,10 +11,10 @@ export const networkMissing: Rule<LoadedSettings> = {
   check(settings, at) {
     if (networkKeys.some((key) => settings[key] !== undefined)) return [];
     return [
-      at(["fabric"], {
+      at(["config"], {
         message: "the stack defines no network",
         found: "nothing",
-        allowed: "consortium:fabric with a version, an ordering service and organisations",
+        allowed: `at least one of ${networkKeys.map((key) => `consortium:${key}`).join(", ")}`,
         remedy: "start from Pulumi.prod.yaml",
       }),
     ];

@@ -33,3 +33,13 @@ test.each([
 ])("service names must be unique: %j", ({ change, paths }) => {
   expect(pathsOf(serviceTwice, planNetwork(settingsWith(change), { stack: "test" }))).toEqual(paths);
 });
+
+test("the finding has the path of the network that defines the service", () => {
+  const fisco = {
+    version: "2.9.1",
+    acceptNoFaultTolerance: true,
+    agencies: { bank: { nodes: { registry: "k1" } } },
+  };
+  const settings = settingsWith({ fisco, "images.registry": { server: "o1" } });
+  expect(pathsOf(serviceTwice, planNetwork(settings, { stack: "test" }))).toEqual(["fisco"]);
+});

@@ -1,5 +1,11 @@
 import type { Drift, DriftKind } from "../../drift/types.js";
 
+declare module "../../drift/types.js" {
+  interface DriftKinds {
+    readonly fabric: "channel" | "anchors" | "chaincode";
+  }
+}
+
 /** An organisation's anchor as `host:port`. */
 export type AnchorText = string;
 

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import type { StackInput } from "../../config/schema.js";
-import type { ReferenceStack } from "../testing/stack.js";
+import type { ReferenceStack } from "./stack.js";
 
 const hostKey = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIExampleExampleExampleExampleExampleExampleE";
 
