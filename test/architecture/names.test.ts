@@ -52,7 +52,8 @@ test.each([
   expect(matchesIn(code, comparesConsensusType)).toHaveLength(found);
 });
 
-const networkWords = /fabric|hyperledger|kafka|zookeeper|couchdb|chaincode|orderer|(?<!d)raft|etcdraft|bft|fisco|bcos|wefe/i;
+const networkWords =
+  /fabric|hyperledger|kafka|zookeeper|couchdb|chaincode|orderer|(?<!d)raft|etcdraft|bft|fisco|bcos|wefe/i;
 
 function namesNetworkType(node: ts.Node): boolean {
   const hasText = ts.isMemberName(node) || ts.isLiteralExpression(node) || ts.isTemplateLiteralToken(node);
@@ -60,7 +61,8 @@ function namesNetworkType(node: ts.Node): boolean {
 }
 
 test("generic code names no network type in imports, identifiers, messages or help", () => {
-  const exempt = /\/(fabric|fisco|wefe)\/|^(src\/\w+|components)\/networks\.ts$|^src\/topology\/stored-names\.ts$/;
+  const exempt =
+    /\/(fabric|fisco|wefe)\/|^(src\/\w+|components)\/networks\.ts$|^src\/topology\/stored-names\.ts$/;
   expect(violations(exempt, namesNetworkType)).toEqual([]);
 });
 
