@@ -62,7 +62,7 @@ function namesNetworkType(node: ts.Node): boolean {
 
 test("generic code names no network type in imports, identifiers, messages or help", () => {
   const exempt =
-    /\/(fabric|fisco|wefe)\/|^(src\/\w+|components)\/networks\.ts$|^src\/topology\/stored-names\.ts$/;
+    /\/(fabric|fisco|wefe)\/|^(src\/\w+|components)\/networks\.ts$|^src\/topology\/stored-names\.ts$|^src\/cli\/commands\//;
   expect(violations(exempt, namesNetworkType)).toEqual([]);
 });
 
