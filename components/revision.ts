@@ -2,6 +2,7 @@ import type * as command from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
 import { messageOf } from "../src/runtime/ssh/errors.js";
 import { stepServer } from "../src/steps/gates/member.js";
+import { type RecordLocation, recordLocationOf } from "../src/steps/records/record-store.js";
 import { containerSpecV1 } from "../src/topology/container-spec.js";
 import type { DeploymentRecord } from "../src/topology/deployed.js";
 import type { ResolvedImage } from "../src/topology/images/catalogue.js";
@@ -13,14 +14,11 @@ import { runStep } from "./quorum/run-step.js";
 import { setStateCheck, step } from "./step.js";
 
 /** Only three servers store the revision, so that a small change does not connect to all of them. */
-function storesOf({ stack, quorums, servers, cluster }: Plan) {
-  const members = quorums.flatMap((quorum) => quorum.members);
-  const preferred = members.flatMap(({ server }) => servers.filter(({ name }) => name === server));
-  return {
-    stack,
-    servers: [...new Set([...preferred, ...servers])].slice(0, 3).map(stepServer),
-    cluster: cluster?.target,
-  };
+function storesOf(plan: Plan): RecordLocation {
+  const members = plan.quorums.flatMap((quorum) => quorum.members);
+  const preferred = members.flatMap(({ server }) => plan.servers.filter(({ name }) => name === server));
+  const servers = [...new Set([...preferred, ...plan.servers])].slice(0, 3).map(stepServer);
+  return { ...recordLocationOf(plan), servers };
 }
 
 /** Returns a digest of the plan and the resolved images. */

@@ -4,7 +4,7 @@ import { ConfigurationError } from "../config/load.js";
 import { ClusterError } from "../runtime/kubernetes/errors.js";
 import { sanitizeStream } from "../runtime/sanitize-stream.js";
 import { messageOf } from "../runtime/ssh/errors.js";
-import { LeaseError } from "../steps/gates/lease.js";
+import { LeaseError } from "../steps/records/record-store.js";
 import { StaleStateError } from "../steps/revision.js";
 import { UsageError } from "./cli-command.js";
 import { handleOutputErrors, quotedText } from "./output/output.js";

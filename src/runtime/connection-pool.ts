@@ -1,5 +1,6 @@
 import type { Host, SshHost } from "./host.js";
 import { asHost, type HostOrPod } from "./pod.js";
+import { outputOf, rootShell } from "./shell.js";
 import { messageOf } from "./ssh/errors.js";
 import { type Connection, type DialPolicy, dial, SshError } from "./ssh/index.js";
 
@@ -43,6 +44,37 @@ export class ConnectionPool {
       this.#unreachable.set(server.name, error);
       throw error;
     });
+  }
+
+  /**
+   * Runs a script as root and returns its output.
+   * @param what the operation, for the error message
+   * @throws SshError as {@link to}; Error with the last lines if the script fails
+   */
+  async runAsRoot(server: SshHost, what: string, script: string, timeoutSeconds?: number): Promise<string> {
+    const connection = await this.to(server);
+    const options = { stdin: script, ...(timeoutSeconds === undefined ? {} : { timeoutSeconds }) };
+    return outputOf(server.name, what, await connection.exec(rootShell(server.ssh.user), options));
+  }
+
+  /** Runs a command on all servers in parallel. A server that fails does not stop the others. */
+  async runOnEach(
+    servers: readonly SshHost[],
+    commandFor: (server: SshHost) => string,
+  ): Promise<ServerOutput> {
+    const all = await Promise.all(
+      servers.map(async (server): Promise<ServerOutput> => {
+        try {
+          const { code, stdout, stderr } = await (await this.to(server)).exec(commandFor(server));
+          if (code !== 0) throw new Error(`exit status ${code}: ${stderr.trim() || stdout.trim()}`);
+          const lines = stdout.split("\n").filter((line) => line !== "");
+          return { lines: lines.map((line) => ({ server: server.name, line })), errors: [] };
+        } catch (error) {
+          return { lines: [], errors: [`${server.name}: ${messageOf(error)}`] };
+        }
+      }),
+    );
+    return { lines: all.flatMap(({ lines }) => lines), errors: all.flatMap(({ errors }) => errors) };
   }
 
   /** The servers that a fail-fast pool has found unreachable, each with the reason. */
@@ -92,28 +124,6 @@ export class ConnectionPool {
 export interface ServerOutput {
   readonly lines: readonly { readonly server: string; readonly line: string }[];
   readonly errors: readonly string[];
-}
-
-/** Runs a command on all servers in parallel. A server that fails does not stop the others. */
-export async function runOnEveryServer(
-  servers: readonly SshHost[],
-  commandFor: (server: SshHost) => string,
-): Promise<ServerOutput> {
-  const run = async (server: SshHost, connections: ConnectionPool): Promise<ServerOutput> => {
-    try {
-      const { code, stdout, stderr } = await (await connections.to(server)).exec(commandFor(server));
-      if (code !== 0) throw new Error(`exit status ${code}: ${stderr.trim() || stdout.trim()}`);
-      const lines = stdout.split("\n").filter((line) => line !== "");
-      return { lines: lines.map((line) => ({ server: server.name, line })), errors: [] };
-    } catch (error) {
-      return { lines: [], errors: [`${server.name}: ${messageOf(error)}`] };
-    }
-  };
-  const all = await ConnectionPool.during(
-    (connections) => Promise.all(servers.map((server) => run(server, connections))),
-    failFast,
-  );
-  return { lines: all.flatMap(({ lines }) => lines), errors: all.flatMap(({ errors }) => errors) };
 }
 
 /** Checks whether the error only means that the server is unreachable. Other errors need operator action. */

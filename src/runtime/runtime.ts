@@ -71,6 +71,8 @@ export interface Platform {
   readonly unit: "server" | "pod";
   /** Returns the command with which an operator reads more of a container's log. */
   logCommand(container: string): string;
+  /** Returns a short hint on where to read the log of any service of the stack. */
+  logHint(stack: string, service: { readonly name: string; readonly server: string }): string;
   /** Returns instructions for removing a container and one of its planned volumes. */
   removalCommand(container: string, volume: string): string;
   /** Returns the name of the Docker volume or PersistentVolumeClaim for a planned volume. */

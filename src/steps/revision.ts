@@ -4,12 +4,9 @@
  */
 
 import { ConnectionPool, interactiveDialPolicy } from "../runtime/connection-pool.js";
-import type { Host } from "../runtime/host.js";
-import { changeRecords, readRecords, recordIn } from "../runtime/kubernetes/records.js";
-import type { ClusterTarget } from "../runtime/pod.js";
-import { outputOf, rootShell } from "../runtime/shell.js";
 import { messageOf } from "../runtime/ssh/errors.js";
-import { type RecordFound, serverRecord } from "./gates/server-record.js";
+import { openRecordStore } from "./records/open.js";
+import type { RecordLocation, RecordReplica, RecordType } from "./records/record-store.js";
 import type { Step } from "./step.js";
 
 /** One update of a stack. */
@@ -21,11 +18,8 @@ export interface Revision {
 }
 
 /** The location of a network's stored revision. */
-export interface RevisionSpec {
-  readonly stack: string;
+export interface RevisionSpec extends RecordLocation {
   readonly network: string;
-  readonly servers: readonly Host[];
-  readonly cluster?: ClusterTarget | undefined;
   /** The state's revision as JSON. Absent or empty if it has none. */
   readonly revision?: string | undefined;
 }
@@ -34,61 +28,25 @@ export interface RevisionSpec {
 export class StaleStateError extends Error {}
 
 /** One server's or namespace's copy of the revision. */
-export interface RevisionStore {
-  readonly name: string;
-  read(): Promise<RecordFound<Revision>>;
-  /** Undefined deletes it. */
-  write(revision: Revision | undefined): Promise<unknown>;
-}
+export type RevisionStore = RecordReplica<Revision>;
 
-const file = serverRecord<Revision>("revision");
+const revisionRecord: RecordType = {
+  name: "revision",
+  operations: { read: "reading the revision", write: "writing the revision", remove: "writing the revision" },
+  timeoutSeconds: 30,
+  // A power cut may truncate the file. The next update rewrites it.
+  ignoreCorrupt: true,
+};
 
 /** Runs `work` on a network's stores and closes the connections. */
 export function withRevisionStores<T>(
-  { stack, servers, cluster }: RevisionSpec,
+  location: RecordLocation,
   work: (stores: readonly RevisionStore[]) => Promise<T>,
 ): Promise<T> {
-  if (cluster) return work([namespaceStore(cluster)]);
   return ConnectionPool.during(
-    (connections) => work(servers.map((server) => serverStore(stack, server, connections))),
+    (connections) => work(openRecordStore(location, connections).replicas(revisionRecord)),
     interactiveDialPolicy,
   );
-}
-
-function serverStore(stack: string, server: Host, connections: ConnectionPool): RevisionStore {
-  const run = async (what: string, stdin: string) => {
-    const connection = await connections.to(server);
-    return outputOf(
-      server.name,
-      what,
-      await connection.exec(rootShell(server.ssh.user), { stdin, timeoutSeconds: 30 }),
-    );
-  };
-  return {
-    name: server.name,
-    read: async () => {
-      const printed = await run("reading the revision", file.read(stack));
-      try {
-        return file.parse(printed);
-      } catch {
-        // A power cut may truncate the file. The next update rewrites it.
-        return file.parse(printed.split("\n", 1).join());
-      }
-    },
-    write: (next) => run("writing the revision", next ? file.write(stack, next) : file.forget(stack)),
-  };
-}
-
-function namespaceStore(cluster: ClusterTarget): RevisionStore {
-  return {
-    name: `namespace ${cluster.namespace}`,
-    async read() {
-      const records = await readRecords(cluster);
-      const record = recordIn<Revision>(records, "revision");
-      return { ...(records?.network ? { network: records.network } : {}), ...(record ? { record } : {}) };
-    },
-    write: (next) => changeRecords(cluster, () => ({ revision: next && JSON.stringify(next) })),
-  };
 }
 
 /** Returns the successful results, so that one unreachable server blocks no update. @throws Error if all failed */

@@ -1,6 +1,6 @@
 import type { CliCommand } from "../command.js";
 import { eventFile, type OperationEvent, readEvents } from "../operations/event-file.js";
-import { readClusterEvents, readServerEvents, type ServerEvent } from "../operations/server-events.js";
+import { readServerEvents, type ServerEvent } from "../operations/server-events.js";
 import { loadPlan } from "../operations/stack-ref.js";
 import { logProgress } from "../output/output.js";
 import { sinceOption } from "../output/since.js";
@@ -45,10 +45,7 @@ export const events: CliCommand<EventsOptions> = {
     const isRecent = ({ time }: { readonly time: string }) =>
       options.since === undefined || new Date(time) >= options.since;
     if (options.servers) {
-      const { cluster, servers } = await loadPlan(place);
-      const { events, errors } = cluster
-        ? await readClusterEvents(cluster.target)
-        : await readServerEvents(place.label, servers);
+      const { events, errors } = await readServerEvents(await loadPlan(place));
       const shown = events.filter(isRecent);
       const text = options.json ? linesOf(shown) : serverEventsText(shown);
       return errors.length > 0 ? { text, notice: `${errors.join("\n")}\n`, status: 2 } : { text };

@@ -1,4 +1,5 @@
 import { messageOf } from "../../runtime/ssh/errors.js";
+import { recordLocationOf } from "../../steps/records/record-store.js";
 import {
   type RevisionSpec,
   requireCurrent,
@@ -50,10 +51,8 @@ export async function acceptStaleState(plan: Plan, state: StateExport): Promise<
   );
 }
 
-function revisionSpec({ stack, servers, cluster }: Plan, state: StateExport): RevisionSpec | undefined {
+function revisionSpec(plan: Plan, state: StateExport): RevisionSpec | undefined {
   const network = networkOf(state);
   const [last] = storedSteps(state.deployment?.resources ?? [], "revision");
-  return network === undefined
-    ? undefined
-    : { stack, network, servers, cluster: cluster?.target, revision: last?.stdout };
+  return network === undefined ? undefined : { ...recordLocationOf(plan), network, revision: last?.stdout };
 }

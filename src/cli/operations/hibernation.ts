@@ -1,21 +1,22 @@
-import { changeRecords, noRecords, readRecords, recordIn } from "../../runtime/kubernetes/records.js";
-import {
-  forgetHibernation,
-  type Hibernation,
-  type HibernationFound,
-  parseHibernation,
-  readHibernation,
-  writeHibernation,
-} from "../../steps/gates/hibernation.js";
+import type { Hibernation, HibernationFound } from "../../steps/gates/hibernation.js";
 import { observe } from "../../steps/gates/observe.js";
+import type { RecordType } from "../../steps/records/record-store.js";
 import type { HeightsByService } from "../../topology/heights.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedQuorum } from "../../topology/model/quorum.js";
 import { quorumRulesOf } from "../../topology/networks.js";
 import { heightsOf } from "../../topology/quorum/heights.js";
-import { UsageError } from "../cli-command.js";
 import { type CommandContext, quorumWithClient } from "./command-context.js";
-import { mergeNetworkRecords, runOnAllServers } from "./server-records.js";
+import { mergeNetworkRecords, readRecord, writeRecord } from "./server-records.js";
+
+const hibernation: RecordType = {
+  name: "hibernation",
+  operations: {
+    read: "reading the hibernation record",
+    write: "recording the heights",
+    remove: "removing the hibernation record",
+  },
+};
 
 /** Returns the quorums whose members store a ledger. */
 export function ledgersOf({ quorums }: Pick<Plan, "quorums">): PlannedQuorum[] {
@@ -43,19 +44,7 @@ export interface HibernationState {
 
 /** Reads every server's record. @throws UsageError when the servers belong to no network, or to several */
 export async function readHibernationState(context: CommandContext): Promise<HibernationState> {
-  const { cluster } = context.plan;
-  if (cluster) {
-    const records = await readRecords(cluster.target);
-    if (!records?.network) throw new UsageError(noRecords(cluster.target));
-    const record = recordIn<Hibernation>(records, "hibernation");
-    return { network: records.network, ...(record ? { record } : {}) };
-  }
-  const found = await runOnAllServers(
-    context,
-    "reading the hibernation record",
-    readHibernation(context.plan.stack),
-  );
-  return mergeHibernationRecords(context.plan.stack, found.map(parseHibernation));
+  return mergeHibernationRecords(context.plan.stack, await readRecord(context, hibernation));
 }
 
 /** Combines the servers' records. @throws UsageError when they belong to no network, or to several */
@@ -65,16 +54,12 @@ export function mergeHibernationRecords(stack: string, found: readonly Hibernati
   return { network, ...(latest ? { record: latest } : {}) };
 }
 
-/** Writes the record on every server. */
-export async function saveHibernationRecord(context: CommandContext, record: Hibernation): Promise<void> {
-  if (context.plan.cluster)
-    return changeRecords(context.plan.cluster.target, () => ({ hibernation: JSON.stringify(record) }));
-  await runOnAllServers(context, "recording the heights", writeHibernation(context.plan.stack, record));
+/** Writes the record on every server, or into the namespace. */
+export function saveHibernationRecord(context: CommandContext, record: Hibernation): Promise<void> {
+  return writeRecord(context, hibernation, record);
 }
 
-/** Removes the record from every server. */
-export async function deleteHibernationRecord(context: CommandContext): Promise<void> {
-  if (context.plan.cluster)
-    return changeRecords(context.plan.cluster.target, () => ({ hibernation: undefined }));
-  await runOnAllServers(context, "removing the hibernation record", forgetHibernation(context.plan.stack));
+/** Removes the record from every server, or from the namespace. */
+export function deleteHibernationRecord(context: CommandContext): Promise<void> {
+  return writeRecord(context, hibernation, undefined);
 }

@@ -1,4 +1,4 @@
-import { runOnEveryServer, type ServerOutput } from "../../runtime/connection-pool.js";
+import { ConnectionPool, failFast, type ServerOutput } from "../../runtime/connection-pool.js";
 import type { SshHost } from "../../runtime/host.js";
 import { dockerOf } from "../../runtime/shell.js";
 import { quote } from "../../runtime/ssh/quote.js";
@@ -69,6 +69,13 @@ export async function removeLabelled(
     return `${dockerOf(ssh.user)} ${removal[kind]} ${names.join(" ")}`;
   });
   refuseErrors(`removing ${kind}s failed; fix the cause and run the command again`, responses);
+}
+
+function runOnEveryServer(
+  servers: readonly SshHost[],
+  commandFor: (server: SshHost) => string,
+): Promise<ServerOutput> {
+  return ConnectionPool.during((connections) => connections.runOnEach(servers, commandFor), failFast);
 }
 
 function refuseErrors(what: string, { errors }: ServerOutput): void {

@@ -1,10 +1,7 @@
-import { runOnEveryServer } from "../../runtime/connection-pool.js";
-import type { SshHost } from "../../runtime/host.js";
-import { readRecords } from "../../runtime/kubernetes/records.js";
-import type { ClusterTarget } from "../../runtime/pod.js";
-import { asRoot } from "../../runtime/shell.js";
-import { quote } from "../../runtime/ssh/index.js";
-import { eventsFile } from "../../steps/gates/lease-scripts.js";
+import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
+import { openRecordStore } from "../../steps/records/open.js";
+import { recordLocationOf } from "../../steps/records/record-store.js";
+import type { Plan } from "../../topology/model/plan.js";
 import { byName } from "../../topology/names.js";
 
 /** The start of a change to quorums, as recorded on their servers. */
@@ -27,19 +24,13 @@ export interface ServerEvents {
   readonly errors: readonly string[];
 }
 
-/** Reads the event logs of all servers in parallel. */
-export async function readServerEvents(stack: string, servers: readonly SshHost[]): Promise<ServerEvents> {
-  const file = quote(eventsFile({ stack }));
-  const responses = await runOnEveryServer(servers, ({ ssh }) =>
-    asRoot(ssh.user, `if [ -f ${file} ]; then cat ${file}; fi`),
+/** Reads the event logs of all servers in parallel, or that of the namespace. @throws ClusterError */
+export async function readServerEvents(plan: Plan): Promise<ServerEvents> {
+  const { lines, errors } = await ConnectionPool.during(
+    (connections) => openRecordStore(recordLocationOf(plan), connections).readEvents(),
+    failFast,
   );
-  return { events: mergedEvents(responses.lines), errors: responses.errors };
-}
-
-/** Reads the event log of a namespace. @throws ClusterError */
-export async function readClusterEvents(cluster: ClusterTarget): Promise<ServerEvents> {
-  const lines = (await readRecords(cluster))?.events?.split("\n") ?? [];
-  return { events: mergedEvents(lines.map((line) => ({ server: cluster.namespace, line }))), errors: [] };
+  return { events: mergedEvents(lines), errors };
 }
 
 /** Merges the entries of several servers into events, oldest first. Skips malformed lines. */

@@ -1,7 +1,6 @@
 import { X509Certificate } from "node:crypto";
 import type { ConnectionPool } from "../../runtime/connection-pool.js";
 import { limits } from "../../runtime/limits.js";
-import { outputOf, rootShell } from "../../runtime/shell.js";
 import { quote } from "../../runtime/ssh/quote.js";
 import { storedPaths } from "../../runtime/stored-paths.js";
 import { parseHibernation, readHibernation } from "../../steps/gates/hibernation.js";
@@ -36,13 +35,11 @@ export async function inspectServer(
   services: readonly PlannedService[],
   subjects: readonly InspectionSubject[],
 ): Promise<ObservedServer> {
-  const connection = await connections.to(server);
   const own = services.filter((service) => service.server === server.name);
-  const result = await connection.exec(rootShell(server.ssh.user), {
-    stdin: inspectionScript(stack, server, own, subjects),
-    timeoutSeconds: limits.lookSeconds,
-  });
-  return parseInspection(outputOf(server.name, "inspecting the server", result));
+  const script = inspectionScript(stack, server, own, subjects);
+  return parseInspection(
+    await connections.runAsRoot(server, "inspecting the server", script, limits.lookSeconds),
+  );
 }
 
 /**

@@ -1,6 +1,7 @@
-import { outputOf, rootShell } from "../../runtime/shell.js";
-import { stepServer } from "../../steps/gates/member.js";
 import type { RecordFound } from "../../steps/gates/server-record.js";
+import { openRecordStore } from "../../steps/records/open.js";
+import type { RecordType } from "../../steps/records/record-store.js";
+import { recordLocationOf } from "../../steps/records/record-store.js";
 import { UsageError } from "../cli-command.js";
 import type { CommandContext } from "./command-context.js";
 
@@ -28,17 +29,21 @@ export function mergeNetworkRecords<Record extends { readonly network: string }>
   return { network, records };
 }
 
-/** Runs a script as root on all servers in parallel and returns the output of each. */
-export function runOnAllServers(
+/** Reads all replicas of a record in parallel. The results are in the order of the plan's servers. */
+export function readRecord<Value>(
   { plan, connections }: CommandContext,
-  what: string,
-  script: string,
-): Promise<string[]> {
-  return Promise.all(
-    plan.servers.map(async (server) => {
-      const connection = await connections.to(stepServer(server));
-      const result = await connection.exec(rootShell(server.ssh.user), { stdin: script });
-      return outputOf(server.name, what, result);
-    }),
-  );
+  type: RecordType,
+): Promise<RecordFound<Value>[]> {
+  const replicas = openRecordStore(recordLocationOf(plan), connections).replicas<Value>(type);
+  return Promise.all(replicas.map((replica) => replica.read()));
+}
+
+/** Writes all replicas of a record in parallel. Undefined deletes them. */
+export async function writeRecord(
+  { plan, connections }: CommandContext,
+  type: RecordType,
+  value: object | undefined,
+): Promise<void> {
+  const replicas = openRecordStore(recordLocationOf(plan), connections).replicas(type);
+  await Promise.all(replicas.map((replica) => replica.write(value)));
 }

@@ -43,6 +43,8 @@ export function dockerPlatform({ name, ssh }: Host): Platform {
       const login = [...jump, "-p", String(ssh.port), `${ssh.user}@${ssh.host}`];
       return commandLine(["ssh", ...login, "docker", "logs", "--tail", "200", container]);
     },
+    logHint: (stack, service) =>
+      `see on server ${service.server}: docker logs --tail 50 ${stack}-${service.name}`,
     removalCommand: (container, volume) =>
       `on ${name}: docker rm -f ${container} && docker volume rm ${volume}`,
     volumeName: (volume) => volume,

@@ -1,5 +1,4 @@
 import { platformOf } from "../../runtime/create-runtime.js";
-import { isPod } from "../../runtime/pod.js";
 import type { AdminContext, FabricNode } from "./specs.js";
 
 /** A failed admin operation: the organisation, server, operation, observed state and remedy. */
@@ -23,6 +22,5 @@ export function logsHint(
   { stack, server }: Pick<AdminContext, "stack" | "server">,
   node: FabricNode,
 ): string {
-  if (isPod(server)) return `see: ./consortium logs --stack ${stack} ${node.name}`;
-  return `see on server ${node.server}: docker logs --tail 50 ${stack}-${node.name}`;
+  return platformOf(server).logHint(stack, node);
 }

@@ -1,9 +1,9 @@
 import { ConnectionPool } from "../../runtime/connection-pool.js";
-import { outputOf, rootShell } from "../../runtime/shell.js";
 import { agreedRecord } from "../../topology/fabric/migration/phases.js";
 import { targets } from "../../topology/fabric/migration/targets.js";
+import { openRecordStore } from "../records/open.js";
 import type { Step } from "../step.js";
-import { migrationRecord } from "./migration-record.js";
+import { type MigrationRecord, migrationRecord } from "./migration-record.js";
 import type { MigratedSpec } from "./specs.js";
 
 /** Verifies from the servers' records that the consensus was migrated, and prints the genesis settings' transition. */
@@ -11,12 +11,9 @@ export const migrated: Step<MigratedSpec> = {
   run: ({ stack, servers, way, transition }) =>
     ConnectionPool.during(async (connections) => {
       const found = await Promise.all(
-        servers.map(async (server) => {
-          const connection = await connections.to(server);
-          const script = { stdin: migrationRecord.read(stack) };
-          const result = await connection.exec(rootShell(server.ssh.user), script);
-          return migrationRecord.parse(outputOf(server.name, "reading the migration record", result));
-        }),
+        openRecordStore({ stack, servers }, connections)
+          .replicas<MigrationRecord>(migrationRecord)
+          .map((replica) => replica.read()),
       );
       // A server that joins in this run belongs to no network yet.
       const own = found.flatMap(({ network, record }, index) =>

@@ -1,9 +1,16 @@
 import type { Progress } from "../../topology/fabric/migration/phases.js";
 import type { Migration } from "../gates/migration.js";
-import { serverRecord } from "../gates/server-record.js";
+import type { RecordType } from "../records/record-store.js";
 
 /** The progress of a consensus migration, as stored on each server. */
 export type MigrationRecord = Migration & Progress;
 
-/** Scripts that read and write the migration record. */
-export const migrationRecord = serverRecord<MigrationRecord>("migration");
+/** The stored record. */
+export const migrationRecord: RecordType = {
+  name: "migration",
+  operations: {
+    read: "reading the migration record",
+    write: "recording the migration",
+    remove: "removing the migration record",
+  },
+};

@@ -3,17 +3,13 @@ import { createRuntime } from "../../runtime/create-runtime.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import { unmetQuorumConditions } from "../../topology/quorum/in-sync.js";
 import type { Health } from "../../topology/quorum/rules.js";
+import { recordStoreOf } from "../records/open.js";
 import type { BootstrapGateSpec, HealthyGateSpec, WatchedQuorum } from "../specs.js";
 import type { Step } from "../step.js";
 import { buildBootstrapMarker, rebuildTimes } from "./bootstrap-marker.js";
 import { type GateSecrets, withClient } from "./client-port.js";
 import { createUpLease, withLease } from "./lease.js";
-import {
-  bootstrapMarkersIn,
-  isBootstrapping,
-  readStoredState,
-  writeBootstrapMarker,
-} from "./stored-state.js";
+import { bootstrapMarkersIn, isBootstrapping, readStoredState } from "./stored-state.js";
 import type { QuorumWait } from "./wait-for-health.js";
 import { waitForQuorum } from "./wait-for-quorum.js";
 
@@ -30,7 +26,7 @@ export const bootstrapGate: Step<BootstrapGateSpec, GateSecrets> = {
         : withLease(createUpLease(quorum), connections, "give back", whole));
       const accepted = [...found.kept.values()].flatMap((kept) => kept.accepted);
       const stamp = buildBootstrapMarker(quorum, bootstrapMarkersIn(found), new Date(), accepted);
-      await writeBootstrapMarker(quorum, stamp, connections);
+      await recordStoreOf(quorum, connections).writeBootstrapMarker(quorum, stamp);
       const refilled = rebuildTimes(stamp);
       return {
         quorum: quorum.name,

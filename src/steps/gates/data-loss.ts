@@ -1,5 +1,4 @@
 import { ConnectionPool } from "../../runtime/connection-pool.js";
-import { outputOf, rootShell } from "../../runtime/shell.js";
 import { quote } from "../../runtime/ssh/quote.js";
 import { storedPaths } from "../../runtime/stored-paths.js";
 import type { DataLossCheckSpec, GuardedVolumes } from "../specs.js";
@@ -10,9 +9,9 @@ import { volumeState } from "./bootstrap-marker.js";
 export const dataLossCheck: Step<DataLossCheckSpec> = {
   run: ({ server, data }) =>
     ConnectionPool.during(async (connections) => {
-      const connection = await connections.to(server);
-      const result = await connection.exec(rootShell(server.ssh.user), { stdin: lostScript(data) });
-      const lost = parseLost(outputOf(server.name, "checking the data volumes", result));
+      const lost = parseLost(
+        await connections.runAsRoot(server, "checking the data volumes", lostScript(data)),
+      );
       if (lost.length > 0) throw new Error(lostText({ server, data }, lost));
       return { server: server.name, state: "data is there" };
     }),

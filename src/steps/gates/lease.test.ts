@@ -3,11 +3,12 @@ import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import type { ConnectionPool } from "../../runtime/connection-pool.js";
+import { ConnectionPool } from "../../runtime/connection-pool.js";
 import type { Host } from "../../runtime/host.js";
 import { tryRun } from "../../runtime/process.js";
 import { type Connection, SshError } from "../../runtime/ssh/index.js";
-import { createCommandLease, createUpLease, type Lease, requireLease, withLease } from "./lease.js";
+import type { Lease } from "../records/record-store.js";
+import { createCommandLease, createUpLease, requireLease, withLease } from "./lease.js";
 import { eventsFile } from "./lease-scripts.js";
 
 /* Each server is a local directory, in which the real scripts run. */
@@ -28,7 +29,10 @@ afterEach(async () => {
   await rm(base, { recursive: true });
 });
 
-const connections = {
+const poolWith = (fake: { readonly to: unknown }): ConnectionPool =>
+  Object.assign(new ConnectionPool(), fake);
+
+const connections = poolWith({
   async to({ name }: Host): Promise<Pick<Connection, "exec">> {
     if (unreachable.has(name)) throw new SshError("unreachable", `${name} does not respond`);
     return {
@@ -38,7 +42,7 @@ const connections = {
         }),
     };
   },
-} as ConnectionPool;
+});
 
 const quorum = (name: string, ...servers: string[]) => ({
   name,
@@ -129,7 +133,7 @@ test("a server that floods its output or rejects the login does not block repair
     to: (server: Host) => (server.name === "s1" ? Promise.resolve(flooding) : connections.to(server)),
   };
   const work = vi.fn(async () => {});
-  await withLease(command("restart", orderers), half as unknown as ConnectionPool, "give back", work);
+  await withLease(command("restart", orderers), poolWith(half), "give back", work);
   expect(work).toHaveBeenCalledOnce();
 });
 

@@ -5,6 +5,7 @@ import { raftRules } from "../../topology/fabric/ordering/raft/quorum-rules.js";
 import { changingMembers } from "../../topology/quorum/rollout.js";
 import type { Health } from "../../topology/quorum/rules.js";
 import type { BootstrapMarker, StoredQuorumState } from "./bootstrap-marker.js";
+import { hibernationFile } from "./hibernation.js";
 import {
   refuseConcurrentChanges,
   refuseDataLoss,
@@ -122,7 +123,8 @@ test("members of a hibernated network are not replaced, and the error gives a re
   expect(() => refuseHibernated(quorum, awake)).not.toThrow();
   const hibernated = kept(all, { 1: "data", 2: "data", 3: "data" });
   hibernated.kept.set("k2", { volumes: {}, accepted: [], hibernated: true });
-  expect(() => refuseHibernated(quorum, hibernated)).toThrow(
+  const found = { ...hibernated, hibernationFile: hibernationFile("prod") };
+  expect(() => refuseHibernated(quorum, found)).toThrow(
     "kafka: the network is hibernated (/var/lib/consortium/prod/hibernation.json on k2); nothing was changed.\nNext: ./consortium wake   then run pulumi up again.",
   );
 });

@@ -1,11 +1,11 @@
 import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { createRuntime } from "../../runtime/create-runtime.js";
-import { clusterOf } from "../../runtime/pod.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import { downMembers, isBroken, isUp, whyDown } from "../../topology/quorum/health.js";
 import { changingMembers, mayRollOut, rolloutOrder } from "../../topology/quorum/rollout.js";
 import type { Health, QuorumRules } from "../../topology/quorum/rules.js";
 import { loadQuorumProbe } from "../networks.js";
+import type { StoredStateByServer } from "../records/record-store.js";
 import type { GateQuorum, ReadySpec, SpecifiedMember } from "../specs.js";
 import type { Step } from "../step.js";
 import { type GateSecrets, withClient } from "./client-port.js";
@@ -15,13 +15,7 @@ import { createUpLease, withLease } from "./lease.js";
 import { heldMembers } from "./member.js";
 import { migrationFile } from "./migration.js";
 import { observe } from "./observe.js";
-import {
-  bootstrapMarkersIn,
-  isBootstrapping,
-  readStoredState,
-  refuseHibernated,
-  type StoredStateByServer,
-} from "./stored-state.js";
+import { bootstrapMarkersIn, isBootstrapping, readStoredState, refuseHibernated } from "./stored-state.js";
 import { WaitError, waitUntil } from "./wait.js";
 
 /** A member that does not serve for this long, without progress, counts as down. */
@@ -55,8 +49,7 @@ export const ready: Step<ReadySpec, GateSecrets> = {
       const order = await withLease(createUpLease(quorum), connections, "pass on", async () => {
         const turns = await waitUntilReplaceable(quorum, runtime, { alone, joining, leaving });
         // A pod that was starting has inspected its volumes by now.
-        if (clusterOf(quorum.members))
-          refuseDataLoss(quorum, await readStoredState(quorum, connections), rules);
+        if (found.provisional) refuseDataLoss(quorum, await readStoredState(quorum, connections), rules);
         return turns;
       });
       return { quorum: quorum.name, state: "formed", ...(order ? { order } : {}) };

@@ -1,9 +1,7 @@
 import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { createRuntime } from "../../runtime/create-runtime.js";
-import type { Host } from "../../runtime/host.js";
 import { asHost } from "../../runtime/pod.js";
-import { outputOf, rootShell } from "../../runtime/shell.js";
-import type { GuardedVolumes, ServiceReadySpec } from "../specs.js";
+import type { ServiceReadySpec } from "../specs.js";
 import type { Step } from "../step.js";
 import { markVolumesScript } from "./data-loss.js";
 import { waitForService } from "./wait-for-service.js";
@@ -13,17 +11,12 @@ export const serviceReady: Step<ServiceReadySpec> = {
   run: (spec) =>
     ConnectionPool.during(async (connections) => {
       await waitForService({ ...spec, says: ["is ready", "is not ready"] }, createRuntime(connections));
-      if (spec.data) await markDataVolumes(asHost(spec.server), spec.data, connections);
+      if (spec.data)
+        await connections.runAsRoot(
+          asHost(spec.server),
+          "marking the data volumes",
+          markVolumesScript(spec.data),
+        );
       return { name: spec.name, state: "up" };
     }),
 };
-
-async function markDataVolumes(
-  server: Host,
-  data: GuardedVolumes,
-  connections: ConnectionPool,
-): Promise<void> {
-  const connection = await connections.to(server);
-  const result = await connection.exec(rootShell(server.ssh.user), { stdin: markVolumesScript(data) });
-  outputOf(server.name, "marking the data volumes", result);
-}

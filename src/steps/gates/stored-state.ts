@@ -1,81 +1,19 @@
-import { type ConnectionPool, distinctServers, isUnreachable } from "../../runtime/connection-pool.js";
-import { clusterOf } from "../../runtime/pod.js";
-import { outputOf, rootShell } from "../../runtime/shell.js";
+import type { ConnectionPool } from "../../runtime/connection-pool.js";
 import { SshError } from "../../runtime/ssh/index.js";
-import { readStoredStateInCluster, writeMarkerInCluster } from "../kubernetes/stored-state.js";
+import { recordStoreOf } from "../records/open.js";
+import type { StoredStateByServer } from "../records/record-store.js";
 import type { GateQuorum } from "../specs.js";
-import {
-  type BootstrapMarker,
-  parseStoredState,
-  readScript,
-  type StoredQuorumState,
-  writeScript,
-} from "./bootstrap-marker.js";
-import { hibernationFile } from "./hibernation.js";
-
-/** The stored state of a quorum, by server. */
-export interface StoredStateByServer {
-  readonly kept: ReadonlyMap<string, StoredQuorumState>;
-  /** Unreachable servers, with the reason. */
-  readonly away: ReadonlyMap<string, SshError>;
-}
+import type { BootstrapMarker } from "./bootstrap-marker.js";
 
 /**
- * Reads the quorum's stored state from all of its members' servers concurrently.
+ * Reads the quorum's stored state from its members' servers or their namespace.
  * @throws Error when a bootstrap marker belongs to another network, or a server rejects the login.
  */
-export async function readStoredState(
+export function readStoredState(
   quorum: GateQuorum,
   connections: ConnectionPool,
 ): Promise<StoredStateByServer> {
-  const cluster = clusterOf(quorum.members);
-  if (cluster) return { kept: await readStoredStateInCluster(quorum, cluster), away: new Map() };
-  const kept = new Map<string, StoredQuorumState>();
-  const unreachable = new Map<string, SshError>();
-  await Promise.all(
-    distinctServers(quorum.members).map(async (server) => {
-      const volumes = quorum.members
-        .filter((member) => member.server.name === server.name)
-        .flatMap((member) => member.volumes);
-      try {
-        const connection = await connections.to(server);
-        const result = await connection.exec(rootShell(server.ssh.user), {
-          stdin: readScript(quorum, volumes),
-        });
-        kept.set(
-          server.name,
-          parseStoredState(outputOf(server.name, "reading the bootstrap marker", result)),
-        );
-      } catch (error) {
-        if (!isUnreachable(error)) throw error;
-        unreachable.set(server.name, error);
-      }
-    }),
-  );
-  for (const [server, { stamp }] of kept)
-    if (stamp && stamp.network !== quorum.network)
-      throw new Error(
-        `${server}: the bootstrap marker of ${quorum.name} belongs to another network (${stamp.network}, expected ${quorum.network}). ` +
-          `Use the state that created that network, or remove it from this server first; data of two networks must not be mixed`,
-      );
-  return { kept, away: unreachable };
-}
-
-/** Writes the bootstrap marker on every member's server, or into their namespace. */
-export async function writeBootstrapMarker(
-  quorum: GateQuorum,
-  stamp: BootstrapMarker,
-  connections: ConnectionPool,
-): Promise<void> {
-  const cluster = clusterOf(quorum.members);
-  if (cluster) return writeMarkerInCluster(quorum, stamp, cluster);
-  await Promise.all(
-    distinctServers(quorum.members).map(async (server) => {
-      const connection = await connections.to(server);
-      const result = await connection.exec(rootShell(server.ssh.user), { stdin: writeScript(quorum, stamp) });
-      outputOf(server.name, "writing the bootstrap marker", result);
-    }),
-  );
+  return recordStoreOf(quorum, connections).readQuorumState(quorum);
 }
 
 /** Returns the bootstrap markers found on the servers. */
@@ -104,12 +42,10 @@ export function isBootstrapping(found: StoredStateByServer): boolean {
  * before its recorded height is verified.
  * @throws Error with the remedy.
  */
-export function refuseHibernated(quorum: GateQuorum, { kept }: StoredStateByServer): void {
+export function refuseHibernated(quorum: GateQuorum, { kept, hibernationFile }: StoredStateByServer): void {
   const servers = [...kept].filter(([, { hibernated }]) => hibernated).map(([server]) => server);
   if (servers.length === 0) return;
-  const where = clusterOf(quorum.members)
-    ? ""
-    : ` (${hibernationFile(quorum.stack)} on ${servers.join(", ")})`;
+  const where = hibernationFile ? ` (${hibernationFile} on ${servers.join(", ")})` : "";
   throw new Error(
     `${quorum.name}: the network is hibernated${where}; nothing was changed.\n` +
       "Next: ./consortium wake   then run pulumi up again.",

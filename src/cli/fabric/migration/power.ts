@@ -1,6 +1,4 @@
 import { limits } from "../../../runtime/limits.js";
-import { outputOf, rootShell } from "../../../runtime/shell.js";
-import { stepServer } from "../../../steps/gates/member.js";
 import type { PlannedService } from "../../../topology/model/service.js";
 import { wavesOf } from "../../../topology/waves.js";
 import { killedExitCode, startWaves, stopWaves } from "../../operations/power.js";
@@ -63,12 +61,10 @@ export async function runOnOrderingVolumes(
         const volumes = services
           .filter((service) => service.server === server.name)
           .flatMap((service) => service.volumes.map(({ name }) => name));
-        const connection = await context.connections.to(stepServer(server));
-        const result = await connection.exec(rootShell(server.ssh.user), {
-          stdin: script(volumes),
-          timeoutSeconds: limits.transferSeconds,
-        });
-        return [server.name, outputOf(server.name, what, result)] as const;
+        return [
+          server.name,
+          await context.connections.runAsRoot(server, what, script(volumes), limits.transferSeconds),
+        ] as const;
       }),
   );
 }

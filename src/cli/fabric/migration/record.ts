@@ -1,6 +1,7 @@
-import { migrationRecord as kept, type MigrationRecord } from "../../../steps/fabric/migration-record.js";
+import type { MigrationRecord } from "../../../steps/fabric/migration-record.js";
+import { migrationRecord } from "../../../steps/fabric/migration-record.js";
 import type { CommandContext } from "../../operations/command-context.js";
-import { mergeNetworkRecords, runOnAllServers } from "../../operations/server-records.js";
+import { mergeNetworkRecords, readRecord, writeRecord } from "../../operations/server-records.js";
 
 /** Reads every server's record. @throws UsageError when the servers belong to no network, or to several */
 export async function readProgress(context: CommandContext): Promise<{
@@ -8,8 +9,7 @@ export async function readProgress(context: CommandContext): Promise<{
   readonly records: Readonly<Record<string, MigrationRecord | undefined>>;
 }> {
   const { stack } = context.plan;
-  const found = await runOnAllServers(context, "reading the migration record", kept.read(stack));
-  const parsed = found.map(kept.parse);
+  const parsed = await readRecord<MigrationRecord>(context, migrationRecord);
   const { network } = mergeNetworkRecords(stack, parsed);
   const records = context.plan.servers.map(({ name }, index) => {
     const record = parsed[index]?.record;
@@ -20,10 +20,10 @@ export async function readProgress(context: CommandContext): Promise<{
 
 /** Writes the record on every server. */
 export async function writeProgress(context: CommandContext, record: MigrationRecord): Promise<void> {
-  await runOnAllServers(context, "recording the migration", kept.write(context.plan.stack, record));
+  await writeRecord(context, migrationRecord, record);
 }
 
 /** Removes the record from every server. */
 export async function deleteProgress(context: CommandContext): Promise<void> {
-  await runOnAllServers(context, "removing the migration record", kept.forget(context.plan.stack));
+  await writeRecord(context, migrationRecord, undefined);
 }

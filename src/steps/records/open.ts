@@ -1,0 +1,23 @@
+import { type ConnectionPool, distinctServers } from "../../runtime/connection-pool.js";
+import { clusterOf } from "../../runtime/pod.js";
+import { namespaceRecordStore } from "../kubernetes/record-store.js";
+import type { GateQuorum } from "../specs.js";
+import type { RecordLocation, RecordStore } from "./record-store.js";
+import { serverRecordStore } from "./servers.js";
+
+/** Returns the store at a location. It connects on first use. */
+export function openRecordStore(
+  { stack, servers, cluster }: RecordLocation,
+  connections: ConnectionPool,
+): RecordStore {
+  return cluster ? namespaceRecordStore(cluster) : serverRecordStore(stack, servers, connections);
+}
+
+/** Returns the store on these members' servers, or in their namespace. */
+export function recordStoreOf(
+  { stack, members }: Pick<GateQuorum, "stack" | "members">,
+  connections: ConnectionPool,
+): RecordStore {
+  const cluster = clusterOf(members);
+  return openRecordStore({ stack, cluster, servers: cluster ? [] : distinctServers(members) }, connections);
+}

@@ -1,0 +1,85 @@
+import type { ServerOutput } from "../../runtime/connection-pool.js";
+import type { Host } from "../../runtime/host.js";
+import type { ClusterTarget } from "../../runtime/pod.js";
+import type { SshError } from "../../runtime/ssh/index.js";
+import type { Plan } from "../../topology/model/plan.js";
+import type { BootstrapMarker, StoredQuorumState } from "../gates/bootstrap-marker.js";
+import type { AcquireResult, Holder } from "../gates/lease-scripts.js";
+import type { RecordFound } from "../gates/server-record.js";
+import type { GateQuorum, WatchedQuorum } from "../specs.js";
+
+/** What a network stores outside the Pulumi state: files on its servers, or one ConfigMap in its namespace. */
+export interface RecordStore {
+  /**
+   * Acquires or renews a lease for `seconds`, and logs an event for a new one.
+   * @returns the response of each server or namespace. The lease is acquired only if none reports it as `held`.
+   * @throws LeaseError if too few servers granted it; ClusterError
+   */
+  acquireLease(lease: Lease, seconds: number): Promise<(AcquireResult & { readonly server: string })[]>;
+  /** Releases a lease, unless another operator holds it. */
+  releaseLease(lease: Lease): Promise<void>;
+  /** Reads the log of leases, one JSON object per line. @throws ClusterError */
+  readEvents(): Promise<ServerOutput>;
+  /** @throws Error when the records belong to another network, or a server rejects the login */
+  readQuorumState(quorum: GateQuorum): Promise<StoredStateByServer>;
+  /** @throws Error unless the marker was written for every member */
+  writeBootstrapMarker(quorum: GateQuorum, marker: BootstrapMarker): Promise<void>;
+  /** Returns the replicas of a network-wide record: one for each server, in order, or one for the namespace. */
+  replicas<Value>(record: RecordType): RecordReplica<Value>[];
+}
+
+/** A network-wide JSON record. */
+export interface RecordType {
+  /** The stored name: the file name without `.json`, or the ConfigMap key. */
+  readonly name: "hibernation" | "migration" | "revision";
+  /** The names of its operations in a server's error message. */
+  readonly operations: Readonly<Record<"read" | "write" | "remove", string>>;
+  /** Timeout of one operation on a server. Default: that of any SSH command. */
+  readonly timeoutSeconds?: number;
+  /** Treat a file that is not valid JSON as absent. Default: reading it fails. */
+  readonly ignoreCorrupt?: true;
+}
+
+/** One server's or namespace's copy of a record. */
+export interface RecordReplica<Value> {
+  /** Its location, for messages. */
+  readonly name: string;
+  read(): Promise<RecordFound<Value>>;
+  /** Writes it atomically. Undefined deletes it. */
+  write(value: Value | undefined): Promise<unknown>;
+}
+
+/**
+ * An exclusive lock on changing the members of some quorums: two operators who each stop one member could together
+ * stop a majority. It is stored on the members' servers or in their namespace, because operators share nothing else.
+ */
+export interface Lease {
+  readonly stack: string;
+  readonly quorums: readonly Pick<WatchedQuorum, "name" | "members">[];
+  readonly holder: Holder;
+}
+
+/** A lease was refused or lost. */
+export class LeaseError extends Error {}
+
+/** The stored state of a quorum, by server. */
+export interface StoredStateByServer {
+  readonly kept: ReadonlyMap<string, StoredQuorumState>;
+  /** Unreachable servers, with the reason. */
+  readonly away: ReadonlyMap<string, SshError>;
+  /** The path of the hibernation record, if it is a file. */
+  readonly hibernationFile?: string;
+  /** Set if a volume's state is only assumed until its member has tried to start. */
+  readonly provisional?: true;
+}
+/** The location of a stack's records. It is part of step specs. */
+export interface RecordLocation {
+  readonly stack: string;
+  readonly servers: readonly Host[];
+  readonly cluster?: ClusterTarget | undefined;
+}
+
+/** Returns the location of a plan's records. */
+export function recordLocationOf({ stack, servers, cluster }: Plan): RecordLocation {
+  return { stack, servers, cluster: cluster?.target };
+}

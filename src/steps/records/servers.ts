@@ -1,0 +1,183 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { type ConnectionPool, distinctServers, isUnreachable } from "../../runtime/connection-pool.js";
+import type { Host } from "../../runtime/host.js";
+import { limits } from "../../runtime/limits.js";
+import { asRoot } from "../../runtime/shell.js";
+import { messageOf } from "../../runtime/ssh/errors.js";
+import { quote, type SshError } from "../../runtime/ssh/index.js";
+import { stateDirectory, storedPaths } from "../../runtime/stored-paths.js";
+import {
+  parseStoredState,
+  readScript,
+  type StoredQuorumState,
+  writeScript,
+} from "../gates/bootstrap-marker.js";
+import { hibernationFile } from "../gates/hibernation.js";
+import { acquireScript, parseAcquireResult, releaseScript } from "../gates/lease-scripts.js";
+import { serverRecord } from "../gates/server-record.js";
+import type { GateQuorum } from "../specs.js";
+import {
+  type Lease,
+  LeaseError,
+  type RecordReplica,
+  type RecordStore,
+  type RecordType,
+  type StoredStateByServer,
+} from "./record-store.js";
+
+/** Returns the store that uses files on these servers. A quorum's lease and marker are on its members' servers. */
+export function serverRecordStore(
+  stack: string,
+  servers: readonly Host[],
+  connections: ConnectionPool,
+): RecordStore {
+  return {
+    async acquireLease(lease, seconds) {
+      const responses = await onServers(lease, connections, (names) =>
+        acquireScript(lease, names, lease.holder, seconds),
+      );
+      const taken = responses.map(({ server, printed = "" }) => ({ server, ...parseAcquireResult(printed) }));
+      if (!taken.some(({ held }) => held)) requireMajority(lease, responses);
+      return taken;
+    },
+    async releaseLease(lease) {
+      await onServers(lease, connections, (names) => releaseScript(lease, names, lease.holder));
+    },
+    readEvents() {
+      const file = quote(storedPaths(stack).events);
+      return connections.runOnEach(servers, ({ ssh }) =>
+        asRoot(ssh.user, `if [ -f ${file} ]; then cat ${file}; fi`),
+      );
+    },
+    readQuorumState: (quorum) => readQuorumState(quorum, connections),
+    async writeBootstrapMarker(quorum, marker) {
+      await Promise.all(
+        distinctServers(quorum.members).map((server) =>
+          connections.runAsRoot(server, "writing the bootstrap marker", writeScript(quorum, marker)),
+        ),
+      );
+    },
+    replicas: (record) => servers.map((server) => fileReplica(record, stack, server, connections)),
+  };
+}
+
+function fileReplica<Value>(
+  { name, operations, timeoutSeconds, ignoreCorrupt }: RecordType,
+  stack: string,
+  server: Host,
+  connections: ConnectionPool,
+): RecordReplica<Value> {
+  const file = serverRecord<Value>(name);
+  const run = (what: string, script: string) => connections.runAsRoot(server, what, script, timeoutSeconds);
+  return {
+    name: server.name,
+    async read() {
+      const printed = await run(operations.read, file.read(stack));
+      try {
+        return file.parse(printed);
+      } catch (error) {
+        if (!ignoreCorrupt) throw error;
+        return file.parse(printed.split("\n", 1).join());
+      }
+    },
+    write: (value) =>
+      value ? run(operations.write, file.write(stack, value)) : run(operations.remove, file.forget(stack)),
+  };
+}
+
+async function readQuorumState(
+  quorum: GateQuorum,
+  connections: ConnectionPool,
+): Promise<StoredStateByServer> {
+  const kept = new Map<string, StoredQuorumState>();
+  const unreachable = new Map<string, SshError>();
+  await Promise.all(
+    distinctServers(quorum.members).map(async (server) => {
+      const volumes = quorum.members
+        .filter((member) => member.server.name === server.name)
+        .flatMap((member) => member.volumes);
+      try {
+        const printed = await connections.runAsRoot(
+          server,
+          "reading the bootstrap marker",
+          readScript(quorum, volumes),
+        );
+        kept.set(server.name, parseStoredState(printed));
+      } catch (error) {
+        if (!isUnreachable(error)) throw error;
+        unreachable.set(server.name, error);
+      }
+    }),
+  );
+  for (const [server, { stamp }] of kept)
+    if (stamp && stamp.network !== quorum.network)
+      throw new Error(
+        `${server}: the bootstrap marker of ${quorum.name} belongs to another network (${stamp.network}, expected ${quorum.network}). ` +
+          `Use the state that created that network, or remove it from this server first; data of two networks must not be mixed`,
+      );
+  return { kept, away: unreachable, hibernationFile: hibernationFile(quorum.stack) };
+}
+
+/** A server's output, or the reason for its failure. */
+interface Reply {
+  readonly server: string;
+  readonly printed?: string;
+  readonly failure?: { readonly reason: string; readonly unreachable: boolean };
+}
+
+/**
+ * Two majorities share a server, so only one operator gets the lease. Half is enough if the rest is unreachable (one of
+ * two peers): the quorum check counts those members as down. `start` stops nothing, so one server is then enough.
+ */
+function requireMajority({ quorums, holder }: Lease, replies: readonly Reply[]): void {
+  for (const { name, members } of quorums) {
+    const own = replies.filter(({ server }) => members.some((member) => member.server.name === server));
+    const failures = own.flatMap(({ failure }) => failure ?? []);
+    const granted = own.length - failures.length;
+    const fewest = holder.verb === "start" ? 1 : own.length / 2;
+    if (granted > own.length / 2 || (granted >= fewest && failures.every(({ unreachable }) => unreachable)))
+      continue;
+    throw new LeaseError(
+      [
+        `${name}: only ${granted} of ${own.length} servers granted the lease, and a majority is required. Nothing was changed.`,
+        ...failures.map(({ reason }) => `  ${reason}`),
+        `Next: make these servers reachable and ${stateDirectory} writable, then run the command again.`,
+      ].join("\n"),
+    );
+  }
+  for (const { failure } of replies)
+    if (failure && !failure.unreachable) process.stderr.write(`${failure.reason}\n`);
+}
+
+/** Runs a script on each server with members of the quorums, in parallel. */
+async function onServers(
+  { quorums }: Lease,
+  connections: ConnectionPool,
+  script: (quorums: readonly string[]) => string,
+): Promise<Reply[]> {
+  const servers = distinctServers(quorums.flatMap(({ members }) => members));
+  return Promise.all(
+    servers.map(async (server) => {
+      const names = quorums
+        .filter(({ members }) => members.some((member) => member.server.name === server.name))
+        .map(({ name }) => name);
+      const query = async () => ({
+        server: server.name,
+        printed: await connections.runAsRoot(server, "acquiring the lease", script(names)),
+      });
+      const seconds = limits.leaseAnswerSeconds;
+      const late = {
+        server: server.name,
+        failure: { reason: `${server.name}: no response within ${seconds} s`, unreachable: true },
+      };
+      try {
+        return await Promise.race([query(), sleep(seconds * 1000, late, { ref: false })]);
+      } catch (error) {
+        return {
+          server: server.name,
+          failure: { reason: messageOf(error), unreachable: isUnreachable(error) },
+        };
+      }
+    }),
+  );
+}
