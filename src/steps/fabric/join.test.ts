@@ -9,21 +9,43 @@ import type { JoinSpec, Secrets } from "./specs.js";
 
 afterEach(() => vi.restoreAllMocks());
 
-test("join waits for a sole peer to reach the orderers' height, past the deadline if it makes progress", async () => {
-  const heights = [1, 400, 400, 777];
+/** Joins one peer with a deadline of 1 s. The functions return its height and that of the orderers. */
+function joinPeer(height: () => number, orderedHeight: () => number) {
   const client = {
     deadline: new Deadline(1),
     reader: () => ({ genesisBlock: async () => genesisBlock(raftChannel, origin) }),
-    orderedHeight: async () => 777,
+    orderedHeight: async () => orderedHeight(),
     async queryWithRetry(_target: unknown, call: ChaincodeCall) {
       if (call.function !== "GetChainInfo")
         return { payload: new peer.ChannelQueryResponse().serializeBinary() };
       const info = new common.BlockchainInfo();
-      info.setHeight(heights.shift() ?? 0);
+      info.setHeight(height());
       return { payload: info.serializeBinary() };
     },
   } as unknown as OrganizationClient;
   vi.spyOn(OrganizationClient, "use").mockImplementation((_place, _secrets, work) => work(client));
   const spec = { place: { organization: {} }, channel: "mychannel", peers: [{ name: "peer0" }] };
-  expect(await join.run(spec as unknown as JoinSpec, {} as Secrets)).toEqual({ heights: { peer0: 777 } });
+  return join.run(spec as unknown as JoinSpec, {} as Secrets);
+}
+
+test("join waits for a sole peer to reach the orderers' height, past the deadline if it makes progress", async () => {
+  const heights = [1, 400, 400, 777];
+  expect(
+    await joinPeer(
+      () => heights.shift() ?? 0,
+      () => 777,
+    ),
+  ).toEqual({ heights: { peer0: 777 } });
+});
+
+test("join times out for a peer that is cut off while the orderers' height rises", async () => {
+  let ordered = 777;
+  await expect(
+    joinPeer(
+      () => 5,
+      () => ordered++,
+    ),
+  ).rejects.toThrow(
+    "timed out after 1 s waiting for peer0 to reach height 777 of mychannel; last observed: height 5",
+  );
 });

@@ -61,6 +61,17 @@ describe("waiting", () => {
     expect(waited.end).toBe("passed");
   });
 
+  test.each([
+    { member: "is cut off", height: () => 9, end: "timed out: no progress for 10 s" },
+    { member: "catches up", height: (seconds: number) => Math.floor(seconds), end: "passed" },
+  ])("under a rising target height, a member that $member: $end", async ({ height, end }) => {
+    const waited = await wait((s) => ({
+      ...healthyResult,
+      unmet: s < 60 ? unmet(`has height ${height(s)} of ${100 + Math.floor(s)}`) : [],
+    }));
+    expect(waited.end).toBe(end);
+  });
+
   test("flapping between two states does not count as progress", async () => {
     const waited = await wait((s) => ({
       ...healthyResult,

@@ -52,7 +52,7 @@ const reportIntervalMs = 15_000;
 
 /**
  * Polls until all conditions hold. The deadline restarts on progress, which is a condition or value not observed
- * before. Restarts and switches between known states do not count as progress.
+ * before. Restarts, switches between known states and a rising target height do not count as progress.
  * @throws WaitError when the deadline has passed or a container is in a crash loop.
  */
 export async function waitUntil({ deadlineSeconds: usual, probe, logProgress }: Wait): Promise<void> {
@@ -84,7 +84,8 @@ export async function waitUntil({ deadlineSeconds: usual, probe, logProgress }: 
     const open = [...unmet, ...unsteady];
     if (open.length === 0) return;
 
-    const key = JSON.stringify(unmet);
+    // In "height 9 of 20", the second number rises under load even if the member is cut off.
+    const key = JSON.stringify(unmet).replace(/(height \d+) of \d+/g, "$1");
     if (!observed.has(key)) {
       observed.add(key);
       progressAt = now;
