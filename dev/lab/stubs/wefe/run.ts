@@ -2,9 +2,9 @@ import { randomBytes } from "node:crypto";
 import { appendFileSync, mkdirSync, readFileSync } from "node:fs";
 import { createServer, request, type Server } from "node:http";
 import { createServer as createTcpServer } from "node:net";
+import { createConnection, type RowDataPacket } from "mysql2/promise";
 import { ReceiptTimeout } from "../fisco/channel-client.js";
 import { pingMongo } from "./mongo.js";
-import { literal, Mysql } from "./mysql.js";
 import { openChain, pingRedis, requirePage } from "./probes.js";
 import { missing, type Properties, parseProperties } from "./properties.js";
 import { type Dependency, type Listener, type Service, services } from "./services.js";
@@ -94,15 +94,15 @@ async function check(need: Dependency, properties: Properties): Promise<void> {
   const value = (key: string, otherwise = "") => properties.get(key) ?? otherwise;
   switch (need.kind) {
     case "mysql":
-      return withMysql(properties, async (mysql) => {
-        const rows = await mysql.query("SHOW TABLES");
+      return withMysql(properties, async (query) => {
+        const rows = await query("SHOW TABLES");
         const absent = need.tables.filter((table) => !rows.some(([name]) => name === table));
         if (absent.length > 0)
           throw new Error(`no table ${absent.join(", ")} in ${value("db.mysql.database")}`);
       });
     case "member id":
-      return withMysql(properties, async (mysql) => {
-        const rows = await mysql.query(`SELECT \`value\` FROM global_config WHERE ${memberId}`);
+      return withMysql(properties, async (query) => {
+        const rows = await query(`SELECT \`value\` FROM global_config WHERE ${memberId}`);
         if (!rows[0]?.[0]) throw new Error("board has not created the member id yet");
       });
     case "mongo":
@@ -158,19 +158,26 @@ export function mongoAddress(key: string, uri: string): { readonly host: string;
   return { host, port: Number(port) };
 }
 
-async function withMysql<T>(properties: Properties, use: (mysql: Mysql) => Promise<T>): Promise<T> {
+/** Runs a statement with `?` placeholders, and returns its rows as arrays. */
+type Query = (sql: string, ...values: string[]) => Promise<readonly (readonly unknown[])[]>;
+
+async function withMysql<T>(properties: Properties, use: (query: Query) => Promise<T>): Promise<T> {
   const value = (name: string) => properties.get(`db.mysql.${name}`) ?? "";
-  const mysql = await Mysql.open({
+  const mysql = await createConnection({
     host: value("host"),
     port: Number(value("port")),
     user: value("username"),
     password: value("password"),
     database: value("database"),
+    connectTimeout: 5000,
+    rowsAsArray: true,
   });
   try {
-    return await use(mysql);
+    return await use(
+      async (sql, ...values) => (await mysql.query<RowDataPacket[][]>({ sql, timeout: 10_000 }, values))[0],
+    );
   } finally {
-    mysql.close();
+    mysql.destroy();
   }
 }
 
@@ -181,12 +188,14 @@ async function runStartupAction(
   log: Logger,
 ): Promise<void> {
   if (service.afterwards === "create member id") {
-    await withMysql(properties, async (mysql) => {
-      const rows = await mysql.query(`SELECT \`value\` FROM global_config WHERE ${memberId}`);
+    await withMysql(properties, async (query) => {
+      const rows = await query(`SELECT \`value\` FROM global_config WHERE ${memberId}`);
       if (rows.length > 0) return;
       const id = randomBytes(16).toString("hex");
-      await mysql.query(
-        `INSERT INTO global_config (id, \`group\`, \`name\`, \`value\`) VALUES (${literal(randomBytes(16).toString("hex"))}, 'member_info', 'member_id', ${literal(id)})`,
+      await query(
+        "INSERT INTO global_config (id, `group`, `name`, `value`) VALUES (?, 'member_info', 'member_id', ?)",
+        randomBytes(16).toString("hex"),
+        id,
       );
       log("INFO", `member id ${id} created`);
     });

@@ -5,7 +5,6 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, expect, test } from "vitest";
 import { bson, mongoServer, pingMongo } from "./mongo.js";
-import { nativePassword } from "./mysql.js";
 import { pingRedis, requirePage } from "./probes.js";
 import { missing, parseProperties } from "./properties.js";
 import { mongoAddress, routes, runService } from "./run.js";
@@ -41,14 +40,6 @@ test("missing, empty and unresolved values are reported", () => {
     "c=${IP}: unresolved placeholder",
     "d is missing",
   ]);
-});
-
-test("the MySQL challenge response is SHA1(p) XOR SHA1(challenge, SHA1(SHA1(p)))", () => {
-  const challenge = Buffer.from("0102030405060708090a0b0c0d0e0f1011121314", "hex");
-  expect(nativePassword("secret", challenge).toString("hex")).toBe(
-    "b32bb3a583e1340c0a1108d58b1be49781ad8c2f",
-  );
-  expect(nativePassword("", challenge).length).toBe(0);
 });
 
 test("BSON encoding matches the specification's first example", () => {

@@ -26,6 +26,8 @@ describe("properties are parsed as in Java", () => {
     { text: "a=1\r\nb=2\rc=3", values: { a: "1", b: "2", c: "3" } },
     { text: "a=1\na=2", values: { a: "2" } },
     { text: "a=\\", values: { a: "" } },
+    { text: "a=C:\\users\nb=2", values: { a: "C:users", b: "2" } },
+    { text: "\uFEFFa=1", values: { "\uFEFFa": "1" } },
     // Found by comparing with Java 17 on random files.
     { text: "ba\\\n c=1", values: { bac: "1" } },
     { text: "\\\n# comment", values: {} },
