@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { messageOf } from "../runtime/ssh/errors.js";
 import { readPastedKey } from "../runtime/ssh/host-key.js";
 import { cpuTypes } from "./cpu-type.js";
 import { valueAt } from "./issues.js";
@@ -85,7 +86,7 @@ export const hostKey = z
     try {
       return readPastedKey(pasted);
     } catch (error) {
-      context.addIssue({ code: "custom", message: error instanceof Error ? error.message : String(error) });
+      context.addIssue({ code: "custom", message: messageOf(error) });
       return z.NEVER;
     }
   })

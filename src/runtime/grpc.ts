@@ -22,8 +22,8 @@ export class GrpcError extends Error {
 }
 
 /**
- * Sends one message to a gRPC method over an open connection and collects the responses. gRPC libraries cannot use an
- * existing connection, such as an SSH tunnel. The connection is closed afterwards.
+ * Sends one message to a gRPC method over an open connection and collects the responses. `@grpc/grpc-js` cannot use
+ * such a connection (docs/internals/dependencies.md). The connection is closed afterwards.
  * @param path of the method, e.g. `/orderer.AtomicBroadcast/Deliver`
  * @param isLast returns true for the last response that is needed
  * @param seconds timeout for the last response, extended by the transfer time of the sent and received bytes
