@@ -62,7 +62,7 @@ function namesNetworkType(node: ts.Node): boolean {
 
 test("generic code names no network type in imports, identifiers, messages or help", () => {
   const exempt =
-    /\/(fabric|fisco|wefe)\/|^(src\/\w+|components)\/networks\.ts$|^src\/topology\/stored-names\.ts$|^src\/cli\/commands\//;
+    /\/(fabric|fisco|wefe)\/|^(src\/\w+|components)\/networks\.ts$|^src\/topology\/stored-names\.ts$/;
   expect(violations(exempt, namesNetworkType)).toEqual([]);
 });
 

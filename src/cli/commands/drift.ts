@@ -31,7 +31,7 @@ Compares the deployed resources with the state of the last pulumi up. Changes no
   bridges        Docker networks: missing, different subnet, not in the state
   hosts          ownership claim, preparation marker and files, held packages, bootstrap markers
   objects        on a cluster, instead of the above: missing, changed, stopped, not in the state
-  channels       organisations, anchor peers, joined peers, installed and committed chaincodes
+  channels       organisations, joined nodes, settings, installed and committed smart contracts
   certificates   overdue for renewal (default: expiring within 30 days)
 
 Unapplied changes to the stack file are not drift; use pulumi preview to see them. If the state cannot be read, only

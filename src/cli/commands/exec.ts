@@ -18,9 +18,9 @@ records the service and the program name, not its arguments.
 ${selectionHelp}
 
 Examples:
-  ./consortium exec --stack prod peer0.org1.example.com -- peer channel list
-  ./consortium exec --stack prod 'server:k1' -- df -h /var/lib/kafka/data
-  ./consortium exec --stack prod kafka1 -- sh -c 'cat > /tmp/probe' <probe
+  ./consortium exec --stack prod node0.org1.example.com -- env
+  ./consortium exec --stack prod 'server:k1' -- df -h
+  ./consortium exec --stack prod node1 -- sh -c 'cat > /tmp/probe' <probe
 
 Exit status: that of the program; 2 if the service is unreachable, 130 after Ctrl-C, 141 after a closed output pipe.`;
 

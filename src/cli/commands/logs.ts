@@ -20,8 +20,8 @@ Each line is prefixed with its server and service. Without --tail or --since, sh
 ${selectionHelp}
 
 Examples:
-  ./consortium logs --stack prod --since 10m 'kafka*'
-  ./consortium logs --stack prod -f --grep 'ERRO|PANI' 'role:orderer' 'role:peer'
+  ./consortium logs --stack prod --since 10m 'node*'
+  ./consortium logs --stack prod -f --grep 'ERRO|PANI' 'server:o?' 'org:Org5'
   ./consortium logs --stack prod --tail 1000 --json peer0.org1.example.com | jq -r .text
 
 Exit status: 0 success, 2 a log could not be read.`;

@@ -36,9 +36,9 @@ Other pending changes to the stack file are applied too; --dry-run shows them. A
 again; if it was killed, run ./consortium repair first. Existing data is deleted only with --with-data.
 
 Examples:
-  ./consortium replace orderer1.example.com --stack prod --dry-run
-  ./consortium replace orderer1.example.com --stack prod
-  ./consortium replace kafka2 --stack prod --yes --json
+  ./consortium replace node1.example.com --stack prod --dry-run
+  ./consortium replace node1.example.com --stack prod
+  ./consortium replace node2 --stack prod --yes --json
 
 Exit status: 0 rebuilt, 1 refused, 2 a query or pulumi up failed.`;
 

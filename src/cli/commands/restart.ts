@@ -24,8 +24,8 @@ With --rebuild-state each peer rebuilds its state database and is ready after re
 ${selectionHelp}
 
 Examples:
-  ./consortium restart --stack prod 'role:kafka' --dry-run
-  ./consortium restart --stack prod 'role:kafka'
+  ./consortium restart --stack prod 'role:peer' --dry-run
+  ./consortium restart --stack prod 'role:peer'
   ./consortium restart --stack prod 'server:p1' --yes --json
   ./consortium restart --stack prod peer0.org1.example.com --rebuild-state
 

@@ -14,7 +14,7 @@ ${selectionHelp}
 
 Examples:
   ./consortium start --stack prod
-  ./consortium start --stack prod kafka4
+  ./consortium start --stack prod node4
   ./consortium start --stack prod --dry-run
 
 Exit status: 0 ready, 1 a service did not start or is missing, 2 a server could not be queried.`;

@@ -22,7 +22,7 @@ ${selectionHelp}
 
 Examples:
   ./consortium stats --stack prod
-  ./consortium stats --stack prod 'role:kafka' --json | jq '.services[] | {service, memoryBytes}'
+  ./consortium stats --stack prod 'role:peer' --json | jq '.services[] | {service, memoryBytes}'
 
 Exit status: 0 success, 2 a server could not be queried.`;
 

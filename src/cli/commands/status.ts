@@ -19,11 +19,11 @@ import { statusText } from "../output/status-text.js";
 
 const details = `
 Queries all servers in parallel for container health, quorum leaders and replication, block heights and hashes, disks
-and certificates, and calls each chaincode's check on every peer. The health rules are the same as in pulumi up.
+and certificates, and calls each smart contract's check. The health rules are the same as in pulumi up.
 Unreachable servers are reported as such.
 
-Works without Pulumi. If the stack outputs are readable, user certificates are checked too. Chaincodes and services that
-require client authentication need a certificate from the secret outputs. Without it the report lists the skipped
+Works without Pulumi. If the stack outputs are readable, user certificates are checked too. Smart contracts and services
+that require client authentication need a certificate from the secret outputs. Without it the report lists the skipped
 checks, and the exit status is not 0.
 
 For a hibernated network the report shows when and by whom it was hibernated.
@@ -35,7 +35,7 @@ ${selectionHelp}
 
 Examples:
   ./consortium status --stack prod
-  ./consortium status --stack prod 'role:kafka' 'server:o?'
+  ./consortium status --stack prod 'role:peer' 'server:o?'
   ./consortium status --stack prod --json | jq '.findings'
 
 Exit status: 0 healthy, 1 unhealthy, 2 a check was skipped, 3 hibernated with no other problem.`;

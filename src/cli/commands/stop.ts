@@ -18,13 +18,13 @@ const details = `
 Stops containers in reverse start order, each with its own stop timeout. Sidecars stop with their member. Containers and
 data are retained, and stay stopped even after a server reboot until you run ./consortium start.
 Without --force it refuses if a quorum would lose its majority, its minimum of in-sync replicas or its last member, or
-an organisation its last peer with a chaincode. To stop the whole network use ./consortium hibernate, which saves block
-heights for wake to verify.
+an organisation its last node that runs a smart contract. To stop the whole network use ./consortium hibernate, which
+saves block heights for wake to verify.
 ${selectionHelp}
 
 Examples:
-  ./consortium stop --stack prod kafka4 --dry-run
-  ./consortium stop --stack prod kafka4
+  ./consortium stop --stack prod node4 --dry-run
+  ./consortium stop --stack prod node4
   ./consortium stop --stack prod 'server:p1' --force --yes
 
 Exit status: 0 stopped, 1 refused or not all services stopped, 2 a server could not be queried.`;

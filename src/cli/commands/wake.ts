@@ -15,7 +15,7 @@ const details = `
 Starts all containers in the same order and with the same readiness checks as pulumi up, then compares each ledger with
 the height that ./consortium hibernate recorded. If none is lower, the hibernation record is removed. Otherwise the
 lower ledgers are listed, and the record is retained unless you pass --force.
-Orderers that lack blocks of a peer are not started, even with --force: docs/guides/recover-quorum.md.
+Nodes that would fork the chain are not started, even with --force: docs/guides/recover-quorum.md.
 
 --json prints {stack, since, started, heights, awake, failed}. After a refusal, since is unset, started is empty and
 failed has the reason. With --dry-run, services lists the services to start.
