@@ -42,7 +42,7 @@ interface Declaration {
   /** Help for `--dry-run`. Marks the command as mutating and also adds `--yes`. */
   readonly dryRun?: string;
   /** The name in the audit log and the lease. Default: the command's name. */
-  readonly verb?: string;
+  readonly auditName?: string;
   /** Makes `--stack` mandatory. */
   readonly requiresStackName?: true;
   /** Returns the stack name for `--file` without `--stack`. Default: as in `resolveStack`. */
@@ -83,8 +83,8 @@ export interface Change {
   readonly confirm?: { readonly question: string; readonly answer: string } | false;
   /** The arguments for the audit log, without secrets, or false for no entry. */
   readonly audit: EventArguments | false;
-  /** Overrides the declared verb. */
-  readonly verb?: string;
+  /** Overrides the declared `auditName`. */
+  readonly auditName?: string;
   /** @param withLease runs `work` under the lease on these waves' quorums; requires `needs: "connections"` */
   apply(withLease: WithLease): Promise<Outcome>;
   /** Turns an error of `apply` into a result with exit status 1. Without it the error propagates. */

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { Command } from "commander";
 import { checkoutPath } from "./checkout.js";
 import { commandGroups } from "./commands.js";
-import { auditedVerbs, register } from "./runner.js";
+import { auditedCommands, register } from "./runner.js";
 
 const about = `Validate stack files, and inspect and operate deployed networks.
 Use \`pulumi up\` to create or update a network.`;
@@ -26,7 +26,7 @@ export function createProgram(finish: (status: number) => void): Command {
     .showSuggestionAfterError()
     .addHelpText("after", exits)
     .exitOverride();
-  const audited = auditedVerbs(Object.values(commandGroups).flat());
+  const audited = auditedCommands(Object.values(commandGroups).flat());
   for (const [heading, commands] of Object.entries(commandGroups)) {
     program.commandsGroup(`${heading}:`);
     for (const command of commands) register(program, command, { audited, finish });

@@ -13,7 +13,7 @@ type CommonOptions = Partial<Record<"stack" | "file", string> & Record<"json" | 
 
 /** Shared by all commands of a program. */
 interface Registration {
-  /** The verbs that write to the audit log. */
+  /** The names of the commands that write to the audit log. */
   readonly audited: readonly string[];
   /** Receives the exit status of a command that did not throw. */
   finish(status: number): void;
@@ -43,24 +43,24 @@ export function register(parent: Command, declared: AnyCommand, registration: Re
   if (declared.dryRun)
     command.option("--dry-run", declared.dryRun).option("--yes", "never prompt for confirmation");
   if (declared.json) command.option("--json", declared.json);
-  const verb = verbOf(declared, parent.parent ? parent.name() : undefined);
-  command.action(async () => registration.finish(await execute(declared, verb, command)));
+  const auditName = auditNameOf(declared, parent.parent ? parent.name() : undefined);
+  command.action(async () => registration.finish(await execute(declared, auditName, command)));
 }
 
-/** Returns the verbs of the commands that write to the audit log, which is stored next to a stack file. */
-export function auditedVerbs(commands: readonly AnyCommand[], parent?: string): string[] {
+/** Returns the names of the commands that write to the audit log, which is stored next to a stack file. */
+export function auditedCommands(commands: readonly AnyCommand[], parent?: string): string[] {
   return commands.flatMap((command) => {
-    if ("subcommands" in command) return auditedVerbs(command.subcommands, command.name);
-    return command.dryRun && command.needs !== "nothing" ? verbOf(command, parent) : [];
+    if ("subcommands" in command) return auditedCommands(command.subcommands, command.name);
+    return command.dryRun && command.needs !== "nothing" ? auditNameOf(command, parent) : [];
   });
 }
 
-function verbOf({ name, verb }: CliCommand<never>, parent: string | undefined): string {
-  return verb ?? (parent === undefined ? name : `${parent} ${name}`);
+function auditNameOf({ name, auditName }: CliCommand<never>, parent: string | undefined): string {
+  return auditName ?? (parent === undefined ? name : `${parent} ${name}`);
 }
 
 /** Runs a command, applies its change, prints the outcome and returns the exit status. */
-async function execute(declared: CliCommand<never>, verb: string, command: Command): Promise<number> {
+async function execute(declared: CliCommand<never>, auditName: string, command: Command): Promise<number> {
   const options = command.opts<CommonOptions>();
   const args = command.processedArgs as never[];
   const invocation = {
@@ -73,7 +73,7 @@ async function execute(declared: CliCommand<never>, verb: string, command: Comma
     let outcome = planned;
     if (change && !options.dryRun) {
       if (!options.yes && !(await confirm(change))) return 1;
-      outcome = await applyChange(change, change.verb ?? verb, target);
+      outcome = await applyChange(change, change.auditName ?? auditName, target);
     }
     const { report, text, notice, status = 0 } = outcome;
     const output = options.json && report !== undefined ? `${JSON.stringify(report, null, 2)}\n` : text;
@@ -97,10 +97,10 @@ interface Target {
 }
 
 /** Applies a confirmed change and records it in the audit log. */
-async function applyChange(change: Change, verb: string, { place, context }: Target): Promise<Outcome> {
+async function applyChange(change: Change, auditName: string, { place, context }: Target): Promise<Outcome> {
   const withLease: WithLease = (waves, work) => {
-    if (!context) throw new Error(`${verb} must declare needs: "connections" to take a lease`);
-    return withQuorumLock(verb, waves, context, work);
+    if (!context) throw new Error(`${auditName} must declare needs: "connections" to take a lease`);
+    return withQuorumLock(auditName, waves, context, work);
   };
   let outcome: Outcome = {};
   const apply = async () => {
@@ -110,7 +110,9 @@ async function applyChange(change: Change, verb: string, { place, context }: Tar
     });
     return outcome.status ?? 0;
   };
-  await (place && change.audit ? recordEvent(place, { verb, arguments: change.audit }, apply) : apply());
+  await (place && change.audit
+    ? recordEvent(place, { verb: auditName, arguments: change.audit }, apply)
+    : apply());
   return outcome;
 }
 

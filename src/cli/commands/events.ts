@@ -9,7 +9,7 @@ import { type Paint, plain, table } from "../output/table.js";
 const details = (audited: readonly string[]) => `
 Audited commands append a JSON line to .consortium/events.jsonl next to the stack file: time, user, host, stack, command,
 arguments and result. These commands are audited:
-${audited.map((verb) => `\n  ${verb}`).join("")}
+${audited.map((name) => `\n  ${name}`).join("")}
 
 Secrets are never recorded; exec records only the program name. For Pulumi's own operations, run pulumi stack history.
 

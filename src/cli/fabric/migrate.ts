@@ -121,7 +121,7 @@ export const migrate: CliCommand<{ readonly back?: true }> = {
         change: { confirm: false, audit: false, apply: finish },
       };
     const change: Change = {
-      verb: target.verb,
+      auditName: target.command,
       audit: { way, phases },
       async apply(withLease) {
         const { user, host } = caller();

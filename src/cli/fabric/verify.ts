@@ -45,7 +45,7 @@ export const verify: CliCommand<VerifyOptions> = {
   description: "Verify that all Fabric peers return the same values, optionally after a test transaction.",
   details,
   needs: "stack",
-  verb: "verify --write",
+  auditName: "verify --write",
   configure: (command) =>
     command
       .option("--write", "submit a transfer first")

@@ -27,7 +27,7 @@ export const migrated: Step<MigratedSpec> = {
       if (record?.way === way && record.phase === "done") return { ...transition, at: record.since };
       throw new Error(
         `${stack} has not been migrated ${way} yet${record ? `, its migration is in phase ${record.phase}` : ""}; nothing was changed.\n` +
-          `Next: revert the stack file, run ./consortium ${targets[way].verb}, then edit the stack file as instructed.`,
+          `Next: revert the stack file, run ./consortium ${targets[way].command}, then edit the stack file as instructed.`,
       );
     }),
 };

@@ -3,7 +3,7 @@ import type { ForwardDirection } from "./phases.js";
 /** The source and target consensus of a migration. */
 export interface Target {
   /** The subcommand that runs it. */
-  readonly verb: string;
+  readonly command: string;
   /** The source consensus type, as written in a stack file. */
   readonly type: "kafka" | "etcdraft";
   /** Display names of the source and the target. */
@@ -13,6 +13,6 @@ export interface Target {
 
 /** The targets of `./consortium migrate`. */
 export const targets: Readonly<Record<ForwardDirection, Target>> = {
-  "to raft": { verb: "migrate raft", type: "kafka", from: "Kafka", to: "Raft" },
-  "to bft": { verb: "migrate bft", type: "etcdraft", from: "Raft", to: "BFT" },
+  "to raft": { command: "migrate raft", type: "kafka", from: "Kafka", to: "Raft" },
+  "to bft": { command: "migrate bft", type: "etcdraft", from: "Raft", to: "BFT" },
 };

@@ -11,20 +11,20 @@ export function migrationFindings(
   const type = networks.fabric?.ordering.consensus.type;
   const found = Object.entries(targets).find(([, target]) => target.type === type);
   if (!found) return [];
-  const [way, { from, to, verb }] = found;
+  const [way, { from, to, command }] = found;
   const records = Object.values(servers).flatMap(({ migration }) => migration ?? []);
   const begun = records.find(({ phase }) => phase !== "done");
   const subject = "ordering";
   if (begun) {
     const { phase, since, by } = begun;
-    const [action, command] =
+    const [action, resume] =
       begun.way === "back"
-        ? [`rolling back from ${to} to ${from}`, `${verb} --back`]
-        : [`migrating from ${from} to ${to}`, verb];
-    const says = `${action} since ${since} by ${by}, in phase ${phase}; resume with ./consortium ${command}`;
+        ? [`rolling back from ${to} to ${from}`, `${command} --back`]
+        : [`migrating from ${from} to ${to}`, command];
+    const says = `${action} since ${since} by ${by}, in phase ${phase}; resume with ./consortium ${resume}`;
     return [{ level: "bad", subject, says }];
   }
   if (!records.some((record) => record.way === way)) return [];
-  const says = `it runs on ${to}, but the stack file specifies ${from}; ./consortium ${verb} prints the required changes`;
+  const says = `it runs on ${to}, but the stack file specifies ${from}; ./consortium ${command} prints the required changes`;
   return [{ level: "bad", subject, says }];
 }
