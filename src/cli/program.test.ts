@@ -25,7 +25,7 @@ test("the launcher works through a symlink and resolves paths against the workin
   expect(output).toMatch(/Pulumi\.prod\.yaml: valid$/m);
   expect(run("validate", "Pulumi.none.yaml")).toMatchObject({
     status: 2,
-    stdout: expect.stringContaining("error Pulumi.none.yaml: there is no such file"),
+    stdout: expect.stringContaining("error Pulumi.none.yaml: file not found"),
   });
 });
 

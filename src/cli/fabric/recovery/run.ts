@@ -18,6 +18,7 @@ import { stopWaves } from "../../operations/power.js";
 import { runPulumi, streamPulumi } from "../../operations/pulumi.js";
 import type { StackRef } from "../../operations/stack-ref.js";
 import { networkOf } from "../../operations/state.js";
+import { logProgress } from "../../output/output.js";
 import { type Assessment, assess, type Recovery, recoveryMarker } from "./assess.js";
 import { cloneVolume } from "./clone.js";
 
@@ -30,7 +31,6 @@ export interface RecoveryRun {
 }
 
 const up = ["up", "--yes", "--skip-preview", "--refresh"];
-const logProgress = (line: string) => process.stderr.write(`${line}\n`);
 
 /** Plans the recovery. A working quorum is never stopped; in that case only an interrupted recovery is completed. */
 export async function planRecovery({ recovery, quorum, context, place }: RecoveryRun): Promise<Assessment> {
