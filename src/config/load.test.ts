@@ -70,10 +70,10 @@ const anotherKey = hostKey.replace("EXAMPLE", "ANOTHER");
 test.each([
   { text: "SHA256:frFGDHxLN0npgQ+m0h6dFiKuHR0m8ysIllY/Q5SCfo0", allowed: /^the whole key; a fingerprint / },
   { text: "256 MD5:16:27:ac:a5:76:28:2d:36:63:1b:56:4d:eb:df:a6:48 s1 (RSA)", allowed: /; a fingerprint / },
-  { text: "-----BEGIN OPENSSH PRIVATE KEY-----\nb3Bl\n", allowed: /^the public key; this is a private one/ },
+  { text: "-----BEGIN OPENSSH PRIVATE KEY-----\nb3Bl\n", allowed: /^the public key; this is a private key/ },
   {
     text: `s1 ${hostKey}\ns2 ${anotherKey}`,
-    allowed: /^the key of one server; here are 2 of type ssh-ed25519$/,
+    allowed: /^the key of one server; found 2 of type ssh-ed25519$/,
   },
   { text: hostKey.slice(0, -4), allowed: /^a whole key: the base64 part is cut off or damaged$/ },
   { text: "ssh-dss AAAAB3NzaC1kc3M=", allowed: /as ssh-keyscan prints it, e\.g\. ssh-ed25519 AAAA…$/ },

@@ -64,7 +64,7 @@ test("a configuration must match the genesis settings after all transitions, not
 error fabric.ordering.systemChannel: fixed by the genesis block [founded]
   found:   first
   allowed: second
-  remedy:  put back: second
+  remedy:  restore second
 `,
   );
 });

@@ -105,6 +105,6 @@ test("the component exposes the stack's outputs and the flows", () => {
 test("a second component in the same program is rejected", () => {
   expect(pulumi.RunError.isInstance(second)).toBe(true);
   expect((second as Error).message).toBe(
-    "Consortium other: this program has one already, network, and their resources would have the same names. Put it into a program of its own",
+    "Consortium other: this program already has the consortium network, and their resource names would conflict. Move it to a separate program",
   );
 });

@@ -26,12 +26,12 @@ test.each([
   { lines: "config:\n  consortium:data: keep\n", says: 'consortium:data is "keep"' },
   { lines: "config:\n  consortium:tier: trial\n", says: "consortium:data is not set, which means keep" },
   { lines: "config:\n  consortium:data: Delete\n", says: 'consortium:data is "Delete"' },
-  { lines: "config:\n  other:data: delete\n", says: "has no `config:` with keys of the namespace" },
-  { lines: "config:\n  consortium:data: delete\n  consortium:data: keep\n", says: "the same key twice" },
+  { lines: "config:\n  other:data: delete\n", says: "no `config:` section with keys in the" },
+  { lines: "config:\n  consortium:data: delete\n  consortium:data: keep\n", says: "duplicate key" },
 ])("teardown is refused: $says", ({ lines, says }) => {
   expect(teardownRefusal(stackFile(lines))).toContain(says);
 });
 
 test("teardown is refused for a stack without a stack file", () => {
-  expect(teardownRefusal(join(directory, "Pulumi.none.yaml"))).toContain("there is no such file");
+  expect(teardownRefusal(join(directory, "Pulumi.none.yaml"))).toContain("file not found");
 });

@@ -77,7 +77,7 @@ test("--out writes one file per server and prints the paths", async () => {
 
 test("only servers with ports published by Docker get a warning", async () => {
   expect(warningOf(firewallsOf(planWithoutFabric(), { operator: [], clients: [] }))).toBe(
-    "warning: server p1: Published by Docker, whose own rules let these in from outside whatever stands here: 13306. Restrict them in Docker's chain DOCKER-USER, or in front of the server.\n",
+    "warning: server p1: Docker publishes these ports, and its rules bypass this file: 13306. Restrict them in the DOCKER-USER chain or in an upstream firewall.\n",
   );
   expect(warningOf(await selectFirewalls(place, options))).toBe("");
 });

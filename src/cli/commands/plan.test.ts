@@ -111,7 +111,7 @@ function labProject(): string {
 test("a stack with a missing inventory is planned with the committed one or with --inventory", async () => {
   const stack = labProject();
   await expect(run(stack)).rejects.toThrow(
-    ".cache/lab/inventory.yaml: there is no such file; commit an inventory as plans/dev.inventory.yaml, or pass --inventory",
+    ".cache/lab/inventory.yaml: file not found; commit an inventory as plans/dev.inventory.yaml, or pass --inventory",
   );
 
   const inventory = join(project, "plans/dev.inventory.yaml");
@@ -139,7 +139,7 @@ test("stack file errors are reported as by validate, before anything is written"
   await expect(run(join(project, "test/snapshots/stacks/bad.yaml"), "--out", directory)).rejects.toThrow(
     "error fabric.ordering.kafka.kafka2.id:",
   );
-  await expect(run(join(directory, "Pulumi.none.yaml"))).rejects.toThrow("there is no such file");
+  await expect(run(join(directory, "Pulumi.none.yaml"))).rejects.toThrow("file not found");
   expect(readdirSync(directory)).toEqual([]);
 });
 
@@ -155,5 +155,5 @@ test("a stack with a missing package is skipped by default, and rejected if requ
       /^Pulumi\.wefe-prod\.yaml: skipped, package not found: \.cache\/wefe-package\/.*npm run lab -- --help\n$/,
     ),
   ]);
-  await expect(run(federation)).rejects.toThrow("there is no such file or folder");
+  await expect(run(federation)).rejects.toThrow("there is no such file or directory");
 });

@@ -88,7 +88,7 @@ test.each([
     finding: {
       path: "servers.k1.hostKey",
       message: "missing",
-      remedy: "give its public host key, e.g. from: ssh-keyscan -t ed25519 198.51.100.14",
+      remedy: "set the public host key, e.g. from: ssh-keyscan -t ed25519 198.51.100.14",
     },
   },
   {
@@ -96,7 +96,7 @@ test.each([
     finding: {
       path: "servers.k1.memory",
       rule: "server-fits",
-      message: "too little memory for what it runs",
+      message: "not enough memory for the server's services",
       found: "6GiB",
       allowed: "6656MiB or more: production/kafka 6GiB, 512MiB for the system",
     },

@@ -59,7 +59,7 @@ test.each([
 });
 
 test.each([
-  { options: {}, says: ["type: etcdraft", "Each orderer is a consenter", "Of 3 one may be away"] },
+  { options: {}, says: ["type: etcdraft", "Each orderer is a consenter", "Of 3, one may be down"] },
   { options: { topology: "kafka" }, says: ["type: kafka", "zookeeper3: {", "kafka4: {"] },
 ] as const)("ordering uses Raft unless Kafka is requested: $options", async ({ options, says }) => {
   const text = await written({ servers: "4", ...options });

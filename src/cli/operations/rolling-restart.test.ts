@@ -61,7 +61,7 @@ test("the restart aborts at the first member that does not recover", async () =>
   const { ended, back } = await restart("role:zookeeper");
   expect(back).toEqual([]);
   expect(servers.told).toEqual(["restart zookeeper2"]);
-  expect(ended).toContain("zookeeper cannot go on after zookeeper2: nothing new for 300 s");
+  expect(ended).toContain("zookeeper cannot continue after zookeeper2: timed out: no progress for 300 s");
   expect(ended).toContain("then run ./consortium restart again.");
 });
 
@@ -76,7 +76,7 @@ test("a CouchDB is restarted while its peer is stopped", async () => {
   expect(order.map(({ service }) => service)).toEqual(chosen);
   expect(order[0]).toMatchObject({
     reason: `while ${peer} is stopped`,
-    backWhen: "/_up answers on port 5984",
+    backWhen: "/_up responds on port 5984",
   });
 });
 
@@ -112,23 +112,23 @@ test("the restart plan has the order with reasons, and any refusals", async () =
         server: "zk3",
         quorum: "zookeeper",
         reason:
-          "not ready, so first: runs and does not serve yet (This ZooKeeper instance is not currently serving requests)",
+          "first (not ready): is running but not ready (This ZooKeeper instance is not currently serving requests)",
         backWhen,
       },
       {
         service: "zookeeper2",
         server: "zk2",
         quorum: "zookeeper",
-        reason: "serves, in planned order",
+        reason: "healthy, in planned order",
         backWhen,
       },
-      { service: "zookeeper1", server: "zk1", quorum: "zookeeper", reason: "leader, so last", backWhen },
+      { service: "zookeeper1", server: "zk1", quorum: "zookeeper", reason: "last (leader)", backWhen },
     ],
     warnings: [],
     refused: [],
   });
   expect((await planRestart(waves("zookeeper1"), servers.context)).refused).toEqual([
-    "zookeeper: zookeeper1 cannot be spared now: 1 of 3 would be left, a majority is 2; bring back first: zookeeper3",
+    "zookeeper: zookeeper1 cannot be stopped now: 1 of 3 would be left, a majority is 2; restore first: zookeeper3",
   ]);
   expect(servers.told).toEqual([]);
 });

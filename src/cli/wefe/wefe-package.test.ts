@@ -121,7 +121,7 @@ describe("the wefe-package command", () => {
 
   test("exits with 2 for a missing package", async () => {
     const { code, stdout } = await call(at("nothing.tar"));
-    expect(stdout).toContain("there is no such file or folder");
+    expect(stdout).toContain("there is no such file or directory");
     expect(code).toBe(2);
   }, 120_000);
 });

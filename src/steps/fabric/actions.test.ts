@@ -70,17 +70,17 @@ test.each([
   {
     committed: definition(3),
     wanted: definition(3, "2.0"),
-    reason: "sequence 3 is committed with another content (version); raise sequence to 4",
+    reason: "sequence 3 is committed with different content (version); raise sequence to 4",
   },
   {
     committed: definition(3),
     wanted: definition(5),
-    reason: "sequence 5 skips some: committed is 3; set sequence to 4",
+    reason: "sequence 5 leaves a gap: committed is 3; set sequence to 4",
   },
   {
     committed: undefined,
     wanted: definition(2),
-    reason: "sequence 2 skips some: committed is none; set sequence to 1",
+    reason: "sequence 2 leaves a gap: committed is none; set sequence to 1",
   },
 ])("approval and commit are both rejected: $reason", ({ committed, wanted, reason }) => {
   const refusal = { action: "refuse", reason };

@@ -45,7 +45,7 @@ describe("a sealer is in sync if it is at the others' height, is connected to th
     { now: "mmmm", target: 5, says: "yes" },
     { now: "mmmm", target: 6, says: "1: group 1: height 5 of 6" },
     { now: "ammm", target: 5, says: "1: is connected to 0 of 3 other sealers that are up" },
-    { now: "immm", target: 5, says: "1: takes no part in consensus: height and view stand still" },
+    { now: "immm", target: 5, says: "1: does not take part in consensus: height and view are stalled" },
     { now: "smmm", target: 5, says: "1: is running but not ready (connection refused)" },
     { now: "xmmm", target: 5, says: "1: its container is absent" },
     { now: "mmmx", target: 5, says: "yes" },
@@ -57,7 +57,7 @@ describe("a sealer is in sync if it is at the others' height, is connected to th
   test.each([
     { now: "mmmm", says: "yes" },
     { now: "mmma", says: "1: is connected to 2 of 3 other sealers that are up" },
-    { now: "iiii", says: "1: takes no part in consensus: height and view stand still" },
+    { now: "iiii", says: "1: does not take part in consensus: height and view are stalled" },
     { now: "mmmx", says: "4: its container is absent" },
   ])("$now bootstrapped: $says", ({ now, says }) => {
     expect(format(unmetQuorumConditions(quorumOf(now.length), sealers(now)))).toBe(says);
@@ -72,12 +72,12 @@ describe("a broker is in sync when it is registered and all replicas on live bro
     {
       up: "1234",
       copies: ["ch: 123/23"],
-      says: "1: is not in sync for ch-0 (in sync: 2, 3, copies: 1, 2, 3)",
+      says: "1: is not in sync for ch-0 (in sync: 2, 3, replicas: 1, 2, 3)",
     },
     {
       up: "1234",
       copies: ["ch: 124/124", "sys: 234/24"],
-      says: "3: is not in sync for sys-0 (in sync: 2, 4, copies: 2, 3, 4)",
+      says: "3: is not in sync for sys-0 (in sync: 2, 4, replicas: 2, 3, 4)",
     },
     { up: "123", copies: ["ch: 124/12"], says: "yes" },
   ])("broker 1 with $up up, $copies: $says", ({ up, copies, says }) => {
@@ -105,7 +105,7 @@ describe("orderers and peers are in sync once they reach the other members' earl
     {
       kind: "orderer" as const,
       own: "starting" as const,
-      says: "1: runs and has not posted to Kafka yet for ch",
+      says: "1: is running but has not posted to Kafka yet for ch",
     },
     { kind: "orderer" as const, own: undefined, says: "1: its container is absent" },
     { kind: "peer" as const, own: { ch: 8 }, says: "1: channel ch: height 8 of 9" },
@@ -125,8 +125,8 @@ describe("a peer is in sync when gossip has discovered as many peers as on anoth
   test.each<{ known: (number | undefined)[]; says: string }>([
     { known: [2, 2], says: "yes" },
     { known: [3, 2], says: "yes" },
-    { known: [1, 2], says: "1: channel ch: gossip knows 1 of 2 other peers" },
-    { known: [undefined, 2], says: "1: channel ch: gossip knows 0 of 2 other peers" },
+    { known: [1, 2], says: "1: channel ch: gossip sees 1 of 2 other peers" },
+    { known: [undefined, 2], says: "1: channel ch: gossip sees 0 of 2 other peers" },
     { known: [0, undefined], says: "yes" },
     { known: [0], says: "yes" },
   ])("$known: $says", ({ known, says }) => {
@@ -143,7 +143,7 @@ test("a replica that is catching up reports its progress to the gate", () => {
     members: { ...observed.members, 3: { ...third, view: { ...third.view, copied: { "ch-0": 4096 } } } },
   };
   expect(format(notInSync(quorumOf(3, 2), "3", health, {}))).toBe(
-    "3: is not in sync for ch-0 (in sync: 1, 2, copies: 1, 2, 3), 4096 bytes copied",
+    "3: is not in sync for ch-0 (in sync: 1, 2, replicas: 1, 2, 3), 4096 bytes copied",
   );
 });
 
@@ -201,7 +201,7 @@ describe("a quorum is bootstrapped when every member is up and in sync", () => {
     {
       size: 3,
       health: brokers(3, "123", "ch: 123/13"),
-      says: "2: is not in sync for ch-0 (in sync: 1, 3, copies: 1, 2, 3)",
+      says: "2: is not in sync for ch-0 (in sync: 1, 3, replicas: 1, 2, 3)",
     },
     { size: 2, health: ledgers("peer", {}, {}), says: "yes" },
     { size: 2, health: ledgers("orderer", { ch: 1 }, undefined), says: "2: its container is absent" },

@@ -79,7 +79,7 @@ describe("a chain keeps n - f sealers while one is down, f = (n - 1) / 3 rounded
   });
 
   test.each([
-    { now: "mmma", first: "4 (is connected to 0 other sealers, 2 are needed)" },
+    { now: "mmma", first: "4 (is connected to 0 other sealers, 2 required)" },
     { now: "mmmb", first: "4 (has height 9 of 20)" },
     { now: "mmmx", first: "4" },
   ])("$now: restore first $first", ({ now, first }) => {
@@ -139,7 +139,7 @@ describe("Kafka keeps enough in-sync replicas while one broker is down", () => {
       up: "1234",
       copies: ["ch: 123/12"],
       changing: "4",
-      says: "4 cannot be stopped now: ch-0 is still being copied to 3",
+      says: "4 cannot be stopped now: ch-0 is still being replicated to 3",
     },
     { up: "123", copies: ["ch: 124/12"], changing: "4", says: "ok" },
     { up: "123", copies: ["ch: 123/123"], changing: "1", says: "ok" },
@@ -147,14 +147,14 @@ describe("Kafka keeps enough in-sync replicas while one broker is down", () => {
       up: "123",
       copies: ["ch: 124/12"],
       changing: "1",
-      says: "1 cannot be stopped now: ch-0 would have 1 in-sync copies, 2 must stay",
+      says: "1 cannot be stopped now: ch-0 would have 1 in-sync replicas, 2 must stay",
     },
     { up: "234", copies: ["ch: 124/24"], changing: "1234", says: "ok" },
     {
       up: "123",
       copies: ["ch: 124/12"],
       changing: "1234",
-      says: "1 cannot be stopped now: ch-0 would have 1 in-sync copies, 2 must stay",
+      says: "1 cannot be stopped now: ch-0 would have 1 in-sync replicas, 2 must stay",
     },
     { up: "4", copies: [], changing: "4", says: "4 cannot be stopped now: no other broker is up" },
   ])("up $up, $copies, replacing $changing: $says", ({ up, copies, changing, says }) => {
@@ -165,7 +165,7 @@ describe("Kafka keeps enough in-sync replicas while one broker is down", () => {
     const health = brokers(4, "123", "ch: 124/12");
     expect(verdict(4, health, "4123", 2)).toBe("ok");
     expect(verdict(4, health, "1423", 2)).toBe(
-      "1 cannot be stopped now: ch-0 would have 1 in-sync copies, 2 must stay",
+      "1 cannot be stopped now: ch-0 would have 1 in-sync replicas, 2 must stay",
     );
   });
 
@@ -181,7 +181,7 @@ describe("Kafka keeps enough in-sync replicas while one broker is down", () => {
     const agreeing = brokers(3, "123", "ch: 123/123");
     const late = brokers(3, "123", "ch: 123/12");
     const health = { ...agreeing, members: { ...agreeing.members, ...pick(late.members, "2") } };
-    expect(verdict(3, health, "1", 2)).toBe("1 cannot be stopped now: ch-0 is still being copied to 3");
+    expect(verdict(3, health, "1", 2)).toBe("1 cannot be stopped now: ch-0 is still being replicated to 3");
   });
 });
 
@@ -265,7 +265,7 @@ describe("stopped members are down simultaneously, and those already down have n
       size: 4,
       health: brokers(4, "1234", "ch: 123/123"),
       stopping: "12",
-      loses: ["ch-0 would have 1 in-sync copies, 2 must stay"],
+      loses: ["ch-0 would have 1 in-sync replicas, 2 must stay"],
     },
     {
       title: "2 brokers of which one holds the partition",
@@ -327,7 +327,7 @@ test.each([
     up: "124",
     partition: "ch: 123/123",
     going: "1",
-    says: "1 cannot be stopped now: ch-0 would have 1 in-sync copies, 2 must stay",
+    says: "1 cannot be stopped now: ch-0 would have 1 in-sync replicas, 2 must stay",
   },
 ])("$title", ({ up, partition, going, says }) => {
   expect(verdict(4, brokers(4, up, partition), going, 2)).toBe(says);

@@ -146,7 +146,7 @@ describe("Kafka", () => {
       [
         "bad kafka: 2: its container is absent",
         "bad kafka: 3: its container is absent",
-        "bad kafka: fewer than 2 copies in sync, takes no messages: sys-0",
+        "bad kafka: fewer than 2 replicas in sync, rejects messages: sys-0",
         "bad kafka: under-replicated: ch-0",
       ],
     );

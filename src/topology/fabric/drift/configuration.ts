@@ -3,6 +3,8 @@ import type { Drift } from "../../drift/types.js";
 import { changedSettings, planChanges, settingsOf, withoutImplied } from "../blocks/index.js";
 import { type Managed, nextRevisions, updateScope } from "../managed.js";
 import { usesBrokers } from "../ordering/traits.js";
+// Declares the drift kind `channel`.
+import type {} from "./channel.js";
 
 /**
  * Compares a channel's configuration with the stack's: every setting that the stack manages, and additions that grant

@@ -186,8 +186,8 @@ describe.each([
   test("is subtracted once, and named in the refusal for another", () => {
     expect(mayRestart(quorum, observed, ["orderer1"])).toEqual({
       ok: false,
-      refused: "orderer1 cannot be spared now: 1 of 3 would be left, a majority is 2",
-      remedy: "bring back first: orderer2 (has no connection to a Raft leader)",
+      refused: "orderer1 cannot be stopped now: 1 of 3 would be left, a majority is 2",
+      remedy: "restore first: orderer2 (has no connection to a Raft leader)",
     });
   });
 });
@@ -221,6 +221,6 @@ test("an orderer without a leader in one of two channels restarts first, and is 
     mayRollOut(quorum, observed, { changing: ["orderer0", "orderer1", "orderer2"], joining: [] }).ok,
   ).toBe(true);
   expect(mayRestart(quorum, observed, ["orderer1"])).toMatchObject({
-    remedy: "bring back first: orderer2 (partly out of sync)",
+    remedy: "restore first: orderer2 (partly out of sync)",
   });
 });

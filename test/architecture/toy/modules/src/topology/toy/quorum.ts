@@ -1,5 +1,5 @@
 import type { MemberProbeResult } from "../quorum/rules.js";
-import { left, noLoss, type QuorumRules, refusal } from "../quorum/rules.js";
+import { noLoss, type QuorumRules, refusal, remainingMembers } from "../quorum/rules.js";
 
 /** A member's response with its current count. */
 export interface ToyResponse extends MemberProbeResult {
@@ -14,7 +14,7 @@ export const toyRules: QuorumRules<ToyResponse> = {
   refill: "it restarts at one.",
   serves: ({ name }, { members }) => members[name]?.count !== undefined,
   lossWithout(unreachable, walk) {
-    const rest = left(walk, unreachable).length;
+    const rest = remainingMembers(walk, unreachable).length;
     return rest * 2 > walk.quorum.members.length ? noLoss : refusal(`${rest} toys would be left`);
   },
   unmetMemberConditions: () => [],
