@@ -74,8 +74,8 @@ const shares: Readonly<Record<WefeSide, Readonly<Record<string, Share>>>> = {
   union: {
     mongo: { memory: 4, cpus: 4, why: "MongoDB uses half of its memory limit for cache" },
     "wefe-union-service": { memory: 3, cpus: 4, why: "JVM that serves all members" },
-    "JVM that syncs blocks": { memory: 2, cpus: 2, why: "a JVM that follows blocks" },
-    "JVM with few users": { memory: 2, cpus: 2, why: "a JVM with few users" },
+    "wefe-blockchain-data-sync": { memory: 2, cpus: 2, why: "JVM that syncs blocks" },
+    "wefe-manager-service": { memory: 2, cpus: 2, why: "JVM with few users" },
     "wefe-manager-website": { memory: 0.25, cpus: 0.25, why: "nginx with static files" },
   },
   member: {
