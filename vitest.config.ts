@@ -2,55 +2,59 @@ import { join } from "node:path";
 import { defineConfig } from "vitest/config";
 import { temporaryFiles } from "./test/support/temporary-files.js";
 
-/** Against hanging only: a machine that is taken away for half of the time is no failure. */
-const limits = { testTimeout: 60_000, hookTimeout: 60_000 };
+/** Settings of all tests that do not use the lab. The timeouts only detect hangs. */
+const withoutLab = {
+  globalSetup: "test/support/temporary-files.ts",
+  setupFiles: "test/support/clean-environment.ts",
+  env: { TMPDIR: temporaryFiles },
+  testTimeout: 60_000,
+  hookTimeout: 60_000,
+};
 
-/** For the fast tests only: what the lab makes, such as its ssh agent, outlives a run. */
-const ownTemporaryFiles = { globalSetup: "test/support/temporary-files.ts", env: { TMPDIR: temporaryFiles } };
+const generated = ["node_modules/**", ".cache/**", "dist/**"];
+/** Pulumi's mocks apply to a whole process, so these files are isolated. */
+const resources = "test/resources/**/*.test.ts";
+/** These start the CLI or programs that `npm run setup` installs, such as OpenSSH, OpenSSL and Fabric's. */
+const integration = "**/*.integration.test.ts";
+/** These need the lab: Docker and root. */
+const e2e = ["test/e2e/**/*.test.ts", "dev/providers/conformance/**/*.test.ts"];
 
-const notOurs = ["node_modules/**", ".cache/**", "dist/**"];
-
-/** What needs the lab: Docker and root. */
-const onTheLab = ["test/e2e/**/*.test.ts", "dev/providers/conformance/**/*.test.ts"];
-
-/** Files that make Pulumi's program under mocks: those are of the whole process. */
-const programs = "test/resources/**/*.test.ts";
-
-/** Fast tests run on every machine; the `e2e` project runs one file at a time. */
+/** `npm test` runs the first two projects, and `npm run test:e2e` the others. */
 export default defineConfig({
   test: {
-    // The default leaves one core unused.
     maxWorkers: "100%",
     projects: [
       {
         test: {
           name: "unit",
           include: ["**/*.test.ts"],
-          exclude: [...notOurs, programs, ...onTheLab],
-          // Isolation reloads the same modules for each file, which dominates the run time.
+          exclude: [...generated, resources, integration, ...e2e],
+          // Loading the same modules for each file would take most of the time.
           isolate: false,
-          ...ownTemporaryFiles,
-          ...limits,
+          ...withoutLab,
         },
       },
       {
-        // As in tsconfig.json: the example imports this package by its name.
+        // As in tsconfig.json: the example imports this package by name.
         resolve: { alias: { consortium: join(import.meta.dirname, "components/public.ts") } },
+        test: { name: "program", include: [resources], exclude: generated, ...withoutLab },
+      },
+      {
         test: {
-          name: "program",
-          include: [programs],
-          exclude: notOurs,
-          ...ownTemporaryFiles,
-          ...limits,
+          name: "integration",
+          include: [integration],
+          exclude: generated,
+          isolate: false,
+          ...withoutLab,
         },
       },
       {
         test: {
           name: "e2e",
-          include: onTheLab,
-          exclude: notOurs,
+          include: e2e,
+          exclude: generated,
           fileParallelism: false,
-          // Runs after the fast tests, so that they do not compete for CPUs.
+          // Runs after the other projects, which would compete for the CPUs.
           sequence: { groupOrder: 1 },
           testTimeout: 900_000,
           hookTimeout: 900_000,

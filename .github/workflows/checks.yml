@@ -27,11 +27,9 @@ jobs:
       - uses: ./.github/actions/prepare
         with:
           groups: tools,plugins
-      - name: lint
-        run: npm run lint
-      - name: types
-        run: npm run types
-      - name: unit tests
-        run: npm run test:unit
+      - name: lint, types and unit tests
+        run: npm test
+      - name: integration tests
+        run: npx vitest run --project integration
       - name: rendered plans
         run: ./consortium plan --check

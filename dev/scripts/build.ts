@@ -6,7 +6,10 @@ import { checkoutPath, root } from "../../src/cli/checkout.js";
 import { nodeBundle } from "../tools/bundle.js";
 
 rmSync(checkoutPath("dist"), { recursive: true, force: true });
-execFileSync("npx", ["--no-install", "tsc", "-p", "tsconfig.build.json"], { cwd: root, stdio: "inherit" });
+execFileSync("node", ["node_modules/typescript7/bin/tsc", "-p", "tsconfig.build.json"], {
+  cwd: root,
+  stdio: "inherit",
+});
 // Scripts that the components or the Docker client run by path.
 for (const script of ["dial.sh", "bin/ssh"])
   cpSync(checkoutPath("components/server", script), checkoutPath("dist/components/server", script));

@@ -52,7 +52,7 @@ export function spawnCli(
   stdin = "",
   stdout: "pipe" | number = "pipe",
 ): CliProcess {
-  const child = spawn(process.execPath, ["--import", "tsx", join(import.meta.dirname, "main.ts"), ...args], {
+  const child = spawn(process.execPath, [join(import.meta.dirname, "run.mjs"), ...args], {
     env: { ...process.env, ...env },
     stdio: ["pipe", stdout, "pipe"],
   });

@@ -130,7 +130,8 @@ describe("data", () => {
       `docker logs ${stack.name}-alpha-mysql 2>&1 | grep -c 'entrypoint: running' || true`,
     );
     expect(output).toBe("0\n");
-    expect((await status()).code).toBe(0);
+    const { code, report } = await status();
+    expect([code, report.findings]).toEqual([0, []]);
     await stack.up("--expect-no-changes");
   });
 });

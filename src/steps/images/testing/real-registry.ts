@@ -1,5 +1,4 @@
 import { spawn } from "node:child_process";
-import { existsSync } from "node:fs";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { type AddressInfo, createServer } from "node:net";
 import { tmpdir } from "node:os";
@@ -11,11 +10,10 @@ import type { PlannedService } from "../../../topology/model/service.js";
 import { serverIdentity } from "./certificates.js";
 import type { TestRegistry } from "./registry-double.js";
 
-/** The CNCF registry, if the set-up has built it. */
+/** The CNCF registry, built by the set-up. */
 export const registryBinary = fileURLToPath(
   new URL("../../../../.cache/tools/bin/registry", import.meta.url),
 );
-export const hasRegistryBinary = existsSync(registryBinary);
 
 /**
  * Runs the registry on loopback with the planned service's configuration and files, relocated to a temporary

@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process";
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { cachePath } from "../../../../cli/checkout.js";
@@ -7,14 +7,6 @@ import type { SigningIdentity } from "../signature.js";
 
 const folder = cachePath("tools", "bin");
 const tool = (name: string) => join(folder, name);
-
-/** Whether Fabric's tools are installed. */
-export const haveFabricTools = ["configtxgen", "configtxlator", "cryptogen", "peer"].every((name) =>
-  existsSync(tool(name)),
-);
-
-/** Whether the tools are required: after the setup script has run, and in CI, which runs the whole suite. */
-export const wantFabricTools = existsSync(folder) || process.env.CI !== undefined;
 
 /** Decodes a message to JSON with `configtxlator proto_decode`. */
 export function decode(type: string, bytes: Uint8Array): unknown {

@@ -3,7 +3,7 @@ import { common, msp } from "@hyperledger/fabric-protos";
 import { describe, expect, test } from "vitest";
 import { issue } from "../../../../dev/lab/stubs/testing/certificates.js";
 import { configSignature, type SigningIdentity, signedUpdate } from "./signature.js";
-import { haveFabricTools, signedByPeer, wantFabricTools } from "./testing/fabric-tools.js";
+import { signedByPeer } from "./testing/fabric-tools.js";
 import { origin } from "./testing/network.js";
 
 const update = new common.ConfigUpdate();
@@ -58,7 +58,7 @@ test.each([
   expect(() => configSignature(update, identity, origin.nonce)).toThrow(says);
 });
 
-describe.skipIf(!haveFabricTools && !wantFabricTools)("compared with Fabric's tools", () => {
+describe("compared with Fabric's tools", () => {
   test("the peer CLI appends its signature and signs the same bytes for the same identity", () => {
     const ours = configSignature(update, identityOn("P-256"), origin.nonce);
     const { admin, signed } = signedByPeer("Org1MSP", signedUpdate(update, [ours], origin));

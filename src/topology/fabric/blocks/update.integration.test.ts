@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { configOf } from "./block.js";
 import { genesisBlock } from "./index.js";
-import { computeUpdate, haveFabricTools, wantFabricTools } from "./testing/fabric-tools.js";
+import { computeUpdate } from "./testing/fabric-tools.js";
 import { genesis, origin } from "./testing/network.js";
 import { configUpdate } from "./update.js";
 
@@ -75,7 +75,7 @@ test("differences in versions alone produce no update", () => {
   );
 });
 
-describe.skipIf(!haveFabricTools && !wantFabricTools)("compared with Fabric's tools", () => {
+describe("compared with Fabric's tools", () => {
   test("configtxlator computes the same update for any change", () => {
     fc.assert(
       fc.property(edited, edited, versions, (before, after, stream) => {

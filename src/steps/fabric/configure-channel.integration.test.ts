@@ -13,14 +13,13 @@ import {
 } from "../../topology/fabric/blocks/index.js";
 import { policyOf } from "../../topology/fabric/blocks/policies.js";
 import { type Edit, editMsp, forged, groupAt } from "../../topology/fabric/blocks/testing/edits.js";
-import { wantFabricTools } from "../../topology/fabric/blocks/testing/fabric-tools.js";
 import { ChannelOrderers } from "./channel-orderers.js";
 import { OrdererClient } from "./orderer-client.js";
 import { addCrls } from "./publish-crls.js";
 import { direct, LoopbackOrderers } from "./testing/loopback-orderers.js";
 import { TestChannel } from "./testing/test-channel.js";
 
-describe.runIf(wantFabricTools)("against real orderers", () => {
+describe("against real orderers", () => {
   let network: LoopbackOrderers;
   let logged = "";
   beforeAll(() => {

@@ -10,9 +10,9 @@ import { referenceStack } from "../../topology/testing/stack.js";
 import { push } from "./push.js";
 import { awaitRegistry } from "./registry-ready.js";
 import { clientOf } from "./testing/client.js";
-import { hasRegistryBinary, realRegistry } from "./testing/real-registry.js";
+import { realRegistry } from "./testing/real-registry.js";
 
-describe.skipIf(!hasRegistryBinary)("the CNCF registry with the planned configuration", () => {
+describe("the CNCF registry with the planned configuration", () => {
   let directory: string;
   let registry: Awaited<ReturnType<typeof realRegistry>>;
 

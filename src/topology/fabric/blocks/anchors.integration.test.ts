@@ -2,7 +2,7 @@ import type { common } from "@hyperledger/fabric-protos";
 import { describe, expect, test } from "vitest";
 import { type Anchor, anchorUpdate, readChannelConfig } from "./index.js";
 import { channelBlock, channelConfig } from "./testing/channel-block.js";
-import { computeUpdate, decode, haveFabricTools, wantFabricTools } from "./testing/fabric-tools.js";
+import { computeUpdate, decode } from "./testing/fabric-tools.js";
 
 const peer0: Anchor = { host: "peer0.org1.example.com", port: 7051 };
 const peer1: Anchor = { host: "peer1.org1.example.com", port: 7051 };
@@ -44,9 +44,7 @@ test("an update for an organisation outside the channel fails with its name", ()
   );
 });
 
-describe.skipIf(!haveFabricTools && !wantFabricTools)("compared with Fabric's tools", () => {
-  test("the tools are installed", () => expect(haveFabricTools).toBe(true));
-
+describe("compared with Fabric's tools", () => {
   test.each([
     { rule: "adding the first anchor peers", before: { Org1MSP: [], Org5MSP: [] } },
     { rule: "replacing anchor peers", before: { Org1MSP: [peer1], Org5MSP: [bar] } },

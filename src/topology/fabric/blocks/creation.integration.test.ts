@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { channelCreation, signedUpdate } from "./index.js";
 import { configtxOf, mspFolders } from "./testing/configtx.js";
-import { configtxgen, decode, haveFabricTools, wantFabricTools } from "./testing/fabric-tools.js";
+import { configtxgen, decode } from "./testing/fabric-tools.js";
 import { genesis, origin } from "./testing/network.js";
 
 const creation = { version: "2.5", channel: "mychannel", mspIds: ["Org1MSP", "Org5MSP"] } as const;
@@ -26,9 +26,7 @@ function withoutTimestamp(envelope: unknown) {
   return { data: payload.data, header, signature, by: payload.header.signature_header };
 }
 
-describe.skipIf(!haveFabricTools && !wantFabricTools)("compared with Fabric's tools", () => {
-  test("the tools are installed", () => expect(haveFabricTools).toBe(true));
-
+describe("compared with Fabric's tools", () => {
   test.each(["2.4", "2.5"] as const)("configtxgen generates the same request for Fabric %s", (version) => {
     const network = { ...genesis, version };
     const theirs = configtxgen(configtxOf(network), mspFolders(network), (output) => [

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { genesisBlock, readBlock, readChannelConfig } from "./index.js";
 import { configtxOf, mspFolders } from "./testing/configtx.js";
-import { configtxgen, decode, haveFabricTools, wantFabricTools } from "./testing/fabric-tools.js";
+import { configtxgen, decode } from "./testing/fabric-tools.js";
 import { genesis, origin, raftChannel } from "./testing/network.js";
 
 /** The block's `sha256` and its `configtxlator proto_decode` output. */
@@ -82,9 +82,7 @@ function deterministicParts(decoded: unknown) {
   };
 }
 
-describe.skipIf(!haveFabricTools && !wantFabricTools)("compared with Fabric's tools", () => {
-  test("the tools are installed", () => expect(haveFabricTools).toBe(true));
-
+describe("compared with Fabric's tools", () => {
   test("configtxlator decodes the golden block", () =>
     expect(decode("common.Block", block)).toEqual(golden.block));
 
