@@ -107,7 +107,7 @@ test("a mutated example is either fully planned or rejected with a path and a re
       const { findings, good } = validateMutant(mutant);
       expect(good === undefined).toBe(hasErrors(findings));
       for (const { remedy, message } of findings) expect([remedy, message]).not.toContain("");
-      expect(findings.filter(({ remedy }) => /^report it/.test(remedy))).toEqual([]);
+      expect(findings.filter(({ remedy }) => /^report this as a bug/.test(remedy))).toEqual([]);
       if (!good) return;
       planFiles({ plan: good.plan, images: good.settings.images, files: ["stack.yaml"] });
       firewallsOf(good.plan, { operator: [], clients: [] });
